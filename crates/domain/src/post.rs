@@ -305,10 +305,12 @@ impl PostStatus {
         Self::Failed,
     ];
 
-    /// It is planned, and nothing of it has begun to go out. What was changed since is signed off before it moves
-    /// ([`Post::is_planned`]).
-    pub const fn is_ahead(self) -> bool {
-        matches!(self, Self::Scheduled | Self::Held) || self.is_in_review()
+    /// Planned, and nothing of it has begun to go out. What was changed since is signed off before it moves ([`Post::is_planned`]).
+    pub const AHEAD: [Self; 5] = [Self::Scheduled, Self::Held, Self::InReview, Self::ChangesRequested, Self::Rejected];
+
+    /// One of [`PostStatus::AHEAD`].
+    pub fn is_ahead(self) -> bool {
+        Self::AHEAD.contains(&self)
     }
 
     /// It waits for somebody's word, its author's or that of those who have to agree, or was sent back.

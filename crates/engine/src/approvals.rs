@@ -221,9 +221,8 @@ impl Board {
     }
 
     pub(crate) fn view(&self, post: &Post, accounts: &Accounts) -> ApprovalView {
-        let (standing, open, reached, asking) = self.ask(post, accounts, |case| {
-            (case.standing(), case.open_to(self.me), case.reached_by(self.me), case.asking_labels())
-        });
+        let (standing, open, reached) =
+            self.ask(post, accounts, |case| (case.standing(), case.open_to(self.me), case.reached_by(self.me)));
         let text = ContentHash::of_text(&post.draft);
         let me = self.members.get(&self.me);
         let review = post.review.as_deref();
@@ -255,7 +254,10 @@ impl Board {
             may_override: submitted && !standing.approval.lets_go() && me.is_some_and(|me| me.role.may_override()),
             decided,
             last_read: review.and_then(|review| review.last_read(self.me)).or(lately).cloned(),
-            kept_labels: if post.sign_off.is_none() || manages { BTreeSet::new() } else { asking },
+            kept_labels: match post.sign_off.is_none() || manages {
+                true => BTreeSet::new(),
+                false => Case::asking_labels(&self.chains, post),
+            },
             steps: standing.steps.into_iter().filter_map(|of| self.step_view(of, &open)).collect(),
             said,
         }

@@ -3,6 +3,9 @@
 use std::fs::{File, OpenOptions};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
+use std::time::{Duration, SystemTime};
+
+use jiff::Timestamp;
 
 /// Writes `bytes` beside `path`, makes them durable, then takes the name over.
 ///
@@ -77,4 +80,10 @@ pub(crate) fn private(path: &Path) -> io::Result<File> {
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     options.open(path)
+}
+
+/// How long ago something was written; `None` if nobody can say.
+pub(crate) fn age(entry: &std::fs::DirEntry, now: Timestamp) -> Option<Duration> {
+    let written = entry.metadata().and_then(|data| data.modified()).ok()?;
+    SystemTime::from(now).duration_since(written).ok()
 }

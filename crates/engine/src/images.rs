@@ -52,6 +52,19 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), ApiError> {
     }
 }
 
+/// Moves a file that is whole to its place.
+///
+/// # Errors
+/// What the disk says.
+pub(crate) fn put(from: &Path, to: &Path) -> std::io::Result<()> {
+    let shelf = to.parent().unwrap_or(to);
+    std::fs::create_dir_all(shelf)?;
+    std::fs::rename(from, to)?;
+    #[cfg(unix)]
+    std::fs::File::open(shelf)?.sync_all()?;
+    Ok(())
+}
+
 /// Reads a stored image; `None` if it is gone or no longer what its name says.
 ///
 /// # Errors

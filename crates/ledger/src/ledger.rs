@@ -195,7 +195,7 @@ impl Ledger {
     /// # Errors
     /// [`Fault`]. After [`Fault::Unavailable`] nobody knows what was done: the same push again finds out.
     pub async fn push(&self, organisation: OrganisationId, actor: PersonId, push: Push) -> Result<PushReply, Fault> {
-        self.of_member(organisation, actor, push, Origin::Member).await
+        self.submit(organisation, actor, push, Origin::Member).await
     }
 
     /// As [`Ledger::push`], of somebody who has a second factor and has not proved it lately: what takes that is refused.
@@ -208,21 +208,7 @@ impl Ledger {
         actor: PersonId,
         push: Push,
     ) -> Result<PushReply, Fault> {
-        self.of_member(organisation, actor, push, Origin::Unproved).await
-    }
-
-    async fn of_member(
-        &self,
-        organisation: OrganisationId,
-        actor: PersonId,
-        push: Push,
-        origin: Origin,
-    ) -> Result<PushReply, Fault> {
-        // the ledger's own number: the mutation of the founding is not anybody's
-        if push.client == organisation.uuid() {
-            return Err(Fault::ForkDetected { n: 1 });
-        }
-        self.submit(organisation, actor, push, origin).await
+        self.submit(organisation, actor, push, Origin::Unproved).await
     }
 
     async fn submit(
@@ -233,6 +219,10 @@ impl Ledger {
         origin: Origin,
     ) -> Result<PushReply, Fault> {
         let Push { client, epoch, base, mutations } = push;
+        // the ledger's own number: the mutation of the founding is not anybody's
+        if matches!(origin, Origin::Member | Origin::Unproved) && client == organisation.uuid() {
+            return Err(Fault::ForkDetected { n: 1 });
+        }
         let bodies = mutations.iter().map(|envelope| envelope.body.get().len());
         let place = self.0.0.admission.admit(organisation, actor, bodies, &self.0.limits())?;
         let (mutations, newer) = opened(mutations)?;

@@ -10,7 +10,7 @@ use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::database::Migration;
+use crate::database::{Migration, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path2, Path3};
 use crate::organisations::refused;
@@ -19,12 +19,7 @@ use crate::router::Row;
 use crate::{on, witness};
 
 /// The steps of what is entrusted.
-pub const MIGRATIONS: &[Migration] = &[Migration {
-    version: 5_001,
-    name: "entrusted",
-    sqlite: include_str!("../migrations/sqlite/5001_entrusted.sql"),
-    postgres: include_str!("../migrations/postgres/5001_entrusted.sql"),
-}];
+pub const MIGRATIONS: &[Migration] = &[migration!(5_001, "entrusted")];
 
 /// Characters of a sealed sign-in: tokens and a key, in base64.
 const SEALED_MAX: usize = 32 * 1024;

@@ -23,7 +23,7 @@ use crate::clock::Clock;
 use crate::config::Config;
 use crate::database::{Database, DatabaseError, Migration, OWN_MIGRATIONS};
 use crate::keys::{self, KeyError, Keys};
-use crate::router;
+use crate::router::{self, Row};
 use crate::serve::{Bounds, Listener};
 use crate::start::{self, FolderLock};
 use crate::{entrusted, factor, guests, housekeeping, mail, media, organisations, witness};
@@ -90,13 +90,7 @@ impl Server {
         };
         let proxies = config.proxies.clone();
         let app = App::new(config, database, ledger, keys, clock)?;
-        let mut rows = router::rows();
-        rows.extend(organisations::rows());
-        rows.extend(media::rows());
-        rows.extend(guests::rows());
-        rows.extend(factor::rows());
-        rows.extend(entrusted::rows());
-        let (router, _) = router::assemble(&app, rows);
+        let (router, _) = router::assemble(&app, rows());
         let listener = Listener { socket, router, tls, proxies, bounds: Bounds::default() };
         let metrics = metrics.map(|socket| {
             let router = Router::new().route("/metrics", get(metrics_text)).with_state(app.clone());
@@ -164,6 +158,13 @@ impl Server {
         self.app.database.close().await;
         tracing::info!("stopped");
     }
+}
+
+/// Every route of the server.
+pub fn rows() -> Vec<Row> {
+    let parts =
+        [router::rows(), organisations::rows(), media::rows(), guests::rows(), factor::rows(), entrusted::rows()];
+    parts.into_iter().flatten().collect()
 }
 
 /// Both databases, brought to this version where that is for the server to do.

@@ -255,6 +255,20 @@ impl Toaster {
         });
     }
 
+    /// Copies a text when it is pressed, and says so.
+    pub fn copies(&self, text: &str) -> Callback<MouseEvent> {
+        let (toaster, text) = (self.clone(), text.to_owned());
+        Callback::from(move |_: MouseEvent| {
+            let (toaster, text) = (toaster.clone(), text.clone());
+            spawn_local(async move {
+                match platform::copy(&text).await {
+                    Ok(()) => toaster.say(toaster.texts.frame.copied),
+                    Err(_) => toaster.complain(toaster.texts.accounts.copy_failed),
+                }
+            });
+        })
+    }
+
     /// Takes all messages away.
     pub fn clear(&self) {
         self.toasts.dispatch(Action::Clear);

@@ -233,14 +233,9 @@ impl StepForm {
         let named = !self.name.trim().is_empty() && self.name.trim().chars().count() <= Chain::NAME_MAX;
         let most = if self.roles.is_empty() { self.people.len() } else { Chain::NAMED_MAX };
         let enough = |people: u32| people >= 2 && people as usize <= most;
-        let words = self.words();
-        let good_words = !words.is_empty()
-            && words.len() <= Chain::WORDS_MAX
-            && words.iter().all(|word| word.chars().count() <= Chain::WORD_MAX);
-        let labels = self.all_labels();
-        let good_labels = !labels.is_empty()
-            && labels.len() <= Chain::NAMED_MAX
-            && labels.iter().all(|label| label.chars().count() <= Draft::LABEL_MAX);
+        let fits = |named: &BTreeSet<String>, count: usize, length: usize| {
+            (1..=count).contains(&named.len()) && named.iter().all(|one| one.chars().count() <= length)
+        };
         let hours = self.within_h.trim();
         let good_hours =
             hours.is_empty() || hours.parse().is_ok_and(|hours: u32| (1..=Chain::WITHIN_MAX_H).contains(&hours));
@@ -251,8 +246,8 @@ impl StepForm {
             (quorum == Quorum::All && !self.roles.is_empty(), Fault::AllWithRoles(at)),
             (matches!(quorum, Quorum::AtLeast(people) if !enough(people)), Fault::AtLeast(at)),
             (self.more_accounts && self.accounts.trim().parse::<u32>().is_err(), Fault::Accounts(at)),
-            (self.mentions && !good_words, Fault::Words(at)),
-            (self.labelled && !good_labels, Fault::Labels(at)),
+            (self.mentions && !fits(&self.words(), Chain::WORDS_MAX, Chain::WORD_MAX), Fault::Words(at)),
+            (self.labelled && !fits(&self.all_labels(), Chain::NAMED_MAX, Draft::LABEL_MAX), Fault::Labels(at)),
             (!good_hours, Fault::Deadline(at)),
         ]
         .into_iter()

@@ -349,7 +349,8 @@ pub(super) fn keeps_labels(set: View<'_>, post: &mut Post) -> Decided<()> {
         Some(Record::Post(old)) if old.sign_off.is_some() && !old.deleted && !stays(old) => old,
         _ => return Ok(()),
     };
-    let asking = with_case(set, old, None, |case| case.asking_labels())?.unwrap_or_default();
+    let Some(organisation) = organisation(set)? else { return Ok(()) };
+    let asking = Case::asking_labels(&organisation.chains, old);
     if asking.is_subset(&post.draft.labels) {
         return Ok(());
     }

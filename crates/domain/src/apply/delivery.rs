@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use super::approvals::{approval, organisation};
-use super::posts::{as_seen, finish, job_ids};
+use super::posts::{as_seen, finish, job_ids, jobs_with};
 use super::{Context, Decided, View};
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonId};
@@ -140,17 +140,8 @@ fn hand_over(context: &Context, set: View<'_>, id: JobId) -> Decided<Job> {
 
 /// Nobody goes on being asked to post what may not go any more. It is handed over again once it may.
 pub(super) fn take_back_handed(set: View<'_>, post: &Post, jobs: &mut Vec<Job>) -> Decided<()> {
-    set.need(job_ids(post).filter(|id| !jobs.iter().any(|job| job.id == *id)).map(Key::Job))?;
-    let mut handed = Vec::new();
-    for id in job_ids(post) {
-        let job = match jobs.iter().find(|job| job.id == id) {
-            Some(job) => job,
-            None => set.job(id)?,
-        };
-        if job.state == JobState::Handed {
-            handed.push(job.clone());
-        }
-    }
+    let handed: Vec<Job> =
+        jobs_with(set, post, jobs)?.into_iter().filter(|job| job.state == JobState::Handed).cloned().collect();
     if handed.is_empty() || approval(set, post)?.lets_go() {
         return Ok(());
     }

@@ -3,7 +3,7 @@
 use super::posts::{cancel_open, finish, job_ids, jobs_of, touched};
 use super::{Context, Decided, View, bounded_count};
 use crate::id::PostId;
-use crate::job::JobState;
+use crate::job::Job;
 use crate::mutation::ImportedPost;
 use crate::post::{Post, PostStatus};
 use crate::record::{Key, WriteSet};
@@ -33,9 +33,7 @@ pub(super) fn delete(context: &Context, set: View<'_>, posts: &[&Post]) -> Decid
 pub(super) fn is_out(set: View<'_>, post: &Post) -> Decided<bool> {
     Ok(match post.status {
         PostStatus::Publishing | PostStatus::Published | PostStatus::Unsure => true,
-        status if status.is_in_review() => jobs_of(set, post)?
-            .iter()
-            .any(|job| job.state == JobState::Published || (job.state == JobState::Skipped && job.remote().is_some())),
+        status if status.is_in_review() => jobs_of(set, post)?.into_iter().any(Job::is_out),
         _ => false,
     })
 }

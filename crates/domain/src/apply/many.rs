@@ -317,13 +317,15 @@ fn put_back(context: &Context, set: View<'_>, old: &Post, stood: &Stood, keys: P
         }
         Stood::Said { draft, made } => {
             bounds(draft)?;
-            let back = merged(context, old, draft, made)?;
+            let mut back = merged(context, old, draft, made)?;
             if back.draft == old.draft {
                 return Ok(WriteSet::new());
             }
             // alone nobody else has to read what comes of it
-            let merge = if context.authority == Authority::Solo { old.merge.clone() } else { back.merge.clone() };
-            written(set, old, Post { merge, ..back })
+            if context.authority == Authority::Solo {
+                back.merge.clone_from(&old.merge);
+            }
+            written(set, old, back)
         }
     }
 }

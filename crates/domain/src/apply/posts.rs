@@ -476,8 +476,15 @@ pub(super) fn unschedule(context: &Context, set: View<'_>, old: &Post) -> Decide
 }
 
 pub(super) fn jobs_of<'a>(set: View<'a>, post: &Post) -> Decided<Vec<&'a Job>> {
-    set.need(job_ids(post).map(Key::Job))?;
-    job_ids(post).map(|id| set.job(id)).collect()
+    jobs_with(set, post, &[])
+}
+
+/// The same; `changed` lie over what is stored.
+pub(super) fn jobs_with<'a>(set: View<'a>, post: &Post, changed: &'a [Job]) -> Decided<Vec<&'a Job>> {
+    let ids: Vec<JobId> = job_ids(post).collect();
+    let known = |id: JobId| changed.iter().find(|job| job.id == id);
+    set.need(ids.iter().copied().filter(|id| known(*id).is_none()).map(Key::Job))?;
+    ids.into_iter().map(|id| known(id).map_or_else(|| set.job(id), Ok)).collect()
 }
 
 pub(super) fn cancel_open(set: View<'_>, post: &Post, now: Timestamp) -> Decided<Vec<Job>> {
@@ -510,19 +517,10 @@ pub(super) fn finish(set: View<'_>, mut post: Post, mut jobs: Vec<Job>) -> Decid
 
 /// The post's one word, from its jobs, and whether any is held back; `changed` lie over what is stored.
 fn status(set: View<'_>, post: &Post, changed: &[Job]) -> Decided<(PostStatus, bool)> {
-    let ids: Vec<JobId> = job_ids(post).collect();
-    let stored = ids.iter().filter(|id| !changed.iter().any(|job| job.id == **id));
-    set.need(stored.map(|id| Key::Job(*id)))?;
     let mut states = BTreeSet::new();
     let mut going_out = false;
-    for id in &ids {
-        let job = match changed.iter().find(|job| job.id == *id) {
-            Some(job) => job,
-            None => set.job(*id)?,
-        };
-        // what is out of a thread that was not brought to its end is out
-        let left_out = job.state == JobState::Skipped && job.remote().is_some();
-        states.insert(if left_out { JobState::Published } else { job.state });
+    for job in jobs_with(set, post, changed)? {
+        states.insert(if job.is_out() { JobState::Published } else { job.state });
         going_out |= job.state.is_open() && job.begun();
     }
     let word = match word(&states, going_out) {

@@ -191,12 +191,14 @@ impl Condition {
         match self {
             Self::HasLink => contents(draft).any(has_link),
             Self::MoreAccountsThan(accounts) => draft.targets.len() > *accounts as usize,
-            Self::Mentions(words) => contents(draft).any(|content| {
-                texts(content).any(|text| {
+            Self::Mentions(words) => {
+                let words: Vec<String> = words.iter().map(|word| folded(word)).collect();
+                let mentions = |text: &str| {
                     let forms = [folded(text), as_read(text)];
-                    words.iter().map(|word| folded(word)).any(|word| forms.iter().any(|text| stands_in(text, &word)))
-                })
-            }),
+                    words.iter().any(|word| forms.iter().any(|text| stands_in(text, word)))
+                };
+                contents(draft).flat_map(texts).any(mentions)
+            }
             Self::Labelled(labels) => has_label(draft, labels),
         }
     }

@@ -128,9 +128,9 @@ impl<'a> Case<'a> {
     }
 
     /// The labels of the post that a chain asks for, whether it covers the post now or once its accounts are others.
-    pub fn asking_labels(&self) -> BTreeSet<String> {
-        let asked = |label: &&String| self.chains.iter().any(|chain| chain.text.asks_for_label(label));
-        self.post.draft.labels.iter().filter(asked).cloned().collect()
+    pub fn asking_labels(chains: &[Chain], post: &Post) -> BTreeSet<String> {
+        let asked = |label: &&String| chains.iter().any(|chain| chain.text.asks_for_label(label));
+        post.draft.labels.iter().filter(asked).cloned().collect()
     }
 
     pub fn standing(&self) -> Standing {

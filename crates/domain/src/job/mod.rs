@@ -336,6 +336,11 @@ impl Job {
         self.parts.first()?.remote.as_ref()
     }
 
+    /// It is published, or what is out of a thread that was not brought to its end.
+    pub fn is_out(&self) -> bool {
+        self.state == JobState::Published || (self.state == JobState::Skipped && self.remote().is_some())
+    }
+
     /// When lateness is counted from: the due time, or the moment a person released it.
     pub fn counts_from(&self) -> Timestamp {
         self.released_at.map_or(self.due_at, |released| released.max(self.due_at))

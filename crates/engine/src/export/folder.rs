@@ -6,7 +6,7 @@ use contract::ApiError;
 use domain::media::Media;
 use jiff::Timestamp;
 
-use super::{FILES, image_name};
+use super::{FILES, file_name};
 use crate::errors::{internal, storage_io};
 use crate::images;
 use crate::transfers::Transfer;
@@ -66,7 +66,8 @@ impl Folder {
         let (mut taken, mut missing) = (0, 0);
         for media in files {
             transfer.wanted()?;
-            match images::hand_out(from, media.id, media.kind, &self.path(&image_name(media)))? {
+            let to = self.path(&file_name(media.id, media.kind));
+            match images::hand_out(from, media.id, media.kind, &to)? {
                 true => taken += 1,
                 false => missing += 1,
             }

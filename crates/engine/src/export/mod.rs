@@ -19,7 +19,7 @@ use domain::entry::Entry;
 use domain::id::{AccountId, MediaId, PersonaId, PostId, SeriesId};
 use domain::idea::{Board, Idea};
 use domain::job::Job;
-use domain::media::Media;
+use domain::media::{Media, MediaType};
 use domain::people::{Person, Persona};
 use domain::post::Post;
 use domain::queue::Queue;
@@ -44,8 +44,8 @@ struct Gathered {
     jobs: BTreeMap<PostId, Vec<Job>>,
     accounts: BTreeMap<AccountId, Account>,
     personas: BTreeMap<PersonaId, Persona>,
+    /// None at first: which are wanted depends on what is exported.
     media: BTreeMap<MediaId, Media>,
-    /// What the posts are part of.
     series: Vec<Series>,
     queues: Vec<Queue>,
     snippets: Vec<Snippet>,
@@ -91,17 +91,12 @@ impl Gathered {
                 break;
             }
         }
-        let used: BTreeSet<MediaId> = posts.iter().flat_map(|post| post.draft.images()).collect();
-        let part_of: BTreeSet<SeriesId> = posts.iter().filter_map(|post| Some(post.place.as_ref()?.series)).collect();
-        let mut series = store.all_series().await.map_err(|error| storage(&error))?;
-        series.retain(|series| part_of.contains(&series.id));
         let exported: BTreeSet<PostId> = posts.iter().map(|post| post.id).collect();
         let mut comments = store.comments().await.map_err(|error| storage(&error))?;
         comments.retain(|comment| exported.contains(&comment.post));
         let personas = store.personas().await.map_err(|error| storage(&error))?;
-        let media = store.all_media().await.map_err(|error| storage(&error))?;
         Ok(Self {
-            series,
+            series: store.all_series().await.map_err(|error| storage(&error))?,
             comments,
             entries: store.entries().await.map_err(|error| storage(&error))?,
             queues: store.queues().await.map_err(|error| storage(&error))?,
@@ -110,9 +105,14 @@ impl Gathered {
             jobs,
             accounts: engine.accounts().await?,
             personas: personas.into_iter().map(|persona| (persona.id, persona)).collect(),
-            media: by_id(media.into_iter().filter(|media| used.contains(&media.id))),
+            media: BTreeMap::new(),
             rest: None,
         })
+    }
+
+    /// The files that the posts show.
+    fn shown(&self) -> BTreeSet<MediaId> {
+        self.posts.iter().flat_map(|post| post.draft.images()).collect()
     }
 
     fn persona(&self, post: &Post) -> &str {
@@ -128,12 +128,13 @@ impl Gathered {
     }
 
     fn document(&self, now: jiff::Timestamp) -> Result<Vec<u8>, ApiError> {
+        let media = self.media.values().map(|media| Listed { media, file: file_name(media.id, media.kind) });
         let mut document = json!({
             "format": "sendoff/export/1",
             "exported_at": now,
             "personas": self.personas.values().collect::<Vec<_>>(),
             "accounts": self.accounts.values().collect::<Vec<_>>(),
-            "media": self.media.values().map(|media| Listed { media, file: image_name(media) }).collect::<Vec<_>>(),
+            "media": media.collect::<Vec<_>>(),
             "posts": self.posts,
             "series": self.series,
             "queues": self.queues,
@@ -161,7 +162,6 @@ fn by_id(media: impl Iterator<Item = Media>) -> BTreeMap<MediaId, Media> {
 pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transfer>) -> Result<Exported, ApiError> {
     let store = &engine.store;
     let mut gathered = Gathered::of(engine, &PostFilter::default(), transfer).await?;
-    gathered.series = store.all_series().await.map_err(|error| storage(&error))?;
     gathered.rest = Some(Rest {
         people: store.people().await.map_err(|error| storage(&error))?,
         ideas: store.ideas().await.map_err(|error| storage(&error))?,
@@ -169,8 +169,9 @@ pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transf
     });
     let now = engine.now();
     let folder = Folder::begin(documents, "sendoff-export", now).await?;
-    let shown_before = versions::write(engine, &gathered.posts, &folder.path("versions.jsonl"), transfer).await?;
-    let used: BTreeSet<MediaId> = gathered.media.keys().copied().chain(shown_before).collect();
+    let mut used = gathered.shown();
+    used.extend(versions::write(engine, &gathered.posts, &folder.path("versions.jsonl"), transfer).await?);
+    // after the versions: they may show a file that came while they were written
     let media = store.all_media().await.map_err(|error| storage(&error))?;
     gathered.media = by_id(media.into_iter().filter(|media| !media.deleted || used.contains(&media.id)));
     let (from, transfer, posts) = (engine.folder.clone(), Arc::clone(transfer), gathered.posts.len() as u64);
@@ -191,9 +192,14 @@ pub(crate) async fn posts(
     transfer: &Arc<Transfer>,
 ) -> Result<ExportedPosts, ApiError> {
     let mut gathered = Gathered::of(engine, filter, transfer).await?;
+    let part_of: BTreeSet<SeriesId> =
+        gathered.posts.iter().filter_map(|post| Some(post.place.as_ref()?.series)).collect();
+    gathered.series.retain(|series| part_of.contains(&series.id));
     if format == ExportFormat::Calendar {
         gathered.posts.retain(|post| post.schedule.is_some());
-        gathered.media.clear();
+    } else {
+        let (used, media) = (gathered.shown(), engine.store.all_media().await.map_err(|error| storage(&error))?);
+        gathered.media = by_id(media.into_iter().filter(|media| used.contains(&media.id)));
     }
     let now = engine.now();
     let zone = engine.zone();
@@ -218,6 +224,6 @@ pub(crate) async fn posts(
 pub(crate) const FILES: &str = "images";
 
 /// What a file is called beside the posts that show it.
-fn image_name(media: &Media) -> String {
-    format!("{FILES}/{}.{}", media.id, media.kind.extension())
+pub(crate) fn file_name(id: MediaId, kind: MediaType) -> String {
+    format!("{FILES}/{id}.{}", kind.extension())
 }

@@ -6,7 +6,7 @@ use contract::ApiError;
 use domain::post::{Content, Image, Part, Post};
 use jiff::tz::TimeZone;
 
-use super::{Gathered, image_name};
+use super::{Gathered, file_name};
 use crate::errors::internal;
 
 /// Between the descriptions of several images: they may have lines.
@@ -93,7 +93,10 @@ fn row(gathered: &Gathered, post: &Post, tz: &TimeZone, parts: usize) -> Vec<Str
 
 /// What a part says, and its images with what they show.
 fn cells(gathered: &Gathered, part: &Part) -> [String; 3] {
-    let known = |image: &Image| Some((image_name(gathered.media.get(&image.media)?), image.alt.clone()));
+    let known = |image: &Image| {
+        let media = gathered.media.get(&image.media)?;
+        Some((file_name(media.id, media.kind), image.alt.clone()))
+    };
     let (names, alts): (Vec<String>, Vec<String>) = part.images.iter().filter_map(known).unzip();
     let alts = if alts.iter().all(String::is_empty) { String::new() } else { alts.join(ALTS) };
     [part.text.clone(), names.join(", "), alts]

@@ -93,13 +93,13 @@ impl Handle<QueuePosts> for Call {
         let [.., days] = LOOK_DAYS;
         let mut free = self.free(&queues, plus(now, LEAD_S), plus(now, days * DAY_S)).await?;
         let (mut times, mut left) = (BTreeMap::new(), Vec::new());
+        let known = self.engine.store.posts(&posts).await.map_err(|error| storage(&error))?;
         for id in posts {
-            let known = self.engine.store.record(Key::Post(id)).await.map_err(|error| storage(&error))?;
-            let Some(Record::Post(post)) = known else { continue };
+            let Some(post) = known.get(&id) else { continue };
             if post.deleted || post.schedule.is_some() || times.contains_key(&id) {
                 continue;
             }
-            let accounts = accounts(&post);
+            let accounts = accounts(post);
             let takes = |queue: &&Queue| queue.takes(post.draft.persona, &accounts);
             let taking: BTreeSet<QueueId> = queues.iter().filter(takes).map(|queue| queue.id).collect();
             let why = match free.iter().find(|slot| taking.contains(&slot.queue)).cloned() {

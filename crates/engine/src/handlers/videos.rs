@@ -43,9 +43,7 @@ impl Call {
             ffmpeg::encode(&program, (&from, &made.0), &media, room, cut, &encode)?;
             let name = named_mp4(&media.name);
             let staged = videos::Staged::made(made.0.clone(), name, Arc::clone(&encode.stop))?;
-            let taken = videos::take(staged, &folder, now)?;
-            videos::look_at(&folder, &taken, Some(&program), &encode.stop);
-            Ok::<_, ApiError>(taken)
+            videos::take_in(staged, &folder, Some(&program), now)
         });
         let made = made.await;
         self.encodes().end(from.id);
@@ -83,12 +81,8 @@ impl Handle<FinishVideo> for Call {
     async fn handle(&self, command: FinishVideo) -> Result<MediaRead, ApiError> {
         let staged = self.staging().finish(command.upload)?;
         let (folder, now) = (self.engine.folder.clone(), self.engine.now());
-        let (ffmpeg, stop) = (ffmpeg::find(&self.engine.ports), Arc::clone(&staged.stop));
-        let taken = tokio::task::spawn_blocking(move || {
-            let media = videos::take(staged, &folder, now)?;
-            videos::look_at(&folder, &media, ffmpeg.as_deref(), &stop);
-            Ok::<_, ApiError>(media)
-        });
+        let ffmpeg = ffmpeg::find(&self.engine.ports);
+        let taken = tokio::task::spawn_blocking(move || videos::take_in(staged, &folder, ffmpeg.as_deref(), now));
         let taken = taken.await;
         self.staging().over(command.upload);
         let media = taken.map_err(|error| internal(&error))??;

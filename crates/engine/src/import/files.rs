@@ -21,7 +21,7 @@ use url::Url;
 
 use super::{StagingFolder, shortened};
 use crate::errors::{internal, storage_io};
-use crate::export::FILES;
+use crate::export::{FILES, file_name};
 use crate::images;
 use crate::ports::Networks;
 use crate::transfers::Transfer;
@@ -118,7 +118,7 @@ impl Source {
         match self {
             Self::Address(url) => shortened(url.as_str()),
             Self::Exported { about: Some(media), .. } => shortened(&media.name),
-            Self::Exported { kind, about: None } => shortened(&format!("{FILES}/{id}.{}", kind.extension())),
+            Self::Exported { kind, about: None } => shortened(&file_name(id, *kind)),
         }
     }
 }
@@ -214,7 +214,7 @@ enum Got {
 
 /// A file of this name in one of the folders that were exported to.
 fn exported(documents: &Path, id: MediaId, kind: MediaType) -> Option<PathBuf> {
-    let name = format!("{FILES}/{id}.{}", kind.extension());
+    let name = file_name(id, kind);
     let folders = std::fs::read_dir(documents).ok()?.flatten().take(FOLDERS_MAX);
     folders.map(|folder| folder.path().join(&name)).find(|path| path.is_file())
 }
@@ -244,11 +244,8 @@ fn take(
         },
     };
     written.map_err(|error| storage_io(&error))?;
-    let stop = Arc::default();
-    let staged = Staged::made(made.0.clone(), name.to_owned(), Arc::clone(&stop))?;
-    let media = videos::take(staged, profile, now)?;
-    videos::look_at(profile, &media, ffmpeg, &stop);
-    Ok(media)
+    let staged = Staged::made(made.0.clone(), name.to_owned(), Arc::default())?;
+    videos::take_in(staged, profile, ffmpeg, now)
 }
 
 fn image(profile: &Path, name: &str, bytes: &[u8], now: Timestamp) -> Result<Media, ApiError> {

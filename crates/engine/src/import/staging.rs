@@ -1,7 +1,7 @@
 //! Where the files of an import lie until it is written.
 
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use contract::ApiError;
 use contract::posts::ImageSize;
@@ -10,7 +10,7 @@ use jiff::Timestamp;
 use uuid::Uuid;
 
 use crate::errors::storage_io;
-use crate::images;
+use crate::{files, images};
 
 /// No import takes this long: what is older was left behind by a process that ended.
 const ABANDONED_AFTER: Duration = Duration::from_secs(24 * 60 * 60);
@@ -29,9 +29,7 @@ impl StagingFolder {
     pub fn new(profile: &Path, import: Uuid, now: Timestamp) -> Self {
         let all = profile.join("media").join("imports");
         for left in std::fs::read_dir(&all).into_iter().flatten().flatten() {
-            let written = left.metadata().and_then(|data| data.modified()).ok();
-            let age = written.and_then(|written| SystemTime::from(now).duration_since(written).ok());
-            if age.is_some_and(|age| age > ABANDONED_AFTER)
+            if files::age(&left, now).is_some_and(|age| age > ABANDONED_AFTER)
                 && let Err(error) = std::fs::remove_dir_all(left.path())
             {
                 tracing::warn!(%error, "files that an import left behind stay");
@@ -52,18 +50,9 @@ impl StagingFolder {
         for (id, size) in files.iter().flat_map(|id| [ImageSize::Preview, ImageSize::Full].map(|size| (*id, size))) {
             let (from, to) = (images::path(&self.0, id, size), images::path(profile, id, size));
             if from.exists() && !to.exists() {
-                put(&from, &to).map_err(|error| storage_io(&error))?;
+                images::put(&from, &to).map_err(|error| storage_io(&error))?;
             }
         }
         Ok(())
     }
-}
-
-fn put(from: &Path, to: &Path) -> std::io::Result<()> {
-    let shelf = to.parent().unwrap_or(to);
-    std::fs::create_dir_all(shelf)?;
-    std::fs::rename(from, to)?;
-    #[cfg(unix)]
-    std::fs::File::open(shelf)?.sync_all()?;
-    Ok(())
 }

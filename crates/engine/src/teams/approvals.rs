@@ -105,12 +105,16 @@ impl Told {
                 // whoever can agree to it themselves is asked to
                 if is_near && !mine && !is_stuck && request.approval == Approval::Waiting {
                     worries.insert((post.id, Worry::Late));
-                    near.extend((!self.worries.contains(&(post.id, Worry::Late))).then_some(post));
+                    if !self.worries.contains(&(post.id, Worry::Late)) {
+                        near.push(post);
+                    }
                 }
             }
             if *is_stuck {
                 worries.insert((post.id, Worry::Stuck));
-                stuck.extend((!self.worries.contains(&(post.id, Worry::Stuck))).then_some(post));
+                if !self.worries.contains(&(post.id, Worry::Stuck)) {
+                    stuck.push(post);
+                }
             }
             if request.approval.lets_go() {
                 // a deadline, or an absence, ended by itself

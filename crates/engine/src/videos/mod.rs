@@ -15,6 +15,7 @@ mod tests;
 
 use std::fs::File;
 use std::path::Path;
+use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use contract::posts::ImageSize;
@@ -57,11 +58,7 @@ pub(crate) fn take(mut staged: Staged, folder: &Path, now: Timestamp) -> Result<
     let to = images::path(folder, id, ImageSize::Full);
     // the name is the hash: what is there already is the same
     if !to.exists() {
-        let shelf = to.parent().unwrap_or(folder);
-        let moved = std::fs::create_dir_all(shelf).and_then(|()| std::fs::rename(path, &to));
-        moved.map_err(|error| storage_io(&error))?;
-        #[cfg(unix)]
-        File::open(shelf).and_then(|shelf| shelf.sync_all()).map_err(|error| storage_io(&error))?;
+        images::put(path, &to).map_err(|error| storage_io(&error))?;
     }
     Ok(Media {
         id,
@@ -82,8 +79,19 @@ pub(crate) fn take(mut staged: Staged, folder: &Path, now: Timestamp) -> Result<
     })
 }
 
+/// As [`take`], with a still to look at. `ffmpeg` makes it, if it is there.
+///
+/// # Errors
+/// As [`take`].
+pub(crate) fn take_in(staged: Staged, folder: &Path, ffmpeg: Option<&Path>, now: Timestamp) -> Result<Media, ApiError> {
+    let stop = Arc::clone(&staged.stop);
+    let media = take(staged, folder, now)?;
+    look_at(folder, &media, ffmpeg, &stop);
+    Ok(media)
+}
+
 /// Keeps a still of a stored video, if there is a program that makes one. Without it the window draws a card.
-pub(crate) fn look_at(folder: &Path, media: &Media, ffmpeg: Option<&Path>, stop: &AtomicBool) {
+fn look_at(folder: &Path, media: &Media, ffmpeg: Option<&Path>, stop: &AtomicBool) {
     let from = images::path(folder, media.id, ImageSize::Full);
     if images::path(folder, media.id, ImageSize::Preview).exists() {
         return;

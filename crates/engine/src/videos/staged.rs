@@ -7,7 +7,7 @@ use std::io::{Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
@@ -163,11 +163,7 @@ pub(crate) fn clear(profile: &Path, now: Timestamp) {
     let Ok(left) = std::fs::read_dir(folder(profile)) else { return };
     for entry in left.flatten() {
         let path = entry.path();
-        let is_fresh = || {
-            let written = entry.metadata().and_then(|data| data.modified()).ok();
-            let age = written.and_then(|written| SystemTime::from(now).duration_since(written).ok());
-            age.is_none_or(|age| age < ABANDONED_AFTER)
-        };
+        let is_fresh = || crate::files::age(&entry, now).is_none_or(|age| age < ABANDONED_AFTER);
         if path.extension().is_some_and(|ending| ending == MADE) && is_fresh() {
             continue;
         }

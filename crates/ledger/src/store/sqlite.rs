@@ -100,11 +100,6 @@ impl SqliteStore {
         Self { together: Together::new(writer.clone()), writer, readers }
     }
 
-    pub async fn close(&self) {
-        self.readers.close().await;
-        self.writer.close().await;
-    }
-
     async fn begin(mut within: Within, id: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let found = sqlx::query(HEAD).bind(id.uuid()).fetch_optional(within.connection()).await?;
         let row = found.ok_or(StoreError::Unknown)?;

@@ -135,6 +135,33 @@ macro_rules! columns {
     };
 }
 
+/// A step from its two files, which are named like it: `migration!(3_001, "guests")`.
+macro_rules! migration {
+    ($version:literal, $name:literal) => {
+        $crate::database::Migration {
+            version: $version,
+            name: $name,
+            sqlite: include_str!(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/migrations/sqlite/",
+                $version,
+                "_",
+                $name,
+                ".sql"
+            )),
+            postgres: include_str!(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/migrations/postgres/",
+                $version,
+                "_",
+                $name,
+                ".sql"
+            )),
+        }
+    };
+}
+pub(crate) use migration;
+
 impl Tx {
     /// # Errors
     /// Nothing is certain then: the commit may have happened.
@@ -266,8 +293,7 @@ pub(crate) async fn to_read(file: &Path) -> Result<SqlitePool, DatabaseError> {
         return Err(DatabaseError::NoFile(file.display().to_string()));
     }
     let options = SqliteConnectOptions::new().filename(file).read_only(true).busy_timeout(PATIENCE);
-    let pool = SqlitePoolOptions::new().max_connections(READERS).acquire_timeout(PATIENCE);
-    Ok(pool.connect_with(options.disable_statement_logging()).await?)
+    Ok(pool(READERS).connect_with(options.disable_statement_logging()).await?)
 }
 
 #[cfg(test)]

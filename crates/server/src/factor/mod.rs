@@ -21,7 +21,7 @@ use utoipa_axum::routes;
 use zeroize::Zeroizing;
 
 use crate::app::App;
-use crate::database::{Migration, Tx};
+use crate::database::{Migration, Tx, migration};
 use crate::error::Error;
 use crate::mail::{Letter, outbox};
 use crate::people::events::{self, Event};
@@ -32,30 +32,10 @@ use crate::{on, random, typed};
 
 /// The steps of second factors.
 pub const MIGRATIONS: &[Migration] = &[
-    Migration {
-        version: 4_001,
-        name: "second_factor",
-        sqlite: include_str!("../../migrations/sqlite/4001_second_factor.sql"),
-        postgres: include_str!("../../migrations/postgres/4001_second_factor.sql"),
-    },
-    Migration {
-        version: 4_002,
-        name: "passkeys",
-        sqlite: include_str!("../../migrations/sqlite/4002_passkeys.sql"),
-        postgres: include_str!("../../migrations/postgres/4002_passkeys.sql"),
-    },
-    Migration {
-        version: 4_003,
-        name: "step_up",
-        sqlite: include_str!("../../migrations/sqlite/4003_step_up.sql"),
-        postgres: include_str!("../../migrations/postgres/4003_step_up.sql"),
-    },
-    Migration {
-        version: 4_004,
-        name: "wrong_codes",
-        sqlite: include_str!("../../migrations/sqlite/4004_wrong_codes.sql"),
-        postgres: include_str!("../../migrations/postgres/4004_wrong_codes.sql"),
-    },
+    migration!(4_001, "second_factor"),
+    migration!(4_002, "passkeys"),
+    migration!(4_003, "step_up"),
+    migration!(4_004, "wrong_codes"),
 ];
 
 /// 160 bits, as RFC 4226 recommends.

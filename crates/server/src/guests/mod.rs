@@ -20,7 +20,7 @@ use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::database::{Migration, Tx};
+use crate::database::{Migration, Tx, migration};
 use crate::error::{Error, one_line};
 use crate::mail::{Letter, outbox};
 use crate::organisations::refused;
@@ -30,20 +30,7 @@ use crate::router::Row;
 use crate::{id, on, witness};
 
 /// The steps of guests.
-pub const MIGRATIONS: &[Migration] = &[
-    Migration {
-        version: 3_001,
-        name: "guests",
-        sqlite: include_str!("../../migrations/sqlite/3001_guests.sql"),
-        postgres: include_str!("../../migrations/postgres/3001_guests.sql"),
-    },
-    Migration {
-        version: 3_002,
-        name: "reminders",
-        sqlite: include_str!("../../migrations/sqlite/3002_reminders.sql"),
-        postgres: include_str!("../../migrations/postgres/3002_reminders.sql"),
-    },
-];
+pub const MIGRATIONS: &[Migration] = &[migration!(3_001, "guests"), migration!(3_002, "reminders")];
 
 /// Two weeks.
 const LINK_MS: i64 = 14 * 24 * 60 * 60 * 1000;

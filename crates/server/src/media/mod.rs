@@ -17,7 +17,7 @@ use utoipa_axum::routes;
 use wire::Digest;
 
 use crate::app::App;
-use crate::database::Migration;
+use crate::database::{Migration, migration};
 use crate::error::{Code, Error};
 use crate::organisations;
 use crate::policy::{Policy, Signed};
@@ -28,20 +28,7 @@ pub(crate) use read::give;
 pub(crate) use upload::{Uploads, purge};
 
 /// The steps of media.
-pub const MIGRATIONS: &[Migration] = &[
-    Migration {
-        version: 2_001,
-        name: "media",
-        sqlite: include_str!("../../migrations/sqlite/2001_media.sql"),
-        postgres: include_str!("../../migrations/postgres/2001_media.sql"),
-    },
-    Migration {
-        version: 6_001,
-        name: "part_size",
-        sqlite: include_str!("../../migrations/sqlite/6001_part_size.sql"),
-        postgres: include_str!("../../migrations/postgres/6001_part_size.sql"),
-    },
-];
+pub const MIGRATIONS: &[Migration] = &[migration!(2_001, "media"), migration!(6_001, "part_size")];
 
 /// A part and nothing around it.
 const PART_MAX: usize = wire::media::PART_BYTES as usize;

@@ -10,6 +10,7 @@ use domain::post::{Content, Draft, Target};
 use jiff::Timestamp;
 use reqwest::Method;
 use serde_json::{Value, json};
+use server::clock::Clock as _;
 use std::time::Duration;
 
 use crate::both;
@@ -126,6 +127,20 @@ async fn status(stage: &Stage, who: &Desktop) -> String {
     let (_, pulled) = pull(stage, who, 1, None).await;
     let post = pulled["rows"].as_array().unwrap().iter().find(|row| row["key"]["kind"] == "post").cloned().unwrap();
     post["d"]["value"]["status"].as_str().unwrap().to_owned()
+}
+
+/// Lets time pass, until the server has looked since then whom to ask and whom to remind, and its mails are out.
+async fn pass(stage: &Stage, time: Duration) {
+    // where there are deadlines it looks every ten minutes, and the second look begins when all of the first round is done
+    for time in [time, Duration::from_secs(10 * 60)] {
+        let then = stage.clock.millis() + i64::try_from(time.as_millis()).unwrap();
+        stage.clock.advance(time);
+        until("it was looked whom to ask", async || {
+            (stage.count("SELECT coalesce(max(at), 0) FROM guest_look").await >= then).then_some(())
+        })
+        .await;
+    }
+    until("all mails are out", async || (stage.count("SELECT count(*) FROM mail").await == 0).then_some(())).await;
 }
 
 both!(a_client_is_asked_by_mail_and_what_they_say_counts, |store| {
@@ -299,8 +314,7 @@ both!(a_client_is_asked_once_others_have_let_their_time_pass, |store| {
     let edit = Mutation::EditChain { chain: ChainId::new(id(50)), read: 1, text };
     let (_, reply) = push(&stage, &ada, 1, 5, &[edit]).await;
     assert_eq!(reply["results"][0]["s"], "applied", "{reply}");
-    stage.clock.advance(Duration::from_secs(3600));
-    tokio::time::sleep(Duration::from_millis(500)).await;
+    pass(&stage, Duration::from_secs(3600)).await;
     assert!(Mailbox::new().all(&deputy).is_empty(), "there is time left");
     stage.clock.advance(Duration::from_secs(3700));
     link(&deputy, &[]).await;
@@ -327,8 +341,7 @@ both!(a_client_who_does_not_answer_is_reminded_once, |store| {
     let (_, reply) = push(&stage, &ada, 1, 5, &changes).await;
     assert!(reply["results"].as_array().unwrap().iter().all(|one| one["s"] == "applied"), "{reply}");
     let second = link(&client, std::slice::from_ref(&first)).await;
-    stage.clock.advance(Duration::from_secs(35 * 3600));
-    tokio::time::sleep(Duration::from_millis(500)).await;
+    pass(&stage, Duration::from_secs(35 * 3600)).await;
     assert_eq!(Mailbox::new().all(&client).len(), 2, "there is time left");
     stage.clock.advance(Duration::from_secs(2 * 3600));
     let third = link(&client, &[first, second.clone()]).await;
@@ -337,8 +350,7 @@ both!(a_client_who_does_not_answer_is_reminded_once, |store| {
     prove(&mut browser, &third, &client).await;
     assert!(browser.get(&third).await.says("Your word is needed until"));
     let mails = Mailbox::new().all(&client).len();
-    stage.clock.advance(Duration::from_secs(10 * 3600));
-    tokio::time::sleep(Duration::from_millis(500)).await;
+    pass(&stage, Duration::from_secs(10 * 3600)).await;
     assert_eq!(Mailbox::new().all(&client).len(), mails, "once");
 });
 

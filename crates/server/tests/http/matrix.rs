@@ -8,17 +8,11 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use server::policy::Policy;
 use server::router::Row;
-use server::{entrusted, factor, guests, media, organisations, router};
+use server::server::rows;
 
 use crate::both;
 use crate::organisations::{ORG, accept, code, draft, found, id, invite, push};
 use crate::stage::{Desktop, Device, PASSWORD, Stage, Store, address};
-
-fn rows() -> Vec<Row> {
-    let parts =
-        [router::rows(), organisations::rows(), media::rows(), guests::rows(), factor::rows(), entrusted::rows()];
-    parts.into_iter().flatten().collect()
-}
 
 fn concrete(path: &str) -> String {
     path.replace("{device}", "0199aaaa-bbbb-7ccc-8ddd-eeeeffff0000")

@@ -332,7 +332,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn waiting_posts(&self) -> Result<Vec<PostId>, StoreError> {
-        let counted = WAITING.into_iter().chain([PostStatus::YourTurn, PostStatus::Publishing]);
+        let counted = PostStatus::AHEAD.into_iter().chain([PostStatus::YourTurn, PostStatus::Publishing]);
         let ids: Vec<String> = row::Entity::find()
             .select_only()
             .column(row::Column::Id)
@@ -388,12 +388,8 @@ impl Store {
     }
 }
 
-/// What is planned and has not begun to go out.
-const WAITING: [PostStatus; 5] =
-    [PostStatus::Scheduled, PostStatus::Held, PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
-
 fn waiting_in(series: SeriesId) -> Select<row::Entity> {
-    let waiting = WAITING.map(PostStatus::wire);
+    let waiting = PostStatus::AHEAD.map(PostStatus::wire);
     row::Entity::find()
         .select_only()
         .columns([row::Column::Id, row::Column::DueAt])

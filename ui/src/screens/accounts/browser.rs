@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::connect::minutes_left;
 use crate::components::{Button, Icon, Look};
 use crate::frame::context::use_frame;
-use crate::platform;
 
 #[derive(Properties, PartialEq)]
 pub struct BrowserProps {
@@ -32,18 +31,6 @@ pub fn Browser(props: &BrowserProps) -> Html {
         let (toaster, url) = (toaster.clone(), props.flow.url.clone());
         Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenLink { url: url.clone() }))
     };
-    let copy = {
-        let (toaster, url) = (toaster, props.flow.url.clone());
-        Callback::from(move |_: MouseEvent| {
-            let (toaster, url) = (toaster.clone(), url.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                match platform::copy(&url).await {
-                    Ok(()) => toaster.say(texts.frame.copied),
-                    Err(_) => toaster.complain(t.copy_failed),
-                }
-            });
-        })
-    };
     let other = match props.come_back {
         Some(ComeBack::Loopback) => ComeBack::DeepLink,
         _ => ComeBack::Loopback,
@@ -58,7 +45,7 @@ pub fn Browser(props: &BrowserProps) -> Html {
                 <p class="sm muted num">{ (t.browser_time)(minutes_left(props.flow.expires_at, clock.now)) }</p>
                 <div class="row wrap">
                     <Button icon={Icon::Link} onclick={reopen}>{ t.browser_again }</Button>
-                    <Button icon={Icon::Copy} onclick={copy}>{ t.browser_copy }</Button>
+                    <Button icon={Icon::Copy} onclick={toaster.copies(&props.flow.url)}>{ t.browser_copy }</Button>
                 </div>
                 if !props.one_way {
                     <details class="own-server">

@@ -10,8 +10,7 @@ use yew::prelude::*;
 
 use crate::backend::call;
 use crate::components::{Button, Icon, Look};
-use crate::frame::context::{Toaster, use_frame};
-use crate::platform;
+use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -39,16 +38,16 @@ pub fn ByHand(props: &Props) -> Html {
         } else {
             (c.copy_as_comment)(index + 1)
         };
-        html! { <Button id={format!("copy-{}-{index}", props.job)} icon={Icon::Copy} onclick={copies(&toaster, &part.text, t)}>{ words }</Button> }
+        html! { <Button id={format!("copy-{}-{index}", props.job)} icon={Icon::Copy} onclick={toaster.copies(&part.text)}>{ words }</Button> }
     };
     let texts = parts.iter().enumerate().filter(|(_, part)| !part.text.trim().is_empty());
     let (texts, comments): (Vec<_>, Vec<_>) = texts.partition(|(index, _)| *index < of_post);
     let comment = Some(props.content.first_comment.trim()).filter(|text| !text.is_empty()).map(|text| {
-        html! { <Button id={format!("copy-{}-comment", props.job)} icon={Icon::Copy} onclick={copies(&toaster, text, t)}>{ c.copy_comment }</Button> }
+        html! { <Button id={format!("copy-{}-comment", props.job)} icon={Icon::Copy} onclick={toaster.copies(text)}>{ c.copy_comment }</Button> }
     });
     let described = parts.iter().flat_map(|part| &part.images).enumerate();
     let alts = described.filter(|(_, image)| !image.alt.trim().is_empty()).map(|(index, image)| {
-        html! { <Button look={Look::Quiet} icon={Icon::Copy} onclick={copies(&toaster, &image.alt, t)}>{ (c.copy_alt)(index + 1) }</Button> }
+        html! { <Button look={Look::Quiet} icon={Icon::Copy} onclick={toaster.copies(&image.alt)}>{ (c.copy_alt)(index + 1) }</Button> }
     });
     let images: usize = parts.iter().map(|part| part.images.len()).sum();
     let save = {
@@ -82,17 +81,4 @@ pub fn ByHand(props: &Props) -> Html {
             <li><Button id={format!("there-now-{}", props.job)} look={Look::Go} icon={Icon::Check} onclick={props.on_there.reform(|_: MouseEvent| ())}>{ c.it_is_there }</Button></li>
         </ol>
     }
-}
-
-fn copies(toaster: &Toaster, text: &str, t: &'static crate::i18n::Texts) -> Callback<MouseEvent> {
-    let (toaster, text) = (toaster.clone(), text.to_owned());
-    Callback::from(move |_: MouseEvent| {
-        let (toaster, text) = (toaster.clone(), text.clone());
-        spawn_local(async move {
-            match platform::copy(&text).await {
-                Ok(()) => toaster.say(t.frame.copied),
-                Err(_) => toaster.complain(t.accounts.copy_failed),
-            }
-        });
-    })
 }

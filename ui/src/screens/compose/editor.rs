@@ -18,7 +18,6 @@ use domain::network::Network;
 use domain::post::{Content, Draft, Merge, PostStatus};
 use domain::schedule::Schedule;
 use gloo_events::EventListener;
-use jiff::Timestamp;
 use yew::prelude::*;
 
 use super::accounts_row::{AccountsRow, Layers};
@@ -117,7 +116,7 @@ pub fn Editor(props: &Props) -> Html {
     let fresh = use_state_eq(|| false);
     let imported = use_state(MediaById::new);
     let commenting = use_state_eq(|| false);
-    let time = use_state_eq(|| None::<Timestamp>);
+    let time = use_state_eq(|| props.schedule.as_ref().map(|schedule| schedule.at));
     let on_time = use_callback(time.setter(), |at, time| time.set(at));
 
     let Seen { draft, status, post, acting, brought, uploads } = (*seen).clone();

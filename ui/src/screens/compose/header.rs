@@ -225,7 +225,7 @@ pub fn Header(props: &Props) -> Html {
         let confirming = confirming.clone();
         Callback::from(move |()| confirming.set(true))
     });
-    let waiting = matches!(props.status, PostStatus::Scheduled | PostStatus::Held) || props.status.is_in_review();
+    let waiting = props.status.is_ahead();
     let queues = use_query(ListQueues {}).data;
     let Belongs { persona, accounts } = &props.belongs;
     let in_a_queue = props.status == PostStatus::Draft

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use contract::BadInput;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, HtmlInputElement, TextDecoder};
@@ -39,7 +40,7 @@ pub fn Choose(props: &Props) -> Html {
         let on_table = props.on_table.clone();
         Callback::from(move |file: File| {
             if file.size() > BYTES_MAX {
-                toaster.complain(t.too_large);
+                toaster.fail(&BadInput::LargeTable.into());
                 return;
             }
             let (on_table, toaster) = (on_table.clone(), toaster.clone());

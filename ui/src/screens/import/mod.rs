@@ -144,9 +144,8 @@ fn Open(props: &OpenProps) -> Html {
                 { match answer {
                     Some(Ok(preview)) => html! {
                         <>
-                            if preview.layout == Layout::Sendoff {
-                                <p class="sm muted">{ (t.layout)(Layout::Sendoff) }</p>
-                            } else {
+                            <p class="sm muted">{ (t.layout)(preview.layout) }</p>
+                            if preview.layout != Layout::Sendoff {
                                 <Meaning preview={preview.clone()} wish={(*wish).clone()} on_wish={on_wish.clone()} />
                             }
                             if preview.files > 0 { <p class="sm muted">{ (t.files)(preview.files) }</p> }
@@ -247,7 +246,6 @@ fn Meaning(props: &MeaningProps) -> Html {
     };
     html! {
         <>
-            <p class="sm muted">{ (t.layout)(props.preview.layout) }</p>
             <Switch id="import-header" label={t.header} on={columns.header} onchange={on_header} />
             <div class="import-columns">
                 { column("import-text", t.text, columns.text, |columns, at| columns.text = at) }

@@ -9,8 +9,7 @@ use yew::prelude::*;
 
 use crate::backend::use_query;
 use crate::components::{Glyph, Icon};
-use crate::frame::context::{Clock, use_frame};
-use crate::i18n::Texts;
+use crate::frame::context::{Clock, use_clock};
 
 /// So many rows of each kind are drawn; more are counted.
 const SHOWN: usize = 100;
@@ -29,15 +28,9 @@ pub struct FailedProps {
 /// Rows that stayed out when all others came in.
 #[component]
 pub fn Failed(props: &FailedProps) -> Html {
-    let (texts, clock, _) = use_frame();
+    let clock = use_clock();
     let accounts = use_accounts();
-    let more = props.rows.len().saturating_sub(SHOWN);
-    html! {
-        <>
-            <ul class="import-rows">{ for props.rows.iter().take(SHOWN).map(|row| line(row, &accounts, &clock, texts)) }</ul>
-            if more > 0 { <p class="sm muted num">{ (texts.import.more)(more) }</p> }
-        </>
-    }
+    list(props.rows.iter(), SHOWN, &accounts, &clock)
 }
 
 #[hook]
@@ -48,36 +41,43 @@ fn use_accounts() -> Vec<Account> {
 
 #[component]
 pub fn Rows(props: &Props) -> Html {
-    let (texts, clock, _) = use_frame();
-    let t = &texts.import;
+    let clock = use_clock();
+    let t = &clock.texts.import;
     let accounts = use_accounts();
     let (good, bad): (Vec<&ImportRow>, Vec<&ImportRow>) =
         props.preview.rows.iter().partition(|row| row.problems.is_empty());
-    let list = |rows: &[&ImportRow], most: usize| {
-        let more = rows.len().saturating_sub(most);
-        html! {
-            <>
-                <ul class="import-rows">{ for rows.iter().take(most).map(|row| line(row, &accounts, &clock, texts)) }</ul>
-                if more > 0 { <p class="sm muted num">{ (t.more)(more) }</p> }
-            </>
-        }
-    };
     html! {
         <div class="stack" aria-live="polite">
             <p><b class="num">{ (t.summary)(good.len(), props.preview.rows.len()) }</b></p>
             if !bad.is_empty() {
-                <section><h3>{ (t.bad)(bad.len()) }</h3>{ list(&bad, SHOWN) }</section>
+                <section><h3>{ (t.bad)(bad.len()) }</h3>{ list(bad.into_iter(), SHOWN, &accounts, &clock) }</section>
             }
             if !good.is_empty() {
-                <section><h3>{ t.good }</h3>{ list(&good, GOOD_SHOWN) }</section>
+                <section><h3>{ t.good }</h3>{ list(good.into_iter(), GOOD_SHOWN, &accounts, &clock) }</section>
             }
         </div>
     }
 }
 
-fn line(row: &ImportRow, accounts: &[Account], clock: &Clock, texts: &'static Texts) -> Html {
-    let t = &texts.import;
-    let when = row.when.as_ref().map_or_else(|| t.draft.to_owned(), |when| texts.time.full(when.local));
+/// The first rows, and how many more there are.
+fn list<'a>(
+    rows: impl ExactSizeIterator<Item = &'a ImportRow>,
+    most: usize,
+    accounts: &[Account],
+    clock: &Clock,
+) -> Html {
+    let more = rows.len().saturating_sub(most);
+    html! {
+        <>
+            <ul class="import-rows">{ for rows.take(most).map(|row| line(row, accounts, clock)) }</ul>
+            if more > 0 { <p class="sm muted num">{ (clock.texts.import.more)(more) }</p> }
+        </>
+    }
+}
+
+fn line(row: &ImportRow, accounts: &[Account], clock: &Clock) -> Html {
+    let t = &clock.texts.import;
+    let when = row.when.as_ref().map_or_else(|| t.draft.to_owned(), |when| clock.texts.time.full(when.local));
     let title = if row.title.is_empty() { t.untitled } else { &row.title };
     html! {
         <li>

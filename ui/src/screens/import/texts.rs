@@ -15,7 +15,6 @@ pub struct Texts {
     pub known: &'static str,
     pub choose: &'static str,
     pub other_file: &'static str,
-    pub too_large: &'static str,
     pub unreadable: &'static str,
     pub layout: fn(Layout) -> String,
     pub header: &'static str,
@@ -84,7 +83,6 @@ pub const EN: Texts = Texts {
     known: "Files for Buffer, Hootsuite and Publer are recognised. Nothing is written before you have seen every row.",
     choose: "Choose a file",
     other_file: "Another file",
-    too_large: "This file is larger than 20 MB. Split it and import the parts.",
     unreadable: "This file cannot be read.",
     layout: |layout| match name(layout) {
         Some(name) => format!("This is a file for {name}. Check what the columns mean."),
@@ -180,7 +178,6 @@ pub const DE: Texts = Texts {
     known: "Dateien für Buffer, Hootsuite und Publer werden erkannt. Nichts wird geschrieben, bevor Sie jede Zeile gesehen haben.",
     choose: "Datei wählen",
     other_file: "Andere Datei",
-    too_large: "Diese Datei ist größer als 20 MB. Teilen Sie sie auf und importieren Sie die Teile.",
     unreadable: "Diese Datei kann nicht gelesen werden.",
     layout: |layout| match name(layout) {
         Some(name) => format!("Das ist eine Datei für {name}. Prüfen Sie, was die Spalten bedeuten."),

@@ -11,7 +11,6 @@ use crate::backend::{call, use_query_if};
 use crate::components::{Button, Confirm, Icon, Look, Section, To};
 use crate::frame::context::use_frame;
 use crate::frame::team::use_team;
-use crate::platform;
 use crate::route::Route;
 
 /// On Today: nothing, unless something was refused in the open organisation.
@@ -126,18 +125,6 @@ fn Card(props: &CardProps) -> Html {
         true => ask(true),
         false => settle.reform(|()| Settle::Discard),
     };
-    let copy = {
-        let (toaster, words) = (toaster, words.clone());
-        Callback::from(move |_: MouseEvent| {
-            let (toaster, words) = (toaster.clone(), words.clone());
-            spawn_local(async move {
-                match platform::copy(&words).await {
-                    Ok(()) => toaster.say(texts.frame.copied),
-                    Err(_) => toaster.complain(texts.accounts.copy_failed),
-                }
-            });
-        })
-    };
     let why = match reject {
         Some(reject) => (texts.error)(&ApiError::from(reject.clone())),
         None => t.refused_unknown.to_owned(),
@@ -173,7 +160,7 @@ fn Card(props: &CardProps) -> Html {
                         { t.keep }
                     </Button>
                 }
-                if has_words { <Button icon={Icon::Copy} onclick={copy}>{ t.copy_words }</Button> }
+                if has_words { <Button icon={Icon::Copy} onclick={toaster.copies(words)}>{ t.copy_words }</Button> }
                 <Button look={Look::Quiet} busy={*busy == Some(Settle::Discard)} onclick={discard.reform(|_: MouseEvent| ())}>{ t.discard }</Button>
             </div>
             <Confirm open={*asking} title={t.discard_title} yes={t.discard} onyes={settle.reform(|()| Settle::Discard)} onclose={ask(false)}>

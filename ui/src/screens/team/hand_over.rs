@@ -1,9 +1,7 @@
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::components::{Button, Dialog, Icon, Look};
 use crate::frame::context::use_frame;
-use crate::platform;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -17,22 +15,10 @@ pub struct Props {
 pub fn HandOver(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.team;
-    let copy = {
-        let link = props.link.clone();
-        Callback::from(move |_: MouseEvent| {
-            let (toaster, link) = (toaster.clone(), link.clone());
-            spawn_local(async move {
-                match platform::copy(&link).await {
-                    Ok(()) => toaster.say(texts.frame.copied),
-                    Err(_) => toaster.complain(texts.accounts.copy_failed),
-                }
-            });
-        })
-    };
     let footer = html! {
         <>
             <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.done }</Button>
-            <Button id="invite-copy" look={Look::Go} icon={Icon::Copy} onclick={copy}>{ texts.frame.copy }</Button>
+            <Button id="invite-copy" look={Look::Go} icon={Icon::Copy} onclick={toaster.copies(&props.link)}>{ texts.frame.copy }</Button>
         </>
     };
     html! {

@@ -2,13 +2,11 @@
 
 use contract::posts::CreatePost;
 use contract::teams::{ListUnsent, Unsent};
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::use_query;
 use crate::components::{Button, Icon, Look, Section};
 use crate::frame::context::use_frame;
-use crate::platform;
 
 /// For those who manage members; nothing unless there is something.
 #[component]
@@ -43,18 +41,6 @@ fn Card(props: &CardProps) -> Html {
         let toaster = toaster.clone();
         Callback::from(move |_: MouseEvent| toaster.run(CreatePost { draft: draft.clone() }, t.said_kept))
     });
-    let copy = {
-        let words = words.clone();
-        Callback::from(move |_: MouseEvent| {
-            let (toaster, words) = (toaster.clone(), words.clone());
-            spawn_local(async move {
-                match platform::copy(&words).await {
-                    Ok(()) => toaster.say(texts.frame.copied),
-                    Err(_) => toaster.complain(texts.accounts.copy_failed),
-                }
-            });
-        })
-    };
     html! {
         <article class="card attn">
             <header class="attn-head">
@@ -67,7 +53,7 @@ fn Card(props: &CardProps) -> Html {
                 if let Some(keep) = keep {
                     <Button look={Look::Go} icon={Icon::Compose} onclick={keep}>{ t.keep }</Button>
                 }
-                <Button icon={Icon::Copy} onclick={copy}>{ t.copy_words }</Button>
+                <Button icon={Icon::Copy} onclick={toaster.copies(words)}>{ t.copy_words }</Button>
             </div>
         </article>
     }
