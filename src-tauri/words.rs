@@ -28,7 +28,7 @@ const ENGLISH: Words = Words {
     publishing: "Sendoff is publishing your posts",
     locked: "Sendoff: the vault is locked; nothing is published until you unlock it",
     paused: "Sendoff: publishing is paused",
-    clock: "Sendoff: the clock changed; nothing is published until you confirm the time",
+    clock: "Sendoff: the clock may be wrong; nothing is published until you confirm the time",
     elsewhere: "Sendoff: another copy is publishing this profile",
     sample: "Sendoff: sample profile, nothing is published",
     not_open: "Sendoff: the profile is not open",

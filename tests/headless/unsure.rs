@@ -177,3 +177,26 @@ fn a_laptop_that_slept_too_long_has_missed_the_post_and_says_so() {
     assert_eq!(mastodon.statuses_with(&scene.words).len(), 1);
     scene.laptop.end();
 }
+
+#[test]
+fn a_clock_that_is_wrong_from_the_start_sends_nothing_until_ada_has_looked() {
+    let (_, mastodon) = servers_or_skip!();
+    let scene = Scene::new(mastodon);
+    let post = scene.write();
+    ada::schedule(&scene.laptop, &post, 120).unwrap();
+    let Scene { laptop, ground, clock, proxy, words, _folder: folder, .. } = scene;
+    laptop.end();
+    clock.sleep_through(Duration::from_secs(125));
+    proxy.fault(Fault::Dated("Sun, 22 Nov 2020 13:00:00 GMT"), u32::MAX, |asked| asked.line.starts_with("HEAD"));
+
+    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    laptop.call("unlock_vault", json!({ "passphrase": ada::PASSPHRASE })).unwrap();
+    let told = || ground.desktop.bodies().iter().any(|body| body.contains("may be wrong by"));
+    until("Ada is told", LONG, || told().then_some(()));
+    assert_eq!(laptop.call("get_program", json!({})).unwrap()["publishing"]["state"], "clock_jumped");
+    assert_eq!(ada::jobs(&laptop, &post)[0]["state"], "scheduled");
+    laptop.call("set_publishing", json!({ "paused": false })).unwrap();
+    ada::until_status(&laptop, &post, "published");
+    assert_eq!(mastodon.statuses_with(&words).len(), 1);
+    laptop.end();
+}

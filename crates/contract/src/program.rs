@@ -110,7 +110,7 @@ pub enum Publishing {
     Paused {
         since: Timestamp,
     },
-    /// The clock jumped without a suspend: nothing goes out until a person looked.
+    /// The clock jumped without a suspend, or is far from those of the accounts' servers: nothing goes out until a person looked.
     ClockJumped {
         by_s: i64,
     },

@@ -99,6 +99,8 @@ pub trait Networks: Send + Sync + fmt::Debug {
     /// # Errors
     /// It cannot be had, is larger, or lies on no public server.
     async fn read_file(&self, url: &str, most: usize) -> Result<Vec<u8>, CallError>;
+    /// By how many seconds the clock of an account's server is ahead of that of this system; `None` if it does not tell.
+    async fn clock_ahead_s(&self, server: &str) -> Option<i64>;
     /// The server for teams at this address: scheme, host and port, without a slash at the end.
     fn team_server(&self, origin: &str) -> remote::Server;
     /// Takes changed settings; calls under way finish with the old ones.

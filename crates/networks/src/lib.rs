@@ -6,6 +6,7 @@
 
 mod adapter;
 pub mod bluesky;
+pub mod clock;
 mod credential;
 mod entropy;
 pub mod error;

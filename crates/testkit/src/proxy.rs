@@ -19,6 +19,8 @@ pub enum Fault {
     Slow(Duration),
     /// Something else answers, and the server hears nothing.
     Instead { status: u16, kind: &'static str, body: String },
+    /// Something answers whose clock says this, as HTTP writes dates.
+    Dated(&'static str),
     /// Announces more than it sends.
     CutShort { body: String },
     /// The server hears something else than was said: `to` in every place of `from`, which is as long.
@@ -179,6 +181,9 @@ fn meet(fault: &Fault, client: &mut TcpStream, server: u16, request: &[u8]) -> i
         Fault::Instead { status, kind, body } => {
             let head = format!("HTTP/1.1 {status} x\r\ncontent-type: {kind}\r\ncontent-length: {}\r\n", body.len());
             deliver(client, format!("{head}connection: close\r\n\r\n{body}").as_bytes())
+        }
+        Fault::Dated(date) => {
+            deliver(client, format!("HTTP/1.1 204 x\r\ndate: {date}\r\nconnection: close\r\n\r\n").as_bytes())
         }
         Fault::CutShort { body } => {
             let length = body.len() + 99;

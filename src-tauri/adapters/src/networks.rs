@@ -3,7 +3,7 @@ use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use async_trait::async_trait;
 use domain::network::Network;
 use egress::{Egress, EgressError, Exception, Policy};
-use engine::ports::{NetworkSettings, Networks};
+use engine::ports::{Clock, NetworkSettings, Networks};
 use networks::page::{self, Page};
 use networks::{Adapter, Bluesky, BlueskyConfig, CallError, Mastodon, Server};
 
@@ -41,6 +41,10 @@ impl Networks for SystemNetworks {
 
     async fn read_file(&self, url: &str, most: usize) -> Result<Vec<u8>, CallError> {
         page::read_file(&self.egress, url, most).await
+    }
+
+    async fn clock_ahead_s(&self, server: &str) -> Option<i64> {
+        networks::clock::ahead_s(&self.egress, server, crate::SystemClock.now()).await
     }
 
     fn team_server(&self, origin: &str) -> remote::Server {

@@ -109,7 +109,7 @@ pub static DE: Texts = Texts {
         paused: |since| format!("Veröffentlichung pausiert seit {since}"),
         resume: "Fortsetzen",
         clock_jumped: |by| {
-            format!("Die Uhr ist um {by} gesprungen. Bis Sie die Zeit bestätigen, wird nichts veröffentlicht.")
+            format!("Die Uhr geht womöglich um {by} falsch. Bis Sie die Zeit bestätigen, wird nichts veröffentlicht.")
         },
         clock_looked: "Die Zeit stimmt",
         elsewhere: "Dieses Profil wird von einem anderen Sendoff veröffentlicht",

@@ -245,6 +245,10 @@ impl Networks for Web {
         assert!(bytes.len() < most);
         Ok(bytes)
     }
+    async fn clock_ahead_s(&self, _: &str) -> Option<i64> {
+        None
+    }
+
     fn team_server(&self, _: &str) -> remote::Server {
         panic!("an import asks no team")
     }

@@ -8,6 +8,7 @@ mod hand;
 mod locked;
 mod notices;
 pub(crate) mod sentences;
+mod skew;
 mod team;
 mod watch;
 
@@ -26,6 +27,7 @@ use tokio::sync::Notify;
 use crate::engine::{Engine, Note, Shared};
 use crate::errors::storage;
 pub(crate) use locked::watch_vault;
+use skew::Skew;
 use watch::{Seen, Watch};
 
 /// The longest the publisher sleeps: a machine that was suspended is noticed within this time.
@@ -92,8 +94,12 @@ pub(crate) type SharedRunning = Arc<Mutex<Running>>;
 /// Publishes until it is aborted.
 pub(crate) async fn run(engine: Shared) {
     let running = SharedRunning::default();
+    let mut skew = Skew::default();
     let (mut first, mut looked) = (true, Duration::ZERO);
     loop {
+        if let Some(by_s) = skew.look(&engine).await {
+            pause_for_clock(&engine, by_s).await;
+        }
         let (now, uptime) = engine.ports.clock.both();
         let seen = lock(&running).watch.look(now, uptime);
         match seen {
@@ -136,7 +142,7 @@ fn until(now: Timestamp, at: Timestamp) -> Duration {
 
 async fn pause_for_clock(engine: &Shared, by_s: i64) {
     if engine.pause_for_clock(by_s) {
-        tracing::warn!(by_s, "the clock jumped: publishing pauses");
+        tracing::warn!(by_s, "the clock is in doubt: publishing pauses");
         notices::clock_jumped(engine, by_s);
     }
 }

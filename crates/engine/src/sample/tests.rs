@@ -80,6 +80,10 @@ impl Networks for OutOfReach {
     fn adapter(&self, _: Network) -> Option<Arc<dyn Adapter>> {
         panic!("the sample called a network")
     }
+    async fn clock_ahead_s(&self, _: &str) -> Option<i64> {
+        None
+    }
+
     fn team_server(&self, _: &str) -> remote::Server {
         panic!("the sample called a server for teams")
     }

@@ -201,6 +201,10 @@ impl Networks for World {
     async fn read_file(&self, _: &str, _: usize) -> Result<Vec<u8>, CallError> {
         panic!("nobody fetches a file")
     }
+    async fn clock_ahead_s(&self, _: &str) -> Option<i64> {
+        None
+    }
+
     fn team_server(&self, _: &str) -> remote::Server {
         panic!("there is no team")
     }
