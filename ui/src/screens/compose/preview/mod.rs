@@ -1,8 +1,9 @@
 //! What the post will look like on each network.
 
 mod bluesky;
+mod by_hand;
+mod look;
 mod mastodon;
-mod plain;
 pub mod rich;
 
 use std::rc::Rc;
@@ -15,8 +16,8 @@ use domain::post::{Content, Image, Part};
 use yew::prelude::*;
 
 use self::bluesky::BlueskyPost;
+use self::by_hand::ByHandPost;
 use self::mastodon::MastodonPost;
-use self::plain::PlainPost;
 use self::rich::{Kind, pieces};
 use crate::components::{Picture, Segmented, Select};
 use crate::i18n::use_texts;
@@ -99,7 +100,9 @@ fn post(account: &Account, content: &Rc<Content>, when: &AttrValue, color: Optio
         Network::Mastodon => {
             html! { <MastodonPost key={account.id.to_string()} account={account.clone()} {content} when={when.clone()} {color} /> }
         }
-        _ => html! { <PlainPost account={account.clone()} {content} when={when.clone()} {color} /> },
+        _ => {
+            html! { <ByHandPost key={account.id.to_string()} account={account.clone()} {content} when={when.clone()} {color} /> }
+        }
     }
 }
 

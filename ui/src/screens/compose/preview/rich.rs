@@ -28,7 +28,7 @@ const MASTODON_LINK_SHOWN: usize = 30;
 pub fn pieces(network: Network, text: &str) -> Vec<Piece> {
     let shown = |kind, text: &str| match (network, kind) {
         (Network::Bluesky, Kind::Link) => bluesky::short_link(text).into_owned(),
-        (Network::Mastodon, Kind::Link) => short_link(text),
+        (Network::Mastodon | Network::X | Network::Threads, Kind::Link) => short_link(text),
         _ => text.to_owned(),
     };
     marked(network, text).into_iter().map(|(kind, text)| Piece { kind, shown: shown(kind, text) }).collect()
@@ -39,6 +39,10 @@ pub fn marked(network: Network, text: &str) -> Vec<(Kind, &str)> {
     let marks = match network {
         Network::Bluesky => bluesky(text),
         Network::Mastodon => mastodon(text),
+        // an address in a caption cannot be followed there
+        Network::Instagram | Network::TikTok => {
+            entities(text).into_iter().filter(|(_, kind)| *kind != Kind::Link).collect()
+        }
         _ => entities(text),
     };
     let mut pieces = Vec::new();

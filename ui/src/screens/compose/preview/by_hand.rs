@@ -1,0 +1,88 @@
+//! The networks that a person posts to by hand: what stands where, and how much readers see before they ask for more.
+
+use std::rc::Rc;
+
+use domain::account::Account;
+use domain::people::PersonaColor;
+use domain::post::{Content, Image};
+use domain::text::{Rule, rulebook};
+use yew::prelude::*;
+
+use super::look::{Layout, Look};
+use super::{display_name, images, rich_text};
+use crate::components::{Avatar, Glyph, Icon};
+use crate::i18n::use_texts;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub account: Account,
+    pub content: Rc<Content>,
+    pub when: AttrValue,
+    pub color: Option<PersonaColor>,
+}
+
+#[component]
+pub fn ByHandPost(props: &Props) -> Html {
+    let t = &use_texts().compose;
+    let account = &props.account;
+    let look = Look::of(account.network);
+    let opened = use_state_eq(|| false);
+    let name = display_name(account).to_owned();
+    let parts = &props.content.parts;
+    let thread = if account.network.has_threads() { parts.len() } else { 1 };
+    let has_title = account.rules().row(Rule::TitleLength).is_some();
+    let entries = parts.iter().take(thread).enumerate().map(|(index, part)| {
+        let (title, text) =
+            if has_title && index == 0 { rulebook::first_line(&part.text) } else { ("", part.text.as_str()) };
+        let above = look.fold.and_then(|fold| fold.above(text));
+        let shown = above.filter(|_| !*opened).map_or_else(|| text.to_owned(), |above| format!("{above} …"));
+        let toggle = {
+            let opened = opened.clone();
+            move |_: MouseEvent| opened.set(!*opened)
+        };
+        html! {
+            <article class={classes!("pv-entry", (index + 1 < thread).then_some("threaded"))} key={index}>
+                <div class="pv-side"><Avatar name={name.clone()} color={props.color} network={account.network} large=true /></div>
+                <div class="pv-head">
+                    <b class="cut"><bdi>{ name.clone() }</bdi></b>
+                    <span class="muted when">{ props.when.clone() }</span>
+                </div>
+                if !title.is_empty() { <p class="pv-title" dir="auto">{ title }</p> }
+                <div class="pv-words">
+                    if title.is_empty() || !text.is_empty() { { rich_text(account.network, &shown, t.preview_empty) } }
+                    if above.is_some() {
+                        <button type="button" class="pv-fold" onclick={toggle} aria-expanded={opened.to_string()}>{ if *opened { t.preview_less } else { t.preview_more } }</button>
+                    }
+                </div>
+                <div class="pv-media">{ if look.layout == Layout::Picture { carousel(&part.images) } else { images(&part.images, "ALT") } }</div>
+                <footer aria-hidden="true">{ for look.actions.iter().map(|icon| html! { <Glyph icon={*icon} /> }) }</footer>
+            </article>
+        }
+    });
+    let comments = parts.iter().skip(thread).map(|part| {
+        html! { <div class="pv-comment"><span class="xs muted">{ t.comment }</span>{ rich_text(account.network, &part.text, t.preview_empty) }</div> }
+    });
+    let comment = props.content.first_comment.trim();
+    html! {
+        <div class={classes!("card", "pv", look.layout.class(), format!("pv-{}", account.network.wire()))}>
+            { for entries }
+            { for comments }
+            if !comment.is_empty() {
+                <div class="pv-comment"><span class="xs muted">{ t.first_comment }</span>{ rich_text(account.network, comment, "") }</div>
+            }
+        </div>
+    }
+}
+
+/// The first picture and how many there are, or the place that waits for one.
+fn carousel(all: &[Image]) -> Html {
+    let Some(first) = all.get(..1) else {
+        return html! { <div class="pv-images pv-none"><Glyph icon={Icon::Image} /></div> };
+    };
+    html! {
+        <>
+            { images(first, "ALT") }
+            if all.len() > 1 { <span class="pv-more num">{ format!("1/{}", all.len()) }</span> }
+        </>
+    }
+}
