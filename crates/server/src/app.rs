@@ -12,6 +12,7 @@ use crate::config::Config;
 use crate::database::Database;
 use crate::keys::Keys;
 use crate::limits::Limits;
+use crate::living::Living;
 use crate::media::{Files, Uploads};
 use crate::observe::Metrics;
 use crate::people::hashing::Hashing;
@@ -32,6 +33,7 @@ pub struct Shared {
     pub hashing: Hashing,
     pub limits: Limits,
     pub metrics: Metrics,
+    pub(crate) living: Living,
     pub(crate) providers: Providers,
     /// One for each bootstrap that is under way.
     pub(crate) streams: Arc<tokio::sync::Semaphore>,
@@ -86,6 +88,7 @@ impl App {
             hashing: Hashing::new(config.hashing).map_err(AppError::Hashing)?,
             limits: Limits::new(config.quotas),
             metrics: Metrics::new(),
+            living: Living::start(database.clone(), Arc::clone(&clock)),
             providers: Providers::new(&config)?,
             streams: Arc::new(tokio::sync::Semaphore::new(crate::organisations::bootstrap::STREAMS_MAX)),
             files: Files::open(&config.media.place)?,

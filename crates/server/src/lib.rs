@@ -21,6 +21,7 @@ pub mod housekeeping;
 pub mod id;
 pub mod keys;
 pub mod limits;
+mod living;
 pub mod mail;
 pub mod media;
 pub mod observe;

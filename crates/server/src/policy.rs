@@ -94,25 +94,7 @@ async fn signed(app: &App, headers: &HeaderMap) -> Result<Option<Signed>, Error>
         return Ok(None);
     }
     let Some(signed) = app.access_tokens.read(token, &*app.clock) else { return Ok(None) };
-    Ok(lives(app, &signed).await?.then_some(signed))
-}
-
-/// Whether the session, its device and its person are still what they were when the token was made.
-pub(crate) async fn lives(app: &App, signed: &Signed) -> Result<bool, Error> {
-    let lives: Option<i32> = ask!(&app.database, c => {
-        sqlx::query_scalar(
-            "SELECT 1 FROM session JOIN device ON device.id = session.device_id JOIN person ON person.id = session.person_id \
-             WHERE session.id = $1 AND session.person_id = $2 AND session.device_id = $3 AND session.ended_at IS NULL \
-             AND session.expires_at > $4 AND device.revoked_at IS NULL AND person.disabled_at IS NULL",
-        )
-        .bind(signed.session.uuid())
-        .bind(signed.person.uuid())
-        .bind(signed.device.uuid())
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
-    Ok(lives.is_some())
+    Ok(app.living.has(signed).await?.then_some(signed))
 }
 
 /// The sessions that live, of all who belong to an organisation or once did.

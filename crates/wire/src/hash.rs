@@ -21,7 +21,8 @@ macro_rules! digests {
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+                // many at once: byte by byte takes longer than hashing them did
+                self.0.as_chunks().0.iter().try_for_each(|bytes| write!(f, "{:032x}", u128::from_be_bytes(*bytes)))
             }
         }
 

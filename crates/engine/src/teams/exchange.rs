@@ -9,14 +9,12 @@ use uuid::Uuid;
 use wire::Fault;
 use wire::hash::{Digest, Digest16, row_hash, row_sum};
 use wire::newest::Newest;
-use wire::pull::{PAGE_MAX, Pull, PullReply, Row};
+use wire::pull::{PAGE_MAX, Pull, PullReply, RESULTS_MAX, Row};
 use wire::push::{Answer as Decided, BODIES_MAX, Envelope, MUTATIONS_MAX, Opened, Outcome, Push, PushReply};
 use wire::quarantine::Quarantine;
 
 /// Pushes of one exchange; what is left goes with the next.
 const ROUNDS_MAX: usize = 400;
-/// Pushes before a pull tells what became of them: all of their answers fit into its reply.
-const PUSHES_MAX: usize = 3;
 /// How often one exchange begins anew because the two know different histories. More than all reasons together can come in a row.
 const RECOVERIES_MAX: usize = 8;
 /// Pages of one pull: forty million records.
@@ -189,9 +187,11 @@ async fn round(store: &Store, remote: &dyn Remote, device: &Device<'_>, done: &m
     let Some(replica) = store.replica().await? else { return Ok(true) };
     let mut stuck = true;
     // before the first pull nothing is known of the server; what waits then was taken along from elsewhere
-    let (mut after, most) = (0, u32::try_from(MUTATIONS_MAX).unwrap_or(u32::MAX));
+    let mut after = 0;
     let mut told = Pulled { last_n: replica.last_n, ..Pulled::default() };
-    for _ in 0..PUSHES_MAX {
+    // as many as one pull can tell the answers to
+    for sent in (0..RESULTS_MAX).step_by(MUTATIONS_MAX) {
+        let most = u32::try_from(MUTATIONS_MAX.min(RESULTS_MAX - sent)).unwrap_or(u32::MAX);
         let waiting = store.send_pending(after, most, remote.room()).await?;
         let Some(last) = waiting.last().map(|last| last.n) else { break };
         let mutations = waiting.iter().map(envelope).collect::<Result<_, _>>()?;

@@ -18,7 +18,7 @@ use wire::push::Answer;
 
 pub use memory::{Backup, Faults, MemoryStore};
 pub use postgres::PgStore;
-pub use rested::asked_when_rested;
+pub use rested::{asked_when_rested, postgres_pool};
 pub use sqlite::SqliteStore;
 
 use crate::error::StoreError;

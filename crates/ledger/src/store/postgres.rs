@@ -3,26 +3,21 @@
 //! `READ COMMITTED` for writing on purpose: behind the wait for the lock each statement sees what the one before it committed;
 //! a stricter level would refuse every push that had to wait.
 
-use std::time::Duration;
-
 use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
-use sqlx::postgres::{PgConnectOptions, PgPool, PgPoolOptions, PgRow};
+use sqlx::postgres::{PgConnectOptions, PgPool, PgRow};
 use sqlx::{AssertSqlSafe, Postgres, Row as _, Transaction};
 use uuid::Uuid;
 use wire::hash::{Digest, Digest16, key_bytes, kind_of};
 
-use super::rested::asked_when_rested;
+use super::rested::postgres_pool;
 use super::{
     After, BatchWrite, ClientRow, ExitRow, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, Receipt,
     ScopeSum, Stored, StoredRow, column, guarded,
 };
 use crate::error::StoreError;
-
-/// How long a transaction waits for a connection.
-const ACQUIRE: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone)]
 pub struct PgStore {
@@ -35,17 +30,10 @@ impl PgStore {
     /// # Errors
     /// The database cannot be reached; [`StoreError::UnsafeRole`].
     pub async fn connect(options: PgConnectOptions, connections: u32) -> Stored<Self> {
-        // as defaults of the session: a `SET` in each transaction would be one more trip
-        let options = options.options([
-            ("lock_timeout", "2s"),
-            ("statement_timeout", "5s"),
-            ("idle_in_transaction_session_timeout", "10s"),
-        ]);
-        let pool = PgPoolOptions::new().max_connections(connections).acquire_timeout(ACQUIRE);
-        Self::over(asked_when_rested(pool).connect_with(options).await?).await
+        Self::over(postgres_pool(options, connections).await?).await
     }
 
-    /// A ledger over a pool of the caller, which sets the timeouts itself.
+    /// A ledger over a [`postgres_pool`].
     ///
     /// # Errors
     /// As [`PgStore::connect`].

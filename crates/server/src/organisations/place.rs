@@ -76,13 +76,7 @@ pub async fn postgres(address: &SecretString, owner: Option<&SecretString>) -> R
         ledger::migrations::grant_postgres(&owner, options.get_username()).await?;
         owner.close().await;
     }
-    let options = options.options([
-        ("lock_timeout", "2s"),
-        ("statement_timeout", "5s"),
-        ("idle_in_transaction_session_timeout", "10s"),
-    ]);
-    let pool =
-        PgPoolOptions::new().max_connections(CONNECTIONS).acquire_timeout(PATIENCE).connect_with(options).await?;
+    let pool = ledger::store::postgres_pool(options, CONNECTIONS).await?;
     ledger::migrations::check_postgres(&pool).await?;
     Ok(over(PgStore::over(pool).await?))
 }

@@ -44,21 +44,24 @@ pub(super) async fn keep(db: &impl ConnectionTrait, images: &BTreeMap<Key, Optio
     Ok(())
 }
 
-/// Brings back everything that the server said. Answers what was brought back.
-pub(super) async fn lift(db: &impl ConnectionTrait) -> Result<Vec<Key>, StoreError> {
+/// Brings back everything that the server said, except what is `coming` from it anew. Answers what pending changes had written.
+pub(super) async fn lift(db: &impl ConnectionTrait, coming: &BTreeSet<Key>) -> Result<Vec<Key>, StoreError> {
     let rows = db.query_all_raw(statement("SELECT key, image FROM shadow", [])).await?;
     let (mut lifted, mut images) = (Vec::with_capacity(rows.len()), Vec::<Record>::new());
     for row in rows {
         let (name, image): (String, Option<String>) = (row.try_get_by_index(0)?, row.try_get_by_index(1)?);
         let key: Key = from_json(TABLE, &name, &name)?;
         match image {
+            _ if coming.contains(&key) => {}
             Some(image) => images.push(from_json(TABLE, &name, &image)?),
             None => table::delete(db, key).await?,
         }
         lifted.push(key);
     }
     table::save_all(db, images.iter()).await?;
-    db.execute_unprepared("DELETE FROM shadow").await?;
+    if !lifted.is_empty() {
+        db.execute_unprepared("DELETE FROM shadow").await?;
+    }
     Ok(lifted)
 }
 

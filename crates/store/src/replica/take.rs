@@ -166,7 +166,8 @@ where
     F: FnMut(&WorkingSet, &Mutation, Timestamp) -> Step<Result<WriteSet, Reject>>,
 {
     let db = mutate::begin(connection).await?;
-    let mut taken = Taken { touched: shadow::lift(&db).await?.into_iter().collect(), refused: 0 };
+    let coming = pulled.rows.iter().map(|row| row.record.key()).collect();
+    let mut taken = Taken { touched: shadow::lift(&db, &coming).await?.into_iter().collect(), refused: 0 };
     let mut sums = Sums::default();
     if pulled.whole {
         forget(&db, "1 = 1", None, &mut taken.touched).await?;
@@ -191,9 +192,7 @@ where
         }
     }
     sums.store(&db).await?;
-    for answer in &pulled.answers {
-        taken.refused += settle(&db, answer, now).await?;
-    }
+    taken.refused = settle(&db, &pulled.answers, now).await?;
     let mut waiting = pending::all(&db).await?;
     // what the server has decided on is in what came, or was refused: it waits here until the answer comes, which got lost
     waiting.retain(|pending| pending.n > pulled.last_n);
@@ -289,6 +288,9 @@ impl Sums {
     }
 
     async fn store(self, db: &impl ConnectionTrait) -> Result<(), StoreError> {
+        if self.0.is_empty() {
+            return Ok(());
+        }
         let old = sums(db).await?;
         for (scope, change) in self.0 {
             let sum = old.get(&scope).copied().unwrap_or_default().wrapping_add(change);
@@ -319,24 +321,36 @@ async fn forget(
     Ok(())
 }
 
-/// Takes a change that was decided on out of those that wait. Answers how many need a person.
-async fn settle(db: &impl ConnectionTrait, answer: &Answer, now: Timestamp) -> Result<u32, StoreError> {
-    let mid = || answer.mid.to_string();
-    let refused = match &answer.decided {
-        #[cfg(feature = "planted")]
-        Ok(_) if domain::planted::is(domain::planted::Planted::AckedIsDropped) => 0,
-        Ok(seq) => {
-            let sql = "INSERT OR IGNORE INTO acked (n, mid, v, name, post, body, made_at, seq, acked_at) \
-                       SELECT n, mid, v, name, post, body, made_at, ?, ? FROM pending WHERE mid = ?";
-            let values = [signed(*seq).into(), micros(now).into(), mid().into()];
-            db.execute_raw(statement(sql, values)).await?;
-            0_u32
+/// Takes the changes that were decided on out of those that wait. Answers how many need a person.
+async fn settle(db: &impl ConnectionTrait, answers: &[Answer], now: Timestamp) -> Result<u32, StoreError> {
+    let (mut done, mut refused) = (Vec::new(), 0);
+    for Answer { mid, decided } in answers {
+        match decided {
+            Ok(seq) => done.push((mid, signed(*seq))),
+            Err(reject) => {
+                if let Some(pending) = pending::one(db, "mid", mid.to_string().into()).await? {
+                    refused += u32::from(pending::refuse(db, &pending, reject, now).await?);
+                }
+            }
         }
-        Err(reject) => match pending::one(db, "mid", mid().into()).await? {
-            Some(pending) => u32::from(pending::refuse(db, &pending, reject, now).await?),
-            None => 0,
-        },
-    };
-    db.execute_raw(statement("DELETE FROM pending WHERE mid = ?", [mid().into()])).await?;
+    }
+    if !done.is_empty() {
+        let done = to_json("acked", "", &done)?;
+        keep_acked(db, &done, now).await?;
+        let sql = "DELETE FROM pending WHERE mid IN (SELECT value ->> 0 FROM json_each(?))";
+        db.execute_raw(statement(sql, [done.into()])).await?;
+    }
     Ok(refused)
+}
+
+/// `done`: pairs of a change's id and its number at the server, as JSON.
+async fn keep_acked(db: &impl ConnectionTrait, done: &str, now: Timestamp) -> Result<(), StoreError> {
+    #[cfg(feature = "planted")]
+    if domain::planted::is(domain::planted::Planted::AckedIsDropped) {
+        return Ok(());
+    }
+    let sql = "INSERT OR IGNORE INTO acked (n, mid, v, name, post, body, made_at, seq, acked_at) \
+               SELECT n, mid, v, name, post, body, made_at, value ->> 1, ? FROM json_each(?) CROSS JOIN pending ON mid = value ->> 0";
+    db.execute_raw(statement(sql, [micros(now).into(), done.into()])).await?;
+    Ok(())
 }
