@@ -269,6 +269,9 @@ fn is_taken_back_from_dan(team: &Team, account: &str) {
         reviews(laptop, &post, "approve", "");
     }
     is(&team.bea, &post, "your_turn");
+    reviews(&team.bea, &post, "hold", "Not before the oven is mended.");
+    is(&team.dan, &post, "in_review");
+    is_told(&team.dan, "Put on hold by an approver");
     reviews(&team.bea, &post, "reject", "");
     is(&team.dan, &post, "rejected");
     is_told(&team.dan, "Rejected");

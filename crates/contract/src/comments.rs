@@ -18,6 +18,8 @@ pub struct CommentView {
     pub author: String,
     /// This person wrote it, and may change it.
     pub own: bool,
+    /// Somebody outside the organisation wrote it, and reads the answers to it.
+    pub of_guest: bool,
 }
 
 /// Says something about a post, or answers what was said.

@@ -60,6 +60,7 @@ faults! {
     ApprovalOutlivesTime: "a time that counts does not",
     OneIsEnough: "one agrees for all",
     AgainstIsNotHeard: "who is against it is not heard",
+    HoldIsNotHeard: "what an approver holds goes out",
     ConditionNeverHolds: "a step with a condition is never asked",
     OnlyTheFirstChain: "of several chains the first alone counts",
     WithdrawnStillCounts: "a word that was taken back still counts",

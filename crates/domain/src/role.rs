@@ -77,7 +77,8 @@ impl Role {
         match self {
             Self::Owner | Self::Administrator => true,
             Self::Approver | Self::Creator => matches!(permission, Permission::Comment | Permission::Write),
-            Self::Viewer | Self::Guest => false,
+            Self::Guest => permission == Permission::Comment,
+            Self::Viewer => false,
             Self::Own(id) => own.iter().any(|role| role.id == id && role.permissions.contains(&permission)),
         }
     }

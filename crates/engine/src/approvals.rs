@@ -206,7 +206,12 @@ impl Board {
             && standing.steps.iter().any(|step| step.state == StepState::Stuck)
             && (sign_off.by == self.me || manages());
         let asking = || standing.steps.iter().filter(|step| step.state == StepState::Open);
-        let steps = self.open_steps(&standing);
+        let steps = match standing.approval {
+            Approval::Held => {
+                self.ask(&post, accounts, |case| case.against(Verdict::Hold).map(|who| who.name.clone()).collect())
+            }
+            _ => self.open_steps(&standing),
+        };
         let request = Request {
             line: line_of(&post, accounts, steps.clone()),
             approval: standing.approval,

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use domain::approval::AskedGuests;
+use domain::comment::Comment;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::post::Post;
 use domain::record::ReadSet;
@@ -83,6 +84,29 @@ impl Ledger {
             }
         }
         Err(Fault::Unavailable { retry_after_s: 1 })
+    }
+
+    /// What a guest reads of the comments on a post: their own, and the answers to those; the oldest first.
+    ///
+    /// # Errors
+    /// The store; an organisation that does not exist.
+    pub async fn comments_for(
+        &self,
+        organisation: OrganisationId,
+        post: PostId,
+        guest: PersonId,
+    ) -> Result<Vec<Comment>, Fault> {
+        let mut tx = self.store().read(organisation).await?;
+        let mut comments = Vec::new();
+        for row in tx.with_posts(&[post]).await? {
+            if let Record::Comment(comment) = row.record()? {
+                comments.push(comment);
+            }
+        }
+        let own: BTreeSet<_> = comments.iter().filter(|one| one.author == guest).map(|one| one.id).collect();
+        comments.retain(|one| !one.deleted && own.contains(&one.reply_to.unwrap_or(one.id)));
+        comments.sort_by_key(|one| one.created_at);
+        Ok(comments)
     }
 
     /// Records as they are now; those that are not there are left out.

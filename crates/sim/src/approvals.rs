@@ -80,6 +80,7 @@ pub fn verdict(random: &Random) -> Verdict {
         0 | 1 => Verdict::RequestChanges,
         2 => Verdict::Reject,
         3 => Verdict::Override,
+        4 => Verdict::Hold,
         _ => Verdict::Approve,
     }
 }
@@ -254,7 +255,7 @@ impl Asked<'_> {
     fn against(&self) -> Option<PersonId> {
         let mut words = self.words();
         let against = words.find(|(who, what, saw)| {
-            matches!(what, Verdict::RequestChanges | Verdict::Reject)
+            matches!(what, Verdict::RequestChanges | Verdict::Reject | Verdict::Hold)
                 && self.there(*who).is_some()
                 && self.saw_words(*saw)
         });

@@ -1,6 +1,6 @@
 //! `POST /v1/orgs/{org}/push`: mutations of one client, in the order of their numbers.
 
-use domain::approval::{ChainText, Condition};
+use domain::approval::{ChainText, Condition, Verdict};
 use domain::mutation::{PostsChange, Stood};
 use domain::{Mutation, Reject};
 use jiff::Timestamp;
@@ -86,6 +86,7 @@ pub fn version_of(mutation: &Mutation) -> u16 {
         } => 2,
         Mutation::AddChain { text, .. } | Mutation::EditChain { text, .. } if asks_for_labels(text) => 2,
         Mutation::PutBackPosts { posts, .. } if posts.iter().any(|one| matches!(one.stood, Stood::Said { .. })) => 2,
+        Mutation::Review { verdict: Verdict::Hold, .. } => 3,
         _ => 1,
     }
 }
@@ -244,7 +245,10 @@ mod tests {
             envelope.v
         };
         assert_eq!(sealed(PostsChange::Persona { persona: None }), 1);
-        assert_eq!(sealed(PostsChange::Speak { now: Default::default(), before: Vec::new() }), crate::MUTATION_VERSION);
+        assert_eq!(sealed(PostsChange::Speak { now: Default::default(), before: Vec::new() }), 2);
+        let (post, note) = (domain::id::PostId::new(Uuid::nil()), String::new());
+        let hold = Mutation::Review { post, read: 1, seen: None, verdict: Verdict::Hold, note };
+        assert_eq!(version_of(&hold), crate::MUTATION_VERSION);
     }
 
     #[test]

@@ -135,7 +135,7 @@ mod tests {
             created_at: Timestamp::UNIX_EPOCH,
             updated_at: Timestamp::UNIX_EPOCH,
         };
-        CommentView { comment, author: "Ada".into(), own: true }
+        CommentView { comment, author: "Ada".into(), own: true, of_guest: false }
     }
 
     fn on(account: Option<AccountId>, range: Range<usize>) -> Option<Anchor> {

@@ -158,6 +158,7 @@ commands! {
     ComposeApprove: Compose [alt("a")];
     ComposeRequestChanges: Compose [alt("d")];
     ComposeReject: Compose [];
+    ComposeHoldReview: Compose [];
     ComposeOverride: Compose [];
     ComposeWithdrawReview: Compose [];
     ComposeDelete: Compose [];
@@ -216,6 +217,7 @@ commands! {
     ApprovalApprove: Approvals [key("a")];
     ApprovalRequestChanges: Approvals [key("r")];
     ApprovalReject: Approvals [];
+    ApprovalHold: Approvals [key("h")];
     ApprovalOverride: Approvals [];
     ApprovalWithdraw: Approvals [];
     ApprovalPick: Approvals [key("x")];

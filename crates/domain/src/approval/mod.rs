@@ -27,6 +27,8 @@ pub enum Verdict {
     RequestChanges,
     /// It should not go out at all.
     Reject,
+    /// Not now: nothing has to be changed, and it waits until this person says something else.
+    Hold,
     /// Let it go out whatever the chains say: a right of its own.
     Override,
 }

@@ -39,6 +39,8 @@ pub enum Approval {
     Waiting,
     ChangesRequested,
     Rejected,
+    /// Somebody who has to agree keeps it back for now.
+    Held,
     Approved,
     /// By a right of its own.
     Overridden,
@@ -152,16 +154,7 @@ impl<'a> Case<'a> {
         // whoever asked for changes may have meant the time: at another one they are asked again, and nothing goes without them
         let asks_now = |vote: &Vote| vote.verdict == Verdict::RequestChanges && Some(vote.hash) == self.hash;
         let stands = met || self.post.votes().iter().any(asks_now);
-        // who is against a text is against it at any time
-        let says = |verdict| {
-            let is_it = |vote: &Vote| {
-                !planted!(AgainstIsNotHeard)
-                    && vote.verdict == verdict
-                    && Some(vote.text) == self.text()
-                    && self.voter(vote).is_some()
-            };
-            self.post.votes().iter().any(is_it)
-        };
+        let says = |verdict| self.against(verdict).next().is_some();
         let overrides = |vote: &Vote| {
             vote.verdict == Verdict::Override
                 && Some(vote.hash) == self.hash
@@ -171,9 +164,18 @@ impl<'a> Case<'a> {
             () if self.post.votes().iter().any(overrides) => Approval::Overridden,
             () if says(Verdict::Reject) => Approval::Rejected,
             () if stands && says(Verdict::RequestChanges) => Approval::ChangesRequested,
+            () if says(Verdict::Hold) && !planted!(HoldIsNotHeard) => Approval::Held,
             () if met => Approval::Approved,
             () => Approval::Waiting,
         }
+    }
+
+    /// Who keeps it back with this word. Who is against a text is against it at any time.
+    pub fn against(&self, verdict: Verdict) -> impl Iterator<Item = &'a Member> {
+        let is_it = move |vote: &&Vote| {
+            !planted!(AgainstIsNotHeard) && vote.verdict == verdict && Some(vote.text) == self.text()
+        };
+        self.post.votes().iter().filter(is_it).filter_map(|vote| self.voter(vote))
     }
 
     fn steps_of(&self, chain: &'a Chain) -> Vec<StepStanding> {
@@ -383,9 +385,14 @@ impl<'a> Case<'a> {
         reached
     }
 
-    /// The guests among `members` whom an open step asks now, and who have not agreed there.
+    /// The guests among `members` whom an open step asks now, and who have not agreed there; or those who hold it, and need a
+    /// link to let it go.
     pub fn asked_guests(&self) -> AskedGuests {
         let standing = self.standing();
+        if standing.approval == Approval::Held {
+            let holding = self.against(Verdict::Hold).filter(|member| member.role.is_outside());
+            return AskedGuests { guests: holding.cloned().collect(), deadline: None };
+        }
         if standing.approval != Approval::Waiting {
             return AskedGuests::default();
         }

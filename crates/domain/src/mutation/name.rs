@@ -29,6 +29,7 @@ impl Mutation {
                 Verdict::Approve => "approve",
                 Verdict::RequestChanges => "request_changes",
                 Verdict::Reject => "reject",
+                Verdict::Hold => "hold",
                 Verdict::Override => "override",
             },
             Self::WithdrawReview { .. } => "withdraw_review",

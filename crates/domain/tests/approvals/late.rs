@@ -181,3 +181,28 @@ fn for_an_account_that_was_entrusted_to_somebody_nobody_else_publishes() {
     office.now += SignedDuration::from_secs(Job::LEASE_S);
     assert!(begins(&mut office, ADA, job).is_ok());
 }
+
+#[test]
+fn a_hold_keeps_approvals_and_is_lifted_by_whoever_set_it() {
+    let mut office = Office::with(chain(vec![step(1, &[BEN, CARA], Quorum::All)]));
+    office.approve(BEN);
+    office.approve(CARA);
+    assert_eq!(office.says(DAN, Verdict::Hold), Err(Reject::OwnWork));
+    office.says(BEN, Verdict::Hold).unwrap();
+    assert_eq!((office.status(), office.ticket()), (PostStatus::InReview, Err(Reject::NotApproved)));
+    let lift = Mutation::WithdrawReview { post: POST };
+    assert_eq!(office.ask(DAN, &lift), Err(Reject::NotFound));
+    office.done(BEN, &lift);
+    assert_eq!((office.status(), office.ticket()), (PostStatus::Scheduled, Ok(())));
+}
+
+#[test]
+fn neither_a_quorum_nor_another_time_gets_round_a_hold() {
+    let mut office = Office::with(chain(vec![step(1, &[BEN, CARA], Quorum::Any)]));
+    office.says(BEN, Verdict::Hold).unwrap();
+    office.schedule(DAN, "2026-12-03T09:00:00");
+    office.approve(CARA);
+    assert_eq!(office.ticket(), Err(Reject::NotApproved));
+    office.done(ADA, &Mutation::RemoveMember { person: person(BEN) });
+    assert_eq!(office.ticket(), Ok(()), "nobody holds anything from outside");
+}

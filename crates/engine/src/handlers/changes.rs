@@ -228,7 +228,7 @@ fn known(entry: LoggedChange) -> Option<Known> {
         "add_chain" => ChangeKind::AddChain,
         "edit_chain" => ChangeKind::EditChain,
         "delete_chain" => ChangeKind::DeleteChain,
-        "approve" | "request_changes" | "reject" | "override" => ChangeKind::ReviewPost,
+        "approve" | "request_changes" | "reject" | "hold" | "override" => ChangeKind::ReviewPost,
         "set_grace" => ChangeKind::SetGrace,
         "remove_account" => ChangeKind::RemoveAccount,
         "create_post" => ChangeKind::CreatePost,

@@ -24,10 +24,12 @@ impl Handle<ListComments> for Call {
                 names.insert(author, name);
             }
         }
+        let members = self.engine.store.members().await.map_err(|error| storage(&error))?;
         let shown = all.into_iter().filter(|comment| !comment.deleted || answered.contains(&comment.id));
         let view = |comment: Comment| CommentView {
             author: names.get(&comment.author).cloned().unwrap_or_default(),
             own: comment.author == self.engine.person && !comment.deleted,
+            of_guest: members.iter().any(|member| member.person == comment.author && member.role.is_outside()),
             // what was deleted is not shown to anybody
             comment: if comment.deleted { Comment { text: String::new(), ..comment } } else { comment },
         };

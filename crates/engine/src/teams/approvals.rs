@@ -7,7 +7,7 @@ use contract::ApiError;
 use contract::approvals::Request;
 use domain::approval::{Approval, Verdict};
 use domain::hash::ContentHash;
-use domain::id::PostId;
+use domain::id::{CommentId, PostId};
 use domain::post::{Post, PostStatus};
 use domain::{Key, Record};
 use jiff::{SignedDuration, Timestamp};
@@ -24,6 +24,10 @@ const REMIND: SignedDuration = SignedDuration::from_hours(1);
 
 /// Posts that come so soon after a person was told of others are told together, once it is over; unless they press.
 const GATHER: Duration = Duration::from_secs(5 * 60);
+
+/// Of the comments that one exchange brings, the newest so many are looked at, and those of so long are news.
+const COMMENTS_MAX: usize = 200;
+const LATELY: SignedDuration = SignedDuration::from_hours(7 * 24);
 
 /// How much it presses that a person says their word. Each is told once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,6 +57,8 @@ enum Worry {
     Late,
     /// Nobody is left who could agree.
     Stuck,
+    /// Somebody keeps it back for now.
+    Held,
 }
 
 /// What was told since the program started. At its start everything that waits is told in one notice.
@@ -64,6 +70,8 @@ pub(super) struct Told {
     own: Option<BTreeMap<PostId, PostStatus>>,
     /// What the person was told to see to before it is too late.
     worries: BTreeSet<(PostId, Worry)>,
+    /// What guests wrote and the person was told of.
+    comments: BTreeSet<CommentId>,
     /// When it was looked last, by a clock that nobody can set.
     looked: Option<Duration>,
     /// When the person was told of something new, by the same clock.
@@ -71,17 +79,39 @@ pub(super) struct Told {
 }
 
 impl Told {
-    /// Looks if something `changed`, or if it is time to.
-    pub(super) async fn look(&mut self, engine: &Shared, changed: bool) {
+    /// Looks if something `came`, or if it is time to.
+    pub(super) async fn look(&mut self, engine: &Shared, came: &BTreeSet<Key>) {
         let now = engine.ports.clock.uptime();
         let due = self.looked.is_none_or(|last| now.saturating_sub(last) >= LOOK_AGAIN);
-        if !changed && !due {
+        if came.is_empty() && !due {
             return;
         }
         self.looked = Some(now);
-        if let Err(error) = self.tell(engine).await {
+        if let Err(error) = self.tell(engine).await.and(self.tell_comments(engine, came).await) {
             tracing::warn!(error.code = ?error.code, "nobody could be told what waits for their word");
         }
+    }
+
+    /// Tells what guests wrote lately about posts that the person signed off, among the records that came.
+    async fn tell_comments(&mut self, engine: &Shared, came: &BTreeSet<Key>) -> Result<(), ApiError> {
+        let mut posts = BTreeMap::new();
+        let read = async |key| engine.store.record(key).await.map_err(|error| storage(&error));
+        // ids begin with their time
+        for key in came.iter().rev().filter(|key| matches!(key, Key::Comment(_))).take(COMMENTS_MAX) {
+            if let Some(Record::Comment(comment)) = read(*key).await?
+                && comment.updated_at == comment.created_at
+                && engine.now().duration_since(comment.created_at) < LATELY
+                && let Some(Record::Member(author)) = read(Key::Member(comment.author)).await?
+                && author.role.is_outside()
+                && let Some(Record::Post(post)) = read(Key::Post(comment.post)).await?
+                && post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person)
+                && self.comments.insert(comment.id)
+            {
+                posts.insert(post.id, post);
+            }
+        }
+        notices::commented(engine, &posts.values().collect::<Vec<_>>()).await;
+        Ok(())
     }
 
     async fn tell(&mut self, engine: &Shared) -> Result<(), ApiError> {
@@ -92,7 +122,9 @@ impl Told {
         let gathers = self.told.zip(self.looked).is_some_and(|(told, now)| now.saturating_sub(told) < GATHER);
         let (mut asked, mut own, mut worries) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
         let (mut new, mut soon, mut late, mut stale) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        let (mut sent_back, mut near, mut stuck) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut sent_back, mut near, mut stuck, mut held) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        let mut is_news =
+            |post: &Post, worry| worries.insert((post.id, worry)) && !self.worries.contains(&(post.id, worry));
         for Asked { post, request, mine, stuck: is_stuck } in all.iter() {
             if post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person) {
                 // also what they had let go before
@@ -103,18 +135,16 @@ impl Told {
                 own.insert(post.id, post.status);
                 let is_near = request.line.due_at.is_some_and(|at| at.duration_since(engine.now()) <= REMIND);
                 // whoever can agree to it themselves is asked to
-                if is_near && !mine && !is_stuck && request.approval == Approval::Waiting {
-                    worries.insert((post.id, Worry::Late));
-                    if !self.worries.contains(&(post.id, Worry::Late)) {
-                        near.push(post);
-                    }
+                let waits = matches!(request.approval, Approval::Waiting | Approval::Held);
+                if is_near && !mine && !is_stuck && waits && is_news(post, Worry::Late) {
+                    near.push(post);
+                }
+                if request.approval == Approval::Held && is_news(post, Worry::Held) {
+                    held.push(post);
                 }
             }
-            if *is_stuck {
-                worries.insert((post.id, Worry::Stuck));
-                if !self.worries.contains(&(post.id, Worry::Stuck)) {
-                    stuck.push(post);
-                }
+            if *is_stuck && is_news(post, Worry::Stuck) {
+                stuck.push(post);
             }
             if request.approval.lets_go() {
                 // a deadline, or an absence, ended by itself
@@ -138,6 +168,7 @@ impl Told {
         notices::soon(engine, &soon).await;
         notices::overdue(engine, &late).await;
         notices::sent_back(engine, &sent_back).await;
+        notices::held(engine, &held).await;
         notices::unapproved(engine, &near).await;
         notices::stuck(engine, &stuck).await;
         let mut approved = Vec::new();
@@ -150,7 +181,7 @@ impl Told {
             }
         }
         notices::approved(engine, &approved.iter().collect::<Vec<_>>()).await;
-        *self = Self { asked, own: Some(own), worries, looked: self.looked, told };
+        (self.asked, self.own, self.worries, self.told) = (asked, Some(own), worries, told);
         Ok(())
     }
 }

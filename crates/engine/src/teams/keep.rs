@@ -94,7 +94,7 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
                 if let Err(error) = engine.look_after_sign_ins(team).await {
                     tracing::info!(error.code = ?error.code, detail = error.detail.as_deref(), "sign-ins are handed over later");
                 }
-                told.look(engine, !done.taken.touched.is_empty()).await;
+                told.look(engine, &done.taken.touched).await;
                 match (done.later, team.ear.is_open()) {
                     (true, _) => AGAIN,
                     (false, true) => TOLD,

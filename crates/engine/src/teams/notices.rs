@@ -62,6 +62,18 @@ pub(super) async fn sent_back(engine: &Engine, posts: &[&Post]) {
     several(engine, posts, title, words.sent_back_count).await;
 }
 
+/// Somebody who has to agree keeps them back for now.
+pub(super) async fn held(engine: &Engine, posts: &[&Post]) {
+    let words = sentences(engine.settings().language);
+    several(engine, posts, words.held, words.held_count).await;
+}
+
+/// A guest wrote something about them, and may wait for an answer.
+pub(super) async fn commented(engine: &Engine, posts: &[&Post]) {
+    let words = sentences(engine.settings().language);
+    several(engine, posts, words.commented, words.commented_count).await;
+}
+
 /// Their time is near, and somebody else has not agreed yet.
 pub(super) async fn unapproved(engine: &Engine, posts: &[&Post]) {
     let words = sentences(engine.settings().language);

@@ -12,6 +12,7 @@ mod visit;
 
 use std::collections::BTreeMap;
 
+use domain::approval::Verdict;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::witness::Witnessed;
 use jiff::Timestamp;
@@ -169,7 +170,9 @@ impl Wanted {
     fn of(asking: &Asking, guest: PersonId) -> Option<Self> {
         let post = &asking.post;
         let hash = post.current_hash()?;
-        let said = post.votes().iter().find(|vote| vote.by == guest && vote.hash == hash);
+        // who holds it lets it go by the link that they have
+        let mut decided = post.votes().iter().filter(|vote| vote.verdict != Verdict::Hold);
+        let said = decided.find(|vote| vote.by == guest && vote.hash == hash);
         let seen = said.map_or_else(|| hash.to_string(), |vote| format!("{hash} {}", vote.at));
         let by = asking.deadline.into_iter().chain(post.schedule.as_ref().map(|schedule| schedule.at)).min();
         Some(Self { post: post.id, seen, by })

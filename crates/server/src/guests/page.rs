@@ -2,6 +2,7 @@
 
 use domain::account::Account;
 use domain::approval::{Review, Verdict};
+use domain::comment::Comment;
 use domain::id::{MediaId, PersonId};
 use domain::media::Media;
 use domain::post::{Content, Draft, Outgoing, Post};
@@ -16,8 +17,10 @@ use crate::authorize::pages::{self, Page, code_field, wrong};
 /// Everything that the page of a post depends on.
 pub(super) struct Shown<'a> {
     pub post: &'a Post,
-    /// Its accounts, its files and the organisation.
+    /// Its accounts, its files, who commented, and the organisation.
     pub known: &'a [Record],
+    /// The guest's own, and the answers to them.
+    pub comments: &'a [Comment],
     pub guest: PersonId,
     /// The guest's word is needed and not there.
     pub asked: bool,
@@ -76,7 +79,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
         _ => None,
     });
     let said = post.votes().iter().find(|vote| vote.by == *guest && Some(vote.hash) == post.current_hash());
-    let stands = said.filter(|_| !shown.asked);
+    let stands = said.filter(|vote| !shown.asked || vote.verdict == Verdict::Hold);
     let body = html! {
         p {
             strong { (organisation.unwrap_or("Somebody")) } " asks whether this may be published" (due(post)) "."
@@ -88,6 +91,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
                 @match vote.verdict {
                     Verdict::Approve | Verdict::Override => "You approved this.",
                     Verdict::RequestChanges => "You asked for changes.",
+                    Verdict::Hold => "You put this on hold. It waits until you approve it.",
                     Verdict::Reject => "You said that this should not be published.",
                 }
                 @if !vote.note.is_empty() { " “" (vote.note) "”" }
@@ -99,6 +103,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
         }
         (difference(post, *guest))
         @for (accounts, content) in versions(post, known) { (version(&accounts, &content, shown)) }
+        (comments(shown))
         @if stands.is_some() || shown.asked { (form(shown, stands.is_some())) }
     };
     // what the organisation calls it is for its members alone
@@ -221,6 +226,29 @@ fn plain(draft: &Draft) -> String {
     texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n\n")
 }
 
+fn comments(shown: &Shown<'_>) -> Markup {
+    let name = |person| {
+        shown.known.iter().find_map(|record| match record {
+            Record::Member(member) if member.person == person => Some(member.name.as_str()),
+            _ => None,
+        })
+    };
+    html! {
+        @if !shown.comments.is_empty() {
+            section {
+                h2 { "Comments" }
+                @for comment in shown.comments {
+                    div.part {
+                        p.hint { strong { bdi { (name(comment.author).unwrap_or_default()) } } ", " (local(shown.post, comment.created_at)) }
+                        p.text dir="auto" { (comment.text) }
+                    }
+                }
+                p.hint { "Answers appear here: come back by the link in your mail." }
+            }
+        }
+    }
+}
+
 fn form(shown: &Shown<'_>, again: bool) -> Markup {
     html! {
         form method="post" action=(format!("/review/{}/decide", shown.token)) {
@@ -229,6 +257,8 @@ fn form(shown: &Shown<'_>, again: bool) -> Markup {
             textarea #note name="note" rows="3" maxlength=(Review::NOTE_MAX) { (shown.note) }
             button name="verdict" value="approve" { "Approve" }
             button.second name="verdict" value="request_changes" { "Ask for changes" }
+            button.second name="verdict" value="comment" { "Only comment" }
+            button.second name="verdict" value="hold" { "Hold for now" }
             button.second name="verdict" value="reject" { "Do not publish this" }
         }
     }

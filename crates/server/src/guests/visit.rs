@@ -3,7 +3,8 @@
 use axum::extract::State;
 use axum::response::{IntoResponse, Redirect, Response};
 use domain::approval::Verdict;
-use domain::id::{MediaId, OrganisationId, PersonId, PostId};
+use domain::comment::Comment;
+use domain::id::{CommentId, MediaId, OrganisationId, PersonId, PostId};
 use domain::post::Post;
 use domain::witness::Witnessed;
 use domain::{Key, Mutation, Record};
@@ -30,6 +31,9 @@ use crate::{id, on, witness};
 
 /// For so long a browser need not prove again that it is the guest's: half a day.
 const VISIT_MS: i64 = 12 * 60 * 60 * 1000;
+
+/// Comments of one guest on one post, with their answers.
+const COMMENTS_MAX: usize = 50;
 
 /// A link that is good now.
 #[derive(Debug)]
@@ -133,6 +137,10 @@ impl Link {
         witness::put(tx, app, self.organisation(), self.guest(), &what).await
     }
 
+    async fn comments(&self, app: &App) -> Result<Vec<Comment>, Error> {
+        app.ledger.comments_for(self.organisation(), self.post(), self.guest()).await.map_err(|fault| refused(&fault))
+    }
+
     async fn email(&self, app: &App) -> Result<String, Error> {
         let mut tx = app.database.read().await?;
         Ok(people::email_of(&mut tx, self.organisation(), self.guest()).await?.unwrap_or_default())
@@ -167,12 +175,24 @@ async fn show(app: &App, link: &Link, token: &str, wrong: Option<&str>, note: &s
     let org = link.organisation();
     let accounts = post.draft.targets.iter().map(|target| Key::Account(target.account));
     let media = post.draft.images().into_iter().map(Key::Media);
-    let keys: Vec<Key> = accounts.chain(media).chain([Key::Organisation(org)]).collect();
+    let comments = link.comments(app).await?;
+    let authors = comments.iter().map(|comment| Key::Member(comment.author));
+    let keys: Vec<Key> = accounts.chain(media).chain(authors).chain([Key::Organisation(org)]).collect();
     let known = app.ledger.records(org, &keys).await.map_err(|fault| refused(&fault))?;
     let asking = app.ledger.asking(org, post.id, app.clock.now()).await.map_err(|fault| refused(&fault))?;
     let asking = asking.filter(|asking| asking.guests.iter().any(|guest| guest.person == link.guest()));
     let (asked, deadline) = (asking.is_some(), asking.and_then(|asking| asking.deadline));
-    let shown = Shown { post: &post, known: &known, guest: link.guest(), asked, deadline, token, wrong, note };
+    let shown = Shown {
+        post: &post,
+        known: &known,
+        comments: &comments,
+        guest: link.guest(),
+        asked,
+        deadline,
+        token,
+        wrong,
+        note,
+    };
     Ok(page::post(&shown).into_response())
 }
 
@@ -301,6 +321,9 @@ pub enum Word {
     Approve,
     RequestChanges,
     Reject,
+    Hold,
+    /// The note alone: it decides nothing.
+    Comment,
 }
 
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
@@ -329,24 +352,37 @@ pub(crate) async fn decide(
         return Ok(page::prove(&token, &link.email(&app).await?).into_response());
     }
     let Some(post) = link.text(&app).await? else { return Ok(page::changed().into_response()) };
-    let verdict = match asked.verdict {
-        Word::Approve => Verdict::Approve,
-        Word::RequestChanges => Verdict::RequestChanges,
-        Word::Reject => Verdict::Reject,
-    };
     // browsers end lines of a form with two characters
     let note = asked.note.replace("\r\n", "\n");
-    let review =
-        Mutation::Review { post: post.id, read: post.version, seen: Some(post.seen()), verdict, note: note.clone() };
     // each word is a client of one mutation
     let client = id::fresh(&*app.clock)?;
-    let sealed =
-        Envelope::seal(1, client, app.clock.now(), &review).map_err(|error| Error::internal("guest", &error))?;
+    let review = |verdict| Mutation::Review {
+        post: post.id,
+        read: post.version,
+        seen: Some(post.seen()),
+        verdict,
+        note: note.clone(),
+    };
+    let said = match asked.verdict {
+        Word::Approve => review(Verdict::Approve),
+        Word::RequestChanges => review(Verdict::RequestChanges),
+        Word::Reject => review(Verdict::Reject),
+        Word::Hold => review(Verdict::Hold),
+        Word::Comment if link.comments(&app).await?.len() >= COMMENTS_MAX => {
+            return show(&app, &link, &token, Some("This post takes no more comments."), &note).await;
+        }
+        Word::Comment => {
+            let (comment, text) = (CommentId::new(client), note.clone());
+            Mutation::AddComment { comment, post: post.id, text, anchor: None, reply_to: None }
+        }
+    };
+    let sealed = Envelope::seal(1, client, app.clock.now(), &said).map_err(|error| Error::internal("guest", &error))?;
     let push = Push { client, epoch: None, base: None, mutations: vec![sealed] };
     let reply = app.ledger.push(link.organisation(), link.guest(), push).await.map_err(|fault| refused(&fault))?;
     let wrong = match reply.results.first().map(|outcome| &outcome.answer) {
         Some(Answer::Applied { .. }) => return Ok(Redirect::to(&format!("/review/{token}")).into_response()),
         Some(Answer::Rejected { code, .. }) => match code.as_str() {
+            "empty" if matches!(asked.verdict, Word::Comment) => "Write your comment first.",
             "empty" => "Say what should be different.",
             "too_long" => "This is too long: 2,000 characters at most.",
             "already_sent" => "This is published already.",

@@ -414,3 +414,42 @@ both!(what_a_role_does_not_allow_stands_in_the_log, |store| {
     let mut tx = stage.app.ledger.store().read(organisation).await.unwrap();
     ledger::replay(organisation, tx.as_mut(), domain::apply).await.unwrap();
 });
+
+both!(a_client_asks_something_holds_the_post_and_reads_only_what_answers_them, |store| {
+    let (stage, client) = (stage(store).await, address("clara"));
+    let Some((ada, guest)) = office(&stage, &address("ada"), &client).await else { return };
+    let first = link(&client, &[]).await;
+    let (mut clara, decide) = (stage.browser(), format!("{first}/decide"));
+    prove(&mut clara, &first, &client).await;
+    assert!(clara.post(&decide, &[("verdict", "comment"), ("note", " ")]).await.says("Write your comment first."));
+    assert_eq!(clara.post(&decide, &[("verdict", "comment"), ("note", "Which <rye>?")]).await.status, 303);
+    assert_eq!(status(&stage, &ada).await, "in_review");
+
+    let question = stage.app.ledger.comments_for(ORG.parse().unwrap(), POST, guest).await.unwrap()[0].id;
+    let says = |number, text: &str, reply_to| {
+        let comment = domain::id::CommentId::new(id(number));
+        Mutation::AddComment { comment, post: POST, text: text.to_owned(), anchor: None, reply_to }
+    };
+    let (_, reply) =
+        push(&stage, &ada, 1, 5, &[says(70, "The dark one.", Some(question)), says(71, "She is fussy.", None)]).await;
+    assert!(reply["results"].as_array().unwrap().iter().all(|one| one["s"] == "applied"), "{reply}");
+    let page = clara.get(&first).await;
+    assert!(page.says("Which &lt;rye&gt;?") && page.says("The dark one.") && !page.says("fussy"), "{page:?}");
+
+    assert_eq!(clara.post(&decide, &[("verdict", "approve")]).await.status, 303);
+    assert_eq!(clara.post(&decide, &[("verdict", "hold")]).await.status, 303);
+    assert_eq!(status(&stage, &ada).await, "in_review");
+    assert!(clara.get(&first).await.says("You put this on hold."));
+    // at another time it is still held, and she gets a link by which she can let it go
+    let Mutation::SchedulePost { post, read, seen, mut when, keys } =
+        schedule(2, &draft("Rye is back."), Some("2030-12-02T09:00:00Z"))
+    else {
+        unreachable!()
+    };
+    when.local = "2030-12-03T09:00:00".parse().unwrap();
+    let (_, reply) = push(&stage, &ada, 1, 7, &[Mutation::SchedulePost { post, read, seen, when, keys }]).await;
+    assert_eq!(reply["results"][0]["s"], "applied", "{reply}");
+    let second = link(&client, &[first]).await;
+    assert_eq!(clara.post(&format!("{second}/decide"), &[("verdict", "approve")]).await.status, 303);
+    assert_eq!(status(&stage, &ada).await, "scheduled");
+});

@@ -21,6 +21,7 @@ pub struct Cmds {
     pub approve: Cmd,
     pub request: Cmd,
     pub reject: Cmd,
+    pub hold: Cmd,
     pub override_: Cmd,
     pub withdraw: Cmd,
 }
@@ -47,6 +48,7 @@ struct May {
     approve: bool,
     request: bool,
     reject: bool,
+    hold: bool,
     override_: bool,
     withdraw: Option<Verdict>,
 }
@@ -60,6 +62,7 @@ impl May {
             // another time may be as wrong as the one before
             request: other(Verdict::RequestChanges) || view.may_decide && view.asked,
             reject: other(Verdict::Reject),
+            hold: other(Verdict::Hold),
             override_: view.may_override,
             withdraw: view.decided,
         }
@@ -111,16 +114,18 @@ pub fn Decisions(props: &Props) -> Html {
     let offers = [
         (may.approve, cmds.approve, approve.clone(), t.approve),
         (may.request, cmds.request, ask(Verdict::RequestChanges), t.request),
+        (may.hold, cmds.hold, ask(Verdict::Hold), t.hold),
         (may.reject, cmds.reject, ask(Verdict::Reject), t.reject),
         (may.override_, cmds.override_, ask(Verdict::Override), t.override_),
         (may.withdraw.is_some(), cmds.withdraw, withdraw.clone(), may.withdraw.map_or("", t.withdraw)),
     ];
     let menu: Vec<MenuItem> = offers
         .iter()
-        .filter(|(may, cmd, ..)| *may && (*cmd == cmds.reject || *cmd == cmds.override_))
-        .map(|(_, _, run, text)| {
+        .filter(|(may, cmd, ..)| *may && [cmds.hold, cmds.reject, cmds.override_].contains(cmd))
+        .map(|(_, cmd, run, text)| {
             let run = run.clone();
-            MenuItem::new(*text, move || run.emit(())).danger()
+            let item = MenuItem::new(*text, move || run.emit(()));
+            if *cmd == cmds.hold { item } else { item.danger() }
         })
         .collect();
     use_commands(
@@ -165,7 +170,14 @@ mod tests {
             last_read: None,
             kept_labels: Default::default(),
         };
-        let may = |approve, request, reject, withdraw| May { approve, request, reject, override_: false, withdraw };
+        let may = |approve, request, reject, withdraw| May {
+            approve,
+            request,
+            reject,
+            hold: reject,
+            override_: false,
+            withdraw,
+        };
         assert_eq!(May::of(&view(false, false, None)), may(false, false, false, None));
         assert_eq!(May::of(&view(true, true, None)), may(true, true, true, None));
         let approved = Some(Verdict::Approve);

@@ -27,6 +27,7 @@ const CMDS: Cmds = Cmds {
     approve: Cmd::ApprovalApprove,
     request: Cmd::ApprovalRequestChanges,
     reject: Cmd::ApprovalReject,
+    hold: Cmd::ApprovalHold,
     override_: Cmd::ApprovalOverride,
     withdraw: Cmd::ApprovalWithdraw,
 };

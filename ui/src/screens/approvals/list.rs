@@ -73,6 +73,7 @@ fn heading(group: Group, count: usize, clock: &Clock) -> Html {
     let (key, name) = match group {
         Group::Mine => ("mine", t.mine),
         Group::Others => ("others", t.others),
+        Group::Held => ("held", t.on_hold),
         Group::SentBack => ("sent-back", t.sent_back),
     };
     html! { <h2 {key} class="list-day">{ name }<span class="grow"></span><span class="muted num">{ count }</span></h2> }

@@ -11,6 +11,7 @@ use domain::id::PostId;
 pub enum Group {
     Mine,
     Others,
+    Held,
     SentBack,
 }
 
@@ -28,8 +29,11 @@ pub struct Queue {
 
 impl Queue {
     pub fn new(approvals: &Approvals) -> Self {
-        let sent_back =
-            |request: &&Arc<Request>| matches!(request.approval, Approval::ChangesRequested | Approval::Rejected);
+        let group_of = |request: &Request| match request.approval {
+            Approval::ChangesRequested | Approval::Rejected => Group::SentBack,
+            Approval::Held => Group::Held,
+            _ => Group::Others,
+        };
         let mut rows = Vec::new();
         let mut add = |group, requests: Vec<&Arc<Request>>| {
             if requests.is_empty() {
@@ -39,8 +43,9 @@ impl Queue {
             rows.extend(requests.into_iter().map(|request| Row::Post(group, request.clone())));
         };
         add(Group::Mine, approvals.mine.iter().collect());
-        add(Group::Others, approvals.others.iter().filter(|request| !sent_back(request)).collect());
-        add(Group::SentBack, approvals.others.iter().filter(sent_back).collect());
+        for group in [Group::Others, Group::Held, Group::SentBack] {
+            add(group, approvals.others.iter().filter(|request| group_of(request) == group).collect());
+        }
         Self { rows }
     }
 

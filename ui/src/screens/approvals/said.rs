@@ -19,6 +19,7 @@ pub const fn sign(verdict: Verdict) -> Icon {
         Verdict::Approve => Icon::Check,
         Verdict::RequestChanges => Icon::Reply,
         Verdict::Reject => Icon::Refuse,
+        Verdict::Hold => Icon::Hold,
         Verdict::Override => Icon::Key,
     }
 }
@@ -40,7 +41,7 @@ pub fn Said(props: &Props) -> Html {
         let class = match said.verdict {
             Verdict::Approve => "met",
             Verdict::RequestChanges | Verdict::Reject => "against",
-            Verdict::Override => "open",
+            Verdict::Hold | Verdict::Override => "open",
         };
         html! {
             <li key={said.person.to_string()} class={classes!("said", class, (!said.current).then_some("past"))}>

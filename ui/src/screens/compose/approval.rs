@@ -18,6 +18,7 @@ const CMDS: Cmds = Cmds {
     approve: Cmd::ComposeApprove,
     request: Cmd::ComposeRequestChanges,
     reject: Cmd::ComposeReject,
+    hold: Cmd::ComposeHoldReview,
     override_: Cmd::ComposeOverride,
     withdraw: Cmd::ComposeWithdrawReview,
 };
@@ -69,6 +70,7 @@ const fn look(approval: Approval) -> (&'static str, Icon) {
         Approval::Waiting => ("waits", Icon::Eye),
         Approval::ChangesRequested => ("against", Icon::Reply),
         Approval::Rejected => ("against", Icon::Refuse),
+        Approval::Held => ("waits", Icon::Hold),
         Approval::Approved => ("met", Icon::Check),
         Approval::Overridden => ("waits", Icon::Key),
     }
@@ -90,6 +92,10 @@ fn sentence(view: &ApprovalView, texts: &Texts) -> String {
         }
         Approval::ChangesRequested => t.changes_requested.to_owned(),
         Approval::Rejected => t.rejected.to_owned(),
+        Approval::Held => {
+            let holding = view.said.iter().filter(|said| said.current && said.verdict == Verdict::Hold);
+            (t.held)(&listed(&holding.map(|said| said.name.as_str()).collect::<Vec<_>>(), t.and))
+        }
         Approval::Approved => (t.approved)(&listed(&approvers(view), t.and)),
         Approval::Overridden => {
             let by = view.said.iter().find(|said| said.verdict == Verdict::Override);

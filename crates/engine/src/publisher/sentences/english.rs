@@ -18,7 +18,7 @@ pub(super) static SENTENCES: Sentences = Sentences {
     failed: "A post was rejected",
     paused: "Publishing is paused",
     clock_jumped: |minutes| {
-        format!("The clock of this computer jumped by {minutes} minutes. Check the time, then resume publishing.")
+        format!("The clock of this computer may be wrong by {minutes} minutes. Check the time, then resume publishing.")
     },
     restored: "This profile was restored from a backup, which does not know what went out since. Check your accounts, then resume \
                publishing.",
@@ -44,6 +44,10 @@ pub(super) static SENTENCES: Sentences = Sentences {
     changes_requested: "Changes requested",
     rejected: "Rejected",
     sent_back_count: |count| format!("{count} of your posts came back. Look at what was said."),
+    held: "Put on hold by an approver",
+    held_count: |count| format!("{count} of your posts are not sent until their holds are lifted."),
+    commented: "A guest commented",
+    commented_count: |count| format!("Guests commented on {count} of your posts."),
     unapproved: "Due within the hour, and not approved yet",
     unapproved_count: |count| format!("{count} of your posts are not sent before somebody approves them."),
     stuck: "Nobody is left who could approve this",

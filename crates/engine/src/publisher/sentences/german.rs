@@ -23,7 +23,7 @@ pub(super) static SENTENCES: Sentences = Sentences {
     paused: "Veröffentlichung pausiert",
     clock_jumped: |minutes| {
         format!(
-            "Die Uhr dieses Computers ist um {minutes} Minuten gesprungen. Prüfen Sie die Zeit und setzen Sie dann die \
+            "Die Uhr dieses Computers geht womöglich {minutes} Minuten falsch. Prüfen Sie die Zeit und setzen Sie dann die \
              Veröffentlichung fort."
         )
     },
@@ -55,6 +55,10 @@ pub(super) static SENTENCES: Sentences = Sentences {
     changes_requested: "Änderung erbeten",
     rejected: "Abgelehnt",
     sent_back_count: |count| format!("{count} Ihrer Beiträge kamen zurück. Sehen Sie an, was gesagt wurde."),
+    held: "Bei der Genehmigung zurückgestellt",
+    held_count: |count| format!("{count} Ihrer Beiträge werden nicht gesendet, solange sie zurückgestellt sind."),
+    commented: "Ein Gast hat kommentiert",
+    commented_count: |count| format!("Gäste haben {count} Ihrer Beiträge kommentiert."),
     unapproved: "Binnen einer Stunde fällig und noch nicht genehmigt",
     unapproved_count: |count| format!("{count} Ihrer Beiträge werden nicht gesendet, bevor jemand sie genehmigt."),
     stuck: "Niemand ist mehr da, der das genehmigen könnte",

@@ -49,6 +49,10 @@ pub(crate) struct Sentences {
     pub changes_requested: &'static str,
     pub rejected: &'static str,
     pub sent_back_count: fn(count: usize) -> String,
+    pub held: &'static str,
+    pub held_count: fn(count: usize) -> String,
+    pub commented: &'static str,
+    pub commented_count: fn(count: usize) -> String,
     /// Posts of the person go out soon, and somebody has not agreed.
     pub unapproved: &'static str,
     pub unapproved_count: fn(count: usize) -> String,

@@ -39,6 +39,7 @@ pub const DE: Texts = Texts {
     waiting: "Wartet auf Zustimmung",
     waits_for: |steps| format!("Wartet auf {steps}"),
     changes_requested: "Es wurden Änderungen erbeten. Ändern Sie den Text und geben Sie ihn erneut frei.",
+    held: |names| format!("Zurückgestellt von {names}. Der Beitrag erscheint nicht, solange das so bleibt."),
     rejected: "Der Beitrag wurde abgelehnt und erscheint nicht. Ändern Sie den Text und geben Sie ihn erneut frei, oder nehmen Sie ihn aus dem Plan.",
     approved: |names| match names {
         "" => "Genehmigt".to_owned(),
@@ -53,10 +54,12 @@ pub const DE: Texts = Texts {
         (Verdict::Approve, Some(who)) => format!("{who} hat zugestimmt"),
         (Verdict::RequestChanges, Some(who)) => format!("{who} bittet um Änderungen"),
         (Verdict::Reject, Some(who)) => format!("{who} hat abgelehnt"),
+        (Verdict::Hold, Some(who)) => format!("{who} hat ihn zurückgestellt"),
         (Verdict::Override, Some(who)) => format!("{who} hat die Kette übergangen"),
         (Verdict::Approve, None) => "Sie haben zugestimmt".to_owned(),
         (Verdict::RequestChanges, None) => "Sie haben um Änderungen gebeten".to_owned(),
         (Verdict::Reject, None) => "Sie haben abgelehnt".to_owned(),
+        (Verdict::Hold, None) => "Sie haben ihn zurückgestellt".to_owned(),
         (Verdict::Override, None) => "Sie haben die Kette übergangen".to_owned(),
     },
     earlier: "zu einem früheren Text",
@@ -70,10 +73,12 @@ pub const DE: Texts = Texts {
     said_link_revoked: |name| format!("Der Link von {name} zeigt nichts mehr"),
     approve: "Zustimmen",
     request: "Um Änderungen bitten",
+    hold: "Zurückstellen…",
     reject: "Ablehnen…",
     override_: "Kette übergehen…",
     withdraw: |verdict| match verdict {
         Verdict::Approve => "Meine Zustimmung zurückziehen",
+        Verdict::Hold => "Nicht mehr zurückstellen",
         Verdict::RequestChanges | Verdict::Reject | Verdict::Override => "Meine Entscheidung zurückziehen",
     },
     more: "Weitere Entscheidungen",
@@ -81,12 +86,16 @@ pub const DE: Texts = Texts {
         Verdict::Approve => "Zustimmen",
         Verdict::RequestChanges => "Um Änderungen bitten",
         Verdict::Reject => "Ablehnen",
+        Verdict::Hold => "Zurückstellen",
         Verdict::Override => "Kette übergehen",
     },
     ask_what: |verdict| match verdict {
         Verdict::Approve => "",
         Verdict::RequestChanges => "Der Beitrag geht mit dem, was Sie hier schreiben, an seinen Verfasser zurück.",
         Verdict::Reject => "Der Beitrag erscheint nicht. Sein Verfasser kann ihn ändern und erneut freigeben.",
+        Verdict::Hold => {
+            "Nichts muss geändert werden, Zustimmungen bleiben. Dieser Text erscheint nicht, bis Sie das aufheben."
+        }
         Verdict::Override => {
             "Der Beitrag erscheint, obwohl nicht alle zugestimmt haben. Ihr Name und Ihr Grund bleiben bei ihm vermerkt."
         }
@@ -94,7 +103,7 @@ pub const DE: Texts = Texts {
     note: |verdict| match verdict {
         Verdict::RequestChanges => "Was soll anders werden?",
         Verdict::Override => "Warum?",
-        Verdict::Approve | Verdict::Reject => "Notiz",
+        Verdict::Approve | Verdict::Reject | Verdict::Hold => "Notiz",
     },
     note_missing: "Schreiben Sie ein, zwei Worte: Die anderen sehen nur das.",
     note_long: "Das ist zu lang. Höchstens 2000 Zeichen sind möglich.",
@@ -108,6 +117,7 @@ pub const DE: Texts = Texts {
             Verdict::Approve => format!("{what}: zugestimmt"),
             Verdict::RequestChanges => format!("{what}: um Änderungen gebeten"),
             Verdict::Reject => format!("{what}: abgelehnt"),
+            Verdict::Hold => format!("{what}: zurückgestellt"),
             Verdict::Override => format!("{what}: Kette übergangen"),
         }
     },
@@ -120,6 +130,7 @@ pub const DE: Texts = Texts {
     not_saved: "Was getippt wurde, ist noch nicht gespeichert. Versuchen Sie es gleich noch einmal.",
     mine: "Wartet auf Sie",
     others: "Wartet auf andere",
+    on_hold: "Zurückgestellt",
     sent_back: "Zurückgegeben",
     to_approve: "Für Sie zum Zustimmen",
     list: "Beiträge, die auf Zustimmung warten",
@@ -146,6 +157,7 @@ pub const DE: Texts = Texts {
             Some(Verdict::Approve) => whose("zugestimmt hat", "zugestimmt haben"),
             Some(Verdict::RequestChanges) => whose("um Änderungen gebeten hat", "um Änderungen gebeten haben"),
             Some(Verdict::Reject) => whose("abgelehnt hat", "abgelehnt haben"),
+            Some(Verdict::Hold) => whose("ihn zurückgestellt hat", "ihn zurückgestellt haben"),
             Some(Verdict::Override) => whose("die Kette übergangen hat", "die Kette übergangen haben"),
             None => "Geändert seit der letzten Entscheidung".to_owned(),
         }

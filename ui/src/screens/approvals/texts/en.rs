@@ -39,6 +39,7 @@ pub const EN: Texts = Texts {
     waiting: "Waits for approval",
     waits_for: |steps| format!("Waits for {steps}"),
     changes_requested: "Changes were requested. Change the text and sign it off again.",
+    held: |names| format!("On hold by {names}. It does not go out until the hold is lifted."),
     rejected: "It was rejected and does not go out. Change the text and sign it off again, or unschedule it.",
     approved: |names| match names {
         "" => "Approved".to_owned(),
@@ -55,6 +56,7 @@ pub const EN: Texts = Texts {
             Verdict::Approve => format!("{who} approved"),
             Verdict::RequestChanges => format!("{who} requested changes"),
             Verdict::Reject => format!("{who} rejected it"),
+            Verdict::Hold => format!("{who} put it on hold"),
             Verdict::Override => format!("{who} overrode the chain"),
         }
     },
@@ -69,10 +71,12 @@ pub const EN: Texts = Texts {
     said_link_revoked: |name| format!("The link of {name} shows nothing any more"),
     approve: "Approve",
     request: "Request changes",
+    hold: "Hold for now…",
     reject: "Reject…",
     override_: "Override the chain…",
     withdraw: |verdict| match verdict {
         Verdict::Approve => "Withdraw my approval",
+        Verdict::Hold => "Lift my hold",
         Verdict::RequestChanges | Verdict::Reject | Verdict::Override => "Withdraw my decision",
     },
     more: "More decisions",
@@ -80,12 +84,16 @@ pub const EN: Texts = Texts {
         Verdict::Approve => "Approve",
         Verdict::RequestChanges => "Request changes",
         Verdict::Reject => "Reject",
+        Verdict::Hold => "Hold for now",
         Verdict::Override => "Override the chain",
     },
     ask_what: |verdict| match verdict {
         Verdict::Approve => "",
         Verdict::RequestChanges => "The post goes back to its author with what you write here.",
         Verdict::Reject => "The post does not go out. Its author can change it and sign it off again.",
+        Verdict::Hold => {
+            "Nothing has to be changed, and approvals are kept. This text does not go out until you lift the hold."
+        }
         Verdict::Override => {
             "The post goes out although not everybody has approved it. Your name and your reason are kept with it."
         }
@@ -93,7 +101,7 @@ pub const EN: Texts = Texts {
     note: |verdict| match verdict {
         Verdict::RequestChanges => "What should be different?",
         Verdict::Override => "Why?",
-        Verdict::Approve | Verdict::Reject => "Note",
+        Verdict::Approve | Verdict::Reject | Verdict::Hold => "Note",
     },
     note_missing: "Write a word or two: the others see only this.",
     note_long: "This is too long. 2,000 characters are the most.",
@@ -107,6 +115,7 @@ pub const EN: Texts = Texts {
             Verdict::Approve => format!("{what} approved"),
             Verdict::RequestChanges => format!("Changes requested in {what}"),
             Verdict::Reject => format!("{what} rejected"),
+            Verdict::Hold => format!("{what} put on hold"),
             Verdict::Override => format!("{what} let through"),
         }
     },
@@ -119,6 +128,7 @@ pub const EN: Texts = Texts {
     not_saved: "What was typed is not saved yet. Try again in a moment.",
     mine: "Waits for you",
     others: "Waits for others",
+    on_hold: "On hold",
     sent_back: "Sent back",
     to_approve: "For you to approve",
     list: "Posts that wait for approval",
@@ -142,6 +152,7 @@ pub const EN: Texts = Texts {
             Some(Verdict::Approve) => format!("Changed since {who} approved it"),
             Some(Verdict::RequestChanges) => format!("Changed since {who} requested changes"),
             Some(Verdict::Reject) => format!("Changed since {who} rejected it"),
+            Some(Verdict::Hold) => format!("Changed since {who} put it on hold"),
             Some(Verdict::Override) => format!("Changed since {who} overrode the chain"),
             None => "Changed since it was last decided".to_owned(),
         }

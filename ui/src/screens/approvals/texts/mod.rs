@@ -37,6 +37,7 @@ pub struct Texts {
     pub waiting: &'static str,
     pub waits_for: fn(steps: &str) -> String,
     pub changes_requested: &'static str,
+    pub held: fn(names: &str) -> String,
     pub rejected: &'static str,
     pub approved: fn(names: &str) -> String,
     pub overridden: fn(name: &str) -> String,
@@ -59,6 +60,7 @@ pub struct Texts {
     // deciding
     pub approve: &'static str,
     pub request: &'static str,
+    pub hold: &'static str,
     pub reject: &'static str,
     pub override_: &'static str,
     pub withdraw: fn(Verdict) -> &'static str,
@@ -76,6 +78,7 @@ pub struct Texts {
     // the screen
     pub mine: &'static str,
     pub others: &'static str,
+    pub on_hold: &'static str,
     pub sent_back: &'static str,
     pub to_approve: &'static str,
     pub list: &'static str,

@@ -89,6 +89,7 @@ pub fn ThreadBox(props: &Props) -> Html {
                 if props.may { <IconButton {icon} {label} onclick={settle} /> }
             </Said>
             { for thread.answers.iter().map(|view| html! { <div class="answer" key={view.comment.id.to_string()}><Said view={view.clone()} /></div> }) }
+            if thread.first.of_guest { <p class="xs muted row"><Glyph icon={Icon::Eye} />{ t.guest_reads }</p> }
             if *replying {
                 <CommentField id={format!("reply-{comment}")} keep={AttrValue::from(format!("reply-{comment}"))} label={t.reply} placeholder={t.reply_placeholder} go={t.reply} onsave={reply} oncancel={ask(false)} />
             }
@@ -109,7 +110,7 @@ struct SaidProps {
 fn Said(props: &SaidProps) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.comments;
-    let CommentView { comment, author, own } = &props.view;
+    let CommentView { comment, author, own, .. } = &props.view;
     let id = comment.id;
     let editing = use_state_eq(|| false);
     let to = |what: bool| {

@@ -310,6 +310,7 @@ pub const DE: Texts = Texts {
         "add_chain" | "edit_chain" | "delete_chain" => "Genehmigungskette",
         "approve" => "Zustimmung",
         "request_changes" => "Bitte um Änderungen",
+        "hold" => "Zurückstellung",
         "reject" => "Ablehnung",
         "override" => "Übergangene Kette",
         "withdraw_review" => "Zurückgezogene Entscheidung",

@@ -297,6 +297,7 @@ pub const EN: Texts = Texts {
         "add_chain" | "edit_chain" | "delete_chain" => "Approval chain",
         "approve" => "Approval",
         "request_changes" => "Changes requested",
+        "hold" => "Hold",
         "reject" => "Rejection",
         "override" => "Overridden chain",
         "withdraw_review" => "Withdrawn decision",
