@@ -4,13 +4,13 @@ use std::cell::RefCell;
 use std::pin::pin;
 use std::rc::Rc;
 
-use contract::{Event, Tag};
+use contract::{Event, Origin, Tag};
 use futures::future::{Either, select};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{invalidate, next_events};
+use crate::backend::{caller, invalidate, invalidate_in_lull, next_events};
 
 type Listener = Rc<dyn Fn(&Event)>;
 
@@ -54,7 +54,9 @@ async fn listening() {
 
 fn receive(event: Event) {
     if let Event::Changed(changed) = &event {
-        invalidate(&changed.tags);
+        // what others wrote comes into the text at once
+        let own = changed.origin == Origin::Call { caller: caller() };
+        if own { invalidate_in_lull(&changed.tags) } else { invalidate(&changed.tags) }
     }
     let listeners: Vec<Listener> =
         LISTENERS.with_borrow(|all| all.iter().map(|(_, listener)| listener.clone()).collect());

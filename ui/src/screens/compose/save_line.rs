@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use jiff::Timestamp;
 use yew::prelude::*;
 
@@ -36,11 +37,28 @@ fn look(sheet: &Sheet) -> (Word, Option<Timestamp>) {
     (word, sheet.saved_at())
 }
 
+/// "Saving" stays for a moment: it would take turns with "saved" at each letter.
+#[hook]
+fn use_steady(word: Word) -> Word {
+    const STAYS_MS: u32 = 300;
+    let stays = use_state_eq(|| false);
+    let setter = stays.setter();
+    use_effect_with(word, move |word| {
+        if *word != Word::Saved {
+            setter.set(*word == Word::Saving);
+        }
+        let timer = (*word == Word::Saved).then(|| Timeout::new(STAYS_MS, move || setter.set(false)));
+        move || drop(timer)
+    });
+    if word == Word::Saved && *stays { Word::Saving } else { word }
+}
+
 #[component]
 pub fn SaveLine(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let t = &texts.compose;
     let (word, saved_at) = *use_sheet(&props.sheet, look);
+    let word = use_steady(word);
     let (class, text) = match word {
         Word::Blank => ("", t.blank.to_owned()),
         Word::Saving => ("saving", t.saving.to_owned()),

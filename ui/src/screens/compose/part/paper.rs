@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::caret::use_caret_kept;
 use super::mentions::use_mentions;
+use crate::backend;
 use crate::files::images_pasted;
 use crate::i18n::use_texts;
 use crate::platform;
@@ -48,6 +49,7 @@ pub fn Paper(props: &Props) -> Html {
             let field = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
             if let Some(field) = field {
                 look(&field);
+                backend::typed();
                 on_change.emit(Change::Text { part: index, text: field.value() });
             }
         })
