@@ -1,7 +1,8 @@
 //! An empty window of the same web view under the same security settings: what `cargo xtask bench` compares the program with.
 //!
 //! It answers every command that the program's window may call with a list of so many bytes as the call asks for, and does
-//! nothing else: what a call takes here is what the way through the web view takes.
+//! nothing else: what a call takes here is what the way through the web view takes. It draws as Tauri has it, or with `DRAWN_ALIKE`
+//! set as the program does, which is another way only without a graphics card.
 
 use std::borrow::Cow;
 use std::iter;
@@ -42,7 +43,12 @@ fn answer(invoke: Invoke<Wry>) -> bool {
     true
 }
 
+#[expect(unsafe_code, reason = "only here it is certain that there is one thread")]
 fn main() -> Result<(), Box<dyn std::error::Error>> {
+    if std::env::var_os("DRAWN_ALIKE").is_some() {
+        // SAFETY: nothing has run yet
+        unsafe { adapters::drawing::choose() };
+    }
     let mut context = tauri::generate_context!();
     context.set_assets(Box::new(Page));
     tauri::Builder::default()

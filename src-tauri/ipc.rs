@@ -78,7 +78,6 @@ fn next_events(app: AppHandle, message: &InvokeMessage<Wry>, resolver: InvokeRes
     }
     match request::<NextEvents>(ShellCommand::NextEvents.name(), message.payload()) {
         Ok(Request { body: NextEvents { after }, .. }) => {
-            crate::window::ready(&app);
             resolver.respond_async(async move { Ok(app.state::<Shell>().happened.after(after).await) });
         }
         Err(error) => resolver.reject(error),

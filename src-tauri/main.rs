@@ -4,6 +4,9 @@
 
 use std::process::ExitCode;
 
+#[expect(unsafe_code, reason = "only here it is certain that there is one thread")]
 fn main() -> ExitCode {
+    // SAFETY: nothing has run yet
+    unsafe { adapters::drawing::choose() };
     sendoff_shell::run(std::env::args())
 }

@@ -25,7 +25,6 @@ pub struct Shell {
     pub stays: Notify,
     language: Mutex<Language>,
     stopped: AtomicBool,
-    seen: AtomicBool,
 }
 
 impl Shell {
@@ -40,7 +39,6 @@ impl Shell {
             stays: Notify::new(),
             language: Mutex::default(),
             stopped: AtomicBool::new(false),
-            seen: AtomicBool::new(false),
         }
     }
 
@@ -55,10 +53,5 @@ impl Shell {
     /// Whether this is the first call that stops the program.
     pub fn stop(&self) -> bool {
         !self.stopped.swap(true, Ordering::AcqRel)
-    }
-
-    /// Whether the window is to be seen for the first time.
-    pub fn first_sight(&self) -> bool {
-        !self.seen.swap(true, Ordering::AcqRel)
     }
 }

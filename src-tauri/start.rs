@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use adapters::SystemNotifier;
 use adapters::links::Handler;
+use contract::posts::GetToday;
 use engine::ports::{Opens, Place};
 use tauri::plugin::TauriPlugin;
 use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
@@ -15,7 +16,7 @@ use crate::program::Program;
 use crate::shell::Shell;
 use crate::{events, instance, ipc, stop, tray, window};
 
-/// The system's tools for links take the processors that the first screen needs, and no link comes this early.
+/// The tray's library and the system's tools for links take the processors that the first screen needs.
 const AFTER_THE_FIRST_SCREEN: Duration = Duration::from_secs(2);
 
 /// Runs until the program is quit.
@@ -88,18 +89,22 @@ fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<d
     tauri::async_runtime::spawn(async move {
         if let Ok(host) = program.start().await {
             events::forward(&starting, &host);
+            // the page asks for it in a moment: by then its statements are prepared and its pages read
+            let _ = host.run(GetToday {}).await;
         }
     });
     if !arguments.hidden {
         window::make(&handle)?;
     }
-    tray::put_up(&handle);
     stop::on_signals(&handle);
     if let Some(link) = arguments.link {
         instance::pass_on(&handle, link);
     }
-    std::thread::Builder::new().name("links".to_owned()).spawn(move || {
+    std::thread::Builder::new().name("later".to_owned()).spawn(move || {
         std::thread::sleep(AFTER_THE_FIRST_SCREEN);
+        let app = handle.clone();
+        // the program is ending if this fails
+        let _ = handle.run_on_main_thread(move || tray::put_up(&app));
         if let Err(error) = Handler::this_program(named).and_then(|handler| handler.register()) {
             tracing::warn!(error.message = %error, "sendoff:// links do not open this program");
         }

@@ -1,6 +1,7 @@
-//! The one window: made unseen, shown when its page is ready, hidden when it is closed.
+//! The one window: shown on its own ground while its page loads, hidden when it is closed.
 
 use std::fs::OpenOptions;
+#[cfg(not(windows))]
 use std::time::Duration;
 
 use contract::Event;
@@ -14,8 +15,6 @@ use crate::shell::Shell;
 use crate::words::Words;
 
 pub const MAIN: &str = "main";
-/// A page that is not ready by then is shown as it is: better a window without its contents than none.
-const LONGEST_UNSEEN: Duration = Duration::from_millis(1500);
 /// A page whose process ends each time must not take the processor as well.
 #[cfg(not(windows))]
 const BEFORE_LOADING_AGAIN: Duration = Duration::from_secs(1);
@@ -44,7 +43,7 @@ pub fn open(app: &AppHandle) {
     }
 }
 
-/// Makes the window. It stays unseen until [`ready`], or until its time is up.
+/// Makes the window, and shows it once it has its place and its ground.
 ///
 /// # Errors
 /// The system has no screen, or no web view.
@@ -62,6 +61,9 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
         .zoom_hotkeys_enabled(true)
         .on_navigation(navigation::is_own)
         .on_new_window(|_, _| NewWindowResponse::Deny);
+    if adapters::drawing::is_in_software() {
+        builder = builder.initialization_script("globalThis.drawnInSoftware = true");
+    }
     let web = shell.folder.join("web");
     builder = match adapters::own_folder(&web) {
         Ok(()) => builder.data_directory(web),
@@ -79,21 +81,8 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
             webkit2gtk::WebViewExt::connect_web_process_terminated(&view.inner(), move |_, _| load_again(&app));
         })?;
     }
-    let (clock, app) = (std::sync::Arc::clone(&shell.clock), app.clone());
-    tauri::async_runtime::spawn(async move {
-        clock.sleep(LONGEST_UNSEEN).await;
-        ready(&app);
-    });
+    reveal(&window);
     Ok(())
-}
-
-/// The page has drawn itself: it may be seen. Later calls do nothing, so that a page that loads again does not open a closed window.
-pub fn ready(app: &AppHandle) {
-    if app.state::<Shell>().first_sight()
-        && let Some(window) = app.get_webview_window(MAIN)
-    {
-        reveal(&window);
-    }
 }
 
 /// The process of the page has ended, by a fault or because the system wanted its memory: the window would stay blank. What was being
@@ -112,8 +101,6 @@ pub fn load_again(app: &AppHandle) {
 }
 
 fn reveal(window: &WebviewWindow) {
-    // a window that was shown by request is not waiting any more
-    window.state::<Shell>().first_sight();
     let shown = window.show().and_then(|()| window.unminimize()).and_then(|()| window.set_focus());
     if let Err(error) = shown {
         tracing::warn!(error.message = %error, "the window could not be brought to the front");

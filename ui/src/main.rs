@@ -37,7 +37,7 @@ fn main() {
             yew::Renderer::<app::App>::with_root(place).render();
         }
     };
-    // first of all: the window is unseen until then, and has no size
+    // `boot.js` has asked for exactly these
     events::listen();
     let missing = Rc::new(Cell::new(0));
     let first = First { missing, draw: Rc::new(draw.clone()) };

@@ -1,6 +1,16 @@
 // Starts the interface. A file of its own, because the content security policy allows no inline script.
-// asked for before the code that takes it is there: the two come side by side
-const wasm = fetch('./sendoff-ui_bg.wasm')
+// compiled before the code that takes it is there: the two come side by side
+const wasm = WebAssembly.compileStreaming(fetch('./sendoff-ui_bg.wasm'))
+
+// What `main.rs` asks first is answered meanwhile, and `ipc.rs` takes each answer once. Events come first, so that none is missed
+// that makes one of the others old.
+const ask = (name, body = {}) => [name, __TAURI_INTERNALS__.invoke(name, { body, caller: 0 })]
+globalThis.askedAhead = new Map([
+  ask('next_events', { after: null }),
+  ...['get_today', 'get_program', 'list_personas', 'list_accounts', 'get_teams'].map((name) => ask(name)),
+])
+
+document.documentElement.classList.toggle('in-software', globalThis.drawnInSoftware === true)
 
 const start = async () => {
   const { default: init } = await import('./sendoff-ui.js')

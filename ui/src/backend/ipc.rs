@@ -3,15 +3,20 @@
 use std::cell::Cell;
 
 use contract::{ApiError, Code, Command};
-use js_sys::{Array, ArrayBuffer, Uint8Array};
+use js_sys::{Array, ArrayBuffer, Map, Promise, Uint8Array};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(catch, js_namespace = ["window", "__TAURI_INTERNALS__"], js_name = invoke)]
     async fn invoke(name: &str, payload: JsValue) -> Result<JsValue, JsValue>;
+
+    /// Answers by command, which `boot.js` asked for while this code was compiled.
+    #[wasm_bindgen(thread_local_v2, js_name = askedAhead)]
+    static ASKED_AHEAD: Map;
 }
 
 thread_local! {
@@ -57,7 +62,11 @@ pub(super) fn decode<T: DeserializeOwned>(answer: &str) -> Result<T, ApiError> {
 /// Runs a command by name; body and answer are JSON texts.
 pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiError> {
     let payload = js_sys::JSON::parse(&format!("{{\"body\":{body},\"caller\":{}}}", caller())).map_err(foreign)?;
-    match invoke(name, payload).await {
+    let answer = match asked_ahead(name) {
+        Some(answer) => JsFuture::from(answer).await,
+        None => invoke(name, payload).await,
+    };
+    match answer {
         // the contract's answers come as bytes, which nothing reads on the way; as a list of them where the web view has no other way
         Ok(answer) if answer.is_instance_of::<ArrayBuffer>() || Array::is_array(&answer) => {
             String::from_utf8(Uint8Array::new(&answer).to_vec()).map_err(|error| misunderstanding(&error.to_string()))
@@ -67,6 +76,14 @@ pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiErr
             Err(stringify(&error).and_then(|text| decode::<ApiError>(&text)).unwrap_or_else(|_| foreign(error)))
         }
     }
+}
+
+fn asked_ahead(name: &str) -> Option<Promise> {
+    ASKED_AHEAD.with(|asked| {
+        let name = JsValue::from_str(name);
+        let answer = asked.get(&name);
+        asked.delete(&name).then(|| answer.unchecked_into())
+    })
 }
 
 fn stringify(value: &JsValue) -> Result<String, ApiError> {

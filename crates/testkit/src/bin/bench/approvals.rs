@@ -27,7 +27,7 @@ pub fn measure(program: &Path, empty: &Path, folder: &Path) -> Result<()> {
     // who is missing was said
     let Some(server) = TeamServer::start() else { return Ok(()) };
     fill(&server, folder)?;
-    let window = Window::open(empty, folder, &[]);
+    let window = Window::open(empty, folder, &crate::drawn_alike());
     wait(&window, EMPTY_READY);
     window.script(include_str!("plain_list.js"), &[json!(POSTS)]);
     std::thread::sleep(AT_REST);

@@ -1,12 +1,4 @@
 const [post, done] = arguments
-const pause = (ms) => new Promise((go) => setTimeout(go, ms))
-const beat = () => new Promise(requestAnimationFrame)
-// runs after everything that is ready to run; asked for in a frame, after that frame was painted
-const task = () => new Promise((go) => {
-  const { port1, port2 } = new MessageChannel()
-  port1.onmessage = go
-  port2.postMessage(0)
-})
 const until = async (there) => {
   const begun = performance.now()
   while (!there()) {

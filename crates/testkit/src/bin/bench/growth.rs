@@ -50,8 +50,7 @@ fn with_history(window: &Window) -> Value {
         let sentence =
             |at: u32| format!("Sentence {at} of the bakery's long letter, in its version {}.", number * (at % 7));
         let text = (0..120).map(sentence).collect::<Vec<_>>().join(" ");
-        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
-        json!({ "title": "", "persona": null, "base": base, "targets": [] })
+        crate::draft(&text, &json!([]))
     };
     let mut created = window.call("create_post", &json!({ "draft": draft(1) }));
     let post = created.get_mut("post").map(Value::take).unwrap_or_default();

@@ -1,14 +1,8 @@
 const [count, done] = arguments
-const beat = () => new Promise(requestAnimationFrame)
-// runs after everything that is ready to run; asked for in a frame, after that frame was painted
-const task = () => new Promise((go) => {
-  const { port1, port2 } = new MessageChannel()
-  port1.onmessage = go
-  port2.postMessage(0)
-})
-const pause = (ms) => new Promise((go) => setTimeout(go, ms))
+// the interface draws in microtasks, each of which may ask for more
+const microtasks = async () => { for (let turn = 0; turn < 50; turn++) await null }
 ;(async () => {
-  const field = document.querySelector('textarea')
+  const field = document.querySelector('textarea'), mirror = document.querySelector('.mirror')
   field.focus()
   const work = [], frame = [], busy = [], shown = []
   for (let i = 0; i < count; i++) {
@@ -16,7 +10,9 @@ const pause = (ms) => new Promise((go) => setTimeout(go, ms))
     await pause(30 + 40 * Math.random())
     const begun = performance.now()
     document.execCommand('insertText', false, i % 7 ? 'a' : ' ')
-    await task()
+    await microtasks()
+    // or, with much to do, after it has let the page in
+    while (mirror && !mirror.textContent.startsWith(field.value)) await task()
     const worked = performance.now()
     await beat()
     const began = performance.now()

@@ -15,12 +15,13 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
 use testkit::until;
 use testkit::window::{Window, unlock_keyring};
 
 const POSTS: u32 = 10_000;
-const STARTS: usize = 7;
-const KEYSTROKES: u32 = 200;
+const STARTS: usize = 11;
+const KEYSTROKES: u32 = 280;
 const CALLS: u32 = 200;
 const VISITS: u32 = 5;
 
@@ -83,28 +84,38 @@ const OURS_READY: &str = "!!document.querySelector('.bar h1') && !document.query
 /// From the start of the process to the frame that shows what can be used. The two take turns, because what else the machine
 /// does changes by the minute.
 fn begin(empty: &Path, program: &Path, nowhere: &Path, profile: &Path) -> Result<()> {
-    let one = |program: &Path, profile: &Path, mark: Option<&str>| -> Result<f64> {
-        let window = Window::open(program, profile, &[]);
+    let one = |program: &Path, profile: &Path, mark: Option<&str>, variables: &[_]| -> Result<f64> {
+        let window = Window::open(program, profile, variables);
         let painted = window.painted_at(mark);
         let begun = machine::begun(program);
         machine::end(program)?;
         window.kill();
         Ok(painted - begun?)
     };
-    let (mut nothing, mut ours) = (Vec::new(), Vec::new());
-    // the first of each fills the system's caches
-    for round in 0..=STARTS {
-        let (first, second) = (one(empty, nowhere, None)?, one(program, profile, Some("today"))?);
-        if round > 0 {
-            nothing.push(first);
-            ours.push(second);
-        }
+    let (mut stock, mut alike, mut ours) = (Vec::new(), Vec::new(), Vec::new());
+    for _ in 0..=STARTS {
+        stock.push(one(empty, nowhere, None, &[])?);
+        ours.push(one(program, profile, Some("today"), &[])?);
+        alike.push(one(empty, nowhere, None, &drawn_alike())?);
     }
-    let (nothing, ours) = (Times::new(nothing), Times::new(ours));
-    row("start of an empty window", &nothing.both(), "");
+    // the first of each fills the system's caches
+    let [stock, alike, ours] = [stock, alike, ours].map(|mut times| Times::new(times.split_off(1)));
     row(&format!("start to the first screen, {POSTS} posts"), &ours.both(), "");
-    row("  ratio", &[ours.p50() / nothing.p50()], "<= 1.5");
+    row("start of an empty Tauri window", &stock.both(), "");
+    row("  ratio", &[ours.p50() / stock.p50()], "<= 1.5");
+    row("start of an empty window that draws as the program does", &alike.both(), "");
+    row("  ratio", &[ours.p50() / alike.p50()], "");
     Ok(())
+}
+
+/// Has the empty window draw as the program does.
+fn drawn_alike() -> [(String, String); 1] {
+    [("DRAWN_ALIKE".to_owned(), "1".to_owned())]
+}
+
+fn draft(text: &str, targets: &Value) -> Value {
+    let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
+    json!({ "title": "", "persona": null, "base": base, "targets": targets })
 }
 
 fn wait(window: &Window, ready: &str) {
@@ -135,12 +146,11 @@ struct Nothing {
 }
 
 fn without_a_program(empty: &Path, nowhere: &Path, alone: &[engine::Measured]) -> Nothing {
-    let window = Window::open(empty, nowhere, &[]);
+    let window = Window::open(empty, nowhere, &drawn_alike());
     wait(&window, EMPTY_READY);
     std::thread::sleep(AT_REST);
-    let call = |command: &engine::Measured| {
-        page::calls(&window, command.name, &serde_json::json!({ "bytes": command.bytes }), CALLS)
-    };
+    let call =
+        |command: &engine::Measured| page::calls(&window, command.name, &json!({ "bytes": command.bytes }), CALLS);
     let calls = alone.iter().map(call).collect();
     let field = page::keystrokes(&window, KEYSTROKES);
     window.kill();
@@ -148,8 +158,18 @@ fn without_a_program(empty: &Path, nowhere: &Path, alone: &[engine::Measured]) -
 }
 
 fn keystrokes(window: &Window, plain: &page::Keystrokes) {
-    window.script("location.hash = '#/compose'", &[]);
-    wait(window, "!!document.querySelector('textarea')");
+    // for two networks, so that there are counters and a preview
+    let accounts = window.call("list_accounts", &json!({}));
+    let target = |network: &str| {
+        let mut all = accounts.as_array()?.iter().filter_map(|view| view.get("account"));
+        let account = all.find(|account| account.get("network").is_some_and(|name| name == network))?;
+        Some(json!({ "account": account.get("id"), "variant": null }))
+    };
+    let created =
+        window.call("create_post", &json!({ "draft": draft("Rye", &json!([target("bluesky"), target("mastodon")])) }));
+    window.script("location.hash = `#/compose/${arguments[0].post}`", &[created]);
+    wait(window, "!!document.querySelector('.pv-text')");
+    std::thread::sleep(AT_REST);
     let ours = page::keystrokes(window, KEYSTROKES);
     row("keystroke in Compose: the program's work", &ours.work.both(), "");
     row("  the frame that shows it", &ours.frame.both(), "");
@@ -209,7 +229,7 @@ impl Times {
 }
 
 fn row(name: &str, values: &[f64], target: &str) {
-    let text = |at: usize| values.get(at).map_or_else(String::new, |value| format!("{value:.1}"));
+    let text = |at: usize| values.get(at).map_or_else(String::new, |value| format!("{value:.2}"));
     println!("{name:<60}{:>10}{:>10}{target:>10}", text(0), text(1));
     // where the output goes to a file, a run of minutes is followed there
     let _ = std::io::stdout().flush();

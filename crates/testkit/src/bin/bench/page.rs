@@ -7,6 +7,12 @@ use testkit::window::Window;
 
 use crate::Times;
 
+macro_rules! with_frames {
+    ($script:literal) => {
+        concat!(include_str!("frames.js"), include_str!($script))
+    };
+}
+
 /// From the call in the page to its answer there, one after the other.
 pub fn calls(window: &Window, command: &str, body: &Value, count: u32) -> Times {
     let answer = window.script_until_done(include_str!("calls.js"), &[json!(command), body.clone(), json!(count)]);
@@ -27,7 +33,7 @@ pub struct Keystrokes {
 
 /// Types letters into the first field, as unevenly as people do.
 pub fn keystrokes(window: &Window, count: u32) -> Keystrokes {
-    let answer = window.script_until_done(include_str!("keystrokes.js"), &[json!(count)]);
+    let answer = window.script_until_done(with_frames!("keystrokes.js"), &[json!(count)]);
     let part = |name: &str| times(&answer, name);
     Keystrokes { work: part("work"), frame: part("frame"), busy: part("busy"), shown: part("shown") }
 }
@@ -42,7 +48,7 @@ pub fn growth(window: &Window, rounds: u32, post: &Value) -> Vec<(String, Times)
     let mut all = BTreeMap::<String, Vec<f64>>::new();
     // the web driver gives up on a script that takes half a minute
     for _ in 0..rounds {
-        let answer = window.script_until_done(include_str!("growth.js"), std::slice::from_ref(post));
+        let answer = window.script_until_done(with_frames!("growth.js"), std::slice::from_ref(post));
         for (name, times) in by_name(&answer) {
             all.entry(name).or_default().extend(times.0);
         }
@@ -58,7 +64,7 @@ pub fn longest_frames(window: &Window, list: &str, scrolls: u32) -> Times {
 
 /// From the key that approves a post to the end of the frame that shows the next one.
 pub fn decisions(window: &Window, rounds: u32, each: u32) -> Times {
-    let decide = |_| times(&window.script_until_done(include_str!("decisions.js"), &[json!(each)]), "took").0;
+    let decide = |_| times(&window.script_until_done(with_frames!("decisions.js"), &[json!(each)]), "took").0;
     Times::new((0..rounds).flat_map(decide).collect())
 }
 

@@ -1,0 +1,51 @@
+//! Who draws the window. Without a graphics card (virtual machines, remote desktops) WebKitGTK still draws through OpenGL, which
+//! Mesa then computes on all cores, the whole window for every frame. Told to draw by itself it paints only what changed.
+
+use std::path::Path;
+
+/// WebKitGTK 2.50; `0` asks for OpenGL whatever the machine has.
+const IN_SOFTWARE: [&str; 2] = ["WEBKIT_DISABLE_DMABUF_RENDERER", "WEBKIT_SKIA_ENABLE_CPU_RENDERING"];
+
+/// Has the web view draw in software where there is no graphics card, unless the environment says how it is to draw.
+///
+/// # Safety
+/// It changes the environment: the process must have no other thread yet.
+#[expect(unsafe_code, reason = "the web view's processes take this from their environment alone")]
+pub unsafe fn choose() {
+    let is_open = IN_SOFTWARE.iter().all(|name| std::env::var_os(name).is_none());
+    if cfg!(target_os = "linux") && is_open && !has_graphics_card(Path::new("/dev")) {
+        for name in IN_SOFTWARE {
+            // SAFETY: nobody else reads the environment, says the caller
+            unsafe { std::env::set_var(name, "1") };
+        }
+    }
+}
+
+/// Whether every frame is the processor's work.
+pub fn is_in_software() -> bool {
+    let [without_opengl, _] = IN_SOFTWARE;
+    std::env::var_os(without_opengl).is_some_and(|value| value != "0")
+}
+
+/// A render node of the kernel, or the device of NVIDIA's own driver, of Mali's, or of Windows below a Linux.
+fn has_graphics_card(devices: &Path) -> bool {
+    let mut nodes = std::fs::read_dir(devices.join("dri")).into_iter().flatten().flatten();
+    nodes.any(|node| node.file_name().as_encoded_bytes().starts_with(b"renderD"))
+        || ["nvidiactl", "mali0", "dxg"].iter().any(|name| devices.join(name).exists())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_screen_alone_is_no_graphics_card() {
+        for (device, draws) in [("dri/card0", false), ("dri/renderD128", true), ("nvidiactl", true)] {
+            let devices = tempfile::tempdir().unwrap();
+            assert!(!has_graphics_card(devices.path()));
+            std::fs::create_dir(devices.path().join("dri")).unwrap();
+            std::fs::write(devices.path().join(device), "").unwrap();
+            assert_eq!(has_graphics_card(devices.path()), draws, "{device}");
+        }
+    }
+}
