@@ -84,7 +84,11 @@ impl Program {
     /// # Errors
     /// What the command answers, or why the profile did not open.
     pub async fn call(&self, command: &str, body: Value, caller: u64) -> Result<String, ApiError> {
-        self.host().await?.call(command, body, caller).await
+        let (host, begun) = (self.host().await?, self.ports.clock.uptime());
+        let answer = host.call(command, body, caller).await;
+        let took = self.ports.clock.uptime().saturating_sub(begun);
+        tracing::debug!(command, caller, took.ms = took.as_secs_f64() * 1e3, "answered a command");
+        answer
     }
 
     /// Tries to open a profile that did not open.

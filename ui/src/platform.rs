@@ -99,6 +99,18 @@ pub fn window_width() -> f64 {
     window().and_then(|window| window.inner_width().ok()?.as_f64()).unwrap_or(0.0)
 }
 
+pub fn window_height() -> f64 {
+    window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or(0.0)
+}
+
+/// Runs `then` once the next frame is painted.
+pub fn after_frame(then: impl FnOnce() + 'static) {
+    let in_frame = wasm_bindgen::closure::Closure::once_into_js(move || drop(Timeout::new(0, then).forget()));
+    if let Some(window) = window() {
+        window.request_animation_frame(in_frame.unchecked_ref()).ok();
+    }
+}
+
 /// Notes the time at which something was drawn (w3.org/TR/user-timing).
 pub fn mark(name: &str) {
     if let Some(performance) = window().and_then(|window| window.performance()) {

@@ -13,8 +13,7 @@ pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
     ui::build(if dev { ui::Profile::Dev } else { ui::Profile::Release })?;
     step("programs");
     let profile: &[&str] = if dev { &[] } else { &["--release"] };
-    // in one build: apart, half of all libraries would have other features and be built again. `bench` runs the engine itself,
-    // beside the program's
+    // in one build: apart, half of all libraries would have other features and be built again
     let mut build = cargo();
     build.args(["build", "--package", "sendoff", "--package", "sendoff-cli", "--package", "testkit"]).args(profile);
     execute(build.args(["--features", "sendoff/custom-protocol", "--bins", "--example", "empty_window"]))?;

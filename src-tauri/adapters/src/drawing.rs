@@ -3,8 +3,12 @@
 
 use std::path::Path;
 
-/// WebKitGTK 2.50; `0` asks for OpenGL whatever the machine has.
-const IN_SOFTWARE: [&str; 2] = ["WEBKIT_DISABLE_DMABUF_RENDERER", "WEBKIT_SKIA_ENABLE_CPU_RENDERING"];
+/// `0` asks for OpenGL whatever the machine has.
+const WITHOUT_OPENGL: &str = "WEBKIT_DISABLE_DMABUF_RENDERER";
+
+/// As WebKitGTK 2.50 reads them. Without the last one it loads all of Mesa to find out that there is no device.
+const IN_SOFTWARE: [(&str, &str); 3] =
+    [(WITHOUT_OPENGL, "1"), ("WEBKIT_SKIA_ENABLE_CPU_RENDERING", "1"), ("WEBKIT_WEB_RENDER_DEVICE_FILE", "/dev/null")];
 
 /// Has the web view draw in software where there is no graphics card, unless the environment says how it is to draw.
 ///
@@ -12,19 +16,18 @@ const IN_SOFTWARE: [&str; 2] = ["WEBKIT_DISABLE_DMABUF_RENDERER", "WEBKIT_SKIA_E
 /// It changes the environment: the process must have no other thread yet.
 #[expect(unsafe_code, reason = "the web view's processes take this from their environment alone")]
 pub unsafe fn choose() {
-    let is_open = IN_SOFTWARE.iter().all(|name| std::env::var_os(name).is_none());
+    let is_open = IN_SOFTWARE.iter().all(|(name, _)| std::env::var_os(name).is_none());
     if cfg!(target_os = "linux") && is_open && !has_graphics_card(Path::new("/dev")) {
-        for name in IN_SOFTWARE {
+        for (name, value) in IN_SOFTWARE {
             // SAFETY: nobody else reads the environment, says the caller
-            unsafe { std::env::set_var(name, "1") };
+            unsafe { std::env::set_var(name, value) };
         }
     }
 }
 
 /// Whether every frame is the processor's work.
 pub fn is_in_software() -> bool {
-    let [without_opengl, _] = IN_SOFTWARE;
-    std::env::var_os(without_opengl).is_some_and(|value| value != "0")
+    std::env::var_os(WITHOUT_OPENGL).is_some_and(|value| value != "0")
 }
 
 /// A render node of the kernel, or the device of NVIDIA's own driver, of Mali's, or of Windows below a Linux.

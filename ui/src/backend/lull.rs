@@ -22,7 +22,7 @@ thread_local! {
 /// Somebody typed a letter into a post.
 pub fn typed() {
     TYPED.set(true);
-    if CHANGED.with_borrow(Option::is_some) {
+    if is_typing() {
         return;
     }
     CHANGED.set(Some(Vec::new()));
@@ -32,6 +32,11 @@ pub fn typed() {
         }
         invalidate(&CHANGED.take().unwrap_or_default());
     });
+}
+
+/// Letters came into a post, and there was no lull since.
+pub fn is_typing() -> bool {
+    CHANGED.with_borrow(Option::is_some)
 }
 
 /// As [`invalidate`], once nobody types.

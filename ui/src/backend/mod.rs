@@ -7,5 +7,5 @@ mod query;
 
 pub use cache::same;
 pub use ipc::{Remedy, call, caller, next_events, quit, repair_profile, stay};
-pub use lull::{invalidate_in_lull, typed};
+pub use lull::{invalidate_in_lull, is_typing, typed};
 pub use query::{Query, invalidate, prefetch, reset, use_query, use_query_if};

@@ -23,7 +23,9 @@ use super::primary::{Primary, is_locked, primary};
 use super::save::{Act, Event};
 use super::save_line::SaveLine;
 use crate::backend::{call, use_query};
-use crate::components::{Bar, Button, Dialog, Glyph, Icon, IconButton, Look, Menu, MenuItem, Status, TextInput};
+use crate::components::{
+    Bar, Button, Dialog, Glyph, Icon, IconButton, Look, Menu, MenuItem, Status, TextInput, use_behind_letters,
+};
 use crate::frame::bring::{BringDialog, use_bringable};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::team::{use_reads_only, use_team};
@@ -280,7 +282,8 @@ pub fn Header(props: &Props) -> Html {
     use_commands(bound);
 
     let together = use_team().is_some();
-    let title: AttrValue = if props.title.is_empty() { t.new_post.into() } else { props.title.clone() };
+    let title = use_behind_letters(&props.title);
+    let title = if title.is_empty() { t.new_post.into() } else { title };
     let rename = {
         let naming = naming.clone();
         Callback::from(move |_: MouseEvent| naming.set(true))

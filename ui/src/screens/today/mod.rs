@@ -23,7 +23,7 @@ use self::held::OnHold;
 use self::start::StartCard;
 use self::trouble::Troubles;
 use crate::backend::use_query;
-use crate::components::{Bar, Button, Icon, Look, PostRow, Section, Skeleton, To, view};
+use crate::components::{Bar, Button, Icon, Look, PostRow, Section, Skeleton, To, use_first_frame, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::team::use_to_approve;
 use crate::later::{Later, Part};
@@ -85,6 +85,9 @@ fn Content(props: &ContentProps) -> Html {
     // not in an effect: those may run after the frame that shows it
     use_memo((), |()| platform::mark("today"));
     let today = &props.today;
+    // what lies below the edge of the window is drawn after what is seen
+    let seen = *use_memo((), |()| rows_seen(platform::window_height(), today.trouble.len()));
+    let cut = use_first_frame(today.going_out.len() > seen).then_some(seen);
     let fresh =
         today.going_out.is_empty() && today.next.is_none() && today.draft_count == 0 && today.trouble.is_empty();
     html! {
@@ -105,23 +108,25 @@ fn Content(props: &ContentProps) -> Html {
                         </ul>
                     </Section>
                 }
-                <GoingOut today={today.clone()} personas={personas.clone()} />
-                if !today.held.is_empty() {
-                    <OnHold today={today.clone()} personas={personas.clone()} />
-                }
-                <ToApprove personas={personas.clone()} />
-                <Waiting lines={today.waiting.clone()} personas={personas.clone()} />
-                <Section title={t.today.drafts} note={html! { <DraftsNote today={today.clone()} /> }}>
-                    if today.drafts.is_empty() {
-                        <p class="card quiet-card">{ t.today.no_drafts }</p>
-                    } else {
-                        <ul class="card list">
-                            { for today.drafts.iter().map(|line| html! {
-                                <PostRow key={line.post.to_string()} line={line.clone()} personas={personas.clone()} written=true />
-                            }) }
-                        </ul>
+                <GoingOut today={today.clone()} personas={personas.clone()} {cut} />
+                if cut.is_none() {
+                    if !today.held.is_empty() {
+                        <OnHold today={today.clone()} personas={personas.clone()} />
                     }
-                </Section>
+                    <ToApprove personas={personas.clone()} />
+                    <Waiting lines={today.waiting.clone()} personas={personas.clone()} />
+                    <Section title={t.today.drafts} note={html! { <DraftsNote today={today.clone()} /> }}>
+                        if today.drafts.is_empty() {
+                            <p class="card quiet-card">{ t.today.no_drafts }</p>
+                        } else {
+                            <ul class="card list">
+                                { for today.drafts.iter().map(|line| html! {
+                                    <PostRow key={line.post.to_string()} line={line.clone()} personas={personas.clone()} written=true />
+                                }) }
+                            </ul>
+                        }
+                    </Section>
+                }
             </div>
             <aside class="today-side">
                 <AccountsCard />
@@ -129,6 +134,15 @@ fn Content(props: &ContentProps) -> Html {
             </aside>
         </>
     }
+}
+
+/// How many rows of posts fill a window of so many pixels, at most, below so many cards of trouble.
+fn rows_seen(height: f64, troubles: usize) -> usize {
+    /// Pixels at the usual size of text; a card is as high as two.
+    const ROW: f64 = 56.0;
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few dozen rows")]
+    let rows = (height / ROW) as usize;
+    rows.saturating_sub(2 * troubles.min(trouble::SHOWN_MAX))
 }
 
 #[derive(Properties, PartialEq)]
@@ -158,6 +172,8 @@ pub(super) type Personas = Option<Rc<Vec<PersonaView>>>;
 struct GoingOutProps {
     today: Rc<Today>,
     personas: Personas,
+    /// No more rows than these for now.
+    cut: Option<usize>,
 }
 
 #[component]
@@ -205,7 +221,7 @@ fn GoingOut(props: &GoingOutProps) -> Html {
                 </div>
             } else {
                 <ul class="card list">
-                    { for today.going_out.iter().take(shown).map(|line| html! {
+                    { for today.going_out.iter().take(shown.min(props.cut.unwrap_or(shown))).map(|line| html! {
                         <PostRow key={line.post.to_string()} line={line.clone()} personas={props.personas.clone()} />
                     }) }
                 </ul>

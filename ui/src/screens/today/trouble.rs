@@ -20,7 +20,7 @@ use crate::state::keys::Cmd;
 /// Holds the cards, and the focus of one that is done.
 const PLACE: &str = "troubles";
 /// More would push the day out of sight.
-const SHOWN_MAX: usize = 4;
+pub(super) const SHOWN_MAX: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub struct TroublesProps {

@@ -3,7 +3,7 @@ const [command, body, count, done] = arguments
   const took = []
   for (let i = 0; i < count; i++) {
     const begun = performance.now()
-    await window.__TAURI_INTERNALS__.invoke(command, { body, caller: 1 })
+    await window.__TAURI_INTERNALS__.invoke(command, { body, caller: 2 })
     took.push(performance.now() - begun)
   }
   done({ took })

@@ -4,7 +4,7 @@
 //! figure: machines differ, so what counts are the ratios and the targets beside them.
 
 mod approvals;
-mod engine;
+mod calls;
 mod growth;
 mod machine;
 mod page;
@@ -22,7 +22,6 @@ use testkit::window::{Window, unlock_keyring};
 const POSTS: u32 = 10_000;
 const STARTS: usize = 11;
 const KEYSTROKES: u32 = 280;
-const CALLS: u32 = 200;
 const VISITS: u32 = 5;
 
 fn main() -> Result<()> {
@@ -42,19 +41,18 @@ fn main() -> Result<()> {
 
     println!("{:<60}{:>10}{:>10}{:>10}", "milliseconds", "p50", "p99", "target");
     begin(&empty, &program, folder.path(), &profile)?;
-    let alone = engine::measure(&profile, CALLS)?;
-    let nothing = without_a_program(&empty, folder.path(), &alone);
-    let window = Window::open(&program, &profile, &[]);
+    let window = Window::open(&program, &profile, &[(adapters::log::VARIABLE.to_owned(), "debug".to_owned())]);
     wait(&window, OURS_READY);
     std::thread::sleep(AT_REST);
-    calls(&window, &alone, &nothing.calls);
-    keystrokes(&window, &nothing.field);
+    let sizes = calls::measure(&window, &profile)?;
+    let typed = keystrokes(&window);
     visits(&window);
     window.script("location.hash = '#/'", &[]);
     wait(&window, OURS_READY);
     std::thread::sleep(AT_REST);
     let memory = machine::memory(&program);
     window.kill();
+    without_a_program(&empty, folder.path(), &sizes, &typed);
 
     println!("\n{:<60}{:>10}", "megabytes at rest", "resident");
     for (name, bytes) in memory {
@@ -124,40 +122,21 @@ fn wait(window: &Window, ready: &str) {
     });
 }
 
-/// The commands of the screens: in the engine alone, from the page and back to it, and that way without an engine.
-fn calls(window: &Window, alone: &[engine::Measured], nothing: &[Times]) {
-    for (engine::Measured { name, body, bytes, times }, nothing) in alone.iter().zip(nothing) {
-        let through = page::calls(window, name, body, CALLS);
-        row(&format!("{name}: the query alone"), &times.both(), "");
-        row("  through the window", &through.both(), "");
-        let beside = [through.p50() - times.p50(), through.p99() - times.p50()];
-        row("  beside the query", &beside, "< 5");
-        row(&format!("  {bytes} bytes through an empty window"), &nothing.both(), "");
-        row("  ratio", &[beside[0] / nothing.p50(), beside[1] / nothing.p99()], "");
-    }
-}
-
-/// The web view's own part.
-struct Nothing {
-    /// What a letter costs in a plain field.
-    field: page::Keystrokes,
-    /// What an answer of the size of each command's costs.
-    calls: Vec<Times>,
-}
-
-fn without_a_program(empty: &Path, nowhere: &Path, alone: &[engine::Measured]) -> Nothing {
+/// The web view's own part: answers of these sizes, and letters in a plain field.
+fn without_a_program(empty: &Path, nowhere: &Path, sizes: &[(&str, usize)], ours: &page::Keystrokes) {
     let window = Window::open(empty, nowhere, &drawn_alike());
     wait(&window, EMPTY_READY);
     std::thread::sleep(AT_REST);
-    let call =
-        |command: &engine::Measured| page::calls(&window, command.name, &json!({ "bytes": command.bytes }), CALLS);
-    let calls = alone.iter().map(call).collect();
-    let field = page::keystrokes(&window, KEYSTROKES);
+    calls::measure_empty(&window, sizes);
+    let plain = page::keystrokes(&window, KEYSTROKES);
+    row("keystroke to repaint in a plain field", &plain.busy.both(), "");
+    row("  with the wait for the screen's beat", &plain.shown.both(), "");
+    let ratio = [ours.shown.p50() / plain.shown.p50(), ours.shown.p99() / plain.shown.p99()];
+    row("  ratio, Compose to the plain field", &ratio, "");
     window.kill();
-    Nothing { field, calls }
 }
 
-fn keystrokes(window: &Window, plain: &page::Keystrokes) {
+fn keystrokes(window: &Window) -> page::Keystrokes {
     // for two networks, so that there are counters and a preview
     let accounts = window.call("list_accounts", &json!({}));
     let target = |network: &str| {
@@ -175,10 +154,7 @@ fn keystrokes(window: &Window, plain: &page::Keystrokes) {
     row("  the frame that shows it", &ours.frame.both(), "");
     row("  both: keystroke to repaint", &ours.busy.both(), "< 16");
     row("  with the wait for the screen's beat", &ours.shown.both(), "");
-    row("the same in a plain field: keystroke to repaint", &plain.busy.both(), "");
-    row("  with the wait for the screen's beat", &plain.shown.both(), "");
-    let ratio = [ours.shown.p50() / plain.shown.p50(), ours.shown.p99() / plain.shown.p99()];
-    row("  ratio, Compose to the plain field", &ratio, "");
+    ours
 }
 
 /// Whatever a person asks for, the window answers to the next thing within this time.

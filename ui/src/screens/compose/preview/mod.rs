@@ -19,7 +19,7 @@ use self::bluesky::BlueskyPost;
 use self::by_hand::ByHandPost;
 use self::mastodon::MastodonPost;
 use self::rich::{Kind, pieces};
-use crate::components::{Picture, Segmented, Select};
+use crate::components::{Picture, Segmented, Select, use_behind_letters};
 use crate::i18n::use_texts;
 
 #[derive(Properties, PartialEq)]
@@ -42,6 +42,7 @@ const TABS_MAX: usize = 3;
 #[component]
 pub fn Preview(props: &Props) -> Html {
     let t = &use_texts().compose;
+    let content = use_behind_letters(&props.content);
     let account = props.accounts.iter().find(|account| Some(account.id) == props.shown);
     let Some(account) = account else {
         return html! {
@@ -82,7 +83,7 @@ pub fn Preview(props: &Props) -> Html {
                     <Select id="preview-account" {options} {value} {onchange} label={t.preview_account} />
                 }
             </div>
-            { post(account, &props.content, &props.when, props.color) }
+            { post(account, &content, &props.when, props.color) }
         </section>
     }
 }
