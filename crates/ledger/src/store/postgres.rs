@@ -2,6 +2,9 @@
 //!
 //! `READ COMMITTED` for writing on purpose: behind the wait for the lock each statement sees what the one before it committed;
 //! a stricter level would refuse every push that had to wait.
+//!
+//! A key is looked up as `BETWEEN k AND k ORDER BY`, which only its own index answers without sorting. With `=` the planner takes any index
+//! that begins with the organisation while its statistics know that as small, and goes through all its rows for each key from then on.
 
 use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
@@ -190,7 +193,7 @@ impl OrgTx for PgTx {
         let (kinds, ids) = keys(wanted.iter().copied());
         let rows = sqlx::query(
             "SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM unnest($2::smallint[], $3::bytea[]) w (kind, id) \
-             JOIN ledger_row r ON r.org_id = $1 AND r.kind = w.kind AND r.id = w.id",
+             CROSS JOIN LATERAL (SELECT * FROM ledger_row WHERE org_id = $1 AND kind = w.kind AND id BETWEEN w.id AND w.id ORDER BY id LIMIT 1) r",
         )
         .bind(self.org)
         .bind(kinds)
@@ -203,7 +206,8 @@ impl OrgTx for PgTx {
     async fn with_posts(&mut self, posts: &[PostId]) -> Stored<Vec<StoredRow>> {
         let posts: Vec<Uuid> = posts.iter().map(|post| post.uuid()).collect();
         let rows = sqlx::query(
-            "SELECT kind, id, scope, q, hash, post, data FROM ledger_row WHERE org_id = $1 AND post = ANY($2) ORDER BY kind, id",
+            "SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM unnest($2::uuid[]) w (post) CROSS JOIN LATERAL (\
+             SELECT * FROM ledger_row WHERE org_id = $1 AND post BETWEEN w.post AND w.post ORDER BY post) r ORDER BY r.kind, r.id",
         )
         .bind(self.org)
         .bind(posts)
@@ -255,7 +259,8 @@ impl OrgTx for PgTx {
     }
 
     async fn applied(&mut self, mids: &[Uuid]) -> Stored<Vec<(Uuid, Digest16, u64)>> {
-        let rows = sqlx::query("SELECT mid, h, seq FROM ledger_log WHERE org_id = $1 AND mid = ANY($2)")
+        let rows = sqlx::query("SELECT l.* FROM unnest($2::uuid[]) w (mid) CROSS JOIN LATERAL (\
+             SELECT mid, h, seq FROM ledger_log WHERE org_id = $1 AND mid BETWEEN w.mid AND w.mid ORDER BY mid LIMIT 1) l")
             .bind(self.org)
             .bind(mids.to_vec())
             .fetch_all(&mut *self.transaction)
@@ -266,7 +271,7 @@ impl OrgTx for PgTx {
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {
-        let row = sqlx::query("SELECT chain FROM ledger_log WHERE org_id = $1 AND seq = $2")
+        let row = sqlx::query("SELECT chain FROM ledger_log WHERE org_id = $1 AND seq BETWEEN $2 AND $2 ORDER BY seq")
             .bind(self.org)
             .bind(column::signed(seq))
             .fetch_optional(&mut *self.transaction)
@@ -295,12 +300,11 @@ impl OrgTx for PgTx {
                 SELECT x.q, x.kind, x.id FROM unnest($2::text[], $3::bigint[], $4::smallint[], $5::bytea[]) p (scope, q, kind, id) \
                 CROSS JOIN LATERAL (SELECT s.q, s.kind, s.id FROM ledger_row s WHERE s.org_id = $1 AND s.scope = p.scope \
                 AND (s.q, s.kind, s.id) > (p.q, p.kind, p.id) ORDER BY s.q, s.kind, s.id LIMIT $6) x \
-                ORDER BY x.q, x.kind, x.id LIMIT $6), \
-             sized AS MATERIALIZED (\
-                SELECT k.*, sum(octet_length(r.data)) OVER (ORDER BY k.q, k.kind, k.id) - octet_length(r.data) AS before \
-                FROM keys k JOIN ledger_row r ON r.org_id = $1 AND r.kind = k.kind AND r.id = k.id) \
-             SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM sized f \
-             JOIN ledger_row r ON r.org_id = $1 AND r.kind = f.kind AND r.id = f.id WHERE f.before <= $7 ORDER BY r.q, r.kind, r.id",
+                ORDER BY x.q, x.kind, x.id LIMIT $6) \
+             SELECT kind, id, scope, q, hash, post, data FROM (\
+                SELECT r.*, sum(octet_length(r.data)) OVER (ORDER BY w.q, w.kind, w.id) - octet_length(r.data) AS before FROM keys w \
+                CROSS JOIN LATERAL (SELECT * FROM ledger_row WHERE org_id = $1 AND kind = w.kind AND id BETWEEN w.id AND w.id ORDER BY id LIMIT 1) r) f \
+             WHERE before <= $7 ORDER BY q, kind, id",
         )
         .bind(self.org)
         .bind(scopes)
@@ -345,12 +349,10 @@ impl OrgTx for PgTx {
         let (kind, id) = after.map_or((0, Vec::new()), |key| (i16::from(kind_of(key)), key_bytes(key)));
         let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
         let rows = sqlx::query(
-            "WITH keys AS MATERIALIZED (\
-                SELECT kind, id, octet_length(data) AS size FROM ledger_row WHERE org_id = $1 AND (kind, id) > ($2, $3) \
-                AND scope = ANY($4) ORDER BY kind, id LIMIT $5), \
-             sized AS MATERIALIZED (SELECT kind, id, sum(size) OVER (ORDER BY kind, id) - size AS before FROM keys) \
-             SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM sized f \
-             JOIN ledger_row r ON r.org_id = $1 AND r.kind = f.kind AND r.id = f.id WHERE f.before <= $6 ORDER BY r.kind, r.id",
+            "SELECT kind, id, scope, q, hash, post, data FROM (\
+                SELECT r.*, sum(octet_length(data)) OVER (ORDER BY kind, id) - octet_length(data) AS before FROM (\
+                SELECT * FROM ledger_row WHERE org_id = $1 AND (kind, id) > ($2, $3) AND scope = ANY($4) ORDER BY kind, id LIMIT $5) r) f \
+             WHERE before <= $6 ORDER BY kind, id",
         )
         .bind(self.org)
         .bind(kind)

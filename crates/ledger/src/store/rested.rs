@@ -21,6 +21,12 @@ pub async fn postgres_pool(options: PgConnectOptions, connections: u32) -> Resul
         ("lock_timeout", "2s"),
         ("statement_timeout", "5s"),
         ("idle_in_transaction_session_timeout", "10s"),
+        // every statement is written for one index. A plan is kept: one that reads through a table while that is small stays when it is not
+        ("plan_cache_mode", "force_generic_plan"),
+        ("enable_seqscan", "off"),
+        ("enable_bitmapscan", "off"),
+        // what has no other way then seems dear enough to be compiled
+        ("jit", "off"),
     ]);
     let pool = PgPoolOptions::new().max_connections(connections).acquire_timeout(ACQUIRE);
     asked_when_rested(pool).connect_with(options).await
