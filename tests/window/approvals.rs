@@ -115,6 +115,7 @@ fn ada_makes_a_chain_and_decides_about_what_ben_wrote() {
     reads_what_is_different(&ada, &ben, &posts[0], &judge);
     finds_it_by_a_label(&ada, &ben, &posts[0]);
     approves_several(&ada, &ben, &account);
+    holds_one(&ada, &ben, &account, &judge);
     judge.is_content();
 }
 
@@ -275,4 +276,28 @@ fn approves_several(ada: &Person<'_>, ben: &Ben, account: &Value) {
         ben.sees(post, "scheduled");
     }
     window.see("Nothing waits for you");
+}
+
+/// Nothing is wrong with it but the moment.
+fn holds_one(ada: &Person<'_>, ben: &Ben, account: &Value, judge: &Judge) {
+    let window = ada.window;
+    let post = ben.submits("The oven is mended.", account);
+    let row = format!("//*[@id='approval-{post}']");
+    ada.syncs_until("it waits", || window.look_for(&row).map(drop));
+    window.find(&row).click();
+    shows(ada, "The oven is mended.");
+    window.find("//*[@id='approve']");
+    window.press(&["h"]);
+    window.find("//*[@id='decide-note']").write("Once it is.");
+    window.press(&[key::CONTROL, key::ENTER]);
+    window.find("//h2[contains(., 'On hold')]");
+    let stands = |word: &str| {
+        ben.syncs_until(word, || (ben.call("get_approval", json!({ "post": post }))["approval"] == word).then_some(()));
+    };
+    stands("held");
+    window.find(&row).click();
+    window.see("You put it on hold");
+    judge.at(window, "a post on hold");
+    window.button("Lift my hold").click();
+    stands("waiting");
 }

@@ -31,6 +31,11 @@ fn ada_is_told_when_it_is_time_and_posts_to_linkedin_herself() {
     let field = window.field("Text of part 1");
     field.write("Rye is back.");
     window.see("12 / 3");
+    // what comes after three lines, readers have to ask for
+    field.write("\nDark.\nSour.\nFrom six.");
+    window.see("Sour. …");
+    window.button("Show more").click();
+    window.find("//*[contains(@class, 'pv-text')][contains(., 'From six.')]");
     window.button("More").click();
     window.find("//*[@role='menuitem'][contains(., 'Publish now')]").click();
     window.find("//dialog[@open]//button[contains(., 'Publish now')]").click();

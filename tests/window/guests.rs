@@ -52,6 +52,13 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     browser.find("//*[@id='code']").write(&server.code(&clara));
     browser.press(&[key::ENTER]);
     browser.see("Rye is back.");
+    browser.find("//*[@id='note']").write("Which rye?");
+    browser.button("Only comment").click();
+    browser.find("//h2[.='Comments']");
+    let told = || desk.told().iter().any(|told| told.title == "A guest commented");
+    ada.syncs_until("Ada is told", || told().then_some(()));
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), ".thread");
+    window.see("A guest wrote this, and reads the replies.");
     judge.of_the_server(&browser, "the page of a guest");
     browser.button("Approve").click();
     browser.see("You approved this.");
