@@ -10,6 +10,9 @@ globalThis.askedAhead = new Map([
   ...['get_today', 'get_program', 'list_personas', 'list_accounts', 'get_teams'].map((name) => ask(name)),
 ])
 
+// unpacked meanwhile too; if it does not come, the system's is taken
+document.fonts.load('1em Inter').catch(() => {})
+
 document.documentElement.classList.toggle('in-software', globalThis.drawnInSoftware === true)
 
 const start = async () => {

@@ -14,9 +14,9 @@ macro_rules! with_frames {
 }
 
 /// From the call in the page to its answer there, one after the other.
-pub fn calls(window: &Window, command: &str, body: &Value, count: usize) -> Vec<f64> {
+pub fn calls(window: &Window, command: &str, body: &Value, count: usize) -> Times {
     let answer = window.script_until_done(include_str!("calls.js"), &[json!(command), body.clone(), json!(count)]);
-    values(&answer, "took")
+    times(&answer, "took")
 }
 
 /// What one letter costs.
@@ -77,13 +77,9 @@ fn by_name(answer: &Value) -> Vec<(String, Times)> {
 }
 
 fn times(answer: &Value, name: &str) -> Times {
-    Times::new(values(answer, name))
-}
-
-fn values(answer: &Value, name: &str) -> Vec<f64> {
     if let Some(error) = answer.get("error") {
         eprintln!("{name} was not measured: {error}");
     }
     let list = answer.get(name).and_then(Value::as_array);
-    list.into_iter().flatten().filter_map(Value::as_f64).collect()
+    Times::new(list.into_iter().flatten().filter_map(Value::as_f64).collect())
 }
