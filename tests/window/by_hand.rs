@@ -32,7 +32,7 @@ fn ada_is_told_when_it_is_time_and_posts_to_linkedin_herself() {
     field.write("Rye is back.");
     window.see("12 / 3");
     // what comes after three lines, readers have to ask for
-    field.write("\nDark.\nSour.\nFrom six.");
+    field.write(&["", "Dark.", "Sour.", "From six."].join(key::ENTER));
     window.see("Sour. …");
     window.button("Show more").click();
     window.find("//*[contains(@class, 'pv-text')][contains(., 'From six.')]");

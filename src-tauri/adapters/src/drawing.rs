@@ -6,9 +6,9 @@ use std::path::Path;
 /// `0` asks for OpenGL whatever the machine has.
 const WITHOUT_OPENGL: &str = "WEBKIT_DISABLE_DMABUF_RENDERER";
 
-/// As WebKitGTK 2.50 reads them. Without the last one it loads all of Mesa to find out that there is no device.
-const IN_SOFTWARE: [(&str, &str); 3] =
-    [(WITHOUT_OPENGL, "1"), ("WEBKIT_SKIA_ENABLE_CPU_RENDERING", "1"), ("WEBKIT_WEB_RENDER_DEVICE_FILE", "/dev/null")];
+/// As WebKitGTK 2.50 reads them. Naming a device with `WEBKIT_WEB_RENDER_DEVICE_FILE` would spare it loading Mesa, but then the page
+/// hears nothing of the system's dark theme or of less motion.
+const IN_SOFTWARE: [&str; 2] = [WITHOUT_OPENGL, "WEBKIT_SKIA_ENABLE_CPU_RENDERING"];
 
 /// Has the web view draw in software where there is no graphics card, unless the environment says how it is to draw.
 ///
@@ -16,11 +16,11 @@ const IN_SOFTWARE: [(&str, &str); 3] =
 /// It changes the environment: the process must have no other thread yet.
 #[expect(unsafe_code, reason = "the web view's processes take this from their environment alone")]
 pub unsafe fn choose() {
-    let is_open = IN_SOFTWARE.iter().all(|(name, _)| std::env::var_os(name).is_none());
+    let is_open = IN_SOFTWARE.iter().all(|name| std::env::var_os(name).is_none());
     if cfg!(target_os = "linux") && is_open && !has_graphics_card(Path::new("/dev")) {
-        for (name, value) in IN_SOFTWARE {
+        for name in IN_SOFTWARE {
             // SAFETY: nobody else reads the environment, says the caller
-            unsafe { std::env::set_var(name, value) };
+            unsafe { std::env::set_var(name, "1") };
         }
     }
 }
