@@ -289,7 +289,14 @@ impl Window {
     /// # Panics
     /// There is no picture.
     pub fn picture(&self) -> Vec<u8> {
+        // WebKitGTK takes the picture with its next frame, and in software it draws none while nothing changes
+        let stir = "const dot = document.documentElement.appendChild(document.createElement('div')); \
+                    dot.style.cssText = 'position: fixed; inset: 0; width: 1px; height: 1px; background: #80808001'; \
+                    const timer = setInterval(() => dot.toggleAttribute('hidden'), 50); \
+                    window.rest = () => { clearInterval(timer); dot.remove() }";
+        self.script(stir, &[]);
         let (status, text) = answer(client().get(format!("{}/screenshot", self.base)));
+        self.script("window.rest()", &[]);
         assert_eq!(status, 200, "{text}");
         let value: Value = serde_json::from_str(&text).expect("JSON");
         BASE64.decode(value["value"].as_str().expect("a picture")).expect("base64")
