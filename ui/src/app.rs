@@ -42,6 +42,12 @@ fn Gate() -> Html {
             .map(|query| EventListener::new(&query, "change", move |_| platform::show_theme(theme)));
         move || drop(listener)
     });
+    // not before the frame stands: nobody would hear of the link or the notification for which the window was opened
+    use_effect_with(program.data.is_some() || program.error.is_some(), |answered| {
+        if *answered {
+            crate::events::listen();
+        }
+    });
     // each answer tells the time of its own moment, and everything would be drawn anew for that
     let timeless = program.data.as_deref().map(|program| Program { now: Timestamp::UNIX_EPOCH, ..program.clone() });
     let shown = use_memo(timeless, |timeless| timeless.clone().map(Rc::new));

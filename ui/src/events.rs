@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::pin::pin;
 use std::rc::Rc;
+use std::sync::Once;
 
 use contract::{Event, Origin, Tag};
 use futures::future::{Either, select};
@@ -24,9 +25,10 @@ const AGAIN_MS: u32 = 1_000;
 /// The program answers after 20 s even if nothing happened: an answer that takes longer than this, in milliseconds, was lost.
 const ANSWER_MS: u32 = 30_000;
 
-/// Listens for as long as the window lives. Called once.
+/// Listens for as long as the window lives, from where the page began. Only the first call does something.
 pub fn listen() {
-    spawn_local(listening());
+    static BEGUN: Once = Once::new();
+    BEGUN.call_once(|| spawn_local(listening()));
 }
 
 async fn listening() {

@@ -38,7 +38,6 @@ fn main() {
         }
     };
     // `boot.js` has asked for exactly these
-    events::listen();
     let missing = Rc::new(Cell::new(0));
     let first = First { missing, draw: Rc::new(draw.clone()) };
     first.ask(&GetProgram {});
