@@ -89,6 +89,10 @@ fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<d
     tauri::async_runtime::spawn(async move {
         if let Ok(host) = program.start().await {
             events::forward(&starting, &host);
+            // only now somebody hears what it leads to
+            if let Some(link) = arguments.link {
+                instance::pass_on(&starting, link);
+            }
             // the page asks for it in a moment: by then its statements are prepared and its pages read
             let _ = host.run(GetToday {}).await;
         }
@@ -97,9 +101,6 @@ fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<d
         window::make(&handle)?;
     }
     stop::on_signals(&handle);
-    if let Some(link) = arguments.link {
-        instance::pass_on(&handle, link);
-    }
     std::thread::Builder::new().name("later".to_owned()).spawn(move || {
         std::thread::sleep(AFTER_THE_FIRST_SCREEN);
         let app = handle.clone();

@@ -131,6 +131,13 @@ impl Desk {
         Window::open(&self.program, &self.other_profile(), &self.environment)
     }
 
+    /// Opens the window as the system does for a link that was followed while the program did not run.
+    pub fn open_for(&self, link: &str) -> Window {
+        let script = self.folder.path().join("followed");
+        executable(&script, &format!("#!/bin/sh\nexec '{}' \"$@\" '{link}'\n", self.program.display()));
+        Window::open(&script, &self.profile(), &self.environment)
+    }
+
     pub fn open(&self) -> Window {
         Window::open(&self.program, &self.profile(), &self.environment)
     }

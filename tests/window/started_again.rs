@@ -30,6 +30,18 @@ fn a_second_start_hands_over_to_the_first() {
 }
 
 #[test]
+fn a_link_that_starts_the_program_is_followed() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    drop(window);
+
+    let window = desk.open_for("sendoff://join?server=https%3A%2F%2Fteam.example.org&code=0123456789abcdef");
+    window.see("You are invited to an organisation on");
+}
+
+#[test]
 fn a_page_whose_process_ended_comes_back_where_it_was() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();
