@@ -164,7 +164,7 @@ fn each_right_is_given_to_the_roles_in_the_table() {
         (Leave, [true, true, true, true, true, false]),
         (Right::Personas, [true, true, false, false, false, false]),
         (Accounts, [true, true, false, false, false, false]),
-        (Comments, [true, true, true, true, false, false]),
+        (Comments, [true, true, true, true, false, true]),
         (Content, [true, true, true, true, false, false]),
         (Delivery, [true, true, true, true, false, false]),
         (Right::Chains, [true, true, false, false, false, false]),
