@@ -1,11 +1,11 @@
 //! Nobody can find out who has an account: not by what a page says, not by its status, not by how long it takes.
 
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use server::people::hashing::Cost;
 
 use crate::both;
-use crate::stage::{Browser, Device, Mailbox, PASSWORD, Page, Stage, Store, address};
+use crate::stage::{Device, Mailbox, PASSWORD, Page, Stage, Store, address};
 
 /// What differs between any two requests.
 fn plain(page: &Page, email: &str, flow: &str) -> (u16, String) {
@@ -50,21 +50,17 @@ both!(the_pages_say_the_same_of_everybody, |store| {
     assert_eq!(mailbox.all(&unknown).len(), 1, "no mail about a password of nobody");
 });
 
-async fn time(browser: &mut Browser, work: impl AsyncFn(&mut Browser) -> Page) -> Duration {
-    let began = Instant::now();
-    work(browser).await;
-    began.elapsed()
+fn median(values: impl Iterator<Item = f64>) -> f64 {
+    let mut values: Vec<f64> = values.collect();
+    values.sort_by(f64::total_cmp);
+    values[values.len() / 2]
 }
 
-fn median(mut times: Vec<Duration>) -> Duration {
-    times.sort();
-    times[times.len() / 2]
-}
-
-/// Interleaved, so that a busy machine is busy for all; the medians of known and unknown may differ by a twentieth.
+/// AU-2: in the median of 500 they differ by less than a twentieth. Each is compared with its neighbour in time: on a machine that
+/// is busy now and then, the median of a whole series falls among the quick or among the slow by chance.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_pages_take_the_same_time_for_everybody() {
-    const SAMPLES: usize = 120;
+    const SAMPLES: usize = 500;
     let stage = Stage::with(Store::Sqlite, |config| config.hashing = Cost { parallel: 1, ..Cost::default() }).await;
     if Mailbox::try_new().is_none() {
         return;
@@ -75,24 +71,25 @@ async fn the_pages_take_the_same_time_for_everybody() {
     stage.execute("UPDATE person SET disabled_at = 1 WHERE email LIKE 'ben.%'").await;
     let mut browser = stage.browser();
     let flow = Device::new("Laptop").begin(&stage, &mut browser).await.flow;
-    // what is left out takes half the time and shows in every series; what else the machine does shows in some
-    let mut seen = Vec::new();
-    for _ in 0..3 {
-        let mut times = [const { Vec::new() }; 3];
-        for _ in 0..SAMPLES {
-            for (number, email) in [known.clone(), shut_out.clone(), address("nobody")].iter().enumerate() {
-                let took =
-                    time(&mut browser, async |browser| browser.sign_in(&flow, email, "not the right password").await);
-                times[number].push(took.await);
+    let mut rounds = Vec::new();
+    // more of them make what the machine does smaller, and leave a real difference as it is
+    for _ in 0..4 {
+        for round in 0..SAMPLES {
+            let emails = [known.clone(), shut_out.clone(), address("nobody")];
+            let mut took = [0.0; 3];
+            // nobody is always the first
+            for who in (0..3).map(|turn| (round + turn) % 3) {
+                let began = Instant::now();
+                browser.sign_in(&flow, &emails[who], "not the right password").await;
+                took[who] = began.elapsed().as_secs_f64();
             }
+            rounds.push(took);
         }
-        let [known, shut_out, unknown] = times.map(median).map(|time| time.as_secs_f64() * 1000.0);
-        let said = format!("known {known:.2} ms, shut out {shut_out:.2} ms, unknown {unknown:.2} ms");
-        println!("sign-in, median of {SAMPLES}: {said}");
-        if [shut_out, unknown].iter().all(|other| (known - other).abs() / known < 0.05) {
+        let ratios = [1, 2].map(|who| median(rounds.iter().map(|took| took[who] / took[0])));
+        println!("sign-in of who is shut out and of nobody, to that of somebody, {} times: {ratios:.3?}", rounds.len());
+        if ratios.iter().all(|ratio| (ratio - 1.0).abs() < 0.05) {
             return;
         }
-        seen.push(said);
     }
-    panic!("{seen:?}");
+    panic!("the time of a sign-in tells who has an account");
 }
