@@ -3,8 +3,7 @@
 /// What a window may ask of the shell itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ShellCommand {
-    /// What happened after an event: `{ body: { after }, caller }`, without a number right after the page was loaded. The first sign
-    /// that the page is ready.
+    /// What happened after an event: `{ body: { after }, caller }`, without a number right after the page was loaded.
     NextEvents,
     /// Why the profile did not open, or null.
     StartError,

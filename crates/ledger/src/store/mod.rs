@@ -3,8 +3,8 @@
 mod guarded;
 mod json;
 mod memory;
+mod pool;
 mod postgres;
-mod rested;
 mod sqlite;
 mod together;
 
@@ -17,8 +17,8 @@ use wire::hash::{Digest, Digest16, row_hash};
 use wire::push::Answer;
 
 pub use memory::{Backup, Faults, MemoryStore};
+pub use pool::{asked_when_rested, postgres_pool};
 pub use postgres::PgStore;
-pub use rested::{asked_when_rested, postgres_pool};
 pub use sqlite::SqliteStore;
 
 use crate::error::StoreError;

@@ -15,7 +15,7 @@ use sqlx::{AssertSqlSafe, Postgres, Row as _, Transaction};
 use uuid::Uuid;
 use wire::hash::{Digest, Digest16, key_bytes, kind_of};
 
-use super::rested::postgres_pool;
+use super::pool::postgres_pool;
 use super::{
     After, BatchWrite, ClientRow, ExitRow, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, Receipt,
     ScopeSum, Stored, StoredRow, column, guarded,

@@ -1,28 +1,15 @@
 //! Close to how bsky.app shows a thread: 2026-11.
 
-use std::rc::Rc;
-
-use domain::account::Account;
 use domain::network::Network;
-use domain::people::PersonaColor;
-use domain::post::Content;
 use yew::prelude::*;
 
-use super::{display_name, images, rich_text};
+use super::{PostProps, display_name, images, rich_text};
 use crate::components::Avatar;
 use crate::i18n::use_texts;
 use crate::screens::compose::part::card::face;
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub account: Account,
-    pub content: Rc<Content>,
-    pub when: AttrValue,
-    pub color: Option<PersonaColor>,
-}
-
 #[component]
-pub fn BlueskyPost(props: &Props) -> Html {
+pub fn BlueskyPost(props: &PostProps) -> Html {
     let t = &use_texts().compose;
     let name = display_name(&props.account).to_owned();
     let count = props.content.parts.len();

@@ -1,28 +1,16 @@
 //! The networks that a person posts to by hand: what stands where, and how much readers see before they ask for more.
 
-use std::rc::Rc;
-
-use domain::account::Account;
-use domain::people::PersonaColor;
-use domain::post::{Content, Image};
+use domain::post::Image;
 use domain::text::{Rule, rulebook};
 use yew::prelude::*;
 
 use super::look::{Layout, Look};
-use super::{display_name, images, rich_text};
+use super::{PostProps, display_name, images, rich_text};
 use crate::components::{Avatar, Glyph, Icon};
 use crate::i18n::use_texts;
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub account: Account,
-    pub content: Rc<Content>,
-    pub when: AttrValue,
-    pub color: Option<PersonaColor>,
-}
-
 #[component]
-pub fn ByHandPost(props: &Props) -> Html {
+pub fn ByHandPost(props: &PostProps) -> Html {
     let t = &use_texts().compose;
     let account = &props.account;
     let look = Look::of(account.network);

@@ -1,27 +1,15 @@
 //! Close to how Mastodon's own web page shows a status: 2026-11, version 4.5.
 
-use std::rc::Rc;
-
-use domain::account::Account;
 use domain::network::Network;
-use domain::people::PersonaColor;
-use domain::post::{Content, Visibility};
+use domain::post::Visibility;
 use yew::prelude::*;
 
-use super::{display_name, images, rich_text};
+use super::{PostProps, display_name, images, rich_text};
 use crate::components::Avatar;
 use crate::i18n::use_texts;
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub account: Account,
-    pub content: Rc<Content>,
-    pub when: AttrValue,
-    pub color: Option<PersonaColor>,
-}
-
 #[component]
-pub fn MastodonPost(props: &Props) -> Html {
+pub fn MastodonPost(props: &PostProps) -> Html {
     let t = &use_texts().compose;
     let opened = use_state(|| false);
     let warning = props.content.content_warning.trim().to_owned();

@@ -88,6 +88,15 @@ pub fn Preview(props: &Props) -> Html {
     }
 }
 
+/// What the preview of any network is drawn from.
+#[derive(Properties, PartialEq)]
+pub struct PostProps {
+    pub account: Account,
+    pub content: Rc<Content>,
+    pub when: AttrValue,
+    pub color: Option<PersonaColor>,
+}
+
 fn post(account: &Account, content: &Rc<Content>, when: &AttrValue, color: Option<PersonaColor>) -> Html {
     let mut content = content.clone();
     if !account.is_by_hand() && !content.first_comment.trim().is_empty() {
@@ -96,14 +105,11 @@ fn post(account: &Account, content: &Rc<Content>, when: &AttrValue, color: Optio
         let text = std::mem::take(&mut whole.first_comment);
         whole.parts.push(Part { text, ..Part::default() });
     }
+    let props = PostProps { account: account.clone(), content, when: when.clone(), color };
     match account.network {
-        Network::Bluesky => html! { <BlueskyPost account={account.clone()} {content} when={when.clone()} {color} /> },
-        Network::Mastodon => {
-            html! { <MastodonPost key={account.id.to_string()} account={account.clone()} {content} when={when.clone()} {color} /> }
-        }
-        _ => {
-            html! { <ByHandPost key={account.id.to_string()} account={account.clone()} {content} when={when.clone()} {color} /> }
-        }
+        Network::Bluesky => html! { <BlueskyPost ..props /> },
+        Network::Mastodon => html! { <MastodonPost key={account.id.to_string()} ..props /> },
+        _ => html! { <ByHandPost key={account.id.to_string()} ..props /> },
     }
 }
 

@@ -1,4 +1,4 @@
-//! Connections to PostgreSQL that are asked whether they still live, but not each time.
+//! Connections to PostgreSQL: their timeouts, how their statements are planned, and when they are asked whether they still live.
 
 use std::time::Duration;
 
