@@ -15,9 +15,10 @@ use yew::prelude::*;
 pub use self::compare::{Changed, compare};
 use super::desk::Sheet;
 use super::texts::Texts;
-use crate::backend::{Query, use_query, use_query_if};
+use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, Select, Skeleton, view};
 use crate::frame::context::{Clock, use_frame};
+use crate::i18n::use_texts;
 use crate::platform;
 
 #[derive(Properties, PartialEq)]
@@ -64,7 +65,17 @@ pub fn History(props: &Props) -> Html {
     }
     let ask = |version: Option<&Version>| version.map(|version| GetVersion { post: props.post, entry: version.entry });
     let (new, old) = (use_query_if(ask(shown)), use_query_if(ask(other)));
-    let accounts = use_query(ListAccounts {});
+    // the two come one after the other: until both are there, one of them belongs to what was compared before
+    let compared = use_mut_ref(|| None);
+    if !new.previous && !old.previous {
+        // the first version is all new
+        let old = if other.is_some() { old.data.clone() } else { Some(Rc::default()) };
+        compared.replace(old.zip(new.data.clone()));
+    }
+    let skeleton = || html! { <Skeleton rows=3 /> };
+    let difference = view(if old.error.is_some() { &old } else { &new }, skeleton(), |_| {
+        compared.borrow().clone().map_or_else(skeleton, |(old, new)| html! { <Difference {old} {new} /> })
+    });
     let on_choose = use_callback(chosen.setter(), |number: u32, chosen| chosen.set(Some(number)));
     let onchange = use_callback(against.setter(), |key: AttrValue, against| {
         against.set(match (key.as_str(), key.parse()) {
@@ -136,7 +147,7 @@ pub fn History(props: &Props) -> Html {
                                 <label class="sm muted" for="history-against">{ t.history_against }</label>
                                 <Select id="history-against" {options} {value} {onchange} />
                             </div>
-                            { difference(&new, &old, other.is_some(), &known(&accounts), t) }
+                            { difference }
                         }
                     </section>
                 </div>
@@ -146,31 +157,23 @@ pub fn History(props: &Props) -> Html {
     }
 }
 
-fn known(accounts: &Query<Vec<contract::accounts::AccountView>>) -> Vec<Account> {
-    accounts.data.iter().flat_map(|list| list.iter()).map(|view| view.account.clone()).collect()
+#[derive(Properties, PartialEq)]
+struct DifferenceProps {
+    old: Rc<Draft>,
+    new: Rc<Draft>,
 }
 
-fn difference(
-    new: &Query<Draft>,
-    old: &Query<Draft>,
-    has_other: bool,
-    accounts: &[Account],
-    t: &'static Texts,
-) -> Html {
-    let empty = Draft::default();
-    view(new, html! { <Skeleton rows=3 /> }, |new| {
-        let old = match (&old.data, has_other) {
-            (Some(old), true) => old,
-            (None, true) => return html! { <Skeleton rows=3 /> },
-            // the first version is all new
-            (_, false) => &empty,
-        };
-        let changed = compare(old, new, accounts, t);
-        if changed.is_empty() {
-            return html! { <p class="muted">{ t.history_same }</p> };
-        }
-        html! { <dl class="changes">{ for changed.iter().map(field) }</dl> }
-    })
+#[component]
+fn Difference(props: &DifferenceProps) -> Html {
+    let t = &use_texts().compose;
+    let accounts = use_query(ListAccounts {}).data;
+    let accounts: Vec<Account> =
+        accounts.iter().flat_map(|list| list.iter()).map(|view| view.account.clone()).collect();
+    let changed = compare(&props.old, &props.new, &accounts, t);
+    if changed.is_empty() {
+        return html! { <p class="muted">{ t.history_same }</p> };
+    }
+    html! { <dl class="changes">{ for changed.iter().map(field) }</dl> }
 }
 
 /// A field that differs, with what was taken out of it and what came into it.
