@@ -130,7 +130,7 @@ pub fn show_title(title: &str) {
     }
 }
 
-/// Sets a CSS custom property. Inline `style` attributes are blocked by the security policy; this way is not.
+/// Sets a CSS property. Inline `style` attributes are blocked by the security policy; this way is not.
 pub fn set_property(element: &Element, name: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         element.style().set_property(name, value).ok();

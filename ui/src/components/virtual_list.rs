@@ -76,8 +76,9 @@ pub fn VirtualList(props: &VirtualListProps) -> Html {
         let (height, top) = (props.layout.height(), props.layout.top(window.start));
         use_effect_with((height.to_bits(), top.to_bits()), move |_| {
             if let Some(element) = inner.cast::<Element>() {
-                set_property(&element, "--list-height", &format!("{height}px"));
-                set_property(&element, "--list-top", &format!("{top}px"));
+                // not as custom properties: every row would inherit them, and be styled anew
+                set_property(&element, "height", &format!("{height}px"));
+                set_property(&element, "padding-top", &format!("{top}px"));
             }
         });
     }
@@ -120,11 +121,7 @@ pub fn VirtualList(props: &VirtualListProps) -> Html {
             if let Some(sticky) = sticky {
                 <div class="vlist-sticky" aria-hidden="true">{ sticky }</div>
             }
-            <div class="vlist-space" ref={inner}>
-                <div class="vlist-rows">
-                    { for window.map(|row| props.row.emit(row)) }
-                </div>
-            </div>
+            <div class="vlist-rows" ref={inner}>{ for window.map(|row| props.row.emit(row)) }</div>
         </div>
     }
 }

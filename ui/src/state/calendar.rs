@@ -155,7 +155,7 @@ impl CalendarState {
         self.selected.map(|place| place.post)
     }
 
-    fn after(mut self, action: Action) -> Self {
+    pub fn after(mut self, action: Action) -> Self {
         if !matches!(action, Action::Shown { .. }) {
             self.arriving = None;
         }

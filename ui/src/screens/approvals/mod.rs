@@ -29,7 +29,7 @@ use self::list::{List, focus_row};
 use self::queue::Queue;
 pub use self::said::Said;
 use crate::backend::{use_query, use_query_if};
-use crate::components::{Bar, Button, Dialog, Empty, Icon, IconButton, Look, Skeleton, To, view};
+use crate::components::{Bar, Button, Dialog, Empty, Icon, IconButton, Look, Skeleton, To, use_steady, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::review::Word;
 use crate::frame::team::{use_has_chains, use_team, use_teams};
@@ -110,14 +110,14 @@ fn Board(props: &BoardProps) -> Html {
     // what was picked and is decided about meanwhile is none any more
     let mine = queue.mine().map(|request| request.line.post);
     let chosen: Rc<BTreeSet<PostId>> = Rc::new(mine.filter(|post| picked.contains(post)).collect());
-    let pick = {
+    let pick = use_steady({
         let (picked, queue) = (picked.clone(), queue.clone());
         Callback::from(move |post: PostId| {
             if queue.mine().any(|request| request.line.post == post) {
                 picked.set(toggled(&picked, post));
             }
         })
-    };
+    });
     // what was decided about since the list came: it stands there until that comes anew
     let gone = use_memo(queue.clone(), |_| RefCell::new(BTreeSet::<PostId>::new()));
     let approve = use_approve_all(&queue, &chosen, &picked, &show);
@@ -128,6 +128,7 @@ fn Board(props: &BoardProps) -> Html {
     use_commands(commands(&queue, shown, &show, &pick));
     use_commands(commands_of_many(&queue, &chosen, &picked, &ask));
     use_open(shown);
+    let on_select = use_select(&selected, &focus);
 
     if queue.is_empty() {
         return html! { <Empty icon={Icon::Signed} title={t.nothing} text={t.nothing_what} /> };
@@ -169,7 +170,6 @@ fn Board(props: &BoardProps) -> Html {
         let focus = focus.clone();
         Callback::from(move |()| focus.settle())
     };
-    let on_select = use_select(&selected, &focus);
     let request = shown.and_then(|post| queue.find(post));
     let footer = html! {
         <>
@@ -306,7 +306,7 @@ fn use_open(shown: Option<PostId>) {
 #[hook]
 fn use_select(selected: &UseStateHandle<Option<PostId>>, focus: &KeptFocus) -> Callback<PostId> {
     let (selected, focus) = (selected.setter(), focus.clone());
-    Callback::from(move |post: PostId| {
+    use_callback((), move |post: PostId, ()| {
         // while the focus is on its way to another row, what passes by is not meant
         if !focus.wanted.get() {
             selected.set(Some(post));

@@ -30,6 +30,7 @@ use contract::personas::ListPersonas;
 use contract::posts::{Filter, PostLine};
 use domain::entry::{Entry, EntryText};
 use domain::id::{EntryId, PostId};
+use gloo_timers::callback::Timeout;
 use jiff::civil::Date;
 use yew::prelude::*;
 
@@ -49,8 +50,8 @@ use self::move_dialog::MoveDialog;
 use self::moving::{Target, use_moving};
 use self::picked_bar::PickedBar;
 use self::week::Week;
-use crate::backend::use_query_if;
-use crate::components::{Skeleton, use_pace, view};
+use crate::backend::{prefetch, use_query_if};
+use crate::components::{Skeleton, use_pace, use_steady, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
 use crate::route::use_go;
@@ -136,6 +137,7 @@ pub fn CalendarScreen() -> Html {
     let (from, to) = state.range(today);
     let in_drafts = state.view == View::Drafts;
     let calendar = use_query_if((!in_drafts).then(|| GetCalendar { from, to, filter: filter.clone() }));
+    use_neighbours(&state, today);
     let personas = crate::backend::use_query(ListPersonas {}).data;
     let drafts = use_state_eq(drafts::Written::default);
     let calendar_order =
@@ -181,13 +183,13 @@ pub fn CalendarScreen() -> Html {
     };
     let many = Many::new(Rc::new(together), &toaster, state.dispatcher(), selected, today);
     let move_one = use_moving(&toaster, &clock, &state);
-    let move_to = many.or_one(&clock, &move_one);
-    let onpick = {
+    let move_to = use_steady(many.or_one(&clock, &move_one));
+    let onpick = use_steady({
         let (state, order) = (state.dispatcher(), order.clone());
         Callback::from(move |(post, shift): (PostId, bool)| {
             state.dispatch(if shift { Action::PickUpTo { post, order: order.clone() } } else { Action::Pick(post) });
         })
-    };
+    });
     let focus = use_kept_focus(state.turn, selected.map(|place| place.post), is_shown);
 
     let pressed = {
@@ -289,7 +291,7 @@ pub fn CalendarScreen() -> Html {
         let legend = legend.setter();
         Callback::from(move |()| legend.set(to))
     };
-    let move_entry = {
+    let move_entry = use_steady({
         let (toaster, data) = (toaster.clone(), calendar.data.clone());
         Callback::from(move |(id, days): (EntryId, i32)| {
             let Some(entry) = data.iter().flat_map(|data| &data.entries).find(|entry| entry.id == id) else { return };
@@ -298,7 +300,7 @@ pub fn CalendarScreen() -> Html {
             let said = (t.calendar.moved)(&text.title, &t.time.short_day(text.from, today));
             toaster.run(SaveEntry { entry: Some(id), text, base: Some(entry.text.clone()) }, said);
         })
-    };
+    });
     let set_moving = |to: bool| {
         let moving = moving.setter();
         Callback::from(move |()| moving.set(to))
@@ -412,6 +414,23 @@ fn use_day_left(open: Option<Date>, selected: Option<Place>, is_settled: bool, c
         if was_there.replace(is_there) && !is_there && open.is_some() {
             close.emit(());
         }
+    });
+}
+
+/// Asks for the month or week before and after this one while this one is looked at. Not for words: they change with the next letter.
+#[hook]
+fn use_neighbours(state: &CalendarState, today: Date) {
+    const LOOKED_AT_MS: u32 = 200;
+    let is_leafed = matches!(state.view, View::Month | View::Week) && state.filter.text.is_empty();
+    let ranges = is_leafed.then(|| [1, -1].map(|by| state.clone().after(Action::Step { by, today }).range(today)));
+    use_effect_with((ranges, state.filter.clone()), |wanted| {
+        let (ranges, filter) = wanted.clone();
+        let timer = Timeout::new(LOOKED_AT_MS, move || {
+            for (from, to) in ranges.into_iter().flatten() {
+                prefetch(&GetCalendar { from, to, filter: filter.clone() }, || ());
+            }
+        });
+        move || drop(timer)
     });
 }
 

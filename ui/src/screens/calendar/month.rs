@@ -64,7 +64,7 @@ pub fn Month(props: &MonthProps) -> Html {
                 <div class="month-week" key={week}>
                     { for days.iter().enumerate().map(|(weekday, day)| html! {
                         <DayCell
-                            key={day.day.to_string()}
+                            key={weekday}
                             index={7 * week + weekday}
                             grid={grid.clone()}
                             {room}

@@ -221,7 +221,7 @@ fn GoingOut(props: &GoingOutProps) -> Html {
                 </div>
             } else {
                 <ul class="card list">
-                    { for today.going_out.iter().take(shown.min(props.cut.unwrap_or(shown))).map(|line| html! {
+                    { for today.going_out.iter().take(props.cut.map_or(shown, |cut| cut.min(shown))).map(|line| html! {
                         <PostRow key={line.post.to_string()} line={line.clone()} personas={props.personas.clone()} />
                     }) }
                 </ul>
