@@ -33,14 +33,13 @@ fn Gate() -> Html {
     let program = use_query(GetProgram {});
     let settings = program.data.as_ref().map(|program| program.settings.clone()).unwrap_or_default();
     let t = texts(settings.language);
-    use_effect_with((settings.theme, t), |(theme, t)| {
+    // not in an effect: the first frame would be painted without them, and all of it once more
+    use_memo((settings.theme, t), |(theme, t)| {
         platform::show_theme(*theme);
         platform::show_language(t.code);
         // the system may change its mind in the evening
         let theme = *theme;
-        let listener = platform::dark_query()
-            .map(|query| EventListener::new(&query, "change", move |_| platform::show_theme(theme)));
-        move || drop(listener)
+        platform::dark_query().map(|query| EventListener::new(&query, "change", move |_| platform::show_theme(theme)))
     });
     // not before the frame stands: nobody would hear of the link or the notification for which the window was opened
     use_effect_with(program.data.is_some() || program.error.is_some(), |answered| {
