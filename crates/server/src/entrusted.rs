@@ -76,7 +76,7 @@ pub(crate) async fn put(
     if !organisation.publishers.iter().any(|known| known.id == publisher) {
         return Err(Code::NotFound.into());
     }
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     on!(&mut tx, c => {
         sqlx::query(
             "INSERT INTO entrusted (organisation_id, account_id, publisher_id, sealed, at) VALUES ($1, $2, $3, $4, $5) \
@@ -115,7 +115,7 @@ pub(crate) async fn list(
     Path2(org, publisher): Path2<OrganisationId, PublisherId>,
 ) -> Result<axum::Json<AllEntrusted>, Error> {
     own(&app, org, &signed, publisher).await?;
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let entrusted = on!(&mut tx, c => {
         sqlx::query_as("SELECT account_id AS account, sealed FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 ORDER BY at")
             .bind(org.uuid())
@@ -137,7 +137,7 @@ pub(crate) async fn remove(
     Path3(org, publisher, account): Path3<OrganisationId, PublisherId, AccountId>,
 ) -> Result<StatusCode, Error> {
     own(&app, org, &signed, publisher).await?;
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     on!(&mut tx, c => {
         sqlx::query("DELETE FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 AND account_id = $3")
             .bind(org.uuid())

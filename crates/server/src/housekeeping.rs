@@ -6,6 +6,7 @@ use jiff::SignedDuration;
 use ledger::StoreError;
 
 use crate::app::App;
+use crate::database::Tenant;
 use crate::on;
 use crate::organisations::found;
 use crate::sessions::DAY_MS;
@@ -56,7 +57,7 @@ pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
         ("DELETE FROM event WHERE at <= $1", now.saturating_sub(EVENTS_MS)),
     ] {
         // one at a time, so that the writer is free in between
-        let mut tx = app.database.write().await?;
+        let mut tx = app.database.write_in(Tenant::All).await?;
         on!(&mut tx, c => sqlx::query(statement).bind(before).execute(c).await?.rows_affected());
         tx.commit().await?;
     }

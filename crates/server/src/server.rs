@@ -21,7 +21,7 @@ use tokio_rustls::TlsAcceptor;
 use crate::app::{App, AppError};
 use crate::clock::Clock;
 use crate::config::Config;
-use crate::database::{Database, DatabaseError, Migration, OWN_MIGRATIONS};
+use crate::database::{Database, DatabaseError, Migration, OWN_MIGRATIONS, tenant};
 use crate::keys::{self, KeyError, Keys};
 use crate::router::{self, Row};
 use crate::serve::{Bounds, Listener};
@@ -209,6 +209,7 @@ fn all_migrations() -> Vec<Migration> {
         guests::MIGRATIONS,
         factor::MIGRATIONS,
         entrusted::MIGRATIONS,
+        tenant::MIGRATIONS,
     ]
     .concat();
     all.sort_by_key(|step| step.version);

@@ -3,6 +3,7 @@
 
 mod migrate;
 pub(crate) mod postgres;
+pub(crate) mod tenant;
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -15,6 +16,7 @@ use sqlx::{ConnectOptions, PgPool, Postgres, Sqlite, SqlitePool, Transaction};
 
 pub(crate) use migrate::back_up;
 pub use migrate::{Migration, OWN_MIGRATIONS};
+pub use tenant::Tenant;
 
 /// The database file in the data folder.
 pub const FILE: &str = "server.db";

@@ -71,7 +71,7 @@ pub(crate) async fn list(
     Path2(org, post): Path2<OrganisationId, PostId>,
 ) -> Result<axum::Json<Links>, Error> {
     writer(&app, org, signed.person, post).await?;
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let links = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT id, person_id AS person, made_at, expires_at, opened_at FROM guest_link \
@@ -129,7 +129,7 @@ pub(crate) async fn revoke(
     signed: Signed,
     Path2(org, link): Path2<OrganisationId, Uuid>,
 ) -> Result<StatusCode, Error> {
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let sent: Option<Sent> = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT post_id, person_id FROM guest_link WHERE id = $1 AND organisation_id = $2 AND closed_at IS NULL",
@@ -143,7 +143,7 @@ pub(crate) async fn revoke(
     let Sent { post_id, person_id } = sent.ok_or(Error::from(Code::NotFound))?;
     let post = PostId::new(post_id);
     writer(&app, org, signed.person, post).await?;
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     on!(&mut tx, c => {
         // with the one that a reminder took the place of
         sqlx::query(

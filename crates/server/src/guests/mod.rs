@@ -21,7 +21,7 @@ use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::database::{Migration, Tx, migration};
+use crate::database::{Migration, Tenant, Tx, migration};
 use crate::error::{Error, one_line};
 use crate::mail::{Letter, outbox};
 use crate::organisations::refused;
@@ -81,7 +81,7 @@ crate::columns!(Looked: organisation_id, seq, at);
 
 /// Looks at every organisation that has guests, and that changed since the last time or in which time changes something.
 async fn look(app: &App) -> Result<(), Error> {
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(Tenant::All).await?;
     let all: Vec<Looked> = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT DISTINCT guest.organisation_id, guest_look.seq, guest_look.at FROM guest \
@@ -137,7 +137,7 @@ async fn look_at(app: &App, organisation: OrganisationId, looked: u64, at: i64) 
         }
     }
     // what was sent is known by its link: if this fails, nobody is asked twice
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(organisation).await?;
     let seq = i64::try_from(waiting.seq).unwrap_or(i64::MAX);
     on!(&mut tx, c => {
         sqlx::query(
@@ -198,7 +198,7 @@ async fn send(
     wanted: &[Wanted],
     why: Why,
 ) -> Result<usize, Error> {
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(organisation).await?;
     let Some(email) = people::email_of(&mut tx, organisation, guest).await? else { return Ok(0) };
     let mut links = Vec::new();
     for one in wanted {

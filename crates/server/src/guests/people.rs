@@ -64,7 +64,7 @@ pub(crate) async fn list(
     Path(org): Path<OrganisationId>,
 ) -> Result<axum::Json<Guests>, Error> {
     inviter(&app, org, signed.person, None, GUESTS).await?;
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let guests = on!(&mut tx, c => {
         sqlx::query_as("SELECT person_id AS person, email FROM guest WHERE organisation_id = $1 ORDER BY email, person_id")
             .bind(org.uuid())
@@ -115,7 +115,7 @@ pub(crate) async fn add(
 
 /// The id of the guest with this address. First the address, then the ledger: if the second fails, asking again goes on here.
 async fn known_as(app: &App, org: OrganisationId, email: &str) -> Result<PersonId, Error> {
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     on!(&mut tx, c => {
         sqlx::query("INSERT INTO guest (organisation_id, person_id, email) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING")
             .bind(org.uuid())

@@ -7,6 +7,7 @@ use uuid::Uuid;
 
 use super::{LINKS_IN_MAIL, Wanted, Why, send};
 use crate::app::App;
+use crate::database::Tenant;
 use crate::error::{Error, one_line};
 use crate::on;
 use crate::organisations::refused;
@@ -32,7 +33,7 @@ crate::columns!(Due: id, organisation_id, person_id, post_id);
 
 /// Mails those once more whose word is still missing.
 pub(super) async fn look(app: &App) -> Result<(), Error> {
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(Tenant::All).await?;
     let due: Vec<Due> = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT id, organisation_id, person_id, post_id FROM guest_link \
@@ -49,7 +50,7 @@ pub(super) async fn look(app: &App) -> Result<(), Error> {
         let (organisation, guest) = (OrganisationId::new(organisation_id), PersonId::new(person_id));
         match wanted(app, organisation, guest, PostId::new(post_id)).await {
             Ok(Some(wanted)) => missing.entry((organisation, guest)).or_default().push(wanted),
-            Ok(None) => forget(app, id).await?,
+            Ok(None) => forget(app, organisation, id).await?,
             // the guests of the others are reminded all the same
             Err(error) => {
                 tracing::warn!(%organisation, reason = %one_line(&error.to_string()), "a guest could not be reminded");
@@ -76,8 +77,8 @@ async fn wanted(
 }
 
 /// The word is there, or is not needed any more.
-async fn forget(app: &App, link: Uuid) -> Result<(), Error> {
-    let mut tx = app.database.write().await?;
+async fn forget(app: &App, organisation: OrganisationId, link: Uuid) -> Result<(), Error> {
+    let mut tx = app.database.write_in(organisation).await?;
     on!(&mut tx, c => {
         sqlx::query("UPDATE guest_link SET remind_at = NULL WHERE id = $1").bind(link).execute(c).await?.rows_affected()
     });

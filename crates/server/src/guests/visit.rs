@@ -20,7 +20,7 @@ use super::people;
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::authorize::{challenge, cookie, pages};
-use crate::database::Tx;
+use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error};
 use crate::extract::{Form, Path, Path2};
 use crate::limits::AccountKey;
@@ -69,7 +69,7 @@ impl Link {
             )
         };
         let token = Token::read(Kind::GuestLink, token).ok_or_else(over)?;
-        let mut tx = app.database.read().await?;
+        let mut tx = app.database.read_in(Tenant::All).await?;
         let link: Option<Self> = on!(&mut tx, c => {
             sqlx::query_as(
                 "SELECT id, organisation_id, person_id, post_id, seen, opened_at FROM guest_link \
@@ -92,7 +92,7 @@ impl Link {
     /// Whether this browser is the guest's.
     async fn is_proven(&self, app: &App, headers: &HeaderMap) -> Result<bool, Error> {
         let Some(browser) = cookie::read(app, headers, Kind::GuestBrowser) else { return Ok(false) };
-        let mut tx = app.database.read().await?;
+        let mut tx = app.database.read_in(self.organisation()).await?;
         let proven: Option<i32> = on!(&mut tx, c => {
             sqlx::query_scalar(
                 "SELECT 1 FROM guest_visit WHERE browser = $1 AND organisation_id = $2 AND person_id = $3 \
@@ -142,7 +142,7 @@ impl Link {
     }
 
     async fn email(&self, app: &App) -> Result<String, Error> {
-        let mut tx = app.database.read().await?;
+        let mut tx = app.database.read_in(self.organisation()).await?;
         Ok(people::email_of(&mut tx, self.organisation(), self.guest()).await?.unwrap_or_default())
     }
 }
@@ -167,7 +167,7 @@ async fn show(app: &App, link: &Link, token: &str, wrong: Option<&str>, note: &s
     let Some(post) = link.text(app).await? else { return Ok(page::changed().into_response()) };
     if link.opened_at.is_none() {
         // a browser that has proved whose it is needs no code for the next link
-        let mut tx = app.database.write().await?;
+        let mut tx = app.database.write_in(link.organisation()).await?;
         link.opened(&mut tx, app).await?;
         tx.commit().await?;
         app.witnessed.notify_one();
@@ -218,7 +218,7 @@ pub(crate) async fn send_code(
     };
     let code = challenge::draw()?;
     let mac = challenge::mac(&app, link.person_id, &code);
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(link.organisation()).await?;
     on!(&mut tx, c => {
         sqlx::query(
             "INSERT INTO guest_visit (browser, organisation_id, person_id, code, expires_at) VALUES ($1, $2, $3, $4, $5) \
@@ -272,7 +272,7 @@ pub(crate) async fn prove(
         return Ok(page::prove(&token, &link.email(&app).await?).into_response());
     };
     let now = app.clock.millis();
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(link.organisation()).await?;
     let code: Option<Vec<u8>> = on!(&mut tx, c => {
         sqlx::query_scalar(
             "UPDATE guest_visit SET attempts = attempts + 1 WHERE browser = $1 AND organisation_id = $2 AND person_id = $3 \

@@ -45,7 +45,7 @@ pub(crate) async fn give(
     sha256: Digest,
     headers: &HeaderMap,
 ) -> Result<Response, Error> {
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let file = table::verified(&mut tx, org, &sha256).await?.ok_or(Error::from(Code::NotFound))?;
     drop(tx);
     let size = file.bytes();

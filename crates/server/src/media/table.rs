@@ -3,7 +3,7 @@
 use domain::id::{OrganisationId, PersonId};
 use wire::Digest;
 
-use crate::database::Tx;
+use crate::database::{Tenant, Tx};
 use crate::on;
 
 type Done<T> = Result<T, sqlx::Error>;
@@ -78,11 +78,14 @@ pub(super) async fn parts(tx: &mut Tx, upload: &Upload) -> Done<Vec<(u32, Digest
     Ok(rows.into_iter().filter_map(part).collect())
 }
 
-/// Uploads of a person that are on their way, on the whole server.
-pub(super) async fn unfinished(tx: &mut Tx, person: PersonId) -> Done<i64> {
-    on!(tx, c => {
-        sqlx::query_scalar("SELECT count(*) FROM media_upload WHERE person_id = $1").bind(person.uuid()).fetch_one(c).await
-    })
+/// How many uploads whoever begins this one has on their way, on the whole server.
+pub(super) async fn unfinished(tx: &mut Tx, upload: &Upload) -> Done<i64> {
+    tx.enter(Tenant::All).await?;
+    let count = on!(&mut *tx, c => {
+        sqlx::query_scalar("SELECT count(*) FROM media_upload WHERE person_id = $1").bind(upload.person.uuid()).fetch_one(c).await?
+    });
+    tx.enter(upload.org.into()).await?;
+    Ok(count)
 }
 
 /// Bytes of an organisation: what is there and what was said to come.

@@ -22,6 +22,7 @@ use wire::media::{Offer, PART_BYTES, SMALL_PART_BYTES, Standing, UNFINISHED_DAYS
 use super::table::{self, Begun, File, Upload};
 use super::{PART_MAX, files, kind, may_send, sniffed};
 use crate::app::App;
+use crate::database::Tenant;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Octets, Path, Path2, Path3, Query};
 use crate::policy::Signed;
@@ -126,7 +127,7 @@ pub(crate) async fn offer(
     let size = i64::try_from(offer.size).map_err(|_| Error::from(Code::TooLarge))?;
     let part = if asked.part_size.is_some_and(|asked| asked < PART_BYTES) { SMALL_PART_BYTES } else { PART_BYTES };
     let comes = Begun { file: File { size, mime: offer.mime }, part };
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     if table::verified(&mut tx, org, &upload.sha256).await?.is_some() {
         return Ok(axum::Json(Standing::Exists));
     }
@@ -139,7 +140,7 @@ pub(crate) async fn offer(
                 given_up = table::parts(&mut tx, &upload).await?;
                 table::end(&mut tx, &upload).await?;
             }
-            if table::unfinished(&mut tx, signed.person).await? >= UNFINISHED_MAX {
+            if table::unfinished(&mut tx, &upload).await? >= UNFINISHED_MAX {
                 return Err(Error::with(Code::TooManyRequests, "Too many uploads are not finished."));
             }
             // of several servers at one moment each may let one in
@@ -171,7 +172,7 @@ pub(crate) async fn part(
 ) -> Result<StatusCode, Error> {
     may_send(&app, org, &signed, &sha256).await?;
     let upload = Upload { org, person: signed.person, sha256 };
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let begun = table::begun(&mut tx, &upload).await?.ok_or(Error::from(Code::NotFound))?;
     drop(tx);
     let size = part_size(begun.file.bytes(), begun.part, number).ok_or(Error::from(Code::NotFound))?;
@@ -189,7 +190,7 @@ pub(crate) async fn part(
     }
     let at = files::part(org, signed.person, &sha256, number, &hash);
     app.files.put(&at, bytes).await.map_err(|error| stored(&error))?;
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     if !table::add_part(&mut tx, &upload, number, &hash).await? {
         return Err(Code::NotFound.into());
     }
@@ -256,7 +257,7 @@ pub(crate) async fn complete(
 ) -> Result<axum::Json<Standing>, Error> {
     may_send(&app, org, &signed, &sha256).await?;
     let upload = Upload { org, person: signed.person, sha256 };
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     if table::verified(&mut tx, org, &sha256).await?.is_some() {
         return Ok(axum::Json(Standing::Exists));
     }
@@ -314,7 +315,7 @@ async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest
     match &written {
         Ok(()) => {
             out.complete().await.map_err(|error| stored(&error))?;
-            let mut tx = app.database.write().await?;
+            let mut tx = app.database.write_in(upload.org).await?;
             table::verify(&mut tx, upload, file, app.clock.millis()).await?;
             table::end(&mut tx, upload).await?;
             tx.commit().await?;
@@ -323,7 +324,7 @@ async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest
             // what is left of it is a matter of the place; nothing refers to it
             let _ = out.abort().await;
             if error.code == Code::WrongContent {
-                let mut tx = app.database.write().await?;
+                let mut tx = app.database.write_in(upload.org).await?;
                 table::end(&mut tx, upload).await?;
                 tx.commit().await?;
             } else {
@@ -351,11 +352,11 @@ async fn discard(app: &App, upload: &Upload, parts: &[(u32, Digest)]) {
 /// The database does not answer; some of it may be done.
 pub(crate) async fn purge(app: &App) -> Result<(), sqlx::Error> {
     let before = app.clock.millis().saturating_sub(UNFINISHED_DAYS.saturating_mul(DAY_MS));
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(Tenant::All).await?;
     let stale = table::stale(&mut tx, before, STALE_AT_ONCE).await?;
     drop(tx);
     for upload in stale {
-        let mut tx = app.database.write().await?;
+        let mut tx = app.database.write_in(upload.org).await?;
         let parts = table::parts(&mut tx, &upload).await?;
         table::end(&mut tx, &upload).await?;
         tx.commit().await?;

@@ -16,7 +16,7 @@ use wire::push::Answer;
 use super::{name_of, refused, remember};
 use crate::app::App;
 use crate::authorize::pages;
-use crate::database::Tx;
+use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
 use crate::factor;
@@ -26,7 +26,7 @@ use crate::mail::{Letter, outbox};
 use crate::people;
 use crate::policy::Signed;
 use crate::random::{Kind, Token};
-use crate::{ask, on, witness};
+use crate::{on, witness};
 
 /// A week.
 pub const LIFE_MS: i64 = 7 * 24 * 60 * 60 * 1000;
@@ -163,7 +163,7 @@ pub(crate) async fn invite(
     let text = serde_json::to_string(&offer).map_err(|error| Error::internal("invitation", &error))?;
     let code = Token::random(Kind::Invitation)?;
     let id = id::fresh(&*app.clock)?;
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     let open: i64 = on!(&mut tx, c => {
         sqlx::query_scalar(
             "SELECT count(*) FROM invitation WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2",
@@ -234,7 +234,7 @@ pub(crate) async fn list(
     Path(org): Path<OrganisationId>,
 ) -> Result<axum::Json<Invitations>, Error> {
     inviter(&app, org, signed.person, None, INVITATIONS).await?;
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let rows: Vec<Row> = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT id, organisation_id, email, offer, invited_by, invited_at, expires_at FROM invitation \
@@ -267,7 +267,7 @@ pub(crate) async fn revoke(
     Path2(org, invitation): Path2<OrganisationId, Uuid>,
 ) -> Result<StatusCode, Error> {
     let member = inviter(&app, org, signed.person, None, INVITATIONS).await?;
-    let mut tx = app.database.read().await?;
+    let mut tx = app.database.read_in(org).await?;
     let offer: Option<String> = on!(&mut tx, c => {
         sqlx::query_scalar("SELECT offer FROM invitation WHERE id = $1 AND organisation_id = $2")
             .bind(invitation)
@@ -281,7 +281,7 @@ pub(crate) async fn revoke(
     if !member.role.may_change(offer.role) {
         return Err(witness::denied(&app, org, signed.person, INVITATIONS).await);
     }
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(org).await?;
     let closed = on!(&mut tx, c => {
         sqlx::query("UPDATE invitation SET closed_at = $1 WHERE id = $2 AND organisation_id = $3 AND closed_at IS NULL")
             .bind(app.clock.millis())
@@ -336,7 +336,7 @@ pub(crate) async fn accept(
 /// Takes an invitation for somebody, so that nobody else can; again for the same person, whose first answer may have got lost.
 async fn claim(app: &App, code: &Token, person: PersonId) -> Result<Option<Row>, Error> {
     let now = app.clock.millis();
-    let mut tx = app.database.write().await?;
+    let mut tx = app.database.write_in(Tenant::All).await?;
     let row: Option<Row> = on!(&mut tx, c => {
         sqlx::query_as(
             "UPDATE invitation SET closed_at = $1, accepted_by = $2 \
@@ -399,6 +399,7 @@ fn gone() -> Error {
 
 /// Closes the invitations of somebody that nobody followed yet: whoever used their sign-in may have sent them.
 pub(crate) async fn close_of(tx: &mut Tx, inviter: PersonId, now: i64) -> Result<(), sqlx::Error> {
+    tx.enter(Tenant::All).await?;
     on!(tx, c => {
         sqlx::query("UPDATE invitation SET closed_at = $1 WHERE invited_by = $2 AND closed_at IS NULL")
             .bind(now)
@@ -411,7 +412,8 @@ pub(crate) async fn close_of(tx: &mut Tx, inviter: PersonId, now: i64) -> Result
 
 /// Whether this is the code of an open invitation to this address: whoever has it reads what is sent there.
 pub(crate) async fn is_open_for(app: &App, code: &Token, email: &str) -> Result<bool, Error> {
-    let open: Option<i32> = ask!(&app.database, c => {
+    let mut tx = app.database.read_in(Tenant::All).await?;
+    let open: Option<i32> = on!(&mut tx, c => {
         sqlx::query_scalar(
             "SELECT 1 FROM invitation WHERE hash = $1 AND email = $2 AND closed_at IS NULL AND expires_at > $3",
         )

@@ -1,8 +1,12 @@
 //! On PostgreSQL the role that serves owns nothing and can take nothing.
 
+use domain::id::OrganisationId;
 use server::clock::SystemClock;
+use server::database::{Tenant, Tx};
+use server::on;
 use server::server::Server;
 use sqlx::{AssertSqlSafe, Connection, PgConnection};
+use uuid::Uuid;
 
 use crate::stage::{Stage, Store, database, has_postgres};
 
@@ -79,4 +83,41 @@ async fn all_connections_of_a_server_are_those_of_the_serving_role() {
     let others = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename <> 'serving'";
     assert_eq!(stage.count(others).await, 0);
     assert!(stage.count("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()").await >= 2);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_statement_that_forgets_its_organisation_finds_no_other() {
+    if !has_postgres() {
+        return;
+    }
+    let stage = Stage::new(Store::Postgres).await;
+    let database = &stage.app.database;
+    let texts = async |mut tx: Tx, sql: &'static str| -> Vec<String> {
+        on!(&mut tx, c => sqlx::query_scalar(sql).fetch_all(c).await.unwrap())
+    };
+    let unbound = "SELECT relname::text FROM pg_class c JOIN pg_attribute ON attrelid = c.oid \
+        WHERE relkind = 'r' AND attname IN ('organisation_id', 'org_id') AND NOT (relrowsecurity AND relforcerowsecurity) ORDER BY 1";
+    // two lists of a person, and the server's own queue into the ledgers
+    assert_eq!(texts(database.read().await.unwrap(), unbound).await, ["belongs", "founded", "witnessed"]);
+
+    let [bakery, cafe] = [1, 2].map(|number| OrganisationId::new(Uuid::from_u128(number)));
+    let entrust = async |within: OrganisationId, to: OrganisationId, sealed: &str| {
+        let mut tx = database.write_in(within).await?;
+        let sql = "INSERT INTO entrusted VALUES ($1, gen_random_uuid(), $1, $2, $3)";
+        on!(&mut tx, c => sqlx::query(sql).bind(to.uuid()).bind(sealed).bind(i64::MAX).execute(c).await.map(drop))?;
+        tx.commit().await
+    };
+    entrust(bakery, bakery, "rye").await.unwrap();
+    entrust(cafe, cafe, "tea").await.unwrap();
+    let refused = entrust(bakery, cafe, "smuggled").await.unwrap_err();
+    assert_eq!(refused.as_database_error().unwrap().code().as_deref(), Some("42501"));
+
+    let all = "SELECT sealed FROM entrusted ORDER BY 1";
+    assert_eq!(texts(database.read_in(Tenant::All).await.unwrap(), all).await, ["rye", "tea"]);
+    // more often than there are connections: none remembers whom it served
+    for _ in 0..20 {
+        database.write_in(cafe).await.unwrap().commit().await.unwrap();
+        assert!(texts(database.read().await.unwrap(), all).await.is_empty());
+        assert_eq!(texts(database.read_in(bakery).await.unwrap(), all).await, ["rye"]);
+    }
 }

@@ -18,7 +18,7 @@ use serde_json::Value;
 use server::app::App;
 use server::clock::{Clock, SystemClock};
 use server::config::Config;
-use server::database::Tx;
+use server::database::{Tenant, Tx};
 use server::limits::Quotas;
 use server::people::hashing::Cost;
 use server::serve::Bounds;
@@ -220,7 +220,7 @@ impl Stage {
 
     /// A number from the database.
     pub async fn count(&self, sql: &'static str) -> i64 {
-        let mut tx = self.app.database.read().await.unwrap();
+        let mut tx = self.app.database.read_in(Tenant::All).await.unwrap();
         match &mut tx {
             Tx::Sqlite(tx) => sqlx::query_scalar(sql).fetch_one(&mut **tx).await.unwrap(),
             Tx::Postgres(tx) => sqlx::query_scalar(sql).fetch_one(&mut **tx).await.unwrap(),
@@ -228,7 +228,7 @@ impl Stage {
     }
 
     pub async fn execute(&self, sql: &'static str) {
-        let mut tx = self.app.database.write().await.unwrap();
+        let mut tx = self.app.database.write_in(Tenant::All).await.unwrap();
         match &mut tx {
             Tx::Sqlite(tx) => drop(sqlx::query(sql).execute(&mut **tx).await.unwrap()),
             Tx::Postgres(tx) => drop(sqlx::query(sql).execute(&mut **tx).await.unwrap()),
