@@ -34,8 +34,9 @@ pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
     execute(&mut due)
 }
 
-/// The server for teams, beside what the disk, the database and empty requests allow.
+/// The server for teams, beside what the disk, the database and empty requests allow, and beside express-pouchdb.
 pub fn server() -> Result<()> {
+    counterparts::install_pouchdb()?;
     step("programs");
     let server = ["--release", "--package", "server"];
     // the program itself, whose memory is measured
@@ -43,5 +44,7 @@ pub fn server() -> Result<()> {
     execute(cargo().arg("build").args(server).args(["--example", "bench"]))?;
     step("measuring");
     execute(cargo().args(["run", "--quiet", "--release", "--package", "domain", "--example", "approvals"]))?;
-    execute(cargo().args(["run", "--quiet"]).args(server).args(["--example", "bench"]))
+    let mut bench = cargo();
+    bench.args(["run", "--quiet"]).args(server).args(["--example", "bench"]);
+    execute(bench.env("SENDOFF_COUNTERPARTS", counterparts::folder()))
 }

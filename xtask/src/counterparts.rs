@@ -7,6 +7,7 @@
 //! mail-venv/                    aiosmtpd, a mail server
 //! schemathesis-venv/            schemathesis, which asks the server for everything that its document names
 //! oidc/                         oidc-provider, an identity provider
+//! pouchdb/start.mjs             express-pouchdb, beside which the server is measured
 //! axe/                          axe-core, which judges the pages of the window
 //! ```
 //!
@@ -38,6 +39,14 @@ pub fn install() -> Result<()> {
     python(&sources.join("mail"), &folder().join("mail-venv"), "mail server")?;
     python(&sources.join("schemathesis"), &folder().join("schemathesis-venv"), "schemathesis")?;
     mastodon(&sources.join("mastodon"))
+}
+
+/// What only the benchmark of the server needs.
+pub fn install_pouchdb() -> Result<()> {
+    let (source, home) = (root().join("tests/counterparts/pouchdb"), folder().join("pouchdb"));
+    from_npm(&source, &home, &node()?, "express-pouchdb")?;
+    fs::copy(source.join("start.mjs"), home.join("start.mjs")).context("could not copy start.mjs")?;
+    Ok(())
 }
 
 /// A Node of the right version with its headers: the folder that holds `bin/node` and `include/node`.

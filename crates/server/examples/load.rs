@@ -22,7 +22,7 @@ use std::time::{Duration, Instant};
 use http::Method;
 use serde_json::json;
 
-use crowd::{Desk, Serving, organisation, quantile};
+use crowd::{Desk, Pushes as _, Serving, organisation, quantile};
 
 /// What one person waited for.
 #[derive(Default)]

@@ -142,13 +142,24 @@ impl Desk {
     pub fn asks(&self, method: http::Method, what: &str) -> reqwest::RequestBuilder {
         self.http.request(method, format!("{}/{what}", self.place)).bearer_auth(&self.token)
     }
+}
 
+/// Whoever writes to a server.
+pub trait Pushes: Send + 'static {
     /// Pushes so many new posts and waits for the answer; `false` if they were not taken.
-    pub async fn push(&mut self, posts: usize) -> bool {
+    fn push(&mut self, posts: usize) -> impl Future<Output = bool> + Send;
+}
+
+/// What each of them says.
+pub fn draft() -> Draft {
+    Draft { base: Content::text("A loaf of rye, baked at four. Come early."), ..Draft::default() }
+}
+
+impl Pushes for Desk {
+    async fn push(&mut self, posts: usize) -> bool {
         let one = |_| {
             self.n += 1;
-            let draft = Draft { base: Content::text("A loaf of rye, baked at four. Come early."), ..Draft::default() };
-            let create = Mutation::CreatePost { post: PostId::new(fresh()), draft };
+            let create = Mutation::CreatePost { post: PostId::new(fresh()), draft: draft() };
             Envelope::seal(self.n, fresh(), SystemClock.now(), &create).unwrap()
         };
         let mutations = (0..posts).map(one).collect();

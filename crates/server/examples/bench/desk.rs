@@ -17,12 +17,12 @@ use wire::pull::{Pull, PullReply};
 use wire::push::{Push, PushReply};
 use wire::quarantine::Quarantine;
 
-use crate::crowd::{Desk, Member, Serving, fresh};
+use crate::crowd::{Desk, Member, Pushes as _, Serving, fresh};
 use crate::tell;
 
 /// Own changes that wait, and rows that came meanwhile.
-const PENDING: usize = 1_000;
-const CAME: usize = 10_000;
+pub const PENDING: usize = 1_000;
+pub const CAME: usize = 10_000;
 
 struct Wire {
     server: remote::Server,

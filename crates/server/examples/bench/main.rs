@@ -1,5 +1,5 @@
 //! How fast the server is, beside what the machine can do at best in the same run: `cargo xtask bench --server`. With words, only those
-//! parts: `memory`, `sqlite`, `postgres`.
+//! parts: `memory`, `sqlite`, `postgres`, `pouchdb`.
 
 #![allow(
     clippy::unwrap_used,
@@ -17,6 +17,7 @@ mod memory;
 #[path = "../../../testkit/src/postgres.rs"]
 #[allow(dead_code)]
 mod postgres;
+mod pouchdb;
 
 use std::time::{Duration, Instant};
 
@@ -24,7 +25,7 @@ use futures::StreamExt as _;
 use http::Method;
 use serde_json::{Value, json};
 
-use crowd::{Desk, Serving, organisation, quantile};
+use crowd::{Desk, Pushes, Serving, organisation, quantile};
 use postgres::{Cluster, Syncs};
 
 /// Those who push at the same time, each with one connection.
@@ -33,7 +34,9 @@ const ORGANISATIONS: usize = 100;
 /// Time of one figure.
 const TIME: Duration = Duration::from_secs(5);
 /// Rows of an organisation when a pull of the newest is timed.
-const SIZES: [usize; 3] = [1_000, 10_000, 100_000];
+const SIZES: [usize; 4] = [1_000, 10_000, OF_A_DESK, 1_000_000];
+/// At this size a desk joins.
+const OF_A_DESK: usize = 100_000;
 
 /// A figure beside what is wanted of it.
 fn tell(what: &str, figure: String, wanted: &str, beside: &str) {
@@ -45,9 +48,9 @@ fn rate(each: f64) -> String {
 }
 
 /// Mutations a second that these desks have answered, each with so many in a push.
-async fn burst(desks: Vec<Desk>, posts: usize, time: Duration) -> (f64, f64, f64) {
+async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> (f64, f64, f64) {
     let (begun, end) = (Instant::now(), Instant::now() + time);
-    let one = |mut desk: Desk| async move {
+    let one = |mut desk: D| async move {
         let mut waits = Vec::new();
         while Instant::now() < end {
             let asked = Instant::now();
@@ -65,15 +68,15 @@ async fn burst(desks: Vec<Desk>, posts: usize, time: Duration) -> (f64, f64, f64
     (each, quantile(&mut waits, 0.5), quantile(&mut waits, 0.99))
 }
 
-/// Milliseconds from the answer of a push to the word of it on another live stream: the middle and the 99th of a hundred.
-async fn live(mut writer: Desk, listener: &Desk) -> (f64, f64) {
-    let answer = listener.asks(Method::GET, "live").send().await.unwrap();
+/// Milliseconds from the start of a push to this `word` on another live stream: the middle and the 99th of a hundred.
+async fn live(mut writer: impl Pushes, listen: reqwest::RequestBuilder, word: &'static str) -> (f64, f64) {
+    let answer = listen.send().await.unwrap();
     assert_eq!(answer.status().as_u16(), 200);
     let mut events = answer.bytes_stream();
     let (told, mut heard) = tokio::sync::mpsc::unbounded_channel();
     let listening = tokio::spawn(async move {
         while let Some(Ok(bytes)) = events.next().await {
-            if String::from_utf8_lossy(&bytes).contains("poke") && told.send(Instant::now()).is_err() {
+            if String::from_utf8_lossy(&bytes).contains(word) && told.send(Instant::now()).is_err() {
                 return;
             }
         }
@@ -155,11 +158,9 @@ async fn measures(name: &str, serving: Serving) {
         );
     }
     let mut many = Vec::new();
-    for n in 0..CALLERS.max(ORGANISATIONS) {
-        if n < ORGANISATIONS {
-            let (org, mut members) = organisation(&app, 1).await;
-            many.push((org, members.remove(0)));
-        }
+    for _ in 0..ORGANISATIONS {
+        let (org, mut members) = organisation(&app, 1).await;
+        many.push((org, members.remove(0)));
     }
     for posts in [1, 16] {
         let desks = (0..CALLERS)
@@ -178,7 +179,7 @@ async fn measures(name: &str, serving: Serving) {
     }
     let (quiet, people) = organisation(&app, 2).await;
     let of = |nth: usize| Desk::new(&http, &serving.origin, quiet, &people[nth]);
-    let (p50, p99) = live(of(0), &of(1)).await;
+    let (p50, p99) = live(of(0), of(1).asks(Method::GET, "live"), "poke").await;
     tell(
         "from the start of a push to the word on another stream",
         format!("p99 {p99:.1} ms"),
@@ -203,8 +204,11 @@ async fn measures(name: &str, serving: Serving) {
             "does not grow",
             &format!("of nothing {nothing:.1} ms"),
         );
+        if size == OF_A_DESK {
+            desk::measures(&serving, growing, &people[1], &mut writer, rows).await;
+            rows += desk::PENDING + desk::CAME;
+        }
     }
-    desk::measures(&serving, growing, &people[1], &mut writer, rows).await;
     serving.end().await;
 }
 
@@ -219,6 +223,9 @@ async fn main() {
     }
     if wanted("sqlite") {
         measures("SQLite", Serving::start(None, connections).await).await;
+    }
+    if wanted("pouchdb") {
+        pouchdb::measures().await;
     }
     if !wanted("postgres") {
         return;

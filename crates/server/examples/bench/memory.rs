@@ -3,7 +3,7 @@
 use std::io::{BufRead as _, BufReader};
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use http::Method;
@@ -24,8 +24,9 @@ fn program() -> PathBuf {
     examples.parent().and_then(Path::parent).unwrap().join("sendoff-server")
 }
 
-fn resident(program: &Child) -> f64 {
-    let status = std::fs::read_to_string(format!("/proc/{}/status", program.id())).unwrap();
+/// Megabytes.
+pub fn resident(process: u32) -> f64 {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap();
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).unwrap();
     line.trim().trim_end_matches("kB").trim().parse::<f64>().unwrap() / 1024.0
 }
@@ -56,7 +57,7 @@ pub async fn measures() {
     lines.by_ref().map_while(Result::ok).find(|line| line.contains("serving")).expect("it serves");
     let drains = std::thread::spawn(move || lines.map_while(Result::ok).count());
     tokio::time::sleep(Duration::from_secs(2)).await;
-    let idle = resident(&child);
+    let idle = resident(child.id());
     let mut open = Vec::new();
     for n in 0..LISTENERS {
         let from = Ipv4Addr::new(127, 0, 1, 1 + u8::try_from(n / EACH).unwrap());
@@ -67,7 +68,7 @@ pub async fn measures() {
         open.push(answer);
     }
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let listened = resident(&child);
+    let listened = resident(child.id());
     child.kill().unwrap();
     child.wait().unwrap();
     drains.join().unwrap();
