@@ -3,6 +3,7 @@
 //! It passes calls from the window to the engine and events back, keeps a tray icon, and hands over links and second starts. It knows
 //! no rule of publishing and opens no database; its parts are adapters between Tauri and [`engine::Host`].
 
+mod ahead;
 mod arguments;
 mod bounds;
 mod commands;

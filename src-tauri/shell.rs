@@ -23,6 +23,8 @@ pub struct Shell {
     pub tray: OnceLock<Tray>,
     /// The page has something to store before the program ends.
     pub stays: Notify,
+    /// The window has a page, in which a script can be run.
+    pub page_begun: Notify,
     language: Mutex<Language>,
     stopped: AtomicBool,
 }
@@ -37,6 +39,7 @@ impl Shell {
             folder,
             tray: OnceLock::new(),
             stays: Notify::new(),
+            page_begun: Notify::new(),
             language: Mutex::default(),
             stopped: AtomicBool::new(false),
         }

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use adapters::SystemNotifier;
 use adapters::links::Handler;
-use contract::posts::GetToday;
 use engine::ports::{Opens, Place};
 use tauri::plugin::TauriPlugin;
 use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
@@ -14,7 +13,7 @@ use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
 use crate::arguments::Arguments;
 use crate::program::Program;
 use crate::shell::Shell;
-use crate::{events, instance, ipc, stop, tray, window};
+use crate::{ahead, events, instance, ipc, stop, tray, window};
 
 /// The tray's library and the system's tools for links take the processors that the first screen needs.
 const AFTER_THE_FIRST_SCREEN: Duration = Duration::from_secs(2);
@@ -93,8 +92,9 @@ fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<d
             if let Some(link) = arguments.link {
                 instance::pass_on(&starting, link);
             }
-            // the page asks for it in a moment: by then its statements are prepared and its pages read
-            let _ = host.run(GetToday {}).await;
+            if !arguments.hidden {
+                ahead::answer(&starting).await;
+            }
         }
     });
     if !arguments.hidden {

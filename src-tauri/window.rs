@@ -59,6 +59,7 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
         // pages take files and dragged posts themselves; what is dropped elsewhere is a navigation, which is denied
         .disable_drag_drop_handler()
         .zoom_hotkeys_enabled(true)
+        .on_page_load(|window, _| window.state::<Shell>().page_begun.notify_one())
         .on_navigation(navigation::is_own)
         .on_new_window(|_, _| NewWindowResponse::Deny);
     if adapters::drawing::is_in_software() {
@@ -78,6 +79,7 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
     {
         let app = app.clone();
         window.with_webview(move |view| {
+            crate::ahead::compile(&app, &view.inner());
             webkit2gtk::WebViewExt::connect_web_process_terminated(&view.inner(), move |_, _| load_again(&app));
         })?;
     }

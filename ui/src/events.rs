@@ -25,31 +25,27 @@ const AGAIN_MS: u32 = 1_000;
 /// The program answers after 20 s even if nothing happened: an answer that takes longer than this, in milliseconds, was lost.
 const ANSWER_MS: u32 = 30_000;
 
-/// Listens for as long as the window lives, from where the page began. Only the first call does something.
+/// Listens for as long as the window lives. Only the first call does something.
 pub fn listen() {
     static BEGUN: Once = Once::new();
     BEGUN.call_once(|| spawn_local(listening()));
 }
 
 async fn listening() {
-    let (mut known, mut missed) = (None, false);
+    let mut known = None;
     loop {
         let answer = pin!(next_events(known));
         match select(answer, TimeoutFuture::new(ANSWER_MS)).await {
             Either::Left((Ok(news), _)) => {
-                known = Some(news.newest);
                 // what changed before the first answer is not known
-                if std::mem::take(&mut missed) {
+                if known.replace(news.newest).is_none() {
                     invalidate(&Tag::ALL);
                 }
                 // an event of a newer program is not for this window
                 news.events.into_iter().filter_map(|event| serde_json::from_value(event).ok()).for_each(receive);
             }
-            Either::Left((Err(_), _)) => {
-                missed |= known.is_none();
-                TimeoutFuture::new(AGAIN_MS).await;
-            }
-            Either::Right(_) => missed |= known.is_none(),
+            Either::Left((Err(_), _)) => TimeoutFuture::new(AGAIN_MS).await,
+            Either::Right(_) => {}
         }
     }
 }

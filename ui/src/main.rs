@@ -37,7 +37,7 @@ fn main() {
             yew::Renderer::<app::App>::with_root(place).render();
         }
     };
-    // `boot.js` has asked for exactly these
+    // the shell's `ahead.rs` has answered exactly these
     let missing = Rc::new(Cell::new(0));
     let first = First { missing, draw: Rc::new(draw.clone()) };
     first.ask(&GetProgram {});

@@ -1,14 +1,6 @@
 // Starts the interface. A file of its own, because the content security policy allows no inline script.
-// compiled before the code that takes it is there: the two come side by side
-const wasm = WebAssembly.compileStreaming(fetch('./sendoff-ui_bg.wasm'))
-
-// What `main.rs` asks first is answered meanwhile, and `ipc.rs` takes each answer once. Events come first, so that none is missed
-// that makes one of the others old.
-const ask = (name, body = {}) => [name, __TAURI_INTERNALS__.invoke(name, { body, caller: 0 })]
-globalThis.askedAhead = new Map([
-  ask('next_events', { after: null }),
-  ...['get_today', 'get_program', 'list_personas', 'list_accounts', 'get_teams'].map((name) => ask(name)),
-])
+// compiled before the code that takes it is there, unless the shell's `ahead.rs` has begun that already
+const wasm = globalThis.compiledAhead ??= WebAssembly.compileStreaming(fetch('./sendoff-ui_bg.wasm'))
 
 // unpacked meanwhile too; if it does not come, the system's is taken
 document.fonts.load('1em Inter').catch(() => {})
@@ -17,7 +9,10 @@ document.documentElement.classList.toggle('in-software', globalThis.drawnInSoftw
 
 const start = async () => {
   const { default: init } = await import('./sendoff-ui.js')
-  await init({ module_or_path: wasm })
+  const compiled = await wasm
+  // answers that the shell has not handed over by now would be old when they are taken
+  globalThis.answeredAhead ??= new Map()
+  await init({ module_or_path: compiled })
 }
 
 // What ends the interface without a panic: a trap, a stack that is too deep, an exception that went through it. What it had

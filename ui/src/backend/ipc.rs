@@ -3,20 +3,19 @@
 use std::cell::Cell;
 
 use contract::{ApiError, Code, Command};
-use js_sys::{Array, ArrayBuffer, Map, Promise, Uint8Array};
+use js_sys::{Array, ArrayBuffer, Map, Uint8Array};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(catch, js_namespace = ["window", "__TAURI_INTERNALS__"], js_name = invoke)]
     async fn invoke(name: &str, payload: JsValue) -> Result<JsValue, JsValue>;
 
-    /// Answers by command, which `boot.js` asked for while this code was compiled.
-    #[wasm_bindgen(thread_local_v2, js_name = askedAhead)]
-    static ASKED_AHEAD: Map;
+    /// JSON texts by command, which the shell put into the page before this code ran. Each is taken once.
+    #[wasm_bindgen(thread_local_v2, js_name = answeredAhead)]
+    static ANSWERED_AHEAD: Map;
 }
 
 thread_local! {
@@ -61,12 +60,11 @@ pub(super) fn decode<T: DeserializeOwned>(answer: &str) -> Result<T, ApiError> {
 
 /// Runs a command by name; body and answer are JSON texts.
 pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiError> {
+    if let Some(answer) = answered_ahead(name) {
+        return Ok(answer);
+    }
     let payload = js_sys::JSON::parse(&format!("{{\"body\":{body},\"caller\":{}}}", caller())).map_err(foreign)?;
-    let answer = match asked_ahead(name) {
-        Some(answer) => JsFuture::from(answer).await,
-        None => invoke(name, payload).await,
-    };
-    match answer {
+    match invoke(name, payload).await {
         // the contract's answers come as bytes, which nothing reads on the way; as a list of them where the web view has no other way
         Ok(answer) if answer.is_instance_of::<ArrayBuffer>() || Array::is_array(&answer) => {
             String::from_utf8(Uint8Array::new(&answer).to_vec()).map_err(|error| misunderstanding(&error.to_string()))
@@ -78,11 +76,12 @@ pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiErr
     }
 }
 
-fn asked_ahead(name: &str) -> Option<Promise> {
-    ASKED_AHEAD.with(|asked| {
+fn answered_ahead(name: &str) -> Option<String> {
+    ANSWERED_AHEAD.with(|answers| {
         let name = JsValue::from_str(name);
-        let answer = asked.get(&name);
-        asked.delete(&name).then(|| answer.unchecked_into())
+        let answer = answers.get(&name).as_string();
+        answers.delete(&name);
+        answer
     })
 }
 
@@ -160,6 +159,8 @@ pub struct News {
 /// # Errors
 /// The program could not be asked: try again later.
 pub async fn next_events(after: Option<u64>) -> Result<News, ApiError> {
+    // no event will tell that one of them has become old
+    ANSWERED_AHEAD.with(Map::clear);
     let after = after.map_or_else(|| "null".to_owned(), |number| number.to_string());
     let answer = raw("next_events", &format!("{{\"after\":{after}}}")).await?;
     decode(&answer)
