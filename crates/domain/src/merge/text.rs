@@ -130,6 +130,9 @@ pub(super) fn side<T: Piece>(base: &[T], pieces: &[T]) -> Side<T> {
     let head = base.iter().zip(pieces).take_while(same).count();
     let (old, new) = (base.get(head..).unwrap_or_default(), pieces.get(head..).unwrap_or_default());
     let tail = old.iter().rev().zip(new.iter().rev()).take_while(same).count();
+    // it begins with a word: otherwise the last thing written would stand before its blank and every other behind it, and two people
+    // who wrote between the same two words would not meet
+    let tail = old.iter().skip(old.len() - tail).skip_while(|piece| !piece.says()).count();
     let old = old.get(..old.len() - tail).unwrap_or_default();
     let new = new.get(..new.len() - tail).unwrap_or_default();
     let (kept, written) = (vec![true; base.len()], vec![Vec::new(); base.len() + 1]);
@@ -256,6 +259,16 @@ mod tests {
         let (text, overlaps) = merged("a b c d e", "a e", "a b NEW c d e");
         assert!(text.contains("NEW"), "{text}");
         assert!(overlaps);
+    }
+
+    #[test]
+    fn two_who_wrote_between_the_same_words_meet_whatever_else_they_changed() {
+        let (base, theirs) = ("We are open today", "Sorry: We are not open today");
+        assert_eq!(merged(base, "We are not open today", theirs), (theirs.to_owned(), false));
+        assert_eq!(
+            merged(base, "We are still open today", theirs),
+            ("Sorry: We are not still open today".to_owned(), true)
+        );
     }
 
     #[test]
