@@ -12,9 +12,6 @@ pub struct ToProps {
     pub children: Html,
     #[prop_or_default]
     pub title: Option<AttrValue>,
-    /// What is read out in the place of its content.
-    #[prop_or_default]
-    pub label: Option<AttrValue>,
     #[prop_or_default]
     pub id: Option<AttrValue>,
     /// This is where the window is now.
@@ -59,7 +56,6 @@ pub fn To(props: &ToProps) -> Html {
             href={format!("#{}", props.route.to_path())}
             class={props.class.clone()}
             title={props.title.clone()}
-            aria-label={props.label.clone()}
             id={props.id.clone()}
             tabindex={props.tabindex.clone()}
             aria-current={if props.here { Some("page") } else { props.current.then_some("true") }}

@@ -1,11 +1,10 @@
 use contract::posts::PostLine;
 use domain::network::Network;
-use domain::people::PersonaText;
 use yew::prelude::*;
 
 use super::Grid;
 use super::focus::element_id;
-use crate::components::{Dot, Glyph, Icon, To, networks, sign, waits_for};
+use crate::components::{Glyph, Icon, To, networks, sign, waits_for};
 use crate::frame::context::use_frame;
 use crate::route::Route;
 use crate::state::current::Place;
@@ -18,9 +17,8 @@ pub struct EventProps {
     /// Two lines instead of one.
     #[prop_or_default]
     pub tall: bool,
-    /// Who speaks, where there is room to say it.
     #[prop_or_default]
-    pub persona: Option<PersonaText>,
+    pub children: Html,
 }
 
 /// A post on its day. It can be dragged to another day while it waits.
@@ -41,17 +39,6 @@ pub fn Event(props: &EventProps) -> Html {
         })
     };
     let time = line.due_at.map(|due| clock.time(due)).unwrap_or_default();
-    // a label, not hidden text: that would be laid out for each of a hundred
-    let (networks, waits) = (networks(&line.networks), (!line.waits_for.is_empty()).then(|| waits_for(line, t)));
-    let marks = [
-        props.persona.as_ref().map(|persona| persona.name.as_str()),
-        line.repeats.then_some(t.series.mark),
-        line.merged.then_some(t.compose.merged_mark),
-        waits.as_deref(),
-        picked.then_some(t.calendar.picked_mark),
-    ];
-    let said = [time.as_str(), &line.title, (t.status)(line.status), &networks];
-    let label = said.into_iter().chain(marks.into_iter().flatten()).collect::<Vec<_>>().join(", ");
     // two zones and a sentence: worked out for the one that is looked at, not for a hundred at once
     let looked_at = use_state_eq(|| false);
     let look = looked_at.setter();
@@ -61,7 +48,7 @@ pub fn Event(props: &EventProps) -> Html {
         let hint = if movable { format!("\n{}", t.calendar.shift_hint) } else { String::new() };
         let (full, relative, status) = (clock.full(due), clock.relative(due), (t.status)(line.status));
         let merged = if line.merged { format!("\n{}", t.compose.merged_mark) } else { String::new() };
-        let waits = waits.map(|waits| format!("\n{waits}")).unwrap_or_default();
+        let waits = if line.waits_for.is_empty() { String::new() } else { format!("\n{}", waits_for(line, t)) };
         AttrValue::from(format!("{}\n{full}, {relative}{theirs} · {status}{waits}{merged}{hint}", line.title))
     });
     let onmouseover = {
@@ -91,14 +78,16 @@ pub fn Event(props: &EventProps) -> Html {
                 current={selected}
                 onpick={props.grid.picks(line.post)}
                 {title}
-                {label}
             >
                 <span class="ev-when"><Glyph icon={sign(line.status)} /><time>{ time }</time></span>
                 <bdi class={if props.tall { "ev-title" } else { "ev-title cut" }}>{ &line.title }</bdi>
                 <span class="ev-nets" aria-hidden="true">if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }{ letters(&line.networks) }</span>
-                if let Some(persona) = &props.persona {
-                    <span class="ev-who"><Dot color={persona.color} /><bdi class="cut">{ &persona.name }</bdi></span>
-                }
+                if line.repeats { <span class="visually-hidden">{ t.series.mark }</span> }
+                if line.merged { <span class="visually-hidden">{ t.compose.merged_mark }</span> }
+                <span class="visually-hidden">{ format!("{}, {}", (t.status)(line.status), networks(&line.networks)) }</span>
+                if !line.waits_for.is_empty() { <span class="visually-hidden">{ waits_for(line, t) }</span> }
+                if picked { <span class="visually-hidden">{ t.calendar.picked_mark }</span> }
+                { props.children.clone() }
             </To>
         </div>
     }

@@ -13,7 +13,7 @@ use super::entries::{AddEntry, Strip};
 use super::event::Event;
 use super::free::Free;
 use super::month::{clock_mark, on_drop};
-use crate::components::use_overflow;
+use crate::components::{Dot, use_overflow};
 use crate::frame::context::use_frame;
 use crate::state::current::Place;
 
@@ -104,7 +104,10 @@ fn event(props: &WeekProps, day: Date, line: &PostLine) -> Html {
             place={Place { post: line.post, day: Some(day) }}
             grid={props.grid.clone()}
             tall=true
-            {persona}
-        />
+        >
+            if let Some(persona) = persona {
+                <span class="ev-who"><Dot color={persona.color} /><bdi class="cut">{ persona.name }</bdi></span>
+            }
+        </Event>
     }
 }
