@@ -28,6 +28,8 @@ on_both!(a_server_that_was_restored_gets_back_what_it_lost, |mut server| {
     ben.writes(&new, "After the backup.", "After the backup, by Ben.");
     ada.reads(&new, "After the backup, by Ben.");
     ben.settles();
+    let history_changed = || ada.ask("list_audit", json!({ "before": null, "topic": null }))["history_changed"].take();
+    assert!(history_changed().is_null(), "a server that starts again has changed nothing");
     server.stop();
     server.restore(&backup);
     ben.closes();
@@ -40,6 +42,11 @@ on_both!(a_server_that_was_restored_gets_back_what_it_lost, |mut server| {
         laptop.reads(&new, "After the backup, by Ben.");
         assert_eq!(laptop.team()["attention"], json!([]));
     }
+    // from here it looks like a log that was cut off, so the owner hears of it
+    let told = |laptop: &Laptop| laptop.told().iter().filter(|told| told.starts_with("The history of Bakery")).count();
+    until("Ada is told", PATIENCE, || (told(&ada) > 0).then_some(()));
+    assert_eq!((told(&ada), told(&ben)), (1, 0));
+    assert!(history_changed().is_string());
 });
 
 // the copy is older than Ben's place in the bakery, and than the café

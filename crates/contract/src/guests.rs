@@ -90,6 +90,8 @@ pub struct AuditPage {
     pub lines: Vec<AuditLine>,
     /// There are older ones.
     pub before: Option<u64>,
+    /// When this computer last found that the server's log no longer went through what it had seen of it.
+    pub history_changed: Option<Timestamp>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -19,6 +19,7 @@ use crate::dispatch::{Call, Handle};
 use crate::errors::{internal, storage};
 use crate::export::audit::AuditFile;
 use crate::teams::failure;
+use crate::teams::history;
 use crate::teams::link::signed;
 
 impl Handle<AddGuest> for Call {
@@ -103,7 +104,8 @@ impl Handle<ListAudit> for Call {
                 lines.push(known.view(self, &line).await);
             }
             if asked.before.is_none() || !lines.is_empty() {
-                return Ok(AuditPage { lines, before: asked.before });
+                let history_changed = history::changed(&self.engine.store).await.map_err(|error| storage(&error))?;
+                return Ok(AuditPage { lines, before: asked.before, history_changed });
             }
         }
     }

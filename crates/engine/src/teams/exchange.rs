@@ -369,6 +369,9 @@ async fn recover(
         Trouble::Refused(fault) => fault,
     };
     tracing::info!(fault = %fault, "the server sees it differently");
+    if matches!(fault, Fault::EpochChanged { .. } | Fault::HistoryDiverged) {
+        super::history::note_change(store, device.now).await?;
+    }
     match fault {
         Fault::Gap { expected } => go_back(store, device, expected.saturating_sub(1)).await?,
         Fault::EpochChanged { last_n, .. } => go_back(store, device, last_n).await?,

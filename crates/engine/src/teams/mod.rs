@@ -5,6 +5,7 @@ mod approvals;
 mod entrust;
 mod exchange;
 mod files;
+pub(crate) mod history;
 mod keep;
 mod keeper;
 mod line;

@@ -30,6 +30,12 @@ pub(super) fn removed(own: &Engine, organisation: &str, unsent: u64) {
     show(own, (words.removed)(organisation), (words.removed_unsent)(unsent));
 }
 
+/// What the server says happened in an organisation is not what it said before.
+pub(super) fn history_changed(engine: &Engine, organisation: &str) {
+    let words = sentences(engine.settings().language);
+    show(engine, (words.history_changed)(organisation), words.history_changed_what.to_owned());
+}
+
 /// These posts wait for the person's word.
 pub(super) async fn asked(engine: &Shared, posts: &[&Post]) {
     let words = sentences(engine.settings().language);

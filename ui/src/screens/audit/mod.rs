@@ -13,7 +13,9 @@ use yew::prelude::*;
 
 use self::range::{Chosen, RangeFields};
 use crate::backend::{call, use_query};
-use crate::components::{Avatar, Bar, Button, Glyph, Icon, Menu, MenuItem, Section, Segmented, Skeleton, To, view};
+use crate::components::{
+    Avatar, Bar, Button, Glyph, Icon, Menu, MenuItem, Notice, NoticeTone, Section, Segmented, Skeleton, To, view,
+};
 use crate::frame::context::{Clock, use_frame};
 use crate::route::Route;
 use crate::screens::team::{Absent, Prove, is_offline};
@@ -134,6 +136,9 @@ pub fn AuditScreen() -> Html {
                 <Menu label={t.export} trigger={html! { <><Glyph icon={Icon::Download} />{ t.export }</> }} {items} class="btn" end=true />
             </Bar>
             <div class="team audit">
+                if let Some(at) = newest.data.as_ref().and_then(|page| page.history_changed) {
+                    <Notice tone={NoticeTone::Warn}>{ (t.history_changed)(&clock.full(at)) }</Notice>
+                }
                 if let Some(format) = *refused { <Prove again={export.reform(move |()| format)} /> }
                 <Segmented label={t.filter} {options} value={topic.map_or("all", Topic::name)} onchange={choose} />
                 <RangeFields chosen={(*chosen).clone()} onchange={let chosen = chosen.setter(); Callback::from(move |next| chosen.set(next))} />

@@ -14,6 +14,7 @@ pub struct Texts {
     pub former: fn(name: &str) -> String,
     pub since: &'static str,
     pub until: &'static str,
+    pub history_changed: fn(when: &str) -> String,
     pub nothing: &'static str,
     pub older: &'static str,
     pub end: &'static str,
@@ -44,6 +45,12 @@ pub const EN: Texts = Texts {
     former: |name| format!("{name}, no longer a member"),
     since: "From",
     until: "To",
+    history_changed: |when| {
+        format!(
+            "On {when}, this computer found that the server’s log was no longer the one it had seen. Earlier entries may be missing or \
+             altered. Ask whoever runs the server whether they restored a backup."
+        )
+    },
     nothing: "Nothing of this kind happened.",
     older: "Show older",
     end: "This is where it begins.",
@@ -133,6 +140,12 @@ pub const DE: Texts = Texts {
     former: |name| format!("{name}, nicht mehr Mitglied"),
     since: "Von",
     until: "Bis",
+    history_changed: |when| {
+        format!(
+            "Am {when} hat dieser Computer festgestellt, dass das Protokoll des Servers nicht mehr das bekannte war. Frühere Einträge \
+             können fehlen oder verändert sein. Fragen Sie beim Betreiber des Servers nach, ob eine Sicherung eingespielt wurde."
+        )
+    },
     nothing: "Davon ist nichts geschehen.",
     older: "Ältere zeigen",
     end: "Hier fängt es an.",

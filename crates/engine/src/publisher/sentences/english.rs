@@ -52,6 +52,8 @@ pub(super) static SENTENCES: Sentences = Sentences {
     unapproved_count: |count| format!("{count} of your posts are not sent before somebody approves them."),
     stuck: "Nobody is left who could approve this",
     stuck_count: |count| format!("{count} posts wait for people who cannot approve them. Look at the approval chains."),
+    history_changed: |organisation| format!("The history of {organisation} has changed on its server"),
+    history_changed_what: "Ask whoever runs the server whether they restored a backup.",
     removed: |organisation| format!("You are no longer a member of {organisation}"),
     removed_unsent: |count| match count {
         0 => "It was removed from this computer.".to_owned(),

@@ -67,6 +67,8 @@ pub(super) static SENTENCES: Sentences = Sentences {
             "{count} Beiträge warten auf Personen, die sie nicht genehmigen können. Sehen Sie die Genehmigungsketten an."
         )
     },
+    history_changed: |organisation| format!("Der Verlauf von {organisation} hat sich auf dem Server geändert"),
+    history_changed_what: "Fragen Sie beim Betreiber des Servers nach, ob eine Sicherung eingespielt wurde.",
     removed: |organisation| format!("Sie sind kein Mitglied von {organisation} mehr"),
     removed_unsent: |count| {
         match count {
