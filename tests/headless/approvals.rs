@@ -7,7 +7,7 @@ use testkit::{TeamServer, until};
 
 use crate::ada::{self, Program as _};
 use crate::servers_or_skip;
-use crate::teams::{Laptop, PATIENCE, bakery, connects, joins};
+use crate::teams::{Laptop, PATIENCE, bakery, connects, joins, passes};
 
 /// The id of a step that has none yet.
 const NO_ID: &str = "00000000-0000-0000-0000-000000000000";
@@ -345,4 +345,61 @@ fn who_has_not_answered_is_reminded_an_hour_before() {
     ben.sleeps(Duration::from_secs(100));
     ben.ask("sync_now", json!({}));
     is_told(&ben, "Due within the hour, and not approved yet");
+}
+
+#[test]
+fn a_deadline_passes_while_bea_sleeps_and_cara_is_asked_in_one_notice() {
+    let Some(server) = TeamServer::start() else { return };
+    let team = Team::gather(&server);
+    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
+    let account = team.ada.ask("add_by_hand", by_hand)["account"].as_str().unwrap().to_owned();
+    let [bea, cara] = [&team.bea, &team.cara].map(|laptop| laptop.team()["me"].take());
+    let step = json!({ "id": NO_ID, "name": "Marketing", "people": [bea], "within_h": 2, "then": [cara] });
+    let text = json!({ "name": "Everything", "covers": {}, "steps": [step] });
+    team.ada.ask("save_chain", json!({ "chain": null, "read": 0, "text": text }));
+    team.all().into_iter().for_each(knows_chain);
+    let posts = ["Rye", "Rolls", "Spelt"].map(|text| {
+        let post = ada::write(&team.dan, &ada::content(&[text]), &[&account]);
+        ada::schedule(&team.dan, &post, 24 * 3600).unwrap();
+        is(&team.bea, &post, "in_review");
+        is(&team.cara, &post, "in_review");
+        post
+    });
+    assert_eq!((queue(&team.bea), queue(&team.cara)), (3, 0));
+    is_told(&team.bea, "Waiting for your approval");
+
+    passes(Duration::from_secs(3 * 3600), &server, &team.all());
+    team.all().into_iter().for_each(Laptop::settles);
+    is_told(&team.bea, "Your approval is overdue");
+    is_told(&team.cara, "Waiting for your approval");
+    assert_eq!(team.cara.shown(), ["3 posts wait for your word."]);
+
+    // the ledger goes by its database's clock, which nobody has moved: no laptop brings a deadline forward
+    reviews(&team.cara, &posts[0], "approve", "");
+    team.cara.settles();
+    is(&team.cara, &posts[0], "in_review");
+}
+
+#[test]
+fn what_is_due_while_the_server_stays_away_is_missed_and_asked_about() {
+    let (pds, mastodon) = servers_or_skip!();
+    let Some(mut server) = TeamServer::start() else { return };
+    let (ada, _ben) = bakery(&server);
+    let (person, account) = connects(&ada, &server, pds, &mastodon.url);
+    ada.ask("set_grace", json!({ "account": account, "grace_s": 5 }));
+    let post = ada::write(&ada, &ada::content(&["Rye is back"]), &[&account]);
+    ada::schedule(&ada, &post, 15).unwrap();
+    ada.settles();
+    server.stop();
+    std::thread::sleep(Duration::from_secs(21));
+    server.begin();
+
+    is(&ada, &post, "missed");
+    is_told(&ada, "A post was not sent");
+    assert!(person.posts().is_empty());
+    ada.ask("set_grace", json!({ "account": account, "grace_s": 600 }));
+    let job = ada::jobs(&ada, &post).pop().unwrap();
+    ada.ask("decide_job", json!({ "job": job["id"], "decision": { "decision": "publish_now" } }));
+    is(&ada, &post, "published");
+    assert_eq!(person.posts().len(), 1);
 }

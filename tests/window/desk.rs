@@ -14,7 +14,7 @@ use testkit::servers::exceptions;
 use testkit::window::{Notification, Window, key, notifications, unlock_keyring, watch_notifications};
 use testkit::{BlueskyPerson, Mastodon, PASSWORD, Pds, until};
 
-const PATIENCE: Duration = Duration::from_secs(20);
+pub const PATIENCE: Duration = Duration::from_secs(20);
 
 /// One person sits at the desk at a time: keyring, notifications and the handler of links belong to the session.
 pub struct Desk {
@@ -49,6 +49,11 @@ impl Desk {
 
     pub fn profile(&self) -> PathBuf {
         self.folder.path().join("profile")
+    }
+
+    /// The program writes into its log all that it ever would.
+    pub fn logs_everything(&mut self) {
+        self.environment.push((adapters::log::VARIABLE.to_owned(), "trace".to_owned()));
     }
 
     /// The system is asked for less motion.

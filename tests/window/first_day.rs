@@ -1,5 +1,7 @@
 //! Ada's first day: from a new profile to a post that is live on two networks, and back after the program was killed.
 
+use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -16,9 +18,10 @@ fn ada_goes_from_a_new_profile_to_a_post_that_is_live() {
     let (Some((pds, mastodon)), Some(mut desk)) = (servers::servers(), Desk::new()) else { return };
     let ada = BlueskyPerson::new(pds, "ada");
     desk.browser(&ada, "ada");
+    desk.logs_everything();
 
     let window = desk.open();
-    welcome(&window);
+    let recovery_key = welcome(&window);
     allow(&window, pds, mastodon);
     window.script("window.first = 'yes'", &[]);
     connect(&window, &desk, "Bluesky", "Handle", &ada.handle, &ada.handle);
@@ -50,10 +53,25 @@ fn ada_goes_from_a_new_profile_to_a_post_that_is_live() {
     assert_eq!(shows_where_it_is(&window, &post, pds, mastodon), links);
     assert_eq!(window.field("Text of part 1").read(), words.text);
     assert_eq!((ada.posts().len(), mastodon.statuses_with(&words.text).len()), (1, 1), "nothing is sent twice");
+    window.kill();
+
+    // LS-5, in the database, the log and all that the web view keeps. Bluesky's tokens begin as every JWT does
+    assert!(!files_with(&desk.profile(), "answered a command").is_empty(), "the log is searched, and is wordy");
+    for secret in
+        [&recovery_key, &recovery_key.replace('-', ""), "eyJ0eXAi", "eyJhbGci", "access_token", "client_secret"]
+    {
+        assert_eq!(files_with(&desk.profile(), secret), "", "{secret}");
+    }
 }
 
-/// Language, appearance, name, the vault in the keyring, and its recovery key written down and typed back.
-fn welcome(window: &Window) {
+/// Those below a folder that hold this text, in any case.
+fn files_with(folder: &Path, text: &str) -> String {
+    let found = Command::new("grep").args(["-rilF", "--", text]).arg(folder).output().unwrap();
+    String::from_utf8_lossy(&found.stdout).into_owned()
+}
+
+/// Language, appearance, name, the vault in the keyring, and its recovery key written down and typed back. Answers that.
+fn welcome(window: &Window) -> String {
     window.see("Welcome to Sendoff");
     choose(window, "Deutsch");
     window.see("Willkommen bei Sendoff");
@@ -69,12 +87,14 @@ fn welcome(window: &Window) {
     window.see("Write down the recovery key");
     let key = window.find("//*[contains(@class, 'recovery-key')]").read();
     window.button("I’ve written it down").click();
-    window.field("Recovery key").write(&key.split_whitespace().collect::<Vec<_>>().join("-").to_lowercase());
+    let key = key.split_whitespace().collect::<Vec<_>>().join("-").to_lowercase();
+    window.field("Recovery key").write(&key);
     window.button("Confirm").click();
     window.see("How would you like to start?");
     assert_eq!(window.call("get_program", &json!({}))["vault"], "open");
     window.button("Start with an empty calendar").click();
     window.find("//nav//a[@aria-current='page'][contains(., 'Today')]");
+    key
 }
 
 /// Connects an account in the system's browser, which comes back as the network allows.

@@ -9,21 +9,26 @@ use jiff::Timestamp;
 
 use crate::office::*;
 
+const AGREED: &str = "Rye is back in the caf\u{e9}.";
+
 /// Every way in which what would be sent can change, also where nobody would see it.
 fn changes(office: &Office) -> Vec<(&'static str, Draft)> {
-    let text = |text: &str| Draft { base: Content::text(text), ..office.post().draft.clone() };
     let with = |change: &dyn Fn(&mut Draft)| {
         let mut draft = office.post().draft.clone();
         change(&mut draft);
         draft
     };
+    let text = |old: &str, new: &str| with(&|draft| draft.base.parts[0].text = AGREED.replace(old, new));
     let other = Target { account: account_id(OTHER_ACCOUNT), variant: None };
     vec![
-        ("a letter that looks alike", text("Ryе is back.")),
-        ("a zero-width space", text("Rye\u{200B} is back.")),
-        ("a right-to-left mark", text("Rye is back.\u{200F}")),
-        ("a blank at the end", text("Rye is back. ")),
-        ("composed and decomposed", text("Café: rye is back.".replace('é', "e\u{301}").as_str())),
+        ("a letter that looks alike", text("Rye", "Ry\u{435}")),
+        ("a zero-width space", text("Rye", "Rye\u{200B}")),
+        ("a right-to-left mark", text(".", ".\u{200F}")),
+        ("a blank at the end", text(".", ". ")),
+        ("NFC to NFD", text("\u{e9}", "e\u{301}")),
+        ("another file of the same name", with(&|draft| draft.base.parts[0].images[0] = image(3))),
+        ("an alt text", with(&|draft| draft.base.parts[0].images[0].alt.push('.'))),
+        ("the order of images", with(&|draft| draft.base.parts[0].images.reverse())),
         ("one more account", with(&|draft| draft.targets.push(other.clone()))),
         ("a text of one account", with(&|draft| draft.targets[0].variant = Some(Content::text("Other.")))),
         ("a first comment", with(&|draft| draft.base.first_comment = "And rolls.".to_owned())),
@@ -33,17 +38,16 @@ fn changes(office: &Office) -> Vec<(&'static str, Draft)> {
             "a card",
             with(&|draft| {
                 let [url, title, description] = ["https://bakery.example", "Bakery", ""].map(str::to_owned);
-                draft.base.parts[0].card = Some(Card { url, title, description, picture: None });
+                draft.base.parts[1].card = Some(Card { url, title, description, picture: None });
             }),
         ),
-        (
-            "an image",
-            with(&|draft| {
-                draft.base.parts[0].images.push(Image { media: media(1).id, alt: String::new() });
-            }),
-        ),
+        ("one more image", with(&|draft| draft.base.parts[0].images.push(image(3)))),
         ("one more part", with(&|draft| draft.base.parts.push(Default::default()))),
     ]
+}
+
+fn image(byte: u8) -> Image {
+    Image { media: media(byte).id, alt: "A loaf".to_owned() }
 }
 
 pub fn media(byte: u8) -> Media {
@@ -69,7 +73,14 @@ pub fn media(byte: u8) -> Media {
 #[test]
 fn whatever_changes_what_is_sent_voids_what_was_agreed_to() {
     let mut before = Office::with(chain(vec![step(1, &[BEN], Quorum::Any)]));
-    before.done(DAN, &Mutation::AddMedia { media: media(1) });
+    for byte in 1..=3 {
+        before.done(DAN, &Mutation::AddMedia { media: media(byte) });
+    }
+    let mut agreed = Draft { base: Content::text(AGREED), ..before.post().draft.clone() };
+    agreed.base.parts[0].images = vec![image(1), image(2)];
+    agreed.base.parts.extend(Content::text("Come early.").parts);
+    before.edit(DAN, agreed);
+    before.sign(DAN);
     before.approve(BEN);
     for (what, changed) in changes(&before) {
         let mut office = before.clone();

@@ -99,3 +99,15 @@ async fn a_profile_in_a_folder_that_is_synced_says_so() {
     assert_eq!(program.misplaced, Some(Misplaced::Synced { by: "Dropbox".to_owned() }));
     end(host).await;
 }
+
+#[tokio::test]
+async fn a_command_that_panics_is_answered_with_an_error_and_the_next_one_works() {
+    let laptop = Laptop::new();
+    let host = laptop.start().await;
+    // the browser of this machine panics
+    let error = host.call("open_link", json!({ "url": "https://example.org/" }), 0).await.unwrap_err();
+    assert_eq!(error.code, Code::Internal);
+    assert!(!format!("{error:?}").contains("nobody opens"), "what a panic says is for the log alone");
+    host.run(GetProgram {}).await.unwrap();
+    end(host).await;
+}

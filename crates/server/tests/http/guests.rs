@@ -158,7 +158,9 @@ both!(a_client_is_asked_by_mail_and_what_they_say_counts, |store| {
     Mailbox::new().wait(&client, 2).await;
     assert!(clara.post(&format!("{first}/prove"), &[("code", "0000-0000")]).await.says("role=\"alert\""));
     prove(&mut clara, &first, &client).await;
+    let asked = std::time::Instant::now();
     let page = clara.get(&first).await;
+    println!("a guest's page: {} bytes in {:?}", page.body.len(), asked.elapsed());
     for said in ["Rye is back.", "Bakery", "@bakery.example", "Monday, 2 December 2030 at 09:00 (UTC)", "Approve"] {
         assert!(page.says(said), "{said}: {}", page.body);
     }

@@ -10,5 +10,6 @@ pub use axe::Axe;
 pub use driver::{Element, Window, key};
 pub use screen::Screen;
 pub use session::{
-    Notification, answer_the_notification, click_the_notification, notifications, unlock_keyring, watch_notifications,
+    Notification, answer_the_notification, choose_in_the_tray, click_the_notification, notifications, unlock_keyring,
+    watch_notifications,
 };

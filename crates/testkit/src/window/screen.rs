@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use x11rb::connection::Connection;
 use x11rb::protocol::xproto::{
-    Atom, AtomEnum, BUTTON_PRESS_EVENT, BUTTON_RELEASE_EVENT, ClientMessageEvent, ConnectionExt, EventMask,
-    ImageFormat, MapState,
+    Atom, AtomEnum, BUTTON_PRESS_EVENT, BUTTON_RELEASE_EVENT, ClientMessageEvent, ConfigureWindowAux, ConnectionExt,
+    EventMask, ImageFormat, MapState,
 };
 use x11rb::protocol::xtest::ConnectionExt as _;
 use x11rb::rust_connection::RustConnection;
@@ -42,6 +42,22 @@ impl Screen {
         let (protocols, delete) = (atom(&self.server, "WM_PROTOCOLS"), atom(&self.server, "WM_DELETE_WINDOW"));
         let ask = ClientMessageEvent::new(32, self.window, protocols, [delete, x11rb::CURRENT_TIME, 0, 0, 0]);
         self.server.send_event(false, self.window, EventMask::NO_EVENT, ask).expect("a screen");
+        self.server.sync().expect("a screen");
+    }
+
+    /// Left, top, width and height in pixels; `None` once its program has ended.
+    pub fn place(&self) -> Option<(i32, i32, u32, u32)> {
+        let is = self.server.get_geometry(self.window).ok()?.reply().ok()?;
+        Some((is.x.into(), is.y.into(), is.width.into(), is.height.into()))
+    }
+
+    /// Drags the window to such a place.
+    ///
+    /// # Panics
+    /// The screen is gone.
+    pub fn put(&self, (x, y, width, height): (i32, i32, u32, u32)) {
+        let place = ConfigureWindowAux::new().x(x).y(y).width(width).height(height);
+        self.server.configure_window(self.window, &place).expect("a screen");
         self.server.sync().expect("a screen");
     }
 

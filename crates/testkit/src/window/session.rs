@@ -1,4 +1,4 @@
-//! What stands around a window on a desktop: the keyring and the notifications.
+//! What stands around a window on a desktop: the keyring, the notifications and the tray.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -129,4 +129,28 @@ pub fn answer_the_notification(button: &str, patience: Duration) {
 /// What the notification service asks which button is meant.
 fn menu() -> PathBuf {
     std::env::temp_dir().join(format!("sendoff-dunst-menu-{}", std::process::id()))
+}
+
+/// Chooses an entry in the menu of the tray's icon, as a desktop's panel does: by the interface `com.canonical.dbusmenu`.
+///
+/// # Panics
+/// No program offers it.
+pub fn choose_in_the_tray(entry: &str, patience: Duration) {
+    const MENU: &str = "/org/ayatana/NotificationItem/tray_icon_tray_app_main/Menu";
+    let call = |name: &str, path: &str, method: &str, arguments: &[&str]| {
+        let mut gdbus = Command::new("gdbus");
+        gdbus.args(["call", "--session", "--timeout", "2", "--dest", name, "--object-path", path, "--method", method]);
+        String::from_utf8_lossy(&gdbus.args(arguments).output().expect("gdbus").stdout).into_owned()
+    };
+    let (program, number) = until(&format!("the tray offers {entry}"), patience, || {
+        let names = call("org.freedesktop.DBus", "/", "org.freedesktop.DBus.ListNames", &[]);
+        names.split('\'').filter(|name| name.starts_with(':')).find_map(|name| {
+            // one that cannot be chosen says so beside its label, and is not found
+            let layout = call(name, MENU, "com.canonical.dbusmenu.GetLayout", &["0", "1", "['label', 'enabled']"]);
+            let layout = layout.replace(", 'enabled': <true>", "");
+            let (before, _) = layout.split_once(&format!(", {{'label': <'{entry}'>}}"))?;
+            Some((name.to_owned(), before.rsplit('(').next()?.to_owned()))
+        })
+    });
+    call(&program, MENU, "com.canonical.dbusmenu.Event", &[&number, "clicked", "<0>", "0"]);
 }

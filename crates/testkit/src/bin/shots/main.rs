@@ -40,6 +40,8 @@ fn main() -> Result<()> {
     shots.empty();
     shots.sample();
     shots.window.kill();
+    let shots = in_trouble(&program, &profile.path().join("trouble"), shots.folder)?;
+    shots.window.kill();
     let crowd = profile.path().join("crowd");
     let mut demo = Command::new(&sendoff);
     demo.arg("--profile").arg(&crowd).args(["demo", "--posts", CROWD]).stdout(Stdio::null());
@@ -48,6 +50,32 @@ fn main() -> Result<()> {
     shots.crowded();
     shots.window.kill();
     team::take(&program, shots.folder)
+}
+
+/// A vault that is locked, and a profile that does not open.
+fn in_trouble(program: &Path, profile: &Path, folder: PathBuf) -> Result<Shots> {
+    let window = Window::open(program, profile, &[]);
+    window.see("Welcome to Sendoff");
+    let protection = json!({ "protection": "passphrase", "passphrase": testkit::teams::PASSPHRASE });
+    let made = window.call("create_vault", &json!({ "protection": protection }));
+    window.call("confirm_recovery_key", &json!({ "key": made.get("key") }));
+    window.call("finish_welcome", &json!({}));
+    window.kill();
+    let shots = Shots { window: Window::open(program, profile, &[]), folder };
+    shots.window.find("//input[@type='password']");
+    shots.all("vault", || {});
+    shots.window.kill();
+
+    fs::write(profile.join("sendoff.db"), [0x55; 8192])?;
+    let shots = Shots { window: Window::open(program, profile, &[]), folder: shots.folder };
+    shots.window.see("could not open this profile");
+    for theme in THEMES {
+        // there are no settings to choose it in
+        shots.window.script("document.documentElement.dataset.theme = arguments[0]", &[json!(theme)]);
+        shots.window.settle();
+        save(&shots.folder.join(format!("start-error-{theme}.png")), &shots.window.picture());
+    }
+    Ok(shots)
 }
 
 struct Shots {

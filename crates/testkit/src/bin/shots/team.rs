@@ -17,8 +17,6 @@ use testkit::{HandClock, TeamServer, until};
 use crate::{READY, SIZES, Shots};
 
 const PATIENCE: Duration = Duration::from_secs(30);
-/// Nobody looks at the pages of the server here: their forms are filled in by the program.
-const NO_BROWSER: &str = "true";
 
 /// Somebody else of the organisation, in front of their own computer.
 struct Colleague {
@@ -109,7 +107,10 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     let Some(mut server) = TeamServer::start() else { return Ok(()) };
     let home = tempfile::tempdir()?;
     let place = home.path().join("profile");
-    let window = Window::open(program, &place, &[("SENDOFF_BROWSER".to_owned(), NO_BROWSER.to_owned())]);
+    let browser = home.path().join("browser");
+    std::fs::write(&browser, "#!/bin/sh\nprintf %s \"$1\" > \"$0.opened\"\n")?;
+    ensure!(Command::new("chmod").arg("+x").arg(&browser).status()?.success(), "there is no browser");
+    let window = Window::open(program, &place, &[("SENDOFF_BROWSER".to_owned(), browser.display().to_string())]);
     let shots = Shots { window, folder };
     let window = &shots.window;
     window.see("Welcome to Sendoff");
@@ -250,6 +251,8 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
 
     approvals(&shots, &colleagues)?;
     guests(&shots, &server)?;
+    second_factor(&shots, &server, &browser.with_extension("opened"));
+    restored(&shots, &mut server);
 
     window.call("open_team", &json!({ "organisation": null }));
     let own = write(window, "Cake on Saturday, from the small oven.");
@@ -495,12 +498,53 @@ fn guests(shots: &Shots, server: &TeamServer) -> Result<()> {
         window.see("no accounts yet");
         window.script("document.querySelector('.publishers').scrollIntoView({ block: 'center' })", &[]);
     });
+    shots.one("team-role", || {
+        window.press(&[key::ESCAPE]);
+        window.find("//*[@id='new-role']").click();
+        window.find("//*[@id='role-name']").write("Legal");
+    });
+    window.press(&[key::ESCAPE]);
     shots.one("team-accounts", || window.show("#/accounts", READY));
     shots.all("audit", || {
         window.show("#/audit", READY);
         window.see("opened the link");
     });
     Ok(())
+}
+
+/// The pages of the server on which one is turned on. The file `opened` holds what the system's browser was sent to last.
+fn second_factor(shots: &Shots, server: &TeamServer, opened: &Path) {
+    let Some(window) = Window::chromium() else { return };
+    let browser = Shots { window, folder: shots.folder.clone() };
+    shots.window.call("open_account", &json!({ "server": server.origin }));
+    let address = || std::fs::read_to_string(opened).ok().filter(|address| address.contains("/account"));
+    browser.window.visit(&until("the browser is opened", PATIENCE, address));
+    browser.window.find("//*[@id='password']").write(testkit::teams::PASSWORD);
+    browser.page("factor-who");
+    browser.window.press(&[key::ENTER]);
+    let begin = browser.window.find("//form[@action='/account/factor/begin']/button");
+    browser.page("factor-account");
+    begin.click();
+    browser.window.see("Scan this");
+    browser.page("factor-key");
+}
+
+/// The server comes back from a backup.
+fn restored(shots: &Shots, server: &mut TeamServer) {
+    let window = &shots.window;
+    server.stop();
+    let backup = server.backup();
+    server.begin();
+    write(window, "Written after the backup");
+    settled(window);
+    server.stop();
+    server.restore(&backup);
+    server.begin();
+    settled(window);
+    shots.one("audit-restored", || {
+        window.show("#/audit", READY);
+        window.see("no longer the one it had seen");
+    });
 }
 
 fn write(window: &Window, text: &str) -> String {
