@@ -386,18 +386,17 @@ fn what_is_due_while_the_server_stays_away_is_missed_and_asked_about() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, _ben) = bakery(&server);
     let (person, account) = connects(&ada, &server, pds, &mastodon.url);
-    ada.ask("set_grace", json!({ "account": account, "grace_s": 5 }));
+    ada.ask("set_grace", json!({ "account": account, "grace_s": 60 }));
     let post = ada::write(&ada, &ada::content(&["Rye is back"]), &[&account]);
     ada::schedule(&ada, &post, 15).unwrap();
     ada.settles();
     server.stop();
-    std::thread::sleep(Duration::from_secs(21));
+    std::thread::sleep(Duration::from_secs(15 + 60 + 1));
     server.begin();
 
     is(&ada, &post, "missed");
     is_told(&ada, "A post was not sent");
     assert!(person.posts().is_empty());
-    ada.ask("set_grace", json!({ "account": account, "grace_s": 600 }));
     let job = ada::jobs(&ada, &post).pop().unwrap();
     ada.ask("decide_job", json!({ "job": job["id"], "decision": { "decision": "publish_now" } }));
     is(&ada, &post, "published");
