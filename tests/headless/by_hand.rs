@@ -61,7 +61,7 @@ fn ada_posts_to_linkedin_herself_when_she_is_told_that_it_is_time() {
     assert_eq!(scene.job(&post)["state"], "scheduled");
     scene.clock.sleep_through(Duration::from_secs(40));
     ada::until_status(laptop, &post, "your_turn");
-    assert_eq!(scene.ground.desktop.titles(), ["It is time to post"]);
+    assert_eq!(scene.ground.desktop.titles_with("It is time to post").len(), 1);
     let waiting = scene.trouble();
     assert_eq!(waiting.len(), 1);
     assert_eq!(

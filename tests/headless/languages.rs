@@ -26,7 +26,7 @@ fn what_is_told_outside_of_the_window_is_told_in_the_persons_language() {
     ada::schedule(&laptop, &post, 600).unwrap();
     clock.sleep_through(Duration::from_secs(6 * 3600));
     ada::until_status(&laptop, &post, "missed");
-    assert_eq!(ground.desktop.titles(), ["Ein Beitrag wurde nicht gesendet"]);
+    assert_eq!(ground.desktop.titles_with("Ein Beitrag wurde nicht gesendet").len(), 1);
     let today = laptop.call("get_today", json!({})).unwrap();
     let sentence = today["trouble"][0]["sentence"].as_str().unwrap();
     assert!(sentence.contains("Veröffentlichen Sie den Beitrag jetzt"), "{sentence}");

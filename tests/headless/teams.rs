@@ -336,7 +336,7 @@ on_both!(who_is_removed_hands_over_what_was_not_sent_and_keeps_nothing, |mut ser
         (teams["teams"] == json!([]) && teams["open"].is_null()).then_some(())
     });
     until("nothing is left of it", PATIENCE, || (!folder.exists()).then_some(()));
-    assert!(ben.told().iter().any(|title| title.contains("Bakery")));
+    until("Ben is told", PATIENCE, || ben.told().into_iter().find(|title| title.contains("Bakery")));
     assert_eq!(names(&ada.team()), ["Ada owner"]);
     let left = ada.ask("list_unsent", json!({}))[0].take();
     assert_eq!((left["name"].as_str(), left["words"].as_str()), (Some("Ben"), Some("Nobody has read this yet.")));

@@ -67,6 +67,15 @@ impl Keyring for PaperKeyring {
 pub struct Desktop(Mutex<Vec<Notice>>);
 
 impl Desktop {
+    /// All titles, once this one is among them: a notice comes a moment after what it tells of.
+    ///
+    /// # Panics
+    /// It does not come.
+    pub fn titles_with(&self, title: &str) -> Vec<String> {
+        let told = || Some(self.titles()).filter(|titles| titles.iter().any(|told| told == title));
+        crate::until(&format!("the desktop says: {title}"), std::time::Duration::from_secs(30), told)
+    }
+
     /// All titles so far.
     ///
     /// # Panics
