@@ -15,7 +15,7 @@ use crate::batch::Kept;
 use crate::commit::{Batched, Claims, Origin, Sealed, Stop, Turn, TurnEnd, run};
 use crate::error::StoreError;
 use crate::ledger::Shared;
-use crate::store::Stored;
+use crate::store::{OrgTx, Stored};
 
 /// How often a batch is judged anew because another process wrote to the organisation meanwhile.
 const OVERTAKEN_MAX: usize = 8;
@@ -247,12 +247,14 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
                 Err(_) => continue,
             }
         }
+        // first the wait for a connection: whoever comes meanwhile is in this transaction, and needs none of their own
+        let begun = shared.store().batch(organisation).await;
         // no more than were admitted
         while let Ok(submission) = mailbox.try_recv() {
             queue.push(submission);
         }
         let taken = queue.take(&limits);
-        let there = taken.is_empty() || commit(&shared, organisation, &mut queue, &taken, &mut kept).await;
+        let there = taken.is_empty() || commit(&shared, organisation, begun, &mut queue, &taken, &mut kept).await;
         // an id that somebody made up keeps no task
         if !there && queue.is_empty() && shared.retire(organisation, &mailbox) {
             return;
@@ -264,15 +266,17 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
 async fn commit(
     shared: &Shared,
     organisation: OrganisationId,
+    begun: Stored<Box<dyn OrgTx>>,
     queue: &mut Queue,
     taken: &[(Slot, usize)],
     kept: &mut Kept,
 ) -> bool {
     // gone unless it is committed
-    let mut done = attempt(shared, organisation, queue, taken, std::mem::take(kept)).await;
+    let mut done = attempt(shared, organisation, begun, queue, taken, std::mem::take(kept)).await;
     for _ in 0..OVERTAKEN_MAX {
         let Err(StoreError::Overtaken) = done else { break };
-        done = attempt(shared, organisation, queue, taken, Kept::default()).await;
+        let begun = shared.store().batch(organisation).await;
+        done = attempt(shared, organisation, begun, queue, taken, Kept::default()).await;
     }
     let there = !matches!(done, Err(StoreError::Unknown));
     let mut slots: Vec<Slot> = taken.iter().map(|(slot, _)| *slot).collect();
@@ -305,6 +309,7 @@ async fn commit(
 async fn attempt(
     shared: &Shared,
     organisation: OrganisationId,
+    begun: Stored<Box<dyn OrgTx>>,
     queue: &Queue,
     taken: &[(Slot, usize)],
     kept: Kept,
@@ -321,7 +326,7 @@ async fn attempt(
             take,
         })
         .collect();
-    let mut tx = shared.store().batch(organisation).await?;
+    let mut tx = begun?;
     let batched = run(tx.as_mut(), organisation, shared.rules(), shared.limits().written_bytes, &turns, kept).await?;
     #[cfg(feature = "planted")]
     if domain::planted::is(domain::planted::Planted::AnsweredBeforeCommit) {
