@@ -52,13 +52,13 @@ impl Look<'_> {
         }
     }
 
-    /// The days of a month or a week stand side by side, and are scrolled to; nothing else is.
+    /// The days of a month or a week and the columns of the board stand side by side, and are scrolled to; nothing else is.
     fn fits_twice_as_large(&mut self, place: &str) {
         zoom(self.window, 2);
         self.window.settle();
         let code = "const scrolls = (e) => ['auto', 'scroll'].includes(getComputedStyle(e).overflowX); \
             return [...document.querySelectorAll('#screen, #screen *')]\
-            .filter((e) => e.scrollWidth > e.clientWidth + 1 && (e.id === 'screen' || scrolls(e) && !e.querySelector('.month, .week-grid')))\
+            .filter((e) => e.scrollWidth > e.clientWidth + 1 && (e.id === 'screen' || scrolls(e) && !e.querySelector('.month, .week-grid, .idea')))\
             .map((e) => `${e.tagName}.${e.className}: ${e.scrollWidth} in ${e.clientWidth}`)";
         let beyond = self.window.script(code, &[]);
         if beyond != json!([]) {
@@ -132,6 +132,7 @@ impl Look<'_> {
         for view in ["Month", "Week", "List", "Drafts"] {
             choose(window, view);
             self.at(&format!("calendar: {view}"));
+            self.fits_twice_as_large(view);
         }
         choose(window, "Month");
         window.find("//*[contains(@class, 'month')]//*[contains(@class, 'ev ')]");
@@ -224,6 +225,8 @@ impl Look<'_> {
         window.press(&[key::ESCAPE]);
         window.show("#/ideas", ".idea");
         self.at("the board of ideas");
+        self.stands_still("the board of ideas");
+        self.fits_twice_as_large("the board of ideas");
         window.press(&["j"]);
         window.press(&["e"]);
         window.find("//*[@id='idea-note']");
@@ -240,6 +243,8 @@ impl Look<'_> {
         }
         window.show("#/library", ".media-tile");
         self.at("the library");
+        self.stands_still("the library");
+        self.fits_twice_as_large("the library");
         window.press(&["j"]);
         window.find("//*[@id='media-alt']");
         self.at("a file of the library");
@@ -281,7 +286,12 @@ impl Look<'_> {
         self.at("the palette");
         window.type_keys("cal");
         self.at("the palette with something typed");
-        window.press(&[key::ESCAPE]);
+        // it has no veil, and keeps the focus all the same
+        window.press(&[key::TAB]);
+        let taken = "document.getElementById('screen').focus(); return document.activeElement.value";
+        assert_eq!(window.script(taken, &[]), "cal");
+        window.find("//h1").click();
+        window.find("//body[not(.//dialog[@open])]");
         window.press(&["?"]);
         self.at("the shortcuts");
         window.press(&[key::ESCAPE]);

@@ -45,7 +45,7 @@ fn ada_writes_into_the_calendar_what_is_no_post() {
     let zone = jiff::tz::TimeZone::get(program["zone"].as_str().unwrap()).unwrap();
     let next = now.to_zoned(zone).date().first_of_month().checked_add(jiff::Span::new().months(1)).unwrap();
     window.find(&format!("//h1[.='{}']", next.strftime("%B %Y")));
-    window.find("//*[contains(@class, 'month')]//*[contains(@class, 'add-entry')]");
+    window.find("//*[contains(@class, 'month')]//*[@class='day-head']");
     let seen = window.script("return document.querySelectorAll('.month .strip').length", &[]).as_u64().unwrap();
     let seen = usize::try_from(seen).unwrap();
     window.script(press, &[]);

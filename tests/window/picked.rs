@@ -144,7 +144,7 @@ fn several_posts_are_picked_and_changed_as_one() {
     window.script(click, &[json!("Oats"), json!(true)]);
     plan.picked(3);
     let drag = "const data = new DataTransfer(); \
-        const from = [...document.querySelectorAll('.ev-holder')].find(e => e.innerText.includes('Rye')); \
+        const from = [...document.querySelectorAll('.ev')].find(e => e.innerText.includes('Rye')); \
         const days = [...document.querySelectorAll('.day')], to = days[days.indexOf(from.closest('.day')) + 7]; \
         const fire = (on, kind) => on.dispatchEvent(new DragEvent(kind, { bubbles: true, cancelable: true, dataTransfer: data })); \
         fire(from, 'dragstart'); fire(to, 'dragover'); fire(to, 'drop')";

@@ -1,7 +1,9 @@
-use web_sys::HtmlDialogElement;
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast as _;
+use web_sys::{HtmlDialogElement, Node};
 use yew::prelude::*;
 
-use super::{Icon, IconButton};
+use super::{Icon, IconButton, use_steady};
 use crate::i18n::use_texts;
 use crate::platform;
 
@@ -26,6 +28,10 @@ pub struct DialogProps {
     /// Only its own buttons close it: something would be lost otherwise.
     #[prop_or_default]
     pub sticky: bool,
+    /// One field that is opened all day: it lies above the page without a veil, for which the web view would style and paint all of
+    /// that anew. It keeps the focus like any other.
+    #[prop_or_default]
+    pub light: bool,
 }
 
 /// A modal dialog: the native element, so the focus is kept in it. It goes back to where it came from.
@@ -33,16 +39,25 @@ pub struct DialogProps {
 pub fn Dialog(props: &DialogProps) -> Html {
     let t = use_texts();
     let node = use_node_ref();
+    let onclose = use_steady(props.onclose.clone());
     {
-        let node = node.clone();
+        let (node, light) = (node.clone(), props.light);
         use_effect_with(props.open, move |open| {
             let opener = open.then(|| platform::document()?.active_element()).flatten();
             let dialog = node.cast::<HtmlDialogElement>().filter(|_| *open);
+            let mut guards = None;
             if let Some(dialog) = dialog.as_ref().filter(|dialog| !dialog.open()) {
-                dialog.show_modal().ok();
+                // only a modal one gets above another
+                if light && !platform::dialog_is_open() {
+                    dialog.show();
+                    guards = guard(dialog, onclose);
+                } else {
+                    dialog.show_modal().ok();
+                }
                 begin(dialog);
             }
             move || {
+                drop(guards);
                 if let Some(dialog) = dialog.filter(HtmlDialogElement::open) {
                     dialog.close();
                 }
@@ -65,11 +80,15 @@ pub fn Dialog(props: &DialogProps) -> Html {
     };
     // a browser closes a dialog at the second Escape in a row whatever becomes of `cancel`, unless the key itself is taken
     let onkeydown = {
-        let sticky = props.sticky;
+        let (onclose, sticky, light) = (props.onclose.clone(), props.sticky, props.light);
         Callback::from(move |event: KeyboardEvent| {
-            if sticky && event.key() == "Escape" {
-                event.prevent_default();
+            match event.key().as_str() {
+                "Escape" if sticky => {}
+                "Escape" if light && !event.is_composing() => onclose.emit(()),
+                "Tab" if light => {}
+                _ => return,
             }
+            event.prevent_default();
         })
     };
     let onclick = {
@@ -107,6 +126,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             ref={node}
             class={classes!("dialog", props.wide.then_some("wide"), props.class.clone())}
             aria-label={props.title.clone()}
+            aria-modal={props.light.then_some("true")}
             {oncancel}
             {onkeydown}
             {onclick}
@@ -114,6 +134,20 @@ pub fn Dialog(props: &DialogProps) -> Html {
             { body.unwrap_or_default() }
         </dialog>
     }
+}
+
+/// What a veil would do: a press beside the dialog closes it, and nothing there takes the focus.
+fn guard(dialog: &HtmlDialogElement, onclose: Callback<()>) -> Option<[EventListener; 2]> {
+    let (document, inside) = (platform::document()?, dialog.clone());
+    let refocus = Callback::from(move |()| platform::focus_first_in(&inside));
+    Some([("pointerdown", onclose), ("focusin", refocus)].map(|(kind, then)| {
+        let dialog = dialog.clone();
+        EventListener::new(&document, kind, move |event| {
+            if !dialog.contains(event.target().as_ref().and_then(|target| target.dyn_ref::<Node>())) {
+                then.emit(());
+            }
+        })
+    }))
 }
 
 /// The browser begins with the first thing that takes the focus, which is the cross; nobody opens a dialog to close it.

@@ -9,7 +9,7 @@ macro_rules! icons {
         }
 
         impl Icon {
-            const fn path(self) -> &'static str {
+            pub const fn path(self) -> &'static str {
                 match self {
                     $(Self::$name => $path),+
                 }

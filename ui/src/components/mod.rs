@@ -68,6 +68,6 @@ pub use steady::use_steady;
 pub use step::use_focus_on_step;
 pub use swatches::Swatches;
 pub use switch::Switch;
-pub use to::To;
+pub use to::{To, picks};
 pub use virtual_list::VirtualList;
 pub use zone_picker::ZonePicker;

@@ -39,9 +39,8 @@ pub fn To(props: &ToProps) -> Html {
         let (route, before, onpick) = (props.route, props.onclick.clone(), props.onpick.clone());
         Callback::from(move |event: MouseEvent| {
             event.prevent_default();
-            if let Some(onpick) = onpick.as_ref().filter(|_| event.ctrl_key() || event.meta_key() || event.shift_key())
-            {
-                return onpick.emit(event.shift_key());
+            if let Some((onpick, up_to)) = onpick.as_ref().zip(picks(&event)) {
+                return onpick.emit(up_to);
             }
             if let Some(before) = &before {
                 before.emit(());
@@ -65,4 +64,9 @@ pub fn To(props: &ToProps) -> Html {
             { props.children.clone() }
         </a>
     }
+}
+
+/// Whether a press picks a post instead of opening it; `true` with Shift, for all up to it.
+pub fn picks(event: &MouseEvent) -> Option<bool> {
+    (event.ctrl_key() || event.meta_key() || event.shift_key()).then(|| event.shift_key())
 }

@@ -1,11 +1,14 @@
 //! What the calendar is filtered by, kept with the settings of each profile until it is filtered by something else.
 
+use contract::calendar::GetCalendar;
 use contract::posts::Filter;
 use contract::program::{ChangeSettings, Program, Settings};
+use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use super::context::use_clock;
+use crate::backend::{call, prefetch};
 use crate::screens::calendar::CalendarHandle;
 use crate::state::calendar::{Action, CalendarState};
 
@@ -41,4 +44,16 @@ pub fn use_kept_calendar(program: &Program) -> CalendarHandle {
         }
     });
     calendar
+}
+
+/// Asks for what the calendar will show once the first screen has come to rest: it is then drawn at once, without a skeleton before it.
+#[hook]
+pub fn use_calendar_ahead(calendar: &CalendarState, profile: &str) {
+    const AT_REST_MS: u32 = 1_500;
+    let (from, to) = calendar.range(use_clock().today());
+    let month = GetCalendar { from, to, filter: calendar.filter.clone() };
+    use_effect_with(profile.to_owned(), move |_| {
+        let timer = Timeout::new(AT_REST_MS, move || prefetch(&month, || ()));
+        move || drop(timer)
+    });
 }

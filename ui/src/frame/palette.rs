@@ -28,7 +28,7 @@ pub struct PaletteProps {
 pub fn Palette(props: &PaletteProps) -> Html {
     let t = use_texts();
     html! {
-        <Dialog open={props.open} title={t.frame.palette_label} onclose={props.onclose.clone()} class="palette">
+        <Dialog open={props.open} title={t.frame.palette_label} onclose={props.onclose.clone()} class="palette" light=true>
             <PaletteList onclose={props.onclose.clone()} offers={props.offers.clone()} />
         </Dialog>
     }

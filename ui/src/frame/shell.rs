@@ -12,7 +12,7 @@ use super::commands::{FrameActions, leave_sample, quit_from_tray, use_frame_comm
 use super::context::{Clock, Offers, Toaster, use_program, use_toaster};
 use super::dialogs::{DialogsProps, use_door};
 use super::focus::use_focus_kept;
-use super::kept::use_kept_calendar;
+use super::kept::{use_calendar_ahead, use_kept_calendar};
 use super::keyboard::use_keyboard;
 use super::palette::Palette;
 use super::routes::Routes;
@@ -181,6 +181,7 @@ fn Frame(props: &FrameProps) -> Html {
         });
     }
     let calendar = use_kept_calendar(&program);
+    use_calendar_ahead(&calendar, &program.profile);
     let intake = use_new_intake();
     let leave = {
         let (toaster, go) = (toaster.clone(), go.clone());

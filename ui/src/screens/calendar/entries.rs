@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::components::{Glyph, Icon};
 use crate::frame::context::use_frame;
+use crate::i18n::Texts;
 
 /// What pressing an entry, or the ground of a day, begins.
 #[derive(Debug, Clone, PartialEq)]
@@ -80,21 +81,8 @@ pub fn Strip(props: &StripProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct AddEntryProps {
-    pub day: Date,
-    pub pressed: Callback<Pressed>,
-}
-
 /// Begins an entry on a day. By keys there is a command for it, so Tab does not stop here on every day.
-#[component]
-pub fn AddEntry(props: &AddEntryProps) -> Html {
-    let (t, ..) = use_frame();
-    let onclick = {
-        let (day, pressed) = (props.day, props.pressed.clone());
-        Callback::from(move |_: MouseEvent| pressed.emit(Pressed::Day(day)))
-    };
-    html! {
-        <button type="button" class="add-entry" tabindex="-1" title={t.calendar.entry_new} aria-label={t.calendar.entry_new} {onclick}><Glyph icon={Icon::Plus} /></button>
-    }
+pub fn add_entry(day: Date, pressed: &Callback<Pressed>, t: &Texts) -> Html {
+    let onclick = pressed.reform(move |_: MouseEvent| Pressed::Day(day));
+    html! { <button type="button" class="add-entry" tabindex="-1" title={t.calendar.entry_new} aria-label={t.calendar.entry_new} {onclick}></button> }
 }

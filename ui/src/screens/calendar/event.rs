@@ -1,11 +1,13 @@
 use contract::posts::PostLine;
+use domain::id::PostId;
 use domain::network::Network;
 use yew::prelude::*;
+use yew_router::Routable as _;
 
 use super::Grid;
 use super::focus::element_id;
-use crate::components::{Glyph, Icon, To, networks, sign, waits_for};
-use crate::frame::context::use_frame;
+use crate::components::{Glyph, Icon, networks, picks, sign, waits_for};
+use crate::frame::context::{Clock, use_clock};
 use crate::route::Route;
 use crate::state::current::Place;
 
@@ -22,75 +24,102 @@ pub struct EventProps {
 }
 
 /// A post on its day. It can be dragged to another day while it waits.
+///
+/// A month has a hundred of them, so it is as few elements as can be, and those are handed on to the post that stands here next.
 #[component]
 pub fn Event(props: &EventProps) -> Html {
-    let (t, clock, _) = use_frame();
-    let line = &props.line;
-    let selected = props.grid.selected == Some(line.post);
-    let picked = props.grid.picked.contains(&line.post);
-    let movable = line.status.is_ahead();
-    let ondragstart = {
-        let post = line.post;
-        Callback::from(move |event: DragEvent| {
-            if let Some(data) = event.data_transfer() {
-                data.set_data("text/plain", &post.to_string()).ok();
-                data.set_effect_allowed("move");
-            }
-        })
-    };
-    let time = line.due_at.map(|due| clock.time(due)).unwrap_or_default();
-    // two zones and a sentence: worked out for the one that is looked at, not for a hundred at once
-    let looked_at = use_state_eq(|| false);
-    let look = looked_at.setter();
-    let title = looked_at.then(|| line.due_at).flatten().map(|due| {
-        let theirs = line.zone.as_ref().and_then(|zone| clock.elsewhere(due, zone));
-        let theirs = theirs.map(|theirs| format!(" · {theirs}")).unwrap_or_default();
-        let hint = if movable { format!("\n{}", t.calendar.shift_hint) } else { String::new() };
-        let (full, relative, status) = (clock.full(due), clock.relative(due), (t.status)(line.status));
-        let merged = if line.merged { format!("\n{}", t.compose.merged_mark) } else { String::new() };
-        let waits = if line.waits_for.is_empty() { String::new() } else { format!("\n{}", waits_for(line, t)) };
-        AttrValue::from(format!("{}\n{full}, {relative}{theirs} · {status}{waits}{merged}{hint}", line.title))
-    });
-    let onmouseover = {
-        let look = look.clone();
-        move |_: MouseEvent| look.set(true)
+    let clock = use_clock();
+    let (t, line, grid, post) = (clock.texts, &props.line, &props.grid, props.line.post);
+    let selected = grid.selected == Some(post);
+    let picked = grid.picked.contains(&post);
+    let touched = use_mut_ref(Touched::default);
+    let (key, is_touched) = touched.borrow_mut().show(post);
+    let redraw = use_force_update();
+    let touch = move || {
+        if touched.borrow_mut().post.replace(post).is_none() {
+            redraw.force_update();
+        }
     };
     let onfocusin = {
-        let select = props.grid.selects(props.place);
+        let (touch, select) = (touch.clone(), grid.selects(props.place));
         move |event: FocusEvent| {
-            look.set(true);
+            touch();
             select.emit(event);
         }
     };
+    let onclick = {
+        let (onpick, go) = (grid.onpick.clone(), grid.go.clone());
+        move |event: MouseEvent| {
+            event.prevent_default();
+            match picks(&event) {
+                Some(up_to) => onpick.emit((post, up_to)),
+                None => go.emit(Route::Post { post }),
+            }
+        }
+    };
+    let ondragstart = move |event: DragEvent| {
+        if let Some(data) = event.data_transfer() {
+            // its address means nothing outside of this window
+            data.clear_data().ok();
+            data.set_data("text/plain", &post.to_string()).ok();
+            data.set_effect_allowed("move");
+        }
+    };
     html! {
-        <div
-            class="ev-holder"
-            draggable={if movable { "true" } else { "false" }}
-            {ondragstart}
-            {onmouseover}
+        <a
+            {key}
+            id={element_id(post)}
+            href={format!("#{}", Route::Post { post }.to_path())}
+            class={classes!("ev", line.status.wire(), selected.then_some("selected"), picked.then_some("picked"), props.tall.then_some("tall"))}
+            tabindex={grid.tabindex(post)}
+            aria-current={selected.then_some("true")}
+            title={is_touched.then(|| in_full(line, &clock)).flatten()}
+            draggable={if line.status.is_ahead() { "true" } else { "false" }}
+            onmouseover={move |_| touch()}
             {onfocusin}
+            {onclick}
+            {ondragstart}
         >
-            <To
-                id={element_id(line.post)}
-                route={Route::Post { post: line.post }}
-                class={classes!("ev", line.status.wire(), selected.then_some("selected"), picked.then_some("picked"), props.tall.then_some("tall"))}
-                tabindex={props.grid.tabindex(line.post)}
-                current={selected}
-                onpick={props.grid.picks(line.post)}
-                {title}
-            >
-                <span class="ev-when"><Glyph icon={sign(line.status)} /><time>{ time }</time></span>
-                <bdi class={if props.tall { "ev-title" } else { "ev-title cut" }}>{ &line.title }</bdi>
-                <span class="ev-nets" aria-hidden="true">if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }{ letters(&line.networks) }</span>
-                if line.repeats { <span class="visually-hidden">{ t.series.mark }</span> }
-                if line.merged { <span class="visually-hidden">{ t.compose.merged_mark }</span> }
-                <span class="visually-hidden">{ format!("{}, {}", (t.status)(line.status), networks(&line.networks)) }</span>
-                if !line.waits_for.is_empty() { <span class="visually-hidden">{ waits_for(line, t) }</span> }
-                if picked { <span class="visually-hidden">{ t.calendar.picked_mark }</span> }
-                { props.children.clone() }
-            </To>
-        </div>
+            <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{}, {}", (t.status)(line.status), networks(&line.networks))}><path d={sign(line.status).path()} /></svg>
+            <time>{ line.due_at.map(|due| clock.time(due)).unwrap_or_default() }</time>
+            <bdi class={if props.tall { "ev-title" } else { "ev-title cut" }}>{ &line.title }</bdi>
+            <span class="ev-nets" aria-hidden="true">if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }{ letters(&line.networks) }</span>
+            if line.repeats { <span class="visually-hidden">{ t.series.mark }</span> }
+            if line.merged { <span class="visually-hidden">{ t.compose.merged_mark }</span> }
+            if !line.waits_for.is_empty() { <span class="visually-hidden">{ waits_for(line, t) }</span> }
+            if picked { <span class="visually-hidden">{ t.calendar.picked_mark }</span> }
+            { props.children.clone() }
+        </a>
     }
+}
+
+/// An element that had the focus or the pointer is not handed on: keys, a press or a drag would end at another post than they began at.
+#[derive(Default)]
+struct Touched {
+    post: Option<PostId>,
+    key: u32,
+}
+
+impl Touched {
+    /// The key of the element for this post, and whether it was touched.
+    fn show(&mut self, post: PostId) -> (u32, bool) {
+        if self.post.take_if(|touched| *touched != post).is_some() {
+            self.key = self.key.wrapping_add(1);
+        }
+        (self.key, self.post.is_some())
+    }
+}
+
+/// Two zones and a sentence: worked out for the one that is looked at, not for a hundred at once.
+fn in_full(line: &PostLine, clock: &Clock) -> Option<String> {
+    let (t, due) = (clock.texts, line.due_at?);
+    let theirs = line.zone.as_ref().and_then(|zone| clock.elsewhere(due, zone));
+    let theirs = theirs.map(|theirs| format!(" · {theirs}")).unwrap_or_default();
+    let hint = if line.status.is_ahead() { format!("\n{}", t.calendar.shift_hint) } else { String::new() };
+    let (full, relative, status) = (clock.full(due), clock.relative(due), (t.status)(line.status));
+    let merged = if line.merged { format!("\n{}", t.compose.merged_mark) } else { String::new() };
+    let waits = if line.waits_for.is_empty() { String::new() } else { format!("\n{}", waits_for(line, t)) };
+    Some(format!("{}\n{full}, {relative}{theirs} · {status}{waits}{merged}{hint}", line.title))
 }
 
 /// "B M": a letter or two per network.

@@ -32,7 +32,8 @@ pub fn Free(props: &FreeProps) -> Html {
     };
     html! {
         <button type="button" class={classes!("ev", "free", props.tall.then_some("tall"))} tabindex="-1" title={label} {onclick}>
-            <span class="ev-when"><Glyph icon={Icon::Plus} /><time>{ time }</time></span>
+            <Glyph icon={Icon::Plus} />
+            <time>{ time }</time>
             <bdi class="ev-title cut">{ &slot.name }</bdi>
         </button>
     }

@@ -54,7 +54,7 @@ use crate::backend::{prefetch, use_query_if};
 use crate::components::{Skeleton, use_pace, use_steady, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
-use crate::route::use_go;
+use crate::route::{Route, use_go};
 use crate::screens::queues::QueuesDialog;
 use crate::screens::series::SeriesDialog;
 use crate::state::calendar::{Action, CalendarState, View};
@@ -91,6 +91,7 @@ pub struct Grid {
     pub today: Date,
     pub open_day: Callback<Date>,
     pub move_to: Callback<(PostLine, Target)>,
+    pub go: Callback<Route>,
     pub focus: KeptFocus,
 }
 
@@ -126,6 +127,7 @@ pub fn CalendarScreen() -> Html {
     let (t, clock, toaster) = use_frame();
     let state = use_calendar();
     let go = use_go();
+    let go = use_steady(go);
     let today = clock.today();
     let open_day = use_state_eq(|| None::<Date>);
     let legend = use_state_eq(|| false);
@@ -325,6 +327,7 @@ pub fn CalendarScreen() -> Html {
                 today,
                 open_day: show_day,
                 move_to,
+                go: go.clone(),
                 focus: focus.clone(),
             };
             match state.view {
@@ -349,10 +352,10 @@ pub fn CalendarScreen() -> Html {
             <div class="calendar" id={VIEW} tabindex="-1" {onfocus} {onpointerdown}>{ body }</div>
             <DayDialog day={*open_day} calendar={calendar.data.clone()} {personas} commands={of_post} focus={focus} {picked} pressed={pressed} onclose={close_day} />
             <MoveDialog open={*moving} {many} onclose={set_moving(false)} />
-            <SeriesDialog open={*series} onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} />
-            <QueuesDialog open={*queues} onclose={let queues = queues.setter(); Callback::from(move |()| queues.set(false))} />
+            if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
+            if *queues { <QueuesDialog open=true onclose={let queues = queues.setter(); Callback::from(move |()| queues.set(false))} /> }
             <EntryForm start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} />
-            <Legend open={*legend} onclose={set_legend(false)} />
+            if *legend { <Legend open=true onclose={set_legend(false)} /> }
         </>
     }
 }

@@ -1,3 +1,5 @@
+use std::cell::Cell;
+
 use contract::calendar::CalendarDay;
 use contract::posts::PostLine;
 use domain::id::PostId;
@@ -6,12 +8,12 @@ use yew::prelude::*;
 
 use super::Grid;
 use super::empty::EmptyNote;
-use super::entries::{AddEntry, Strip, dropped};
+use super::entries::{Strip, add_entry, dropped};
 use super::event::Event;
 use super::free::Free;
 use super::moving::Target;
 use crate::components::{use_overflow, use_rem, use_size};
-use crate::frame::context::use_frame;
+use crate::i18n::use_texts;
 use crate::state::current::{Place, Seen, seen};
 use crate::state::keys::{Cmd, caps};
 use crate::state::month::{days, monday_of, moved};
@@ -25,6 +27,11 @@ const STRIPS_MAX: usize = 2;
 /// A week is never lower than this; then the month scrolls.
 const WEEK_MIN: f64 = 6.875;
 
+thread_local! {
+    /// Pixels of the last month: the next one is drawn once, and not again when it has been measured.
+    static HEIGHT: Cell<f64> = const { Cell::new(0.0) };
+}
+
 #[derive(Properties, PartialEq)]
 pub struct MonthProps {
     pub grid: Grid,
@@ -33,10 +40,12 @@ pub struct MonthProps {
 /// A month in weeks. As many posts as fit; the rest opens, and comes into sight when keys go there.
 #[component]
 pub fn Month(props: &MonthProps) -> Html {
-    let (t, ..) = use_frame();
+    let t = use_texts();
     let grid = &props.grid;
     let node = use_node_ref();
-    let (_, height) = use_size(&node);
+    let (_, measured) = use_size(&node);
+    let height = if measured > 0.0 { measured } else { HEIGHT.get() };
+    HEIGHT.set(height);
     let rem = use_rem();
     let scrolls = use_overflow(&node);
     let over = use_state_eq(|| None::<Date>);
@@ -103,7 +112,7 @@ struct DayCellProps {
 
 #[component]
 fn DayCell(props: &DayCellProps) -> Html {
-    let (t, clock, _) = use_frame();
+    let t = use_texts();
     let before = use_mut_ref(|| 0);
     let grid = &props.grid;
     let Some(content) = grid.calendar.days.get(props.index) else { return Html::default() };
@@ -129,7 +138,7 @@ fn DayCell(props: &DayCellProps) -> Html {
     };
     let key = Cmd::CalendarDay.keys().iter().flat_map(|chord| caps(chord, false, t.frame.keys)).collect::<String>();
     let now = day == grid.today;
-    let label = (t.calendar.day_posts)(&t.time.long_day(day, clock.today()), lines.len());
+    let label = (t.calendar.day_posts)(&t.time.long_day(day, grid.today), lines.len());
     html! {
         <div
             class={classes!("day", props.outside.then_some("out"), now.then_some("now"), props.over.then_some("over"))}
@@ -143,14 +152,13 @@ fn DayCell(props: &DayCellProps) -> Html {
             <div class="day-head">
                 <b>{ day.day() }</b>
                 { clock_mark(content, t) }
-                <AddEntry {day} pressed={grid.pressed.clone()} />
+                { add_entry(day, &grid.pressed, t) }
             </div>
             { for entries.into_iter().take(strips).map(|entry| html! {
                 <Strip key={format!("entry {}", entry.id)} entry={entry.clone()} {day} pressed={grid.pressed.clone()} />
             }) }
             { for lines.iter().skip(skipped).take(shown).map(|line| html! {
                 <Event
-                    key={line.post.to_string()}
                     line={line.clone()}
                     place={Place { post: line.post, day: Some(day) }}
                     grid={grid.clone()}
@@ -162,11 +170,11 @@ fn DayCell(props: &DayCellProps) -> Html {
             if hidden > 0 {
                 <button
                     type="button"
-                    class="more"
+                    class="more num"
                     onclick={open}
                     title={format!("{} ({key})", t.calendar.whole_day)}
                 >
-                    <span class="num">{ more }</span>
+                    { more }
                     if current.is_some() && shown < lines.len() {
                         <span class="more-all">{ " · " }{ t.calendar.show_all }</span>
                     }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::Grid;
 use super::empty::EmptyNote;
-use super::entries::{AddEntry, Strip};
+use super::entries::{Strip, add_entry};
 use super::event::Event;
 use super::free::Free;
 use super::month::{clock_mark, on_drop};
@@ -54,7 +54,7 @@ pub fn Week(props: &WeekProps) -> Html {
                             <span>{ t.time.weekday_short(day.day) }</span>
                             <b>{ day.day.day() }</b>
                             { clock_mark(day, t) }
-                            <AddEntry day={day.day} pressed={grid.pressed.clone()} />
+                            { add_entry(day.day, &grid.pressed, t) }
                         </header>
                         { for grid.entries(day.day).map(|entry| html! {
                             <Strip key={format!("entry {}", entry.id)} entry={entry.clone()} day={day.day} pressed={grid.pressed.clone()} />

@@ -48,7 +48,7 @@ const another = async () => {
   await shown(() => press('t'), settled)
 }
 const drag = async () => {
-  const from = one('.ev-holder[draggable="true"]')
+  const from = one('.ev[draggable="true"]')
   if (!from) return
   const dataTransfer = new DataTransfer()
   const fire = (on, kind) => on.dispatchEvent(new DragEvent(kind, { bubbles: true, cancelable: true, dataTransfer }))
