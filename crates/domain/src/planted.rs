@@ -64,6 +64,13 @@ faults! {
     ConditionNeverHolds: "a step with a condition is never asked",
     OnlyTheFirstChain: "of several chains the first alone counts",
     WithdrawnStillCounts: "a word that was taken back still counts",
+    OneMoreIsNeeded: "a quorum needs one more than it says",
+    FenceNotCompared: "a publisher that was overtaken goes on",
+    SecondTicket: "who asks again gets another ticket",
+    LostAnswerIsNo: "a request without an answer was not sent",
+    KeyKnownForEver: "a request is repeated when the network has forgotten its key",
+    AbandonedIsMissed: "what a dead publisher had sent was missed",
+    LostTicketIsDenied: "a restored server does not hear what went out since its backup",
     AnsweredBeforeCommit: "a push is answered although the commit failed",
 }
 

@@ -6,8 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use anyhow::Result;
 use domain::approval::{ChainStep, ChainText, Condition, Covers, Order, Quorum, Verdict};
 use domain::hash::ContentHash;
-use domain::id::{ChainId, JobId, PersonId, PostId, StepId};
-use domain::job::{JobState, Outcome, Remote};
+use domain::id::{ChainId, PersonId, PostId, StepId};
 use domain::mutation::When;
 use domain::post::Post;
 use domain::schedule::Fold;
@@ -16,9 +15,8 @@ use domain::{Key, Mutation, Record};
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp, Unit};
 use uuid::Uuid;
-use wire::push::Answer;
 
-use crate::office::{ADA, BAKERY, BEN, CARA, FAY, GIL, Office, account, organisation, person, persona};
+use crate::office::{ADA, BAKERY, BEN, CARA, FAY, GIL, Office, organisation, person, persona};
 use crate::random::Random;
 
 /// Two are enough for more than one to cover a post.
@@ -104,6 +102,12 @@ struct Word {
 }
 
 impl Said {
+    /// Nothing yet, about a post that knows who wrote it.
+    pub fn of_writers(post: &Post) -> Self {
+        let writers = APPROVERS.into_iter().map(person).filter(|who| post.wrote(*who)).collect();
+        Self { wrote: [(post.id, writers)].into(), ..Self::default() }
+    }
+
     pub fn note(&mut self, actor: PersonId, mutation: &Mutation) {
         match mutation {
             Mutation::Review { post, verdict, seen, .. } => {
@@ -128,45 +132,8 @@ impl Said {
     }
 }
 
-/// Somebody's program sends whatever is due of a post, and the server lets it or not. `arrives`: the network gets it.
-pub async fn publishes(
-    office: &Office,
-    said: &Said,
-    post: PostId,
-    number: u64,
-    arrives: bool,
-) -> Result<(String, Option<String>)> {
-    let job = JobId::of(post, account());
-    let fresh = |step: u128| Uuid::from_u128(900_000_000_000 + u128::from(number) * 10 + step);
-    let claim = office.directly(FAY, fresh(0), &Mutation::Claim { job }).await;
-    if !matches!(claim, Ok(Answer::Applied { .. })) {
-        return Ok(("nothing to send".to_owned(), None));
-    }
-    let Some(Record::Job(claimed)) = office.record(Key::Job(job)).await? else { return Ok(("gone".to_owned(), None)) };
-    let (fence, request) = (claimed.fence, "{}".to_owned());
-    drop(office.directly(FAY, fresh(1), &Mutation::Prepare { job, fence, request }).await);
-    let ticket = office.directly(FAY, fresh(2), &Mutation::BeginSend { job, fence }).await;
-    let Some(Record::Job(sending)) = office.record(Key::Job(job)).await? else { return Ok(("gone".to_owned(), None)) };
-    if sending.state != JobState::Sending {
-        let not_before = office.now()?;
-        let reason = domain::job::Reason::NotApproved;
-        drop(office.directly(FAY, fresh(3), &Mutation::Release { job, fence, not_before, reason }).await);
-        return Ok((format!("no ticket: {ticket:?}"), None));
-    }
-    let Some(Record::Post(sent)) = office.record(Key::Post(post)).await? else { return Ok(("gone".to_owned(), None)) };
-    let wrong = unapproved(office, said, &sent).await?;
-    let (id, url, cid) = (number.to_string(), String::new(), String::new());
-    let outcome = match arrives {
-        true => Outcome::Published { remote: Remote { id, url, cid } },
-        false => Outcome::NeverSent { detail: "no route".to_owned() },
-    };
-    let report = Mutation::Report { job, attempt: sending.attempt, outcome };
-    drop(office.directly(FAY, fresh(4), &report).await);
-    Ok((if arrives { "sent" } else { "nothing arrived" }.to_owned(), wrong))
-}
-
-/// Why this must not have been sent.
-async fn unapproved(office: &Office, said: &Said, post: &Post) -> Result<Option<String>> {
+/// Why this must not go.
+pub async fn unapproved(office: &Office, said: &Said, post: &Post) -> Result<Option<String>> {
     let organisation = match office.record(Key::Organisation(organisation())).await? {
         Some(Record::Organisation(organisation)) => organisation,
         other => anyhow::bail!("no organisation: {other:?}"),
@@ -178,7 +145,7 @@ async fn unapproved(office: &Office, said: &Said, post: &Post) -> Result<Option<
         }
     }
     let case = Asked { said, post, members };
-    Ok(case.missing(&organisation).map(|why| format!("{} was sent, although {why}", post.id)))
+    Ok(case.missing(&organisation).map(|why| format!("{} may go, although {why}", post.id)))
 }
 
 struct Asked<'a> {
@@ -234,7 +201,7 @@ impl Asked<'_> {
 
     /// These words, at whatever time: those are whole minutes of a few hours, or nine o'clock on a day far away.
     fn saw_words(&self, saw: Option<ContentHash>) -> bool {
-        self.said_times().any(|at| saw == Some(ContentHash::of_seen(&self.post.draft, Some(at))))
+        self.saw_this(saw) || self.said_times().any(|at| saw == Some(ContentHash::of_seen(&self.post.draft, Some(at))))
     }
 
     fn said_times(&self) -> impl Iterator<Item = Timestamp> {

@@ -37,11 +37,7 @@ type Wrong = Result<Option<String>>;
 impl Log {
     /// Reads on. `decided`: what each decision was about.
     pub async fn follow(&mut self, office: &Office, decided: &BTreeMap<Uuid, ContentHash>) -> Wrong {
-        let mut tx = office.ledger.store().read(organisation()).await?;
-        if tx.head().seq < self.seq {
-            // the server came back from a backup
-            *self = Self::default();
-        }
+        let mut tx = office.ledger().store().read(organisation()).await?;
         loop {
             let lines = tx.log(self.seq, Page::ALL).await?;
             if lines.is_empty() {
@@ -58,9 +54,13 @@ impl Log {
                         line.mid, line.seq
                     )));
                 }
+                let mutation: Mutation = serde_json::from_str(&line.body)?;
+                // no two people write the same word
+                if changed(&mutation).is_some_and(|(wrote, _)| !wrote.is_empty()) && self.said.contains(&line.body) {
+                    return Ok(Some(format!("number {} is an edit that was applied under another id", line.seq)));
+                }
                 self.said.push_str(&line.body);
                 self.said.push('\n');
-                let mutation: Mutation = serde_json::from_str(&line.body)?;
                 self.note(line.seq, &mutation);
                 self.reviews.note(line.actor, &mutation);
                 if let (Some(read), Mutation::SchedulePost { post, .. }) = (decided.get(&line.mid), &mutation)
@@ -123,7 +123,7 @@ impl Log {
 
 /// The ledger is what it says, and its log, judged again, gives its rows.
 pub async fn ledger(office: &Office) -> Wrong {
-    let mut tx = office.ledger.store().read(organisation()).await?;
+    let mut tx = office.ledger().store().read(organisation()).await?;
     if let Err(flaw) = ledger::audit(tx.as_mut()).await {
         return Ok(Some(format!("audit: {flaw}")));
     }
@@ -133,14 +133,14 @@ pub async fn ledger(office: &Office) -> Wrong {
     }
 }
 
-/// What waits on a desk stands on top of what came.
-pub async fn view(desk: &Desk) -> Wrong {
+/// What waits on a desk stands on top of what came. `unsent`: what had not left when that came, and may have since.
+pub async fn view(desk: &Desk, unsent: &[Uuid]) -> Wrong {
     let store = desk.store()?;
     let last_n = store.replica().await?.map_or(0, |replica| replica.last_n);
     let waiting = store.pending(u32::MAX).await?;
     let mut expected: BTreeMap<PostId, BTreeSet<String>> = BTreeMap::new();
     // what is sent again after a new name was done long ago, and others may have changed it since
-    for one in waiting.iter().filter(|one| one.n > last_n && !one.sent) {
+    for one in waiting.iter().filter(|one| one.n > last_n && (!one.sent || unsent.contains(&one.mid))) {
         let mutation = one.mutation()?;
         let (Mutation::CreatePost { post, .. } | Mutation::EditDraft { post, .. }) = &mutation else {
             if !matches!(mutation, Mutation::SchedulePost { .. } | Mutation::SettleMerge { .. }) {
@@ -174,7 +174,7 @@ async fn member(tx: &mut dyn OrgTx, actor: u128) -> Result<Option<Member>> {
 
 /// A desk on which nothing waits has the rows of the scopes that its person holds, no others, and shows them.
 pub async fn agrees(office: &Office, desk: &Desk, everything: &[Key]) -> Wrong {
-    let mut tx = office.ledger.store().read(organisation()).await?;
+    let mut tx = office.ledger().store().read(organisation()).await?;
     let Some(member) = member(tx.as_mut(), desk.actor).await? else { return Ok(Some("no member".to_owned())) };
     let rows = tx.rows(everything).await?;
     let held: BTreeMap<Key, _> =
@@ -202,7 +202,7 @@ pub async fn everything(office: &Office) -> Result<Vec<Key>> {
     loop {
         let client = Uuid::from_u128(88);
         let pull = wire::pull::Pull { client, cursor, seen_n: 0, limit: wire::pull::PAGE_MAX };
-        let reply = office.ledger.pull(organisation(), person(FAY), pull).await?;
+        let reply = office.ledger().pull(organisation(), person(FAY), pull).await?;
         keys.extend(reply.rows.iter().map(|row| row.key));
         if reply.complete {
             return Ok(keys);
@@ -219,7 +219,7 @@ pub async fn probes(office: &Office, post: PostId, number: u64) -> Wrong {
         other => return Ok(Some(format!("somebody who is no member was answered {other:?}"))),
     }
     let pull = wire::pull::Pull { client: id(EVE), cursor: None, seen_n: 0, limit: wire::pull::PAGE_MAX };
-    let reply = office.ledger.pull(organisation(), person(EVE), pull).await?;
+    let reply = office.ledger().pull(organisation(), person(EVE), pull).await?;
     let hers = [Scope::Organisation, Scope::Persona(persona(CAFE)), Scope::Person(person(EVE))];
     if let Some(row) = reply.rows.iter().find(|row| !hers.contains(&row.scope)) {
         return Ok(Some(format!("somebody got {:?} of a scope that they do not hold", row.key)));

@@ -2,12 +2,14 @@
 //! that come back from a backup, and laptops that are copied, restored and ended at any moment. One number tells the whole story:
 //! the same seed gives the same trace.
 //!
-//! Only where things end up is simulated: the server's store is memory, the desks' databases are real ones, and time is a figure.
+//! The server's store is memory, the desks' databases are real ones, and time is a figure. Publishers and the network are models that take
+//! the real steps at the server, with posts of one part; threads and clocks that are set are in `crates/domain/tests/machine`.
 
 mod approvals;
 mod check;
 mod desk;
 mod line;
+mod network;
 mod office;
 mod random;
 mod story;

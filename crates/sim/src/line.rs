@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use async_trait::async_trait;
 use domain::Mutation;
 use domain::mutation::{PartKeys, PostsChange};
-use engine::teams::{Remote, Trouble};
+use engine::teams::{Device, Exchanged, NotExchanged, Remote, Trouble, exchange};
 use jiff::Timestamp;
 use uuid::Uuid;
 use wire::Fault;
@@ -45,9 +45,22 @@ pub struct Line<'a> {
     /// What the server said to have done, to be looked for in its log.
     pub claimed: &'a Mutex<Vec<Uuid>>,
     pub now: Timestamp,
+    /// What had not left the desk when it asked for the last page.
+    pub unsent: Mutex<Vec<Uuid>>,
 }
 
 impl Line<'_> {
+    pub async fn exchange(&self) -> anyhow::Result<Result<Exchanged, NotExchanged>> {
+        let fresh = || Ok(self.desk.fresh());
+        let device =
+            Device { organisation: organisation(), person: person(self.desk.actor), now: self.now, fresh: &fresh };
+        Ok(exchange(self.desk.store()?, self, &device).await)
+    }
+
+    pub fn unsent(&self) -> Vec<Uuid> {
+        self.unsent.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
     /// `again` is the same request once more, as the line may repeat it.
     async fn ask<T>(
         &self,
@@ -70,17 +83,17 @@ impl Line<'_> {
     async fn push_bytes(&self, bytes: &[u8]) -> Result<PushReply, Fault> {
         let malformed = |_| Fault::Malformed { n: None, place: "push".to_owned() };
         let push = serde_json::from_slice(bytes).map_err(malformed)?;
-        self.office.ledger.push(organisation(), person(self.desk.actor), push).await
+        self.office.ledger().push(organisation(), person(self.desk.actor), push).await
     }
 
     async fn pull_from(&self, pull: &Pull, limit: usize) -> Result<PullReply, Fault> {
         let pull = Pull { client: pull.client, cursor: pull.cursor.clone(), seen_n: pull.seen_n, limit };
-        self.office.ledger.pull(organisation(), person(self.desk.actor), pull).await
+        self.office.ledger().pull(organisation(), person(self.desk.actor), pull).await
     }
 
     async fn leave(&self, upload: &Quarantine) -> Result<(), Fault> {
-        let (actor, device) = (person(self.desk.actor), Uuid::from_u128(77));
-        self.office.ledger.quarantine(organisation(), actor, device, upload).await
+        let (actor, id) = (person(self.desk.actor), self.desk.fresh());
+        self.office.ledger().quarantine(organisation(), actor, id, upload).await
     }
 
     /// Fay does something, from a program of her own.
@@ -128,13 +141,21 @@ impl Remote for Line<'_> {
     async fn pull(&self, pull: &Pull) -> Result<PullReply, Trouble> {
         self.interlude().await;
         let limit = if self.odds.page == 0 { pull.limit } else { self.odds.page };
-        self.ask(self.pull_from(pull, limit), self.pull_from(pull, limit)).await
+        let reply = self.ask(self.pull_from(pull, limit), self.pull_from(pull, limit)).await?;
+        if reply.complete
+            && self.odds.typing > 0
+            && let Ok(store) = self.desk.store()
+        {
+            let unsent = store.pending(u32::MAX).await.into_iter().flatten().filter(|one| !one.sent);
+            *self.unsent.lock().unwrap_or_else(PoisonError::into_inner) = unsent.map(|one| one.mid).collect();
+        }
+        Ok(reply)
     }
 
     async fn newest(&self) -> Result<Newest, Trouble> {
         self.interlude().await;
         // a story has few records
-        let told = async || self.office.ledger.newest(organisation(), person(self.desk.actor), 0).await;
+        let told = async || self.office.ledger().newest(organisation(), person(self.desk.actor), 0).await;
         self.ask(told(), told()).await
     }
 

@@ -25,6 +25,9 @@ struct Args {
     /// Build in one fault after the other and look for each within so many stories (with the feature `planted`)
     #[arg(long)]
     planted: bool,
+    /// Of those faults only these, by name
+    #[arg(long, requires = "planted", value_delimiter = ',')]
+    only: Vec<String>,
 }
 
 fn main() -> Result<()> {
@@ -104,7 +107,9 @@ async fn planted(_: &Args, _: &Place) -> Result<()> {
 async fn planted(args: &Args, place: &Place) -> Result<()> {
     use domain::planted::{Planted, plant};
     let mut missed = Vec::new();
-    for fault in Planted::ALL {
+    let wanted = |fault: &Planted| args.only.is_empty() || args.only.iter().any(|name| name == fault.name());
+    let faults: Vec<Planted> = Planted::ALL.iter().copied().filter(wanted).collect();
+    for fault in &faults {
         plant(Some(*fault));
         let mut found = None;
         for seed in args.from..args.from.saturating_add(args.seeds) {
@@ -129,7 +134,7 @@ async fn planted(args: &Args, place: &Place) -> Result<()> {
             }
         }
     }
-    let all = Planted::ALL.len();
+    let all = faults.len();
     println!("{} of {all} faults found", all - missed.len());
     if missed.is_empty() { Ok(()) } else { bail!("not found: {}", missed.join(", ")) }
 }

@@ -18,6 +18,8 @@ use uuid::Uuid;
 use wire::Fault;
 use wire::push::{Answer, Envelope, Push};
 
+use crate::random::Random;
+
 pub const ADA: u128 = 1;
 pub const BEN: u128 = 2;
 /// Speaks as the bakery alone.
@@ -72,19 +74,22 @@ pub fn words(draft: &Draft) -> Vec<String> {
 
 #[derive(Debug)]
 pub struct Office {
-    pub ledger: Ledger,
+    /// Two servers on one database, of which each keeps what it read last.
+    replicas: [Ledger; 2],
+    balancer: Random,
     pub store: Arc<MemoryStore>,
 }
 
 impl Office {
-    pub async fn open(seed: u64) -> Result<Self> {
+    pub async fn open(seed: u64, network: Network) -> Result<Self> {
         let store = Arc::new(MemoryStore::default());
         store.clock.store(BEGIN, Ordering::Relaxed);
         store.faults.seed.store(seed | 1, Ordering::Relaxed);
-        let office = Self { ledger: Ledger::new(Arc::clone(&store) as Arc<dyn ledger::store::OrgStore>), store };
+        let replicas = [(); 2].map(|()| Ledger::new(Arc::clone(&store) as Arc<dyn ledger::store::OrgStore>));
+        let office = Self { replicas, balancer: Random::new(!seed), store };
         let named = |name: &str| name.to_owned();
         let (epoch, at) = (Uuid::from_u128(1), Timestamp::from_microsecond(BEGIN)?);
-        office.ledger.found(organisation(), epoch, person(ADA), named("Bakery"), named("Ada"), at).await?;
+        office.ledger().found(organisation(), epoch, person(ADA), named("Bakery"), named("Ada"), at).await?;
         let only = |speaker| Personas::Only([persona(speaker)].into());
         let members = [
             (BEN, Role::Approver, Personas::All),
@@ -100,7 +105,7 @@ impl Office {
             }
         }
         let removed = Mutation::RemoveMember { person: person(DAN) };
-        let mut all = vec![removed, Mutation::ConnectAccount { account: Box::new(of_bakery(at)) }];
+        let mut all = vec![removed, Mutation::ConnectAccount { account: Box::new(of_bakery(network, at)) }];
         for (speaker, name) in [(BAKERY, "Bakery"), (CAFE, "Cafe")] {
             let text = PersonaText { name: named(name), accounts: vec![account()], ..PersonaText::default() };
             all.push(Mutation::AddPersona { persona: persona(speaker), text });
@@ -114,11 +119,17 @@ impl Office {
         Ok(office)
     }
 
+    /// Whichever server gets the next request.
+    pub fn ledger(&self) -> &Ledger {
+        let [one, other] = &self.replicas;
+        if self.balancer.percent(80) { one } else { other }
+    }
+
     /// Ada's invitation was followed.
     pub async fn admits(&self, number: u128, role: Role, personas: Personas, invitation: Uuid) -> Result<bool, Fault> {
         let at = Timestamp::from_microsecond(BEGIN).unwrap_or(Timestamp::UNIX_EPOCH);
         let admitted = Admitted { person: person(number), name: number.to_string(), role, personas };
-        let reply = self.ledger.admit(organisation(), person(ADA), invitation, admitted, at).await?;
+        let reply = self.ledger().admit(organisation(), person(ADA), invitation, admitted, at).await?;
         Ok(matches!(reply.results.first().map(|outcome| &outcome.answer), Some(Answer::Applied { .. })))
     }
 
@@ -128,7 +139,7 @@ impl Office {
         let at = Timestamp::from_microsecond(BEGIN).unwrap_or(Timestamp::UNIX_EPOCH);
         let sealed = Envelope::seal(1, id, at, mutation).map_err(malformed)?;
         let push = Push { client: id, epoch: None, base: None, mutations: vec![sealed] };
-        let reply = self.ledger.push(organisation(), person(actor), push).await?;
+        let reply = self.ledger().push(organisation(), person(actor), push).await?;
         Ok(reply.results.into_iter().next().map_or(Answer::RetryLater, |outcome| outcome.answer))
     }
 
@@ -138,7 +149,7 @@ impl Office {
 
     /// A record as the server has it.
     pub async fn record(&self, key: Key) -> Result<Option<Record>> {
-        let mut tx = self.ledger.store().read(organisation()).await?;
+        let mut tx = self.ledger().store().read(organisation()).await?;
         match tx.rows(&[key]).await?.first() {
             Some(row) => Ok(Some(row.record().context("a row")?)),
             None => Ok(None),
@@ -146,19 +157,19 @@ impl Office {
     }
 }
 
-fn of_bakery(at: Timestamp) -> Account {
+fn of_bakery(network: Network, at: Timestamp) -> Account {
     let profile = Profile {
-        remote_id: "did:plc:1".to_owned(),
+        remote_id: "1".to_owned(),
         handle: "bakery.example".to_owned(),
         display_name: String::new(),
-        url: "https://bsky.app/profile/bakery.example".to_owned(),
-        limits: Limits::Bluesky,
+        url: "https://social.example/bakery".to_owned(),
+        limits: if network == Network::Bluesky { Limits::Bluesky } else { Limits::Mastodon(Default::default()) },
     };
     Account {
         id: account(),
-        network: Network::Bluesky,
-        server: "https://bsky.social".to_owned(),
-        sign_in: SignIn::AppPassword,
+        network,
+        server: "https://social.example".to_owned(),
+        sign_in: SignIn::OAuth,
         profile,
         health: Health::Healthy,
         ends_at: None,

@@ -9,12 +9,13 @@ use super::posts::{as_seen, finish, job_ids, jobs_with};
 use super::{Context, Decided, View};
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonId};
-use crate::job::{Decision, Job, JobPart, JobState, Lookup, Plan, Reason, Repeat, plus};
+use crate::job::{Decision, Job, JobPart, JobState, Lookup, Outcome, Plan, Reason, Repeat, plus};
 use crate::mutation::{Mutation, PartKeys};
 use crate::network::Network;
 use crate::post::{Post, SignOff};
 use crate::record::{Key, Record};
 use crate::reject::Reject;
+use crate::team::Right;
 
 pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
     let now = context.now;
@@ -23,6 +24,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         publishes(set, *job)?;
     }
     let (job, changed) = match mutation {
+        _ if let Some(out) = out_since_backup(context, set, mutation)? => (out.id, out),
         Mutation::Claim { job } => (*job, load(set, *job)?.claim(now)?),
         Mutation::Prepare { job, fence, request } => {
             (*job, load(set, *job)?.prepare(*fence, request.clone(), publisher(context), now)?)
@@ -43,6 +45,25 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
     let post = set.post(set.job(job)?.post)?;
     set.need(job_ids(post).map(Key::Job))?;
     finish(set, post.clone(), vec![not_while_held(post, only_signed(post, changed, now)?)?])
+}
+
+/// A server that came back from a backup hears again what its publishers did since, and refuses their tickets now: it is too late for them.
+/// What they made is there all the same, and must not be offered as missed. Only those are heard who can have the sign-in of an account.
+fn out_since_backup(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided<Option<Job>> {
+    let (id, remote, attempt) = match mutation {
+        Mutation::Report { job, attempt, outcome: Outcome::Published { remote } } => (*job, remote, Some(*attempt)),
+        Mutation::LookedUp { job, found: Lookup::Found { remote } } => (*job, remote, None),
+        _ => return Ok(None),
+    };
+    let job = set.job(id)?;
+    let Some(organisation) = organisation(set)? else { return Ok(None) };
+    if !job.has_no_ticket_for(remote, attempt) || !set.member(context.actor)?.may(Right::Accounts, &organisation.roles)
+    {
+        return Ok(None);
+    }
+    let post = set.post(job.post)?;
+    let may_go = job.due_at <= context.now && is_signed(post, job.hash) && approval(set, post)?.lets_go();
+    Ok(Some(job.clone().out_without_ticket(remote.clone(), may_go, context.now)))
 }
 
 /// What came back unsent while its post was put on hold waits with it. What has begun is brought to its end.
@@ -167,7 +188,7 @@ fn repeat(context: &Context, job: &Job, network: Network) -> Repeat {
     let Some(ticket) = first_ticket(job) else { return Repeat::Unsafe };
     let in_time = job.remote().is_some() || now <= job.latest_start();
     let safe = if in_time { Repeat::Safe } else { Repeat::Unsafe };
-    let Some(lifetime) = network.key_lifetime_s() else { return safe };
+    let Some(lifetime) = network.key_lifetime_s().filter(|_| !planted!(KeyKnownForEver)) else { return safe };
     // a clock that shows a time before the ticket was set: nobody knows how old the key is
     if now > plus(ticket, lifetime) || now < plus(ticket, -CLOCK_SLACK_S) {
         return Repeat::Unsafe;

@@ -221,6 +221,7 @@ impl<'a> Case<'a> {
         let members = || step.people.iter().filter(|person| self.is_there(**person));
         let needed = match step.quorum {
             _ if planted!(OneIsEnough) => 1,
+            Quorum::Any if planted!(OneMoreIsNeeded) => 2,
             Quorum::Any => 1,
             // nobody left is not everybody
             Quorum::All => u32::try_from(members().count()).unwrap_or(u32::MAX).max(1),

@@ -13,7 +13,11 @@ impl Job {
     }
 
     fn fenced(&self, fence: u32) -> Result<(), Reject> {
-        if self.fence == fence { Ok(()) } else { Err(Reject::FenceLost { held: fence, current: self.fence }) }
+        if self.fence == fence || planted!(FenceNotCompared) {
+            Ok(())
+        } else {
+            Err(Reject::FenceLost { held: fence, current: self.fence })
+        }
     }
 
     /// A publisher takes the job for [`Job::LEASE_S`] seconds.
@@ -66,7 +70,9 @@ impl Job {
     /// # Errors
     /// Fence, state, time: too early, or later than the grace time allows.
     pub fn begin_send(mut self, fence: u32, by: Option<PersonId>, now: Timestamp) -> Result<Self, Reject> {
-        self.expect(&[JobState::Prepared])?;
+        if !(planted!(SecondTicket) && self.state == JobState::Sending) {
+            self.expect(&[JobState::Prepared])?;
+        }
         self.fenced(fence)?;
         let next = self.next_part().and_then(|next| self.parts.get(next));
         if next.is_some_and(|part| part.prepared_by != by) {
@@ -133,9 +139,34 @@ impl Job {
             Outcome::Refused { status, detail } => {
                 self.finish(JobState::Refused, Reason::RefusedByNetwork { status, detail }, now);
             }
+            Outcome::Ambiguous { detail } if planted!(LostAnswerIsNo) => {
+                self.never_sent(now, Reason::NeverSent { detail })
+            }
             Outcome::Ambiguous { detail } => self.look_up(Reason::AnswerLost { detail }, now),
         }
         Ok(self)
+    }
+
+    /// Whether a post that a publisher tells of went out under a ticket that this job does not know. `attempt`: the ticket, if it was
+    /// not found by a lookup.
+    pub(crate) fn has_no_ticket_for(&self, remote: &Remote, attempt: Option<u32>) -> bool {
+        // a lookup may be an old one for a part that is out, which has no id where a person told of it
+        let looked_for = self.remote().is_some() || (self.state.is_open() && self.has_ticket());
+        let unknown = attempt.map_or(!looked_for, |attempt| attempt > self.attempt);
+        unknown && self.next().is_some() && !self.knows(remote) && !planted!(LostTicketIsDenied)
+    }
+
+    /// Takes the word for such a post: it is published if it `may_go`, and else a person has to look. So they have for a thread, of which
+    /// nobody knows how far it came.
+    pub(crate) fn out_without_ticket(mut self, remote: Remote, may_go: bool, now: Timestamp) -> Self {
+        if may_go && self.parts.len() == 1 {
+            return self.there(remote, now);
+        }
+        for part in &mut self.parts {
+            part.first_ticket_at.get_or_insert(now);
+        }
+        self.finish(JobState::Unsure, Reason::AnswerLost { detail: remote.url }, now);
+        self
     }
 
     /// A ticket without an answer past its deadline, or found at start: what it did is not known. The same holds for one
@@ -222,7 +253,7 @@ impl Job {
         if self.given_up_at().ok_or(Reject::JobIs { state: self.state })? >= now {
             return Err(Reject::NotYet);
         }
-        let state = if self.begun() { JobState::Unsure } else { JobState::Missed };
+        let state = if self.begun() && !planted!(AbandonedIsMissed) { JobState::Unsure } else { JobState::Missed };
         self.finish(state, reason, now);
         Ok(self)
     }

@@ -181,11 +181,11 @@ impl Job {
                 if !self.may_be_there(by_hand, now) {
                     return Err(Reject::JobIs { state: self.state });
                 }
-                // by hand a thread is told of as a whole
+                // by hand a thread is told of as a whole, and so are all parts that may be out
                 let all = self.state != JobState::Unsure;
                 let remote = Remote { id: String::new(), url, cid: String::new() };
                 let mut job = self.there(remote.clone(), now);
-                while all && job.next_part().is_some() {
+                while job.next_part().is_some() && (all || job.has_ticket()) {
                     job = job.there(remote.clone(), now);
                 }
                 Ok(job)

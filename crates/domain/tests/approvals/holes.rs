@@ -320,3 +320,41 @@ fn a_thousand_posts_are_counted_with_a_few_questions() {
         JobState::Scheduled
     ));
 }
+
+#[test]
+fn what_went_out_under_a_ticket_that_the_server_lost_is_published_only_with_its_approval() {
+    for (approved, state) in [(true, JobState::Published), (false, JobState::Unsure)] {
+        let mut office = Office::with(chain(vec![step(1, &[BEN], Quorum::Any)]));
+        if approved {
+            office.approve(BEN);
+        }
+        let job = JobId::of(POST, account_id(ACCOUNT));
+        office.now = office.job(job).latest_start() + SignedDuration::from_hours(1);
+        office.done(ADA, &Mutation::Miss { job, reason: Reason::NobodyPublishing });
+        assert!(matches!(office.ask(EVE, &is_out(1)), Err(Reject::OldTicket { .. })), "a creator has no sign-in");
+        office.done(ADA, &is_out(1));
+        assert_eq!(office.job(job).state, state);
+    }
+}
+
+fn is_out(attempt: u32) -> Mutation {
+    let remote = Remote { id: attempt.to_string(), url: String::new(), cid: String::new() };
+    Mutation::Report { job: JobId::of(POST, account_id(ACCOUNT)), attempt, outcome: Outcome::Published { remote } }
+}
+
+#[test]
+fn of_a_thread_whose_tickets_the_server_lost_no_part_is_sent_again() {
+    let mut office = Office::open();
+    let mut thread = draft("Rye is back.");
+    thread.base.parts.push(domain::post::Part { text: "And rolls.".to_owned(), ..Default::default() });
+    office.done(DAN, &Mutation::CreatePost { post: POST, draft: thread });
+    office.schedule(DAN, "2026-12-02T09:00:00");
+    let job = JobId::of(POST, account_id(ACCOUNT));
+    office.now = office.job(job).latest_start() + SignedDuration::from_hours(1);
+    office.done(ADA, &is_out(1));
+    assert_eq!(office.ask(ADA, &Mutation::Claim { job }), Err(Reject::JobIs { state: JobState::Unsure }));
+    office.done(ADA, &is_out(2));
+    let decision = Decision::ItIsThere { url: String::new() };
+    office.done(DAN, &Mutation::Decide { job, decision, seen: None, keys: KEYS });
+    assert_eq!(office.job(job).state, JobState::Published);
+}

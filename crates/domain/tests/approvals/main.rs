@@ -47,6 +47,14 @@ fn without_a_chain_that_covers_it_nobody_is_asked() {
 }
 
 #[test]
+fn a_chain_may_cover_one_account() {
+    for (account, ticket) in [(ACCOUNT, Err(Reject::NotApproved)), (OTHER_ACCOUNT, Ok(()))] {
+        let covers = Covers { accounts: [account_id(account)].into(), ..Covers::default() };
+        assert_eq!(Office::with(ChainText { covers, ..chain(vec![step(1, &[BEN], Quorum::Any)]) }).ticket(), ticket);
+    }
+}
+
+#[test]
 fn a_chain_may_cover_a_label_however_it_is_written() {
     let covers = Covers { labels: ["Paid partnership".to_owned()].into(), ..Covers::default() };
     let mut office = Office::with(ChainText { covers, ..chain(vec![step(1, &[BEN], Quorum::Any)]) });

@@ -1,42 +1,56 @@
 //! The part of a story in which people have to agree.
 
-use std::fmt::Write as _;
 use std::sync::atomic::Ordering;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
+use domain::approval::Verdict;
 use domain::id::PostId;
 use domain::mutation::PartKeys;
+use domain::post::PostStatus;
 use domain::team::{Personas, Role};
 use domain::{Key, Mutation, Record};
 use jiff::Timestamp;
 use uuid::Uuid;
+use wire::push::Answer;
 
 use super::{Told, World};
-use crate::approvals;
+use crate::approvals::{self, APPROVERS, Said};
 use crate::desk::said;
-use crate::office::{ADA, BAKERY, FAY, GIL, draft, organisation, person, post};
+use crate::office::{ADA, BAKERY, FAY, GIL, draft, organisation, person, persona, post};
 
 impl World {
-    /// Whatever is due, as far as the server lets it.
-    pub(super) async fn publishes(&mut self) -> Told {
-        let mut all = String::new();
-        for number in 0..self.posts {
-            let attempt = self.counter.fetch_add(1, Ordering::Relaxed);
-            let (reviews, arrives) = (&self.log.reviews, self.random.percent(70));
-            let (told, wrong) = approvals::publishes(&self.office, reviews, post(number), attempt, arrives).await?;
-            let what = match told.as_str() {
-                "sent" => "sent",
-                "nothing arrived" => "sent for nothing",
-                told if told.contains("not_approved") => "not sent without approval",
-                _ => "not sent",
-            };
-            *self.seen.entry(what).or_default() += 1;
-            let _ = write!(all, "{number}: {told}; ");
-            if wrong.is_some() {
-                return Ok((all, wrong));
+    /// The word on a post's card is what its decisions say (I11): it is planned only with its approvals, and once everybody has agreed
+    /// who may, it is not in review unless those are too few.
+    pub(super) async fn all_agree(&mut self, id: PostId) -> Told {
+        let fresh = || Uuid::from_u128(700_000_000_000 + u128::from(self.counter.fetch_add(1, Ordering::Relaxed)));
+        let signed = async || match self.office.record(Key::Post(id)).await? {
+            Some(Record::Post(post)) if post.is_signed() => anyhow::Ok(Some(post)),
+            _ => Ok(None),
+        };
+        self.insists(ADA, fresh(), &Mutation::Recount { posts: vec![id] }).await;
+        let Some(post) = signed().await? else { return Ok(("nothing is signed".to_owned(), None)) };
+        if post.status == PostStatus::Scheduled {
+            return Ok(("planned".to_owned(), approvals::unapproved(&self.office, &self.log.reviews, &post).await?));
+        }
+        let (read, seen) = (post.version, Some(post.seen()));
+        let review = Mutation::Review { post: id, read, seen, verdict: Verdict::Approve, note: String::new() };
+        let mut said = Said::of_writers(&post);
+        // once for each step of a chain
+        for actor in [APPROVERS, APPROVERS].concat() {
+            if let Answer::Applied { .. } = self.insists(actor, fresh(), &review).await {
+                said.note(person(actor), &review);
             }
         }
-        Ok((all, None))
+        let post = signed().await?.context("an approval took a sign-off away")?;
+        // every chain covers the bakery; and whoever is not asked any more may still be against it
+        let plain = post.draft.persona == Some(persona(BAKERY))
+            && post.votes().iter().all(|vote| vote.verdict == Verdict::Approve);
+        let enough = plain && approvals::unapproved(&self.office, &said, &post).await?.is_none();
+        if enough {
+            self.count("all agreed, and were enough");
+        }
+        let wrong = (enough && post.status.is_in_review()).then(|| format!("{id} waits although all have agreed"));
+        Ok((post.status.wire().to_owned(), wrong))
     }
 
     /// A post that somebody signed off here, as long as there is one.

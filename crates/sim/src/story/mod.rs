@@ -1,6 +1,7 @@
 //! One story: what is done, in which order, and what goes wrong meanwhile.
 
 mod agree;
+mod publish;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -11,16 +12,19 @@ use std::sync::{Mutex, PoisonError};
 use anyhow::{Context as _, Result};
 use domain::Mutation;
 use domain::mutation::{PartKeys, PostsChange};
+use domain::network::Network as Kind;
 use domain::team::Personas;
-use engine::teams::{Device, NotExchanged, exchange, look_ahead};
+use engine::teams::{NotExchanged, look_ahead};
 use jiff::{SignedDuration, Timestamp};
 use ledger::store::Backup;
 use uuid::Uuid;
 
+use self::publish::Publishing;
 use crate::approvals;
 use crate::check::{self, Log};
 use crate::desk::{Desk, copy, said};
 use crate::line::{Line, Odds};
+use crate::network::Network;
 use crate::office::{ADA, BAKERY, BEN, CAFE, CARA, Office, draft, organisation, person, persona, post};
 use crate::random::Random;
 
@@ -55,6 +59,7 @@ enum Act {
     Review,
     Withdraw,
     Others,
+    AllAgree,
     Publish,
     Move,
     Grant,
@@ -70,7 +75,7 @@ enum Act {
 }
 
 impl Act {
-    const ALL: [(Self, usize, &'static str); 22] = [
+    const ALL: [(Self, usize, &'static str); 23] = [
         (Self::Type, 24, "type"),
         (Self::Create, 5, "create"),
         (Self::Exchange, 26, "exchange"),
@@ -81,7 +86,8 @@ impl Act {
         (Self::Review, 12, "review"),
         (Self::Withdraw, 1, "withdraw a review"),
         (Self::Others, 30, "others plan and decide"),
-        (Self::Publish, 12, "publish"),
+        (Self::AllAgree, 5, "all agree"),
+        (Self::Publish, 18, "publish"),
         (Self::Move, 4, "move"),
         (Self::Grant, 3, "grant"),
         (Self::Probe, 3, "probe"),
@@ -110,7 +116,7 @@ impl Swarm {
         let always = [Act::Type, Act::Create, Act::Exchange];
         // in every other story nobody has to agree: it would leave too little of the rest
         let agree = random.percent(50);
-        let of_agreeing = [Act::Chain, Act::Review, Act::Withdraw, Act::Others, Act::Publish];
+        let of_agreeing = [Act::Chain, Act::Review, Act::Withdraw, Act::Others, Act::AllAgree, Act::Publish];
         let told = |act: &Act| if of_agreeing.contains(act) { agree } else { random.percent(60) };
         let acts = Act::ALL.into_iter().filter(|(act, ..)| always.contains(act) || told(act)).collect();
         let maybe = |percent: u32| if random.percent(60) { percent } else { 0 };
@@ -147,6 +153,7 @@ struct World {
     counter: AtomicU64,
     claimed: Mutex<Vec<Uuid>>,
     log: Log,
+    publishing: Publishing,
     trace: String,
     seen: Seen,
     /// Copies of profiles, with the words that were typed on them until then.
@@ -163,7 +170,9 @@ struct World {
 pub async fn run(seed: u64, home: &Path, empty: &Path) -> Result<Ended> {
     let random = Random::new(seed);
     let swarm = Swarm::of(&random);
-    let office = Office::open(seed).await?;
+    let kind = if random.percent(50) { Kind::Bluesky } else { Kind::Mastodon };
+    let publishing = Publishing::new(Network::new(kind, if random.percent(75) { 60 } else { 0 }));
+    let office = Office::open(seed, kind).await?;
     let now = office.now()?;
     let mut desks = Vec::new();
     for (name, actor) in [ADA, BEN, CARA].into_iter().enumerate() {
@@ -179,6 +188,7 @@ pub async fn run(seed: u64, home: &Path, empty: &Path) -> Result<Ended> {
         counter: AtomicU64::new(1),
         claimed: Mutex::default(),
         log: Log::default(),
+        publishing,
         trace: String::new(),
         seen: Seen::new(),
         copies: BTreeMap::new(),
@@ -256,6 +266,7 @@ impl World {
                 said(self.desk(at)?.does(&Mutation::WithdrawReview { post: into }, now).await?.map(|_| ()))
             }
             Act::Others => self.others(into).await?,
+            Act::AllAgree => return self.all_agree(into).await,
             Act::Publish => return self.publishes().await,
             Act::Move => {
                 let speaker = self.random.pick(&[None, Some(BAKERY), Some(CAFE)]).copied().flatten();
@@ -293,7 +304,7 @@ impl World {
             }
             Act::ServerRestored => self.server_restored().await?,
             Act::Sweep => {
-                let swept = self.office.ledger.sweep(organisation(), now).await;
+                let swept = self.office.ledger().sweep(organisation(), now).await;
                 swept.map_or_else(|error| error.to_string(), |swept| format!("{swept} exits"))
             }
             Act::Skew => {
@@ -315,18 +326,54 @@ impl World {
         Ok(said(done.map(|_| ())))
     }
 
+    fn line<'a>(&'a self, desk: &'a Desk, odds: Odds, now: Timestamp) -> Line<'a> {
+        let Self { office, random, posts, counter, claimed, .. } = self;
+        Line { office, desk, random, odds, posts: *posts, counter, claimed, now, unsent: Mutex::default() }
+    }
+
+    /// Cara is removed while work waits on her desks. It is handed over on a line that is as bad as ever, and only then are they wiped.
+    async fn removes_cara(&mut self) -> Result<Option<String>> {
+        const TRIES: usize = 100;
+        self.insists(ADA, Uuid::from_u128(6_020), &Mutation::RemoveMember { person: person(CARA) }).await;
+        while let Some(at) = self.desks.iter().position(|desk| desk.actor == CARA) {
+            let mut desk = self.desks.remove(at);
+            let line = self.line(&desk, self.odds, self.office.now()?);
+            let mut ended = line.exchange().await?;
+            for _ in 0..TRIES {
+                let Err(NotExchanged::Later(_)) = ended else { break };
+                ended = line.exchange().await?;
+            }
+            let mut kept = match ended {
+                Err(NotExchanged::Revoked) => String::new(),
+                // the server was restored, and what is here stays here
+                Err(NotExchanged::NotKnown) => desk.kept().await?,
+                other => return Ok(Some(format!("desk {} of a removed member ends with {other:?}", desk.name))),
+            };
+            let handed = self.office.ledger().quarantined(organisation(), person(ADA), None).await?;
+            kept.extend(handed.into_iter().map(|upload| upload.body));
+            let waiting = desk.store()?.pending(u32::MAX).await?;
+            if let Some(lost) = waiting.iter().find(|one| !kept.contains(&one.body) && !self.log.has(&one.mid)) {
+                return Ok(Some(format!("desk {} is wiped, and change {} with it", desk.name, lost.n)));
+            }
+            self.lost.extend(desk.note(|notes| notes.gone.clone()));
+            desk.shut(true).await;
+            self.count("a desk was wiped");
+        }
+        Ok(None)
+    }
+
     async fn exchanges(&mut self, at: usize, odds: Odds) -> Told {
         let desk = self.desk(at)?;
         let now = self.office.now()?;
-        let (posts, counter, claimed) = (self.posts, &self.counter, &self.claimed);
-        let line = Line { office: &self.office, desk, random: &self.random, odds, posts, counter, claimed, now };
-        let fresh = || Ok(desk.fresh());
-        let device = Device { organisation: organisation(), person: person(desk.actor), now, fresh: &fresh };
+        let line = self.line(desk, odds, now);
         let ahead = look_ahead(desk.store()?, &line).await?.is_some();
         if ahead && self.random.percent(odds.cut) {
-            return Ok((format!("desk {at}: only what was written last came"), check::view(desk).await?));
+            return Ok((
+                format!("desk {at}: only what was written last came"),
+                check::view(desk, &line.unsent()).await?,
+            ));
         }
-        let exchanged = exchange(desk.store()?, &line, &device).await;
+        let exchanged = line.exchange().await?;
         let (told, wrong) = match exchanged {
             Ok(done) if done.mended > 0 => {
                 (String::new(), Some(format!("desk {at}: what came did not add up {} times", done.mended)))
@@ -337,7 +384,7 @@ impl World {
         };
         let wrong = match wrong {
             Some(wrong) => Some(wrong),
-            None => check::view(desk).await?,
+            None => check::view(desk, &line.unsent()).await?,
         };
         Ok((format!("desk {at}: {told}"), wrong))
     }
@@ -406,11 +453,13 @@ impl World {
             let rest = faults.before_commit.swap(0, Ordering::Relaxed);
             faults.begin.store(0, Ordering::Relaxed);
             faults.after_commit.store(0, Ordering::Relaxed);
-            self.office.ledger.begin_epoch(organisation(), epoch).await?;
+            self.office.ledger().begin_epoch(organisation(), epoch).await?;
             for fault in [&faults.before_commit, &faults.after_commit, &faults.begin] {
                 fault.store(rest, Ordering::Relaxed);
             }
         }
+        self.log = Log::default();
+        self.publishers_tell_again().await?;
         Ok(format!("told: {told}"))
     }
 
@@ -425,6 +474,9 @@ impl World {
         if let Some(wrong) = self.log.follow(&self.office, &decided).await? {
             return Ok(Some(wrong));
         }
+        if let Some(wrong) = self.jobs_are_true().await? {
+            return Ok(Some(wrong));
+        }
         let claimed = std::mem::take(&mut *self.claimed.lock().unwrap_or_else(PoisonError::into_inner));
         let missing = claimed.into_iter().find(|mid| !self.log.has(mid));
         Ok(missing.map(|mid| format!("the mutation {mid} was said to be done, and is not in the log")))
@@ -436,6 +488,14 @@ impl World {
         let faults = &self.office.store.faults;
         for fault in [&faults.before_commit, &faults.after_commit, &faults.begin] {
             fault.store(0, Ordering::Relaxed);
+        }
+        if let Some(wrong) = self.deliveries_end().await? {
+            return Ok(Some(wrong));
+        }
+        if self.random.percent(25)
+            && let Some(wrong) = self.removes_cara().await?
+        {
+            return Ok(Some(wrong));
         }
         let day = SignedDuration::from_hours(24).as_micros();
         self.office.store.clock.fetch_add(i64::try_from(day).unwrap_or(0), Ordering::Relaxed);
