@@ -260,6 +260,9 @@ fn a_film_is_made_to_fit_and_stands_beside_the_one_it_is_made_of() {
         assert_eq!(face["mime"], "image/jpeg");
         assert!(face["data"].as_str().unwrap().len() > 500, "a still");
     }
+    let framed = json!({ "media": made["id"], "cut": false, "room": { "widest": 1_250 } });
+    let framed = ada.call("encode_video", framed)["media"].take();
+    assert_eq!((&framed["width"], &framed["height"]), (&json!(160), &json!(128)), "too wide, it gets bars");
     // its end is cut off where that is wanted
     let short = json!({ "media": made["id"], "cut": true, "room": { "bytes": 5_000_000, "duration_ms": 500, "long_side": 160,
         "pixels": u32::MAX, "rate": 60_000, "slow": 0 } });

@@ -134,6 +134,7 @@ commands! {
     ComposeShorten: Compose [alt("s")];
     ComposeShortenTitle: Compose [alt("u")];
     ComposeShortenAlt: Compose [alt("e")];
+    ComposeUntag: Compose [alt("w")];
     ComposeMoveLink: Compose [alt("o")];
     ComposeFewerImages: Compose [alt("p")];
     ComposeFit: Compose [alt("m")];
@@ -252,6 +253,7 @@ commands! {
     LibraryAll: Library [main("a")];
     LibraryEdit: Library [key("e")];
     LibraryCrop: Library [alt("x")];
+    LibraryShare: Library [];
     LibraryDelete: Library [key("Delete")];
     // accounts
     AccountConnectBluesky: Accounts [];

@@ -7,7 +7,7 @@ use super::rulebook::NetworkRules;
 
 /// The narrowest of what several networks allow. A number that nobody reaches is no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct VideoRoom {
     pub bytes: u32,
     pub duration_ms: u32,
@@ -17,11 +17,28 @@ pub struct VideoRoom {
     /// The most pictures in a thousand seconds, and the fewest.
     pub rate: u32,
     pub slow: u32,
+    /// Width to height in thousandths, at least and at most.
+    pub tallest: u32,
+    pub widest: u32,
+}
+
+impl Default for VideoRoom {
+    fn default() -> Self {
+        Self::ANY
+    }
 }
 
 impl VideoRoom {
-    pub const ANY: Self =
-        Self { bytes: u32::MAX, duration_ms: u32::MAX, long_side: u32::MAX, pixels: u32::MAX, rate: u32::MAX, slow: 0 };
+    pub const ANY: Self = Self {
+        bytes: u32::MAX,
+        duration_ms: u32::MAX,
+        long_side: u32::MAX,
+        pixels: u32::MAX,
+        rate: u32::MAX,
+        slow: 0,
+        tallest: 0,
+        widest: u32::MAX,
+    };
 
     pub fn of<'a>(rules: impl IntoIterator<Item = NetworkRules<'a>>) -> Self {
         rules.into_iter().fold(Self::ANY, |room, rules| Self {
@@ -31,6 +48,8 @@ impl VideoRoom {
             pixels: room.pixels.min(rules.limit(Rule::VideoPixels)),
             rate: room.rate.min(rules.limit(Rule::VideoRate)),
             slow: room.slow.max(rules.row(Rule::VideoSlow).map_or(0, |row| row.limit)),
+            tallest: room.tallest.max(rules.row(Rule::VideoTooTall).map_or(0, |row| row.limit)),
+            widest: room.widest.min(rules.limit(Rule::VideoTooWide)),
         })
     }
 
@@ -47,6 +66,15 @@ impl VideoRoom {
         };
         (side(wide), side(high))
     }
+
+    /// The smallest frame around a picture of this size that has a shape which all take, with even sides: nothing is cut off. It is at
+    /// most square.
+    pub fn frame(self, (width, height): (u32, u32)) -> (u32, u32) {
+        let wide = (u64::from(height) * u64::from(self.tallest.min(1_000))).div_ceil(1_000);
+        let high = (u64::from(width) * 1_000).div_ceil(self.widest.max(1_000).into());
+        let even = |side: u64| u32::try_from(side.next_multiple_of(2)).unwrap_or(u32::MAX);
+        (width.max(even(wide)), height.max(even(high)))
+    }
 }
 
 #[cfg(test)]
@@ -60,6 +88,16 @@ mod tests {
         assert_eq!((room.bytes, room.duration_ms, room.long_side), (103_809_024, 140_000, 1_280));
         assert_eq!((room.pixels, room.rate, room.slow), (8_294_400, 60_000, 23_000));
         assert_eq!(VideoRoom::of([]), VideoRoom::ANY);
+    }
+
+    #[test]
+    fn what_is_too_tall_or_too_wide_gets_a_frame() {
+        let room = VideoRoom::of([NetworkRules::of(X)]);
+        assert_eq!(
+            [(200, 1_000), (1_280, 200), (640, 360)].map(|size| room.frame(size)),
+            [(334, 1_000), (1_280, 428), (640, 360)]
+        );
+        assert_eq!(VideoRoom::ANY.frame((2, 4_000)), (2, 4_000));
     }
 
     #[test]

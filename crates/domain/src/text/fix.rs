@@ -5,6 +5,7 @@
 //! All ask the rules themselves whether a piece fits, so what comes out is what [`check`](super::check::check) lets through.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation;
@@ -13,6 +14,7 @@ use super::bluesky::{Facet, Feature, facets};
 use super::check::{ImageFacts, Measure, PartText, measure, measure_alt};
 use super::rule::Rule;
 use super::rulebook::{NetworkRules, first_line};
+use super::x;
 use crate::link_tags::LinkTags;
 
 /// A repair of a broken rule.
@@ -29,6 +31,8 @@ pub enum Fix {
     ShortenTitle,
     /// The ends of image descriptions are taken away.
     ShortenAlt,
+    /// The last hashtags and mentions become plain words.
+    Untag,
     /// The last link goes into the first comment.
     MoveLink,
     /// Whoever takes no more gets only the first images, or the video that stands before them.
@@ -47,6 +51,7 @@ impl Rule {
         match self {
             Self::TextLength | Self::TextBytes => &[Fix::Thread, Fix::NumberedThread, Fix::Shorten, Fix::MoveLink],
             Self::TitleLength => &[Fix::ShortenTitle],
+            Self::Hashtags | Self::Mentions => &[Fix::Untag],
             Self::AltTextLength => &[Fix::ShortenAlt],
             Self::ImagesPerPost | Self::VideosPerPost | Self::VideoWithImages | Self::GifWithImages => {
                 &[Fix::FewerImages]
@@ -62,6 +67,8 @@ impl Rule {
             Self::VideoBytes
             | Self::VideoPixels
             | Self::VideoLongSide
+            | Self::VideoTooTall
+            | Self::VideoTooWide
             | Self::VideoRate
             | Self::VideoSlow
             | Self::VideoType
@@ -160,6 +167,16 @@ pub fn shorten_title(text: &str, room: Room<'_>) -> Option<String> {
     }
     let (title, rest) = text.split_at_checked(best_end(title, fits)?)?;
     Some(format!("{}\n{}", title.trim_end(), rest.trim_start()))
+}
+
+/// `text` with no more hashtags and mentions than all take: the last ones lose their sign, so that no sentence loses a word.
+pub fn untag(text: &str, rules: &[NetworkRules<'_>]) -> String {
+    let most = |rule| rules.iter().map(|rules| rules.limit(rule) as usize).min().unwrap_or(usize::MAX);
+    let found = x::entities(text);
+    let over = |kind, rule| found.iter().filter(move |one| one.kind == kind).skip(most(rule));
+    let signs = over(x::Kind::Hashtag, Rule::Hashtags).chain(over(x::Kind::Mention, Rule::Mentions));
+    let signs: BTreeSet<usize> = signs.map(|one| one.range.start).collect();
+    text.char_indices().filter(|(at, _)| !signs.contains(at)).map(|(_, c)| c).collect()
 }
 
 fn shortened(text: &str, fits: impl Fn(&str) -> bool) -> Option<String> {

@@ -1,7 +1,7 @@
 //! Threads and shortened texts.
 
 use domain::network::Network;
-use domain::text::fix::{Room, shorten, shorten_alt, shorten_title, thread, without_link};
+use domain::text::fix::{Room, shorten, shorten_alt, shorten_title, thread, untag, without_link};
 use domain::text::mastodon::MastodonLimits;
 use domain::text::{ImageFacts, NetworkRules, PartText, check};
 
@@ -154,4 +154,13 @@ fn the_last_link_can_be_taken_out() {
         assert_eq!(taken(text).as_deref(), Some(left));
     }
     assert_eq!(taken("Only bsky.app by name"), None);
+}
+
+#[test]
+fn hashtags_over_the_limit_become_words_from_the_end() {
+    let instagram = [NetworkRules::of(domain::network::Network::Instagram)];
+    let allowed: String = (0..30).map(|n| format!("#rye{n} ")).collect();
+    let text = format!("{allowed}with #Crème, ＃spelt and @ada https://bakery.example/#top");
+    assert_eq!(untag(&text, &instagram), format!("{allowed}with Crème, spelt and @ada https://bakery.example/#top"));
+    assert_eq!(untag(&text, &[]), text);
 }

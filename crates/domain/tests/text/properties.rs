@@ -3,7 +3,7 @@
 use domain::text::bluesky::{Feature, facets};
 use domain::text::fix::{Room, shorten, thread};
 use domain::text::mastodon::{MastodonLimits, count, count_with_warning};
-use domain::text::{ImageFacts, NetworkRules, PartText, check, graphemes, handle, measure, measure_alt, tid};
+use domain::text::{ImageFacts, NetworkRules, PartText, Rule, check, graphemes, handle, measure, measure_alt, tid};
 use proptest::prelude::*;
 
 /// Texts made of pieces that mean something somewhere, which random characters hardly ever do.
@@ -151,6 +151,20 @@ proptest! {
         // Only behind a character that joins to any letter that follows (Prepend) it is none more.
         let joins = text.chars().next_back().is_some_and(|last| graphemes::count(&format!("{last}x")) == 1);
         prop_assert_eq!(after, if joins { before } else { before + 1 }, "{:?}", text);
+    }
+
+    /// Within a word it is not so: a link that becomes whole counts 23.
+    #[test]
+    fn more_words_never_make_a_text_shorter_anywhere(text in tricky_text(), more in tricky_text()) {
+        for rules in domain::network::Network::ALL.map(NetworkRules::of) {
+            let lengths = |text: &str| {
+                let all = measure(rules, PartText { text, content_warning: "", images: &[], is_reply: false });
+                all.into_iter().filter(|one| matches!(one.rule, Rule::TextLength | Rule::TextBytes)).collect::<Vec<_>>()
+            };
+            for (before, after) in lengths(&text).into_iter().zip(lengths(&format!("{text} and {more}"))) {
+                prop_assert!(before.used <= after.used, "{before:?} {after:?}");
+            }
+        }
     }
 
     #[test]

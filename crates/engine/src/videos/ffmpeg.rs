@@ -240,7 +240,9 @@ pub(crate) fn encode(
     if let Some(rate) = rate {
         command.args(["-r", &format!("{rate}/1000")]);
     }
-    command.args(["-vf", &format!("scale={width}:{height}"), "-c:v", "libx264", "-preset", "veryfast", "-crf", "21"]);
+    let (wide, high) = room.frame((width, height));
+    let filter = format!("scale={width}:{height},pad={wide}:{high}:(ow-iw)/2:(oh-ih)/2");
+    command.args(["-vf", &filter, "-c:v", "libx264", "-preset", "veryfast", "-crf", "21"]);
     command.args(["-maxrate", &bits.to_string(), "-bufsize", &bits.to_string(), "-pix_fmt", "yuv420p"]);
     command.args(["-c:a", "aac", "-b:a", &AUDIO_BITS.to_string(), "-ac", "2", "-ar", "48000"]);
     command.args(["-movflags", "+faststart", "-progress", "pipe:1", "-nostats", "-f", "mp4"]);

@@ -3,7 +3,7 @@
 use domain::account::Account;
 use domain::post::{Content, Draft, Outgoing};
 use domain::text::NetworkRules;
-use domain::text::fix::{Fix, Room, shorten, shorten_alt, shorten_title, thread, without_link};
+use domain::text::fix::{Fix, Room, shorten, shorten_alt, shorten_title, thread, untag, without_link};
 
 use super::checks::{MediaById, PartChecks, audience, kept, known};
 use super::edit::{Change, Edit, Layer};
@@ -31,6 +31,7 @@ pub const fn command(fix: Fix) -> Cmd {
         Fix::Shorten => Cmd::ComposeShorten,
         Fix::ShortenTitle => Cmd::ComposeShortenTitle,
         Fix::ShortenAlt => Cmd::ComposeShortenAlt,
+        Fix::Untag => Cmd::ComposeUntag,
         Fix::MoveLink => Cmd::ComposeMoveLink,
         Fix::FewerImages => Cmd::ComposeFewerImages,
         Fix::Fit => Cmd::ComposeFit,
@@ -62,6 +63,7 @@ pub fn repair(
         Fix::NumberedThread => Change::Rewrite { part, texts: thread(text, room, true, most)? },
         Fix::Shorten => Change::Rewrite { part, texts: vec![shorten(text, room)?] },
         Fix::ShortenTitle => Change::Rewrite { part, texts: vec![shorten_title(text, room)?] },
+        Fix::Untag => Change::Rewrite { part, texts: vec![untag(text, room.rules)] },
         Fix::ShortenAlt => {
             let posts: Vec<_> =
                 rules.iter().copied().filter(|rules| !is_reply || rules.network().has_threads()).collect();
