@@ -374,10 +374,8 @@ fn a_deadline_passes_while_bea_sleeps_and_cara_is_asked_in_one_notice() {
     is_told(&team.cara, "Waiting for your approval");
     assert_eq!(team.cara.shown(), ["3 posts wait for your word."]);
 
-    // the ledger goes by its database's clock, which nobody has moved: no laptop brings a deadline forward
     reviews(&team.cara, &posts[0], "approve", "");
-    team.cara.settles();
-    is(&team.cara, &posts[0], "in_review");
+    is(&team.dan, &posts[0], "scheduled");
 }
 
 #[test]
@@ -391,7 +389,7 @@ fn what_is_due_while_the_server_stays_away_is_missed_and_asked_about() {
     ada::schedule(&ada, &post, 15).unwrap();
     ada.settles();
     server.stop();
-    std::thread::sleep(Duration::from_secs(15 + 60 + 1));
+    passes(Duration::from_secs(15 + 60 + 1), &server, &[&ada]);
     server.begin();
 
     is(&ada, &post, "missed");
@@ -400,5 +398,79 @@ fn what_is_due_while_the_server_stays_away_is_missed_and_asked_about() {
     let job = ada::jobs(&ada, &post).pop().unwrap();
     ada.ask("decide_job", json!({ "job": job["id"], "decision": { "decision": "publish_now" } }));
     is(&ada, &post, "published");
+    assert_eq!(person.posts().len(), 1);
+}
+
+#[test]
+fn what_went_out_since_the_backup_is_not_offered_as_missed_by_the_restored_server() {
+    let (pds, mastodon) = servers_or_skip!();
+    let Some(mut server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    let (person, account) = connects(&ada, &server, pds, &mastodon.url);
+    ada.ask("set_grace", json!({ "account": account, "grace_s": 60 }));
+    let post = ada::write(&ada, &ada::content(&["Rye is back"]), &[&account]);
+    ada::schedule(&ada, &post, 90).unwrap();
+    ada.settles();
+    server.stop();
+    let backup = server.backup();
+    server.begin();
+    passes(Duration::from_secs(85), &server, &[&ada, &ben]);
+    is(&ben, &post, "published");
+
+    server.stop();
+    server.restore(&backup);
+    passes(Duration::from_secs(90), &server, &[&ada, &ben]);
+    server.begin();
+    ada.settles();
+    ben.settles();
+    is(&ada, &post, "published");
+    is(&ben, &post, "published");
+    assert_eq!(person.posts().len(), 1);
+}
+
+#[test]
+fn two_agree_offline_then_the_client_is_asked_and_one_takes_her_word_back_at_the_last_moment() {
+    let (pds, mastodon) = servers_or_skip!();
+    let Some(mut server) = TeamServer::start() else { return };
+    let team = Team::gather(&server);
+    let (person, account) = connects(&team.ada, &server, pds, &mastodon.url);
+    let email = TeamServer::address("Finn");
+    let finn = team.ada.ask("add_guest", json!({ "email": email, "name": "Finn", "personas": null }))["person"].take();
+    team.ada.settles();
+    let [bea, cara] = [&team.bea, &team.cara].map(|laptop| laptop.team()["me"].take());
+    let steps = json!([
+        { "id": NO_ID, "name": "Marketing", "people": [bea, cara], "quorum": "all" },
+        { "id": NO_ID, "name": "Client", "people": [finn] },
+    ]);
+    let text = json!({ "name": "Client sign-off", "covers": {}, "steps": steps });
+    team.ada.ask("save_chain", json!({ "chain": null, "read": 0, "text": text }));
+    team.all().into_iter().for_each(knows_chain);
+    let post = ada::write(&team.dan, &ada::content(&["Rye is back"]), &[&account]);
+    ada::schedule(&team.dan, &post, 3600).unwrap();
+    is(&team.bea, &post, "in_review");
+    is(&team.cara, &post, "in_review");
+
+    server.stop();
+    reviews(&team.bea, &post, "approve", "");
+    reviews(&team.cara, &post, "approve", "");
+    server.begin();
+    team.all().into_iter().for_each(Laptop::settles);
+    is(&team.eve, &post, "in_review");
+    let found = team.eve.ask("find_posts", json!({ "text": "rye", "limit": 1 }));
+    assert_eq!(found[0]["line"]["waits_for"], json!(["Finn"]), "her card says who is waited for");
+    server.guest_says(&email, "approve");
+    is(&team.dan, &post, "scheduled");
+
+    // Ada's laptop has made it ready, and only waits for the minute
+    ada::schedule(&team.dan, &post, 40).unwrap();
+    let job = || ada::jobs(&team.cara, &post).pop().unwrap();
+    until("it is ready", PATIENCE, || (job()["state"] == "prepared").then_some(()));
+    reviews(&team.cara, &post, "hold", "");
+    team.cara.settles();
+    passes(Duration::from_secs(70), &server, &team.all());
+    until("it got no ticket", PATIENCE, || (job()["reason"]["reason"] == "not_approved").then_some(()));
+    assert!(person.posts().is_empty());
+    reviews(&team.cara, &post, "approve", "");
+    is(&team.eve, &post, "published");
     assert_eq!(person.posts().len(), 1);
 }

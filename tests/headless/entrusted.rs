@@ -75,6 +75,13 @@ fn what_ada_planned_goes_out_while_her_laptop_is_shut() {
     ada::schedule(&ada, &post, 4).unwrap();
     ada::until_status(&ada, &post, "published");
     assert_eq!(person.posts().len(), 2, "each once");
+    let log = ada.ask("list_audit", json!({ "before": null, "topic": "access" }))["lines"].take();
+    for what in ["entrust", "reconnect"] {
+        assert!(
+            log.as_array().unwrap().iter().any(|line| line["what"] == what && line["who"] == "Ada"),
+            "{what}: {log}"
+        );
+    }
     office.settles();
     office.ask("end_publishing", json!({ "publisher": publisher["id"] }));
 }

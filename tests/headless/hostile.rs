@@ -147,6 +147,7 @@ impl Scene {
             ("list_guests", json!({})),
             ("list_guest_links", json!({ "post": self.post })),
             ("ask_guest", json!({ "post": self.post, "person": NOBODY })),
+            ("share_media", json!({ "media": "ab".repeat(32) })),
             ("revoke_guest_link", json!({ "id": NOBODY })),
             ("list_audit", json!({ "before": 9, "topic": "access" })),
             ("export_audit", json!({ "topic": "access", "format": "table" })),

@@ -64,12 +64,14 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     browser.see("You approved this.");
     ada.syncs_until("it is planned", || (status() == "scheduled").then_some(()));
 
+    shares_a_picture(&ada, &judge);
+
     window.press(&["g"]);
     window.press(&["m"]);
     window.find("//*[@id='audit']").click();
     until("all of it is told", Duration::from_secs(60), || {
         let told = window.text();
-        ["was asked by mail", "opened the link", "approved", "took somebody in"]
+        ["was asked by mail", "opened the link", "approved", "took somebody in", "made a public link"]
             .iter()
             .all(|what| told.contains(what))
             .then_some(())
@@ -79,6 +81,22 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     window.find("//*[contains(., 'As a table')][@role='menuitem']").click();
     window.see("lines written to");
     judge.is_content();
+}
+
+/// For a network that takes no uploads.
+fn shares_a_picture(ada: &Person<'_>, judge: &Judge) {
+    use base64::Engine as _;
+    let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, 7));
+    ada.call("import_image", json!({ "name": "oven.png", "data": png }));
+    let window = ada.window;
+    window.show("#/library", ".media-tile");
+    window.press(&["j"]);
+    window.find("//*[@id='media-share']");
+    window.command("public link");
+    window.see("Anybody who has it can fetch this file until");
+    judge.at(window, "a file with a public link");
+    let url = window.find("//*[@id='media-address']").read();
+    assert!(testkit::http::bytes(testkit::http::client().get(url)).starts_with(b"\x89PNG"));
 }
 
 fn member(team: &Value, name: &str) -> Option<Value> {

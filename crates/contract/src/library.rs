@@ -90,6 +90,20 @@ pub struct GetMedia {
     pub media: MediaId,
 }
 
+/// Asks the server of the organisation for an address at which anybody can fetch a file for an hour: a network that takes no uploads, or
+/// the phone that a post is made from. The organisation's log says who asked.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ShareMedia {
+    pub media: MediaId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PublicAddress {
+    pub url: String,
+    pub expires_at: Timestamp,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MediaView {
     pub media: Media,

@@ -123,6 +123,7 @@ macro_rules! commands {
             library::FitImage => library::ImageFitted, "fit_image", Writes[Media];
             library::EditMedia => program::Saved, "edit_media", Writes[Media];
             library::FileMedia => program::Saved, "file_media", Writes[Media];
+            library::ShareMedia => library::PublicAddress, "share_media", Writes[Team];
             library::DeleteMedia => library::MediaDeleted, "delete_media", Writes[Media];
             // teams
             teams::GetTeams => teams::Teams, "get_teams", Reads[Team];

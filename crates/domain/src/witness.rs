@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::id::{PersonId, PostId};
+use crate::id::{MediaId, PersonId, PostId};
 use crate::mutation::Mutation;
 use crate::team::Right;
 
@@ -14,6 +14,10 @@ pub enum Witnessed {
     SignedIn {
         device: String,
     },
+    /// Somebody tried a wrong password for them.
+    PasswordRefused,
+    /// Somebody who had their password, or their computer, could not prove the second factor.
+    FactorRefused,
     SignedOut,
     /// Everywhere, or because a sign-in was used in a way that only a copy explains.
     SignInsEnded,
@@ -22,6 +26,11 @@ pub enum Witnessed {
     FactorChanged {
         on: bool,
     },
+    /// Has one more or one less of several, or new recovery codes.
+    FactorsChanged,
+    RecoveryCodeUsed,
+    /// A passkey of theirs counted backwards, as only a copy does.
+    PasskeyCopied,
     /// Can sign in no more: whoever runs the server shut them out.
     Disabled,
     Enabled,
@@ -34,6 +43,10 @@ pub enum Witnessed {
     /// Wrote so many posts to a file. No server sees that: their program tells it ([`Witnessed::is_told`]).
     PostsExported {
         posts: u64,
+    },
+    /// Got an address at which anybody can fetch a file for a while.
+    FileShared {
+        media: MediaId,
     },
     /// A guest was sent a link to exactly what a post says now. The actor is the guest.
     Asked {
@@ -71,11 +84,17 @@ impl Witnessed {
             | Self::SignInsEnded
             | Self::PasswordChanged
             | Self::FactorChanged { .. }
+            | Self::PasswordRefused
+            | Self::FactorRefused
+            | Self::FactorsChanged
+            | Self::RecoveryCodeUsed
+            | Self::PasskeyCopied
             | Self::Disabled
             | Self::Enabled => true,
             Self::Denied { .. }
             | Self::AuditExported
             | Self::PostsExported { .. }
+            | Self::FileShared { .. }
             | Self::Asked { .. }
             | Self::Opened { .. }
             | Self::CodeRefused { .. }
@@ -92,11 +111,17 @@ impl Witnessed {
             Self::PasswordChanged => "password_changed",
             Self::FactorChanged { on: true } => "factor_on",
             Self::FactorChanged { on: false } => "factor_off",
+            Self::PasswordRefused => "password_refused",
+            Self::FactorRefused => "factor_refused",
+            Self::FactorsChanged => "factors_changed",
+            Self::RecoveryCodeUsed => "recovery_code_used",
+            Self::PasskeyCopied => "passkey_copied",
             Self::Disabled => "disabled",
             Self::Enabled => "enabled",
             Self::Denied { .. } => "denied",
             Self::AuditExported => "audit_exported",
             Self::PostsExported { .. } => "posts_exported",
+            Self::FileShared { .. } => "file_shared",
             Self::Asked { .. } => "asked",
             Self::Opened { .. } => "opened",
             Self::CodeRefused { .. } => "code_refused",

@@ -14,6 +14,7 @@ mod admission;
 mod audit;
 mod batch;
 mod bootstrap;
+mod clock;
 mod commit;
 mod committer;
 mod cursor;
@@ -30,6 +31,7 @@ mod written;
 
 pub use audit::{Audit, Flaw, audit, replay};
 pub use bootstrap::Bootstrap;
+pub use clock::Clock;
 pub use commit::{Rules, Sealed};
 pub use committer::Limits;
 pub use error::StoreError;

@@ -232,6 +232,18 @@ impl Server {
         self.done(&self.send_signed(request, access).await?)
     }
 
+    /// # Errors
+    /// [`Failure`].
+    pub async fn public_address(
+        &self,
+        access: &SecretString,
+        org: OrganisationId,
+        file: wire::Digest,
+    ) -> Result<wire::media::PublicAddress, Failure> {
+        let request = Request::post(self.at(&format!("/v1/orgs/{org}/media/{file}/address")));
+        self.answer(self.send_signed(request, access).await?)
+    }
+
     /// Who did what, newest first.
     ///
     /// # Errors

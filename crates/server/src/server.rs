@@ -9,7 +9,6 @@ use axum::extract::State;
 use axum::routing::get;
 use futures::future::BoxFuture;
 use http::{HeaderValue, header};
-use jiff::Timestamp;
 use ledger::store::MemoryStore;
 use ledger::{Hub, Ledger};
 use rustls::ServerConfig;
@@ -73,7 +72,7 @@ impl Server {
             Some(file) => Keys::open(file, false)?,
             None => Keys::open(&config.data.join(keys::FILE), true)?,
         };
-        let (database, ledger) = open(&config, clock.now()).await?;
+        let (database, ledger) = open(&config, Arc::clone(&clock)).await?;
         let socket = listen(config.listen).await?;
         // port 0 means one of the system's choice, and addresses have to name it
         if config.listen.port() == 0
@@ -168,11 +167,11 @@ pub fn rows() -> Vec<Row> {
 }
 
 /// Both databases, brought to this version where that is for the server to do.
-async fn open(config: &Config, now: Timestamp) -> Result<(Database, Ledger), StartError> {
-    let migrations = all_migrations();
+async fn open(config: &Config, clock: Arc<dyn Clock>) -> Result<(Database, Ledger), StartError> {
+    let (migrations, now) = (all_migrations(), clock.now());
     let Some(address) = &config.database_url else {
         let database = Database::sqlite(&config.data, &migrations, now).await?;
-        let ledger = organisations::place::sqlite(&config.data, &database, now).await?;
+        let ledger = organisations::place::sqlite(&config.data, &database, clock).await?;
         return Ok((database, ledger));
     };
     let owner = config.database_owner_url.as_ref();

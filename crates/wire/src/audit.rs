@@ -112,10 +112,16 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
                 (post(*id), None, "")
             }
             Witnessed::LinkRevoked { post: id, .. } => (post(*id), None, ""),
+            Witnessed::FileShared { media } => (Some(Key::Media(*media)), None, ""),
             Witnessed::SignedOut
             | Witnessed::SignInsEnded
             | Witnessed::PasswordChanged
             | Witnessed::FactorChanged { .. }
+            | Witnessed::PasswordRefused
+            | Witnessed::FactorRefused
+            | Witnessed::FactorsChanged
+            | Witnessed::RecoveryCodeUsed
+            | Witnessed::PasskeyCopied
             | Witnessed::Disabled
             | Witnessed::Enabled
             | Witnessed::AuditExported

@@ -42,6 +42,15 @@ pub enum Standing {
     Upload { part_size: u64, parts: Vec<u32> },
 }
 
+/// The answer to `POST media/{sha256}/address`: where anybody can fetch the file for a while.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+pub struct PublicAddress {
+    pub url: String,
+    /// Milliseconds since 1970.
+    pub expires_at: i64,
+}
+
 /// How many parts of `part` bytes, which is not 0, a file of this size has.
 pub const fn parts_of(size: u64, part: u64) -> u64 {
     size.div_ceil(part)

@@ -7,7 +7,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use contract::library::{
     AddMedia, DeleteMedia, EditMedia, FileMedia, FitImage, GetMedia, ImageFitted, ListMedia, MediaDeleted, MediaFilter,
-    MediaLine, MediaList, MediaRead, MediaSort, MediaUse, MediaView, ReadMedia, Shelf,
+    MediaLine, MediaList, MediaRead, MediaSort, MediaUse, MediaView, PublicAddress, ReadMedia, ShareMedia, Shelf,
 };
 use contract::posts::{FilmFace, GetImage, ImageData, ImageSize, ImageTaken, ImportImage};
 use contract::program::Saved;
@@ -243,6 +243,15 @@ impl Handle<GetMedia> for Call {
         let versions = self.engine.store.made_of(media.id, MediaView::USES_MAX).await;
         let versions = versions.map_err(|error| storage(&error))?;
         Ok(MediaView { uses: uses.collect(), made_from, versions, media })
+    }
+}
+
+impl Handle<ShareMedia> for Call {
+    async fn handle(&self, command: ShareMedia) -> Result<PublicAddress, ApiError> {
+        let team = self.engine.require_team()?;
+        let media = self.shelved(command.media).await?.ok_or(Reject::NotFound)?;
+        let address = crate::teams::share(&self.engine, team, &media).await?;
+        Ok(PublicAddress { url: address.url, expires_at: super::members::instant(address.expires_at) })
     }
 }
 

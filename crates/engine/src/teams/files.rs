@@ -200,6 +200,18 @@ pub(crate) async fn refused(engine: &Engine, team: &Team) -> Result<Vec<RefusedF
     Ok(named.collect())
 }
 
+/// An address at which anybody can fetch a file. What was added a moment ago is sent first.
+pub(crate) async fn share(engine: &Engine, team: &Team, media: &Media) -> Result<wire::media::PublicAddress, ApiError> {
+    if images::path(&engine.folder, media.id, ImageSize::Full).exists()
+        && let Err(NotSent::Failed(error)) =
+            send(engine, team, media, engine.ports.clock.uptime().saturating_add(TURN)).await
+    {
+        tracing::info!(error.code = ?error.code, "a file that is to be shared was not sent");
+    }
+    let (link, file) = (&team.link, Digest(*media.id.bytes()));
+    signed!(link, |access| link.server.public_address(access, team.organisation, file)).map_err(|error| failure(&error))
+}
+
 /// Whether a file that does not come says nothing of the others.
 const fn is_of_file(code: Code) -> bool {
     matches!(code, Code::BadAnswer | Code::BadRequest | Code::Forbidden)

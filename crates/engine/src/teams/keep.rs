@@ -90,10 +90,6 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
                 let of_people = |key: &Key| matches!(key, Key::Member(_) | Key::Organisation(_));
                 if done.taken.touched.iter().any(of_people) {
                     engine.recount().await;
-                    // after such a change everything has come anew
-                    if let Err(error) = super::history::tell(engine, team).await {
-                        tracing::warn!(%error, "nobody could be told that the history has changed");
-                    }
                 }
                 if let Err(error) = engine.look_after_sign_ins(team).await {
                     tracing::info!(error.code = ?error.code, detail = error.detail.as_deref(), "sign-ins are handed over later");

@@ -22,7 +22,7 @@ mod written;
 
 pub use exchange::{Device, Exchanged, NotExchanged, Remote, Trouble, exchange, look_ahead};
 
-pub(crate) use files::{fetch, refused as refused_files};
+pub(crate) use files::{fetch, refused as refused_files, share};
 pub(crate) use keep::keep;
 pub(crate) use keeper::{KnownTeam, Teams};
 pub(crate) use link::failure;

@@ -170,6 +170,12 @@ impl Engine {
             self.announce(&[Tag::Team], Origin::Shell);
             super::notices::refused(self, done.taken.refused);
         }
+        // after a change of the history everything has come anew
+        if done.taken.touched.contains(&domain::Key::Organisation(team.organisation))
+            && let Err(error) = super::history::tell(self, team).await
+        {
+            tracing::warn!(%error, "nobody could be told that the history has changed");
+        }
     }
 
     /// In an organisation: what a mutation needs to wait for the server.

@@ -26,6 +26,7 @@ use super::{
     After, BatchWrite, ClientRow, ExitRow, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Stored,
     StoredRow, column,
 };
+use crate::Clock;
 use crate::error::StoreError;
 
 /// How long a writer waits for the lock.
@@ -65,6 +66,7 @@ pub struct SqliteStore {
     writer: SqlitePool,
     together: Arc<Together>,
     readers: SqlitePool,
+    clock: Option<Arc<dyn Clock>>,
 }
 
 impl SqliteStore {
@@ -97,10 +99,16 @@ impl SqliteStore {
     /// A ledger in a database that the caller has opened with `synchronous = FULL` and a write-ahead log, and whose tables
     /// [`crate::migrations::sqlite`] has made. `writer` should hold one connection.
     pub fn over(writer: SqlitePool, readers: SqlitePool) -> Self {
-        Self { together: Together::new(writer.clone()), writer, readers }
+        Self { together: Together::new(writer.clone()), writer, readers, clock: None }
     }
 
-    async fn begin(mut within: Within, id: OrganisationId) -> Stored<Box<dyn OrgTx>> {
+    /// Judges by this clock instead of the database's: there is one server on a file, and no other to agree with.
+    #[must_use]
+    pub fn by(self, clock: Arc<dyn Clock>) -> Self {
+        Self { clock: Some(clock), ..self }
+    }
+
+    async fn begin(&self, mut within: Within, id: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let found = sqlx::query(HEAD).bind(id.uuid()).fetch_optional(within.connection()).await?;
         let row = found.ok_or(StoreError::Unknown)?;
         let head = Head {
@@ -108,7 +116,7 @@ impl SqliteStore {
             epoch: row.try_get(1)?,
             chain: column::digest(row.try_get(2)?)?,
             floor: column::number(row.try_get(3)?)?,
-            now: column::instant(row.try_get(4)?)?,
+            now: self.clock.as_ref().map_or(column::instant(row.try_get(4)?)?, |clock| clock.now()),
         };
         Ok(Box::new(SqliteTx { org: id.uuid(), head, within }))
     }
@@ -135,16 +143,16 @@ impl OrgStore for SqliteStore {
     }
 
     async fn write(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
-        Self::begin(Within::Writing(self.writer.begin_with("BEGIN IMMEDIATE").await?), organisation).await
+        self.begin(Within::Writing(self.writer.begin_with("BEGIN IMMEDIATE").await?), organisation).await
     }
 
     async fn batch(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let (reader, together) = (self.readers.acquire().await?, Arc::clone(&self.together));
-        Self::begin(Within::Judging { reader, writes: None, together }, organisation).await
+        self.begin(Within::Judging { reader, writes: None, together }, organisation).await
     }
 
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
-        Self::begin(Within::Reading(self.readers.begin().await?), organisation).await
+        self.begin(Within::Reading(self.readers.begin().await?), organisation).await
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {

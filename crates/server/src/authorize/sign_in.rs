@@ -16,7 +16,7 @@ use crate::extract::{Form, Query};
 use crate::limits::AccountKey;
 use crate::on;
 use crate::people::hashing::Compared;
-use crate::people::{self, password};
+use crate::people::{self, events, password};
 use crate::random::{Kind, TokenHash};
 
 /// Which sign-in a page belongs to.
@@ -90,11 +90,12 @@ pub(crate) async fn submit(
     // one hash is computed in every case: nobody, wrong, right, and without a password
     let kept = row.as_ref().and_then(|row| row.password_hash.clone());
     let compared = app.hashing.compare(asked.password, kept.clone()).await?;
-    let (Some(row), Compared::Right | Compared::Outdated(_)) = (row.filter(|row| row.disabled_at.is_none()), &compared)
-    else {
-        return again(&email);
-    };
+    let Some(row) = row.filter(|row| row.disabled_at.is_none()) else { return again(&email) };
     let person = PersonId::new(row.id);
+    if !matches!(compared, Compared::Right | Compared::Outdated(_)) {
+        events::wrong_password(app.clone(), person);
+        return again(&email);
+    }
     let mut tx = app.database.write().await?;
     // the password may have been changed, or the person shut out, while it was compared; and the row stays locked, so that
     // whoever changes it now waits, and then ends what begins here

@@ -28,12 +28,32 @@ impl Tx {
     /// # Errors
     /// The database does not answer.
     pub async fn enter(&mut self, tenant: Tenant) -> Result<(), sqlx::Error> {
+        match tenant {
+            Tenant::One(organisation) => self.name(organisation.uuid().to_string()).await,
+            Tenant::All => self.name("all".to_owned()).await,
+        }
+    }
+
+    async fn name(&mut self, name: String) -> Result<(), sqlx::Error> {
         let Self::Postgres(tx) = self else { return Ok(()) };
-        let name = match tenant {
-            Tenant::One(organisation) => organisation.uuid().to_string(),
-            Tenant::All => "all".to_owned(),
-        };
         sqlx::query("SELECT set_config('sendoff.tenant', $1, true)").bind(name).execute(&mut **tx).await.map(drop)
+    }
+
+    /// Does one thing with the rows of all organisations, and then finds those again that it found before.
+    ///
+    /// # Errors
+    /// The database does not answer, or what is done fails: the transaction is of no use then.
+    pub async fn across<T>(
+        &mut self,
+        work: impl AsyncFnOnce(&mut Self) -> Result<T, sqlx::Error>,
+    ) -> Result<T, sqlx::Error> {
+        let Self::Postgres(tx) = self else { return work(self).await };
+        let named = sqlx::query_scalar("SELECT coalesce(current_setting('sendoff.tenant', true), '')");
+        let before: String = named.fetch_one(&mut **tx).await?;
+        self.enter(Tenant::All).await?;
+        let done = work(self).await?;
+        self.name(before).await?;
+        Ok(done)
     }
 }
 

@@ -246,6 +246,7 @@ pub(crate) async fn confirm(
     // counted apart from sign-ins, which it must not lock out
     app.limits.password(from, AccountKey::of(&visit.session_id.to_string()), None)?;
     if app.hashing.compare(asked.password, Some(kept)).await? == Compared::Wrong {
+        crate::people::events::wrong_password(app.clone(), person);
         return again(&app, &visit, Some("The password is not right.")).await;
     }
     let proof = Proof { code: asked.code, passkey: asked.passkey };

@@ -156,6 +156,9 @@ async fn proves(tx: &mut Tx, app: &App, page: &[u8], person: PersonId, proof: &P
         true => passkeys::is_right(tx, app, page, person, &proof.passkey).await?,
         false => is_code(tx, app, person, proof.code.expose_secret()).await?,
     };
+    if !right {
+        events::refusal(tx, app, Event::FactorRefused, person).await?;
+    }
     // nobody guesses what a passkey says
     if right || !by_passkey {
         count(tx, app, person, right).await?;

@@ -1,9 +1,10 @@
-//! Files of organisations: taken in parts, named by what they are, given to members alone.
+//! Files of organisations: taken in parts, named by what they are, given to members and to whom they give an address.
 //!
 //! The database says what is there; the bytes lie in a folder or in S3 ([`Files`]). What is offered is trusted in nothing: a part is
 //! hashed when it comes, the whole when it is put together, and its type is looked at in its bytes.
 
 mod files;
+mod public;
 mod read;
 mod table;
 mod upload;
@@ -37,13 +38,15 @@ const COMPLETE_TIME: Duration = Duration::from_secs(300);
 
 /// The routes of media.
 pub fn rows() -> Vec<Row> {
-    use Policy::Signed;
+    use Policy::{Public, Signed};
     vec![
         Row::new(Signed, routes!(upload::offer)),
         Row { body_max: PART_MAX, ..Row::new(Signed, routes!(upload::part)) },
         Row { time_max: Some(COMPLETE_TIME), ..Row::new(Signed, routes!(upload::complete)) },
         // as long as it is read; who stops reading is cut
         Row { time_max: None, ..Row::new(Signed, routes!(read::read)) },
+        Row::new(Signed, routes!(public::share)),
+        Row { time_max: None, ..Row::new(Public, routes!(public::fetch_shared)) },
     ]
 }
 

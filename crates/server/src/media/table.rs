@@ -3,7 +3,7 @@
 use domain::id::{OrganisationId, PersonId};
 use wire::Digest;
 
-use crate::database::{Tenant, Tx};
+use crate::database::Tx;
 use crate::on;
 
 type Done<T> = Result<T, sqlx::Error>;
@@ -80,12 +80,8 @@ pub(super) async fn parts(tx: &mut Tx, upload: &Upload) -> Done<Vec<(u32, Digest
 
 /// How many uploads whoever begins this one has on their way, on the whole server.
 pub(super) async fn unfinished(tx: &mut Tx, upload: &Upload) -> Done<i64> {
-    tx.enter(Tenant::All).await?;
-    let count = on!(&mut *tx, c => {
-        sqlx::query_scalar("SELECT count(*) FROM media_upload WHERE person_id = $1").bind(upload.person.uuid()).fetch_one(c).await?
-    });
-    tx.enter(upload.org.into()).await?;
-    Ok(count)
+    let (sql, person) = ("SELECT count(*) FROM media_upload WHERE person_id = $1", upload.person.uuid());
+    tx.across(async move |tx| on!(tx, c => sqlx::query_scalar(sql).bind(person).fetch_one(c).await)).await
 }
 
 /// Bytes of an organisation: what is there and what was said to come.

@@ -399,15 +399,9 @@ fn gone() -> Error {
 
 /// Closes the invitations of somebody that nobody followed yet: whoever used their sign-in may have sent them.
 pub(crate) async fn close_of(tx: &mut Tx, inviter: PersonId, now: i64) -> Result<(), sqlx::Error> {
-    tx.enter(Tenant::All).await?;
-    on!(tx, c => {
-        sqlx::query("UPDATE invitation SET closed_at = $1 WHERE invited_by = $2 AND closed_at IS NULL")
-            .bind(now)
-            .bind(inviter.uuid())
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    let sql = "UPDATE invitation SET closed_at = $1 WHERE invited_by = $2 AND closed_at IS NULL";
+    tx.across(async move |tx| on!(tx, c => sqlx::query(sql).bind(now).bind(inviter.uuid()).execute(c).await.map(drop)))
+        .await
 }
 
 /// Whether this is the code of an open invitation to this address: whoever has it reads what is sent there.

@@ -4,9 +4,8 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use jiff::Timestamp;
 use ledger::store::{OrgStore, PgStore, SqliteStore};
-use ledger::{Ledger, StoreError};
+use ledger::{Clock, Ledger, StoreError};
 use secrecy::SecretString;
 use sqlx::postgres::PgPoolOptions;
 
@@ -40,7 +39,7 @@ pub enum PlaceError {
 ///
 /// # Errors
 /// [`PlaceError`]; a file that is missing is not replaced by an empty one once there were organisations.
-pub async fn sqlite(folder: &Path, database: &Database, now: Timestamp) -> Result<Ledger, PlaceError> {
+pub async fn sqlite(folder: &Path, database: &Database, clock: Arc<dyn Clock>) -> Result<Ledger, PlaceError> {
     let file = folder.join(FILE);
     let founded = "SELECT count(*) FROM founded";
     let founded: i64 = ask!(database, c => sqlx::query_scalar(founded).fetch_one(c).await?);
@@ -49,9 +48,9 @@ pub async fn sqlite(folder: &Path, database: &Database, now: Timestamp) -> Resul
     }
     let writer = SqliteStore::connect(&file).await?;
     if let Some(step) = ledger::migrations::next_sqlite(&writer).await? {
-        database::back_up(&writer, folder, COPIES, step.name, now).await?;
+        database::back_up(&writer, folder, COPIES, step.name, clock.now()).await?;
     }
-    Ok(over(SqliteStore::begin_with(writer, &file).await?))
+    Ok(over(SqliteStore::begin_with(writer, &file).await?.by(clock)))
 }
 
 /// As it lies in a folder, to be read.
@@ -93,7 +92,7 @@ mod tests {
     use tempfile::TempDir;
 
     use super::*;
-    use crate::clock::{Clock as _, SystemClock};
+    use crate::clock::SystemClock;
     use crate::database::{BACKUPS, OWN_MIGRATIONS};
     use crate::on;
 
@@ -124,7 +123,7 @@ mod tests {
         }
         old.close().await;
         for _ in 0..2 {
-            sqlite(folder.path(), &database, SystemClock.now()).await.unwrap();
+            sqlite(folder.path(), &database, Arc::new(SystemClock)).await.unwrap();
             let copies = copies(folder.path());
             assert_eq!(copies.len(), 1, "nothing new, no copy");
             let copy = database::to_read(&copies[0]).await.unwrap();
@@ -144,13 +143,13 @@ mod tests {
             on!(&mut tx, c => sqlx::query(sql).execute(c).await.map(drop).unwrap());
         }
         tx.commit().await.unwrap();
-        let refused = sqlite(folder.path(), &database, SystemClock.now()).await.unwrap_err();
+        let refused = sqlite(folder.path(), &database, Arc::new(SystemClock)).await.unwrap_err();
         assert!(matches!(refused, PlaceError::Lost(_)), "{refused}");
         let file = folder.path().join(FILE);
         assert!(!file.exists());
         // there is no backup, and somebody says so
         std::fs::File::create(&file).unwrap();
-        sqlite(folder.path(), &database, SystemClock.now()).await.unwrap();
+        sqlite(folder.path(), &database, Arc::new(SystemClock)).await.unwrap();
         assert!(copies(folder.path()).is_empty(), "there was nothing to copy");
     }
 }

@@ -9,11 +9,16 @@ use crate::error::Error;
 use crate::id::{self, DeviceId};
 use crate::{on, witness};
 
+/// Refusals of one kind within so long are one event: anybody can cause them, and a ledger is kept for ever.
+const REFUSALS_MS: i64 = 15 * 60 * 1000;
+
 /// Kinds of events; kept by their text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Event {
     Registered,
     SignedIn,
+    PasswordRefused,
+    FactorRefused,
     SignedOut,
     SignedOutEverywhere,
     PasswordChanged,
@@ -37,6 +42,8 @@ impl Event {
         match self {
             Self::Registered => "registered",
             Self::SignedIn => "signed_in",
+            Self::PasswordRefused => "password_refused",
+            Self::FactorRefused => "factor_refused",
             Self::SignedOut => "signed_out",
             Self::SignedOutEverywhere => "signed_out_everywhere",
             Self::PasswordChanged => "password_changed",
@@ -82,6 +89,33 @@ pub(crate) async fn write(
     Ok(())
 }
 
+/// As [`write`], unless the same was written within [`REFUSALS_MS`].
+pub(crate) async fn refusal(tx: &mut Tx, app: &App, event: Event, person: PersonId) -> Result<(), Error> {
+    let lately: i64 = on!(&mut *tx, c => {
+        sqlx::query_scalar("SELECT count(*) FROM event WHERE person_id = $1 AND at > $2 AND kind = $3")
+            .bind(person.uuid())
+            .bind(app.clock.millis().saturating_sub(REFUSALS_MS))
+            .bind(event.text())
+            .fetch_one(c)
+            .await?
+    });
+    if lately > 0 { Ok(()) } else { write(tx, app, event, Some(person), None).await }
+}
+
+/// Beside the request: if its answer waited for this, the time would tell who has an account (AU-2).
+pub(crate) fn wrong_password(app: App, person: PersonId) {
+    tokio::spawn(async move {
+        let written = async {
+            let mut tx = app.database.write().await?;
+            refusal(&mut tx, &app, Event::PasswordRefused, person).await?;
+            Ok::<_, Error>(tx.commit().await?)
+        };
+        if let Err(error) = written.await {
+            tracing::warn!(error.code = ?error.code, "a wrong password could not be noted");
+        }
+    });
+}
+
 /// What of it the organisations of the person are to know.
 async fn tell(tx: &mut Tx, app: &App, event: Event, person: PersonId, device: Option<DeviceId>) -> Result<(), Error> {
     let what = match event {
@@ -101,7 +135,13 @@ async fn tell(tx: &mut Tx, app: &App, event: Event, person: PersonId, device: Op
         Event::FactorOff => Witnessed::FactorChanged { on: false },
         Event::Disabled => Witnessed::Disabled,
         Event::Enabled => Witnessed::Enabled,
-        Event::Registered | Event::FactorsChanged | Event::PasskeyCopied | Event::RecoveryCodeUsed => return Ok(()),
+        Event::PasswordRefused => Witnessed::PasswordRefused,
+        Event::FactorRefused => Witnessed::FactorRefused,
+        Event::FactorsChanged => Witnessed::FactorsChanged,
+        Event::PasskeyCopied => Witnessed::PasskeyCopied,
+        Event::RecoveryCodeUsed => Witnessed::RecoveryCodeUsed,
+        // they belong to none yet
+        Event::Registered => return Ok(()),
     };
     witness::put_everywhere(tx, app, person, &what).await?;
     app.witnessed.notify_one();

@@ -121,6 +121,7 @@ pub(crate) async fn change_password(
     // counted apart from sign-ins: a stolen access token must not lock its person out
     app.limits.password(from, AccountKey::of(&signed.session.to_string()), None)?;
     if app.hashing.compare(asked.current_password, Some(kept.clone())).await? == Compared::Wrong {
+        events::wrong_password(app.clone(), signed.person);
         return Err(Code::WrongPassword.into());
     }
     let hash = app.hashing.hash_new(asked.new_password, &email, &row.display_name).await?;

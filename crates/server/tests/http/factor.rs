@@ -8,8 +8,8 @@ use std::time::Duration;
 use totp_rs::{Builder, Secret, Totp};
 
 use crate::both;
-use crate::organisations::{ORG, accept, code, found, invite, push};
-use crate::stage::{Browser, Desktop, Device, PASSWORD, Page, Stage, address};
+use crate::organisations::{ORG, accept, code, found, invite, logged, push};
+use crate::stage::{Browser, Desktop, Device, PASSWORD, Page, Stage, address, until};
 
 pub async fn account(stage: &Stage, desktop: &Desktop) -> Browser {
     led(stage, desktop, "/v1/me/account-page").await
@@ -310,4 +310,27 @@ both!(the_page_of_an_account_ends_with_the_session_that_led_there, |store| {
     stage.call(Method::POST, "/v1/sign-out", Some(&ada.access), None).await;
     assert_eq!(browser.get("/account").await.status, 404);
     assert_eq!(confirm(&mut browser, PASSWORD, "").await.status, 404);
+});
+
+both!(the_organisation_learns_of_wrong_tries_and_is_not_flooded_by_them, |store| {
+    let stage = Stage::new(store).await;
+    let email = address("ada");
+    let Some(ada) = stage.register(&email, PASSWORD).await else { return };
+    found(&stage, &ada).await;
+    let (_, codes) = turned_on(&stage, &mut account(&stage, &ada).await).await;
+    let stands = async |what| until(what, async || (logged(&stage, &ada, what).await > 0).then_some(())).await;
+    let mut browser = stage.browser();
+    let flow = Device::new("Desktop").begin(&stage, &mut browser).await.flow;
+    for _ in 0..2 {
+        assert!(browser.sign_in(&flow, &email, "a guess at her password").await.says("not right"));
+        stands("password_refused").await;
+    }
+    browser.sign_in(&flow, &email, PASSWORD).await;
+    for code in ["000000", "000001", &codes[0]] {
+        factor(&mut browser, &flow, code).await;
+    }
+    stands("recovery_code_used").await;
+    for what in ["password_refused", "factor_refused"] {
+        assert_eq!(logged(&stage, &ada, what).await, 1, "{what}");
+    }
 });

@@ -124,6 +124,7 @@ fn of_organisations() -> Vec<(&'static str, Value, [u16; 7])> {
         ("PUT /v1/orgs/{org}/media/{sha256}/parts/{number}", none.clone(), [404, 404, 404, 404, 403, 403, 404]),
         ("POST /v1/orgs/{org}/media/{sha256}/complete", none.clone(), [200, 200, 200, 200, 403, 403, 404]),
         ("GET /v1/orgs/{org}/media/{sha256}", none.clone(), [200, 200, 200, 200, 200, 200, 404]),
+        ("POST /v1/orgs/{org}/media/{sha256}/address", none.clone(), [200, 200, 200, 200, 403, 403, 404]),
         ("GET /v1/orgs/{org}/guests", none.clone(), [200, 200, 403, 403, 403, 403, 404]),
         (
             "POST /v1/orgs/{org}/guests",

@@ -11,8 +11,8 @@ use sha2::{Digest as _, Sha256};
 use wire::media::{PART_BYTES, SMALL_PART_BYTES};
 
 use crate::both;
-use crate::organisations::{ORG, accept, code, found, invite};
-use crate::stage::{Desktop, PASSWORD, Stage, Store, address, bucket};
+use crate::organisations::{ORG, accept, code, found, invite, logged, push};
+use crate::stage::{Desktop, PASSWORD, Stage, Store, address, bucket, until};
 
 /// A PNG as far as its first bytes say, and noise behind them.
 fn picture(size: usize, seed: u8) -> Vec<u8> {
@@ -312,3 +312,41 @@ async fn the_bytes_lie_in_a_folder_for_the_server_alone() {
     let MediaPlace::Folder(folder) = &stage.app.config.media.place else { panic!("a folder") };
     assert_eq!(std::fs::metadata(folder).unwrap().permissions().mode() & 0o777, 0o700);
 }
+
+both!(a_public_address_gives_one_file_for_an_hour_while_whoever_made_it_may, |store| {
+    let stage = Stage::new(store).await;
+    let Some(ada) = stage.register(&address("ada"), PASSWORD).await else { return };
+    found(&stage, &ada).await;
+    let email = address("ben");
+    let ben = stage.register(&email, PASSWORD).await.unwrap();
+    invite(&stage, &ada, &email, "creator").await;
+    accept(&stage, &ben, &code(&stage, &email).await).await;
+    let name = uploads(&stage, &ada).await;
+    let share = async |who: &Desktop, name: &str| {
+        let path = format!("/v1/orgs/{ORG}/media/{name}/address");
+        stage.call(Method::POST, &path, Some(&who.access), None).await.1["url"].as_str().map(str::to_owned)
+    };
+    let status = async |url: &str| stage.http.get(url).send().await.unwrap().status().as_u16();
+    assert_eq!(share(&ada, &"ab".repeat(32)).await, None);
+    let (of_ada, of_ben) = (share(&ada, &name).await.unwrap(), share(&ben, &name).await.unwrap());
+    assert!(of_ada.ends_with(".png") && !of_ada.contains(ORG) && !of_ada.contains(&name), "{of_ada}");
+
+    let whole = stage.http.get(&of_ben).send().await.unwrap();
+    assert_eq!(whole.headers()["content-type"], "image/png");
+    assert_eq!(sha256(&whole.bytes().await.unwrap()), name);
+    assert_eq!(stage.http.get(&of_ben).header("range", "bytes=0-9").send().await.unwrap().status(), 206);
+    assert_eq!(stage.http.head(&of_ben).send().await.unwrap().headers()["content-length"], "1000");
+    for at in of_ada.rfind('/').unwrap() + 1..of_ada.rfind('.').unwrap() {
+        let mut forged = of_ada.clone();
+        forged.replace_range(at..=at, if &of_ada[at..=at] == "A" { "Q" } else { "A" });
+        assert_eq!(status(&forged).await, 404, "{forged}");
+    }
+    until("the log has both", async || (logged(&stage, &ada, "file_shared").await == 2).then_some(())).await;
+
+    push(&stage, &ada, 1, 1, &[domain::Mutation::RemoveMember { person: ben.person.parse().unwrap() }]).await;
+    assert_eq!(status(&of_ben).await, 404);
+    stage.clock.advance(std::time::Duration::from_mins(55));
+    assert_eq!(status(&of_ada).await, 200);
+    stage.clock.advance(std::time::Duration::from_mins(5));
+    assert_eq!(status(&of_ada).await, 404);
+});

@@ -67,6 +67,12 @@ pub async fn push(stage: &Stage, who: &Desktop, client: u128, first: u64, mutati
     stage.call(Method::POST, &format!("/v1/orgs/{ORG}/push"), Some(&who.access), Some(body)).await
 }
 
+/// How many of the newest lines of who did what have this name.
+pub async fn logged(stage: &Stage, who: &Desktop, what: &str) -> usize {
+    let (_, page) = stage.call(Method::GET, &format!("/v1/orgs/{ORG}/audit"), Some(&who.access), None).await;
+    page["lines"].as_array().unwrap().iter().filter(|line| line["what"] == what).count()
+}
+
 pub async fn pull(stage: &Stage, who: &Desktop, client: u128, cursor: Option<&str>) -> (u16, Value) {
     let body = json!({ "client": id(client), "cursor": cursor, "seen_n": 0, "limit": 100 });
     stage.call(Method::POST, &format!("/v1/orgs/{ORG}/pull"), Some(&who.access), Some(body)).await

@@ -290,6 +290,14 @@ impl TeamServer {
         pages::link(&self.mailbox, email, "/review/")
     }
 
+    /// A guest follows the first link that they get, proves who they are, and says their word.
+    ///
+    /// # Panics
+    /// A page was not what it should be.
+    pub fn guest_says(&self, email: &str, verdict: &str) {
+        block_on(pages::review(&self.mailbox, email, verdict));
+    }
+
     /// The newest code that was mailed to somebody.
     ///
     /// # Panics

@@ -108,3 +108,13 @@ pub(super) async fn invitation(mailbox: &Mailbox, email: &str) -> String {
     assert!(page.contains("sendoff://join?"), "{page}");
     link
 }
+
+pub(super) async fn review(mailbox: &Mailbox, email: &str, verdict: &str) {
+    let url: Url = link(mailbox, email, "/review/").parse().expect("an address");
+    let mut tab = Tab { origin: url.origin().ascii_serialization(), cookies: BTreeMap::new() };
+    let path = url.path();
+    tab.post(&format!("{path}/code"), &[]).await;
+    tab.post(&format!("{path}/prove"), &[("code", &code(mailbox, email))]).await;
+    let page = tab.post(&format!("{path}/decide"), &[("verdict", verdict)]).await;
+    assert!(page.headers.contains_key(LOCATION), "{}", page.body);
+}

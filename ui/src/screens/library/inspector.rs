@@ -11,12 +11,13 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::share::Share;
 use crate::backend::{call, use_query};
 use crate::components::{
     Button, Field, Glyph, Icon, Look, Menu, MenuItem, Picture, Skeleton, Status, TextArea, TextInput, To, view,
 };
 use crate::frame::context::use_frame;
-use crate::frame::team::use_may;
+use crate::frame::team::{use_may, use_team};
 use crate::i18n::{Texts, use_texts};
 use crate::route::Route;
 use crate::screens::crop::{CropDialog, Cropped, can_be_cropped};
@@ -105,6 +106,7 @@ fn Fields(props: &FieldsProps) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.library;
     let may = use_may(Permission::Write);
+    let in_team = use_team().is_some();
     let media = &props.view.media;
     let id = media.id;
     let fields = use_state_eq(|| Typed::of(media.text()));
@@ -216,6 +218,7 @@ fn Fields(props: &FieldsProps) -> Html {
             <Field id="media-tags" label={t.tags} hint={t.tags_hint}>
                 <TextInput id="media-tags" value={fields.tags.clone()} oninput={write(|fields, text| fields.tags = text)} readonly={!may} />
             </Field>
+            if may && in_team { <Share media={id} /> }
             { versions(props, texts) }
             <section class="box" aria-label={t.used_in}>
                 <div class="box-head"><h2>{ t.used_in }</h2><span class="note num">{ props.view.uses.len() }</span></div>

@@ -6,6 +6,7 @@ mod inspector;
 mod intake;
 pub mod refusals;
 mod several;
+mod share;
 pub mod texts;
 
 use std::rc::Rc;

@@ -38,6 +38,9 @@ pub struct Texts {
     /// How a video is coded, how fast, and how long.
     pub film: fn(Video) -> String,
     pub added_at: fn(&str) -> String,
+    pub share: &'static str,
+    pub address: &'static str,
+    pub address_until: fn(time: &str) -> String,
     pub has_place: &'static str,
     pub used_in: &'static str,
     pub used_nowhere: &'static str,
@@ -152,6 +155,9 @@ pub const EN: Texts = Texts {
         [Some(video.clock()), Some(codec), rate, Some(sound)].into_iter().flatten().collect::<Vec<_>>().join(" · ")
     },
     added_at: |when| format!("Added {when}"),
+    share: "Make a public link",
+    address: "Public link",
+    address_until: |time| format!("Anybody who has it can fetch this file until {time}: a network, or your phone."),
     has_place: "This file still holds what the camera wrote, where it was taken among it. It is published along.",
     used_in: "Used in",
     used_nowhere: "No post uses it yet.",
@@ -267,6 +273,9 @@ pub const DE: Texts = Texts {
         [Some(video.clock()), Some(codec), rate, Some(sound)].into_iter().flatten().collect::<Vec<_>>().join(" · ")
     },
     added_at: |when| format!("Hinzugefügt {when}"),
+    share: "Öffentlichen Link erzeugen",
+    address: "Öffentlicher Link",
+    address_until: |time| format!("Wer ihn hat, kann diese Datei bis {time} abrufen: ein Netzwerk oder Ihr Telefon."),
     has_place: "In dieser Datei steht noch, was die Kamera geschrieben hat, auch der Ort der Aufnahme. Es wird mit veröffentlicht.",
     used_in: "Verwendet in",
     used_nowhere: "Noch in keinem Beitrag.",
