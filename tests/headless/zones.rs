@@ -1,51 +1,14 @@
 //! A country changes its clocks after posts were scheduled: the program of today knows it, what is stored does not.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 
-use domain::hash::ContentHash;
-use domain::id::{JobId, PostId};
-use domain::job::Job;
-use domain::{Key, Record, Step};
 use engine::ports::Clock;
-use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
-use store::{Commit, LogEntry, Store};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
+use testkit::older::an_older_program_wrote;
 
 use crate::ada;
-
-/// What stands in the profile since an older program wrote it, by whose zone data the clocks were an hour ahead.
-fn an_older_program_wrote(folder: &std::path::Path, posts: &[&str], now: Timestamp) {
-    let runtime = tokio::runtime::Runtime::new().unwrap();
-    runtime.block_on(async {
-        let store = Store::open(folder, now).await.unwrap();
-        for post in posts {
-            let id: PostId = post.parse().unwrap();
-            let Some(Record::Post(mut post)) = store.record(Key::Post(id)).await.unwrap() else { panic!("no {post}") };
-            let (account, schedule) = (post.deliveries[0], post.schedule.as_mut().unwrap());
-            schedule.at = schedule.at.checked_sub(SignedDuration::from_hours(1)).unwrap();
-            let (at, hash) = (schedule.at, ContentHash::of(&post.draft, schedule.at).unwrap());
-            post.sign_off.as_mut().unwrap().hash = hash;
-            let job = store.record(Key::Job(JobId::of(id, account))).await.unwrap();
-            let Some(Record::Job(job)) = job else { panic!("no delivery") };
-            let job = Job { due_at: at, hash, ..job };
-            let log = LogEntry {
-                actor: post.author,
-                at: now,
-                name: "older".to_owned(),
-                data: json!({}),
-                inverse: None,
-                undoes: None,
-            };
-            let writes = vec![Record::Post(post), Record::Job(job)];
-            let commit = Commit { writes, log, job_log: Vec::new(), coalesce: false, pending: None };
-            store.mutate(|_| Step::<Result<_, Infallible>>::Done(Ok(commit.clone()))).await.unwrap().unwrap();
-        }
-        store.close().await;
-    });
-}
 
 #[test]
 fn changed_clocks_are_shown_as_a_difference_and_ada_says_what_stays() {

@@ -143,6 +143,18 @@ impl Desk {
         Window::open(&script, &self.profile(), &self.environment)
     }
 
+    /// Opens the window on a computer whose clock shows this time (libfaketime).
+    pub fn open_at(&self, at: &str) -> Window {
+        use engine::ports::Clock as _;
+        let by = at.parse::<jiff::Timestamp>().unwrap().duration_since(testkit::HandClock::real().now()).as_secs();
+        let script = self.folder.path().join("then");
+        let faked = format!(
+            "LD_PRELOAD='/usr/$LIB/faketime/libfaketimeMT.so.1' FAKETIME={by:+} FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1"
+        );
+        executable(&script, &format!("#!/bin/sh\n{faked} exec '{}' \"$@\"\n", self.program.display()));
+        Window::open(&script, &self.profile(), &self.environment)
+    }
+
     pub fn open(&self) -> Window {
         Window::open(&self.program, &self.profile(), &self.environment)
     }

@@ -43,3 +43,4 @@ mod tray;
 mod vault;
 mod versions;
 mod writing;
+mod zones;

@@ -21,6 +21,7 @@ pub const TEST: &[&str] = &[
     "ffmpeg",
     "g++",
     "gnome-keyring",
+    "libfaketime",
     "libglib2.0-bin",
     "make",
     "postgresql",

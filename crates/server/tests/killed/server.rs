@@ -11,8 +11,8 @@ use crate::program::Program;
 use crate::team::Team;
 use crate::{number, seed};
 
-/// Kills of a run that says nothing else: three minutes of two cores.
-const KILLS: u64 = 500;
+/// Kills of a run that says nothing else: five minutes of two cores.
+const KILLS: u64 = 2_000;
 /// Teams that are served beside each other: while one waits for the disk, another one computes.
 const LANES: u64 = 4;
 /// After so many kills a new team begins, so that looking at everything does not become longer and longer.

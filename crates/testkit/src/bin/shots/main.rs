@@ -52,7 +52,7 @@ fn main() -> Result<()> {
     team::take(&program, shots.folder)
 }
 
-/// A vault that is locked, and a profile that does not open.
+/// A vault that is locked, clocks that were changed, and a profile that does not open.
 fn in_trouble(program: &Path, profile: &Path, folder: PathBuf) -> Result<Shots> {
     let window = Window::open(program, profile, &[]);
     window.see("Welcome to Sendoff");
@@ -60,10 +60,11 @@ fn in_trouble(program: &Path, profile: &Path, folder: PathBuf) -> Result<Shots> 
     let made = window.call("create_vault", &json!({ "protection": protection }));
     window.call("confirm_recovery_key", &json!({ "key": made.get("key") }));
     window.call("finish_welcome", &json!({}));
-    window.kill();
+    testkit::older::planned_by_old_zone_data(window, profile, &["Rye is back", "Msemen for breakfast"]);
     let shots = Shots { window: Window::open(program, profile, &[]), folder };
     shots.window.find("//input[@type='password']");
     shots.all("vault", || {});
+    shots.all("zone-changes", || shots.window.show("#/", "#zone-changes"));
     shots.window.kill();
 
     fs::write(profile.join("sendoff.db"), [0x55; 8192])?;

@@ -2,12 +2,15 @@
 
 #![expect(clippy::indexing_slicing, reason = "a missing field of an answer ends the run")]
 
+mod later;
+
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, ensure};
+use base64::Engine as _;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::inside::{Ground, Inside};
@@ -252,7 +255,9 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     approvals(&shots, &colleagues)?;
     guests(&shots, &server)?;
     second_factor(&shots, &server, &browser.with_extension("opened"));
-    restored(&shots, &mut server);
+    later::removed(&shots, &mut server, dagny, &third)?;
+    later::crowded(&shots, ben)?;
+    later::restored(&shots, &mut server);
 
     window.call("open_team", &json!({ "organisation": null }));
     let own = write(window, "Cake on Saturday, from the small oven.");
@@ -505,6 +510,12 @@ fn guests(shots: &Shots, server: &TeamServer) -> Result<()> {
     });
     window.press(&[key::ESCAPE]);
     shots.one("team-accounts", || window.show("#/accounts", READY));
+    let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, 7));
+    window.call("import_image", &json!({ "name": "oven.png", "data": png }));
+    window.show("#/library", ".media-tile");
+    window.press(&["j"]);
+    window.find("//*[@id='media-share']").click();
+    shots.one("library-public-link", || window.see("Anybody who has it"));
     shots.all("audit", || {
         window.show("#/audit", READY);
         window.see("opened the link");
@@ -527,24 +538,6 @@ fn second_factor(shots: &Shots, server: &TeamServer, opened: &Path) {
     begin.click();
     browser.window.see("Scan this");
     browser.page("factor-key");
-}
-
-/// The server comes back from a backup.
-fn restored(shots: &Shots, server: &mut TeamServer) {
-    let window = &shots.window;
-    server.stop();
-    let backup = server.backup();
-    server.begin();
-    write(window, "Written after the backup");
-    settled(window);
-    server.stop();
-    server.restore(&backup);
-    server.begin();
-    settled(window);
-    shots.one("audit-restored", || {
-        window.show("#/audit", READY);
-        window.see("no longer the one it had seen");
-    });
 }
 
 fn write(window: &Window, text: &str) -> String {
