@@ -160,7 +160,7 @@ fn the_last_link_can_be_taken_out() {
 fn hashtags_over_the_limit_become_words_from_the_end() {
     let instagram = [NetworkRules::of(domain::network::Network::Instagram)];
     let allowed: String = (0..30).map(|n| format!("#rye{n} ")).collect();
-    let text = format!("{allowed}with #Crème, ＃spelt and @ada https://bakery.example/#top");
-    assert_eq!(untag(&text, &instagram), format!("{allowed}with Crème, spelt and @ada https://bakery.example/#top"));
+    let text = format!("{allowed}with #Crème, ＃spelt and @ada https://example.org/#top");
+    assert_eq!(untag(&text, &instagram), format!("{allowed}with Crème, spelt and @ada https://example.org/#top"));
     assert_eq!(untag(&text, &[]), text);
 }

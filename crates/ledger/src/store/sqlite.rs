@@ -111,12 +111,14 @@ impl SqliteStore {
     async fn begin(&self, mut within: Within, id: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let found = sqlx::query(HEAD).bind(id.uuid()).fetch_optional(within.connection()).await?;
         let row = found.ok_or(StoreError::Unknown)?;
+        // no finer than the log keeps it: judged again, a line has to give the same
+        let micros = self.clock.as_ref().map_or(row.try_get(4)?, |clock| clock.now().as_microsecond());
         let head = Head {
             seq: column::number(row.try_get(0)?)?,
             epoch: row.try_get(1)?,
             chain: column::digest(row.try_get(2)?)?,
             floor: column::number(row.try_get(3)?)?,
-            now: self.clock.as_ref().map_or(column::instant(row.try_get(4)?)?, |clock| clock.now()),
+            now: column::instant(micros)?,
         };
         Ok(Box::new(SqliteTx { org: id.uuid(), head, within }))
     }

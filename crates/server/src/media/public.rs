@@ -101,6 +101,7 @@ pub(crate) async fn share(
     (status = 200, description = "All of it", content_type = "application/octet-stream", body = String),
     (status = 206, description = "The range", content_type = "application/octet-stream", body = String),
     (status = 416, description = "It has no such range"),
+    (status = 503, description = "The database does not answer", body = crate::error::Problem),
 ))]
 pub(crate) async fn fetch_shared(
     State(app): State<App>,

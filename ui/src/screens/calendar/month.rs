@@ -170,7 +170,7 @@ fn DayCell(props: &DayCellProps) -> Html {
             if hidden > 0 {
                 <button
                     type="button"
-                    class="more num"
+                    class="more"
                     onclick={open}
                     title={format!("{} ({key})", t.calendar.whole_day)}
                 >
