@@ -295,13 +295,7 @@ impl OrgTx for MemoryTx {
     }
 
     async fn log_of(&mut self, post: PostId, limit: usize) -> Stored<Vec<LogRow>> {
-        const KINDS: [&str; 5] = ["create_post", "edit_draft", "restore_version", "schedule_post", "sign_off"];
-        let id = post.to_string();
-        let named = |line: &&LogRow| {
-            let body: serde_json::Value = serde_json::from_str(&line.body).unwrap_or_default();
-            KINDS.contains(&line.kind.as_str()) && body.get("post").and_then(serde_json::Value::as_str) == Some(&id)
-        };
-        Ok(self.state.log.values().rev().filter(named).take(limit).cloned().collect())
+        Ok(self.state.log.values().rev().filter(|line| line.post() == Some(post)).take(limit).cloned().collect())
     }
 
     async fn flush(&mut self, write: BatchWrite) -> Stored<()> {

@@ -112,6 +112,19 @@ pub struct LogRow {
     pub chain: Digest,
 }
 
+impl LogRow {
+    /// The post in whose history it stands. SQLite's column says the same.
+    fn post(&self) -> Option<PostId> {
+        const KINDS: [&str; 5] = ["create_post", "edit_draft", "restore_version", "schedule_post", "sign_off"];
+        #[derive(serde::Deserialize)]
+        struct Named {
+            post: PostId,
+        }
+        let body = KINDS.contains(&self.kind.as_str()).then_some(&self.body)?;
+        serde_json::from_str::<Named>(body).ok().map(|named| named.post)
+    }
+}
+
 /// A number of a client that added nothing to the log: it was refused, or was applied under another number.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Receipt {

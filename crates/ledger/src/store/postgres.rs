@@ -427,9 +427,9 @@ impl OrgTx for PgTx {
              s AS (INSERT INTO ledger_scope (org_id, scope, sum, live) \
                 SELECT $1, u.* FROM unnest($13::text[], $14::bytea[], $15::bigint[]) u \
                 ON CONFLICT (org_id, scope) DO UPDATE SET sum = excluded.sum, live = excluded.live), \
-             l AS (INSERT INTO ledger_log (org_id, seq, client, n, mid, h, v, kind, actor, claimed_at, at, body, result, chain) \
+             l AS (INSERT INTO ledger_log (org_id, seq, client, n, mid, h, v, kind, actor, claimed_at, at, body, result, chain, post) \
                 SELECT $1, u.* FROM unnest($16::bigint[], $17::uuid[], $18::bigint[], $19::uuid[], $20::bytea[], $21::smallint[], \
-                $22::text[], $23::uuid[], $24::bigint[], $25::bigint[], $26::text[], $27::bytea[], $28::bytea[]) u), \
+                $22::text[], $23::uuid[], $24::bigint[], $25::bigint[], $26::text[], $27::bytea[], $28::bytea[], $38::text[]) u), \
              c AS (INSERT INTO ledger_client (org_id, client, person, last_n) \
                 SELECT $1, u.* FROM unnest($29::uuid[], $30::uuid[], $31::bigint[]) u \
                 ON CONFLICT (org_id, client) DO UPDATE SET last_n = excluded.last_n), \
@@ -474,6 +474,7 @@ impl OrgTx for PgTx {
         .bind(answers)
         .bind(column::signed(seq))
         .bind(chain.0.to_vec())
+        .bind(log.iter().map(|line| line.post().map(|post| post.to_string())).collect::<Vec<_>>())
         .execute(&mut *self.transaction)
         .await?;
         let long: Vec<&ClientRow> = clients.iter().filter(|row| row.last_n > Receipt::KEPT).collect();
