@@ -138,3 +138,25 @@ fn a_pause_holds_whichever_process_was_told_and_whichever_publishes() {
     until_is("publishing", "running", LONG, publishing);
     laptop.end();
 }
+
+#[test]
+fn a_thread_that_the_network_would_refuse_half_way_does_not_begin() {
+    let (_, mastodon) = servers_or_skip!();
+    let scene = Scene::new(mastodon);
+    scene.pause(true);
+    scene.until_state("scheduled");
+    scene.clock.sleep_through(Duration::from_hours(48));
+    scene.pause(false);
+    scene.until_state("missed");
+    let mut post = scene.laptop.call("get_post", json!({ "post": scene.ready })).unwrap()["post"].take();
+    post["draft"]["base"] = ada::content(&[&scene.words, &"Rye. ".repeat(2_000)]);
+    let edit = json!({ "post": scene.ready, "read": post["version"], "draft": post["draft"] });
+    scene.laptop.call("edit_draft", edit).unwrap();
+    let job = || ada::jobs(&scene.laptop, &scene.ready).remove(0);
+    scene.laptop.call("decide_job", json!({ "job": job()["id"], "decision": { "decision": "publish_now" } })).unwrap();
+    scene.until_state("refused");
+    let reason = job()["reason"].take();
+    assert!(reason["detail"].as_str().unwrap().contains("characters over the"), "{reason}");
+    assert_eq!(mastodon.statuses_with(&scene.words).len(), 0);
+    scene.laptop.end();
+}

@@ -7,7 +7,8 @@ use contract::program::Publishing;
 use domain::account::Account;
 use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
 use domain::network::Network;
-use domain::post::{Image, Post};
+use domain::post::{Content, Image, Post};
+use domain::text::{ImageFacts, Violation};
 use domain::{Key, Mutation, Record, Reject};
 use fail::fail_point;
 use networks::{CallError, CardFile, Credential, ImageFile, PrepareError, PrepareInput, Reply};
@@ -231,6 +232,12 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
     }
     let content = post.draft.sent_to(account)?;
     let outgoing = content.outgoing().nth(next)?;
+    if !job.begun()
+        && let Some(broken) = first_violation(engine, account, &content).await
+    {
+        stop(engine, job, Reason::BreaksRules { detail: broken.sentence() }, String::new()).await;
+        return None;
+    }
     let images = match load_images(engine, outgoing.images).await {
         Ok(images) => images,
         // in a team it comes from the computer that added it
@@ -278,6 +285,20 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
             None
         }
     }
+}
+
+/// A server may allow less by now than when the post was signed off: a thread that it would refuse half way does not begin.
+async fn first_violation(engine: &Engine, account: &Account, content: &Content) -> Option<Violation> {
+    let mut known = Vec::new();
+    for media in content.media() {
+        if let Ok(Record::Media(media)) = engine.record(Key::Media(media)).await {
+            known.push(media);
+        }
+    }
+    let broken = domain::content_violations(account, content, |image| {
+        Some(ImageFacts::of(known.iter().find(|media| media.id == image.media)?, &image.alt))
+    });
+    broken.into_iter().flat_map(|(_, violations)| violations).next()
 }
 
 async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Credential, error: PrepareError) {
