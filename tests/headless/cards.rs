@@ -1,13 +1,12 @@
 //! The card of a link: read from a real page, and published with the post.
 
-use std::process::Command;
 use std::sync::Arc;
 
 use serde_json::json;
 use testkit::inside::{Ground, Inside};
 use testkit::people::unique;
-use testkit::servers::{counterparts, exceptions, free_port};
-use testkit::{BlueskyPerson, HandClock, picture, until};
+use testkit::servers::{self, exceptions};
+use testkit::{BlueskyPerson, HandClock, picture};
 
 use crate::ada;
 use crate::servers_or_skip;
@@ -15,8 +14,6 @@ use crate::servers_or_skip;
 #[test]
 fn a_link_brings_its_card_along() {
     let (pds, mastodon) = servers_or_skip!();
-    let Some(root) = counterparts() else { return };
-    // a web server that is not ours
     let site = tempfile::tempdir().unwrap();
     let page = "<html><head><title>Old</title><meta property='og:title' content='Rye &amp; salt'>\
                 <meta property='og:description' content='Every morning'><meta property='og:image' content='loaf.png'></head>";
@@ -25,12 +22,7 @@ fn a_link_brings_its_card_along() {
     let latin = b"<meta charset=iso-8859-1><title>Br\xf6tchen</title>";
     std::fs::write(site.path().join("latin.html"), latin).unwrap();
     std::fs::write(site.path().join("loaf.png"), picture::png(1_600, 900, 7)).unwrap();
-    let port = free_port();
-    let mut server = Command::new(root.join("venv/bin/python"));
-    server.args(["-m", "http.server", "--bind", "127.0.0.1", &port.to_string(), "--directory"]).arg(site.path());
-    let _server = testkit::process::Process::start(server);
-    let web = format!("http://127.0.0.1:{port}");
-    until("the web server answers", ada::LONG, || std::net::TcpStream::connect(("127.0.0.1", port)).ok());
+    let Some((_server, web)) = servers::site(site.path()) else { return };
 
     let folder = tempfile::tempdir().unwrap();
     let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();

@@ -290,8 +290,10 @@ impl Look<'_> {
         window.press(&[key::TAB]);
         let taken = "document.getElementById('screen').focus(); return document.activeElement.value";
         assert_eq!(window.script(taken, &[]), "cal");
-        window.find("//h1").click();
+        let here = window.script("return location.hash", &[]);
+        window.find("//nav//a[not(@aria-current)][contains(., 'Calendar') or contains(., 'Ideas')]").click();
         window.find("//body[not(.//dialog[@open])]");
+        assert_eq!(window.script("return location.hash", &[]), here, "a click beside it only closes it");
         window.press(&["?"]);
         self.at("the shortcuts");
         window.press(&[key::ESCAPE]);

@@ -78,6 +78,16 @@ fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     let window = desk.open();
     window.show("#/ideas", ".board");
     window.see("autumn");
+    // by hand: before another one, and into an empty column
+    let drag = "const of = (all, words) => [...document.querySelectorAll(all)].find((e) => e.innerText.includes(words)); \
+        const from = of('.idea-holder', arguments[0]), dataTransfer = new DataTransfer(); \
+        const to = of('.idea-holder', arguments[1]) ?? document.querySelectorAll('.board-column')[2]; \
+        const fire = (on, kind) => on.dispatchEvent(new DragEvent(kind, { bubbles: true, cancelable: true, dataTransfer })); \
+        fire(from, 'dragstart'); fire(to, 'dragover'); fire(to, 'drop')";
+    window.script(drag, &[json!("The old oven"), json!("Rye week")]);
+    stand(&window, &[&["https://rye.example/facts"], &["The old oven", "Rye week"], &[]]);
+    window.script(drag, &[json!("rye.example"), json!("nothing")]);
+    stand(&window, &[&[], &["The old oven", "Rye week"], &["https://rye.example/facts"]]);
     window.find("//*[@id='idea-filter']").click();
     window.type_keys("loaves");
     window.see("1 idea");

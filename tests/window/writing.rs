@@ -3,10 +3,11 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use testkit::until;
 use testkit::window::{Window, key};
+use testkit::{BlueskyPerson, servers, until, until_is};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, signed_up};
+use crate::teams::Judge;
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -247,4 +248,51 @@ fn stored(window: &Window, whose: &str, parts: &[&str]) {
         std::thread::sleep(Duration::from_millis(50));
     }
     panic!("{whose} is stored as {last:?} instead of {parts:?}");
+}
+
+#[test]
+fn arabic_is_written_from_the_right_a_link_brings_its_card_and_a_comment_is_mended() {
+    let Some((pds, _)) = servers::servers() else { return };
+    let site = tempfile::tempdir().unwrap();
+    std::fs::write(site.path().join("rye.html"), "<title>Ninety-two years of bread</title>").unwrap();
+    let (Some(desk), Some((_server, web))) = (Desk::new(), servers::site(site.path())) else { return };
+    let (window, judge) = (desk.open(), Judge::new());
+    window.see("Welcome to Sendoff");
+    let bluesky = signed_up(&window, pds, &BlueskyPerson::new(pds, "ada"));
+    let mut settings = window.call("get_program", &json!({}))["settings"].take();
+    settings["private_servers"] = json!([pds.exceptions(), servers::exceptions(&web)].concat());
+    window.call("change_settings", &json!({ "settings": settings }));
+    let by_hand = json!({ "network": "instagram", "handle": "@rye", "url": "", "premium": false, "account": null });
+    let accounts = [json!(bluesky), window.call("add_by_hand", &by_hand)["account"].take()];
+    let base = json!({ "parts": [{ "text": "", "images": [] }], "content_warning": "", "visibility": "public" });
+    let targets = accounts.map(|account| json!({ "account": account, "variant": null }));
+    let empty = json!({ "title": "", "persona": null, "base": base, "targets": targets });
+    let post = window.call("create_post", &json!({ "draft": empty }))["post"].take();
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), "textarea");
+    let writes = |text: &str| window.script("document.execCommand('insertText', false, arguments[0])", &[json!(text)]);
+
+    window.field("Text of part 1").click();
+    writes(&format!("خبز الجاودار عاد {web}/rye.html"));
+    window.find("//*[contains(@class, 'pv-text')][contains(., 'الجاودار')]");
+    let directions = "return ['.paper textarea', '.paper .mirror', '.pv-text']\
+        .map((one) => getComputedStyle(document.querySelector(one)).direction)";
+    assert_eq!(window.script(directions, &[]), json!(["rtl", "rtl", "rtl"]));
+
+    let card = || draft(&window)["base"]["parts"][0]["card"]["title"].take();
+    until_is("the card", &json!("Ninety-two years of bread"), PATIENCE, card);
+    window.button("Choose files from the library");
+    window.press(&[key::ALT, "f"]);
+    until("the comment has the caret", PATIENCE, || focused(&window, "First comment").then_some(()));
+    let allowed: String = (0..30).map(|n| format!("#r{n} ")).collect();
+    writes(&format!("{allowed}#spelt"));
+    window.see("1 hashtag over the 30");
+    judge.at(&window, "a card, and a comment with too many hashtags");
+    window.press(&[key::ALT, "w"]);
+    window.see("The last ones are plain words now.");
+    let comment = || draft(&window)["base"]["first_comment"].take();
+    until_is("the comment", &json!(format!("{allowed}spelt")), PATIENCE, comment);
+    window.field("Text of part 1").click();
+    window.press(&[key::ALT, "l"]);
+    until_is("the card", &Value::Null, PATIENCE, card);
+    judge.is_content();
 }

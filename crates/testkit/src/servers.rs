@@ -129,6 +129,19 @@ pub fn counterparts() -> Option<PathBuf> {
     None
 }
 
+/// A web server that is not ours over this folder, and its address. `None` as [`counterparts`].
+///
+/// # Panics
+/// It does not start.
+pub fn site(folder: &Path) -> Option<(Process, String)> {
+    let port = free_port();
+    let mut server = Command::new(counterparts()?.join("venv/bin/python"));
+    server.args(["-m", "http.server", "--bind", "127.0.0.1", &port.to_string(), "--directory"]).arg(folder);
+    let server = Process::start(server);
+    until("the web server answers", START, || std::net::TcpStream::connect(("127.0.0.1", port)).ok());
+    Some((server, format!("http://127.0.0.1:{port}")))
+}
+
 /// A folder of this run; those of runs long past are cleared away.
 fn data_folder(name: &str) -> PathBuf {
     let all = std::env::temp_dir().join("sendoff-stories");

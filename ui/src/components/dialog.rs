@@ -1,4 +1,4 @@
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlDialogElement, Node};
 use yew::prelude::*;
@@ -136,14 +136,19 @@ pub fn Dialog(props: &DialogProps) -> Html {
     }
 }
 
-/// What a veil would do: a press beside the dialog closes it, and nothing there takes the focus.
-fn guard(dialog: &HtmlDialogElement, onclose: Callback<()>) -> Option<[EventListener; 2]> {
+/// What a veil would do: a click beside the dialog closes it and does nothing else, and nothing there takes the focus.
+fn guard(dialog: &HtmlDialogElement, onclose: Callback<()>) -> Option<[EventListener; 4]> {
     let (document, inside) = (platform::document()?, dialog.clone());
     let refocus = Callback::from(move |()| platform::focus_first_in(&inside));
-    Some([("pointerdown", onclose), ("focusin", refocus)].map(|(kind, then)| {
+    let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    let kept =
+        [("pointerdown", Callback::noop()), ("mousedown", Callback::noop()), ("click", onclose), ("focusin", refocus)];
+    Some(kept.map(|(kind, then)| {
         let dialog = dialog.clone();
-        EventListener::new(&document, kind, move |event| {
+        EventListener::new_with_options(&document, kind, first, move |event| {
             if !dialog.contains(event.target().as_ref().and_then(|target| target.dyn_ref::<Node>())) {
+                event.prevent_default();
+                event.stop_propagation();
                 then.emit(());
             }
         })

@@ -40,6 +40,8 @@ pub struct Problem {
 pub struct PartChecks {
     pub gauges: Vec<Gauge>,
     pub problems: Vec<Problem>,
+    /// It is the first comment, and no part of a thread that could be cut.
+    pub is_comment: bool,
     /// Something is wrong with it, and a link could be moved out of it.
     pub has_link: bool,
     /// The fewest images that any of these networks takes in one post.
@@ -99,7 +101,7 @@ fn one_part(
     media: &MediaById,
 ) -> PartChecks {
     let images = known(part, media);
-    let mut checks = PartChecks::default();
+    let mut checks = PartChecks { is_comment: part.is_comment, ..PartChecks::default() };
     for group in groups {
         let network = group.rules.network();
         let said = tags.map_or(Cow::Borrowed(part.text), |tags| tags.tagged_text(part.text, network));

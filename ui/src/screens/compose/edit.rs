@@ -11,6 +11,7 @@ use domain::link_tags::LinkTags;
 use domain::merge;
 use domain::post::{Card, Content, Draft, Image, Part, Target, Visibility};
 use domain::speaker::Speaker;
+use domain::text::Fix;
 
 use super::part::card::link;
 use super::swaps::{Swap, followers, in_all, keep, swap};
@@ -87,6 +88,12 @@ pub enum Change {
     Rewrite {
         part: usize,
         texts: Vec<String>,
+    },
+    /// What a fix made of the text of a part, or behind them of the first comment.
+    Mend {
+        part: usize,
+        text: String,
+        fix: Fix,
     },
     InsertPart {
         at: usize,
@@ -347,6 +354,12 @@ pub(super) fn change(content: &mut Content, change: Change) -> Option<Change> {
             None
         }
         Change::Rewrite { part, texts } => rewrite(content, part, texts),
+        Change::Mend { part, text, .. } if part == content.parts.len() => {
+            let before = content.clone();
+            content.first_comment = text;
+            Some(Change::Replace(before))
+        }
+        Change::Mend { part, text, .. } => rewrite(content, part, vec![text]),
         Change::InsertPart { at, part } => {
             if content.parts.len() < Content::PARTS_MAX {
                 content.parts.insert(at.min(content.parts.len()), part);

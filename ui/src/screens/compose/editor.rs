@@ -138,11 +138,7 @@ pub fn Editor(props: &Props) -> Html {
     let checks = use_memo((draft.clone(), layer, every.clone(), media.clone()), |(draft, layer, accounts, media)| {
         part_checks(draft, *layer, accounts, media)
     });
-    let of_parts = layer.content(&draft).parts.len();
-    let fixes = use_memo((checks.clone(), of_parts), |(checks, parts)| {
-        // a first comment is no part of a thread that could be cut
-        checks.iter().take(*parts).map(fixes::offered).collect::<Vec<_>>()
-    });
+    let fixes = use_memo(checks.clone(), |checks| checks.iter().map(fixes::offered).collect::<Vec<_>>());
     let found = use_memo((draft.clone(), every.clone(), media.clone()), |(draft, accounts, media)| {
         blockers(draft, accounts, media)
     });

@@ -11,7 +11,7 @@ use super::checks::PartChecks;
 use super::edit::Change;
 use super::hands::Hands;
 use super::insert::{self, ENTERED};
-use super::part::{Caret, Counter, Focus, problem_lines};
+use super::part::{Caret, Counter, Focus, fix_buttons, problem_lines};
 use crate::components::{Glyph, Icon, IconButton};
 use crate::i18n::use_texts;
 use crate::state::comments::overlay;
@@ -94,6 +94,9 @@ pub fn FirstComment(props: &Props) -> Html {
             </div>
             if broken {
                 <div role="status"><ul class="problems" id="first-comment-problems">{ for problem_lines(&props.checks, texts) }</ul></div>
+                if !props.locked {
+                    <div class="fixes">{ fix_buttons(&props.checks, place, &props.hands, t) }</div>
+                }
             }
             <div class="tools">
                 <div class="gauges" id="first-comment-says">{ for props.checks.gauges.iter().map(|gauge| html! { <Counter gauge={gauge.clone()} /> }) }</div>

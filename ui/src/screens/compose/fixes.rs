@@ -14,6 +14,7 @@ pub fn offered(checks: &PartChecks) -> Vec<Fix> {
     let all = checks.problems.iter().flat_map(|problem| problem.violation.rule.fixes()).copied();
     let can = |fix: &Fix| match fix {
         Fix::Fit => false,
+        Fix::Thread | Fix::NumberedThread => !checks.is_comment,
         Fix::MoveLink => checks.has_link,
         Fix::FewerImages => !checks.kept.is_empty(),
         _ => true,
@@ -40,7 +41,7 @@ pub const fn command(fix: Fix) -> Cmd {
     }
 }
 
-/// The repair of one part, so that every account that gets this layer takes it. `None` if it cannot be repaired this way.
+/// The repair of one part, or behind them of the first comment, so that every account that gets this layer takes it. `None` if it cannot be repaired this way.
 pub fn repair(
     draft: &Draft,
     layer: Layer,
@@ -50,8 +51,7 @@ pub fn repair(
     fix: Fix,
 ) -> Option<Edit> {
     let content = layer.content(draft);
-    // not the first comment, which stands behind the parts
-    let outgoing = content.outgoing().take(content.parts.len()).nth(part)?;
+    let outgoing = content.outgoing().nth(part)?;
     let (text, is_reply) = (outgoing.text, outgoing.is_reply);
     let audience = audience(draft, layer, accounts);
     let rules: Vec<NetworkRules<'_>> = audience.iter().map(|account| account.rules()).collect();
@@ -61,9 +61,9 @@ pub fn repair(
     let change = match fix {
         Fix::Thread => Change::Rewrite { part, texts: thread(text, room, false, most)? },
         Fix::NumberedThread => Change::Rewrite { part, texts: thread(text, room, true, most)? },
-        Fix::Shorten => Change::Rewrite { part, texts: vec![shorten(text, room)?] },
-        Fix::ShortenTitle => Change::Rewrite { part, texts: vec![shorten_title(text, room)?] },
-        Fix::Untag => Change::Rewrite { part, texts: vec![untag(text, room.rules)] },
+        Fix::Shorten => Change::Mend { part, text: shorten(text, room)?, fix },
+        Fix::ShortenTitle => Change::Mend { part, text: shorten_title(text, room)?, fix },
+        Fix::Untag => Change::Mend { part, text: untag(text, room.rules), fix },
         Fix::ShortenAlt => {
             let posts: Vec<_> =
                 rules.iter().copied().filter(|rules| !is_reply || rules.network().has_threads()).collect();
@@ -79,6 +79,12 @@ pub fn repair(
         Fix::Fit | Fix::Reencode | Fix::CutVideo => return None,
     };
     Some(Edit::In { layer, change })
+}
+
+/// The place in its part of the first video that this would repair.
+pub fn video(checks: &PartChecks, fix: Fix) -> Option<usize> {
+    let mut violations = checks.problems.iter().map(|problem| problem.violation);
+    usize::try_from(violations.find(|violation| violation.rule.fixes().contains(&fix))?.image?).ok()
 }
 
 /// Only those who take no more images get fewer. The text that all share has fewer only if nobody takes more.
@@ -104,9 +110,10 @@ mod tests {
     use domain::media::{Media, MediaType};
     use domain::network::Network;
     use domain::post::{Image, Part, Target};
+    use domain::text::{Rule, Violation};
     use jiff::Timestamp;
 
-    use super::super::checks::{blockers, part_checks};
+    use super::super::checks::{Problem, blockers, part_checks};
     use super::super::edit::{edit, own_text};
     use super::super::sample::{bluesky, by_hand, mastodon};
     use super::*;
@@ -155,6 +162,35 @@ mod tests {
         assert!(checks(&draft).iter().all(|part| part.problems.is_empty()));
         edit(&mut draft, undo);
         assert_eq!(draft, before);
+    }
+
+    #[test]
+    fn a_first_comment_is_shortened_and_untagged_and_never_a_thread() {
+        let accounts = [by_hand(1, Network::Instagram)];
+        let tags: String = (0..31).map(|n| format!("#rye{n} ")).collect();
+        for (comment, fix) in [("Rye. ".repeat(500), Fix::Shorten), (tags, Fix::Untag)] {
+            let mut draft = long(&accounts);
+            draft.base.first_comment = comment;
+            let before = draft.clone();
+            let offered = |draft: &Draft| offered(&part_checks(draft, Layer::Base, &accounts, &MediaById::new())[2]);
+            assert_eq!(offered(&draft), [fix]);
+            let repair = repair(&draft, Layer::Base, &accounts, &MediaById::new(), 2, fix).unwrap();
+            let undo = edit(&mut draft, repair).unwrap();
+            assert_eq!((offered(&draft), &draft.base.parts), (Vec::new(), &before.base.parts));
+            edit(&mut draft, undo);
+            assert_eq!(draft, before);
+        }
+    }
+
+    #[test]
+    fn of_several_videos_the_one_that_breaks_the_rule_is_repaired() {
+        let problem = |rule, image| {
+            let violation = Violation { rule, network: Network::Threads, measured: 2, limit: 1, image: Some(image) };
+            Problem { network: Network::Threads, server: None, violation }
+        };
+        let problems = vec![problem(Rule::VideoTooLong, 1), problem(Rule::VideoBytes, 2)];
+        let checks = PartChecks { problems, ..PartChecks::default() };
+        assert_eq!([Fix::CutVideo, Fix::Reencode].map(|fix| video(&checks, fix)), [Some(1), Some(2)]);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use domain::text::Fix;
 use domain::text::film::VideoRoom;
 use yew::prelude::*;
 
-use super::checks::{MediaById, audience};
+use super::checks::{MediaById, audience, part_checks};
 use super::desk::Sheet;
 use super::edit::{Change, Edit, Layer, own_text};
 use super::fitting::{self, Fitting, Spot};
@@ -141,14 +141,23 @@ pub fn use_hands(sheet: &Rc<Sheet>, layer: Layer, reach: &Reach<'_>) -> Hands {
                 if matches!(fix, Fix::Reencode | Fix::CutVideo) {
                     let pipeline = sheet.pipeline();
                     let draft = pipeline.draft();
-                    let images = layer.content(draft).parts.get(part).map(|part| part.images.clone());
+                    let checks = part_checks(draft, *layer, accounts, media);
+                    let found = checks.get(part).and_then(|checks| fixes::video(checks, fix)).and_then(|place| {
+                        let image = layer.content(draft).parts.get(part)?.images.get(place)?;
+                        Some((place, image.clone(), media.get(&image.media)?.name.clone()))
+                    });
+                    let Some((place, image, name)) = found else {
+                        return toaster.complain((texts.compose.cannot_fix)(fix));
+                    };
                     let rules = audience(draft, *layer, accounts).into_iter().map(Account::rules);
                     let wanted = Reencode {
-                        images: images.unwrap_or_default(),
+                        image,
+                        name,
                         room: VideoRoom::of(rules),
                         cut: fix == Fix::CutVideo,
                         layer: *layer,
                         part,
+                        place,
                     };
                     let (edit, known) = (edit.clone(), known.clone());
                     return uploads::reencode(wanted, sheet.clone(), edit, known, toaster.clone(), texts);
@@ -304,11 +313,12 @@ pub fn text_commands(
         offered.sort_unstable();
         offered.dedup();
         for fix in offered {
-            // the part that is being written, or the first that needs it
-            let (run, fixes, part) = (hands.fix.clone(), fixes.clone(), here(part));
+            // the part or the comment that is being written, or the first that needs it
+            let (run, fixes, part) = (hands.fix.clone(), fixes.clone(), part.clone());
             bound.push(Bound::new(fixes::command(fix), move || {
                 let needs = |place: &usize| fixes.get(*place).is_some_and(|fixes| fixes.contains(&fix));
-                if let Some(place) = Some(part()).filter(needs).or_else(|| (0..fixes.len()).find(needs)) {
+                let written = *part.borrow();
+                if let Some(place) = Some(written).filter(needs).or_else(|| (0..fixes.len()).find(needs)) {
                     run.emit((place, fix));
                 }
             }));

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use domain::post::Draft;
+use domain::text::Fix;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -38,6 +39,8 @@ pub enum TakenAway {
     /// A text became so many parts.
     Divided(usize),
     Shortened,
+    /// Hashtags and mentions became plain words.
+    Untagged,
     /// The images that were too many are left out where they were.
     Fewer,
     /// An image gave way to one made of it; `own`: in the text of some accounts alone.
@@ -61,7 +64,8 @@ impl TakenAway {
             Edit::In { change: Change::RemoveImage { .. }, .. } => Some(Self::Image),
             Edit::In { change: Change::ReplaceImage { .. }, .. } => Some(Self::Video),
             Edit::In { change: Change::Join { .. }, .. } => Some(Self::Joined),
-            Edit::In { change: Change::Alts { .. }, .. } => Some(Self::Shortened),
+            Edit::In { change: Change::Mend { fix: Fix::Untag, .. }, .. } => Some(Self::Untagged),
+            Edit::In { change: Change::Alts { .. } | Change::Mend { .. }, .. } => Some(Self::Shortened),
             Edit::Keep { .. } => Some(Self::Fewer),
             Edit::In { change: Change::Rewrite { texts, .. }, .. } => Some(match texts.len() {
                 0 | 1 => Self::Shortened,
@@ -129,6 +133,7 @@ pub fn TakenBar(props: &Props) -> Html {
         TakenAway::Joined => t.taken_joined.into(),
         TakenAway::Divided(parts) => AttrValue::from((t.taken_divided)(parts)),
         TakenAway::Shortened => t.taken_shortened.into(),
+        TakenAway::Untagged => t.taken_untagged.into(),
         TakenAway::Fewer => t.taken_fewer.into(),
         TakenAway::Fitted { own: false } => t.taken_fitted.into(),
         TakenAway::Fitted { own: true } => t.taken_fitted_own.into(),

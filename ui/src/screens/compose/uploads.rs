@@ -8,12 +8,11 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::changes::Undo;
 use contract::library::{AddMedia, FitImage, GetMedia};
-use contract::posts::{GetImage, ImageData, ImageSize, ImageTaken, ImportImage};
+use contract::posts::{ImageTaken, ImportImage};
 use contract::videos::{EncodeProgress, EncodeState, EncodeVideo};
 use domain::id::MediaId;
 use domain::media::Media;
 use domain::post::{Draft, Image};
-use domain::text::Fix;
 use domain::text::film::VideoRoom;
 use gloo_timers::callback::{Interval, Timeout};
 use wasm_bindgen_futures::spawn_local;
@@ -341,14 +340,18 @@ const ASK_MS: u32 = 400;
 /// What is coded anew, for whom, and where it stands.
 #[derive(Debug, Clone)]
 pub struct Reencode {
-    pub images: Vec<Image>,
+    pub image: Image,
+    /// Of its file.
+    pub name: String,
     pub room: VideoRoom,
     pub cut: bool,
     pub layer: Layer,
     pub part: usize,
+    /// Among the images of the part.
+    pub place: usize,
 }
 
-/// Codes the video of a part anew and shows the new one in its place, also when the screen was left meanwhile.
+/// Codes a video of a part anew and shows the new one in its place, also when the screen was left meanwhile.
 pub fn reencode(
     wanted: Reencode,
     sheet: Rc<Sheet>,
@@ -358,22 +361,7 @@ pub fn reencode(
     texts: &'static Texts,
 ) {
     spawn_local(async move {
-        let Reencode { images, room, cut, layer, part } = wanted;
-        let mut video = None;
-        for (place, image) in images.iter().enumerate() {
-            match call(GetImage { media: image.media, size: ImageSize::Thumb }).await {
-                Ok(ImageData { film: Some(face), .. }) => {
-                    video = Some((place, image.clone(), face.name));
-                    break;
-                }
-                Ok(_) => {}
-                Err(error) => return toaster.fail(&error),
-            }
-        }
-        let Some((place, image, name)) = video else {
-            let fix = if cut { Fix::CutVideo } else { Fix::Reencode };
-            return toaster.complain((texts.compose.cannot_fix)(fix));
-        };
+        let Reencode { image, name, room, cut, layer, part, place } = wanted;
         let id = next();
         let stop = Rc::new(Stop::default());
         stop.encoding(image.media);

@@ -169,7 +169,15 @@ impl Shots {
 
     /// What a person sees who has written for years.
     fn crowded(&self) {
+        self.window.see("Today");
+        for n in 1..=200 {
+            let title = format!("What the baker of stall {n} knows about rye, and has told nobody yet");
+            let text = json!({ "title": title, "note": "", "link": "", "tags": ["market", format!("week {}", n % 9)] });
+            self.window.call("save_idea", &json!({ "idea": null, "text": text }));
+        }
+        let long = self.long_thread();
         for (name, route) in ROUTES {
+            let route = if name == "compose" { &long } else { route };
             self.of_size(&format!("crowded-{name}"), &SIZES[..1], || self.window.show(route, READY));
         }
         for (name, key) in [("week", "2"), ("list", "3"), ("drafts", "4")] {
@@ -178,6 +186,21 @@ impl Shots {
                 self.window.press(&[key]);
             });
         }
+    }
+
+    /// Twenty parts for every account; answers its address.
+    #[expect(clippy::indexing_slicing, reason = "a missing field of an answer ends the run")]
+    fn long_thread(&self) -> String {
+        let accounts = self.window.call("list_accounts", &json!({}));
+        let target = |view: &serde_json::Value| json!({ "account": view["account"]["id"], "variant": null });
+        let targets: Vec<_> = accounts.as_array().into_iter().flatten().map(target).collect();
+        let part =
+            |n| json!({ "text": format!("Loaf {n}. {}", "Rye is best on the second day. ".repeat(n)), "images": [] });
+        let parts: Vec<_> = (1..=20).map(part).collect();
+        let base = json!({ "parts": parts, "content_warning": "", "visibility": "public" });
+        let draft = json!({ "title": "", "persona": null, "base": base, "targets": targets });
+        let post = self.window.call("create_post", &json!({ "draft": draft }))["post"].take();
+        format!("#/compose/{}", post.as_str().unwrap_or_default())
     }
 
     /// A thread with everything that a person can add to it, and a picture that is cropped.

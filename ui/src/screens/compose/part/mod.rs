@@ -162,7 +162,7 @@ pub fn PartEditor(props: &Props) -> Html {
                 locked={props.locked} on_change={props.hands.change.clone()} />
             { for props.uploads.iter().map(|upload| upload_line(upload, texts, &props.hands.dismiss)) }
             if broken {
-                { problems(props, texts) }
+                { problems(props, &open_shelf, texts) }
             }
             { as_comment(props, t) }
             <div class="tools">
@@ -277,24 +277,40 @@ pub fn problem_lines(checks: &PartChecks, texts: &'static crate::i18n::Texts) ->
     })
 }
 
-fn problems(props: &Props, texts: &'static crate::i18n::Texts) -> Html {
-    let t = &texts.compose;
-    let lines = problem_lines(&props.checks, texts);
-    let part = props.index;
-    let fixes = fixes::offered(&props.checks).into_iter().filter(|_| !props.locked).map(|fix| {
-        let onclick = props.hands.fix.reform(move |_: MouseEvent| (part, fix));
+/// What repairs the text at this place, each with its key.
+pub fn fix_buttons(checks: &PartChecks, place: usize, hands: &Hands, t: &super::texts::Texts) -> Html {
+    let button = |fix| {
+        let onclick = hands.fix.reform(move |_: MouseEvent| (place, fix));
         let label = match fix {
-            Fix::FewerImages => (t.fewer)(&props.checks.kept),
+            Fix::FewerImages => (t.fewer)(&checks.kept),
             fix => (t.fix)(fix).to_owned(),
         };
         html! { <Button keys={fixes::command(fix)} {onclick}>{ label }</Button> }
-    });
+    };
+    fixes::offered(checks).into_iter().map(button).collect()
+}
+
+fn problems(props: &Props, open_shelf: &Callback<MouseEvent>, texts: &'static crate::i18n::Texts) -> Html {
+    let t = &texts.compose;
+    let lines = problem_lines(&props.checks, texts);
+    let part = props.index;
+    // nothing can be made of what is there
+    let another = [Rule::ImagesNeeded, Rule::VideoNeeded, Rule::VideoTooShort, Rule::ImageWidth];
+    let needs_a_file = props.checks.problems.iter().any(|problem| another.contains(&problem.violation.rule));
     let fits = fit_buttons(props, t);
     let unfit = props.fitting.unfit.iter().map(|unfit| html! { <li class="why">{ (t.unfit)(*unfit) }</li> });
     html! {
         <>
             <div role="status"><ul class="problems" id={format!("part-{part}-problems")}>{ for lines }{ for unfit }</ul></div>
-            <div class="fixes">{ for fixes }{ for fits }</div>
+            if !props.locked {
+                <div class="fixes">
+                    { fix_buttons(&props.checks, part, &props.hands, t) }
+                    { for fits }
+                    if needs_a_file {
+                        <Button keys={Cmd::ComposeFromLibrary} onclick={open_shelf.clone()}>{ texts.library.from_library_hint }</Button>
+                    }
+                </div>
+            }
         </>
     }
 }
@@ -303,7 +319,7 @@ fn problems(props: &Props, texts: &'static crate::i18n::Texts) -> Html {
 fn fit_buttons(props: &Props, t: &super::texts::Texts) -> Vec<Html> {
     let (layer, part, fitting) = (props.layer, props.index, &props.fitting);
     let button = |orders: &[fitting::Order], all: bool| {
-        if orders.is_empty() || props.locked {
+        if orders.is_empty() {
             return None;
         }
         let onclick = props.hands.fit.reform(move |_: MouseEvent| (layer, part, all));

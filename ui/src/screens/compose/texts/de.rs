@@ -96,6 +96,7 @@ pub const DE: Texts = Texts {
     taken_joined: "Teile verbunden.",
     taken_divided: |parts| format!("In {parts} Teile aufgeteilt."),
     taken_shortened: "Gekürzt.",
+    taken_untagged: "Die letzten sind jetzt einfache Wörter.",
     taken_fewer: "Überzählige Bilder weggelassen.",
     taken_fitted: "Bild angepasst.",
     taken_fitted_own: "Bild angepasst, wo es nötig war; die anderen behalten ihres. Den Text teilen weiter alle.",

@@ -96,6 +96,7 @@ pub const EN: Texts = Texts {
     taken_joined: "Parts joined.",
     taken_divided: |parts| format!("Split into {parts} parts."),
     taken_shortened: "Shortened.",
+    taken_untagged: "The last ones are plain words now.",
     taken_fewer: "Extra images left out.",
     taken_fitted: "Image fitted.",
     taken_fitted_own: "Image fitted where it was needed; the others keep theirs. All go on sharing the text.",

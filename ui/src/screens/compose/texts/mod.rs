@@ -90,6 +90,7 @@ pub struct Texts {
     pub taken_joined: &'static str,
     pub taken_divided: fn(usize) -> String,
     pub taken_shortened: &'static str,
+    pub taken_untagged: &'static str,
     pub taken_fewer: &'static str,
     pub taken_fitted: &'static str,
     pub taken_fitted_own: &'static str,
