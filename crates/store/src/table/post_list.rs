@@ -145,7 +145,7 @@ impl Store {
         Ok(PostPage { rows, next })
     }
 
-    /// All posts with a time in `from..to`, by time: a calendar. The filter's own times do not count.
+    /// All posts with a time in `from..to`, by time and without snippets: a calendar. The filter's own times do not count.
     ///
     /// # Errors
     /// The database cannot be read.
@@ -168,7 +168,7 @@ impl Store {
     async fn calendar(&self, filter: &PostFilter) -> Result<Vec<PostRow>, StoreError> {
         let query = Query::new(filter, Order::DueFirst.index());
         let found = LineRow::find_by_statement(query.page(Order::DueFirst, None)).all(&self.readers).await?;
-        self.with_snippets(found, query.search.as_ref()).await
+        found.into_iter().map(|row| row.line(Vec::new())).collect()
     }
 
     /// How many posts a filter finds in all.
