@@ -457,7 +457,7 @@ fn two_agree_offline_then_the_client_is_asked_and_one_takes_her_word_back_at_the
     team.all().into_iter().for_each(Laptop::settles);
     is(&team.eve, &post, "in_review");
     let found = team.eve.ask("find_posts", json!({ "text": "rye", "limit": 1 }));
-    assert_eq!(found[0]["line"]["waits_for"], json!(["Finn"]), "her card says who is waited for");
+    assert_eq!(found[0]["line"]["waits_for"], json!(["Client"]), "her card says who is waited for");
     server.guest_says(&email, "approve");
     is(&team.dan, &post, "scheduled");
 

@@ -115,7 +115,8 @@ fn ada_makes_a_chain_and_decides_about_what_ben_wrote() {
     reads_what_is_different(&ada, &ben, &posts[0], &judge);
     finds_it_by_a_label(&ada, &ben, &posts[0]);
     approves_several(&ada, &ben, &account);
-    holds_one(&ada, &ben, &account, &judge);
+    let post = holds_one(&ada, &ben, &account, &judge);
+    overrides_and_goes_away(&ada, &ben, &post, &judge);
     judge.is_content();
 }
 
@@ -279,7 +280,7 @@ fn approves_several(ada: &Person<'_>, ben: &Ben, account: &Value) {
 }
 
 /// Nothing is wrong with it but the moment.
-fn holds_one(ada: &Person<'_>, ben: &Ben, account: &Value, judge: &Judge) {
+fn holds_one(ada: &Person<'_>, ben: &Ben, account: &Value, judge: &Judge) -> String {
     let window = ada.window;
     let post = ben.submits("The oven is mended.", account);
     let row = format!("//*[@id='approval-{post}']");
@@ -300,4 +301,25 @@ fn holds_one(ada: &Person<'_>, ben: &Ben, account: &Value, judge: &Judge) {
     judge.at(window, "a post on hold");
     window.button("Lift my hold").click();
     stands("waiting");
+    post
+}
+
+/// As the owner, with a reason; and Ben decides for her from then on.
+fn overrides_and_goes_away(ada: &Person<'_>, ben: &Ben, post: &str, judge: &Judge) {
+    let window = ada.window;
+    shows(ada, "The oven is mended.");
+    window.find("//*[@id='approve']");
+    window.command("Override the approval chain");
+    window.find("//*[@id='decide-note']").write("Nobody else is in.");
+    judge.at(window, "overriding a chain");
+    window.find("//*[@id='decide-go']").click();
+    window.see("let through");
+    ben.sees(post, "scheduled");
+    assert_eq!(ben.call("get_approval", json!({ "post": post }))["approval"], "overridden");
+    window.command("I am away");
+    window.find("//*[@id='away-deputy']");
+    judge.at(window, "naming a deputy");
+    window.find("//*[@id='away-save']").click();
+    window.show("#/team", ".team-row");
+    window.see("Ben decides.");
 }

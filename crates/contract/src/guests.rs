@@ -111,6 +111,9 @@ pub struct AuditLine {
     /// Its name where the organisation made it for itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub own_role: Option<String>,
+    /// The version of the post that a decision is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub version: Option<u32>,
     /// A name or a note in it.
     pub words: String,
 }

@@ -35,6 +35,7 @@ faults! {
     BlanksHoldWords: "words are aligned by the blanks between them",
     UndoWritesOver: "an undo restores the text as it was, over what others wrote since",
     ReachNotChecked: "whoever has a role sees and writes everything",
+    RoleNotAsked: "every member has every right",
     ShadowNotKept: "what the server said is not kept below a pending change",
     RefusedIsDropped: "a refused change is deleted",
     AckedIsDropped: "what the server took is not kept until it cannot lose it",

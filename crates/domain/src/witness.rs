@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::id::{MediaId, PersonId, PostId};
+use crate::job::Lookup;
 use crate::mutation::Mutation;
 use crate::team::Right;
 
@@ -52,6 +53,10 @@ pub enum Witnessed {
     Asked {
         post: PostId,
     },
+    /// Somebody followed it, and the guest was mailed a code.
+    CodeSent {
+        post: PostId,
+    },
     /// The guest followed it and proved who they are.
     Opened {
         post: PostId,
@@ -96,6 +101,7 @@ impl Witnessed {
             | Self::PostsExported { .. }
             | Self::FileShared { .. }
             | Self::Asked { .. }
+            | Self::CodeSent { .. }
             | Self::Opened { .. }
             | Self::CodeRefused { .. }
             | Self::LinkRevoked { .. } => false,
@@ -123,6 +129,7 @@ impl Witnessed {
             Self::PostsExported { .. } => "posts_exported",
             Self::FileShared { .. } => "file_shared",
             Self::Asked { .. } => "asked",
+            Self::CodeSent { .. } => "code_sent",
             Self::Opened { .. } => "opened",
             Self::CodeRefused { .. } => "code_refused",
             Self::LinkRevoked { .. } => "link_revoked",
@@ -160,6 +167,9 @@ impl Topic {
     /// `None`: nothing that a person did or has to know, such as a delivery that was taken up.
     pub const fn of(mutation: &Mutation) -> Option<Self> {
         match mutation {
+            Mutation::Decide { .. } | Mutation::LookedUp { found: Lookup::Found { .. }, .. } => {
+                return Some(Self::Publishing);
+            }
             Mutation::Recount { .. }
             | Mutation::RecordHealth { .. }
             | Mutation::RecordProfile { .. }
@@ -170,10 +180,10 @@ impl Topic {
             | Mutation::HandOver { .. }
             | Mutation::LookedUp { .. } => return None,
             Mutation::SignOff { .. } | Mutation::SchedulePost { .. } => return Some(Self::Approval),
-            Mutation::Decide { .. } => return Some(Self::Publishing),
             Mutation::Witness { what } => {
                 return Some(match what {
                     Witnessed::Asked { .. }
+                    | Witnessed::CodeSent { .. }
                     | Witnessed::Opened { .. }
                     | Witnessed::CodeRefused { .. }
                     | Witnessed::LinkRevoked { .. } => Self::Approval,

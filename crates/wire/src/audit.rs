@@ -1,7 +1,8 @@
 //! Who did what in an organisation, as those read it who may: the lines of its log, without the texts that were written.
 
-use domain::id::PersonId;
-use domain::job::Outcome;
+use domain::hash::ContentHash;
+use domain::id::{PersonId, PublisherId};
+use domain::job::{Decision, Outcome};
 use domain::team::Role;
 use domain::witness::{Topic, Witnessed};
 use domain::{Key, Mutation};
@@ -19,7 +20,8 @@ pub struct Line {
     pub at: Timestamp,
     #[cfg_attr(feature = "schema", schema(value_type = Uuid))]
     pub actor: PersonId,
-    /// [`Mutation::name`]; of a delivery what came of it: `published`, `refused`, `not_sent` or `unsure`.
+    /// [`Mutation::name`]; of a delivery what came of it: `published`, `refused`, `not_sent` or `unsure`, or what a person
+    /// made of it: `it_is_there`, `publish_now` or `skip`.
     pub what: String,
     #[cfg_attr(feature = "schema", schema(value_type = String))]
     pub topic: Topic,
@@ -31,6 +33,17 @@ pub struct Line {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schema(value_type = Option<String>))]
     pub role: Option<Role>,
+    /// The version of the post that a decision is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub version: Option<u32>,
+    /// What whoever decided saw of it ([`Post::seen`](domain::post::Post::seen)).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schema(value_type = Option<String>))]
+    pub seen: Option<ContentHash>,
+    /// To which an account was entrusted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schema(value_type = Option<Uuid>))]
+    pub publisher: Option<PublisherId>,
     /// A name or a note in it, at most [`Line::WORDS_MAX`] characters.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub words: String,
@@ -49,7 +62,16 @@ impl Line {
             Mutation::Witness { what: Witnessed::PostsExported { posts } } => posts.to_string(),
             _ => words.chars().take(Self::WORDS_MAX).collect(),
         };
-        Some(Self { seq, at, actor, what: what(mutation).to_owned(), topic, about, role, words, chain })
+        let (version, seen) = match mutation {
+            Mutation::Review { read, seen, .. } => (Some(*read), *seen),
+            _ => (None, None),
+        };
+        let publisher = match mutation {
+            Mutation::Entrust { publisher, .. } => Some(*publisher),
+            _ => None,
+        };
+        let what = what(mutation).to_owned();
+        Some(Self { seq, at, actor, what, topic, about, role, version, seen, publisher, words, chain })
     }
 }
 
@@ -60,6 +82,13 @@ const fn what(mutation: &Mutation) -> &'static str {
             Outcome::Refused { .. } | Outcome::SignInRefused => "refused",
             Outcome::NeverSent { .. } | Outcome::RateLimited { .. } => "not_sent",
             Outcome::Ambiguous { .. } => "unsure",
+        },
+        // no other lookup has a topic
+        Mutation::LookedUp { .. } => "published",
+        Mutation::Decide { decision, .. } => match decision {
+            Decision::ItIsThere { .. } => "it_is_there",
+            Decision::PublishNow => "publish_now",
+            Decision::Skip => "skip",
         },
         other => other.name(),
     }
@@ -102,16 +131,18 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
         | M::StartSeries { post: id, .. } => (post(*id), None, ""),
         M::Report { job, .. }
         | M::LoseAnswer { job, .. }
+        | M::LookedUp { job, .. }
         | M::Miss { job, .. }
         | M::Stop { job, .. }
         | M::Decide { job, .. } => (Some(Key::Job(*job)), None, ""),
         M::Witness { what } => match what {
             Witnessed::SignedIn { device } => (None, None, device),
             Witnessed::Denied { what } => (None, None, what),
-            Witnessed::Asked { post: id } | Witnessed::Opened { post: id } | Witnessed::CodeRefused { post: id } => {
-                (post(*id), None, "")
-            }
-            Witnessed::LinkRevoked { post: id, .. } => (post(*id), None, ""),
+            Witnessed::Asked { post: id }
+            | Witnessed::CodeSent { post: id }
+            | Witnessed::Opened { post: id }
+            | Witnessed::CodeRefused { post: id }
+            | Witnessed::LinkRevoked { post: id, .. } => (post(*id), None, ""),
             Witnessed::FileShared { media } => (Some(Key::Media(*media)), None, ""),
             Witnessed::SignedOut
             | Witnessed::SignInsEnded
@@ -144,4 +175,26 @@ pub struct Page {
 impl Page {
     /// Lines of one page; of a filter that leaves most out there may be fewer, and still more behind them.
     pub const LINES_MAX: usize = 200;
+}
+
+#[cfg(test)]
+mod tests {
+    use domain::id::JobId;
+    use domain::job::{Lookup, Remote};
+    use uuid::Uuid;
+
+    use super::*;
+
+    #[test]
+    fn what_a_lookup_found_was_published_and_other_lookups_are_no_lines() {
+        let job = JobId::new(Uuid::nil());
+        let line = |found| {
+            let (at, actor) = (Timestamp::UNIX_EPOCH, PersonId::new(Uuid::nil()));
+            Line::of(1, at, actor, Digest::default(), &Mutation::LookedUp { job, found })
+        };
+        let remote = Remote { id: "1".to_owned(), url: String::new(), cid: String::new() };
+        let found = line(Lookup::Found { remote }).map(|line| (line.what, line.topic, line.about));
+        assert_eq!(found, Some(("published".to_owned(), Topic::Publishing, Some(Key::Job(job)))));
+        assert_eq!(line(Lookup::Absent), None);
+    }
 }

@@ -17,6 +17,13 @@ use crate::reject::{Field, Reject};
 use crate::team::{Member, Organisation, Right, Role};
 
 pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
+    // each of them lets go out what could not before
+    if let Mutation::EditChain { .. }
+    | Mutation::DeleteChain { .. }
+    | Mutation::Review { verdict: Verdict::Override, .. } = mutation
+    {
+        context.proved()?;
+    }
     match mutation {
         Mutation::AddChain { chain, text } => {
             let organisation = organisation(set)?.ok_or(Reject::NotInOrganisation)?;

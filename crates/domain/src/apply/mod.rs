@@ -81,6 +81,14 @@ impl Context {
     pub const fn witness(organisation: OrganisationId, seen: PersonId, now: Timestamp) -> Self {
         Self { actor: seen, now, authority: Authority::Witness { organisation } }
     }
+
+    /// The actor has just proved that it is them, as far as they can.
+    const fn proved(&self) -> Result<(), Reject> {
+        match self.authority {
+            Authority::Team { proved: false, .. } => Err(Reject::FactorNeeded),
+            _ => Ok(()),
+        }
+    }
 }
 
 /// A decision, or the records it must see first. The caller loads them all and asks again until it is done.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::view::{Authority, View};
+use super::view::View;
 use super::{Context, Decided, bounded, bounded_count};
 use crate::account::{Account, Health};
 use crate::id::{AccountId, PersonId};
@@ -237,10 +237,9 @@ fn over(actor: &Member, role: Role) -> Result<(), Reject> {
     if actor.role.may_change(role) { Ok(()) } else { Err(Reject::NotPermitted) }
 }
 
-/// Whoever gives such a role has just proved that it is them, as far as they can.
+/// Whoever gives such a role has proved who they are.
 fn proved(context: &Context, role: Role, own: &[OwnRole]) -> Result<(), Reject> {
-    let unproved = matches!(context.authority, Authority::Team { proved: false, .. });
-    if unproved && role.takes_proof(own) { Err(Reject::FactorNeeded) } else { Ok(()) }
+    if role.takes_proof(own) { context.proved() } else { Ok(()) }
 }
 
 fn active(set: View<'_>, person: PersonId) -> Decided<&Member> {

@@ -151,7 +151,9 @@ impl Job {
     /// not found by a lookup.
     pub(crate) fn has_no_ticket_for(&self, remote: &Remote, attempt: Option<u32>) -> bool {
         // a lookup may be an old one for a part that is out, which has no id where a person told of it
-        let looked_for = self.remote().is_some() || (self.state.is_open() && self.has_ticket());
+        // and one that comes late, when others have given it up, is for the ticket that is known
+        let waits = self.state.is_open() || matches!(self.state, JobState::Unsure | JobState::Skipped);
+        let looked_for = self.remote().is_some() || (waits && self.has_ticket());
         let unknown = attempt.map_or(!looked_for, |attempt| attempt > self.attempt);
         unknown && self.next().is_some() && !self.knows(remote) && !planted!(LostTicketIsDenied)
     }

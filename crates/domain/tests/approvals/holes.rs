@@ -358,3 +358,42 @@ fn of_a_thread_whose_tickets_the_server_lost_no_part_is_sent_again() {
     office.done(DAN, &Mutation::Decide { job, decision, seen: None, keys: KEYS });
     assert_eq!(office.job(job).state, JobState::Published);
 }
+
+#[test]
+fn a_lookup_that_comes_after_a_thread_was_given_up_is_of_its_first_part_alone() {
+    let mut office = Office::open();
+    let mut thread = draft("Rye is back.");
+    thread.base.parts.push(domain::post::Part { text: "And rolls.".to_owned(), ..Default::default() });
+    office.done(DAN, &Mutation::CreatePost { post: POST, draft: thread });
+    office.schedule(DAN, "2026-12-02T09:00:00");
+    let job = JobId::of(POST, account_id(ACCOUNT));
+    office.now = office.job(job).due_at;
+    office.done(ADA, &Mutation::Claim { job });
+    let fence = office.job(job).fence;
+    office.done(ADA, &Mutation::Prepare { job, fence, request: "Rye is back.".to_owned() });
+    office.done(ADA, &Mutation::BeginSend { job, fence });
+    office.now += SignedDuration::from_hours(48);
+    office.done(DAN, &Mutation::Miss { job, reason: Reason::NobodyPublishing });
+    let remote = Remote { id: "1".to_owned(), url: String::new(), cid: String::new() };
+    let late = Mutation::LookedUp { job, found: domain::job::Lookup::Found { remote } };
+    assert_eq!(office.ask(ADA, &late), Err(Reject::JobIs { state: JobState::Unsure }));
+    let decision = Decision::ItIsThere { url: String::new() };
+    office.done(DAN, &Mutation::Decide { job, decision, seen: None, keys: KEYS });
+    assert_eq!(office.job(job).next_part(), Some(1), "the second part was never sent");
+}
+
+#[test]
+fn a_copy_of_a_sign_in_gets_round_no_chain() {
+    let text = chain(vec![step(1, &[BEN], Quorum::Any)]);
+    let mut office = Office::with(text.clone());
+    let (chain, post) = (CHAIN, office.post());
+    let (read, seen, note) = (post.version, Some(post.seen()), "Ben is ill.".to_owned());
+    let unproved = Context::unproved(ORGANISATION, person(ADA), office.now);
+    for way in [
+        Mutation::EditChain { chain, read: 1, text },
+        Mutation::DeleteChain { chain, read: 1 },
+        Mutation::Review { post: POST, read, seen, verdict: Verdict::Override, note },
+    ] {
+        assert_eq!(office.judge(&unproved, &way), Err(Reject::FactorNeeded));
+    }
+}

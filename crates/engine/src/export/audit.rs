@@ -27,8 +27,9 @@ impl AuditFile {
     pub(crate) fn begin(format: AuditFormat, documents: &Path, now: Timestamp) -> Result<Self, ApiError> {
         let (extension, head) = match format {
             AuditFormat::Table => {
-                let names = ["Number", "Time (UTC)", "Who", "What", "About", "Role", "Note", "Chain"];
-                ("csv", table::rows(names, std::iter::empty::<[String; 8]>())?)
+                let names =
+                    ["Number", "Time (UTC)", "Who", "What", "About", "Role", "Note", "Version", "Seen", "Chain"];
+                ("csv", table::rows(names, std::iter::empty::<[String; 10]>())?)
             }
             AuditFormat::Document => {
                 let head = format!(r#"{{"format":"sendoff/audit/1","exported_at":{},"lines":["#, json!(now));
@@ -71,7 +72,7 @@ impl AuditFile {
     }
 }
 
-fn row((known, line): &Line) -> [String; 8] {
+fn row((known, line): &Line) -> [String; 10] {
     let role = known.role.and_then(|role| serde_json::to_value(role).ok());
     [
         line.seq.to_string(),
@@ -81,6 +82,8 @@ fn row((known, line): &Line) -> [String; 8] {
         known.about.clone(),
         known.own_role.clone().or_else(|| Some(role?.as_str()?.to_owned())).unwrap_or_default(),
         known.words.clone(),
+        line.version.map(|version| version.to_string()).unwrap_or_default(),
+        line.seen.map(|seen| seen.to_string()).unwrap_or_default(),
         line.chain.to_string(),
     ]
 }
@@ -104,6 +107,7 @@ mod tests {
             post: None,
             role: None,
             own_role: None,
+            version: None,
             words: "=1+1".into(),
         };
         let (actor, chain) = (PersonId::new(uuid::Uuid::nil()), wire::Digest::default());
@@ -115,6 +119,9 @@ mod tests {
             topic: Topic::Access,
             about: None,
             role: None,
+            version: None,
+            seen: None,
+            publisher: None,
             words: String::new(),
             chain,
         };

@@ -171,13 +171,15 @@ impl Call {
 struct Known {
     people: BTreeMap<PersonId, (String, team::Role)>,
     roles: Vec<team::OwnRole>,
+    publishers: Vec<team::Publisher>,
     subjects: BTreeMap<Key, String>,
 }
 
 impl Known {
     async fn of(call: &Call) -> Result<Self, ApiError> {
-        let roles = call.engine.organisation().await.map(|organisation| organisation.roles).unwrap_or_default();
-        Ok(Self { people: call.names().await?, roles, subjects: BTreeMap::new() })
+        let organisation = call.engine.organisation().await;
+        let (roles, publishers) = organisation.map(|known| (known.roles, known.publishers)).unwrap_or_default();
+        Ok(Self { people: call.names().await?, roles, publishers, subjects: BTreeMap::new() })
     }
 
     async fn view(&mut self, call: &Call, line: &wire::audit::Line) -> AuditLine {
@@ -201,6 +203,7 @@ impl Known {
             },
         };
         let own = self.roles.iter().find(|own| line.role == Some(team::Role::Own(own.id)));
+        let publisher = self.publishers.iter().find(|publisher| line.publisher == Some(publisher.id));
         AuditLine {
             seq: line.seq,
             at: line.at,
@@ -214,7 +217,8 @@ impl Known {
             },
             role: line.role,
             own_role: own.map(|own| own.name.clone()),
-            words: line.words.clone(),
+            version: line.version,
+            words: publisher.map_or(&line.words, |publisher| &publisher.name).clone(),
         }
     }
 }

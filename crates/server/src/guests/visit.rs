@@ -29,6 +29,9 @@ use crate::organisations::refused;
 use crate::random::{Kind, Token};
 use crate::{id, on, witness};
 
+/// Pages that are asked for within so long are one line of the log.
+const ONE_READING_MS: i64 = 15 * 60 * 1000;
+
 /// For so long a browser need not prove again that it is the guest's: half a day.
 const VISIT_MS: i64 = 12 * 60 * 60 * 1000;
 
@@ -126,7 +129,7 @@ impl Link {
     /// Notes that the guest reads it.
     async fn opened(&self, tx: &mut Tx, app: &App) -> Result<(), Error> {
         on!(&mut *tx, c => {
-            sqlx::query("UPDATE guest_link SET opened_at = $1 WHERE id = $2 AND opened_at IS NULL")
+            sqlx::query("UPDATE guest_link SET opened_at = $1 WHERE id = $2")
                 .bind(app.clock.millis())
                 .bind(self.id)
                 .execute(c)
@@ -165,7 +168,7 @@ pub(crate) async fn page(
 
 async fn show(app: &App, link: &Link, token: &str, wrong: Option<&str>, note: &str) -> Result<Response, Error> {
     let Some(post) = link.text(app).await? else { return Ok(page::changed().into_response()) };
-    if link.opened_at.is_none() {
+    if link.opened_at.is_none_or(|at| app.clock.millis().saturating_sub(at) > ONE_READING_MS) {
         // a browser that has proved whose it is needs no code for the next link
         let mut tx = app.database.write_in(link.organisation()).await?;
         link.opened(&mut tx, app).await?;
@@ -235,7 +238,9 @@ pub(crate) async fn send_code(
         .rows_affected()
     });
     outbox::put(&mut tx, &app, email, Letter::GuestCode { code }).await?;
+    witness::put(&mut tx, &app, link.organisation(), link.guest(), &Witnessed::CodeSent { post: link.post() }).await?;
     tx.commit().await?;
+    app.witnessed.notify_one();
     app.mail_waits.notify_one();
     let mut response = page::code(&token, None).into_response();
     if let Some(cookie) = cookie::set(&app, Kind::GuestBrowser, &browser) {

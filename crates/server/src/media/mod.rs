@@ -19,10 +19,10 @@ use wire::Digest;
 
 use crate::app::App;
 use crate::database::{Migration, migration};
-use crate::error::{Code, Error};
-use crate::organisations;
+use crate::error::Error;
 use crate::policy::{Policy, Signed};
 use crate::router::Row;
+use crate::{organisations, witness};
 
 pub use files::{Files, FilesError};
 pub(crate) use read::give;
@@ -64,7 +64,7 @@ async fn may_send(app: &App, org: OrganisationId, signed: &Signed, file: &Digest
     }
     let known = app.ledger.records(org, &[Key::Media(MediaId::from_digest(file.0))]).await;
     match known.map_err(|fault| organisations::refused(&fault))?.is_empty() {
-        true => Err(Code::Forbidden.into()),
+        true => Err(witness::denied(app, org, signed.person, "add_media").await),
         false => Ok(()),
     }
 }

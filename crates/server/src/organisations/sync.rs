@@ -67,10 +67,10 @@ pub(crate) async fn push(
     Ok(axum::Json(reply).into_response())
 }
 
-/// Whether the person has just proved their second factor, as far as they have one. Only changes of roles take that, and all others
-/// are spared the look: whoever writes the names of those in another way has proved nothing.
+/// Whether the person has just proved their second factor, as far as they have one. Only changes of roles and ways round
+/// a chain take that, and all others are spared the look: whoever writes the names of those in another way has proved nothing.
 async fn proved(app: &App, signed: &Signed, push: &Push) -> Result<bool, Fault> {
-    let names = [r#""change_role""#, r#""put_role""#];
+    let names = [r#""change_role""#, r#""put_role""#, r#""edit_chain""#, r#""delete_chain""#, r#""override""#];
     if !push.mutations.iter().any(|one| names.iter().any(|name| one.body.get().contains(name))) {
         return Ok(false);
     }

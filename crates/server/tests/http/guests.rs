@@ -206,9 +206,19 @@ both!(a_client_is_asked_by_mail_and_what_they_say_counts, |store| {
             .then_some(told)
     })
     .await;
-    for what in ["approve", "request_changes", "code_refused", "add_chain", "schedule_post"] {
+    for what in ["approve", "request_changes", "code_sent", "code_refused", "add_chain", "schedule_post"] {
         assert!(told.iter().any(|told| told == what), "{what}: {told:?}");
     }
+    let (_, page) = stage.call(Method::GET, &audit, Some(&ada.access), None).await;
+    let approved = page["lines"].as_array().unwrap().iter().find(|line| line["what"] == "approve").unwrap();
+    assert!(approved["version"].is_u64() && approved["seen"].is_string(), "{approved}");
+    stage.clock.advance(std::time::Duration::from_mins(16));
+    assert!(clara.get(&second).await.says("You approved this."));
+    until("who comes back later stands in the log again", async || {
+        let lines = "SELECT count(*) FROM guest_link WHERE opened_at > made_at + 900000";
+        (stage.count(lines).await == 1).then_some(())
+    })
+    .await;
 });
 
 both!(a_client_hears_nothing_of_names_and_is_asked_once_by_each_step, |store| {

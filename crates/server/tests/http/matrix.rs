@@ -133,8 +133,7 @@ fn of_organisations() -> Vec<(&'static str, Value, [u16; 7])> {
         ),
         ("GET /v1/orgs/{org}/posts/{post}/links", none.clone(), [200, 200, 200, 200, 403, 403, 404]),
         ("POST /v1/orgs/{org}/posts/{post}/links", json!({ "person": client }), [404, 404, 404, 404, 403, 403, 404]),
-        // there is none
-        ("DELETE /v1/orgs/{org}/links/{link}", none.clone(), [404, 404, 404, 404, 404, 404, 404]),
+        ("DELETE /v1/orgs/{org}/links/{link}", none.clone(), [204, 204, 204, 204, 403, 403, 404]),
         ("PUT /v1/orgs/{org}/entrusted/{account}", entrusts, [204, 204, 403, 403, 403, 403, 404]),
         // the publisher is a program of the owner's
         ("GET /v1/orgs/{org}/publishers/{publisher}/entrusted", none.clone(), [200, 404, 404, 404, 404, 404, 404]),
@@ -173,6 +172,19 @@ async fn seven(stage: &Stage) -> Option<(Vec<Desktop>, String)> {
     Some((people, file))
 }
 
+/// The same one anew, for each who is to take it back.
+async fn sends_a_link(stage: &Stage) {
+    stage.execute("DELETE FROM guest_link").await;
+    let sql = "INSERT INTO guest_link (id, organisation_id, person_id, post_id, seen, hash, made_at, expires_at) \
+               VALUES ($1, $2, $1, $3, '', $4, 0, 4000000000000)";
+    let org: uuid::Uuid = ORG.parse().unwrap();
+    let mut tx = stage.app.database.write_in(server::database::Tenant::All).await.unwrap();
+    server::on!(&mut tx, c => {
+        sqlx::query(sql).bind(id(45)).bind(org).bind(id(POST)).bind(&b"link"[..]).execute(c).await.map(drop).unwrap();
+    });
+    tx.commit().await.unwrap();
+}
+
 both!(each_role_is_answered_as_the_table_says, |store| {
     let stage = Stage::new(store).await;
     let Some((people, file)) = seven(&stage).await else { return };
@@ -193,6 +205,9 @@ both!(each_role_is_answered_as_the_table_says, |store| {
         };
         let mut answers = [0; 7];
         for (answer, who) in answers.iter_mut().zip(&people) {
+            if route.ends_with("/{link}") {
+                sends_a_link(&stage).await;
+            }
             let response = asks(who, ORG).await;
             *answer = response.status().as_u16();
             // a stream that lasts is not read, and the others are to their end: only so many are open at once

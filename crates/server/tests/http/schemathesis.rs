@@ -2,15 +2,15 @@
 //! be, and looks whether each answer is one that the document names.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Output};
 
 use crate::stage::{PASSWORD, Stage, Store, address, counterpart_folder, skipped, until};
 
 /// What is looked at in each answer.
 const CHECKS: &str = "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance,missing_required_header";
 
-/// These end the very session that the requests are made in.
-const ENDS_THE_SESSION: &str = "^/v1/(sign-out|sign-out-everywhere|devices/.*|me/password)$";
+/// These end the very session that the requests are made in, and the last one never ends.
+const NOT_ASKED: &str = "^/v1/(sign-out|sign-out-everywhere|devices/.*|me/password|orgs/.*/live)$";
 
 fn program() -> Option<PathBuf> {
     let program = counterpart_folder().map(|folder| folder.join("schemathesis-venv/bin/schemathesis"));
@@ -23,6 +23,9 @@ fn program() -> Option<PathBuf> {
 
 fn run(program: &Path, origin: &str, more: &[&str]) -> Output {
     let folder = tempfile::TempDir::new().unwrap();
+    // an organisation that is made up would refuse everything at its door
+    let known = format!("[parameters]\n\"path.org\" = \"{}\"\n", crate::organisations::ORG);
+    std::fs::write(folder.path().join("schemathesis.toml"), known).unwrap();
     Command::new(program)
         .args(["run", &format!("{origin}/openapi.json"), "--checks", CHECKS])
         // below what one address may ask; the same requests every time
@@ -42,11 +45,12 @@ async fn every_answer_of_the_program_is_one_that_its_document_names() {
     let Some(ada) = stage.register(&address("ada"), PASSWORD).await else { return };
     crate::organisations::found(&stage, &ada).await;
     stage.stop().await;
+    let log = tempfile::NamedTempFile::new().unwrap();
     let mut served = Command::new(env!("CARGO_BIN_EXE_sendoff-server"))
         .arg("--data")
         .arg(&stage.app.config.data)
         .args(["--listen", &stage.address.to_string(), "--public-url", &stage.origin])
-        .stderr(Stdio::null())
+        .stderr(log.reopen().unwrap())
         .spawn()
         .unwrap();
     until("the program serves", async || {
@@ -57,7 +61,7 @@ async fn every_answer_of_the_program_is_one_that_its_document_names() {
     let bearer = format!("Authorization: Bearer {}", ada.access);
     let (strangers, members) = tokio::task::spawn_blocking(move || {
         let strangers = run(&schemathesis, &origin, &["--phases", "examples,coverage", "--max-time", "60"]);
-        let more = ["-H", &bearer, "--exclude-path-regex", ENDS_THE_SESSION, "--max-time", "90"];
+        let more = ["-H", &bearer, "--exclude-path-regex", NOT_ASKED, "--max-time", "90"];
         (strangers, run(&schemathesis, &origin, &more))
     })
     .await
@@ -66,6 +70,9 @@ async fn every_answer_of_the_program_is_one_that_its_document_names() {
     let _ = Command::new("kill").args(["-TERM", &served.id().to_string()]).status();
     served.wait().unwrap();
     assert!(still.is_none(), "it ended by itself: {still:?}");
+    let log = std::fs::read_to_string(log.path()).unwrap();
+    let inside = |line: &str| line.contains("/v1/orgs/{org}/audit") && line.contains("\"http.status\":200");
+    assert!(log.lines().any(inside), "nothing was asked as a member");
     for output in [strangers, members] {
         let text = String::from_utf8_lossy(&output.stdout);
         assert!(output.status.success(), "{text}\n{}", String::from_utf8_lossy(&output.stderr));

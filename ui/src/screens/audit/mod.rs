@@ -187,7 +187,8 @@ fn row(line: &AuditLine, clock: &Clock) -> Html {
         None => html! { <bdi>{ &line.about }</bdi> },
     });
     let said = (!words.is_empty() && words != line.about).then(|| html! { <bdi class="muted">{ words }</bdi> });
-    let more = [about, role.map(|role| html! { { role } }), said].into_iter().flatten().enumerate();
+    let version = line.version.map(|version| html! { { (t.version)(version) } });
+    let more = [version, about, role.map(|role| html! { { role } }), said].into_iter().flatten().enumerate();
     let more = more.map(|(place, part)| html! { <>{ if place > 0 { " · " } else { "" } }{ part }</> });
     html! {
         <li key={line.seq} class="team-row">
