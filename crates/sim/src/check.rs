@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
+use domain::approval::Verdict;
 use domain::hash::ContentHash;
-use domain::id::PostId;
+use domain::id::{PersonId, PostId};
 use domain::mutation::{PartKeys, When};
 use domain::post::Post;
 use domain::schedule::Fold;
-use domain::team::Member;
+use domain::team::{Member, Role};
 use domain::{Key, Mutation, Record, Scope};
 use ledger::store::{OrgTx, Page};
 use uuid::Uuid;
@@ -30,6 +31,8 @@ pub struct Log {
     words: BTreeMap<(PostId, String), (Vec<u64>, Vec<u64>)>,
     /// What those said who have to agree.
     pub reviews: Said,
+    /// Of those who are members now.
+    roles: BTreeMap<PersonId, Role>,
 }
 
 type Wrong = Result<Option<String>>;
@@ -55,6 +58,9 @@ impl Log {
                     )));
                 }
                 let mutation: Mutation = serde_json::from_str(&line.body)?;
+                if !self.permits(line.actor, &mutation) {
+                    return Ok(Some(format!("number {} is {} by somebody who may not", line.seq, line.kind)));
+                }
                 // no two people write the same word
                 if changed(&mutation).is_some_and(|(wrote, _)| !wrote.is_empty()) && self.said.contains(&line.body) {
                     return Ok(Some(format!("number {} is an edit that was applied under another id", line.seq)));
@@ -73,6 +79,32 @@ impl Log {
                 }
             }
         }
+    }
+
+    /// Whether the actor could do that at this place of the log (I10), by a table of its own; and who is what from then on.
+    fn permits(&mut self, actor: PersonId, mutation: &Mutation) -> bool {
+        use Mutation as M;
+        let role = self.roles.get(&actor).copied();
+        let permitted = match mutation {
+            M::FoundOrganisation { .. } => self.roles.is_empty(),
+            M::Witness { .. } => true,
+            M::Review { verdict: Verdict::Override, .. } => role == Some(Role::Owner),
+            M::AddMember { .. }
+            | M::ChangeRole { .. }
+            | M::GrantPersonas { .. }
+            | M::RemoveMember { .. }
+            | M::AddChain { .. }
+            | M::EditChain { .. }
+            | M::DeleteChain { .. } => matches!(role, Some(Role::Owner | Role::Administrator)),
+            _ => role.is_some(),
+        };
+        match mutation {
+            M::FoundOrganisation { .. } => self.roles.insert(actor, Role::Owner),
+            M::AddMember { person, role, .. } | M::ChangeRole { person, role } => self.roles.insert(*person, *role),
+            M::RemoveMember { person } => self.roles.remove(person),
+            _ => None,
+        };
+        permitted
     }
 
     pub fn has(&self, mid: &Uuid) -> bool {
@@ -218,6 +250,9 @@ pub async fn probes(office: &Office, post: PostId, number: u64) -> Wrong {
         Err(Fault::AccessRevoked | Fault::Busy { .. } | Fault::Unavailable { .. }) => {}
         other => return Ok(Some(format!("somebody who is no member was answered {other:?}"))),
     }
+    // the log tells what came of it
+    let raise = Mutation::ChangeRole { person: person(EVE), role: Role::Administrator };
+    drop(office.directly(EVE, id(EVE + 10), &raise).await);
     let pull = wire::pull::Pull { client: id(EVE), cursor: None, seen_n: 0, limit: wire::pull::PAGE_MAX };
     let reply = office.ledger().pull(organisation(), person(EVE), pull).await?;
     let hers = [Scope::Organisation, Scope::Persona(persona(CAFE)), Scope::Person(person(EVE))];

@@ -25,6 +25,8 @@ pub struct Odds {
     pub cut: u32,
     pub answer_lost: u32,
     pub twice: u32,
+    /// A push is given up, and arrives steps later, behind whatever was sent since.
+    pub late: u32,
     /// Somebody types while a push is on its way.
     pub typing: u32,
     /// Somebody else's change comes between two requests.
@@ -44,6 +46,8 @@ pub struct Line<'a> {
     pub counter: &'a AtomicU64,
     /// What the server said to have done, to be looked for in its log.
     pub claimed: &'a Mutex<Vec<Uuid>>,
+    /// Pushes that are still under way, with whose they are.
+    pub wandering: &'a Mutex<Vec<(u128, Vec<u8>)>>,
     pub now: Timestamp,
     /// What had not left the desk when it asked for the last page.
     pub unsent: Mutex<Vec<Uuid>>,
@@ -78,12 +82,6 @@ impl Line<'_> {
             return Err(Trouble::Unreachable);
         }
         Ok(answer?)
-    }
-
-    async fn push_bytes(&self, bytes: &[u8]) -> Result<PushReply, Fault> {
-        let malformed = |_| Fault::Malformed { n: None, place: "push".to_owned() };
-        let push = serde_json::from_slice(bytes).map_err(malformed)?;
-        self.office.ledger().push(organisation(), person(self.desk.actor), push).await
     }
 
     async fn pull_from(&self, pull: &Pull, limit: usize) -> Result<PullReply, Fault> {
@@ -135,7 +133,12 @@ impl Remote for Line<'_> {
         self.interlude().await;
         // over the wire, as bytes
         let bytes = serde_json::to_vec(push).map_err(|_| Trouble::Unreachable)?;
-        self.ask(self.push_bytes(&bytes), self.push_bytes(&bytes)).await
+        let actor = self.desk.actor;
+        if self.random.percent(self.odds.late) {
+            self.wandering.lock().unwrap_or_else(PoisonError::into_inner).push((actor, bytes));
+            return Err(Trouble::Unreachable);
+        }
+        self.ask(self.office.receives(actor, &bytes), self.office.receives(actor, &bytes)).await
     }
 
     async fn pull(&self, pull: &Pull) -> Result<PullReply, Trouble> {

@@ -16,7 +16,7 @@ use ledger::store::MemoryStore;
 use ledger::{Admitted, Ledger};
 use uuid::Uuid;
 use wire::Fault;
-use wire::push::{Answer, Envelope, Push};
+use wire::push::{Answer, Envelope, Push, PushReply};
 
 use crate::random::Random;
 
@@ -141,6 +141,13 @@ impl Office {
         let push = Push { client: id, epoch: None, base: None, mutations: vec![sealed] };
         let reply = self.ledger().push(organisation(), person(actor), push).await?;
         Ok(reply.results.into_iter().next().map_or(Answer::RetryLater, |outcome| outcome.answer))
+    }
+
+    /// A push as it comes off the line.
+    pub async fn receives(&self, actor: u128, bytes: &[u8]) -> Result<PushReply, Fault> {
+        let malformed = |_| Fault::Malformed { n: None, place: "push".to_owned() };
+        let push = serde_json::from_slice(bytes).map_err(malformed)?;
+        self.ledger().push(organisation(), person(actor), push).await
     }
 
     pub fn now(&self) -> Result<Timestamp> {

@@ -124,6 +124,7 @@ impl Swarm {
             cut: maybe(12),
             answer_lost: maybe(15),
             twice: maybe(10),
+            late: maybe(10),
             typing: maybe(25),
             interlude: maybe(30),
             page: if random.percent(60) { 3 } else { 0 },
@@ -152,6 +153,7 @@ struct World {
     posts: usize,
     counter: AtomicU64,
     claimed: Mutex<Vec<Uuid>>,
+    wandering: Mutex<Vec<(u128, Vec<u8>)>>,
     log: Log,
     publishing: Publishing,
     trace: String,
@@ -187,6 +189,7 @@ pub async fn run(seed: u64, home: &Path, empty: &Path) -> Result<Ended> {
         posts: 0,
         counter: AtomicU64::new(1),
         claimed: Mutex::default(),
+        wandering: Mutex::default(),
         log: Log::default(),
         publishing,
         trace: String::new(),
@@ -211,6 +214,7 @@ pub async fn run(seed: u64, home: &Path, empty: &Path) -> Result<Ended> {
         let result = world.act(act).await;
         let (told, found) = result.with_context(|| format!("seed {seed}, step {step}: {name}"))?;
         let _ = writeln!(world.trace, "{step} {name}: {told}");
+        world.late_push_arrives().await;
         wrong = match found {
             Some(found) => Some(found),
             None => world.holds().await?,
@@ -302,7 +306,11 @@ impl World {
                 self.backup = self.office.store.backup(organisation());
                 "kept".to_owned()
             }
-            Act::ServerRestored => self.server_restored().await?,
+            Act::ServerRestored => match check::ledger(&self.office).await? {
+                // afterwards nobody could tell
+                Some(wrong) => return Ok((String::new(), Some(wrong))),
+                None => self.server_restored().await?,
+            },
             Act::Sweep => {
                 let swept = self.office.ledger().sweep(organisation(), now).await;
                 swept.map_or_else(|error| error.to_string(), |swept| format!("{swept} exits"))
@@ -327,8 +335,20 @@ impl World {
     }
 
     fn line<'a>(&'a self, desk: &'a Desk, odds: Odds, now: Timestamp) -> Line<'a> {
-        let Self { office, random, posts, counter, claimed, .. } = self;
-        Line { office, desk, random, odds, posts: *posts, counter, claimed, now, unsent: Mutex::default() }
+        let Self { office, random, posts, counter, claimed, wandering, .. } = self;
+        Line { office, desk, random, odds, posts: *posts, counter, claimed, wandering, now, unsent: Mutex::default() }
+    }
+
+    /// Nobody waits for its answer any more.
+    async fn late_push_arrives(&mut self) {
+        let wandering = self.wandering.get_mut().unwrap_or_else(PoisonError::into_inner);
+        if wandering.is_empty() || !self.random.percent(15) {
+            return;
+        }
+        let (actor, bytes) = wandering.swap_remove(self.random.below(wandering.len()));
+        let taken = self.office.receives(actor, &bytes).await.map(|reply| reply.head);
+        let _ = writeln!(self.trace, "a push of {actor} comes late: {taken:?}");
+        self.count("a push came late");
     }
 
     /// Cara is removed while work waits on her desks. It is handed over on a line that is as bad as ever, and only then are they wiped.
