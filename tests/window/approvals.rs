@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::inside::{Ground, Inside};
 use testkit::window::{answer_the_notification, key, notifications};
-use testkit::{HandClock, TeamServer, until};
+use testkit::{BlueskyPerson, HandClock, TeamServer, until};
 
 use crate::desk::Desk;
 use crate::teams::{Judge, Person, founds_the_bakery};
@@ -117,6 +117,45 @@ fn ada_makes_a_chain_and_decides_about_what_ben_wrote() {
     approves_several(&ada, &ben, &account);
     let post = holds_one(&ada, &ben, &account, &judge);
     overrides_and_goes_away(&ada, &ben, &post, &judge);
+    lets_ben_only_see_a_persona(&ada, &ben, &judge);
+    judge.is_content();
+}
+
+#[test]
+fn ada_lets_the_computer_in_the_office_publish() {
+    let (Some((pds, _)), Some(server)) = (testkit::servers::servers(), TeamServer::start()) else { return };
+    let Some(mut desk) = Desk::new() else { return };
+    desk.patient_browser();
+    let judge = Judge::new();
+    let (window, profile) = (desk.open(), desk.profile());
+    let ada =
+        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
+    ada.settles_in(&server);
+    founds_the_bakery(&ada, &server, &judge);
+    let mut settings = ada.call("get_program", json!({}))["settings"].take();
+    settings["private_servers"] = json!([pds.exceptions(), server.exceptions().to_vec()].concat());
+    settings["plc_directory"] = json!(pds.plc);
+    ada.call("change_settings", json!({ "settings": settings }));
+    let bakery = BlueskyPerson::new(pds, "bakery");
+    let (handle, password) = (&bakery.handle, bakery.app_password("sendoff"));
+    let sign_in =
+        json!({ "network": "bluesky", "server": pds.url, "handle": handle, "password": password, "reconnect": null });
+    ada.call("connect_with_password", sign_in);
+    let office = Ben::new(&server);
+    ada.call("invite", json!({ "email": office.email, "role": "administrator", "personas": null }));
+    office.joins(&server);
+    office.syncs_until("it is offered", || office.inside.call("offer_publishing", json!({ "name": "Office" })).ok());
+    ada.syncs_until("she knows of it", || ada.call("list_publishers", json!({})).get(0).map(drop));
+
+    window.show("#/accounts", ".account");
+    window.see("this computer, which must be awake");
+    window.find("//li[contains(@class, 'account')]//button[starts-with(@aria-label, 'More actions')]").click();
+    window.find("//*[@role='menuitem'][contains(., 'Let Office publish')]").click();
+    window.see("Office, day and night");
+    judge.at(&window, "an account that is entrusted");
+    ada.waits_until_settled();
+    window.show("#/audit", ".team-row");
+    window.find("//li[contains(., 'entrusted an account')][contains(., 'Office')]");
     judge.is_content();
 }
 
@@ -322,4 +361,26 @@ fn overrides_and_goes_away(ada: &Person<'_>, ben: &Ben, post: &str, judge: &Judg
     window.find("//*[@id='away-save']").click();
     window.show("#/team", ".team-row");
     window.see("Ben decides.");
+}
+
+/// The Team screen is open.
+fn lets_ben_only_see_a_persona(ada: &Person<'_>, ben: &Ben, judge: &Judge) {
+    let window = ada.window;
+    let text = json!({ "name": "Café", "color": "fern", "voice": "", "audience": "", "accounts": [] });
+    ada.call("save_persona", json!({ "persona": null, "text": text }));
+    window.find("//button[@aria-label='More actions for Ben']").click();
+    window.find("//*[@role='menuitem'][contains(., 'Change role')]").click();
+    window.find("(//dialog[@open]//label[input[@name='team-personas']])[2]").click();
+    window.find("//dialog[@open]//label[contains(., 'Café')]").click();
+    window.find("//dialog[@open]//label[contains(., 'only sees')]").click();
+    // axe takes what is scrolled half out of the dialog for something that lies on its buttons
+    window.script("document.querySelector('dialog[open] .choices.inner').scrollIntoView({ block: 'center' })", &[]);
+    judge.at(window, "a persona that Ben only sees");
+    window.find("//*[@id='member-save']").click();
+    let persona = ada.call("list_personas", json!({}))[0]["persona"]["id"].take();
+    let base = json!({ "parts": [{ "text": "Tea.", "images": [] }], "content_warning": "", "visibility": "public" });
+    let draft = json!({ "title": "", "persona": persona, "base": base, "targets": [] });
+    let post = ada.call("create_post", json!({ "draft": draft }))["post"].take();
+    ben.syncs_until("he reads it", || ben.inside.call("get_post", json!({ "post": post })).ok());
+    ben.syncs_until("he cannot write as the café", || ben.inside.call("create_post", json!({ "draft": draft })).err());
 }
