@@ -121,6 +121,8 @@ impl Said {
                     self.last.insert((*post, actor), Word { verdict, saw, before: None });
                 }
             }
+            // for or against, also if they are taken in again
+            Mutation::RemoveMember { person } => self.last.retain(|(_, who), _| who != person),
             Mutation::CreatePost { post, .. } | Mutation::EditDraft { post, .. } => {
                 let Some((wrote, _)) = crate::desk::changed(mutation) else { return };
                 if wrote.into_iter().filter(|word| self.words.insert(word.clone())).count() > 0 {

@@ -1,6 +1,8 @@
 //! A second factor: turned on in the browser, asked for whatever way somebody comes in, and never good twice.
 
 use domain::Mutation;
+use domain::approval::ChainText;
+use domain::id::ChainId;
 use domain::team::Role;
 use reqwest::Method;
 use serde_json::json;
@@ -8,7 +10,7 @@ use std::time::Duration;
 use totp_rs::{Builder, Secret, Totp};
 
 use crate::both;
-use crate::organisations::{ORG, accept, code, found, invite, logged, push};
+use crate::organisations::{ORG, accept, code, found, id, invite, logged, push};
 use crate::stage::{Browser, Desktop, Device, PASSWORD, Page, Stage, address, until};
 
 pub async fn account(stage: &Stage, desktop: &Desktop) -> Browser {
@@ -294,11 +296,18 @@ both!(who_copied_a_sign_in_makes_nobody_an_owner, |store| {
         assert_eq!(made(n, role).await, "factor_needed", "{role:?}");
     }
     assert_eq!(made(5, Role::Viewer).await, "applied");
+    // nor do they get round a chain
+    let chain = ChainId::new(id(50));
+    let text = ChainText { name: "Ben agrees".into(), steps: vec![crate::guests::step(person)], ..Default::default() };
+    let deletes = Mutation::DeleteChain { chain, read: 1 };
+    let (_, reply) = push(&stage, &ada, 1, 6, &[Mutation::AddChain { chain, text }, deletes.clone()]).await;
+    assert_eq!([&reply["results"][0]["s"], &reply["results"][1]["code"]], ["applied", "factor_needed"]);
     // the same number is answered alike; after a proof the person does it once more
     let mut browser = led(&stage, &ada, "/v1/me/factor-page").await;
     assert!(browser.post("/account/factor", &[("code", &shown(&stage, &totp))]).await.says("Confirmed"));
     assert_eq!(made(3, Role::Owner).await, "factor_needed");
-    assert_eq!(made(6, Role::Owner).await, "applied");
+    assert_eq!(made(8, Role::Owner).await, "applied");
+    assert_eq!(push(&stage, &ada, 1, 9, &[deletes]).await.1["results"][0]["s"], "applied");
 });
 
 both!(the_page_of_an_account_ends_with_the_session_that_led_there, |store| {

@@ -64,7 +64,7 @@ fn schedule(read: u32, seen: &Draft, at: Option<&str>) -> Mutation {
     Mutation::SchedulePost { post: POST, read, seen: Some(seen), when, keys: KEYS }
 }
 
-fn step(client: PersonId) -> ChainStep {
+pub fn step(client: PersonId) -> ChainStep {
     ChainStep {
         id: StepId::new(id(51)),
         name: "Client".into(),
