@@ -288,8 +288,9 @@ impl Look<'_> {
         self.at("the palette with something typed");
         // it has no veil, and keeps the focus all the same
         window.press(&[key::TAB]);
-        let taken = "document.getElementById('screen').focus(); return document.activeElement.value";
-        assert_eq!(window.script(taken, &[]), "cal");
+        window.script("document.getElementById('screen').focus()", &[]);
+        window.settle();
+        assert_eq!(window.script("return document.activeElement.value", &[]), "cal", "{}", window.fault());
         let here = window.script("return location.hash", &[]);
         window.find("//nav//a[not(@aria-current)][contains(., 'Calendar') or contains(., 'Ideas')]").click();
         window.find("//body[not(.//dialog[@open])]");

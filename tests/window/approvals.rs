@@ -368,13 +368,13 @@ fn lets_ben_only_see_a_persona(ada: &Person<'_>, ben: &Ben, judge: &Judge) {
     let window = ada.window;
     let text = json!({ "name": "Café", "color": "fern", "voice": "", "audience": "", "accounts": [] });
     ada.call("save_persona", json!({ "persona": null, "text": text }));
+    // axe knows no top layer: it takes a notice behind so tall a dialog for something that lies on its buttons
+    window.find("//body[not(.//*[contains(@class, 'toasts')]//button)]");
     window.find("//button[@aria-label='More actions for Ben']").click();
     window.find("//*[@role='menuitem'][contains(., 'Change role')]").click();
     window.find("(//dialog[@open]//label[input[@name='team-personas']])[2]").click();
     window.find("//dialog[@open]//label[contains(., 'Café')]").click();
     window.find("//dialog[@open]//label[contains(., 'only sees')]").click();
-    // axe takes what is scrolled half out of the dialog for something that lies on its buttons
-    window.script("document.querySelector('dialog[open] .choices.inner').scrollIntoView({ block: 'center' })", &[]);
     judge.at(window, "a persona that Ben only sees");
     window.find("//*[@id='member-save']").click();
     let persona = ada.call("list_personas", json!({}))[0]["persona"]["id"].take();

@@ -1,5 +1,6 @@
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlDialogElement, Node};
 use yew::prelude::*;
 
@@ -139,7 +140,11 @@ pub fn Dialog(props: &DialogProps) -> Html {
 /// What a veil would do: a click beside the dialog closes it and does nothing else, and nothing there takes the focus.
 fn guard(dialog: &HtmlDialogElement, onclose: Callback<()>) -> Option<[EventListener; 4]> {
     let (document, inside) = (platform::document()?, dialog.clone());
-    let refocus = Callback::from(move |()| platform::focus_first_in(&inside));
+    // afterwards: the listener would hear of that while it runs, which ends the page
+    let refocus = Callback::from(move |()| {
+        let inside = inside.clone();
+        spawn_local(async move { platform::focus_first_in(&inside) });
+    });
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let kept =
         [("pointerdown", Callback::noop()), ("mousedown", Callback::noop()), ("click", onclose), ("focusin", refocus)];

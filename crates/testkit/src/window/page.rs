@@ -25,6 +25,8 @@ impl Window {
             }
             std::thread::sleep(Duration::from_millis(50));
         }
+        // after a long drawing Yew lets a timer run out before the effects, which bind the keys of the screen
+        self.script_until_done("setTimeout(() => setTimeout(arguments[0]))", &[]);
     }
 
     /// Runs the command that these words find in the palette.
