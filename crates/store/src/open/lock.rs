@@ -40,8 +40,8 @@ impl ProfileLock {
         }
     }
 
-    /// Like [`ProfileLock::alone`], for somebody who has just closed it: a program that ends, and a child that is being started by one,
-    /// let go a moment later. Blocks for half a second at most.
+    /// Like [`ProfileLock::alone`], for somebody who has just closed it: a program that ends lets go a moment later.
+    /// Blocks for half a second at most.
     pub(crate) fn alone_soon(&self) -> Result<(), OpenError> {
         let begun = Instant::now();
         loop {
@@ -62,10 +62,33 @@ impl ProfileLock {
     }
 }
 
+/// Closing alone does not let go while a child that another thread is starting has a copy of the file.
+impl Drop for ProfileLock {
+    fn drop(&mut self) {
+        // it goes with the last copy then
+        let _ = self.release();
+    }
+}
+
 /// File systems without locks exist; SQLite's own locks and the checks remain.
 fn tolerate(error: io::Error) -> Result<(), OpenError> {
     match error.kind() {
         io::ErrorKind::Unsupported => Ok(()),
         _ => Err(OpenError::io(LOCK)(error)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn it_is_let_go_although_somebody_has_a_copy_of_its_file() {
+        let dir = tempfile::tempdir().unwrap();
+        let lock = ProfileLock::new(dir.path()).unwrap();
+        lock.shared().unwrap();
+        let _of_a_child = lock.file.try_clone().unwrap();
+        drop(lock);
+        ProfileLock::new(dir.path()).unwrap().alone().unwrap();
     }
 }
