@@ -176,7 +176,7 @@ fn row(line: &AuditLine, clock: &Clock) -> Html {
     let texts = clock.texts;
     let t = &texts.audit;
     let who = if line.who.is_empty() { t.nobody } else { line.who.as_str() };
-    let what = (t.what)(&line.what).unwrap_or_else(|| (texts.team.change_of)(&line.what));
+    let what = (t.what)(&line.what).map_or_else(|| (t.changed)((texts.team.change_of)(&line.what)), str::to_owned);
     // of a refusal the words are the name of what was tried
     let words = if line.what == "denied" { (texts.team.change_of)(&line.words) } else { line.words.as_str() };
     let role = line.role.map(|role| line.own_role.as_deref().unwrap_or((texts.team.role)(role)));

@@ -23,6 +23,8 @@ pub struct Texts {
     pub now: fn(&str) -> String,
     pub version: fn(u32) -> String,
     pub what: fn(&str) -> Option<&'static str>,
+    /// Of what has no words of its own: to what kind of thing.
+    pub changed: fn(kind: &str) -> String,
     pub export: &'static str,
     pub table: &'static str,
     pub document: &'static str,
@@ -128,6 +130,7 @@ pub const EN: Texts = Texts {
             _ => return None,
         })
     },
+    changed: |kind| format!("made a change: {kind}"),
     export: "Export",
     table: "As a table (CSV)",
     document: "As a document with the chain of hashes (JSON)",
@@ -233,6 +236,7 @@ pub const DE: Texts = Texts {
             _ => return None,
         })
     },
+    changed: |kind| format!("hat etwas geändert: {kind}"),
     export: "Exportieren",
     table: "Als Tabelle (CSV)",
     document: "Als Dokument mit der Kette der Prüfsummen (JSON)",

@@ -255,7 +255,7 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     approvals(&shots, &colleagues)?;
     guests(&shots, &server)?;
     second_factor(&shots, &server, &browser.with_extension("opened"));
-    later::removed(&shots, &mut server, dagny, &third)?;
+    later::removed(&shots, &server, dagny, &third)?;
     later::crowded(&shots, ben)?;
     later::restored(&shots, &mut server);
 

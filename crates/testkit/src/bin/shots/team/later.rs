@@ -8,16 +8,23 @@ use super::{Colleague, PATIENCE, settled, write};
 use crate::{READY, Shots};
 
 /// Somebody writes on while they are removed.
-pub fn removed(shots: &Shots, server: &mut TeamServer, who: &Colleague, post: &str) -> Result<()> {
+pub fn removed(shots: &Shots, server: &TeamServer, who: &Colleague, post: &str) -> Result<()> {
     let window = &shots.window;
-    server.stop();
+    let reaches = |servers: &[String]| {
+        let mut settings = who.ask("get_program", json!({}))?["settings"].take();
+        settings["private_servers"] = json!(servers);
+        who.ask("change_settings", json!({ "settings": settings }))
+    };
+    reaches(&[])?;
     who.writes(post, "Four hands and one table: the Thursday course, now with a second oven.")?;
-    // it fails, and the next try comes after Ada's
-    who.ask("sync_now", json!({}))?;
     window.call("remove_member", &json!({ "person": who.ask("get_team", json!({}))?["me"] }));
-    server.begin();
     settled(window);
-    until("the work is handed over", PATIENCE, || who.ask("get_team", json!({})).ok()?.is_null().then_some(()));
+    reaches(&[server.exception()])?;
+    until("the work is handed over", PATIENCE, || {
+        // there is nothing to exchange once it is
+        drop(who.ask("sync_now", json!({})));
+        who.ask("get_team", json!({})).ok()?.is_null().then_some(())
+    });
     write(window, "Who takes over the Thursday course?");
     settled(window);
     shots.one("team-unsent", || {
