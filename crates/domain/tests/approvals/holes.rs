@@ -342,13 +342,18 @@ fn is_out(attempt: u32) -> Mutation {
     Mutation::Report { job: JobId::of(POST, account_id(ACCOUNT)), attempt, outcome: Outcome::Published { remote } }
 }
 
-#[test]
-fn of_a_thread_whose_tickets_the_server_lost_no_part_is_sent_again() {
+fn with_a_thread() -> Office {
     let mut office = Office::open();
     let mut thread = draft("Rye is back.");
     thread.base.parts.push(domain::post::Part { text: "And rolls.".to_owned(), ..Default::default() });
     office.done(DAN, &Mutation::CreatePost { post: POST, draft: thread });
     office.schedule(DAN, "2026-12-02T09:00:00");
+    office
+}
+
+#[test]
+fn of_a_thread_whose_tickets_the_server_lost_no_part_is_sent_again() {
+    let mut office = with_a_thread();
     let job = JobId::of(POST, account_id(ACCOUNT));
     office.now = office.job(job).latest_start() + SignedDuration::from_hours(1);
     office.done(ADA, &is_out(1));
@@ -361,11 +366,7 @@ fn of_a_thread_whose_tickets_the_server_lost_no_part_is_sent_again() {
 
 #[test]
 fn a_lookup_that_comes_after_a_thread_was_given_up_is_of_its_first_part_alone() {
-    let mut office = Office::open();
-    let mut thread = draft("Rye is back.");
-    thread.base.parts.push(domain::post::Part { text: "And rolls.".to_owned(), ..Default::default() });
-    office.done(DAN, &Mutation::CreatePost { post: POST, draft: thread });
-    office.schedule(DAN, "2026-12-02T09:00:00");
+    let mut office = with_a_thread();
     let job = JobId::of(POST, account_id(ACCOUNT));
     office.now = office.job(job).due_at;
     office.done(ADA, &Mutation::Claim { job });
