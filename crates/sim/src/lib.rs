@@ -8,6 +8,7 @@
 mod approvals;
 mod check;
 mod desk;
+mod disk;
 mod line;
 mod network;
 mod office;

@@ -33,6 +33,8 @@ pub struct Odds {
     pub interlude: u32,
     /// Rows of a page, 0 for as many as fit.
     pub page: usize,
+    /// The server reads the changes of a push as of this version, from one of them on.
+    pub version: Option<u16>,
 }
 
 #[derive(Debug)]
@@ -132,7 +134,11 @@ impl Remote for Line<'_> {
         }
         self.interlude().await;
         // over the wire, as bytes
-        let bytes = serde_json::to_vec(push).map_err(|_| Trouble::Unreachable)?;
+        let mut mutations = push.mutations.clone();
+        if let Some(version) = self.odds.version {
+            mutations.iter_mut().skip(self.random.below(push.mutations.len())).for_each(|one| one.v = version);
+        }
+        let bytes = serde_json::to_vec(&Push { mutations, ..*push }).map_err(|_| Trouble::Unreachable)?;
         let actor = self.desk.actor;
         if self.random.percent(self.odds.late) {
             self.wandering.lock().unwrap_or_else(PoisonError::into_inner).push((actor, bytes));

@@ -2,6 +2,7 @@
 
 mod agree;
 mod publish;
+mod rare;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -72,6 +73,9 @@ enum Act {
     ServerRestored,
     Sweep,
     Skew,
+    FullDisk,
+    OtherVersion,
+    Flood,
 }
 
 impl Act {
@@ -128,8 +132,19 @@ impl Swarm {
             typing: maybe(25),
             interlude: maybe(30),
             page: if random.percent(60) { 3 } else { 0 },
+            version: None,
         };
         Self { acts, odds, store_faults: maybe(10), agree }
+    }
+
+    /// One story in twenty has what is dear to tell. It is drawn apart, so that another kind of it leaves the other stories as they are.
+    fn with_rare(mut self, seed: u64) -> Self {
+        let random = Random::new(seed.rotate_left(32));
+        if random.percent(5) {
+            self.acts.extend([(Act::FullDisk, 12, "fill a disk"), (Act::OtherVersion, 8, "speak another version")]);
+            self.acts.extend(random.percent(10).then_some((Act::Flood, 4, "import a table")));
+        }
+        self
     }
 
     fn next(&self, random: &Random) -> (Act, &'static str) {
@@ -171,7 +186,7 @@ struct World {
 /// Something that is no part of the story: a disk, an answer that cannot be read.
 pub async fn run(seed: u64, home: &Path, empty: &Path) -> Result<Ended> {
     let random = Random::new(seed);
-    let swarm = Swarm::of(&random);
+    let swarm = Swarm::of(&random).with_rare(seed);
     let kind = if random.percent(50) { Kind::Bluesky } else { Kind::Mastodon };
     let publishing = Publishing::new(Network::new(kind, if random.percent(75) { 60 } else { 0 }));
     let office = Office::open(seed, kind).await?;
@@ -311,6 +326,9 @@ impl World {
                 Some(wrong) => return Ok((String::new(), Some(wrong))),
                 None => self.server_restored().await?,
             },
+            Act::FullDisk => return self.disk_is_full(at).await,
+            Act::OtherVersion => return self.versions_differ(at).await,
+            Act::Flood => self.floods(at).await?,
             Act::Sweep => {
                 let swept = self.office.ledger().sweep(organisation(), now).await;
                 swept.map_or_else(|error| error.to_string(), |swept| format!("{swept} exits"))
