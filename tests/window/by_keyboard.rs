@@ -79,6 +79,29 @@ fn what_is_done_leaves_the_focus_in_the_page() {
     hands.are_at("BUTTON#connect-account");
 }
 
+#[test]
+fn a_key_counts_from_the_moment_its_screen_is_there() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    let base = json!({ "parts": [{ "text": "Rye", "images": [] }], "content_warning": "", "visibility": "public" });
+    let draft = json!({ "title": "", "persona": null, "base": base, "targets": [] });
+    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    // every look at the clock finds it later, as on a slow machine: Yew then shows what it has drawn before it runs the effects
+    let quick = "const now = Date.now; let looks = 0; Date.now = () => now() + 20 * looks++
+        new MutationObserver((_, observer) => {
+            if (!document.querySelector('textarea')) return
+            observer.disconnect()
+            Date.now = now
+            const history = { key: 'h', code: 'KeyH', altKey: true, bubbles: true, cancelable: true }
+            document.body.dispatchEvent(new KeyboardEvent('keydown', history))
+        }).observe(document.body, { subtree: true, childList: true })
+        location.hash = `#/compose/${arguments[0]}`";
+    window.script(quick, &[post]);
+    window.find("//dialog[@open]//h3[contains(., 'Version 1')]");
+}
+
 struct Hands<'a> {
     window: &'a Window,
 }

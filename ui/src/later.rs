@@ -87,7 +87,8 @@ thread_local! {
 
 /// Somebody asked for something that is still coming.
 pub fn is_awaited() -> bool {
-    AWAITED.get() > 0
+    // the count goes down in an effect, which may run only after what has come is shown
+    AWAITED.get() > 0 && !IS_THERE.get()
 }
 
 async fn fetch() -> Result<(), Missing> {

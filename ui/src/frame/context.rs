@@ -319,8 +319,7 @@ type Slot = Rc<RefCell<Vec<Bound>>>;
 /// The commands that can run now, by who offers them; the last to come is the most important.
 #[derive(Clone, Default)]
 pub struct Offers {
-    slots: Rc<RefCell<Vec<(u64, Slot)>>>,
-    last: Rc<RefCell<u64>>,
+    slots: Rc<RefCell<Vec<Slot>>>,
 }
 
 impl PartialEq for Offers {
@@ -332,18 +331,25 @@ impl PartialEq for Offers {
 impl Offers {
     /// All of them, the most important first.
     pub fn all(&self) -> Vec<Bound> {
-        self.slots.borrow().iter().rev().flat_map(|(_, slot)| slot.borrow().clone()).collect()
+        self.slots.borrow().iter().rev().flat_map(|slot| slot.borrow().clone()).collect()
     }
 
-    fn add(&self, slot: Slot) -> u64 {
-        let mut last = self.last.borrow_mut();
-        *last += 1;
-        self.slots.borrow_mut().push((*last, slot));
-        *last
+    fn add(&self) -> Offered {
+        let slot = Slot::default();
+        self.slots.borrow_mut().push(slot.clone());
+        Offered { offers: self.clone(), slot }
     }
+}
 
-    fn remove(&self, number: u64) {
-        self.slots.borrow_mut().retain(|(other, _)| *other != number);
+/// A place among the offers, for as long as this is kept.
+struct Offered {
+    offers: Offers,
+    slot: Slot,
+}
+
+impl Drop for Offered {
+    fn drop(&mut self) {
+        self.offers.slots.borrow_mut().retain(|other| !Rc::ptr_eq(other, &self.slot));
     }
 }
 
@@ -351,13 +357,9 @@ impl Offers {
 #[hook]
 pub fn use_commands(commands: Vec<Bound>) {
     let offers = use_context::<Offers>().unwrap_or_default();
-    let slot = use_mut_ref(Vec::new);
-    *slot.borrow_mut() = commands;
-    use_effect_with(offers, move |offers| {
-        let number = offers.add(slot);
-        let offers = offers.clone();
-        move || offers.remove(number)
-    });
+    // not in an effect: after a long drawing Yew shows the screen first, and a key that came then would be lost
+    let offered = use_memo(offers, |offers| offers.add());
+    *offered.slot.borrow_mut() = commands;
 }
 
 /// The words and the clock at once: what most screens begin with.

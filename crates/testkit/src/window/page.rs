@@ -25,7 +25,7 @@ impl Window {
             }
             std::thread::sleep(Duration::from_millis(50));
         }
-        // after a long drawing Yew lets a timer run out before the effects, which bind the keys of the screen
+        // after a long drawing Yew lets a timer run out before the effects, which put the focus into the screen
         self.script_until_done("setTimeout(() => setTimeout(arguments[0]))", &[]);
     }
 
