@@ -43,6 +43,13 @@ const month = async () => {
   await pause(QUIET)
   note('the month: first paint', await shown(() => { location.hash = '#/calendar' }, () => one('.day .ev') && settled()))
 }
+// the limit: no program could show these elements sooner. What lies around the month is not in it
+const alone = async () => {
+  const real = one('.month'), copy = real.cloneNode(true)
+  await shown(() => { real.hidden = true })
+  note('the month: the web view alone', await shown(() => real.after(copy)))
+  await shown(() => { copy.remove(); real.hidden = false })
+}
 const another = async () => {
   note('the month: the next one', await shown(() => press('n'), settled))
   await shown(() => press('t'), settled)
@@ -96,6 +103,6 @@ const versions = async () => {
   await until(() => !one('dialog[open]'))
 }
 ;(async () => {
-  for (const step of [month, another, drag, filter, palette, versions]) await step()
+  for (const step of [month, alone, another, drag, filter, palette, versions]) await step()
   done({ names: Object.keys(times), ...times })
 })().catch((error) => done({ error: String(error) }))

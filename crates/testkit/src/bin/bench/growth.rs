@@ -12,6 +12,8 @@ use crate::{AT_REST, OURS_READY, machine, page, row, sample, wait};
 /// How many posts, and what a person should not have to wait longer for, in milliseconds.
 const SIZES: [(u32, &str); 3] = [(1_000, "< 50"), (10_000, "< 50"), (100_000, "< 100")];
 const ROUNDS: u32 = 12;
+/// What the web view takes for the elements of a month that are ready-made, as `growth.js` calls it.
+const LIMIT: &str = "the month: the web view alone";
 /// Versions of the post whose history is looked at.
 const VERSIONS: u32 = 9;
 
@@ -25,8 +27,13 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
         std::thread::sleep(AT_REST);
         let post = with_history(&window);
         println!("\n{:<60}{:>10}{:>10}{:>10}", format!("milliseconds with {posts} posts"), "p50", "p99", "target");
-        for (name, times) in page::growth(&window, ROUNDS, &post) {
-            row(&name, &times.both(), target);
+        let measured = page::growth(&window, ROUNDS, &post);
+        let limit = measured.iter().find(|(name, _)| name == LIMIT).map_or(f64::NAN, |(_, times)| times.p50());
+        for (name, times) in measured {
+            row(&name, &times.both(), if name == LIMIT { "" } else { target });
+            if name.starts_with("the month") && name != LIMIT {
+                row("  ratio to the web view alone", &[times.p50() / limit], "");
+            }
             grown.entry(name).or_default().push(times.p50());
         }
         let resident: f64 =
