@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use contract::Event;
 use serde_json::{Value, json};
 use testkit::{TeamServer, until};
 
@@ -70,11 +71,6 @@ fn knows_chain(laptop: &Laptop) {
     });
 }
 
-/// Waits until somebody's desktop has told them this.
-fn is_told(laptop: &Laptop, title: &str) {
-    until(&format!("it is told: {title}"), PATIENCE, || laptop.told().iter().any(|told| told == title).then_some(()));
-}
-
 /// Waits until a post has this word on a laptop.
 fn is(laptop: &Laptop, post: &str, status: &str) {
     until(&format!("the post is {status}"), PATIENCE, || {
@@ -115,7 +111,7 @@ fn two_of_three_agree_while_one_is_removed_and_it_goes_out_once() {
     ada::schedule(&team.dan, &post, 3600).unwrap();
     is(&team.bea, &post, "in_review");
     assert_eq!((queue(&team.bea), queue(&team.dan)), (1, 0));
-    is_told(&team.bea, "Waiting for your approval");
+    team.bea.is_told("Waiting for your approval");
     let refused = team.dan.call(
         "review_posts",
         json!({
@@ -133,7 +129,7 @@ fn two_of_three_agree_while_one_is_removed_and_it_goes_out_once() {
     });
     reviews(&team.cara, &post, "approve", "");
     is(&team.ada, &post, "scheduled");
-    is_told(&team.dan, "Approved");
+    team.dan.is_told("Approved");
 
     // Bea leaves, and her word with her: everybody sees that it waits again
     let bea = team.bea.team()["me"].clone();
@@ -233,7 +229,7 @@ fn changes_are_asked_for_with_a_word_and_what_is_different_is_shown_next_time() 
     assert!(silent.is_err(), "asking for changes without a word helps nobody");
     reviews(&team.bea, &post, "request_changes", "Not cheap. Good.");
     is(&team.dan, &post, "changes_requested");
-    is_told(&team.dan, "Changes requested");
+    team.dan.is_told("Changes requested");
     // on a lock screen stands neither the text nor what was said of it
     assert!(team.dan.shown().iter().all(|shown| !shown.contains("cheap")), "{:?}", team.dan.shown());
     let said = approval(&team.dan, &post)["said"][0].clone();
@@ -271,10 +267,10 @@ fn is_taken_back_from_dan(team: &Team, account: &str) {
     is(&team.bea, &post, "your_turn");
     reviews(&team.bea, &post, "hold", "Not before the oven is mended.");
     is(&team.dan, &post, "in_review");
-    is_told(&team.dan, "Put on hold by an approver");
+    team.dan.is_told("Put on hold by an approver");
     reviews(&team.bea, &post, "reject", "");
     is(&team.dan, &post, "rejected");
-    is_told(&team.dan, "Rejected");
+    team.dan.is_told("Rejected");
     assert_eq!(team.dan.ask("get_today", json!({}))["trouble"], json!([]));
     // he had posted it by then
     let job = ada::jobs(&team.dan, &post).pop().unwrap();
@@ -335,16 +331,16 @@ fn who_has_not_answered_is_reminded_an_hour_before() {
     let post = ada::write(&ben, &ada::content(&["Rye is back"]), &[&account]);
     ada::schedule(&ben, &post, 3600 + 90).unwrap();
     is(&ada, &post, "in_review");
-    is_told(&ada, "Waiting for your approval");
+    ada.is_told("Waiting for your approval");
     let needed = "Your approval is needed within the hour";
     assert!(!ada.told().iter().any(|told| told == needed));
     ada.sleeps(Duration::from_secs(100));
     ada.ask("sync_now", json!({}));
-    is_told(&ada, needed);
+    ada.is_told(needed);
     // and Ben, who can do nothing but ask her, does not learn it only when it was missed
     ben.sleeps(Duration::from_secs(100));
     ben.ask("sync_now", json!({}));
-    is_told(&ben, "Due within the hour, and not approved yet");
+    ben.is_told("Due within the hour, and not approved yet");
 }
 
 #[test]
@@ -366,12 +362,12 @@ fn a_deadline_passes_while_bea_sleeps_and_cara_is_asked_in_one_notice() {
         post
     });
     assert_eq!((queue(&team.bea), queue(&team.cara)), (3, 0));
-    is_told(&team.bea, "Waiting for your approval");
+    team.bea.is_told("Waiting for your approval");
 
     passes(Duration::from_secs(3 * 3600), &server, &team.all());
     team.all().into_iter().for_each(Laptop::settles);
-    is_told(&team.bea, "Your approval is overdue");
-    is_told(&team.cara, "Waiting for your approval");
+    team.bea.is_told("Your approval is overdue");
+    team.cara.is_told("Waiting for your approval");
     assert_eq!(team.cara.shown(), ["3 posts wait for your word."]);
 
     reviews(&team.cara, &posts[0], "approve", "");
@@ -393,7 +389,7 @@ fn what_is_due_while_the_server_stays_away_is_missed_and_asked_about() {
     server.begin();
 
     is(&ada, &post, "missed");
-    is_told(&ada, "A post was not sent");
+    ada.is_told("A post was not sent");
     assert!(person.posts().is_empty());
     let job = ada::jobs(&ada, &post).pop().unwrap();
     ada.ask("decide_job", json!({ "job": job["id"], "decision": { "decision": "publish_now" } }));
@@ -426,6 +422,35 @@ fn what_went_out_since_the_backup_is_not_offered_as_missed_by_the_restored_serve
     is(&ada, &post, "published");
     is(&ben, &post, "published");
     assert_eq!(person.posts().len(), 1);
+}
+
+#[test]
+fn a_notification_approves_what_it_told_of_and_not_what_stands_there_by_then() {
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    let mut settings = ada.ask("get_program", json!({}))["settings"].take();
+    settings["notify_words"] = json!(true);
+    ada.ask("change_settings", json!({ "settings": settings }));
+    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
+    let account = ada.ask("add_by_hand", by_hand)["account"].take();
+    covers_everything(&ada, &[&ada], &json!("any"));
+    knows_chain(&ben);
+    let post = ada::write(&ben, &ada::content(&["Rye is back"]), &[account.as_str().unwrap()]);
+    ada::schedule(&ben, &post, 86_400).unwrap();
+    let asked = ada.is_told("Waiting for your approval");
+    assert!(matches!(ada.inside().clicks(&asked), Event::OpenPost { changed: false, .. }));
+
+    ben.writes(&post, "Rye is back", "Rye is free");
+    ben.ask("sign_off", json!({ "post": post, "read": version(&ben, &post) }));
+    ben.settles();
+    ada.settles();
+    assert!(matches!(ada.inside().clicks(&asked), Event::OpenPost { changed: true, .. }));
+    asked.offer.expect("a button").taken.try_send(()).unwrap();
+    ada.is_told("Your approval did not count: look at it again");
+    ada.settles();
+    ben.settles();
+    assert_eq!(approval(&ben, &post)["said"], json!([]));
+    is(&ben, &post, "in_review");
 }
 
 #[test]

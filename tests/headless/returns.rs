@@ -49,6 +49,35 @@ on_both!(a_server_that_was_restored_gets_back_what_it_lost, |mut server| {
     assert!(history_changed().is_string());
 });
 
+// its numbers were used since the copy was made, and what waited in the copy has arrived long ago
+on_both!(a_laptop_that_was_restored_from_a_copy_loses_nothing_and_says_nothing_twice, |mut server| {
+    let (ada, mut ben) = bakery(&server);
+    let shared = ada::write(&ada, &ada::content(&["Bread at eight."]), &[]);
+    ben.reads(&shared, "Bread at eight.");
+    server.stop();
+    ben.writes(&shared, "Bread at eight.", "Rye bread at eight.");
+    let backup = ben.backup();
+    server.begin();
+    let since = ada::write(&ben, &ada::content(&["Since the copy."]), &[]);
+    ben.settles();
+    ada.reads(&shared, "Rye bread at eight.");
+    ada.writes(&shared, "Rye bread at eight.", "Rye bread at eight, and cake.");
+    ada.settles();
+
+    server.stop();
+    ben.restore(&backup);
+    assert_eq!(ben.call("get_post", json!({ "post": since })).unwrap_err().code, "not_found");
+    let after = ada::write(&ben, &ada::content(&["After the restore."]), &[]);
+    server.begin();
+    ben.settles();
+    for laptop in [&ada, &ben] {
+        laptop.reads(&shared, "Rye bread at eight, and cake.");
+        laptop.reads(&since, "Since the copy.");
+        laptop.reads(&after, "After the restore.");
+        assert_eq!(laptop.team()["attention"], json!([]));
+    }
+});
+
 // the copy is older than Ben's place in the bakery, and than the café
 on_both!(what_a_restored_server_does_not_know_stays_on_every_laptop, |mut server| {
     let (mut ada, ben) = (Laptop::new("Ada", &server), Laptop::new("Ben", &server));

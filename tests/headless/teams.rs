@@ -4,9 +4,11 @@ use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
+use engine::ports::Notice;
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
 use testkit::process::Process;
+use testkit::teams::copy_folder;
 use testkit::{BlueskyPerson, Failure, HandClock, Pds, TeamServer, until, until_is};
 
 use crate::ada::{self, Program};
@@ -39,7 +41,7 @@ impl Laptop {
         laptop
     }
 
-    fn inside(&self) -> &Inside {
+    pub fn inside(&self) -> &Inside {
         self.running.as_ref().expect("it runs")
     }
 
@@ -67,6 +69,23 @@ impl Laptop {
         let serving = Process::start(command);
         until("it publishes", PATIENCE, || serving.said().contains("\"serving\"").then_some(()));
         serving
+    }
+
+    /// A copy of its whole disk, made while the program does not run.
+    pub fn backup(&mut self) -> tempfile::TempDir {
+        let backup = tempfile::tempdir().unwrap();
+        self.closes();
+        copy_folder(self.folder.path(), backup.path());
+        self.opens();
+        backup
+    }
+
+    /// Its disk is as it was then.
+    pub fn restore(&mut self, backup: &tempfile::TempDir) {
+        self.closes();
+        std::fs::remove_dir_all(self.folder.path()).unwrap();
+        copy_folder(backup.path(), self.folder.path());
+        self.opens();
     }
 
     /// Nobody touches it for so long.
@@ -102,6 +121,11 @@ impl Laptop {
     /// The titles of what its desktop showed.
     pub fn told(&self) -> Vec<String> {
         self.ground.desktop.titles()
+    }
+
+    /// Waits until its desktop has told this.
+    pub fn is_told(&self, title: &str) -> Notice {
+        self.ground.desktop.notice(title)
     }
 
     /// What stood below them, for everybody who passes by to read.

@@ -75,9 +75,19 @@ impl Ben {
 
     /// Writes this instead, and signs it off again.
     fn rewrites(&self, post: &str, text: &str) {
+        self.changes(post, "text", json!(text));
+    }
+
+    /// Gives it a picture in the place of what it has, always under the same name and with the same description.
+    fn pictures(&self, post: &str, seed: u8) {
+        let media = self.call("import_image", testkit::picture::upload("oven.png", seed))["id"].take();
+        self.changes(post, "images", json!([{ "media": media, "alt": "The oven at dawn" }]));
+    }
+
+    fn changes(&self, post: &str, field: &str, to: Value) {
         let base = self.call("get_post", json!({ "post": post }))["post"]["draft"].clone();
         let mut draft = base.clone();
-        draft["base"]["parts"][0]["text"] = json!(text);
+        draft["base"]["parts"][0][field] = to;
         let read = self.read(post);
         self.call("edit_draft", json!({ "post": post, "read": read, "draft": draft, "base": base }));
         self.call("sign_off", json!({ "post": post, "read": self.read(post) }));
@@ -115,6 +125,7 @@ fn ada_makes_a_chain_and_decides_about_what_ben_wrote() {
     reads_what_is_different(&ada, &ben, &posts[0], &judge);
     finds_it_by_a_label(&ada, &ben, &posts[0]);
     approves_several(&ada, &ben, &account);
+    sees_that_a_picture_was_swapped(&ada, &ben, &account, &judge);
     let post = holds_one(&ada, &ben, &account, &judge);
     overrides_and_goes_away(&ada, &ben, &post, &judge);
     lets_ben_only_see_a_persona(&ada, &ben, &judge);
@@ -315,6 +326,27 @@ fn approves_several(ada: &Person<'_>, ben: &Ben, account: &Value) {
     for post in &posts {
         ben.sees(post, "scheduled");
     }
+    window.see("Nothing waits for you");
+}
+
+fn sees_that_a_picture_was_swapped(ada: &Person<'_>, ben: &Ben, account: &Value, judge: &Judge) {
+    let window = ada.window;
+    let post = ben.submits("Our oven.", account);
+    ben.pictures(&post, 1);
+    let with_its_description = "//*[@class='signed-images']/figure[.//img][contains(., 'The oven at dawn')]";
+    ada.syncs_until("it waits with its picture", || window.look_for(with_its_description).map(drop));
+    window.press(&["a"]);
+    ben.sees(&post, "scheduled");
+
+    ben.pictures(&post, 2);
+    let picture = |when: &str| format!("//*[@class='other-pictures']/*[contains(., '{when}')]//img");
+    ada.syncs_until("it waits again", || window.look_for(&picture("Now")).map(drop));
+    window.find(&picture("Before"));
+    let different = "return new Set([...document.querySelectorAll('.other-pictures img')].map((one) => one.src)).size";
+    assert_eq!(window.script(different, &[]), 2);
+    judge.at(window, "a picture that was swapped");
+    window.press(&["a"]);
+    ben.sees(&post, "scheduled");
     window.see("Nothing waits for you");
 }
 

@@ -45,7 +45,7 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     let status = || ada.call("get_post", json!({ "post": post }))["post"]["status"].clone();
     assert_eq!(status(), "in_review");
 
-    browser.visit(&server.asks(&clara));
+    browser.visit(&sends_another_link(&ada, &server, &clara, &post, &judge));
     judge.of_the_server(&browser, "whose link it is");
     assert!(!browser.text().contains("Rye"));
     browser.button("Send me the code").click();
@@ -83,11 +83,25 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     judge.is_content();
 }
 
+/// The first one has come into the wrong hands. Answers the link that is left.
+fn sends_another_link(ada: &Person<'_>, server: &TeamServer, guest: &str, post: &Value, judge: &Judge) -> String {
+    let window = ada.window;
+    let status = |link: &str| testkit::http::answer(testkit::http::client().get(link)).0;
+    let first = server.asks(guest);
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), ".guest-link");
+    assert_eq!(status(&first), 200);
+    window.find("//button[@aria-label='Take back the link of Clara']").click();
+    window.see("Clara cannot answer: the link was taken back.");
+    assert_eq!(status(&first), 404);
+    judge.at(window, "a guest without a link");
+    window.button("Send again").click();
+    window.see("Clara got a mail");
+    until("another mail comes", Duration::from_secs(60), || Some(server.asks(guest)).filter(|link| *link != first))
+}
+
 /// For a network that takes no uploads.
 fn shares_a_picture(ada: &Person<'_>, judge: &Judge) {
-    use base64::Engine as _;
-    let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, 7));
-    ada.call("import_image", json!({ "name": "oven.png", "data": png }));
+    ada.call("import_image", testkit::picture::upload("oven.png", 7));
     let window = ada.window;
     window.show("#/library", ".media-tile");
     window.press(&["j"]);

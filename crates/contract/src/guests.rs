@@ -37,6 +37,13 @@ pub struct ListGuestLinks {
     pub post: PostId,
 }
 
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GuestLinks {
+    pub links: Vec<GuestLink>,
+    /// Guests whose word is needed and whose link was taken back, with their names: only [`AskGuest`] gets them another.
+    pub taken_back: Vec<(PersonId, String)>,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GuestLink {
     pub id: Uuid,

@@ -176,7 +176,7 @@ macro_rules! commands {
             // guests and audit
             guests::AddGuest => guests::Guest, "add_guest", Writes[Team];
             guests::ListGuests => Vec<guests::Guest>, "list_guests", Reads[Team];
-            guests::ListGuestLinks => Vec<guests::GuestLink>, "list_guest_links", Reads[Team, Posts];
+            guests::ListGuestLinks => guests::GuestLinks, "list_guest_links", Reads[Team, Posts];
             guests::AskGuest => (), "ask_guest", Writes[Team];
             guests::RevokeGuestLink => (), "revoke_guest_link", Writes[Team];
             guests::ListAudit => guests::AuditPage, "list_audit", Reads[Team, Posts];

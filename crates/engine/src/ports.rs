@@ -119,7 +119,7 @@ pub struct NetworkSettings {
     pub bluesky_server: String,
 }
 
-/// A desktop notification. It never carries a text of a post, only what happened and an opaque id.
+/// A desktop notification. It says what happened, and words of a post only where the person has asked for that.
 #[derive(Debug, Clone)]
 pub struct Notice {
     pub kind: NoticeKind,

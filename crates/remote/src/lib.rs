@@ -19,7 +19,7 @@ use uuid::Uuid;
 use wire::{ErrorReply, Fault};
 
 pub use live::Live;
-pub use organisations::{AuditQuery, Entrusted, Guest, GuestLink, Invitation, Membership, NewGuest, Offer};
+pub use organisations::{AuditQuery, Entrusted, Guest, GuestLink, GuestLinks, Invitation, Membership, NewGuest, Offer};
 pub use people::{Device, Me};
 pub use sign_in::{DeviceKey, PkceVerifier, Session, Tokens};
 pub use sync::Unsent;

@@ -85,9 +85,13 @@ pub struct GuestLink {
     pub opened_at: Option<i64>,
 }
 
-#[derive(Deserialize)]
-struct GuestLinks {
-    links: Vec<GuestLink>,
+/// The links to a post that are good now.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+pub struct GuestLinks {
+    pub links: Vec<GuestLink>,
+    /// Guests whose word is needed and whose link was taken back. An older server names none.
+    #[serde(default)]
+    pub taken_back: Vec<PersonId>,
 }
 
 /// The sign-in of an account, sealed to the key of a publisher.
@@ -204,9 +208,9 @@ impl Server {
         access: &SecretString,
         org: OrganisationId,
         post: PostId,
-    ) -> Result<Vec<GuestLink>, Failure> {
+    ) -> Result<GuestLinks, Failure> {
         let request = Request::get(self.at(&format!("/v1/orgs/{org}/posts/{post}/links")));
-        self.answer::<GuestLinks>(self.send_signed(request, access).await?).map(|list| list.links)
+        self.answer(self.send_signed(request, access).await?)
     }
 
     /// Mails a new link in place of the last one.

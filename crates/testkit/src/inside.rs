@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
 use adapters::{SystemEntropy, SystemNetworks, SystemPrograms};
+use contract::Event;
 use engine::ports::{Keyring, KeyringError, Notice, Notifier, Opener, Place, Ports, Programs};
 use engine::{Host, Options};
 use serde_json::Value;
@@ -72,8 +73,8 @@ impl Desktop {
     /// # Panics
     /// It does not come.
     pub fn titles_with(&self, title: &str) -> Vec<String> {
-        let told = || Some(self.titles()).filter(|titles| titles.iter().any(|told| told == title));
-        crate::until(&format!("the desktop says: {title}"), std::time::Duration::from_secs(30), told)
+        self.notice(title);
+        self.titles()
     }
 
     /// All titles so far.
@@ -82,6 +83,15 @@ impl Desktop {
     /// Another thread of the test failed.
     pub fn titles(&self) -> Vec<String> {
         self.0.lock().unwrap().iter().map(|notice| notice.title.clone()).collect()
+    }
+
+    /// The last notice of this title, once there is one: to press its button, or to click it.
+    ///
+    /// # Panics
+    /// It does not come.
+    pub fn notice(&self, title: &str) -> Notice {
+        let told = || self.0.lock().unwrap().iter().rfind(|notice| notice.title == title).cloned();
+        crate::until(&format!("the desktop says: {title}"), std::time::Duration::from_secs(30), told)
     }
 
     /// The texts below the titles.
@@ -181,6 +191,17 @@ impl Inside {
     /// What the system does with a link of the program's own scheme.
     pub fn link(&self, link: &str) {
         block_on(self.host.deep_link(link));
+    }
+
+    /// A notice is clicked; answers what the window is told.
+    ///
+    /// # Panics
+    /// The window is told nothing.
+    pub fn clicks(&self, notice: &Notice) -> Event {
+        let mut events = self.host.events();
+        block_on(self.host.lead_to(notice.opens.clone()));
+        let mut told = std::iter::from_fn(|| events.try_recv().ok());
+        told.find(|event| !matches!(event, Event::Changed(_))).expect("a click leads somewhere")
     }
 
     /// Ends it in order.

@@ -2,7 +2,10 @@
 
 use std::io::Cursor;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use image::{ImageFormat, Rgb, RgbImage};
+use serde_json::{Value, json};
 
 /// A photograph of nothing, different for each `seed`, as a PNG file.
 ///
@@ -14,4 +17,9 @@ pub fn png(width: u32, height: u32, seed: u8) -> Vec<u8> {
     let mut file = Cursor::new(Vec::new());
     picture.write_to(&mut file, ImageFormat::Png).expect("a PNG");
     file.into_inner()
+}
+
+/// What the command `import_image` takes: such a picture, of 600 by 400 pixels.
+pub fn upload(name: &str, seed: u8) -> Value {
+    json!({ "name": name, "data": STANDARD.encode(png(600, 400, seed)) })
 }

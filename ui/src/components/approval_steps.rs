@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use contract::approvals::{ListChains, StepView};
 use domain::approval::{Order, StepState};
+use domain::id::ChainId;
 use yew::prelude::*;
 
 use super::{Glyph, Icon};
@@ -64,12 +65,11 @@ pub struct Props {
 pub fn ApprovalSteps(props: &Props) -> Html {
     let texts = use_texts();
     let clock = use_clock();
-    let chains = use_query(ListChains {}).data;
+    let unordered = use_unordered();
     let groups: Vec<&[StepView]> = props.steps.chunk_by(|one, next| one.chain == next.chain).collect();
     let several = groups.len() > 1;
     let rows = groups.into_iter().filter_map(|steps| Some((steps.first()?, steps))).map(|(first, steps)| {
-        let chain = chains.as_ref().and_then(|known| known.chains.iter().find(|chain| chain.id == first.chain));
-        let at_once = chain.is_some_and(|chain| chain.text.order == Order::AtOnce);
+        let at_once = unordered.contains(&first.chain);
         let links: Vec<Link> = steps.iter().map(|step| link(step, props.asked, texts, &clock)).collect();
         html! {
             <div key={first.chain.to_string()} class="approval-chain">
@@ -79,6 +79,25 @@ pub fn ApprovalSteps(props: &Props) -> Html {
         }
     });
     html! { <div class="approval-steps">{ for rows }</div> }
+}
+
+/// The chains whose steps are asked at once.
+#[hook]
+pub fn use_unordered() -> Vec<ChainId> {
+    let known = use_query(ListChains {}).data;
+    let chains = known.iter().flat_map(|known| &known.chains);
+    chains.filter(|chain| chain.text.order == Order::AtOnce).map(|chain| chain.id).collect()
+}
+
+/// Who would be asked. Only the steps of one chain come after each other, and not those of an `unordered` one.
+pub fn will_need(steps: &[StepView], unordered: &[ChainId], texts: &Texts) -> String {
+    let t = &texts.approvals;
+    let chains = steps.chunk_by(|one, next| one.chain == next.chain).map(|steps| {
+        let named: Vec<String> = steps.iter().map(|step| (t.needed_step)(&step.name, &who(step, texts))).collect();
+        let at_once = steps.iter().any(|step| unordered.contains(&step.chain));
+        if at_once { listed(&named, t.and) } else { named.join(t.then) }
+    });
+    (t.will_need)(&chains.collect::<Vec<_>>().join(t.beside_that))
 }
 
 fn link(step: &StepView, asked: bool, texts: &Texts, clock: &Clock) -> Link {
@@ -114,7 +133,7 @@ fn link(step: &StepView, asked: bool, texts: &Texts, clock: &Clock) -> Link {
 }
 
 /// Whose word a step still needs: "Ben or Cara", "an approver", "2 of Ben, Cara and Dana".
-pub fn who(step: &StepView, texts: &Texts) -> String {
+fn who(step: &StepView, texts: &Texts) -> String {
     let t = &texts.approvals;
     let mut names = step.waits_for.clone();
     names.extend(step.roles.iter().map(|role| (t.of_role)(*role).to_owned()));
@@ -141,16 +160,15 @@ pub fn listed<T: AsRef<str>>(names: &[T], word: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use domain::id::{ChainId, StepId};
+    use domain::id::StepId;
     use domain::team::Role;
     use uuid::Uuid;
 
     use super::*;
     use crate::i18n::EN;
 
-    #[test]
-    fn whose_word_is_missing_is_said_in_few_words() {
-        let step = |names: &[&str], roles: &[Role], needed: u32, approved: &[&str]| StepView {
+    fn step(names: &[&str], roles: &[Role], needed: u32, approved: &[&str]) -> StepView {
+        StepView {
             chain: ChainId::new(Uuid::nil()),
             of: "All".into(),
             step: StepId::new(Uuid::nil()),
@@ -164,7 +182,21 @@ mod tests {
             deadline: None,
             overdue: false,
             mine: false,
-        };
+        }
+    }
+
+    #[test]
+    fn an_order_is_said_only_where_there_is_one() {
+        let [house, client] = [1, 2].map(|number| ChainId::new(Uuid::from_u128(number)));
+        let steps = [(house, "Marketing", "Ben"), (house, "Legal", "Cara"), (client, "Client", "Dana")]
+            .map(|(chain, name, who)| StepView { chain, name: name.into(), ..step(&[who], &[], 1, &[]) });
+        let sentence = |who: &str| format!("Once you sign it off, this needs the approval of {who}.");
+        assert_eq!(will_need(&steps, &[], &EN), sentence("Ben (Marketing), then Cara (Legal); also of Dana (Client)"));
+        assert_eq!(will_need(&steps[..2], &[house], &EN), sentence("Ben (Marketing) and Cara (Legal)"));
+    }
+
+    #[test]
+    fn whose_word_is_missing_is_said_in_few_words() {
         for (step, said) in [
             (step(&["Ben", "Cara"], &[], 1, &[]), "Ben or Cara"),
             (step(&["Ben", "Cara"], &[], 2, &[]), "Ben and Cara"),

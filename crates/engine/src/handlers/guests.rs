@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use contract::ApiError;
 use contract::guests::{
-    AddGuest, AskGuest, AuditLine, AuditPage, AuditRange, ExportAudit, ExportedAudit, Guest, GuestLink, ListAudit,
-    ListGuestLinks, ListGuests, RevokeGuestLink,
+    AddGuest, AskGuest, AuditLine, AuditPage, AuditRange, ExportAudit, ExportedAudit, Guest, GuestLink, GuestLinks,
+    ListAudit, ListGuestLinks, ListGuests, RevokeGuestLink,
 };
 use domain::Key;
 use domain::id::{PersonId, PostId};
@@ -47,26 +47,31 @@ impl Handle<ListGuests> for Call {
 }
 
 impl Handle<ListGuestLinks> for Call {
-    async fn handle(&self, command: ListGuestLinks) -> Result<Vec<GuestLink>, ApiError> {
-        let Some(team) = &self.engine.team else { return Ok(Vec::new()) };
+    async fn handle(&self, command: ListGuestLinks) -> Result<GuestLinks, ApiError> {
+        let Some(team) = &self.engine.team else { return Ok(GuestLinks::default()) };
         let names = self.names().await?;
         // whoever may not ask is noted for having asked
         let may = self.engine.may(Right::Content).await? && self.writes(command.post).await;
         // most organisations have no guests, and are not asked for each post
         if !may || !names.values().any(|(_, role)| role.is_outside()) {
-            return Ok(Vec::new());
+            return Ok(GuestLinks::default());
         }
         let link = &team.link;
         let listed = signed!(link, |access| link.server.guest_links(access, team.organisation, command.post));
+        let listed = listed.map_err(|error| failure(&error))?;
+        let name = |person| names.get(&person).map(|(name, _)| name.clone()).unwrap_or_default();
         let view = |link: remote::GuestLink| GuestLink {
             id: link.id,
             person: link.person,
-            name: names.get(&link.person).map(|(name, _)| name.clone()).unwrap_or_default(),
+            name: name(link.person),
             sent_at: instant(link.made_at),
             expires_at: instant(link.expires_at),
             opened_at: link.opened_at.map(instant),
         };
-        Ok(listed.map_err(|error| failure(&error))?.into_iter().map(view).collect())
+        Ok(GuestLinks {
+            links: listed.links.into_iter().map(view).collect(),
+            taken_back: listed.taken_back.into_iter().map(|person| (person, name(person))).collect(),
+        })
     }
 }
 

@@ -289,12 +289,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
 
 /// A server may allow less by now than when the post was signed off: a thread that it would refuse half way does not begin.
 async fn first_violation(engine: &Engine, account: &Account, content: &Content) -> Option<Violation> {
-    let mut known = Vec::new();
-    for media in content.media() {
-        if let Ok(Record::Media(media)) = engine.record(Key::Media(media)).await {
-            known.push(media);
-        }
-    }
+    let known = engine.store.media(&content.media().collect::<Vec<_>>()).await.unwrap_or_default();
     let broken = domain::content_violations(account, content, |image| {
         Some(ImageFacts::of(known.iter().find(|media| media.id == image.media)?, &image.alt))
     });

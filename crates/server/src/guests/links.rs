@@ -37,6 +37,8 @@ crate::columns!(Link: id, person, made_at, expires_at, opened_at);
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub struct Links {
     pub links: Vec<Link>,
+    /// Guests whose word is needed and whose link was taken back: they get no other unless somebody asks them again.
+    pub taken_back: Vec<Uuid>,
 }
 
 /// Whom to ask again.
@@ -72,7 +74,7 @@ pub(crate) async fn list(
 ) -> Result<axum::Json<Links>, Error> {
     writer(&app, org, signed.person, post).await?;
     let mut tx = app.database.read_in(org).await?;
-    let links = on!(&mut tx, c => {
+    let links: Vec<Link> = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT id, person_id AS person, made_at, expires_at, opened_at FROM guest_link \
              WHERE organisation_id = $1 AND post_id = $2 AND closed_at IS NULL AND expires_at > $3 \
@@ -85,7 +87,27 @@ pub(crate) async fn list(
         .fetch_all(c)
         .await?
     });
-    Ok(axum::Json(Links { links }))
+    // one that a reminder took the place of closes with its time
+    let closed: Vec<Sent> = on!(&mut tx, c => {
+        sqlx::query_as(
+            "SELECT DISTINCT post_id, person_id FROM guest_link \
+             WHERE organisation_id = $1 AND post_id = $2 AND closed_at < expires_at ORDER BY person_id LIMIT $3",
+        )
+        .bind(org.uuid())
+        .bind(post.uuid())
+        .bind(LISTED_MAX)
+        .fetch_all(c)
+        .await?
+    });
+    drop(tx);
+    let mut taken_back: Vec<Uuid> = closed.into_iter().map(|sent| sent.person_id).collect();
+    taken_back.retain(|person| links.iter().all(|link| link.person != *person));
+    if !taken_back.is_empty() {
+        let asking = app.ledger.asking(org, post, app.clock.now()).await.map_err(|fault| refused(&fault))?;
+        let needed = asking.map(|asking| asking.guests).unwrap_or_default();
+        taken_back.retain(|person| needed.iter().any(|guest| guest.person.uuid() == *person));
+    }
+    Ok(axum::Json(Links { links, taken_back }))
 }
 
 /// Mails a guest a new link, if their word is needed now. Earlier ones to the same post are good no more.

@@ -1,11 +1,13 @@
 //! What guests see: plain pages that work without scripts and load nothing from elsewhere.
 
+use std::collections::BTreeSet;
+
 use domain::account::Account;
 use domain::approval::{Review, Verdict};
 use domain::comment::Comment;
 use domain::id::{MediaId, PersonId};
 use domain::media::Media;
-use domain::post::{Content, Draft, Outgoing, Post};
+use domain::post::{Content, Draft, Outgoing, Post, Visibility};
 use domain::text::difference::{Mark, words};
 use domain::{Record, team};
 use jiff::Timestamp;
@@ -151,6 +153,11 @@ fn version(accounts: &[&Account], content: &Content, shown: &Shown<'_>) -> Marku
                 }
             }
             @if !content.content_warning.is_empty() { p.hint { "Behind a warning: " (content.content_warning) } }
+            @match content.visibility {
+                Visibility::Public => {}
+                Visibility::Unlisted => p.hint { "Visible to everyone, but not in public timelines or search." }
+                Visibility::Private => p.hint { "Visible only to followers." }
+            }
             @for outgoing in content.outgoing() { (part(&outgoing, shown)) }
         }
     }
@@ -199,7 +206,11 @@ fn difference(post: &Post, guest: PersonId) -> Markup {
     html! {
         section.difference {
             h2 { "What is different since you last looked" }
-            @if before == after { p { "The text is the same; what changed is when it is published, where, or an image." } }
+            @if post.schedule.as_ref().is_some_and(|schedule| schedule.at != read.at) {
+                p { "It has another time. It was to be published on " (local(post, read.at)) "." }
+            }
+            @for sentence in beside_the_words(&read.draft, &post.draft) { p { (sentence) } }
+            @if before == after { p { "The words are the same." } }
             @else {
                 p.text dir="auto" {
                     @for piece in words(&before, &after) {
@@ -215,15 +226,51 @@ fn difference(post: &Post, guest: PersonId) -> Markup {
     }
 }
 
+/// What is different and cannot be shown as a difference of words.
+fn beside_the_words(old: &Draft, new: &Draft) -> Vec<&'static str> {
+    let accounts = |draft: &Draft| draft.targets.iter().map(|target| target.account).collect::<BTreeSet<_>>();
+    let with_own = |draft: &Draft| {
+        let own = draft.targets.iter().filter(|target| target.variant.is_some());
+        own.map(|target| target.account).collect::<BTreeSet<_>>()
+    };
+    // of each account that gets it now: one that did not before is compared with the text for all
+    let differs = |is_other: fn(&Content, &Content) -> bool| {
+        new.targets.iter().any(|target| {
+            let before = old.content_for(target.account).unwrap_or(&old.base);
+            is_other(before, target.variant.as_ref().unwrap_or(&new.base))
+        })
+    };
+    let other_files = differs(|old, new| old.media().ne(new.media()));
+    let other_parts =
+        differs(|old, new| old.parts.iter().map(|part| part.wait_s).ne(new.parts.iter().map(|part| part.wait_s)));
+    [
+        (accounts(old) != accounts(new), "It goes to other accounts."),
+        (with_own(old) != with_own(new), "Other accounts get a text of their own."),
+        (other_files, "The images or videos are not the same: look at them again."),
+        (differs(|old, new| old.visibility != new.visibility), "Who can see it is different."),
+        (other_parts, "It has other parts, or other pauses between them."),
+        (old.link_tags != new.link_tags, "Its links are tagged differently."),
+        (old.persona != new.persona, "It is written as another persona."),
+    ]
+    .into_iter()
+    .filter_map(|(differs, sentence)| differs.then_some(sentence))
+    .collect()
+}
+
 /// All that can be read of a draft, the texts of single accounts behind the one for all.
 fn plain(draft: &Draft) -> String {
     let own = draft.targets.iter().filter_map(|target| target.variant.as_ref());
-    let texts = std::iter::once(&draft.base).chain(own).flat_map(|content| {
-        content.outgoing().flat_map(|part| {
-            std::iter::once(part.text.to_owned()).chain(part.images.iter().map(|image| format!("[{}]", image.alt)))
-        })
-    });
-    texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n\n")
+    let mut texts = Vec::new();
+    for content in std::iter::once(&draft.base).chain(own) {
+        texts.push(content.content_warning.clone());
+        for part in content.outgoing() {
+            texts.push(part.text.to_owned());
+            texts.extend(part.images.iter().map(|image| format!("[{}]", image.alt)));
+            texts.extend(part.card.map(|card| [card.title.as_str(), &card.description, &card.url].join("\n")));
+        }
+    }
+    texts.retain(|text| !text.is_empty());
+    texts.join("\n\n")
 }
 
 fn comments(shown: &Shown<'_>) -> Markup {
@@ -266,7 +313,48 @@ fn form(shown: &Shown<'_>, again: bool) -> Markup {
 
 #[cfg(test)]
 mod tests {
+    use domain::id::AccountId;
+    use domain::post::{Card, Image, Target};
+
     use super::*;
+
+    fn rye() -> Draft {
+        let mut base = Content::text("Rye is back.");
+        base.parts[0].images.push(Image { media: "a".repeat(64).parse().unwrap(), alt: "The oven".to_owned() });
+        let targets = vec![Target { account: AccountId::new(uuid::Uuid::from_u128(1)), variant: None }];
+        Draft { base, targets, ..Draft::default() }
+    }
+
+    fn changed(change: fn(&mut Draft)) -> Draft {
+        let mut draft = rye();
+        change(&mut draft);
+        draft
+    }
+
+    #[test]
+    fn what_is_no_word_is_named_also_beside_a_mended_typo() {
+        let told = |new: Draft| beside_the_words(&rye(), &new).join(" ");
+        assert_eq!(told(changed(|draft| draft.base.parts[0].text.push('!'))), "");
+        let swapped = changed(|draft| {
+            draft.base.parts[0].text.push('!');
+            draft.base.parts[0].images[0].media = "b".repeat(64).parse().unwrap();
+        });
+        assert_eq!(told(swapped), "The images or videos are not the same: look at them again.");
+        let elsewhere = changed(|draft| draft.targets[0].account = AccountId::new(uuid::Uuid::from_u128(2)));
+        assert_eq!(told(elsewhere), "It goes to other accounts.");
+        assert_eq!(told(changed(|draft| draft.base.visibility = Visibility::Private)), "Who can see it is different.");
+    }
+
+    #[test]
+    fn a_warning_and_a_card_are_words_too() {
+        assert!(plain(&changed(|draft| draft.base.content_warning = "Gluten".to_owned())).contains("Gluten"));
+        let linked = changed(|draft| {
+            let (url, title) = ("https://mill.example".to_owned(), "The mill".to_owned());
+            draft.base.parts[0].images.clear();
+            draft.base.parts[0].card = Some(Card { url, title, description: String::new(), picture: None });
+        });
+        assert!(plain(&linked).ends_with("The mill\n\nhttps://mill.example"));
+    }
 
     #[test]
     fn an_address_is_known_to_its_owner_alone() {

@@ -158,9 +158,15 @@ both!(a_client_is_asked_by_mail_and_what_they_say_counts, |store| {
     Mailbox::new().wait(&client, 2).await;
     assert!(clara.post(&format!("{first}/prove"), &[("code", "0000-0000")]).await.says("role=\"alert\""));
     prove(&mut clara, &first, &client).await;
-    let asked = std::time::Instant::now();
+    let mut times = Vec::new();
+    for _ in 0..9 {
+        let asked = std::time::Instant::now();
+        clara.get(&first).await;
+        times.push(asked.elapsed());
+    }
+    times.sort();
     let page = clara.get(&first).await;
-    println!("a guest's page: {} bytes in {:?}", page.body.len(), asked.elapsed());
+    println!("a guest's page: {} bytes in {:?}, at most {:?}", page.body.len(), times[4], times[8]);
     for said in ["Rye is back.", "Bakery", "@bakery.example", "Monday, 2 December 2030 at 09:00 (UTC)", "Approve"] {
         assert!(page.says(said), "{said}: {}", page.body);
     }
@@ -275,10 +281,13 @@ both!(a_link_ends_with_its_time_its_guest_and_whoever_takes_it_back, |store| {
     }
     assert_eq!(stage.call(Method::DELETE, &one, Some(&ada.access), None).await.0, 204);
     assert_eq!(browser.get(&first).await.status, 404);
+    let listed = async || stage.call(Method::GET, &place, Some(&ada.access), None).await.1;
+    assert_eq!(listed().await, json!({ "links": [], "taken_back": [clara] }));
 
     let again = Some(json!({ "person": clara }));
     assert_eq!(stage.call(Method::POST, &place, Some(&ada.access), again.clone()).await.0, 204);
     let second = link(&client, std::slice::from_ref(&first)).await;
+    assert_eq!(listed().await["taken_back"], json!([]));
     assert!(browser.get(&second).await.says("Rye is back."), "the browser is known for half a day");
     stage.clock.advance(Duration::from_secs(13 * 3600));
     assert!(!browser.get(&second).await.says("Rye is back."));

@@ -190,7 +190,7 @@ impl TeamServer {
     pub fn backup(&self) -> TempDir {
         assert!(self.running.is_none(), "stop it first");
         let kept = TempDir::new().expect("a folder");
-        copy(&self.folder.path().join("data"), &kept.path().join("data"));
+        copy_folder(&self.folder.path().join("data"), &kept.path().join("data"));
         self.copies_database("", "_kept");
         kept
     }
@@ -203,7 +203,7 @@ impl TeamServer {
         assert!(self.running.is_none(), "stop it first");
         let data = self.folder.path().join("data");
         std::fs::remove_dir_all(&data).expect("the folder goes");
-        copy(&backup.path().join("data"), &data);
+        copy_folder(&backup.path().join("data"), &data);
         self.copies_database("_kept", "");
     }
 
@@ -350,12 +350,16 @@ fn database() -> Option<Addresses> {
     Some(cluster.database())
 }
 
-fn copy(from: &std::path::Path, to: &std::path::Path) {
+/// A folder with all that is in it.
+///
+/// # Panics
+/// It cannot be read or written.
+pub fn copy_folder(from: &std::path::Path, to: &std::path::Path) {
     std::fs::create_dir_all(to).expect("a folder");
     for entry in std::fs::read_dir(from).expect("a folder").filter_map(Result::ok) {
         let (path, name) = (entry.path(), entry.file_name());
         if path.is_dir() {
-            copy(&path, &to.join(name));
+            copy_folder(&path, &to.join(name));
         } else {
             std::fs::copy(&path, to.join(name)).expect("a file is copied");
         }

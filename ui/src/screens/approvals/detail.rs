@@ -10,6 +10,7 @@ use contract::posts::{GetPost, PostView};
 use domain::account::Account;
 use domain::id::{AccountId, PostId};
 use domain::people::Persona;
+use domain::post::{Content, Image};
 use yew::prelude::*;
 
 use super::decisions::{Cmds, Decisions};
@@ -17,8 +18,9 @@ use super::difference::Difference;
 use super::guests::GuestLinks;
 use super::said::Said;
 use crate::backend::use_query;
-use crate::components::{AccountChip, ApprovalSteps, Button, Dot, Icon, Look, Skeleton, Status, view};
+use crate::components::{AccountChip, ApprovalSteps, Button, Dot, Icon, Look, Picture, Skeleton, Status, view};
 use crate::frame::context::{Clock, use_frame};
+use crate::i18n::Texts;
 use crate::route::{Route, use_go};
 use crate::screens::compose::Preview;
 use crate::state::keys::Cmd;
@@ -98,7 +100,7 @@ fn Shown(props: &ShownProps) -> Html {
                     if !props.several { <Decisions post={id} title={title.clone()} view={approval.clone()} cmds={CMDS} {looked} onsay={props.onsay.clone()} onrefused={props.onrefused.clone()} /> }
                     <Button look={Look::Quiet} icon={Icon::Compose} keys={Cmd::ApprovalOpen} onclick={open}>{ t.open }</Button>
                 </div>
-                <Difference view={approval.clone()} post={post.clone()} accounts={props.accounts.clone()} />
+                <Difference view={approval.clone()} post={post.clone()} />
                 <ApprovalSteps steps={Rc::new(approval.steps.clone())} asked={approval.asked} />
                 <GuestLinks post={id} said={Rc::new(approval.said.clone())} />
                 <Said said={Rc::new(approval.said.clone())} />
@@ -151,11 +153,38 @@ fn Readable(props: &ReadableProps) -> Html {
         html! { <AccountChip {key} {account} note={own.then(|| AttrValue::from(t.own_text))} /> }
     });
     let on_show = use_callback(shown.setter(), |account, shown| shown.set(Some(account)));
+    let content = Rc::new(content.unwrap_or_default());
     html! {
         <>
             <div class="row wrap goes-to">{ for chips }</div>
-            <Preview accounts={Rc::new(targets)} shown={current} content={Rc::new(content.unwrap_or_default())} {when} {on_show} color={props.color} />
+            <Preview accounts={Rc::new(targets)} shown={current} content={content.clone()} {when} {on_show} color={props.color} />
+            { images(&content, texts) }
         </>
+    }
+}
+
+/// A preview cuts images, shows only the first ones and hides their descriptions, as its network does. All of it is signed.
+fn images(content: &Content, texts: &Texts) -> Html {
+    let t = &texts.compose;
+    let all: Vec<&Image> = content.parts.iter().flat_map(|part| &part.images).collect();
+    if all.is_empty() {
+        return Html::default();
+    }
+    let figures = all.iter().enumerate().map(|(index, image)| {
+        html! {
+            <figure>
+                <span class="uncut"><Picture media={image.media} alt={(t.image_number)(index + 1, all.len())} /></span>
+                <figcaption class="sm" dir="auto">
+                    if image.alt.trim().is_empty() { <span class="muted">{ t.alt_missing }</span> } else { { &image.alt } }
+                </figcaption>
+            </figure>
+        }
+    });
+    html! {
+        <section class="box">
+            <div class="box-head"><h2>{ t.images_of_part }</h2><span class="note">{ all.len() }</span></div>
+            <div class="signed-images">{ for figures }</div>
+        </section>
     }
 }
 

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use contract::approvals::ApprovalView;
-use domain::account::Account;
 use domain::approval::Read;
 use domain::post::Post;
 use domain::text::difference::{Mark, Piece};
@@ -12,22 +11,23 @@ use yew::prelude::*;
 use super::said::who;
 use crate::components::{Glyph, Icon};
 use crate::frame::context::{Clock, use_frame};
-use crate::screens::compose::{Changed, compare, field};
+use crate::screens::compose::{Changed, changes, compare, use_names};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub view: Rc<ApprovalView>,
     pub post: Rc<Post>,
-    pub accounts: Rc<Vec<Account>>,
 }
 
 #[component]
 pub fn Difference(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let t = &texts.approvals;
-    let Props { view, post, accounts } = props;
+    let names = use_names();
+    let Props { view, post } = props;
     let Some(read) = &view.last_read else { return Html::default() };
-    let changed = changes(read, post, accounts, &clock);
+    let mut changed = compare(&read.draft, &post.draft, &names, &texts.compose);
+    changed.extend(moved(read, post, &clock));
     if changed.is_empty() {
         return Html::default();
     }
@@ -41,22 +41,19 @@ pub fn Difference(props: &Props) -> Html {
     html! {
         <section class="card difference" aria-label={title.clone()}>
             <h3><Glyph icon={Icon::Refresh} />{ title }</h3>
-            <dl class="changes">{ for changed.iter().map(field) }</dl>
+            { changes(&changed, &texts.compose) }
         </section>
     }
 }
 
-fn changes(read: &Read, post: &Post, accounts: &[Account], clock: &Clock) -> Vec<Changed> {
-    let texts = clock.texts;
-    let mut changed = compare(&read.draft, &post.draft, accounts, &texts.compose);
-    if let Some(schedule) = post.schedule.as_ref().filter(|schedule| schedule.at != read.at) {
-        let piece = |mark, at| Piece { mark, text: clock.full(at) };
-        let pieces = vec![
-            piece(Mark::Removed, read.at),
-            Piece { mark: Mark::Same, text: " → ".to_owned() },
-            piece(Mark::Added, schedule.at),
-        ];
-        changed.push(Changed { label: texts.approvals.time_field.to_owned(), pieces });
-    }
-    changed
+/// The time, if it is another.
+fn moved(read: &Read, post: &Post, clock: &Clock) -> Option<Changed> {
+    let schedule = post.schedule.as_ref().filter(|schedule| schedule.at != read.at)?;
+    let piece = |mark, at| Piece { mark, text: clock.full(at) };
+    let pieces = vec![
+        piece(Mark::Removed, read.at),
+        Piece { mark: Mark::Same, text: " → ".to_owned() },
+        piece(Mark::Added, schedule.at),
+    ];
+    Some(Changed { label: clock.texts.approvals.time_field.to_owned(), pieces, pictures: None })
 }

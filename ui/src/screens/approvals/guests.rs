@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use contract::approvals::SaidView;
 use contract::guests::{AskGuest, GuestLink, ListGuestLinks, RevokeGuestLink};
-use domain::id::PostId;
+use domain::id::{PersonId, PostId};
 use yew::prelude::*;
 
 use crate::backend::use_query;
@@ -23,16 +23,27 @@ pub struct Props {
 pub fn GuestLinks(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.approvals;
-    let Some(links) = use_query(ListGuestLinks { post: props.post }).data.filter(|links| !links.is_empty()) else {
-        return Html::default();
-    };
     let post = props.post;
-    let rows = links.iter().map(|link: &GuestLink| {
+    let sent = use_query(ListGuestLinks { post }).data.unwrap_or_default();
+    if sent.links.is_empty() && sent.taken_back.is_empty() {
+        return Html::default();
+    }
+    let again = |person: PersonId, name: &str| {
+        let (toaster, said) = (toaster.clone(), (t.said_asked_again)(name));
+        let onclick = move |_: MouseEvent| toaster.run(AskGuest { post, person }, said.clone());
+        html! { <Button {onclick}>{ t.ask_again }</Button> }
+    };
+    let without = sent.taken_back.iter().map(|(person, name)| {
+        html! {
+            <li key={person.to_string()} class="guest-link">
+                <Glyph icon={Icon::Warning} />
+                <span class="grow sm"><bdi>{ (t.guest_without_link)(name) }</bdi></span>
+                { again(*person, name) }
+            </li>
+        }
+    });
+    let rows = sent.links.iter().map(|link: &GuestLink| {
         let (id, person, name) = (link.id, link.person, link.name.clone());
-        let again = {
-            let (toaster, said) = (toaster.clone(), (t.said_asked_again)(&name));
-            Callback::from(move |_: MouseEvent| toaster.run(AskGuest { post, person }, said.clone()))
-        };
         let revoke = {
             let (toaster, said) = (toaster.clone(), (t.said_link_revoked)(&name));
             Callback::from(move |_: MouseEvent| toaster.run(RevokeGuestLink { id }, said.clone()))
@@ -46,11 +57,11 @@ pub fn GuestLinks(props: &Props) -> Html {
                 <Glyph icon={Icon::Send} />
                 <span class="grow sm"><bdi>{ (t.guest_mailed)(&name, &clock.relative(link.sent_at.min(clock.now))) }</bdi>{ " · " }<span class="muted">{ state }</span></span>
                 if !props.said.iter().any(|said| said.person == person && said.current) {
-                    <Button onclick={again}>{ t.ask_again }</Button>
+                    { again(person, &name) }
                 }
                 <IconButton icon={Icon::Cross} label={(t.revoke_link)(&name)} onclick={revoke} />
             </li>
         }
     });
-    html! { <ul class="guest-links" aria-label={t.guests}>{ for rows }</ul> }
+    html! { <ul class="guest-links" aria-label={t.guests}>{ for rows.chain(without) }</ul> }
 }

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use contract::approvals::{ApprovalView, Looked, SaidView};
 use domain::approval::{Approval, StepState, Verdict};
-use domain::id::PostId;
+use domain::id::{ChainId, PostId};
 use yew::prelude::*;
 
 use super::desk::Sheet;
-use crate::components::{ApprovalSteps, Glyph, Icon, listed, who};
+use crate::components::{ApprovalSteps, Glyph, Icon, listed, use_unordered, will_need};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
 use crate::screens::approvals::{Cmds, Decisions, GuestLinks, Said};
@@ -36,6 +36,7 @@ pub fn ApprovalPanel(props: &Props) -> Html {
     let (texts, ..) = use_frame();
     let t = &texts.approvals;
     let view = &props.view;
+    let unordered = use_unordered();
     let looked = {
         let (sheet, post) = (props.sheet.clone(), props.post);
         Callback::from(move |()| {
@@ -52,7 +53,7 @@ pub fn ApprovalPanel(props: &Props) -> Html {
         <section class={classes!("card", "approval", class)} aria-label={t.panel}>
             <div class="approval-head">
                 <span class="approval-sign"><Glyph {icon} /></span>
-                <p class="grow" role="status">{ sentence(view, texts) }</p>
+                <p class="grow" role="status">{ sentence(view, &unordered, texts) }</p>
                 if submitted { <Decisions post={props.post} title={props.title.clone()} view={view.clone()} cmds={CMDS} {looked} /> }
             </div>
             if steps {
@@ -76,15 +77,11 @@ const fn look(approval: Approval) -> (&'static str, Icon) {
     }
 }
 
-fn sentence(view: &ApprovalView, texts: &Texts) -> String {
+fn sentence(view: &ApprovalView, unordered: &[ChainId], texts: &Texts) -> String {
     let t = &texts.approvals;
     match view.approval {
         Approval::NotNeeded => String::new(),
-        Approval::NotSubmitted => {
-            let steps: Vec<(String, String)> =
-                view.steps.iter().map(|step| (step.name.clone(), who(step, texts))).collect();
-            (t.will_need)(&steps)
-        }
+        Approval::NotSubmitted => will_need(&view.steps, unordered, texts),
         Approval::Waiting => {
             let open = view.steps.iter().filter(|step| matches!(step.state, StepState::Open | StepState::Stuck));
             let names: Vec<&str> = open.map(|step| step.name.as_str()).collect();

@@ -271,7 +271,7 @@ pub fn Editor(props: &Props) -> Html {
                 blocked={blocked(props.merge.is_some(), &outline, &targets, &uploads, &found, t)} {on_blocked} {on_time} />
             <div class="compose">
                 <div class="compose-main">
-                    if let Some(merge) = props.merge.clone() { <div class="notices"><MergeReview sheet={sheet.clone()} {merge} accounts={every.clone()} {locked} /></div> }
+                    if let Some(merge) = props.merge.clone() { <div class="notices"><MergeReview sheet={sheet.clone()} {merge} {locked} /></div> }
                     <Notices sheet={sheet.clone()} series={props.series.clone()} {signed} held={props.held} />
                     if reads_only { <div class="notices"><Notice>{ texts.approvals.reads_only }</Notice></div> }
                     if let Some((post, view)) = post.zip(asked) { <div class="notices"><ApprovalPanel sheet={sheet.clone()} {post} title={draft.shown_title()} {view} /></div> }

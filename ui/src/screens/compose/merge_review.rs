@@ -3,12 +3,11 @@
 use std::rc::Rc;
 
 use contract::teams::GetTeam;
-use domain::account::Account;
 use domain::post::{Draft, Merge};
 use yew::prelude::*;
 
 use super::desk::{Sheet, use_sheet};
-use super::history::{compare, field};
+use super::history::{changes, compare, use_names};
 use super::save::{Act, Event};
 use crate::backend::use_query_if;
 use crate::components::{Button, Dialog, Icon, Look, Notice, NoticeTone};
@@ -22,7 +21,6 @@ pub const REVIEW: &str = "merge-review";
 pub struct Props {
     pub sheet: Rc<Sheet>,
     pub merge: Rc<Merge>,
-    pub accounts: Rc<Vec<Account>>,
     /// The text stands: it may be read, not changed.
     pub locked: bool,
 }
@@ -67,7 +65,7 @@ pub fn MergeReview(props: &Props) -> Html {
                 <b>{ who }</b>{ " " }{ t.merge_check }{ " " }
                 <time class="muted" title={clock.full(at)}>{ clock.relative(at.min(clock.now)) }</time>
             </Notice>
-            if *open { <Review sheet={props.sheet.clone()} merge={props.merge.clone()} accounts={props.accounts.clone()} locked={props.locked} {writer} {own} onclose={show(false)} /> }
+            if *open { <Review sheet={props.sheet.clone()} merge={props.merge.clone()} locked={props.locked} {writer} {own} onclose={show(false)} /> }
         </>
     }
 }
@@ -76,7 +74,6 @@ pub fn MergeReview(props: &Props) -> Html {
 struct ReviewProps {
     sheet: Rc<Sheet>,
     merge: Rc<Merge>,
-    accounts: Rc<Vec<Account>>,
     locked: bool,
     /// Whose the later version is.
     writer: AttrValue,
@@ -94,16 +91,17 @@ fn Review(props: &ReviewProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.compose;
     let now = use_sheet(&props.sheet, look);
+    let names = use_names();
     let Merge { base, mine, theirs, .. } = &*props.merge;
     let column = |title: &str, old: &Draft, new: &Draft, nothing: &'static str, class: &'static str| {
-        let changed = compare(old, new, &props.accounts, t);
+        let changed = compare(old, new, &names, t);
         html! {
             <section class={class} aria-label={title.to_owned()}>
                 <h3>{ title }</h3>
                 if changed.is_empty() {
                     <p class="muted">{ nothing }</p>
                 } else {
-                    <dl class="changes">{ for changed.iter().map(field) }</dl>
+                    { changes(&changed, t) }
                 }
             </section>
         }

@@ -59,7 +59,7 @@ pub use self::choice::{Choice, Reading};
 use self::desk::Sheet;
 pub use self::desk::{Wish, wish, write_in};
 use self::editor::Editor;
-pub use self::history::{Changed, compare, field};
+pub use self::history::{Changed, changes, compare, use_names};
 pub use self::picker::explain;
 use self::present::use_attendance;
 pub use self::preview::Preview;

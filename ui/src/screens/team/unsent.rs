@@ -42,7 +42,7 @@ fn Card(props: &CardProps) -> Html {
         Callback::from(move |_: MouseEvent| toaster.run(CreatePost { draft: draft.clone() }, t.said_kept))
     });
     html! {
-        <article class="card attn">
+        <article class="card attn draft">
             <header class="attn-head">
                 <span class="st">{ (t.change_of)(what) }</span>
                 <bdi class="attn-title">{ name }</bdi>

@@ -10,7 +10,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use base64::Engine as _;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::inside::{Ground, Inside};
@@ -56,13 +55,27 @@ impl Colleague {
 
     /// Writes `to` in the place of what the first part of the post says.
     fn writes(&self, post: &str, to: &str) -> Result<()> {
+        self.changes(post, "text", json!(to))
+    }
+
+    /// Gives it these pictures in the place of what it has.
+    fn pictures(&self, post: &str, seeds: [u8; 2]) -> Result<()> {
+        let mut images = Vec::new();
+        for (seed, alt) in seeds.into_iter().zip(["The oven at dawn", "Three loaves of rye on a wooden board"]) {
+            let taken = self.ask("import_image", testkit::picture::upload("oven.png", seed))?;
+            images.push(json!({ "media": taken["id"], "alt": alt }));
+        }
+        self.changes(post, "images", json!(images))
+    }
+
+    fn changes(&self, post: &str, field: &str, to: Value) -> Result<()> {
         let view = until("the post is there", PATIENCE, || {
             self.ask("sync_now", json!({})).ok()?;
             self.ask("get_post", json!({ "post": post })).ok()
         });
         let base = view["post"]["draft"].clone();
         let mut draft = base.clone();
-        draft["base"]["parts"][0]["text"] = json!(to);
+        draft["base"]["parts"][0][field] = to;
         let read = view["post"]["version"].clone();
         self.ask("edit_draft", json!({ "post": post, "read": read, "draft": draft, "base": base }))?;
         Ok(())
@@ -363,9 +376,12 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
             (mine.as_array().map_or(0, Vec::len) == count).then_some(())
         });
     };
+    let [changed, sent_back, ..] = posts.as_slice() else { return Err(anyhow!("posts")) };
+    ben.pictures(changed, [40, 120])?;
+    ben.signs_off(changed)?;
     ben.through()?;
     waits(texts.len());
-    let [changed, sent_back, ..] = posts.as_slice() else { return Err(anyhow!("posts")) };
+    settled(window);
     let say = |post: &str, verdict: &str, note: &str| {
         let read = window.call("get_post", &json!({ "post": post }))["post"]["version"].clone();
         let body = json!({ "posts": [{ "post": post, "read": read }], "verdict": verdict, "note": note });
@@ -375,6 +391,7 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
     say(sent_back, "request_changes", "Four in the morning is too early: we begin at five.");
     settled(window);
     ben.writes(changed, "Rye is back on Saturday. Come early, and read how we bake it: https://harbour.example/rye")?;
+    ben.pictures(changed, [40, 220])?;
     ben.signs_off(changed)?;
     ben.through()?;
     waits(texts.len() - 1);
@@ -382,6 +399,11 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
         window.show("#/approvals", READY);
         window.find("//*[@id='approve']");
         window.see("Changed since");
+        window.find("//*[@class='other-pictures'][count(.//img) = 4]");
+    });
+    shots.one("approvals-images", || {
+        window.find("//*[@class='signed-images']//img");
+        window.script("document.querySelector('.signed-images').scrollIntoView()", &[]);
     });
     window.press(&["j"]);
     shots.one("approvals-second", || {
@@ -492,11 +514,29 @@ fn guests(shots: &Shots, server: &TeamServer) -> Result<()> {
         browser.window.button("Ask for changes").click();
         browser.window.see("You asked for changes");
         browser.page("guest-said");
+        let first = server.asks(&email);
+        settled(window);
+        let view = window.call("get_post", &json!({ "post": post }))["post"].take();
+        let mut draft = view["draft"].clone();
+        draft["base"]["parts"][0]["text"] = json!(said.replace("nine", "ten"));
+        let picture = window.call("import_image", &testkit::picture::upload("museum.png", 90));
+        draft["base"]["parts"][0]["images"] = json!([{ "media": picture["id"], "alt": "The harbour oven" }]);
+        let edit = json!({ "post": post, "read": view["version"], "draft": draft, "base": view["draft"] });
+        window.call("edit_draft", &edit);
+        let when = json!({ "local": day.date().at(8, 0, 0, 0).to_string(), "zone": "UTC" });
+        let read = window.call("get_post", &json!({ "post": post }))["post"]["version"].clone();
+        window.call("schedule_post", &json!({ "post": post, "read": read, "when": when }));
+        settled(window);
+        let second = until("she is asked again", PATIENCE, || Some(server.asks(&email)).filter(|link| *link != first));
+        browser.window.visit(&second);
+        browser.page("guest-difference");
     }
     shots.all("guest-links", || {
         window.show(&format!("#/compose/{post}"), "textarea");
         window.see("got a mail");
     });
+    window.find("//button[@aria-label='Take back the link of Clara Voss']").click();
+    shots.one("guest-without-link", || window.see("cannot answer"));
     window.call("offer_publishing", &json!({ "name": "Office computer" }));
     shots.one("team-publishers", || {
         window.show("#/team", READY);
@@ -510,8 +550,7 @@ fn guests(shots: &Shots, server: &TeamServer) -> Result<()> {
     });
     window.press(&[key::ESCAPE]);
     shots.one("team-accounts", || window.show("#/accounts", READY));
-    let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, 7));
-    window.call("import_image", &json!({ "name": "oven.png", "data": png }));
+    window.call("import_image", &testkit::picture::upload("oven.png", 7));
     window.show("#/library", ".media-tile");
     window.press(&["j"]);
     window.find("//*[@id='media-share']").click();

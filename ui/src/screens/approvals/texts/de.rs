@@ -32,10 +32,10 @@ pub const DE: Texts = Texts {
     overdue_since: |when| format!("Überfällig: Frist war {when}"),
     stuck: "Niemand, der zustimmen darf, ist noch da. Wer die Ketten verwaltet, muss jemand anderen benennen.",
     panel: "Genehmigung",
-    will_need: |steps| {
-        let steps = steps.iter().map(|(name, who)| format!("{name} ({who})")).collect::<Vec<_>>();
-        format!("Nach Ihrer Freigabe müssen noch zustimmen: {}.", steps.join(", dann "))
-    },
+    will_need: |steps| format!("Nach Ihrer Freigabe müssen noch zustimmen: {steps}."),
+    needed_step: |name, who| format!("{name} ({who})"),
+    then: ", dann ",
+    beside_that: "; außerdem ",
     waiting: "Wartet auf Zustimmung",
     waits_for: |steps| format!("Wartet auf {steps}"),
     changes_requested: "Es wurden Änderungen erbeten. Ändern Sie den Text und geben Sie ihn erneut frei.",
@@ -67,6 +67,7 @@ pub const DE: Texts = Texts {
     guest_mailed: |name, when| format!("{name} bekam {when} eine Mail"),
     guest_opened: |when| format!("{when} geöffnet"),
     guest_not_opened: "noch nicht geöffnet",
+    guest_without_link: |name| format!("{name} kann nicht antworten: Der Link wurde zurückgenommen."),
     ask_again: "Noch einmal senden",
     said_asked_again: |name| format!("{name} bekommt noch eine Mail"),
     revoke_link: |name| format!("Link von {name} zurücknehmen"),

@@ -32,10 +32,10 @@ pub const EN: Texts = Texts {
     overdue_since: |when| format!("Overdue: was due {when}"),
     stuck: "Nobody who may approve is left. Somebody who manages the chains has to name somebody else.",
     panel: "Approval",
-    will_need: |steps| {
-        let steps = steps.iter().map(|(name, who)| format!("{who} ({name})")).collect::<Vec<_>>();
-        format!("Once you sign it off, this needs the approval of {}.", steps.join(", then "))
-    },
+    will_need: |steps| format!("Once you sign it off, this needs the approval of {steps}."),
+    needed_step: |name, who| format!("{who} ({name})"),
+    then: ", then ",
+    beside_that: "; also of ",
     waiting: "Waits for approval",
     waits_for: |steps| format!("Waits for {steps}"),
     changes_requested: "Changes were requested. Change the text and sign it off again.",
@@ -65,6 +65,7 @@ pub const EN: Texts = Texts {
     guest_mailed: |name, when| format!("{name} got a mail {when}"),
     guest_opened: |when| format!("opened {when}"),
     guest_not_opened: "not opened yet",
+    guest_without_link: |name| format!("{name} cannot answer: the link was taken back."),
     ask_again: "Send again",
     said_asked_again: |name| format!("{name} gets another mail"),
     revoke_link: |name| format!("Take back the link of {name}"),

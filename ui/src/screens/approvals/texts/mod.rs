@@ -33,7 +33,12 @@ pub struct Texts {
     pub stuck: &'static str,
     // where a post stands
     pub panel: &'static str,
-    pub will_need: fn(steps: &[(String, String)]) -> String,
+    pub will_need: fn(steps: &str) -> String,
+    pub needed_step: fn(name: &str, who: &str) -> String,
+    /// Between two steps that follow each other.
+    pub then: &'static str,
+    /// Between two chains.
+    pub beside_that: &'static str,
     pub waiting: &'static str,
     pub waits_for: fn(steps: &str) -> String,
     pub changes_requested: &'static str,
@@ -53,6 +58,7 @@ pub struct Texts {
     pub guest_mailed: fn(name: &str, when: &str) -> String,
     pub guest_opened: fn(when: &str) -> String,
     pub guest_not_opened: &'static str,
+    pub guest_without_link: fn(name: &str) -> String,
     pub ask_again: &'static str,
     pub said_asked_again: fn(name: &str) -> String,
     pub revoke_link: fn(name: &str) -> String,

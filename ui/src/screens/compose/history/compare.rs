@@ -1,8 +1,9 @@
 //! What changed from one version to another, field by field, word by word.
 
-use domain::account::Account;
-use domain::id::AccountId;
-use domain::post::{Content, Draft, Visibility};
+use std::collections::BTreeMap;
+
+use domain::id::{AccountId, MediaId, PersonaId};
+use domain::post::{Content, Draft, Part, Visibility};
 use domain::text::difference::{Piece, words};
 
 use crate::screens::compose::persona::written;
@@ -13,74 +14,110 @@ use crate::screens::compose::texts::Texts;
 pub struct Changed {
     pub label: String,
     pub pieces: Vec<Piece>,
+    /// The files before and now, unless they are the same in the same order: a crop is another file.
+    pub pictures: Option<[Vec<MediaId>; 2]>,
+}
+
+/// What those are called whom a draft names by their ids.
+#[derive(Debug, Default)]
+pub struct Names {
+    pub accounts: BTreeMap<AccountId, String>,
+    pub personas: BTreeMap<PersonaId, String>,
+}
+
+#[derive(Default)]
+struct Field {
+    label: String,
+    text: String,
+    pictures: Vec<MediaId>,
+}
+
+impl Field {
+    fn text(label: impl Into<String>, text: impl Into<String>) -> Self {
+        Self { label: label.into(), text: text.into(), pictures: Vec::new() }
+    }
 }
 
 /// The fields that differ between `old` and `new`, in the order of the composer.
-pub fn compare(old: &Draft, new: &Draft, accounts: &[Account], t: &Texts) -> Vec<Changed> {
-    let (before, after) = (fields(old, accounts, t), fields(new, accounts, t));
-    let mut labels: Vec<&String> = after.iter().map(|(label, _)| label).collect();
-    labels
-        .extend(before.iter().map(|(label, _)| label).filter(|label| !after.iter().any(|(other, _)| other == *label)));
-    let of = |fields: &[(String, String)], label: &String| {
-        fields.iter().find(|(other, _)| other == label).map(|(_, text)| text.clone()).unwrap_or_default()
-    };
-    let changed = |label: &String| {
-        let (old, new) = (of(&before, label), of(&after, label));
-        (old != new).then(|| Changed { label: label.clone(), pieces: words(&old, &new) })
-    };
-    labels.into_iter().filter_map(changed).collect()
+pub fn compare(old: &Draft, new: &Draft, names: &Names, t: &Texts) -> Vec<Changed> {
+    let (mut before, after) = (fields(old, names, t), fields(new, names, t));
+    let mut changed = Vec::new();
+    for new in after {
+        let old = before.iter().position(|old| old.label == new.label).map(|place| before.remove(place));
+        changed.extend(difference(old.unwrap_or_default(), new));
+    }
+    changed.extend(before.into_iter().filter_map(|old| {
+        let gone = Field::text(old.label.clone(), "");
+        difference(old, gone)
+    }));
+    changed
 }
 
-/// A draft as labelled texts.
-fn fields(draft: &Draft, accounts: &[Account], t: &Texts) -> Vec<(String, String)> {
-    let name = |id: AccountId| {
-        accounts.iter().find(|account| account.id == id).map_or_else(|| t.account_gone.to_owned(), Account::full_handle)
-    };
-    let targets: Vec<String> = draft.targets.iter().map(|target| name(target.account)).collect();
-    let mut all = vec![(t.title.to_owned(), draft.title.clone()), (t.accounts.to_owned(), targets.join("\n"))];
-    all.push((t.link_tags.to_owned(), draft.link_tags.as_ref().map(written).unwrap_or_default()));
-    all.push((t.labels.to_owned(), draft.labels.iter().cloned().collect::<Vec<_>>().join(", ")));
-    content(&draft.base, "", t, &mut all);
-    for target in &draft.targets {
-        if let Some(own) = &target.variant {
-            content(own, &name(target.account), t, &mut all);
-        }
+fn difference(old: Field, new: Field) -> Option<Changed> {
+    let pictures = (old.pictures != new.pictures).then_some([old.pictures, new.pictures]);
+    (old.text != new.text || pictures.is_some()).then(|| Changed {
+        label: new.label,
+        pieces: words(&old.text, &new.text),
+        pictures,
+    })
+}
+
+fn fields(draft: &Draft, names: &Names, t: &Texts) -> Vec<Field> {
+    // taken apart by name, here and below: what a sign-off covers cannot be forgotten where its reader is told what is new
+    let Draft { title, persona, base, targets, link_tags, labels } = draft;
+    let name = |id: AccountId| names.accounts.get(&id).map_or(t.account_gone, String::as_str);
+    let persona = persona.map(|id| names.personas.get(&id).map_or(t.persona_gone, String::as_str));
+    let mut all = vec![
+        Field::text(t.title, title),
+        Field::text(t.persona, persona.unwrap_or_default()),
+        Field::text(t.accounts, targets.iter().map(|target| name(target.account)).collect::<Vec<_>>().join("\n")),
+        Field::text(t.link_tags, link_tags.as_ref().map(written).unwrap_or_default()),
+        Field::text(t.labels, labels.iter().cloned().collect::<Vec<_>>().join(", ")),
+    ];
+    all.extend(content(base, t));
+    for target in targets {
+        let own = target.variant.iter().flat_map(|own| content(own, t));
+        all.extend(own.map(|field| Field { label: format!("{} · {}", name(target.account), field.label), ..field }));
     }
     all
 }
 
-fn content(content: &Content, whose: &str, t: &Texts, all: &mut Vec<(String, String)>) {
-    let label = |text: String| if whose.is_empty() { text } else { format!("{whose} · {text}") };
-    let count = content.parts.len();
-    for (index, part) in content.parts.iter().enumerate() {
-        let place = if count == 1 { t.text_of_post.to_owned() } else { (t.part_label)(index + 1, count) };
-        all.push((label(place.clone()), part.text.clone()));
-        let images: Vec<String> = part
-            .images
-            .iter()
-            .enumerate()
-            .map(|(number, image)| {
-                let alt = image.alt.trim();
-                let said = if alt.is_empty() { t.alt_missing } else { alt };
-                format!("{}: {said}", (t.image_number)(number + 1, part.images.len()))
-            })
-            .collect();
-        all.push((label(format!("{place} · {}", t.images_of_part)), images.join("\n")));
+fn content(content: &Content, t: &Texts) -> Vec<Field> {
+    let Content { parts, content_warning, visibility, first_comment } = content;
+    let (mut all, mut waits) = (Vec::new(), Vec::new());
+    for (index, Part { text, images, wait_s, card }) in parts.iter().enumerate() {
+        let place = if parts.len() == 1 { t.text_of_post.to_owned() } else { (t.part_label)(index + 1, parts.len()) };
+        all.push(Field::text(&place, text));
+        let described = images.iter().enumerate().map(|(number, image)| {
+            let said = if image.alt.trim().is_empty() { t.alt_missing } else { &image.alt };
+            format!("{}: {said}", (t.image_number)(number + 1, images.len()))
+        });
+        all.push(Field {
+            label: format!("{place} · {}", t.images_of_part),
+            text: described.collect::<Vec<_>>().join("\n"),
+            pictures: images.iter().map(|image| image.media).collect(),
+        });
+        all.extend(card.iter().map(|card| Field {
+            label: format!("{place} · {}", t.cards),
+            text: [card.url.as_str(), &card.title, &card.description].join("\n"),
+            pictures: card.picture.into_iter().collect(),
+        }));
+        if index > 0 && *wait_s > 0 {
+            waits.push(format!("{}: {}", (t.wait_label)(index + 1), (t.wait)(*wait_s)));
+        }
     }
-    let waits = content.parts.iter().enumerate().skip(1).filter(|(_, part)| part.wait_s > 0);
-    let waits = waits.map(|(index, part)| format!("{}: {}", (t.wait_label)(index + 1), (t.wait)(part.wait_s)));
-    let cards = content.parts.iter().filter_map(|part| part.card.as_ref());
-    let cards = cards.map(|card| [card.url.as_str(), &card.title, &card.description].join("\n"));
-    all.push((label(t.cards.to_owned()), cards.collect::<Vec<_>>().join("\n\n")));
-    all.push((label(t.waits.to_owned()), waits.collect::<Vec<_>>().join("\n")));
-    all.push((label(t.first_comment.to_owned()), content.first_comment.clone()));
-    all.push((label(t.warning.to_owned()), content.content_warning.clone()));
-    let visibility = match content.visibility {
+    let visibility = match visibility {
         Visibility::Public => t.visibility_public,
         Visibility::Unlisted => t.visibility_unlisted,
         Visibility::Private => t.visibility_private,
     };
-    all.push((label(t.visibility.to_owned()), visibility.to_owned()));
+    all.extend([
+        Field::text(t.waits, waits.join("\n")),
+        Field::text(t.first_comment, first_comment),
+        Field::text(t.warning, content_warning),
+        Field::text(t.visibility, visibility),
+    ]);
+    all
 }
 
 #[cfg(test)]
@@ -88,7 +125,7 @@ mod tests {
     use super::*;
     use crate::screens::compose::sample::{bluesky, mastodon};
     use crate::screens::compose::texts::EN;
-    use domain::post::Target;
+    use domain::post::{Card, Image, Target};
     use domain::text::difference::Mark;
 
     fn shown(pieces: &[Piece]) -> String {
@@ -104,18 +141,50 @@ mod tests {
     fn only_what_differs_is_told() {
         let accounts = [bluesky(1), mastodon(2, "oslo.town", 500)];
         let [first, second] = [&accounts[0], &accounts[1]];
+        let accounts = accounts.iter().map(|account| (account.id, account.full_handle())).collect();
+        let names = Names { accounts, ..Names::default() };
         let old = Draft { base: Content::text("Rye"), ..Draft::default() };
         let mut new = old.clone();
-        assert_eq!(compare(&old, &new, &accounts, &EN), []);
+        assert_eq!(compare(&old, &new, &names, &EN), []);
         new.base = Content::text("Rye bread");
         new.targets = vec![
             Target { account: first.id, variant: None },
             Target { account: second.id, variant: Some(Content::text("Longer")) },
         ];
-        let changed = compare(&old, &new, &accounts, &EN);
+        let changed = compare(&old, &new, &names, &EN);
         let told: Vec<String> = changed.iter().map(|one| format!("{}: {}", one.label, shown(&one.pieces))).collect();
         assert_eq!(told.len(), 4, "{told:?}");
         assert!(told.iter().any(|line| line.contains("Rye[+ bread]")), "{told:?}");
         assert!(told.iter().any(|line| line.contains("[+Longer]") && line.contains("oslo.town")), "{told:?}");
+    }
+
+    #[test]
+    fn another_picture_under_the_same_words_is_told() {
+        let [oven, cropped, loaf] = ["a", "b", "c"].map(|digit| digit.repeat(64).parse::<MediaId>().unwrap());
+        let with = |images: &[MediaId], picture: MediaId| {
+            let images = images.iter().map(|media| Image { media: *media, alt: "The oven".to_owned() }).collect();
+            let url = "https://bakery.example".to_owned();
+            let card = Some(Card { url, title: String::new(), description: String::new(), picture: Some(picture) });
+            let parts = vec![Part { images, card, ..Part::default() }];
+            Draft { base: Content { parts, ..Content::default() }, ..Draft::default() }
+        };
+        let pictures = |new: &Draft| -> Vec<_> {
+            let changed = compare(&with(&[oven, loaf], oven), new, &Names::default(), &EN);
+            changed.into_iter().map(|changed| changed.pictures).collect()
+        };
+        assert_eq!(pictures(&with(&[oven, loaf], oven)), []);
+        assert_eq!(pictures(&with(&[cropped, loaf], oven)), [Some([vec![oven, loaf], vec![cropped, loaf]])]);
+        assert_eq!(pictures(&with(&[loaf, oven], oven)), [Some([vec![oven, loaf], vec![loaf, oven]])]);
+        assert_eq!(pictures(&with(&[oven, loaf], loaf)), [Some([vec![oven], vec![loaf]])]);
+    }
+
+    #[test]
+    fn another_voice_is_told() {
+        let [bakery, unknown] = [1, 2].map(|number| PersonaId::new(uuid::Uuid::from_u128(number)));
+        let names = Names { personas: [(bakery, "Bakery".to_owned())].into(), ..Names::default() };
+        let [old, new] = [unknown, bakery].map(|persona| Draft { persona: Some(persona), ..Draft::default() });
+        let changed = compare(&old, &new, &names, &EN);
+        let told: Vec<_> = changed.iter().map(|one| (one.label.as_str(), shown(&one.pieces))).collect();
+        assert_eq!(told, [("Persona", "[-Another persona][+Bakery]".to_owned())]);
     }
 }

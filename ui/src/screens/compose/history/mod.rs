@@ -5,18 +5,18 @@ mod compare;
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
-use contract::posts::{GetVersion, ListVersions, Mark as Event, RestoreVersion, Version, Versions};
-use domain::account::Account;
-use domain::id::PostId;
+use contract::personas::ListPersonas;
+use contract::posts::{GetVersion, ImageSize, ListVersions, Mark as Event, RestoreVersion, Version, Versions};
+use domain::id::{MediaId, PostId};
 use domain::post::Draft;
 use domain::text::difference::Mark;
 use yew::prelude::*;
 
-pub use self::compare::{Changed, compare};
+pub use self::compare::{Changed, Names, compare};
 use super::desk::Sheet;
 use super::texts::Texts;
 use crate::backend::{use_query, use_query_if};
-use crate::components::{Button, Dialog, Icon, Look, Select, Skeleton, view};
+use crate::components::{Button, Dialog, Icon, Look, Picture, Select, Skeleton, view};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::use_texts;
 use crate::platform;
@@ -166,24 +166,54 @@ struct DifferenceProps {
 #[component]
 fn Difference(props: &DifferenceProps) -> Html {
     let t = &use_texts().compose;
-    let accounts = use_query(ListAccounts {}).data;
-    let accounts: Vec<Account> =
-        accounts.iter().flat_map(|list| list.iter()).map(|view| view.account.clone()).collect();
-    let changed = compare(&props.old, &props.new, &accounts, t);
+    let changed = compare(&props.old, &props.new, &use_names(), t);
     if changed.is_empty() {
         return html! { <p class="muted">{ t.history_same }</p> };
     }
+    changes(&changed, t)
+}
+
+/// The names of all accounts and personas, as far as they are known.
+#[hook]
+pub fn use_names() -> Names {
+    let accounts = use_query(ListAccounts {}).data.unwrap_or_default();
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    Names {
+        accounts: accounts.iter().map(|view| (view.account.id, view.account.full_handle())).collect(),
+        personas: personas.iter().map(|view| (view.persona.id, view.persona.text.name.clone())).collect(),
+    }
+}
+
+/// The fields that differ, each with what was taken out of it and what came into it.
+pub fn changes(changed: &[Changed], t: &Texts) -> Html {
+    let field = |changed: &Changed| {
+        let pieces = changed.pieces.iter().map(|piece| match piece.mark {
+            Mark::Same => html! { { &piece.text } },
+            Mark::Added => html! { <ins>{ &piece.text }</ins> },
+            Mark::Removed => html! { <del>{ &piece.text }</del> },
+        });
+        html! {
+            <div>
+                <dt>{ &changed.label }</dt>
+                <dd dir="auto">{ for pieces }</dd>
+                if let Some([old, new]) = &changed.pictures {
+                    <dd class="other-pictures">
+                        if !old.is_empty() { <del>{ pictures(t.pictures_before, old, t) }</del> }
+                        if !new.is_empty() { <ins>{ pictures(t.pictures_now, new, t) }</ins> }
+                    </dd>
+                }
+            </div>
+        }
+    };
     html! { <dl class="changes">{ for changed.iter().map(field) }</dl> }
 }
 
-/// A field that differs, with what was taken out of it and what came into it.
-pub fn field(changed: &Changed) -> Html {
-    let pieces = changed.pieces.iter().map(|piece| match piece.mark {
-        Mark::Same => html! { { &piece.text } },
-        Mark::Added => html! { <ins>{ &piece.text }</ins> },
-        Mark::Removed => html! { <del>{ &piece.text }</del> },
+fn pictures(title: &'static str, all: &[MediaId], t: &Texts) -> Html {
+    let pictures = all.iter().enumerate().map(|(index, media)| {
+        let alt = (t.image_number)(index + 1, all.len());
+        html! { <span class="uncut"><Picture media={*media} {alt} size={ImageSize::Thumb} /></span> }
     });
-    html! { <div><dt>{ &changed.label }</dt><dd dir="auto">{ for pieces }</dd></div> }
+    html! { <><b class="xs">{ title }</b>{ for pictures }</> }
 }
 
 #[derive(Properties, PartialEq)]

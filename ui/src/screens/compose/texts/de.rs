@@ -368,8 +368,11 @@ pub const DE: Texts = Texts {
     mark_restored: "wiederhergestellt",
     text_of_post: "Text",
     images_of_part: "Bilder",
+    pictures_before: "Vorher",
+    pictures_now: "Jetzt",
     // the persona
     persona: "Persona",
+    persona_gone: "Andere Persona",
     labels: "Etiketten",
     label_add: "Etikett hinzufügen",
     label_hint: "Werden nie veröffentlicht. Der Kalender findet Beiträge nach ihnen, und Genehmigungsketten können nach ihnen fragen.",

@@ -363,8 +363,11 @@ pub const EN: Texts = Texts {
     mark_restored: "restored",
     text_of_post: "Text",
     images_of_part: "Images",
+    pictures_before: "Before",
+    pictures_now: "Now",
     // the persona
     persona: "Persona",
+    persona_gone: "Another persona",
     labels: "Labels",
     label_add: "Add a label",
     label_hint: "Never published. The calendar finds posts by them, and approval chains can ask for them.",

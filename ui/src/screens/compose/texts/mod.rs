@@ -277,8 +277,12 @@ pub struct Texts {
     pub mark_restored: &'static str,
     pub text_of_post: &'static str,
     pub images_of_part: &'static str,
+    pub pictures_before: &'static str,
+    pub pictures_now: &'static str,
     // the persona
     pub persona: &'static str,
+    /// Deleted, or not to be seen by whoever looks.
+    pub persona_gone: &'static str,
     pub labels: &'static str,
     pub label_add: &'static str,
     pub label_hint: &'static str,
