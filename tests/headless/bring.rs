@@ -21,14 +21,12 @@ fn drafts(laptop: &Laptop) -> Vec<String> {
 
 #[test]
 fn ada_brings_what_she_began_alone_into_the_bakery() {
-    use base64::Engine as _;
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
     let bakery = ada.team()["organisation"].clone();
     let open = |team: &Value| ada.ask("open_team", json!({ "organisation": team }));
     open(&Value::Null);
-    let png = base64::engine::general_purpose::STANDARD.encode(picture::png(600, 400, 7));
-    let media = ada.ask("import_image", json!({ "name": "oven.png", "data": png }))["id"].clone();
+    let media = ada.ask("import_image", picture::upload("oven.png", 7))["id"].clone();
     let by_hand = json!({ "network": "linkedin", "handle": "Ada bakes", "url": "", "premium": false, "account": null });
     let account = ada.ask("add_by_hand", by_hand)["account"].as_str().unwrap().to_owned();
     let text = json!({ "name": "The oven", "color": "fern", "voice": "Warm", "audience": "", "accounts": [account] });

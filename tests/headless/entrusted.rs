@@ -122,7 +122,7 @@ fn ben_is_told_that_nothing_went_out_while_adas_laptop_is_shut() {
         let view = ben.ask("get_post", json!({ "post": post }));
         (view["jobs"][0]["state"] == "missed").then_some(())
     });
-    until("Ben is told", PATIENCE, || ben.told().into_iter().find(|told| told == "A post was not sent"));
+    ben.is_told("A post was not sent");
     ada.opens();
     until("Ada knows it too", PATIENCE, || {
         ada.ask("sync_now", json!({}));

@@ -4,7 +4,6 @@ use std::fmt::Write as _;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use base64::Engine as _;
 use serde_json::{Value, json};
 use testkit::{Asked, Fault, TeamServer, until};
 
@@ -89,8 +88,7 @@ fn a_file_that_never_gets_through_holds_up_no_other() {
     };
     let broke = proxy.fault(Fault::NeverArrives, u32::MAX, breaks);
     let picture = |name: &str, seed: u8| {
-        let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, seed));
-        ben.ask("import_image", json!({ "name": name, "data": png }))["id"].as_str().unwrap().to_owned()
+        ben.ask("import_image", testkit::picture::upload(name, seed))["id"].as_str().unwrap().to_owned()
     };
     let has = |media: &str| ada.call("get_image", json!({ "media": media, "size": "full" })).ok().map(drop);
     let film = picture("film.png", 11);

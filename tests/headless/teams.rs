@@ -456,11 +456,9 @@ on_both!(a_copied_laptop_goes_on_under_a_name_of_its_own, |server| {
 
 #[test]
 fn a_picture_that_one_adds_is_there_for_all() {
-    use base64::Engine as _;
     let server = server_or_skip!();
     let (ada, ben) = bakery(&server);
-    let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, 7));
-    let media = ben.ask("import_image", json!({ "name": "oven.png", "data": png }))["id"].clone();
+    let media = ben.ask("import_image", testkit::picture::upload("oven.png", 7))["id"].clone();
     let size = |laptop: &Laptop, size: &str| {
         let image = laptop.call("get_image", json!({ "media": media, "size": size })).ok()?;
         Some(image["data"].as_str().unwrap().len())
@@ -474,12 +472,10 @@ fn a_picture_that_one_adds_is_there_for_all() {
 /// Nobody would know why the others do not see it.
 #[test]
 fn a_picture_that_the_server_does_not_take_is_told_of_until_it_does() {
-    use base64::Engine as _;
     let mut server = server_or_skip!();
     let (ada, ben) = bakery(&server);
     server.has_room_for(1_000);
-    let png = base64::engine::general_purpose::STANDARD.encode(testkit::picture::png(600, 400, 8));
-    let media = ben.ask("import_image", json!({ "name": "oven.png", "data": png }))["id"].clone();
+    let media = ben.ask("import_image", testkit::picture::upload("oven.png", 8))["id"].clone();
     let refused = until("Ben is told", PATIENCE, || ben.team()["files"].as_array()?.first().cloned());
     assert_eq!((&refused["media"], &refused["name"]), (&media, &json!("oven.png")));
     assert_eq!(refused["why"], "no_room");
