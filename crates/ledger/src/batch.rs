@@ -91,24 +91,43 @@ impl Batch {
         }
     }
 
-    pub(crate) async fn load(&mut self, tx: &mut dyn OrgTx, keys: impl IntoIterator<Item = Key>) -> Stored<()> {
+    /// Those that were not looked for yet, each once.
+    pub(crate) fn missing(&self, keys: impl IntoIterator<Item = Key>) -> Vec<Key> {
         let missing: BTreeSet<Key> = keys.into_iter().filter(|key| !self.lies.contains_key(key)).collect();
-        if missing.is_empty() {
-            return Ok(());
-        }
-        let missing: Vec<Key> = missing.into_iter().collect();
-        for row in tx.rows(&missing).await? {
+        missing.into_iter().collect()
+    }
+
+    /// These were looked for, and those rows were found.
+    pub(crate) fn take_in(&mut self, keys: &[Key], rows: Vec<StoredRow>) -> Stored<()> {
+        for row in rows {
             self.held = self.held.saturating_add(row.data.len());
             self.lies.insert(row.key, Some(Lies { scope: row.scope, q: row.q, hash: row.hash }));
             self.set.load(row.key, Some(row.record()?));
         }
-        for key in missing {
-            if let std::collections::btree_map::Entry::Vacant(vacant) = self.lies.entry(key) {
+        for key in keys {
+            if let std::collections::btree_map::Entry::Vacant(vacant) = self.lies.entry(*key) {
                 vacant.insert(None);
-                self.set.load(key, None);
+                self.set.load(*key, None);
             }
         }
         Ok(())
+    }
+
+    async fn load(&mut self, tx: &mut dyn OrgTx, keys: impl IntoIterator<Item = Key>) -> Stored<()> {
+        let missing = self.missing(keys);
+        if missing.is_empty() {
+            return Ok(());
+        }
+        let rows = tx.rows(&missing).await?;
+        self.take_in(&missing, rows)
+    }
+
+    /// What the rules ask for next of a mutation; nothing if they can decide.
+    pub(crate) fn needs(&self, rules: Rules, context: &Context, mutation: &Mutation) -> BTreeSet<Key> {
+        match catch(rules, context, &self.set, mutation) {
+            Some(Step::Need(keys)) => keys,
+            _ => BTreeSet::new(),
+        }
     }
 
     /// Loads what all of these ask for, in as many questions as the longest of them needs alone. What they would decide is not
@@ -121,13 +140,11 @@ impl Batch {
     ) -> Stored<()> {
         let mut asking: Vec<&(Context, &Mutation)> = all.iter().collect();
         for _ in 0..ROUNDS_MAX {
-            let mut keys = BTreeSet::new();
-            asking.retain(|(context, mutation)| match catch(rules, context, &self.set, mutation) {
-                Some(Step::Need(some)) => {
-                    keys.extend(some);
-                    true
-                }
-                _ => false,
+            let mut keys = BTreeSet::<Key>::new();
+            asking.retain(|(context, mutation)| {
+                let needed = self.needs(rules, context, mutation);
+                keys.extend(&needed);
+                !needed.is_empty()
             });
             if asking.is_empty() {
                 break;

@@ -12,7 +12,7 @@ use wire::hash::{Digest, Digest16};
 use wire::push::{Answer, Base, Envelope};
 
 use crate::batch::{Batch, Kept};
-use crate::store::{ClientRow, Head, OrgTx, Receipt, Stored};
+use crate::store::{ClientRow, Found, Head, OrgTx, Receipt, Stored};
 
 /// What judges: [`domain::apply`], or what a test puts in its place.
 pub type Rules = fn(&Context, &WorkingSet, &Mutation) -> Step<Result<WriteSet, Reject>>;
@@ -112,11 +112,26 @@ pub(crate) async fn run(
     turns: &[Turn<'_>],
     kept: Kept,
 ) -> Stored<Batched> {
-    let clients: Vec<Uuid> = turns.iter().map(|turn| turn.client).collect();
-    let clients: BTreeMap<Uuid, ClientRow> =
-        tx.clients(&clients).await?.into_iter().map(|row| (row.client, row)).collect();
     let mut batch = Batch::new(tx.head().clone(), kept);
-    batch.load(tx, turns.iter().map(|turn| Key::Member(turn.actor))).await?;
+    let now = batch.head.now;
+    let context = |turn: &Turn<'_>| match turn.origin {
+        Origin::Member | Origin::Founding => Context::team(organisation, turn.actor, now),
+        Origin::Unproved => Context::unproved(organisation, turn.actor, now),
+        Origin::Invitation => Context::invitation(organisation, turn.actor, now),
+        Origin::Witness => Context::witness(organisation, turn.actor, now),
+    };
+    let due = || turns.iter().flat_map(|turn| turn.rest.iter().take(turn.take).map(move |sealed| (turn, sealed)));
+    let clients: Vec<Uuid> = turns.iter().map(|turn| turn.client).collect();
+    let mids: Vec<Uuid> = due().map(|(_, sealed)| sealed.mid).collect();
+    let needed = due().flat_map(|(turn, sealed)| batch.needs(rules, &context(turn), &sealed.mutation));
+    let keys = batch.missing(needed.chain(turns.iter().map(|turn| Key::Member(turn.actor))));
+    let Found { clients, mut applied, rows } = tx.look_up(&clients, &mids, &keys).await?;
+    #[cfg(feature = "planted")]
+    if domain::planted::is(domain::planted::Planted::IdNotKnownAgain) {
+        applied.clear();
+    }
+    batch.take_in(&keys, rows)?;
+    let clients: BTreeMap<Uuid, ClientRow> = clients.into_iter().map(|row| (row.client, row)).collect();
 
     let mut owners: BTreeMap<Uuid, PersonId> = clients.values().map(|row| (row.client, row.person)).collect();
     let mut open = Vec::new();
@@ -136,27 +151,12 @@ pub(crate) async fn run(
         open.push((last_n, known));
     }
 
-    let fresh: Vec<(&Turn<'_>, &Sealed)> = turns
+    let fresh = turns
         .iter()
         .zip(&open)
         .filter_map(|(turn, (_, known))| Some((turn, known.as_ref().ok()?.len())))
-        .flat_map(|(turn, known)| turn.rest.iter().take(turn.take).skip(known).map(move |sealed| (turn, sealed)))
-        .collect();
-    let mids: Vec<Uuid> = fresh.iter().map(|(_, sealed)| sealed.mid).collect();
-    let mut applied: BTreeMap<Uuid, (Digest16, u64)> = match mids.is_empty() {
-        true => BTreeMap::new(),
-        #[cfg(feature = "planted")]
-        false if domain::planted::is(domain::planted::Planted::IdNotKnownAgain) => BTreeMap::new(),
-        false => tx.applied(&mids).await?.into_iter().map(|(mid, h, seq)| (mid, (h, seq))).collect(),
-    };
-    let now = batch.head.now;
-    let context = |turn: &Turn<'_>| match turn.origin {
-        Origin::Member | Origin::Founding => Context::team(organisation, turn.actor, now),
-        Origin::Unproved => Context::unproved(organisation, turn.actor, now),
-        Origin::Invitation => Context::invitation(organisation, turn.actor, now),
-        Origin::Witness => Context::witness(organisation, turn.actor, now),
-    };
-    let asked = fresh.iter().filter(|(_, sealed)| !applied.contains_key(&sealed.mid));
+        .flat_map(|(turn, known)| turn.rest.iter().take(turn.take).skip(known).map(move |sealed| (turn, sealed)));
+    let asked = fresh.filter(|(_, sealed)| !applied.contains_key(&sealed.mid));
     let asked: Vec<_> = asked.map(|(turn, sealed)| (context(turn), &sealed.mutation)).collect();
     batch.read_ahead(tx, rules, &asked).await?;
 

@@ -12,6 +12,10 @@ use server::verify::{self, Wanted};
 use tokio::signal;
 use tracing_subscriber::EnvFilter;
 
+/// With that of the C library a sixth of the time under load went into allocating.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Statements and headers stay out of the log whatever `RUST_LOG` says: they carry what people typed.
 const SILENT: [&str; 7] =
     ["sqlx=off", "hyper=off", "h2=off", "rustls=off", "lettre=off", "reqwest=off", "webauthn_rs_core=off"];

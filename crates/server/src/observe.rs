@@ -5,8 +5,7 @@ use std::sync::atomic::AtomicI64;
 use std::time::Instant;
 
 use axum::body::Body;
-use axum::extract::{MatchedPath, Request, State};
-use axum::middleware::Next;
+use axum::extract::{MatchedPath, Request};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderName, HeaderValue, header};
 use prometheus_client::encoding::EncodeLabelSet;
@@ -125,22 +124,24 @@ impl axum::extract::FromRequestParts<App> for ClientAddress {
     }
 }
 
-/// Around each route: leaves its name for [`observe`].
-pub(crate) async fn mark(State(policy): State<Policy>, path: MatchedPath, request: Request, next: Next) -> Response {
-    let mut response = next.run(request).await;
+/// Leaves the name of the route that answered for [`observe`].
+pub(crate) fn mark(response: &mut Response, path: &MatchedPath, policy: Policy) {
     response.extensions_mut().insert(Route { path: path.as_str().to_owned(), policy });
-    response
 }
 
 /// Around everything: the request's id, its log line, its metrics, the body of errors and the headers of safety.
-pub(crate) async fn observe(State(app): State<App>, mut request: Request, next: Next) -> Response {
+pub(crate) async fn observe(
+    app: &App,
+    mut request: Request,
+    answer: impl AsyncFnOnce(Request) -> Response,
+) -> Response {
     let began = Instant::now();
     let id = id::fresh(&*app.clock).map(|id| id.simple().to_string()).unwrap_or_default();
     let method = request.method().clone();
     request.extensions_mut().insert(RequestId(id.clone()));
     let span = tracing::info_span!("request", request.id = %id);
     async {
-        let mut response = next.run(request).await;
+        let mut response = answer(request).await;
         let route = response.extensions_mut().remove::<Route>();
         if let Some(error) = response.extensions_mut().remove::<Error>() {
             response = with_body(response, &error, route.as_ref().map(|route| route.policy), &id);
@@ -198,6 +199,7 @@ fn with_body(response: Response, error: &Error, policy: Option<Policy>, id: &str
 /// What every answer carries, unless the handler said something of its own.
 fn harden(response: &mut Response, id: &str, https: bool) {
     let headers = response.headers_mut();
+    headers.reserve(10);
     if let Ok(id) = HeaderValue::from_str(id) {
         headers.insert(REQUEST_ID, id);
     }

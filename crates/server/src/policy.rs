@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use axum::extract::{FromRequestParts, Request, State};
+use axum::extract::{FromRequestParts, Request};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use domain::id::{OrganisationId, PersonId};
@@ -55,13 +55,13 @@ pub(crate) fn decide(policy: Policy, caller: Caller) -> Result<(), Code> {
     }
 }
 
-/// The layer around every route: finds out who calls, asks [`decide`], and hands the caller on.
-pub(crate) async fn admit(State((app, policy)): State<(App, Policy)>, mut request: Request, next: Next) -> Response {
+/// Around every route: finds out who calls, asks [`decide`], and hands the caller on.
+pub(crate) async fn admit(app: &App, policy: Policy, mut request: Request, next: Next) -> Response {
     let caller = match policy {
         Policy::Public => Caller::Anybody,
-        Policy::Browser if from_elsewhere(&app, request.method(), request.headers()) => Caller::ForeignPage,
+        Policy::Browser if from_elsewhere(app, request.method(), request.headers()) => Caller::ForeignPage,
         Policy::Browser => Caller::Anybody,
-        Policy::Signed => match signed(&app, request.headers()).await {
+        Policy::Signed => match signed(app, request.headers()).await {
             Ok(Some(signed)) => Caller::Signed(signed),
             Ok(None) => Caller::Anybody,
             Err(error) => return error.into_response(),

@@ -7,10 +7,10 @@ use std::collections::btree_map::Entry;
 use std::time::Duration;
 
 use axum::Router;
-use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::extract::{DefaultBodyLimit, MatchedPath, Request, State};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
-use http::{Method, header};
+use http::{HeaderMap, Method, header};
 use tower_http::catch_panic::CatchPanicLayer;
 use utoipa::PartialSchema;
 use utoipa::openapi::path::{ParameterIn, PathItem};
@@ -122,11 +122,8 @@ pub fn assemble(app: &App, rows: Vec<Row>) -> (Router, OpenApi) {
         for item in paths.paths.values_mut() {
             describe(item, row.policy, row.time_max.is_some());
         }
-        let handlers = handlers
-            .route_layer(middleware::from_fn_with_state((app.clone(), row.policy), policy::admit))
-            .route_layer(DefaultBodyLimit::max(row.body_max))
-            .route_layer(middleware::from_fn_with_state((row.time_max, row.body_max), in_time))
-            .route_layer(middleware::from_fn_with_state(row.policy, observe::mark));
+        let terms = Terms { app: app.clone(), policy: row.policy, body_max: row.body_max, time_max: row.time_max };
+        let handlers = handlers.route_layer(middleware::from_fn_with_state(terms, on_terms));
         // several methods of one row share their address
         if let Some(path) = paths.paths.keys().next() {
             router = router.route(path, handlers);
@@ -139,10 +136,11 @@ pub fn assemble(app: &App, rows: Vec<Row>) -> (Router, OpenApi) {
     let router = router
         .fallback(|| async { Error::from(Code::NotFound) })
         .method_not_allowed_fallback(|| async { Error::from(Code::MethodNotAllowed) })
-        .layer(CatchPanicLayer::custom(panicked))
-        .layer(axum::Extension(description::Document::new(&document)))
-        .layer(middleware::from_fn_with_state(app.clone(), within_limits))
-        .layer(middleware::from_fn_with_state(app.clone(), observe::observe))
+        .layer((
+            middleware::from_fn_with_state(app.clone(), observed_within_limits),
+            axum::Extension(description::Document::new(&document)),
+            CatchPanicLayer::custom(panicked),
+        ))
         .with_state(app.clone());
     (router, document)
 }
@@ -226,24 +224,42 @@ fn refusal(policy: Policy, code: Code) -> utoipa::openapi::Response {
     ResponseBuilder::new().description(code.sentence()).content(kind, Content::new(Some(schema))).build()
 }
 
-async fn in_time(State((limit, body_max)): State<(Option<Duration>, usize)>, request: Request, next: Next) -> Response {
-    let announced = request.headers().get(header::CONTENT_LENGTH).and_then(|text| text.to_str().ok()?.parse().ok());
-    let body = wire::time_for(announced.unwrap_or(0).min(body_max as u64));
-    let answer = next.run(request);
-    match limit {
-        None => answer.await,
-        Some(limit) => match tokio::time::timeout(limit.saturating_add(body), answer).await {
-            Ok(response) => response,
-            Err(_) => Error::from(Code::Timeout).into_response(),
-        },
-    }
+/// What a [`Row`] asks of a request.
+#[derive(Clone)]
+struct Terms {
+    app: App,
+    policy: Policy,
+    body_max: usize,
+    time_max: Option<Duration>,
 }
 
-async fn within_limits(State(app): State<App>, request: Request, next: Next) -> Response {
-    match app.limits.request(observe::client_address(&app, &request)) {
+/// Around each route. One layer and not one for each term: for every request each layer copies all that lie within it.
+async fn on_terms(State(terms): State<Terms>, path: MatchedPath, mut request: Request, next: Next) -> Response {
+    let Terms { app, policy, body_max, time_max } = terms;
+    DefaultBodyLimit::max(body_max).apply(&mut request);
+    let time = time_max.map(|time| time.saturating_add(time_for_body(request.headers(), body_max)));
+    let mut response = in_time(time, policy::admit(&app, policy, request, next)).await;
+    observe::mark(&mut response, &path, policy);
+    response
+}
+
+fn time_for_body(headers: &HeaderMap, body_max: usize) -> Duration {
+    let announced = headers.get(header::CONTENT_LENGTH).and_then(|text| text.to_str().ok()?.parse().ok());
+    wire::time_for(announced.unwrap_or(0).min(body_max as u64))
+}
+
+async fn in_time(time: Option<Duration>, answer: impl Future<Output = Response>) -> Response {
+    let Some(time) = time else { return answer.await };
+    tokio::time::timeout(time, answer).await.unwrap_or_else(|_| Error::from(Code::Timeout).into_response())
+}
+
+/// Around everything.
+async fn observed_within_limits(State(app): State<App>, request: Request, next: Next) -> Response {
+    let within_limits = async |request: Request| match app.limits.request(observe::client_address(&app, &request)) {
         Ok(()) => next.run(request).await,
         Err(error) => error.into_response(),
-    }
+    };
+    observe::observe(&app, request, within_limits).await
 }
 
 /// A panic in a handler is a fault of ours, and an answer to the client.
@@ -271,9 +287,10 @@ mod tests {
             (comes > 0).then(|| (Ok::<_, std::io::Error>(Bytes::from(vec![7; comes])), left - comes))
         });
         let request = http::Request::post("/").header(header::CONTENT_LENGTH, announced);
-        let router = Router::new()
-            .route("/", post(|_: Bytes| async {}))
-            .layer(middleware::from_fn_with_state((Some(TIME_MAX), 1_000_000), in_time));
+        let timed = |request: Request, next: Next| {
+            in_time(Some(TIME_MAX + time_for_body(request.headers(), 1_000_000)), next.run(request))
+        };
+        let router = Router::new().route("/", post(|_: Bytes| async {})).layer(middleware::from_fn(timed));
         let began = Instant::now();
         let answer = router.oneshot(request.body(Body::from_stream(pieces)).unwrap()).await.unwrap();
         (answer.status(), began.elapsed())

@@ -11,11 +11,11 @@ use domain::{Key, Scope};
 use jiff::Timestamp;
 use tokio::sync::OwnedMutexGuard;
 use uuid::Uuid;
-use wire::hash::{Digest, Digest16, kind_of};
+use wire::hash::{Digest, kind_of};
 use wire::push::Answer;
 
 use super::{
-    After, BatchWrite, ClientRow, ExitRow, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, Receipt,
+    After, BatchWrite, ClientRow, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, Receipt,
     ScopeSum, Stored, StoredRow, order,
 };
 use crate::error::StoreError;
@@ -244,9 +244,10 @@ impl OrgTx for MemoryTx {
         Ok(known)
     }
 
-    async fn applied(&mut self, mids: &[Uuid]) -> Stored<Vec<(Uuid, Digest16, u64)>> {
+    async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found> {
         let line = |mid: &Uuid| self.state.log.get(self.state.mids.get(mid)?);
-        Ok(mids.iter().filter_map(line).map(|line| (line.mid, line.h, line.seq)).collect())
+        let applied = mids.iter().filter_map(line).map(|line| (line.mid, (line.h, line.seq))).collect();
+        Ok(Found { applied, clients: self.clients(clients).await?, rows: self.rows(keys).await? })
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {

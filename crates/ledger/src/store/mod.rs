@@ -1,5 +1,6 @@
 //! Where ledgers lie: SQLite, PostgreSQL, or memory. One trait, and one set of tests for all.
 
+mod found;
 mod guarded;
 mod json;
 mod memory;
@@ -7,6 +8,8 @@ mod pool;
 mod postgres;
 mod sqlite;
 mod together;
+
+use std::collections::BTreeMap;
 
 use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
@@ -80,6 +83,15 @@ pub struct ClientRow {
     /// To whom it belongs, from its first push on.
     pub person: PersonId,
     pub last_n: u64,
+}
+
+/// What [`OrgTx::look_up`] found.
+#[derive(Debug, Default)]
+pub struct Found {
+    pub clients: Vec<ClientRow>,
+    /// By the id of a mutation that is in the log: its hash and its number.
+    pub applied: BTreeMap<Uuid, (Digest16, u64)>,
+    pub rows: Vec<StoredRow>,
 }
 
 /// What became of a number of a client.
@@ -237,8 +249,8 @@ pub trait OrgTx: Send {
     /// What became of the numbers `from..=to` of a client, in their order, at most `limit`.
     async fn known(&mut self, client: Uuid, from: u64, to: u64, limit: usize) -> Stored<Vec<Known>>;
 
-    /// Of those that were applied: the hash and the number.
-    async fn applied(&mut self, mids: &[Uuid]) -> Stored<Vec<(Uuid, Digest16, u64)>>;
+    /// What every batch asks first, in one trip: of a small batch the trips cost more than all else.
+    async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found>;
 
     /// The chain at a number that is not 0, if that number is in the log.
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>>;

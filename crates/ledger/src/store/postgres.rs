@@ -6,6 +6,8 @@
 //! A key is looked up as `BETWEEN k AND k ORDER BY`, which only its own index answers without sorting. With `=` the planner takes any index
 //! that begins with the organisation while its statistics know that as small, and goes through all its rows for each key from then on.
 
+mod flush;
+
 use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::{Key, Scope};
@@ -13,12 +15,12 @@ use jiff::Timestamp;
 use sqlx::postgres::{PgConnectOptions, PgPool, PgRow};
 use sqlx::{AssertSqlSafe, Postgres, Row as _, Transaction};
 use uuid::Uuid;
-use wire::hash::{Digest, Digest16, key_bytes, kind_of};
+use wire::hash::{Digest, key_bytes, kind_of};
 
 use super::pool::postgres_pool;
 use super::{
-    After, BatchWrite, ClientRow, ExitRow, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, Receipt,
-    ScopeSum, Stored, StoredRow, column, guarded,
+    After, BatchWrite, ClientRow, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum,
+    Stored, StoredRow, column, found, guarded,
 };
 use crate::error::StoreError;
 
@@ -258,16 +260,10 @@ impl OrgTx for PgTx {
             .collect()
     }
 
-    async fn applied(&mut self, mids: &[Uuid]) -> Stored<Vec<(Uuid, Digest16, u64)>> {
-        let rows = sqlx::query("SELECT l.* FROM unnest($2::uuid[]) w (mid) CROSS JOIN LATERAL (\
-             SELECT mid, h, seq FROM ledger_log WHERE org_id = $1 AND mid BETWEEN w.mid AND w.mid ORDER BY mid LIMIT 1) l")
-            .bind(self.org)
-            .bind(mids.to_vec())
-            .fetch_all(&mut *self.transaction)
-            .await?;
-        rows.iter()
-            .map(|row| Ok((row.try_get(0)?, column::short(row.try_get(1)?)?, column::number(row.try_get(2)?)?)))
-            .collect()
+    async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], wanted: &[Key]) -> Stored<Found> {
+        let (kinds, ids) = keys(wanted.iter().copied());
+        let asked = sqlx::query(found::POSTGRES).bind(self.org).bind(clients).bind(mids).bind(kinds).bind(ids);
+        found::read(&asked.fetch_all(&mut *self.transaction).await?, stored_row)
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {
@@ -411,85 +407,7 @@ impl OrgTx for PgTx {
         if !self.writes {
             return Err(StoreError::ReadOnly);
         }
-        let BatchWrite { seq, chain, rows, exits, sums, log, clients, receipts } = write;
-        let (row_kinds, row_ids) = keys(rows.iter().map(|row| row.key));
-        let (exit_kinds, exit_ids) = keys(exits.iter().map(|exit| exit.key));
-        let answers: Vec<String> = receipts.iter().map(|one| super::answer_json(&one.answer)).collect::<Stored<_>>()?;
-        // everything in one statement: one trip
-        sqlx::query(
-            "WITH r AS (INSERT INTO ledger_row (org_id, kind, id, scope, q, hash, post, data) \
-                SELECT $1, u.* FROM unnest($2::smallint[], $3::bytea[], $4::text[], $5::bigint[], $6::bytea[], $7::uuid[], $8::text[]) u \
-                ON CONFLICT (org_id, kind, id) DO UPDATE SET scope = excluded.scope, q = excluded.q, hash = excluded.hash, \
-                post = excluded.post, data = excluded.data), \
-             x AS (INSERT INTO ledger_exit (org_id, scope, kind, id, q) \
-                SELECT $1, u.* FROM unnest($9::text[], $10::smallint[], $11::bytea[], $12::bigint[]) u \
-                ON CONFLICT (org_id, scope, kind, id) DO UPDATE SET q = excluded.q), \
-             s AS (INSERT INTO ledger_scope (org_id, scope, sum, live) \
-                SELECT $1, u.* FROM unnest($13::text[], $14::bytea[], $15::bigint[]) u \
-                ON CONFLICT (org_id, scope) DO UPDATE SET sum = excluded.sum, live = excluded.live), \
-             l AS (INSERT INTO ledger_log (org_id, seq, client, n, mid, h, v, kind, actor, claimed_at, at, body, result, chain, post) \
-                SELECT $1, u.* FROM unnest($16::bigint[], $17::uuid[], $18::bigint[], $19::uuid[], $20::bytea[], $21::smallint[], \
-                $22::text[], $23::uuid[], $24::bigint[], $25::bigint[], $26::text[], $27::bytea[], $28::bytea[], $38::text[]) u), \
-             c AS (INSERT INTO ledger_client (org_id, client, person, last_n) \
-                SELECT $1, u.* FROM unnest($29::uuid[], $30::uuid[], $31::bigint[]) u \
-                ON CONFLICT (org_id, client) DO UPDATE SET last_n = excluded.last_n), \
-             t AS (INSERT INTO ledger_receipt (org_id, client, n, h, answer) \
-                SELECT $1, u.* FROM unnest($32::uuid[], $33::bigint[], $34::bytea[], $35::text[]) u) \
-             UPDATE ledger_org SET seq = $36, chain = $37 WHERE org_id = $1",
-        )
-        .bind(self.org)
-        .bind(row_kinds)
-        .bind(row_ids)
-        .bind(rows.iter().map(|row| row.scope.to_string()).collect::<Vec<_>>())
-        .bind(rows.iter().map(|row| column::signed(row.q)).collect::<Vec<_>>())
-        .bind(rows.iter().map(|row| row.hash.0.to_vec()).collect::<Vec<_>>())
-        .bind(rows.iter().map(|row| row.post.map(PostId::uuid)).collect::<Vec<_>>())
-        .bind(rows.into_iter().map(|row| row.data).collect::<Vec<_>>())
-        .bind(exits.iter().map(|exit| exit.scope.to_string()).collect::<Vec<_>>())
-        .bind(exit_kinds)
-        .bind(exit_ids)
-        .bind(exits.iter().map(|exit| column::signed(exit.q)).collect::<Vec<_>>())
-        .bind(sums.iter().map(|(scope, _)| scope.to_string()).collect::<Vec<_>>())
-        .bind(sums.iter().map(|(_, sum)| sum.sum.to_le_bytes().to_vec()).collect::<Vec<_>>())
-        .bind(sums.iter().map(|(_, sum)| column::signed(sum.rows)).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| column::signed(line.seq)).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.client).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| column::signed(line.n)).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.mid).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.h.0.to_vec()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| i16::try_from(line.v).map_err(|_| StoreError::Full)).collect::<Stored<Vec<_>>>()?)
-        .bind(log.iter().map(|line| line.kind.clone()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.actor.uuid()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.claimed_at.as_microsecond()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.at.as_microsecond()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.body.clone()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.result.0.to_vec()).collect::<Vec<_>>())
-        .bind(log.iter().map(|line| line.chain.0.to_vec()).collect::<Vec<_>>())
-        .bind(clients.iter().map(|row| row.client).collect::<Vec<_>>())
-        .bind(clients.iter().map(|row| row.person.uuid()).collect::<Vec<_>>())
-        .bind(clients.iter().map(|row| column::signed(row.last_n)).collect::<Vec<_>>())
-        .bind(receipts.iter().map(|one| one.client).collect::<Vec<_>>())
-        .bind(receipts.iter().map(|one| column::signed(one.n)).collect::<Vec<_>>())
-        .bind(receipts.iter().map(|one| one.h.0.to_vec()).collect::<Vec<_>>())
-        .bind(answers)
-        .bind(column::signed(seq))
-        .bind(chain.0.to_vec())
-        .bind(log.iter().map(|line| line.post().map(|post| post.to_string())).collect::<Vec<_>>())
-        .execute(&mut *self.transaction)
-        .await?;
-        let long: Vec<&ClientRow> = clients.iter().filter(|row| row.last_n > Receipt::KEPT).collect();
-        if !receipts.is_empty() && !long.is_empty() {
-            sqlx::query(
-                "DELETE FROM ledger_receipt t USING unnest($2::uuid[], $3::bigint[]) u (client, kept) \
-                 WHERE t.org_id = $1 AND t.client = u.client AND t.n <= u.kept",
-            )
-            .bind(self.org)
-            .bind(long.iter().map(|row| row.client).collect::<Vec<_>>())
-            .bind(long.iter().map(|row| column::signed(row.last_n.saturating_sub(Receipt::KEPT))).collect::<Vec<_>>())
-            .execute(&mut *self.transaction)
-            .await?;
-        }
-        Ok(())
+        flush::all(&mut self.transaction, self.org, write).await
     }
 
     async fn sweep(&mut self, before: Timestamp) -> Stored<u64> {

@@ -18,13 +18,13 @@ use sqlx::sqlite::{
 };
 use sqlx::{Row as _, Sqlite, SqliteConnection, Transaction};
 use uuid::Uuid;
-use wire::hash::{Digest, Digest16, key_bytes, kind_of};
+use wire::hash::{Digest, key_bytes, kind_of};
 
-use super::json::{hex, keys_json, places_json};
+use super::json::{hex, ids_json, keys_json, places_json};
 use super::together::{Part, Together, flush};
 use super::{
-    After, BatchWrite, ClientRow, ExitRow, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Stored,
-    StoredRow, column,
+    After, BatchWrite, ClientRow, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum,
+    Stored, StoredRow, column, found,
 };
 use crate::Clock;
 use crate::error::StoreError;
@@ -50,6 +50,8 @@ fn options(file: &Path) -> SqliteConnectOptions {
         // 16 MB before it is written back: the pages of the indexes by id are touched again and again
         .pragma("wal_autocheckpoint", "4000")
         .pragma("cache_size", "-32768")
+        // a statement that writes many rows keeps each page that it changes until its end, and would keep it in a file
+        .pragma("temp_store", "MEMORY")
         .pragma("fullfsync", "1")
         .pragma("checkpoint_fullfsync", "1")
         .busy_timeout(BUSY)
@@ -262,13 +264,12 @@ impl OrgTx for SqliteTx {
     }
 
     async fn clients(&mut self, clients: &[Uuid]) -> Stored<Vec<ClientRow>> {
-        let clients: Vec<String> = clients.iter().map(|client| hex(client.as_bytes())).collect();
         let rows = sqlx::query(
             "SELECT c.client, c.person, c.last_n FROM json_each(?2) j CROSS JOIN ledger_client c \
              ON c.org_id = ?1 AND c.client = unhex(j.value)",
         )
         .bind(self.org)
-        .bind(json!(clients).to_string())
+        .bind(ids_json(clients))
         .fetch_all(self.within.connection())
         .await?;
         rows.iter()
@@ -306,18 +307,9 @@ impl OrgTx for SqliteTx {
             .collect()
     }
 
-    async fn applied(&mut self, mids: &[Uuid]) -> Stored<Vec<(Uuid, Digest16, u64)>> {
-        let mids: Vec<String> = mids.iter().map(|mid| hex(mid.as_bytes())).collect();
-        let rows = sqlx::query(
-            "SELECT l.mid, l.h, l.seq FROM json_each(?2) j CROSS JOIN ledger_log l ON l.org_id = ?1 AND l.mid = unhex(j.value)",
-        )
-        .bind(self.org)
-        .bind(json!(mids).to_string())
-        .fetch_all(self.within.connection())
-        .await?;
-        rows.iter()
-            .map(|row| Ok((row.try_get(0)?, column::short(row.try_get(1)?)?, column::number(row.try_get(2)?)?)))
-            .collect()
+    async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found> {
+        let asked = sqlx::query(found::SQLITE).bind(self.org).bind(ids_json(clients)).bind(ids_json(mids));
+        found::read(&asked.bind(keys_json(keys)).fetch_all(self.within.connection()).await?, stored_row)
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {

@@ -104,31 +104,32 @@ impl Together {
 
 /// Names the next head of those organisations that still stand where their part goes on from.
 const MOVE: &str = "\
-    UPDATE ledger_org SET seq = j.value ->> 3, chain = unhex(j.value ->> 4) FROM json_each(?1) j \
+    UPDATE ledger_org SET seq = j.value ->> 3, chain = unhex(j.value ->> 4) FROM jsonb_each(?1) j \
     WHERE org_id = unhex(j.value ->> 0) AND seq = j.value ->> 1 AND epoch = unhex(j.value ->> 2) RETURNING org_id";
 
-/// Everything else but receipts, which are few: one trip. Each `?` takes the next value that is bound.
+/// Everything else but receipts, which are few: one trip. Each `?` takes the next value that is bound. From `json_each` a row
+/// would come as text, and be parsed once more.
 const FLUSH: &str = "\
     INSERT INTO ledger_row (org_id, kind, id, scope, q, hash, post, data) SELECT unhex(value ->> 0), value ->> 1, \
-    unhex(value ->> 2), value ->> 3, value ->> 4, unhex(value ->> 5), unhex(value ->> 6), value ->> 7 FROM json_each(?) \
+    unhex(value ->> 2), value ->> 3, value ->> 4, unhex(value ->> 5), unhex(value ->> 6), value ->> 7 FROM jsonb_each(?) \
     WHERE true ON CONFLICT (org_id, kind, id) DO UPDATE SET scope = excluded.scope, q = excluded.q, hash = excluded.hash, \
     post = excluded.post, data = excluded.data; \
     INSERT INTO ledger_exit (org_id, scope, kind, id, q) SELECT unhex(value ->> 0), value ->> 1, value ->> 2, \
-    unhex(value ->> 3), value ->> 4 FROM json_each(?) WHERE true ON CONFLICT (org_id, scope, kind, id) DO UPDATE SET q = excluded.q; \
+    unhex(value ->> 3), value ->> 4 FROM jsonb_each(?) WHERE true ON CONFLICT (org_id, scope, kind, id) DO UPDATE SET q = excluded.q; \
     INSERT INTO ledger_scope (org_id, scope, sum, live) SELECT unhex(value ->> 0), value ->> 1, unhex(value ->> 2), value ->> 3 \
-    FROM json_each(?) WHERE true ON CONFLICT (org_id, scope) DO UPDATE SET sum = excluded.sum, live = excluded.live; \
+    FROM jsonb_each(?) WHERE true ON CONFLICT (org_id, scope) DO UPDATE SET sum = excluded.sum, live = excluded.live; \
     INSERT INTO ledger_log (org_id, seq, client, n, mid, h, v, kind, actor, claimed_at, at, body, result, chain) \
     SELECT unhex(value ->> 0), value ->> 1, unhex(value ->> 2), value ->> 3, unhex(value ->> 4), unhex(value ->> 5), \
     value ->> 6, value ->> 7, unhex(value ->> 8), value ->> 9, value ->> 10, value ->> 11, unhex(value ->> 12), \
-    unhex(value ->> 13) FROM json_each(?); \
+    unhex(value ->> 13) FROM jsonb_each(?); \
     INSERT INTO ledger_client (org_id, client, person, last_n) SELECT unhex(value ->> 0), unhex(value ->> 1), unhex(value ->> 2), \
-    value ->> 3 FROM json_each(?) WHERE true ON CONFLICT (org_id, client) DO UPDATE SET last_n = excluded.last_n";
+    value ->> 3 FROM jsonb_each(?) WHERE true ON CONFLICT (org_id, client) DO UPDATE SET last_n = excluded.last_n";
 
 /// Those that a client can still ask for.
 const RECEIPTS: &str = "\
     INSERT INTO ledger_receipt (org_id, client, n, h, answer) SELECT unhex(value ->> 0), unhex(value ->> 1), value ->> 2, \
-    unhex(value ->> 3), value ->> 4 FROM json_each(?); \
-    DELETE FROM ledger_receipt WHERE (org_id, client, n) IN (SELECT r.org_id, r.client, r.n FROM json_each(?) j \
+    unhex(value ->> 3), value ->> 4 FROM jsonb_each(?); \
+    DELETE FROM ledger_receipt WHERE (org_id, client, n) IN (SELECT r.org_id, r.client, r.n FROM jsonb_each(?) j \
     CROSS JOIN ledger_receipt r ON r.org_id = unhex(j.value ->> 0) AND r.client = unhex(j.value ->> 1) AND r.n <= j.value ->> 2)";
 
 /// Writes parts of different organisations, and tells of which: the others were overtaken.

@@ -1,12 +1,18 @@
 //! Organisations with people who have sessions, on a server in this process.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bytes::Bytes;
 use domain::Mutation;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::post::{Content, Draft};
 use domain::team::{Personas, Role};
+use http::{HeaderValue, StatusCode, header};
+use http_body_util::{BodyExt as _, Full};
+use hyper::client::conn::http1::SendRequest;
+use hyper_util::rt::TokioIo;
 use ledger::Admitted;
 use secrecy::ExposeSecret;
 use server::app::App;
@@ -20,10 +26,15 @@ use server::policy::Signed;
 use server::serve::Bounds;
 use server::server::Server;
 use tempfile::TempDir;
+use tokio::net::TcpStream;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use uuid::Uuid;
-use wire::push::{Envelope, Push};
+use wire::push::{Answer, Envelope, Push, PushReply};
+
+/// As the program has it.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 
@@ -124,23 +135,62 @@ async fn write(tx: &mut Tx, sql: &'static str, ids: &[Uuid], times: &[i64]) {
     });
 }
 
+/// One connection that is kept. The callers share the processors with the server, and a client with a pool, redirects and parsed
+/// addresses took a seventh of them.
+pub struct Connection {
+    host: HeaderValue,
+    sender: SendRequest<Full<Bytes>>,
+}
+
+impl Connection {
+    pub async fn to(origin: &str) -> Self {
+        let host = origin.strip_prefix("http://").unwrap();
+        let stream = TcpStream::connect(host).await.unwrap();
+        stream.set_nodelay(true).unwrap();
+        let (sender, driven) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await.unwrap();
+        tokio::spawn(driven);
+        Self { host: host.parse().unwrap(), sender }
+    }
+
+    pub async fn ask(&mut self, request: http::request::Builder, body: Vec<u8>) -> (StatusCode, Bytes) {
+        self.sender.ready().await.unwrap();
+        let request = request.header(header::HOST, &self.host).body(Full::from(body)).unwrap();
+        let answer = self.sender.send_request(request).await.unwrap();
+        (answer.status(), answer.collect().await.unwrap().to_bytes())
+    }
+}
+
 /// One database of somebody, which pushes new posts and numbers them.
 pub struct Desk {
     pub client: Uuid,
-    pub place: String,
-    token: String,
+    origin: String,
+    place: String,
+    bearer: HeaderValue,
     http: reqwest::Client,
+    /// Of its pushes, from the first on.
+    connection: Option<Connection>,
     n: u64,
+    /// The last number of each commit that took something of it.
+    pub commits: BTreeSet<u64>,
 }
 
 impl Desk {
     pub fn new(http: &reqwest::Client, origin: &str, org: OrganisationId, who: &Member) -> Self {
-        let place = format!("{origin}/v1/orgs/{org}");
-        Self { client: fresh(), place, token: who.token.clone(), http: http.clone(), n: 0 }
+        Self {
+            client: fresh(),
+            origin: origin.to_owned(),
+            place: format!("/v1/orgs/{org}"),
+            bearer: format!("Bearer {}", who.token).parse().unwrap(),
+            http: http.clone(),
+            connection: None,
+            n: 0,
+            commits: BTreeSet::new(),
+        }
     }
 
     pub fn asks(&self, method: http::Method, what: &str) -> reqwest::RequestBuilder {
-        self.http.request(method, format!("{}/{what}", self.place)).bearer_auth(&self.token)
+        let address = format!("{}{}/{what}", self.origin, self.place);
+        self.http.request(method, address).header(header::AUTHORIZATION, &self.bearer)
     }
 }
 
@@ -164,13 +214,22 @@ impl Pushes for Desk {
         };
         let mutations = (0..posts).map(one).collect();
         let push = Push { client: self.client, epoch: None, base: None, mutations };
-        let answer = self.asks(http::Method::POST, "push").json(&push).send().await.unwrap();
-        let taken = answer.status() == http::StatusCode::OK;
-        let body = answer.text().await.unwrap();
-        if !taken {
-            eprintln!("{body}");
-        }
-        taken
+        let request = http::Request::post(format!("{}/push", self.place))
+            .header(header::AUTHORIZATION, &self.bearer)
+            .header(header::CONTENT_TYPE, "application/json");
+        // the server ends one that says nothing for long
+        let mut connection = match self.connection.take().filter(|kept| !kept.sender.is_closed()) {
+            Some(kept) => kept,
+            None => Connection::to(&self.origin).await,
+        };
+        let (_, body) = connection.ask(request, serde_json::to_vec(&push).unwrap()).await;
+        self.connection = Some(connection);
+        let Ok(reply) = serde_json::from_slice::<PushReply>(&body) else {
+            eprintln!("{}", String::from_utf8_lossy(&body));
+            return false;
+        };
+        self.commits.insert(reply.head);
+        reply.results.iter().filter(|outcome| matches!(outcome.answer, Answer::Applied { .. })).count() == posts
     }
 }
 

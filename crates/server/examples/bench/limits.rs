@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use server::app::App;
 use server::on;
 
-use crate::crowd::fresh;
+use crate::crowd::{Connection, fresh};
 
 /// How often a second a block of 4 KiB at the end of a file reaches the disk.
 pub fn disk(folder: &Path, time: Duration) -> f64 {
@@ -46,18 +46,18 @@ pub async fn inserts(app: &App, tasks: usize, time: Duration) -> f64 {
 }
 
 /// Requests a second that so many callers get an empty answer to.
-pub async fn hello(http: &reqwest::Client, origin: &str, callers: usize, time: Duration) -> f64 {
+pub async fn hello(origin: &str, callers: usize, time: Duration) -> f64 {
     let end = Instant::now() + time;
-    let one = |http: reqwest::Client, place: String| async move {
-        let mut done = 0_u32;
+    let one = |origin: String| async move {
+        let (mut connection, mut done) = (Connection::to(&origin).await, 0_u32);
         while Instant::now() < end {
-            assert_eq!(http.get(&place).send().await.unwrap().status().as_u16(), 204);
+            assert_eq!(connection.ask(http::Request::get("/healthz"), Vec::new()).await.0.as_u16(), 204);
             done += 1;
         }
         done
     };
     let begun = Instant::now();
-    let callers: Vec<_> = (0..callers).map(|_| tokio::spawn(one(http.clone(), format!("{origin}/healthz")))).collect();
+    let callers: Vec<_> = (0..callers).map(|_| tokio::spawn(one(origin.to_owned()))).collect();
     let mut all = 0;
     for caller in callers {
         all += caller.await.unwrap();

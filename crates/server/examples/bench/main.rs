@@ -19,6 +19,7 @@ mod memory;
 mod postgres;
 mod pouchdb;
 
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use futures::StreamExt as _;
@@ -31,6 +32,8 @@ use postgres::{Cluster, Syncs};
 /// Those who push at the same time, each with one connection.
 const CALLERS: usize = 256;
 const ORGANISATIONS: usize = 100;
+/// Callers of each of them.
+const WRITERS: usize = 4;
 /// Time of one figure.
 const TIME: Duration = Duration::from_secs(5);
 /// Rows of an organisation when a pull of the newest is timed.
@@ -47,8 +50,17 @@ fn rate(each: f64) -> String {
     format!("{each:.0}/s")
 }
 
-/// Mutations a second that these desks have answered, each with so many in a push.
-async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> (f64, f64, f64) {
+struct Burst<D> {
+    mutations: usize,
+    /// Mutations a second.
+    each: f64,
+    /// How long a push took, in words.
+    waits: String,
+    desks: Vec<D>,
+}
+
+/// Has these desks push as fast as they are answered, each with so many in a push.
+async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> Burst<D> {
     let (begun, end) = (Instant::now(), Instant::now() + time);
     let one = |mut desk: D| async move {
         let mut waits = Vec::new();
@@ -57,15 +69,15 @@ async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> (f64, 
             assert!(desk.push(posts).await, "a push was refused");
             waits.push(asked.elapsed());
         }
-        waits
+        (waits, desk)
     };
     let tasks: Vec<_> = desks.into_iter().map(|desk| tokio::spawn(one(desk))).collect();
-    let mut waits = Vec::new();
-    for task in tasks {
-        waits.extend(task.await.unwrap());
-    }
-    let each = (waits.len() * posts) as f64 / begun.elapsed().as_secs_f64();
-    (each, quantile(&mut waits, 0.5), quantile(&mut waits, 0.99))
+    let (waits, desks): (Vec<_>, Vec<_>) = futures::future::try_join_all(tasks).await.unwrap().into_iter().unzip();
+    let mut waits = waits.concat();
+    let mutations = waits.len() * posts;
+    let each = mutations as f64 / begun.elapsed().as_secs_f64();
+    let waits = format!("p50 {:.0} ms, p99 {:.0} ms", quantile(&mut waits, 0.5), quantile(&mut waits, 0.99));
+    Burst { mutations, each, waits, desks }
 }
 
 /// Milliseconds from the start of a push to this `word` on another live stream: the middle and the 99th of a hundred.
@@ -130,7 +142,7 @@ async fn measures(name: &str, serving: Serving) {
     let http = reqwest::Client::builder().pool_max_idle_per_host(CALLERS).build().unwrap();
     let disk = limits::disk(serving.folder.path(), TIME / 2);
     let inserts = limits::inserts(&app, CALLERS, TIME).await;
-    let hello = limits::hello(&http, &serving.origin, CALLERS, TIME).await;
+    let hello = limits::hello(&serving.origin, CALLERS, TIME).await;
     println!(
         "\n{name}: {} fdatasync/s of the disk of temporary files, {} bare inserts, {} empty requests",
         rate(disk),
@@ -143,10 +155,12 @@ async fn measures(name: &str, serving: Serving) {
         (0..CALLERS).map(|n| Desk::new(&http, origin, org, &members[n % members.len()])).collect::<Vec<_>>()
     };
     for posts in [1, 16] {
-        let (each, p50, p99) = burst(desks(&serving.origin), posts, TIME).await;
+        let Burst { mutations, each, waits, desks } = burst(desks(&serving.origin), posts, TIME).await;
+        let commits: BTreeSet<u64> = desks.into_iter().flat_map(|desk| desk.commits).collect();
         let beside = format!(
-            "{:.1} x fdatasync, {:.1} x bare inserts, {:.2} x empty requests; p50 {p50:.0} ms, p99 {p99:.0} ms",
+            "{:.1} x fdatasync ({} in a commit), {:.1} x bare inserts, {:.2} x empty requests; {waits}",
             each / disk,
+            mutations / commits.len(),
             each / inserts,
             each / hello
         );
@@ -163,18 +177,14 @@ async fn measures(name: &str, serving: Serving) {
         many.push((org, members.remove(0)));
     }
     for posts in [1, 16] {
-        let desks = (0..CALLERS)
-            .map(|n| {
-                let (org, who) = &many[n % many.len()];
-                Desk::new(&http, &serving.origin, *org, who)
-            })
-            .collect();
-        let (each, p50, p99) = burst(desks, posts, TIME).await;
+        let desks = many.iter().cycle().take(WRITERS * ORGANISATIONS);
+        let desks = desks.map(|(org, who)| Desk::new(&http, &serving.origin, *org, who)).collect();
+        let Burst { each, waits, .. } = burst(desks, posts, TIME).await;
         tell(
-            &format!("{ORGANISATIONS} organisations, {CALLERS} callers, {posts} in a push"),
+            &format!("{ORGANISATIONS} organisations, {WRITERS} callers each, {posts} in a push"),
             rate(each),
             ">= 5000/s",
-            &format!("{:.1} x fdatasync; p50 {p50:.0} ms, p99 {p99:.0} ms", each / disk),
+            &format!("{:.1} x fdatasync, {:.2} x empty requests; {waits}", each / disk, each / hello),
         );
     }
     let (quiet, people) = organisation(&app, 2).await;

@@ -10,7 +10,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::Command;
 
 use crate::crowd::{Pushes, draft, fresh, quantile};
-use crate::{CALLERS, ORGANISATIONS, TIME, burst, live, memory, rate, tell};
+use crate::{Burst, CALLERS, ORGANISATIONS, TIME, WRITERS, burst, live, memory, rate, tell};
 
 #[derive(Clone)]
 struct Database {
@@ -64,21 +64,22 @@ pub async fn measures() {
     let mut server = node.stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
     let said = BufReader::new(server.stdout.as_mut().unwrap()).lines().next_line().await.unwrap().expect("it starts");
     let origin = format!("http://127.0.0.1:{}", said.strip_prefix("READY ").unwrap());
-    let http = reqwest::Client::builder().pool_max_idle_per_host(CALLERS).build().unwrap();
+    let http = reqwest::Client::builder().pool_max_idle_per_host(WRITERS * ORGANISATIONS).build().unwrap();
 
     println!("\nexpress-pouchdb: without sign-in, rules or fdatasync");
     if cfg!(target_os = "linux") {
         tell("the program, idle", format!("{:.1} MB", memory::resident(server.id().unwrap())), "", "");
     }
     let mut databases = Vec::new();
-    for count in [1, ORGANISATIONS] {
+    for (count, callers) in [(1, CALLERS), (ORGANISATIONS, WRITERS * ORGANISATIONS)] {
         while databases.len() < count {
             databases.push(Database::new(&http, &origin).await);
         }
         for posts in [1, 16] {
-            let (each, p50, p99) = burst(databases.iter().cycle().take(CALLERS).cloned().collect(), posts, TIME).await;
-            let what = format!("organisations: {count}, {CALLERS} callers, {posts} in a push");
-            tell(&what, rate(each), "", &format!("p50 {p50:.0} ms, p99 {p99:.0} ms"));
+            let Burst { each, waits, .. } =
+                burst(databases.iter().cycle().take(callers).cloned().collect(), posts, TIME).await;
+            let what = format!("organisations: {count}, {callers} callers, {posts} in a push");
+            tell(&what, rate(each), "", &waits);
         }
     }
     let quiet = Database::new(&http, &origin).await;
