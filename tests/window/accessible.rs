@@ -284,6 +284,12 @@ impl Look<'_> {
         window.show("#/", ".bar h1");
         window.press(&[key::CONTROL, "k"]);
         self.at("the palette");
+        // the last line has its name from the beginning, and is drawn when the keys come to it
+        let last = "(//dialog[@open]//*[@role='option'])[last()]";
+        let name = window.find(last).attribute("aria-label");
+        window.press(&[key::UP]);
+        assert!(!name.is_empty());
+        window.find(&format!("{last}[@aria-selected='true'][contains(., \"{name}\")]"));
         window.type_keys("cal");
         self.at("the palette with something typed");
         // it has no veil, and keeps the focus all the same

@@ -58,15 +58,6 @@ pub struct Shown {
     pub fetching: bool,
 }
 
-impl Shown {
-    /// Looks exactly the same.
-    pub fn is(&self, other: &Self) -> bool {
-        same(self.data.as_ref(), other.data.as_ref())
-            && same(self.error.as_ref(), other.error.as_ref())
-            && self.fetching == other.fetching
-    }
-}
-
 /// The very same answer, not one that says the same.
 pub fn same<T: ?Sized>(one: Option<&Rc<T>>, other: Option<&Rc<T>>) -> bool {
     match (one, other) {

@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::cache::{Cache, Key, Shown, same};
+use super::cache::{Cache, Key, same};
 use super::ipc;
 
 /// A question that has no answer for so long, in milliseconds, is asked again: reading changes nothing.
@@ -76,21 +76,8 @@ pub fn use_query_if<C: Command>(command: Option<C>) -> Query<C::Reply> {
     let key =
         command.and_then(|command| ipc::encode(&command).ok()).map(|body| Key { name: C::NAME, body: body.into() });
     let redraw = use_force_update();
-    let drawn = use_mut_ref(Shown::default);
-    {
-        let drawn = drawn.clone();
-        use_effect_with(key.clone(), move |key| {
-            let attached = key.clone().map(|key| {
-                let number = attach::<C>(&key, &drawn.borrow(), Rc::new(move || redraw.force_update()));
-                (key, number)
-            });
-            move || {
-                if let Some((key, number)) = attached {
-                    detach(&key, number);
-                }
-            }
-        });
-    }
+    // not in an effect: the question is under way while the web view lays out and paints what is drawn meanwhile
+    use_memo(key.clone(), |key| key.clone().map(|key| Watch::begin::<C>(key, Rc::new(move || redraw.force_update()))));
     let retry = use_callback(key.clone(), move |(), key| {
         if let Some(key) = key
             && STORE.with_borrow_mut(|store| store.cache.refetch(key))
@@ -105,7 +92,6 @@ pub fn use_query_if<C: Command>(command: Option<C>) -> Query<C::Reply> {
         return Query { data: None, error: None, fetching: false, previous: false, retry };
     };
     let shown = STORE.with_borrow(|store| store.cache.shown(&key));
-    drawn.replace(shown.clone());
     let data = shown.data.and_then(|data| data.downcast::<C::Reply>().ok());
     if let Some(data) = &data {
         *last.borrow_mut() = Some(data.clone());
@@ -169,33 +155,38 @@ impl Store {
     }
 }
 
-fn attach<C: Command>(key: &Key, drawn: &Shown, listener: Listener) -> u64 {
-    let (number, needed, shown) = STORE.with_borrow_mut(|store| {
-        store.last += 1;
-        let number = store.last;
-        store.listeners.entry(key.clone()).or_default().push((number, listener.clone()));
-        let needed = store.attach::<C>(key);
-        (number, needed, store.cache.shown(key))
-    });
-    if needed {
-        fetch::<C::Reply>(key.clone());
-    } else if !shown.is(drawn) {
-        // the answer came between drawing and attaching
-        listener();
-    }
-    number
+/// Somebody shows a query, for as long as this is kept.
+struct Watch {
+    key: Key,
+    number: u64,
 }
 
-fn detach(key: &Key, number: u64) {
-    STORE.with_borrow_mut(|store| {
-        if let Some(listeners) = store.listeners.get_mut(key) {
-            listeners.retain(|(other, _)| *other != number);
-            if listeners.is_empty() {
-                store.listeners.remove(key);
-            }
+impl Watch {
+    fn begin<C: Command>(key: Key, listener: Listener) -> Self {
+        let (number, needed) = STORE.with_borrow_mut(|store| {
+            store.last += 1;
+            store.listeners.entry(key.clone()).or_default().push((store.last, listener));
+            (store.last, store.attach::<C>(&key))
+        });
+        if needed {
+            fetch::<C::Reply>(key.clone());
         }
-        store.cache.detach(key);
-    });
+        Self { key, number }
+    }
+}
+
+impl Drop for Watch {
+    fn drop(&mut self) {
+        STORE.with_borrow_mut(|store| {
+            if let Some(listeners) = store.listeners.get_mut(&self.key) {
+                listeners.retain(|(other, _)| *other != self.number);
+                if listeners.is_empty() {
+                    store.listeners.remove(&self.key);
+                }
+            }
+            store.cache.detach(&self.key);
+        });
+    }
 }
 
 fn notify(key: &Key) {

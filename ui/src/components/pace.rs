@@ -7,31 +7,22 @@ use crate::{backend, platform};
 /// letter by letter is asked for at the first letter and not only when the typing is over.
 #[hook]
 pub fn use_pace<T: PartialEq + Clone + 'static>(value: &T, every_ms: u32) -> T {
-    let shown = use_state_eq(|| value.clone());
-    let changed_at = use_mut_ref(|| f64::MIN);
-    {
-        let setter = shown.setter();
-        use_effect_with(value.clone(), move |value| {
-            let value = value.clone();
-            let since = platform::now_ms() - *changed_at.borrow();
-            let every = f64::from(every_ms);
-            // a clock that was set back is no reason to wait
-            let wait = if (0.0..every).contains(&since) { every - since } else { 0.0 };
-            let change = move || {
-                changed_at.replace(platform::now_ms());
-                setter.set(value);
-            };
+    let shown = use_mut_ref(|| (value.clone(), f64::MIN));
+    let timer = use_mut_ref(|| None::<Timeout>);
+    let redraw = use_force_update();
+    let (before, changed_at) = &mut *shown.borrow_mut();
+    if before != value {
+        let (now, every) = (platform::now_ms(), f64::from(every_ms));
+        // a clock that was set back is no reason to wait
+        if (0.0..every).contains(&(now - *changed_at)) {
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "at most `every_ms`")]
-            let timer = if wait > 0.0 {
-                Some(Timeout::new(wait as u32, change))
-            } else {
-                change();
-                None
-            };
-            move || drop(timer)
-        });
+            let wait = (*changed_at + every - now).ceil() as u32;
+            timer.replace(Some(Timeout::new(wait, move || redraw.force_update())));
+        } else {
+            (*before, *changed_at) = (value.clone(), now);
+        }
     }
-    (*shown).clone()
+    before.clone()
 }
 
 /// The value, a frame late while somebody types: what only repeats a text is painted after the letter itself, and does not hold it up.

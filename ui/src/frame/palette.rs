@@ -15,6 +15,8 @@ use crate::state::keys::{Cmd, Scope};
 const SEARCH_EVERY_MS: u32 = 80;
 const COMMANDS_MAX: usize = 40;
 const POSTS_MAX: u32 = 20;
+/// No more lines fit into the palette. Those below have their name and their place, and nothing to lay out until somebody goes there.
+const IN_SIGHT: usize = 14;
 
 #[derive(Properties, PartialEq)]
 pub struct PaletteProps {
@@ -45,6 +47,15 @@ struct PaletteListProps {
 enum Line {
     Command(Bound, AttrValue),
     Post(Hit),
+}
+
+impl Line {
+    fn title(&self) -> AttrValue {
+        match self {
+            Self::Command(_, title) => title.clone(),
+            Self::Post(hit) => hit.line.title.clone().into(),
+        }
+    }
 }
 
 #[component]
@@ -103,6 +114,8 @@ fn PaletteList(props: &PaletteListProps) -> Html {
     let count = lines.len();
     let at = (*active).min(count.saturating_sub(1));
 
+    let scrolled = use_state_eq(|| false);
+    let drawn_to = if *scrolled || at >= IN_SIGHT { count } else { IN_SIGHT };
     use_effect_with((at, count), |(at, _)| {
         if let Some(element) = document().and_then(|document| document.get_element_by_id(&format!("palette-{at}"))) {
             let options = web_sys::ScrollIntoViewOptions::new();
@@ -175,7 +188,9 @@ fn PaletteList(props: &PaletteListProps) -> Html {
                 let (run, line) = (run.clone(), line.clone());
                 move |_: MouseEvent| run.emit(line.clone())
             };
+            let unseen = (here >= drawn_to).then(|| line.title());
             let inner = match line {
+                _ if unseen.is_some() => Html::default(),
                 Line::Command(bound, title) => html! {
                     <><span class="cut grow">{ title.clone() }</span><Keys cmd={bound.cmd} /></>
                 },
@@ -200,6 +215,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
                     role="option"
                     class={classes!("option", (here == at).then_some("active"))}
                     aria-selected={if here == at { "true" } else { "false" }}
+                    aria-label={unseen}
                     onclick={choose}
                 >
                     { inner }
@@ -239,7 +255,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
                     {onkeydown}
                 />
             </div>
-            <ul id="palette-list" role="listbox" aria-label={t.frame.palette_label} class="palette-list">
+            <ul id="palette-list" role="listbox" aria-label={t.frame.palette_label} class="palette-list" onscroll={move |_| scrolled.set(true)}>
                 { for drawn }
             </ul>
             if count == 0 {
