@@ -94,8 +94,11 @@ struct BenchArgs {
     /// How the Approvals screen answers while two thousand posts wait
     #[arg(long, conflicts_with = "growth")]
     approvals: bool,
+    /// How soon somebody who joins a large organisation can work, and whether the window answers while it catches up
+    #[arg(long, conflicts_with_all = ["growth", "approvals"])]
+    team: bool,
     /// The server for teams, on SQLite and on PostgreSQL
-    #[arg(long, conflicts_with_all = ["dev", "growth", "approvals"])]
+    #[arg(long, conflicts_with_all = ["dev", "growth", "approvals", "team"])]
     server: bool,
 }
 
@@ -134,7 +137,8 @@ fn main() -> ExitCode {
         Command::Shots { team } => shots::run(team),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {
-            let part = args.growth.then_some("growth").or(args.approvals.then_some("approvals"));
+            let parts = [(args.growth, "growth"), (args.approvals, "approvals"), (args.team, "team")];
+            let part = parts.into_iter().find_map(|(wanted, name)| wanted.then_some(name));
             bench::run(args.dev, part)
         }
         Command::Sim(args) => sim::run(&args),

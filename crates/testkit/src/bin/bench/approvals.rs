@@ -1,27 +1,21 @@
 //! How the Approvals screen answers while two thousand posts wait for the word of whoever looks.
 
-use std::fmt::Write as _;
 use std::path::Path;
-use std::sync::Arc;
-use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow};
-use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use anyhow::Result;
+use serde_json::json;
+use testkit::TeamServer;
 use testkit::teams::PASSPHRASE;
 use testkit::window::Window;
-use testkit::{HandClock, TeamServer, until};
 
+use crate::person::Person;
 use crate::{AT_REST, EMPTY_READY, OURS_READY, page, row, wait};
 
 const POSTS: usize = 2_000;
-/// Rows of one table.
-const AT_ONCE: usize = 500;
 const SCROLLS: u32 = 9;
 const ROUNDS: u32 = 8;
 /// Of each round.
 const DECISIONS: u32 = 20;
-const PATIENCE: Duration = Duration::from_secs(120);
 
 pub fn measure(program: &Path, empty: &Path, folder: &Path) -> Result<()> {
     // who is missing was said
@@ -53,16 +47,8 @@ pub fn measure(program: &Path, empty: &Path, folder: &Path) -> Result<()> {
 
 /// Ada has founded a team in which what she plans needs her own word, and has planned a lot.
 fn fill(server: &TeamServer, folder: &Path) -> Result<()> {
-    let clock = Arc::new(HandClock::real());
-    let ada = Inside::start(folder, &Ground::default(), &clock).map_err(|failure| anyhow!(failure.message))?;
-    let ask = |command: &str, body: Value| {
-        ada.call(command, body).map_err(|failure| anyhow!("{command}: {}", failure.message))
-    };
-    server.prepares(&ask, "Ada")?;
-    ask("finish_welcome", json!({}))?;
-    let mut begun = ask("start_team_sign_in", json!({ "server": server.origin, "come_back": null }))?;
-    let url = begun.get_mut("url").map(Value::take).unwrap_or_default();
-    ada.link(&server.registers(url.as_str().context("an address")?, "Ada", &TeamServer::address("Ada")));
+    let ada = Person::registered(folder, server, "Ada", &TeamServer::address("Ada"))?;
+    let ask = |command, body| ada.ask(command, body);
     ask("found_team", json!({ "server": server.origin, "name": "Bakery" }))?;
     let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
     ask("add_by_hand", by_hand)?;
@@ -70,19 +56,10 @@ fn fill(server: &TeamServer, folder: &Path) -> Result<()> {
     let covers = json!({ "personas": [], "accounts": [], "networks": [] });
     let chain = json!({ "name": "Every post", "covers": covers, "own_work": true, "steps": [step] });
     ask("save_chain", json!({ "chain": null, "read": 0, "text": chain }))?;
-    for first in (0..POSTS).step_by(AT_ONCE) {
-        let mut table = String::new();
-        for number in first..first + AT_ONCE {
-            writeln!(table, "Loaf {number} of a thousand: rye from the old oven,2099-01-01 09:00,Bakery")?;
-        }
-        let columns = json!({ "text": 0, "date": 1, "accounts": 2 });
-        ask("import_posts", json!({ "table": table, "columns": columns, "accounts": [], "zone": "UTC" }))?;
-    }
-    until("the server has all of it", PATIENCE, || {
-        ask("sync_now", json!({})).ok()?;
-        let team = ask("get_team", json!({})).ok()?;
-        (team.get("waiting_count") == Some(&json!(0))).then_some(())
-    });
-    ada.end();
+    let columns = json!({ "text": 0, "date": 1, "accounts": 2 });
+    ada.imports(0..POSTS, &columns, |n| {
+        format!("Loaf {n} of a thousand: rye from the old oven,2099-01-01 09:00,Bakery")
+    })?;
+    ada.leaves();
     Ok(())
 }

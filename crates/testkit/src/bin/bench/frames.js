@@ -8,3 +8,5 @@ const task = () => new Promise((go) => {
   addEventListener('message', heard)
   postMessage(0)
 })
+const ask = async (command, body = {}) =>
+  JSON.parse(new TextDecoder().decode(await window.__TAURI_INTERNALS__.invoke(command, { body, caller: 1 })))

@@ -1,4 +1,4 @@
-const [post, done] = arguments
+const [post, word, done] = arguments
 const until = async (there) => {
   const begun = performance.now()
   while (!there()) {
@@ -72,7 +72,7 @@ const drag = async () => {
 }
 const filter = async () => {
   const field = one('#calendar-filter')
-  for (const letters of ['bre', 'ad']) {
+  for (const letters of [word.slice(0, 3), word.slice(3)]) {
     note('the calendar: filtered by words', await shown(() => type(field, letters), settled))
   }
   await shown(() => { field.select(); document.execCommand('delete') }, settled)
@@ -81,7 +81,7 @@ const filter = async () => {
 const palette = async () => {
   const open = () => one('dialog[open] input')
   note('the palette: opened', await shown(() => press('k', { ctrlKey: true }), open))
-  for (const letter of 'bread') {
+  for (const letter of word) {
     note('a search: a letter typed', await shown(() => type(open(), letter)))
   }
   open().dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }))

@@ -11,7 +11,9 @@ use crate::{AT_REST, OURS_READY, machine, page, row, sample, wait};
 
 /// How many posts, and what a person should not have to wait longer for, in milliseconds.
 const SIZES: [(u32, &str); 3] = [(1_000, "< 50"), (10_000, "< 50"), (100_000, "< 100")];
-const ROUNDS: u32 = 12;
+/// One of the sample for each round: the window remembers what it was told of the same words.
+const WORDS: [&str; 12] =
+    ["bread", "light", "coffee", "morning", "window", "loaves", "water", "butter", "orange", "flour", "dough", "night"];
 /// What the web view takes for the elements of a month that are ready-made, as `growth.js` calls it.
 const LIMIT: &str = "the month: the web view alone";
 /// Versions of the post whose history is looked at.
@@ -27,7 +29,7 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
         std::thread::sleep(AT_REST);
         let post = with_history(&window);
         println!("\n{:<60}{:>10}{:>10}{:>10}", format!("milliseconds with {posts} posts"), "p50", "p99", "target");
-        let measured = page::growth(&window, ROUNDS, &post);
+        let measured = page::growth(&window, &WORDS, &post);
         let limit = measured.iter().find(|(name, _)| name == LIMIT).map_or(f64::NAN, |(_, times)| times.p50());
         for (name, times) in measured {
             row(&name, &times.both(), if name == LIMIT { "" } else { target });

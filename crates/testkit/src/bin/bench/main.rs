@@ -8,6 +8,8 @@ mod calls;
 mod growth;
 mod machine;
 mod page;
+mod person;
+mod team;
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -35,6 +37,7 @@ fn main() -> Result<()> {
     match std::env::var("SENDOFF_BENCH").as_deref() {
         Ok("growth") => return growth::measure(&program, &sendoff, folder.path()),
         Ok("approvals") => return approvals::measure(&program, &empty, folder.path()),
+        Ok("team") => return team::measure(&program, folder.path()),
         _ => {}
     }
     sample(&sendoff, &profile, POSTS)?;
@@ -188,6 +191,10 @@ impl Times {
 
     pub fn best(&self) -> f64 {
         self.at(0.0)
+    }
+
+    pub fn worst(&self) -> f64 {
+        self.at(1.0)
     }
 
     pub fn p50(&self) -> f64 {

@@ -43,17 +43,29 @@ pub fn visits(window: &Window, rounds: u32) -> Vec<(String, Times)> {
     by_name(&window.script_until_done(include_str!("visits.js"), &[json!(rounds)]))
 }
 
-/// From what a person does to the end of the frame that shows it all, by what they did. `post` has a history.
-pub fn growth(window: &Window, rounds: u32, post: &Value) -> Vec<(String, Times)> {
+/// From what a person does to the end of the frame that shows it all, by what they did: a round for each of the `words` to look
+/// for. `post` has a history.
+pub fn growth(window: &Window, words: &[&str], post: &Value) -> Vec<(String, Times)> {
     let mut all = BTreeMap::<String, Vec<f64>>::new();
     // the web driver gives up on a script that takes half a minute
-    for _ in 0..rounds {
-        let answer = window.script_until_done(with_frames!("growth.js"), std::slice::from_ref(post));
+    for word in words {
+        let answer = window.script_until_done(with_frames!("growth.js"), &[post.clone(), json!(word)]);
         for (name, times) in by_name(&answer) {
             all.entry(name).or_default().extend(times.0);
         }
     }
     all.into_iter().map(|(name, times)| (name, Times::new(times))).collect()
+}
+
+/// Milliseconds from the call that joins an organisation to the end of the frame that shows its posts.
+pub fn joining(window: &Window, invitation: &Value) -> Times {
+    let answer = window.script_until_done(with_frames!("joining.js"), std::slice::from_ref(invitation));
+    times(&answer, "took")
+}
+
+/// By how much the page's timers come late while the vault is opened and all that waited is exchanged, by what goes on.
+pub fn catching_up(window: &Window, passphrase: &str) -> Vec<(String, Times)> {
+    by_name(&window.script_until_done(with_frames!("catching_up.js"), &[json!(passphrase)]))
 }
 
 /// The longest frame of each scroll through a list.

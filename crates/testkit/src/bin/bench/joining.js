@@ -1,0 +1,9 @@
+const [invitation, done] = arguments
+;(async () => {
+  const begun = performance.now()
+  await ask('join_team', invitation)
+  while (!document.querySelector('.today .post-row')) await pause(5)
+  await beat()
+  await task()
+  done({ took: [performance.now() - begun] })
+})().catch((error) => done({ error: JSON.stringify(error) }))
