@@ -14,7 +14,7 @@ use ledger::{Hub, Ledger};
 use rustls::ServerConfig;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer};
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpSocket};
 use tokio_rustls::TlsAcceptor;
 
 use crate::app::{App, AppError};
@@ -73,7 +73,7 @@ impl Server {
             None => Keys::open(&config.data.join(keys::FILE), true)?,
         };
         let (database, ledger) = open(&config, Arc::clone(&clock)).await?;
-        let socket = listen(config.listen).await?;
+        let socket = listen(config.listen)?;
         // port 0 means one of the system's choice, and addresses have to name it
         if config.listen.port() == 0
             && let Ok(address) = socket.local_addr()
@@ -84,7 +84,7 @@ impl Server {
         }
         let tls = config.tls.as_ref().map(|(chain, key)| acceptor(chain, key)).transpose()?;
         let metrics = match config.metrics_listen {
-            Some(address) => Some(listen(address).await?),
+            Some(address) => Some(listen(address)?),
             None => None,
         };
         let proxies = config.proxies.clone();
@@ -232,8 +232,18 @@ async fn migrate_postgres(config: &Config) -> Result<(), StartError> {
     Ok(())
 }
 
-async fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {
-    TcpListener::bind(address).await.map_err(|error| StartError::Listen(address, error))
+fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {
+    /// Connections that the system keeps until they are taken. After a restart all come at once, and who finds no room tries again
+    /// only after a second; without a word it would be 128.
+    const BACKLOG: u32 = 1_024;
+    let bound = || {
+        let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+        // on Windows it would let others listen there too
+        socket.set_reuseaddr(cfg!(unix))?;
+        socket.bind(address)?;
+        socket.listen(BACKLOG)
+    };
+    bound().map_err(|error| StartError::Listen(address, error))
 }
 
 fn acceptor(chain: &Path, key: &Path) -> Result<TlsAcceptor, StartError> {
@@ -255,4 +265,17 @@ fn acceptor(chain: &Path, key: &Path) -> Result<TlsAcceptor, StartError> {
 async fn metrics_text(State(app): State<App>) -> ([(http::HeaderName, HeaderValue); 1], String) {
     let kind = HeaderValue::from_static("application/openmetrics-text; version=1.0.0; charset=utf-8");
     ([(header::CONTENT_TYPE, kind)], app.metrics.text())
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use std::time::Duration;
+
+    #[tokio::test]
+    async fn hundreds_who_come_at_once_wait_in_line() {
+        let listener = super::listen(([127, 0, 0, 1], 0).into()).unwrap();
+        let address = listener.local_addr().unwrap();
+        let comes = |_| std::net::TcpStream::connect_timeout(&address, Duration::from_secs(5));
+        (0..300).map(comes).collect::<Result<Vec<_>, _>>().unwrap();
+    }
 }
