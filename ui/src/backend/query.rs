@@ -76,7 +76,7 @@ pub fn use_query_if<C: Command>(command: Option<C>) -> Query<C::Reply> {
     let key =
         command.and_then(|command| ipc::encode(&command).ok()).map(|body| Key { name: C::NAME, body: body.into() });
     let redraw = use_force_update();
-    // not in an effect: the question is under way while the web view lays out and paints what is drawn meanwhile
+    // not in an effect: an answer could come between the drawing and that, and nobody would hear of it
     use_memo(key.clone(), |key| key.clone().map(|key| Watch::begin::<C>(key, Rc::new(move || redraw.force_update()))));
     let retry = use_callback(key.clone(), move |(), key| {
         if let Some(key) = key
