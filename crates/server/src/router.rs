@@ -237,15 +237,15 @@ struct Terms {
 async fn on_terms(State(terms): State<Terms>, path: MatchedPath, mut request: Request, next: Next) -> Response {
     let Terms { app, policy, body_max, time_max } = terms;
     DefaultBodyLimit::max(body_max).apply(&mut request);
-    let time = time_max.map(|time| time.saturating_add(time_for_body(request.headers(), body_max)));
+    let time = time_max.map(|time| with_its_body(time, request.headers(), body_max));
     let mut response = in_time(time, policy::admit(&app, policy, request, next)).await;
     observe::mark(&mut response, &path, policy);
     response
 }
 
-fn time_for_body(headers: &HeaderMap, body_max: usize) -> Duration {
+fn with_its_body(time: Duration, headers: &HeaderMap, body_max: usize) -> Duration {
     let announced = headers.get(header::CONTENT_LENGTH).and_then(|text| text.to_str().ok()?.parse().ok());
-    wire::time_for(announced.unwrap_or(0).min(body_max as u64))
+    time.saturating_add(wire::time_for(announced.unwrap_or(0).min(body_max as u64)))
 }
 
 async fn in_time(time: Option<Duration>, answer: impl Future<Output = Response>) -> Response {
@@ -288,7 +288,7 @@ mod tests {
         });
         let request = http::Request::post("/").header(header::CONTENT_LENGTH, announced);
         let timed = |request: Request, next: Next| {
-            in_time(Some(TIME_MAX + time_for_body(request.headers(), 1_000_000)), next.run(request))
+            in_time(Some(with_its_body(TIME_MAX, request.headers(), 1_000_000)), next.run(request))
         };
         let router = Router::new().route("/", post(|_: Bytes| async {})).layer(middleware::from_fn(timed));
         let began = Instant::now();
