@@ -1,15 +1,13 @@
 // A certified OpenID provider: start.mjs CLIENT SECRET REDIRECT...
 // Prints READY and its port. Whoever types a name on its page is that person.
-import { createServer } from 'node:net'
+import { createServer } from 'node:http'
 import { Provider } from 'oidc-provider'
 
 const [client, secret, ...redirects] = process.argv.slice(2)
-const port = await new Promise((resolve) => {
-  const probe = createServer().listen(0, '127.0.0.1', () => {
-    const { port } = probe.address()
-    probe.close(() => resolve(port))
-  })
-})
+// it listens before it knows its own address: a port that was given back may be somebody else's a moment later
+const server = createServer()
+await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
+const { port } = server.address()
 const provider = new Provider(`http://127.0.0.1:${port}`, {
   clients: [{ client_id: client, client_secret: secret, redirect_uris: redirects, grant_types: ['authorization_code'] }],
   pkce: { required: () => true },
@@ -23,4 +21,5 @@ const provider = new Provider(`http://127.0.0.1:${port}`, {
   features: { devInteractions: { enabled: true } },
   cookies: { keys: ['for tests alone'] },
 })
-provider.listen(port, '127.0.0.1', () => console.log('READY', port))
+server.on('request', provider.callback())
+console.log('READY', port)

@@ -43,14 +43,17 @@ impl Oidc {
         };
         let own = folder()?.join("bin/node");
         let node = if own.exists() { own } else { "node".into() };
-        std::fs::copy(sources().join("oidc/start.mjs"), home.join("start.mjs")).unwrap();
+        // whole or not at all: the provider of another test may be reading it
+        let script = tempfile::NamedTempFile::new_in(&home).unwrap();
+        std::fs::copy(sources().join("oidc/start.mjs"), &script).unwrap();
+        script.persist(home.join("start.mjs")).unwrap();
         let mut child = Command::new(node)
             .arg(home.join("start.mjs"))
             .args([Self::CLIENT, Self::SECRET])
             .args(back)
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
-            .stderr(Stdio::null())
+            .stderr(Stdio::inherit())
             .kill_on_drop(true)
             .spawn()
             .unwrap();
