@@ -32,6 +32,6 @@ pub(super) fn places_json(places: &[(Scope, After)]) -> String {
     Value::from(places.collect::<Vec<_>>()).to_string()
 }
 
-pub(super) fn ids_json(ids: &[uuid::Uuid]) -> String {
-    json!(ids.iter().map(|id| hex(id.as_bytes())).collect::<Vec<_>>()).to_string()
+pub(super) fn ids_json(ids: impl Iterator<Item = uuid::Uuid>) -> String {
+    json!(ids.map(|id| hex(id.as_bytes())).collect::<Vec<_>>()).to_string()
 }

@@ -20,7 +20,7 @@ use sqlx::{Row as _, Sqlite, SqliteConnection, Transaction};
 use uuid::Uuid;
 use wire::hash::{Digest, key_bytes, kind_of};
 
-use super::json::{hex, ids_json, keys_json, places_json};
+use super::json::{ids_json, keys_json, places_json};
 use super::together::{Part, Together, flush};
 use super::{
     After, BatchWrite, ClientRow, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum,
@@ -160,11 +160,10 @@ impl OrgStore for SqliteStore {
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {
-        let ids: Vec<String> = organisations.iter().map(|id| hex(id.uuid().as_bytes())).collect();
         let rows = sqlx::query(
             "SELECT o.org_id, o.seq FROM json_each(?1) j CROSS JOIN ledger_org o ON o.org_id = unhex(j.value)",
         )
-        .bind(json!(ids).to_string())
+        .bind(ids_json(organisations.iter().map(|id| id.uuid())))
         .fetch_all(&self.readers)
         .await?;
         rows.iter().map(|row| Ok((OrganisationId::new(row.try_get(0)?), column::number(row.try_get(1)?)?))).collect()
@@ -251,13 +250,12 @@ impl OrgTx for SqliteTx {
     }
 
     async fn with_posts(&mut self, posts: &[PostId]) -> Stored<Vec<StoredRow>> {
-        let posts: Vec<String> = posts.iter().map(|post| hex(post.uuid().as_bytes())).collect();
         let rows = sqlx::query(
             "SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM json_each(?2) j CROSS JOIN ledger_row r \
              ON r.org_id = ?1 AND r.post = unhex(j.value) ORDER BY r.kind, r.id",
         )
         .bind(self.org)
-        .bind(json!(posts).to_string())
+        .bind(ids_json(posts.iter().map(|post| post.uuid())))
         .fetch_all(self.within.connection())
         .await?;
         rows.iter().map(stored_row).collect()
@@ -269,7 +267,7 @@ impl OrgTx for SqliteTx {
              ON c.org_id = ?1 AND c.client = unhex(j.value)",
         )
         .bind(self.org)
-        .bind(ids_json(clients))
+        .bind(ids_json(clients.iter().copied()))
         .fetch_all(self.within.connection())
         .await?;
         rows.iter()
@@ -308,7 +306,8 @@ impl OrgTx for SqliteTx {
     }
 
     async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found> {
-        let asked = sqlx::query(found::SQLITE).bind(self.org).bind(ids_json(clients)).bind(ids_json(mids));
+        let (clients, mids) = (ids_json(clients.iter().copied()), ids_json(mids.iter().copied()));
+        let asked = sqlx::query(found::SQLITE).bind(self.org).bind(clients).bind(mids);
         found::read(&asked.bind(keys_json(keys)).fetch_all(self.within.connection()).await?, stored_row)
     }
 

@@ -136,7 +136,7 @@ async fn write(tx: &mut Tx, sql: &'static str, ids: &[Uuid], times: &[i64]) {
 }
 
 /// One connection that is kept. The callers share the processors with the server, and a client with a pool, redirects and parsed
-/// addresses took a seventh of them.
+/// addresses took a good part of them.
 pub struct Connection {
     host: HeaderValue,
     sender: SendRequest<Full<Bytes>>,

@@ -11,7 +11,7 @@ use testkit::{HandClock, TeamServer, until};
 
 /// Rows of one table.
 const AT_ONCE: usize = 500;
-const PATIENCE: Duration = Duration::from_secs(600);
+pub const PATIENCE: Duration = Duration::from_secs(120);
 
 pub struct Person(Inside);
 

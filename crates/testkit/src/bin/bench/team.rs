@@ -1,7 +1,6 @@
 //! How soon somebody who joins a large organisation can work, and whether the window answers while it catches up.
 
 use std::path::Path;
-use std::time::Duration;
 
 use anyhow::Result;
 use serde_json::json;
@@ -9,14 +8,13 @@ use testkit::teams::PASSPHRASE;
 use testkit::window::Window;
 use testkit::{TeamServer, until};
 
-use crate::person::Person;
+use crate::person::{PATIENCE, Person};
 use crate::{AT_REST, OURS_READY, draft, page, row, wait};
 
 const POSTS: usize = 100_000;
 /// Own changes that wait, and posts that came meanwhile.
 const PENDING: usize = 1_000;
 const CAME: usize = 10_000;
-const PATIENCE: Duration = Duration::from_secs(120);
 
 pub fn measure(program: &Path, folder: &Path) -> Result<()> {
     // who is missing was said
