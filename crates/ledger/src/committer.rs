@@ -17,8 +17,9 @@ use crate::error::StoreError;
 use crate::ledger::Shared;
 use crate::store::{OrgTx, Stored};
 
-/// How often a batch is judged anew because another process wrote to the organisation meanwhile.
-const OVERTAKEN_MAX: usize = 8;
+/// So many batches are judged under the lock after one was overtaken: where two servers write to an organisation, each would else be
+/// judged twice.
+const LOCKED: u32 = 16;
 
 /// How much is taken at once, and how much may wait.
 #[derive(Debug, Clone, Copy)]
@@ -237,7 +238,7 @@ impl Queue {
 /// Serves one organisation until nobody has come for a while.
 pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mailbox: mpsc::Receiver<Submission>) {
     let limits = shared.limits();
-    let (mut queue, mut kept) = (Queue::default(), Kept::default());
+    let (mut queue, mut kept, mut locked) = (Queue::default(), Kept::default(), 0_u32);
     loop {
         if queue.is_empty() {
             match tokio::time::timeout(limits.idle, mailbox.recv()).await {
@@ -247,14 +248,27 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
                 Err(_) => continue,
             }
         }
-        // first the wait for a connection: whoever comes meanwhile is in this transaction, and needs none of their own
-        let begun = shared.store().batch(organisation).await;
+        // first the wait for the head: whoever comes meanwhile is in this transaction, and needs none of their own
+        let store = shared.store();
+        let begun = if locked > 0 { store.write(organisation).await } else { store.batch(organisation).await };
         // no more than were admitted
         while let Ok(submission) = mailbox.try_recv() {
             queue.push(submission);
         }
         let taken = queue.take(&limits);
-        let there = taken.is_empty() || commit(&shared, organisation, begun, &mut queue, &taken, &mut kept).await;
+        if taken.is_empty() {
+            continue;
+        }
+        // what was kept is gone unless this is committed
+        let done = attempt(&shared, organisation, begun, &queue, &taken, std::mem::take(&mut kept)).await;
+        if locked == 0 && matches!(done, Err(StoreError::Overtaken)) {
+            // all of them still wait
+            locked = LOCKED;
+            continue;
+        }
+        locked = locked.saturating_sub(1);
+        let there = !matches!(done, Err(StoreError::Unknown));
+        kept = tell(&shared, organisation, &mut queue, &taken, done);
         // an id that somebody made up keeps no task
         if !there && queue.is_empty() && shared.retire(organisation, &mailbox) {
             return;
@@ -262,27 +276,17 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
     }
 }
 
-/// `false`: there is no such organisation.
-async fn commit(
+/// Tells what came of a batch, and answers what the next one may go on with.
+fn tell(
     shared: &Shared,
     organisation: OrganisationId,
-    begun: Stored<Box<dyn OrgTx>>,
     queue: &mut Queue,
     taken: &[(Slot, usize)],
-    kept: &mut Kept,
-) -> bool {
-    // gone unless it is committed
-    let mut done = attempt(shared, organisation, begun, queue, taken, std::mem::take(kept)).await;
-    for _ in 0..OVERTAKEN_MAX {
-        let Err(StoreError::Overtaken) = done else { break };
-        let begun = shared.store().batch(organisation).await;
-        done = attempt(shared, organisation, begun, queue, taken, Kept::default()).await;
-    }
-    let there = !matches!(done, Err(StoreError::Unknown));
+    done: Stored<Batched>,
+) -> Kept {
     let mut slots: Vec<Slot> = taken.iter().map(|(slot, _)| *slot).collect();
-    match done {
-        Ok(Batched { head, ends, kept: next }) => {
-            *kept = next;
+    let kept = match done {
+        Ok(Batched { head, ends, kept }) => {
             // after the commit and before the answers: who reads an answer finds everybody told
             shared.hub().publish(organisation, head.seq);
             for ((slot, take), end) in taken.iter().zip(ends) {
@@ -292,6 +296,7 @@ async fn commit(
                 }
                 settle(queue, *slot, *take, end, &head);
             }
+            kept
         }
         Err(error) => {
             tracing::warn!(organisation = %organisation, store.error = %error, "a batch was not committed, or nobody knows");
@@ -300,10 +305,11 @@ async fn commit(
                     progress.submission.answer(Err(error.into()));
                 }
             }
+            Kept::default()
         }
-    }
+    };
     queue.served(&slots);
-    there
+    kept
 }
 
 async fn attempt(

@@ -7,6 +7,7 @@ use wire::Fault;
 pub enum StoreError {
     #[error("the database is held by somebody else")]
     Busy,
+    /// Or a write that it shared with others failed, and nobody knows.
     #[error("somebody else has written to the organisation meanwhile")]
     Overtaken,
     #[error("the database cannot be reached or cannot write")]

@@ -17,11 +17,12 @@ pub const SQLITE: [Step; 3] = [
     Step { name: "m0003_log_by_post", up: include_str!("../sql/sqlite/m0003_log_by_post.sql") },
 ];
 
-pub const POSTGRES: [Step; 4] = [
+pub const POSTGRES: [Step; 5] = [
     Step { name: "m0001_ledger", up: include_str!("../sql/postgres/m0001_ledger.sql") },
     Step { name: "m0002_quarantine_by_person", up: include_str!("../sql/postgres/m0002_quarantine_by_person.sql") },
     Step { name: "m0003_log_by_post", up: include_str!("../sql/postgres/m0003_log_by_post.sql") },
     Step { name: "m0004_post_without_pattern", up: include_str!("../sql/postgres/m0004_post_without_pattern.sql") },
+    Step { name: "m0005_together", up: include_str!("../sql/postgres/m0005_together.sql") },
 ];
 
 /// Brings a SQLite database up to date, in one transaction.

@@ -1,5 +1,9 @@
-//! [`super::OrgTx::look_up`] as one statement. Clients and lines of the log come in the columns of records, under kinds that no record has.
+//! [`super::OrgTx::look_up`] for many organisations as one answer. Clients and lines of the log come in the columns of records, under
+//! kinds that no record has; the organisation comes behind them.
 
+use std::collections::BTreeMap;
+
+use domain::Key;
 use domain::id::PersonId;
 use sqlx::{ColumnIndex, Decode, Row, Type};
 use uuid::Uuid;
@@ -12,24 +16,26 @@ const CLIENT: i16 = -1;
 /// The id of the mutation, its number as `q`, its hash.
 const LINE: i16 = -2;
 
-pub(super) const SQLITE: &str = "\
-    SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM json_each(?4) j CROSS JOIN ledger_row r \
-    ON r.org_id = ?1 AND r.kind = j.value ->> 0 AND r.id = unhex(j.value ->> 1) \
-    UNION ALL SELECT -1, c.client, NULL, c.last_n, NULL, c.person, NULL FROM json_each(?2) j CROSS JOIN ledger_client c \
-    ON c.org_id = ?1 AND c.client = unhex(j.value) \
-    UNION ALL SELECT -2, l.mid, NULL, l.seq, l.h, NULL, NULL FROM json_each(?3) j CROSS JOIN ledger_log l \
-    ON l.org_id = ?1 AND l.mid = unhex(j.value)";
+/// What is asked of one organisation.
+#[derive(Debug)]
+pub(super) struct Wanted {
+    pub clients: Vec<Uuid>,
+    pub mids: Vec<Uuid>,
+    pub keys: Vec<Key>,
+}
 
-pub(super) const POSTGRES: &str = "\
-    SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM unnest($4::smallint[], $5::bytea[]) w (kind, id) CROSS JOIN LATERAL (\
-    SELECT * FROM ledger_row WHERE org_id = $1 AND kind = w.kind AND id BETWEEN w.id AND w.id ORDER BY id LIMIT 1) r \
-    UNION ALL SELECT (-1)::smallint, uuid_send(client), NULL, last_n, NULL, person, NULL FROM ledger_client \
-    WHERE org_id = $1 AND client = ANY($2) \
-    UNION ALL SELECT (-2)::smallint, uuid_send(l.mid), NULL, l.seq, l.h, NULL, NULL FROM unnest($3::uuid[]) w (mid) CROSS JOIN LATERAL (\
-    SELECT mid, h, seq FROM ledger_log WHERE org_id = $1 AND mid BETWEEN w.mid AND w.mid ORDER BY mid LIMIT 1) l";
+impl Wanted {
+    pub fn new(clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Self {
+        Self { clients: clients.to_vec(), mids: mids.to_vec(), keys: keys.to_vec() }
+    }
 
-/// Sorts the answer to one of them apart.
-pub(super) fn read<R: Row>(rows: &[R], record: fn(&R) -> Stored<StoredRow>) -> Stored<Found>
+    pub fn ids(&self) -> usize {
+        self.clients.len().saturating_add(self.mids.len()).saturating_add(self.keys.len())
+    }
+}
+
+/// Sorts an answer apart. A row that cannot be read is an error of its organisation alone.
+pub(super) fn read<R: Row>(rows: &[R], record: fn(&R) -> Stored<StoredRow>) -> Stored<BTreeMap<Uuid, Stored<Found>>>
 where
     usize: ColumnIndex<R>,
     i16: for<'r> Decode<'r, R::Database> + Type<R::Database>,
@@ -37,21 +43,27 @@ where
     Uuid: for<'r> Decode<'r, R::Database> + Type<R::Database>,
     Vec<u8>: for<'r> Decode<'r, R::Database> + Type<R::Database>,
 {
-    let mut found = Found::default();
-    for row in rows {
+    let add = |found: &mut Found, row: &R| -> Stored<()> {
         let id = || Uuid::from_slice(&row.try_get::<Vec<u8>, _>(1)?).map_err(|_| StoreError::Damaged);
         let number = || column::number(row.try_get(3)?);
         match row.try_get::<i16, _>(0)? {
             CLIENT => {
-                found.clients.push(ClientRow {
-                    client: id()?,
-                    person: PersonId::new(row.try_get(5)?),
-                    last_n: number()?,
-                });
+                let person = PersonId::new(row.try_get(5)?);
+                found.clients.push(ClientRow { client: id()?, person, last_n: number()? });
             }
             LINE => drop(found.applied.insert(id()?, (column::short(&row.try_get::<Vec<u8>, _>(4)?)?, number()?))),
             _ => found.rows.push(record(row)?),
         }
+        Ok(())
+    };
+    let mut all = BTreeMap::new();
+    for row in rows {
+        let of_org = all.entry(row.try_get(7)?).or_insert_with(|| Ok(Found::default()));
+        if let Ok(found) = of_org
+            && let Err(error) = add(found, row)
+        {
+            *of_org = Err(error);
+        }
     }
-    Ok(found)
+    Ok(all)
 }

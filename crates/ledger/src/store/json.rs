@@ -1,9 +1,8 @@
 //! Lists on their way to SQLite: one JSON text each, bytes as hexadecimal digits.
 
-use domain::{Key, Scope};
+use domain::Scope;
 use serde::Serialize;
 use serde_json::{Value, json};
-use wire::hash::{key_bytes, kind_of};
 
 use super::{After, Stored, column};
 use crate::error::StoreError;
@@ -17,11 +16,6 @@ pub(super) fn hex(bytes: &[u8]) -> String {
 /// One of them has no JSON form; none of today's does that.
 pub(super) fn list<T: Serialize>(all: impl IntoIterator<Item = T>) -> Stored<String> {
     serde_json::to_string(&all.into_iter().collect::<Vec<_>>()).map_err(|_| StoreError::Damaged)
-}
-
-pub(super) fn keys_json(keys: &[Key]) -> String {
-    let keys: Vec<Value> = keys.iter().map(|key| json!([kind_of(*key), hex(&key_bytes(*key))])).collect();
-    Value::from(keys).to_string()
 }
 
 pub(super) fn places_json(places: &[(Scope, After)]) -> String {

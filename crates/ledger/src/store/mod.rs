@@ -178,6 +178,14 @@ pub struct BatchWrite {
     pub receipts: Vec<Receipt>,
 }
 
+impl BatchWrite {
+    /// Of its texts, which are nearly all of it.
+    fn bytes(&self) -> usize {
+        let rows = self.rows.iter().map(|row| row.data.len());
+        rows.chain(self.log.iter().map(|line| line.body.len())).sum()
+    }
+}
+
 /// A place in the order of a feed: everything up to and with it was read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct After {
@@ -218,8 +226,8 @@ pub trait OrgStore: Send + Sync + std::fmt::Debug {
     /// Holds the organisation's lock until the transaction ends. Dropped without [`OrgTx::commit`] it leaves nothing.
     async fn write(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>>;
 
-    /// For a transaction that reads and then writes by one [`OrgTx::flush`]. It need not hold a lock: then its commit may say that it was
-    /// overtaken ([`StoreError::Overtaken`]), and nothing is written.
+    /// For a transaction that reads and then writes by one [`OrgTx::flush`]. It need not hold a lock: then what it read counts only
+    /// once it is committed, and after [`StoreError::Overtaken`] it is to be judged anew under the lock.
     async fn batch(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         self.write(organisation).await
     }
@@ -239,12 +247,16 @@ pub trait OrgStore: Send + Sync + std::fmt::Debug {
 pub trait OrgTx: Send {
     fn head(&self) -> &Head;
 
-    async fn rows(&mut self, keys: &[Key]) -> Stored<Vec<StoredRow>>;
+    async fn rows(&mut self, keys: &[Key]) -> Stored<Vec<StoredRow>> {
+        Ok(self.look_up(&[], &[], keys).await?.rows)
+    }
 
     /// What goes with these posts.
     async fn with_posts(&mut self, posts: &[PostId]) -> Stored<Vec<StoredRow>>;
 
-    async fn clients(&mut self, clients: &[Uuid]) -> Stored<Vec<ClientRow>>;
+    async fn clients(&mut self, clients: &[Uuid]) -> Stored<Vec<ClientRow>> {
+        Ok(self.look_up(clients, &[], &[]).await?.clients)
+    }
 
     /// What became of the numbers `from..=to` of a client, in their order, at most `limit`.
     async fn known(&mut self, client: Uuid, from: u64, to: u64, limit: usize) -> Stored<Vec<Known>>;
@@ -303,10 +315,29 @@ pub(crate) fn order(key: Key) -> (u8, Vec<u8>) {
 pub(crate) mod column {
     use domain::{Key, Scope};
     use jiff::Timestamp;
+    use sqlx::{ColumnIndex, Decode, Row, Type};
+    use uuid::Uuid;
     use wire::hash::{Digest, Digest16, key_bytes, key_from, kind_of};
 
-    use super::{After, Stored};
+    use super::{After, Head, Stored};
     use crate::error::StoreError;
+
+    /// Columns: all of [`Head`], in its order.
+    pub(crate) fn head<R: Row>(row: &R) -> Stored<Head>
+    where
+        usize: ColumnIndex<R>,
+        i64: for<'r> Decode<'r, R::Database> + Type<R::Database>,
+        Uuid: for<'r> Decode<'r, R::Database> + Type<R::Database>,
+        Vec<u8>: for<'r> Decode<'r, R::Database> + Type<R::Database>,
+    {
+        Ok(Head {
+            seq: number(row.try_get(0)?)?,
+            epoch: row.try_get(1)?,
+            chain: digest(&row.try_get::<Vec<u8>, _>(2)?)?,
+            floor: number(row.try_get(3)?)?,
+            now: instant(row.try_get(4)?)?,
+        })
+    }
 
     pub(crate) fn key(kind: i16, id: &[u8]) -> Stored<Key> {
         u8::try_from(kind).ok().and_then(|kind| key_from(kind, id)).ok_or(StoreError::Damaged)

@@ -1,32 +1,45 @@
 //! PostgreSQL: the lock of an organisation is its row, and row-level security is the second layer.
 //!
+//! A batch is judged without the lock and takes it to write, with the batches of other organisations ([`super::together`]).
+//!
 //! `READ COMMITTED` for writing on purpose: behind the wait for the lock each statement sees what the one before it committed;
 //! a stricter level would refuse every push that had to wait.
 //!
 //! A key is looked up as `BETWEEN k AND k ORDER BY`, which only its own index answers without sorting. With `=` the planner takes any index
 //! that begins with the organisation while its statistics know that as small, and goes through all its rows for each key from then on.
 
-mod flush;
+mod trips;
+
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
 use sqlx::postgres::{PgConnectOptions, PgPool, PgRow};
-use sqlx::{AssertSqlSafe, Postgres, Row as _, Transaction};
+use sqlx::{AssertSqlSafe, PgConnection, Postgres, Row as _, Transaction};
 use uuid::Uuid;
 use wire::hash::{Digest, key_bytes, kind_of};
 
+use self::trips::{Part, Version};
+use super::found::Wanted;
 use super::pool::postgres_pool;
+use super::together::{IDS_MAX, Together, written};
 use super::{
-    After, BatchWrite, ClientRow, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum,
-    Stored, StoredRow, column, found, guarded,
+    After, BatchWrite, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Stored,
+    StoredRow, column, guarded,
 };
 use crate::error::StoreError;
+
+/// Bytes of the texts of one shared transaction, except for the first organisation in it: well within the timeout of a statement.
+const BYTES: usize = 2_000_000;
 
 #[derive(Debug, Clone)]
 pub struct PgStore {
     pool: PgPool,
+    heads: Arc<Together<(), (Head, Version)>>,
+    look_ups: Arc<Together<Wanted, Stored<Found>>>,
+    writes: Arc<Together<Part, ()>>,
 }
 
 impl PgStore {
@@ -44,7 +57,17 @@ impl PgStore {
     /// As [`PgStore::connect`].
     pub async fn over(pool: PgPool) -> Stored<Self> {
         guarded::check(&pool).await?;
-        Ok(Self { pool })
+        // a trip has one process of the database, and so one of its processors. Half of the connections are left to those who pull
+        let eighth = usize::try_from(pool.options().get_max_connections().div_ceil(8)).unwrap_or(1);
+        let heads = Together::new(eighth, IDS_MAX, &pool, |pool, all| async move {
+            trips::heads(&pool, &all.into_iter().map(|(org, ())| org).collect::<Vec<_>>()).await
+        });
+        let look_ups =
+            Together::new(eighth, IDS_MAX, &pool, |pool, all| async move { trips::look_up(&pool, &all).await });
+        let writes = Together::new(eighth.saturating_mul(2), BYTES, &pool, |pool, parts| async move {
+            written(parts.len(), trips::write(&pool, &parts).await)
+        });
+        Ok(Self { pool, heads, look_ups, writes })
     }
 
     pub async fn close(&self) {
@@ -52,39 +75,37 @@ impl PgStore {
     }
 
     /// Begins, and names the organisation for the rest of the transaction, in one trip.
-    async fn transaction(&self, begin: &str, id: OrganisationId) -> Stored<Transaction<'static, Postgres>> {
+    async fn transaction(&self, begin: &str, id: Uuid) -> Stored<Transaction<'static, Postgres>> {
         // an id is hexadecimal digits and hyphens
         let begin = format!("{begin}; SET LOCAL sendoff.org = '{id}'");
         Ok(self.pool.begin_with(AssertSqlSafe(begin)).await?)
     }
 
+    /// Begins, and reads the head by `head`.
     async fn begin(
-        mut transaction: Transaction<'static, Postgres>,
-        id: OrganisationId,
-        writes: bool,
-    ) -> Stored<Box<dyn OrgTx>> {
-        // the clock outside: inside it would be read before the wait for the lock
-        let locked = "SELECT o.*, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint FROM (SELECT seq, epoch, chain, floor FROM ledger_org \
-                      WHERE org_id = $1 FOR UPDATE) o";
-        let read = "SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint FROM ledger_org WHERE org_id = $1";
-        let found =
-            sqlx::query(if writes { locked } else { read }).bind(id.uuid()).fetch_optional(&mut *transaction).await?;
-        let row = found.ok_or(StoreError::Unknown)?;
-        let head = Head {
-            seq: column::number(row.try_get(0)?)?,
-            epoch: row.try_get(1)?,
-            chain: column::digest(row.try_get(2)?)?,
-            floor: column::number(row.try_get(3)?)?,
-            now: column::instant(row.try_get(4)?)?,
-        };
-        Ok(Box::new(PgTx { org: id.uuid(), head, transaction, writes }))
+        &self,
+        begin: &str,
+        head: &'static str,
+        org: Uuid,
+    ) -> Stored<(Transaction<'static, Postgres>, Head)> {
+        let mut transaction = self.transaction(begin, org).await?;
+        let row = sqlx::query(head).bind(org).fetch_optional(&mut *transaction).await?;
+        Ok((transaction, column::head(&row.ok_or(StoreError::Unknown)?)?))
     }
 }
+
+/// The clock outside: inside it would be read before the wait for the lock.
+const LOCKED_HEAD: &str = "\
+    SELECT o.*, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint FROM (\
+    SELECT seq, epoch, chain, floor FROM ledger_org WHERE org_id = $1 FOR UPDATE) o";
+
+const HEAD: &str = "\
+    SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint FROM ledger_org WHERE org_id = $1";
 
 #[async_trait]
 impl OrgStore for PgStore {
     async fn create(&self, organisation: OrganisationId, epoch: Uuid) -> Stored<bool> {
-        let mut transaction = self.transaction("BEGIN", organisation).await?;
+        let mut transaction = self.transaction("BEGIN", organisation.uuid()).await?;
         let done = sqlx::query(
             "INSERT INTO ledger_org (org_id, seq, epoch, chain, floor) VALUES ($1, 0, $2, $3, 0) \
              ON CONFLICT (org_id) DO NOTHING",
@@ -99,37 +120,60 @@ impl OrgStore for PgStore {
     }
 
     async fn write(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
-        Self::begin(self.transaction("BEGIN", organisation).await?, organisation, true).await
+        let org = organisation.uuid();
+        let (transaction, head) = self.begin("BEGIN", LOCKED_HEAD, org).await?;
+        Ok(Box::new(PgTx { org, head, within: Within::Writing(transaction) }))
+    }
+
+    async fn batch(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
+        let org = organisation.uuid();
+        let (head, version) = self.heads.ask(org, 1, ()).await?.ok_or(StoreError::Unknown)?;
+        let within = Within::Judging { store: self.clone(), version, reader: None, write: None };
+        Ok(Box::new(PgTx { org, head, within }))
     }
 
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
-        let begin = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
-        let transaction = self.transaction(begin, organisation).await?;
-        Self::begin(transaction, organisation, false).await
+        let org = organisation.uuid();
+        let (transaction, head) = self.begin("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", HEAD, org).await?;
+        Ok(Box::new(PgTx { org, head, within: Within::Reading(transaction) }))
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {
-        let names: Vec<String> = organisations.iter().map(OrganisationId::to_string).collect();
-        let ids: Vec<Uuid> = organisations.iter().map(|id| id.uuid()).collect();
-        let mut transaction = self.pool.begin().await?;
-        sqlx::query("SELECT set_config('sendoff.orgs', $1, true)")
-            .bind(names.join(","))
-            .execute(&mut *transaction)
-            .await?;
-        let rows = sqlx::query("SELECT org_id, seq FROM ledger_org WHERE org_id = ANY($1)")
-            .bind(ids)
-            .fetch_all(&mut *transaction)
-            .await?;
-        transaction.commit().await?;
-        rows.iter().map(|row| Ok((OrganisationId::new(row.try_get(0)?), column::number(row.try_get(1)?)?))).collect()
+        let orgs: Vec<Uuid> = organisations.iter().map(|id| id.uuid()).collect();
+        let heads = trips::heads(&self.pool, &orgs).await?;
+        Ok(heads.into_iter().map(|(org, (head, _))| (OrganisationId::new(org), head.seq)).collect())
     }
+}
+
+enum Within {
+    Reading(Transaction<'static, Postgres>),
+    Writing(Transaction<'static, Postgres>),
+    /// Without a lock, and not of one moment: all of it counts if the organisation still has this version at the end.
+    Judging {
+        store: PgStore,
+        version: Version,
+        /// From the first question on that is not shared.
+        reader: Option<Transaction<'static, Postgres>>,
+        write: Option<Box<BatchWrite>>,
+    },
 }
 
 struct PgTx {
     org: Uuid,
     head: Head,
-    transaction: Transaction<'static, Postgres>,
-    writes: bool,
+    within: Within,
+}
+
+impl PgTx {
+    async fn connection(&mut self) -> Stored<&mut PgConnection> {
+        Ok(match &mut self.within {
+            Within::Reading(transaction) | Within::Writing(transaction) => transaction,
+            Within::Judging { reader: Some(reader), .. } => reader,
+            Within::Judging { store, reader, .. } => {
+                reader.insert(store.transaction("BEGIN READ ONLY", self.org).await?)
+            }
+        })
+    }
 }
 
 fn limited(limit: usize) -> i64 {
@@ -191,20 +235,6 @@ impl OrgTx for PgTx {
         &self.head
     }
 
-    async fn rows(&mut self, wanted: &[Key]) -> Stored<Vec<StoredRow>> {
-        let (kinds, ids) = keys(wanted.iter().copied());
-        let rows = sqlx::query(
-            "SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM unnest($2::smallint[], $3::bytea[]) w (kind, id) \
-             CROSS JOIN LATERAL (SELECT * FROM ledger_row WHERE org_id = $1 AND kind = w.kind AND id BETWEEN w.id AND w.id ORDER BY id LIMIT 1) r",
-        )
-        .bind(self.org)
-        .bind(kinds)
-        .bind(ids)
-        .fetch_all(&mut *self.transaction)
-        .await?;
-        rows.iter().map(stored_row).collect()
-    }
-
     async fn with_posts(&mut self, posts: &[PostId]) -> Stored<Vec<StoredRow>> {
         let posts: Vec<Uuid> = posts.iter().map(|post| post.uuid()).collect();
         let rows = sqlx::query(
@@ -213,27 +243,9 @@ impl OrgTx for PgTx {
         )
         .bind(self.org)
         .bind(posts)
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter().map(stored_row).collect()
-    }
-
-    async fn clients(&mut self, clients: &[Uuid]) -> Stored<Vec<ClientRow>> {
-        let rows =
-            sqlx::query("SELECT client, person, last_n FROM ledger_client WHERE org_id = $1 AND client = ANY($2)")
-                .bind(self.org)
-                .bind(clients.to_vec())
-                .fetch_all(&mut *self.transaction)
-                .await?;
-        rows.iter()
-            .map(|row| {
-                Ok(ClientRow {
-                    client: row.try_get(0)?,
-                    person: PersonId::new(row.try_get(1)?),
-                    last_n: column::number(row.try_get(2)?)?,
-                })
-            })
-            .collect()
     }
 
     async fn known(&mut self, client: Uuid, from: u64, to: u64, limit: usize) -> Stored<Vec<Known>> {
@@ -247,7 +259,7 @@ impl OrgTx for PgTx {
         .bind(column::signed(from))
         .bind(column::signed(to))
         .bind(limited(limit))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter()
             .map(|row| {
@@ -260,17 +272,21 @@ impl OrgTx for PgTx {
             .collect()
     }
 
-    async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], wanted: &[Key]) -> Stored<Found> {
-        let (kinds, ids) = keys(wanted.iter().copied());
-        let asked = sqlx::query(found::POSTGRES).bind(self.org).bind(clients).bind(mids).bind(kinds).bind(ids);
-        found::read(&asked.fetch_all(&mut *self.transaction).await?, stored_row)
+    async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found> {
+        let (org, wanted) = (self.org, Wanted::new(clients, mids, keys));
+        let found = match &mut self.within {
+            // who holds a connection must not wait for a trip that needs one
+            Within::Judging { store, reader: None, .. } => store.look_ups.ask(org, wanted.ids(), wanted).await?,
+            _ => trips::look_up(self.connection().await?, &[(org, wanted)]).await?.remove(&org),
+        };
+        Ok(found.transpose()?.unwrap_or_default())
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {
         let row = sqlx::query("SELECT chain FROM ledger_log WHERE org_id = $1 AND seq BETWEEN $2 AND $2 ORDER BY seq")
             .bind(self.org)
             .bind(column::signed(seq))
-            .fetch_optional(&mut *self.transaction)
+            .fetch_optional(self.connection().await?)
             .await?;
         row.map(|row| column::digest(row.try_get(0)?)).transpose()
     }
@@ -278,7 +294,7 @@ impl OrgTx for PgTx {
     async fn sums(&mut self) -> Stored<Vec<(Scope, ScopeSum)>> {
         let rows = sqlx::query("SELECT scope, sum, live FROM ledger_scope WHERE org_id = $1 ORDER BY scope")
             .bind(self.org)
-            .fetch_all(&mut *self.transaction)
+            .fetch_all(self.connection().await?)
             .await?;
         rows.iter()
             .map(|row| {
@@ -309,7 +325,7 @@ impl OrgTx for PgTx {
         .bind(ids)
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter().map(stored_row).collect()
     }
@@ -328,7 +344,7 @@ impl OrgTx for PgTx {
         .bind(kinds)
         .bind(ids)
         .bind(limited(limit))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter()
             .map(|row| {
@@ -356,7 +372,7 @@ impl OrgTx for PgTx {
         .bind(scopes)
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter().map(stored_row).collect()
     }
@@ -373,7 +389,7 @@ impl OrgTx for PgTx {
         .bind(scopes)
         .bind(kinds)
         .bind(limited(limit))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter().map(|row| column::key(row.try_get(0)?, row.try_get(1)?)).collect()
     }
@@ -389,7 +405,7 @@ impl OrgTx for PgTx {
         .bind(column::signed(after))
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter().map(log_row).collect()
     }
@@ -400,14 +416,21 @@ impl OrgTx for PgTx {
              WHERE org_id = $1 AND post = $2 ORDER BY seq DESC LIMIT $3",
         );
         let asked = asked.bind(self.org).bind(post.to_string()).bind(limited(limit));
-        asked.fetch_all(&mut *self.transaction).await?.iter().map(log_row).collect()
+        asked.fetch_all(self.connection().await?).await?.iter().map(log_row).collect()
     }
 
     async fn flush(&mut self, write: BatchWrite) -> Stored<()> {
-        if !self.writes {
-            return Err(StoreError::ReadOnly);
+        match &mut self.within {
+            Within::Reading(_) => Err(StoreError::ReadOnly),
+            Within::Writing(transaction) => {
+                let on = trips::write(&mut **transaction, &[(self.org, Part { version: None, write })]).await?;
+                if on.is_empty() { Err(StoreError::Overtaken) } else { Ok(()) }
+            }
+            Within::Judging { write: kept, .. } => {
+                *kept = Some(Box::new(write));
+                Ok(())
+            }
         }
-        flush::all(&mut self.transaction, self.org, write).await
     }
 
     async fn sweep(&mut self, before: Timestamp) -> Stored<u64> {
@@ -417,7 +440,7 @@ impl OrgTx for PgTx {
         )
         .bind(self.org)
         .bind(before.as_microsecond())
-        .fetch_one(&mut *self.transaction)
+        .fetch_one(self.connection().await?)
         .await?;
         let floor: i64 = row.try_get(0)?;
         if floor == 0 {
@@ -426,12 +449,12 @@ impl OrgTx for PgTx {
         let swept = sqlx::query("DELETE FROM ledger_exit WHERE org_id = $1 AND q <= $2")
             .bind(self.org)
             .bind(floor)
-            .execute(&mut *self.transaction)
+            .execute(self.connection().await?)
             .await?;
         sqlx::query("UPDATE ledger_org SET floor = greatest(floor, $2) WHERE org_id = $1")
             .bind(self.org)
             .bind(floor)
-            .execute(&mut *self.transaction)
+            .execute(self.connection().await?)
             .await?;
         Ok(swept.rows_affected())
     }
@@ -440,7 +463,7 @@ impl OrgTx for PgTx {
         sqlx::query("UPDATE ledger_org SET epoch = $2 WHERE org_id = $1")
             .bind(self.org)
             .bind(epoch)
-            .execute(&mut *self.transaction)
+            .execute(self.connection().await?)
             .await?;
         Ok(())
     }
@@ -449,12 +472,12 @@ impl OrgTx for PgTx {
         sqlx::query("DELETE FROM ledger_quarantine WHERE org_id = $1 AND received_at < $2")
             .bind(self.org)
             .bind(drop_before.as_microsecond())
-            .execute(&mut *self.transaction)
+            .execute(self.connection().await?)
             .await?;
         let kept = sqlx::query("SELECT count(*) FROM ledger_quarantine WHERE org_id = $1 AND person = $2")
             .bind(self.org)
             .bind(row.person.uuid())
-            .fetch_one(&mut *self.transaction)
+            .fetch_one(self.connection().await?)
             .await?;
         if column::number(kept.try_get(0)?)? >= wire::quarantine::UPLOADS_MAX {
             return Err(StoreError::Full);
@@ -469,7 +492,7 @@ impl OrgTx for PgTx {
         .bind(row.person.uuid())
         .bind(row.received_at.as_microsecond())
         .bind(row.body)
-        .execute(&mut *self.transaction)
+        .execute(self.connection().await?)
         .await?;
         Ok(())
     }
@@ -488,7 +511,7 @@ impl OrgTx for PgTx {
         .bind(after)
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(&mut *self.transaction)
+        .fetch_all(self.connection().await?)
         .await?;
         rows.iter()
             .map(|row| {
@@ -504,6 +527,21 @@ impl OrgTx for PgTx {
     }
 
     async fn commit(self: Box<Self>) -> Stored<()> {
-        Ok(self.transaction.commit().await?)
+        match self.within {
+            Within::Reading(transaction) | Within::Writing(transaction) => Ok(transaction.commit().await?),
+            Within::Judging { store, version, reader, write } => {
+                // others read with it while this one waits
+                drop(reader);
+                let held = match write {
+                    Some(write) => {
+                        let (bytes, part) = (write.bytes(), Part { version: Some(version), write: *write });
+                        store.writes.ask(self.org, bytes, part).await?.is_some()
+                    }
+                    // a refusal, too, may come of what another server has changed since
+                    None => store.heads.ask(self.org, 1, ()).await?.is_some_and(|(_, now)| now == version),
+                };
+                if held { Ok(()) } else { Err(StoreError::Overtaken) }
+            }
+        }
     }
 }

@@ -3,6 +3,8 @@
 //! Lists go in and out as one JSON value per statement: sqlx runs every statement on a thread of its own, and one trip there for a
 //! batch is what makes the batch worth it. Bytes are hexadecimal on that way, and bytes in the tables.
 
+mod trips;
+
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,11 +22,13 @@ use sqlx::{Row as _, Sqlite, SqliteConnection, Transaction};
 use uuid::Uuid;
 use wire::hash::{Digest, key_bytes, kind_of};
 
-use super::json::{ids_json, keys_json, places_json};
-use super::together::{Part, Together, flush};
+use self::trips::Part;
+use super::found::Wanted;
+use super::json::{ids_json, places_json};
+use super::together::{IDS_MAX, Together, written};
 use super::{
-    After, BatchWrite, ClientRow, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum,
-    Stored, StoredRow, column, found,
+    After, BatchWrite, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Stored,
+    StoredRow, column,
 };
 use crate::Clock;
 use crate::error::StoreError;
@@ -37,8 +41,8 @@ const ACQUIRE: Duration = Duration::from_secs(5);
 
 const READERS: u32 = 4;
 
-const HEAD: &str =
-    "SELECT seq, epoch, chain, floor, CAST(unixepoch('subsec') * 1000000 AS INTEGER) FROM ledger_org WHERE org_id = ?1";
+/// Bytes of the texts of one transaction, except for the first organisation in it.
+const BYTES: usize = 16_000_000;
 
 fn options(file: &Path) -> SqliteConnectOptions {
     SqliteConnectOptions::new()
@@ -66,9 +70,38 @@ fn pool(size: u32) -> SqlitePoolOptions {
 pub struct SqliteStore {
     /// One connection: SQLite has one writer anyway, and waiting here is fair.
     writer: SqlitePool,
-    together: Arc<Together>,
     readers: SqlitePool,
+    shared: Arc<Shared>,
     clock: Option<Arc<dyn Clock>>,
+}
+
+/// The trips that the batches of all organisations share.
+#[derive(Debug)]
+struct Shared {
+    readers: SqlitePool,
+    heads: Arc<Together<(), Head>>,
+    look_ups: Arc<Together<Wanted, Stored<Found>>>,
+    writes: Arc<Together<Part, ()>>,
+}
+
+impl Shared {
+    fn new(writer: &SqlitePool, readers: &SqlitePool) -> Self {
+        let heads = Together::new(1, IDS_MAX, readers, |readers, all| async move {
+            trips::heads(&readers, &all.into_iter().map(|(org, ())| org).collect::<Vec<_>>()).await
+        });
+        let look_ups =
+            Together::new(1, IDS_MAX, readers, |readers, all| async move { trips::look_up(&readers, &all).await });
+        let writes = Together::new(1, BYTES, writer, |writer, parts| async move {
+            let commit = async {
+                let mut transaction = writer.begin_with("BEGIN IMMEDIATE").await?;
+                let on = trips::write(&mut transaction, &parts).await?;
+                transaction.commit().await?;
+                Ok(on)
+            };
+            written(parts.len(), commit.await)
+        });
+        Self { readers: readers.clone(), heads, look_ups, writes }
+    }
 }
 
 impl SqliteStore {
@@ -101,7 +134,7 @@ impl SqliteStore {
     /// A ledger in a database that the caller has opened with `synchronous = FULL` and a write-ahead log, and whose tables
     /// [`crate::migrations::sqlite`] has made. `writer` should hold one connection.
     pub fn over(writer: SqlitePool, readers: SqlitePool) -> Self {
-        Self { together: Together::new(writer.clone()), writer, readers, clock: None }
+        Self { shared: Arc::new(Shared::new(&writer, &readers)), writer, readers, clock: None }
     }
 
     /// Judges by this clock instead of the database's: there is one server on a file, and no other to agree with.
@@ -111,18 +144,17 @@ impl SqliteStore {
     }
 
     async fn begin(&self, mut within: Within, id: OrganisationId) -> Stored<Box<dyn OrgTx>> {
-        let found = sqlx::query(HEAD).bind(id.uuid()).fetch_optional(within.connection()).await?;
-        let row = found.ok_or(StoreError::Unknown)?;
-        // no finer than the log keeps it: judged again, a line has to give the same
-        let micros = self.clock.as_ref().map_or(row.try_get(4)?, |clock| clock.now().as_microsecond());
-        let head = Head {
-            seq: column::number(row.try_get(0)?)?,
-            epoch: row.try_get(1)?,
-            chain: column::digest(row.try_get(2)?)?,
-            floor: column::number(row.try_get(3)?)?,
-            now: column::instant(micros)?,
+        let org = id.uuid();
+        let head = match &mut within {
+            Within::Judging { shared, .. } => shared.heads.ask(org, 1, ()).await?,
+            _ => trips::heads(within.connection().await?, &[org]).await?.remove(&org),
         };
-        Ok(Box::new(SqliteTx { org: id.uuid(), head, within }))
+        let mut head = head.ok_or(StoreError::Unknown)?;
+        if let Some(clock) = &self.clock {
+            // no finer than the log keeps it: judged again, a line has to give the same
+            head.now = column::instant(clock.now().as_microsecond())?;
+        }
+        Ok(Box::new(SqliteTx { org, head, within }))
     }
 }
 
@@ -151,8 +183,7 @@ impl OrgStore for SqliteStore {
     }
 
     async fn batch(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
-        let (reader, together) = (self.readers.acquire().await?, Arc::clone(&self.together));
-        self.begin(Within::Judging { reader, writes: None, together }, organisation).await
+        self.begin(Within::Judging { shared: Arc::clone(&self.shared), reader: None, write: None }, organisation).await
     }
 
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
@@ -160,13 +191,9 @@ impl OrgStore for SqliteStore {
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {
-        let rows = sqlx::query(
-            "SELECT o.org_id, o.seq FROM json_each(?1) j CROSS JOIN ledger_org o ON o.org_id = unhex(j.value)",
-        )
-        .bind(ids_json(organisations.iter().map(|id| id.uuid())))
-        .fetch_all(&self.readers)
-        .await?;
-        rows.iter().map(|row| Ok((OrganisationId::new(row.try_get(0)?), column::number(row.try_get(1)?)?))).collect()
+        let orgs: Vec<Uuid> = organisations.iter().map(|id| id.uuid()).collect();
+        let heads = trips::heads(&self.readers, &orgs).await?;
+        Ok(heads.into_iter().map(|(org, head)| (OrganisationId::new(org), head.seq)).collect())
     }
 }
 
@@ -175,18 +202,20 @@ enum Within {
     Writing(Transaction<'static, Sqlite>),
     /// Without a lock: what is written goes in at the end, if nobody else has written meanwhile.
     Judging {
-        reader: PoolConnection<Sqlite>,
-        writes: Option<Box<Part>>,
-        together: Arc<Together>,
+        shared: Arc<Shared>,
+        /// From the first question on that is not shared.
+        reader: Option<PoolConnection<Sqlite>>,
+        write: Option<Box<BatchWrite>>,
     },
 }
 
 impl Within {
-    fn connection(&mut self) -> &mut SqliteConnection {
-        match self {
+    async fn connection(&mut self) -> Stored<&mut SqliteConnection> {
+        Ok(match self {
             Self::Reading(transaction) | Self::Writing(transaction) => transaction,
-            Self::Judging { reader, .. } => reader,
-        }
+            Self::Judging { reader: Some(reader), .. } => reader,
+            Self::Judging { shared, reader, .. } => reader.insert(shared.readers.acquire().await?),
+        })
     }
 }
 
@@ -237,18 +266,6 @@ impl OrgTx for SqliteTx {
         &self.head
     }
 
-    async fn rows(&mut self, keys: &[Key]) -> Stored<Vec<StoredRow>> {
-        let rows = sqlx::query(
-            "SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM json_each(?2) j CROSS JOIN ledger_row r \
-             ON r.org_id = ?1 AND r.kind = j.value ->> 0 AND r.id = unhex(j.value ->> 1)",
-        )
-        .bind(self.org)
-        .bind(keys_json(keys))
-        .fetch_all(self.within.connection())
-        .await?;
-        rows.iter().map(stored_row).collect()
-    }
-
     async fn with_posts(&mut self, posts: &[PostId]) -> Stored<Vec<StoredRow>> {
         let rows = sqlx::query(
             "SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM json_each(?2) j CROSS JOIN ledger_row r \
@@ -256,29 +273,9 @@ impl OrgTx for SqliteTx {
         )
         .bind(self.org)
         .bind(ids_json(posts.iter().map(|post| post.uuid())))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter().map(stored_row).collect()
-    }
-
-    async fn clients(&mut self, clients: &[Uuid]) -> Stored<Vec<ClientRow>> {
-        let rows = sqlx::query(
-            "SELECT c.client, c.person, c.last_n FROM json_each(?2) j CROSS JOIN ledger_client c \
-             ON c.org_id = ?1 AND c.client = unhex(j.value)",
-        )
-        .bind(self.org)
-        .bind(ids_json(clients.iter().copied()))
-        .fetch_all(self.within.connection())
-        .await?;
-        rows.iter()
-            .map(|row| {
-                Ok(ClientRow {
-                    client: row.try_get(0)?,
-                    person: PersonId::new(row.try_get(1)?),
-                    last_n: column::number(row.try_get(2)?)?,
-                })
-            })
-            .collect()
     }
 
     async fn known(&mut self, client: Uuid, from: u64, to: u64, limit: usize) -> Stored<Vec<Known>> {
@@ -292,7 +289,7 @@ impl OrgTx for SqliteTx {
         .bind(column::signed(from))
         .bind(column::signed(to))
         .bind(limited(limit))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter()
             .map(|row| {
@@ -306,16 +303,20 @@ impl OrgTx for SqliteTx {
     }
 
     async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found> {
-        let (clients, mids) = (ids_json(clients.iter().copied()), ids_json(mids.iter().copied()));
-        let asked = sqlx::query(found::SQLITE).bind(self.org).bind(clients).bind(mids);
-        found::read(&asked.bind(keys_json(keys)).fetch_all(self.within.connection()).await?, stored_row)
+        let (org, wanted) = (self.org, Wanted::new(clients, mids, keys));
+        let found = match &self.within {
+            // who holds a reader must not wait for a trip that needs one
+            Within::Judging { shared, reader: None, .. } => shared.look_ups.ask(org, wanted.ids(), wanted).await?,
+            _ => trips::look_up(self.within.connection().await?, &[(org, wanted)]).await?.remove(&org),
+        };
+        Ok(found.transpose()?.unwrap_or_default())
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {
         let row = sqlx::query("SELECT chain FROM ledger_log WHERE org_id = ?1 AND seq = ?2")
             .bind(self.org)
             .bind(column::signed(seq))
-            .fetch_optional(self.within.connection())
+            .fetch_optional(self.within.connection().await?)
             .await?;
         row.map(|row| column::digest(row.try_get(0)?)).transpose()
     }
@@ -323,7 +324,7 @@ impl OrgTx for SqliteTx {
     async fn sums(&mut self) -> Stored<Vec<(Scope, ScopeSum)>> {
         let rows = sqlx::query("SELECT scope, sum, live FROM ledger_scope WHERE org_id = ?1 ORDER BY scope")
             .bind(self.org)
-            .fetch_all(self.within.connection())
+            .fetch_all(self.within.connection().await?)
             .await?;
         rows.iter()
             .map(|row| {
@@ -352,7 +353,7 @@ impl OrgTx for SqliteTx {
         .bind(places_json(places))
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter().map(stored_row).collect()
     }
@@ -366,7 +367,7 @@ impl OrgTx for SqliteTx {
         .bind(self.org)
         .bind(places_json(places))
         .bind(limited(limit))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter()
             .map(|row| {
@@ -396,7 +397,7 @@ impl OrgTx for SqliteTx {
         .bind(json!(scopes).to_string())
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter().map(stored_row).collect()
     }
@@ -411,7 +412,7 @@ impl OrgTx for SqliteTx {
         .bind(json!(scopes).to_string())
         .bind(json!(kinds).to_string())
         .bind(limited(limit))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter().map(|row| column::key(row.try_get(0)?, row.try_get(1)?)).collect()
     }
@@ -428,7 +429,7 @@ impl OrgTx for SqliteTx {
         .bind(column::signed(after))
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter().map(log_row).collect()
     }
@@ -441,21 +442,20 @@ impl OrgTx for SqliteTx {
         .bind(self.org)
         .bind(post.to_string())
         .bind(limited(limit))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter().map(log_row).collect()
     }
 
     async fn flush(&mut self, write: BatchWrite) -> Stored<()> {
-        let part = Part { org: self.org, head: self.head.clone(), write };
         match &mut self.within {
             Within::Reading(_) => Err(StoreError::ReadOnly),
             Within::Writing(transaction) => {
-                let on = flush(transaction, &[part]).await?;
+                let on = trips::write(transaction, &[(self.org, Part { head: self.head.clone(), write })]).await?;
                 if on.is_empty() { Err(StoreError::Overtaken) } else { Ok(()) }
             }
-            Within::Judging { writes, .. } => {
-                *writes = Some(Box::new(part));
+            Within::Judging { write: kept, .. } => {
+                *kept = Some(Box::new(write));
                 Ok(())
             }
         }
@@ -468,7 +468,7 @@ impl OrgTx for SqliteTx {
         )
         .bind(self.org)
         .bind(before.as_microsecond())
-        .fetch_one(self.within.connection())
+        .fetch_one(self.within.connection().await?)
         .await?;
         let floor: i64 = row.try_get(0)?;
         if floor == 0 {
@@ -477,12 +477,12 @@ impl OrgTx for SqliteTx {
         let swept = sqlx::query("DELETE FROM ledger_exit WHERE org_id = ?1 AND q <= ?2")
             .bind(self.org)
             .bind(floor)
-            .execute(self.within.connection())
+            .execute(self.within.connection().await?)
             .await?;
         sqlx::query("UPDATE ledger_org SET floor = max(floor, ?2) WHERE org_id = ?1")
             .bind(self.org)
             .bind(floor)
-            .execute(self.within.connection())
+            .execute(self.within.connection().await?)
             .await?;
         Ok(swept.rows_affected())
     }
@@ -491,7 +491,7 @@ impl OrgTx for SqliteTx {
         sqlx::query("UPDATE ledger_org SET epoch = ?2 WHERE org_id = ?1")
             .bind(self.org)
             .bind(epoch)
-            .execute(self.within.connection())
+            .execute(self.within.connection().await?)
             .await?;
         Ok(())
     }
@@ -500,12 +500,12 @@ impl OrgTx for SqliteTx {
         sqlx::query("DELETE FROM ledger_quarantine WHERE org_id = ?1 AND received_at < ?2")
             .bind(self.org)
             .bind(drop_before.as_microsecond())
-            .execute(self.within.connection())
+            .execute(self.within.connection().await?)
             .await?;
         let kept = sqlx::query("SELECT count(*) FROM ledger_quarantine WHERE org_id = ?1 AND person = ?2")
             .bind(self.org)
             .bind(row.person.uuid())
-            .fetch_one(self.within.connection())
+            .fetch_one(self.within.connection().await?)
             .await?;
         if column::number(kept.try_get(0)?)? >= wire::quarantine::UPLOADS_MAX {
             return Err(StoreError::Full);
@@ -520,7 +520,7 @@ impl OrgTx for SqliteTx {
         .bind(row.person.uuid())
         .bind(row.received_at.as_microsecond())
         .bind(row.body)
-        .execute(self.within.connection())
+        .execute(self.within.connection().await?)
         .await?;
         Ok(())
     }
@@ -539,7 +539,7 @@ impl OrgTx for SqliteTx {
         .bind(after)
         .bind(limited(page.rows))
         .bind(limited(page.bytes))
-        .fetch_all(self.within.connection())
+        .fetch_all(self.within.connection().await?)
         .await?;
         rows.iter()
             .map(|row| {
@@ -557,13 +557,12 @@ impl OrgTx for SqliteTx {
     async fn commit(self: Box<Self>) -> Stored<()> {
         match self.within {
             Within::Reading(transaction) | Within::Writing(transaction) => Ok(transaction.commit().await?),
-            Within::Judging { reader, writes, together } => {
+            Within::Judging { shared, reader, write } => {
                 // others read with it while this one waits
                 drop(reader);
-                match writes {
-                    Some(part) => together.write(*part).await,
-                    None => Ok(()),
-                }
+                let Some(write) = write else { return Ok(()) };
+                let (bytes, part) = (write.bytes(), Part { head: self.head, write: *write });
+                shared.writes.ask(self.org, bytes, part).await?.ok_or(StoreError::Overtaken)
             }
         }
     }

@@ -17,5 +17,6 @@ mod replica;
 mod rows;
 mod stories;
 mod storm;
+mod together;
 mod writers;
 mod written;

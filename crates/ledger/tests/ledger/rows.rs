@@ -54,7 +54,7 @@ async fn a_connection_sees_the_organisation_that_it_named_and_none_without_a_nam
     {
         assert!(sqlx::query(sql).execute(&mut naked).await.is_err(), "{sql}");
     }
-    // the poll sees what is listed, and of that the head alone
+    // the poll sees the heads of those that it names
     let heads = desk.store.heads(&[desk.org]).await.unwrap();
     assert_eq!(heads, [(desk.org, desk.head().await.seq)]);
 }

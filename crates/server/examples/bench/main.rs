@@ -1,5 +1,5 @@
 //! How fast the server is, beside what the machine can do at best in the same run: `cargo xtask bench --server`. With words, only those
-//! parts: `memory`, `sqlite`, `postgres`, `pouchdb`.
+//! parts: `memory`, `sqlite`, `postgres`, `pouchdb`; and of a database only `rates` or `growth`, if one of them is named.
 
 #![allow(
     clippy::unwrap_used,
@@ -137,14 +137,27 @@ async fn pull(desk: &Desk, cursor: Option<&str>, limit: usize) -> Value {
     desk.asks(Method::POST, "pull").json(&asked).send().await.unwrap().json().await.unwrap()
 }
 
-async fn measures(name: &str, serving: Serving) {
-    let app = serving.app.clone();
+async fn measures(name: &str, serving: Serving, only: &[String]) {
+    let named = |part: &str| only.iter().any(|one| one == part);
     let http = reqwest::Client::builder().pool_max_idle_per_host(CALLERS).build().unwrap();
+    println!("\n{name}");
+    if named("rates") || !named("growth") {
+        rates(&serving, &http).await;
+    }
+    if named("growth") || !named("rates") {
+        growth(&serving, &http).await;
+    }
+    serving.end().await;
+}
+
+/// How many changes get through, and how soon others hear of one.
+async fn rates(serving: &Serving, http: &reqwest::Client) {
+    let app = serving.app.clone();
     let disk = limits::disk(serving.folder.path(), TIME / 2);
     let inserts = limits::inserts(&app, CALLERS, TIME).await;
     let hello = limits::hello(&serving.origin, CALLERS, TIME).await;
     println!(
-        "\n{name}: {} fdatasync/s of the disk of temporary files, {} bare inserts, {} empty requests",
+        "{} fdatasync of the disk of temporary files, {} bare inserts, {} empty requests",
         rate(disk),
         rate(inserts),
         rate(hello)
@@ -152,7 +165,7 @@ async fn measures(name: &str, serving: Serving) {
 
     let (org, members) = organisation(&app, 8).await;
     let desks = |origin: &str| {
-        (0..CALLERS).map(|n| Desk::new(&http, origin, org, &members[n % members.len()])).collect::<Vec<_>>()
+        (0..CALLERS).map(|n| Desk::new(http, origin, org, &members[n % members.len()])).collect::<Vec<_>>()
     };
     for posts in [1, 16] {
         let Burst { mutations, each, waits, desks } = burst(desks(&serving.origin), posts, TIME).await;
@@ -178,7 +191,7 @@ async fn measures(name: &str, serving: Serving) {
     }
     for posts in [1, 16] {
         let desks = many.iter().cycle().take(WRITERS * ORGANISATIONS);
-        let desks = desks.map(|(org, who)| Desk::new(&http, &serving.origin, *org, who)).collect();
+        let desks = desks.map(|(org, who)| Desk::new(http, &serving.origin, *org, who)).collect();
         let Burst { each, waits, .. } = burst(desks, posts, TIME).await;
         tell(
             &format!("{ORGANISATIONS} organisations, {WRITERS} callers each, {posts} in a push"),
@@ -188,7 +201,7 @@ async fn measures(name: &str, serving: Serving) {
         );
     }
     let (quiet, people) = organisation(&app, 2).await;
-    let of = |nth: usize| Desk::new(&http, &serving.origin, quiet, &people[nth]);
+    let of = |nth: usize| Desk::new(http, &serving.origin, quiet, &people[nth]);
     let (p50, p99) = live(of(0), of(1).asks(Method::GET, "live"), "poke").await;
     tell(
         "from the start of a push to the word on another stream",
@@ -196,16 +209,19 @@ async fn measures(name: &str, serving: Serving) {
         "<= 50 ms",
         &format!("p50 {p50:.1} ms"),
     );
+}
 
-    let (growing, people) = organisation(&app, 2).await;
-    let mut writer = Desk::new(&http, &serving.origin, growing, &people[0]);
+/// What pulls and a desk take while an organisation grows.
+async fn growth(serving: &Serving, http: &reqwest::Client) {
+    let (growing, people) = organisation(&serving.app, 2).await;
+    let mut writer = Desk::new(http, &serving.origin, growing, &people[0]);
     let mut rows = 0;
     for size in SIZES {
         while rows < size {
             assert!(writer.push(250).await);
             rows += 250;
         }
-        let mut reader = Desk::new(&http, &serving.origin, growing, &people[1]);
+        let mut reader = Desk::new(http, &serving.origin, growing, &people[1]);
         let (new, nothing) = pulls(&mut reader).await;
         rows += 20 * 250;
         tell(
@@ -215,11 +231,10 @@ async fn measures(name: &str, serving: Serving) {
             &format!("of nothing {nothing:.1} ms"),
         );
         if size == OF_A_DESK {
-            desk::measures(&serving, growing, &people[1], &mut writer, rows).await;
+            desk::measures(serving, growing, &people[1], &mut writer, rows).await;
             rows += desk::PENDING + desk::CAME;
         }
     }
-    serving.end().await;
 }
 
 #[tokio::main]
@@ -232,7 +247,7 @@ async fn main() {
         memory::measures().await;
     }
     if wanted("sqlite") {
-        measures("SQLite", Serving::start(None, connections).await).await;
+        measures("SQLite", Serving::start(None, connections).await, &only).await;
     }
     if wanted("pouchdb") {
         pouchdb::measures().await;
@@ -244,7 +259,7 @@ async fn main() {
         Some(cluster) => {
             let addresses = cluster.database();
             let database = (addresses.serving, Some(addresses.owner));
-            measures("PostgreSQL", Serving::start(Some(database), connections).await).await;
+            measures("PostgreSQL", Serving::start(Some(database), connections).await, &only).await;
         }
         None => println!("PostgreSQL is not installed: nothing measured with it"),
     }
