@@ -53,6 +53,7 @@ pub struct AccessTokens {
     name: String,
     sign: EncodingKey,
     verify: Vec<Verifying>,
+    validation: Validation,
 }
 
 impl std::fmt::Debug for AccessTokens {
@@ -83,8 +84,15 @@ impl AccessTokens {
         let verify = keys
             .all(Use::AccessToken)
             .map(|(name, key)| Ok(Verifying { name: name.to_owned(), key: DecodingKey::from_secret(key.as_slice())? }));
+        let mut validation = Validation::new(Algorithm::HS256);
+        validation.set_audience(&[&issuer]);
+        validation.set_issuer(&[&issuer]);
+        validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
+        // in `read`, by the server's own clock
+        validation.validate_exp = false;
         Ok(Self {
             issuer,
+            validation,
             name: name.to_owned(),
             sign: EncodingKey::from_secret(key.as_slice())?,
             verify: verify.collect::<JwtResult<_>>()?,
@@ -120,13 +128,7 @@ impl AccessTokens {
         if header != self.header(&key.name) {
             return None;
         }
-        let mut validation = Validation::new(Algorithm::HS256);
-        validation.set_audience(&[&self.issuer]);
-        validation.set_issuer(&[&self.issuer]);
-        validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
-        // below, by the server's own clock
-        validation.validate_exp = false;
-        let claims = jsonwebtoken::decode::<Claims>(token, &key.key, &validation).ok()?.claims;
+        let claims = jsonwebtoken::decode::<Claims>(token, &key.key, &self.validation).ok()?.claims;
         let now = clock.now().as_second();
         let (made, ends) = (claims.iat, claims.exp);
         let in_time = made <= now.saturating_add(LEEWAY) && now < ends.saturating_add(LEEWAY);

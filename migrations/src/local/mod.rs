@@ -21,13 +21,14 @@ mod m0014_replica_checks;
 mod m0015_media_sent;
 mod m0016_merged;
 mod m0017_labels;
+mod m0018_lighter_rows;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 17] = [
+pub const STEPS: [Sql; 18] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -45,6 +46,7 @@ pub const STEPS: [Sql; 17] = [
     m0015_media_sent::MIGRATION,
     m0016_merged::MIGRATION,
     m0017_labels::MIGRATION,
+    m0018_lighter_rows::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -51,8 +51,8 @@ fn options(file: &Path) -> SqliteConnectOptions {
         .journal_mode(SqliteJournalMode::Wal)
         // an answer is given after the commit: it must survive a power cut
         .synchronous(SqliteSynchronous::Full)
-        // 16 MB before it is written back: the pages of the indexes by id are touched again and again
-        .pragma("wal_autocheckpoint", "4000")
+        // 64 MB before it is written back: a commit of a hundred organisations touches 4 MB, and the next one the same pages
+        .pragma("wal_autocheckpoint", "16000")
         .pragma("cache_size", "-32768")
         // a statement that writes many rows keeps each page that it changes until its end, and would keep it in a file
         .pragma("temp_store", "MEMORY")
@@ -336,18 +336,16 @@ impl OrgTx for SqliteTx {
     }
 
     async fn rows_after(&mut self, places: &[(Scope, After)], page: Page) -> Stored<Vec<StoredRow>> {
-        // the page is cut by the index alone; the rows are read afterwards
+        // the page is cut by the index alone; the rows are read afterwards. Where all fit, as they mostly do, nothing is added up row by row
         let rows = sqlx::query(
             "WITH keys AS MATERIALIZED (\
-                SELECT s.q, s.kind, s.id FROM json_each(?2) j CROSS JOIN ledger_row s ON s.org_id = ?1 \
+                SELECT k.*, (SELECT octet_length(data) FROM ledger_row WHERE rowid = k.at) AS size FROM (\
+                SELECT s.rowid AS at, s.q, s.kind, s.id FROM json_each(?2) j CROSS JOIN ledger_row s ON s.org_id = ?1 \
                 AND s.scope = j.value ->> 0 AND (s.q, s.kind, s.id) > (j.value ->> 1, j.value ->> 2, unhex(j.value ->> 3)) \
-                ORDER BY s.q, s.kind, s.id LIMIT ?3), \
-             sized AS MATERIALIZED (\
-                SELECT k.*, sum(octet_length(r.data)) OVER (ORDER BY k.q, k.kind, k.id) - octet_length(r.data) AS before FROM keys k \
-                CROSS JOIN ledger_row r ON r.org_id = ?1 AND r.kind = k.kind AND r.id = k.id) \
-             SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM sized f \
-             CROSS JOIN ledger_row r ON r.org_id = ?1 AND r.kind = f.kind AND r.id = f.id WHERE f.before <= ?4 \
-             ORDER BY f.q, f.kind, f.id",
+                ORDER BY s.q, s.kind, s.id LIMIT ?3) k) \
+             SELECT r.kind, r.id, r.scope, r.q, r.hash, r.post, r.data FROM keys k CROSS JOIN ledger_row r ON r.rowid = k.at \
+             WHERE CASE WHEN (SELECT sum(size) FROM keys) <= ?4 THEN true ELSE k.at IN (\
+                SELECT at FROM (SELECT at, sum(size) OVER (ORDER BY q, kind, id) - size AS before FROM keys) WHERE before <= ?4) END",
         )
         .bind(self.org)
         .bind(places_json(places))
@@ -355,7 +353,10 @@ impl OrgTx for SqliteTx {
         .bind(limited(page.bytes))
         .fetch_all(self.within.connection().await?)
         .await?;
-        rows.iter().map(stored_row).collect()
+        let mut rows = rows.iter().map(stored_row).collect::<Stored<Vec<_>>>()?;
+        // SQLite would copy each of them to sort it
+        rows.sort_by(|a, b| a.q.cmp(&b.q).then_with(|| super::order(a.key).cmp(&super::order(b.key))));
+        Ok(rows)
     }
 
     async fn exits_after(&mut self, places: &[(Scope, After)], limit: usize) -> Stored<Vec<ExitRow>> {

@@ -74,7 +74,8 @@ async fn proved(app: &App, signed: &Signed, push: &Push) -> Result<bool, Fault> 
     if !push.mutations.iter().any(|one| names.iter().any(|name| one.body.get().contains(name))) {
         return Ok(false);
     }
-    match factor::fresh(app, signed).await {
+    // apart, or each push would carry and copy the room that this takes
+    match Box::pin(factor::fresh(app, signed)).await {
         Ok(()) => Ok(true),
         Err(error) if error.code == Code::FactorNeeded => Ok(false),
         Err(_) => Err(Fault::Unavailable { retry_after_s: 1 }),

@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::{Key, Mutation, Record, Reject, Step, WorkingSet, WriteSet};
 use jiff::Timestamp;
-use sea_orm::{ConnectionTrait, DatabaseConnection, QueryResult, Value};
+use sea_orm::{ConnectionTrait, DatabaseConnection, QueryResult, Statement};
 use uuid::Uuid;
 
 use super::pending;
@@ -11,6 +11,7 @@ use super::{Replica, shadow, signed, statement};
 use crate::error::StoreError;
 use crate::mutate;
 use crate::store::Store;
+use crate::table::many::{execute_all, upsert};
 use crate::table::{self, from_json, to_json};
 use crate::time::micros;
 
@@ -224,31 +225,24 @@ async fn confirm(
     rows: &BTreeMap<Key, &PulledRow>,
     sums: &mut Sums,
 ) -> Result<(), StoreError> {
-    let rows: Vec<(&Key, &&PulledRow)> = rows.iter().collect();
-    for rows in rows.chunks(AT_ONCE) {
-        let names = rows.iter().map(|(key, _)| shadow::text(**key)).collect::<Result<Vec<_>, _>>()?;
-        let listed = to_json("confirmed", "", &names)?;
-        sums.leave(db, "key IN (SELECT value FROM json_each(?))", Some(listed)).await?;
-        let mut values: Vec<Value> = Vec::with_capacity(rows.len() * 5);
-        for ((_, row), name) in rows.iter().zip(names) {
-            sums.add(&row.scope, row.sum);
-            let sum = row.sum.to_le_bytes().to_vec();
-            values.extend([
-                name.into(),
-                row.scope.clone().into(),
-                signed(row.row_seq).into(),
-                row.hash.clone().into(),
-                sum.into(),
-            ]);
-        }
-        let places = vec!["(?, ?, ?, ?, ?)"; rows.len()].join(", ");
-        let sql = format!(
-            "INSERT INTO confirmed (key, scope, row_seq, hash, sum) VALUES {places} ON CONFLICT (key) DO UPDATE SET \
-             scope = excluded.scope, row_seq = excluded.row_seq, hash = excluded.hash, sum = excluded.sum"
-        );
-        db.execute_raw(statement(&sql, values)).await?;
+    if rows.is_empty() {
+        return Ok(());
     }
-    Ok(())
+    let names = rows.keys().map(|key| shadow::text(*key)).collect::<Result<Vec<_>, _>>()?;
+    sums.leave(db, "key IN (SELECT value FROM json_each(?))", Some(to_json("confirmed", "", &names)?)).await?;
+    for row in rows.values() {
+        sums.add(&row.scope, row.sum);
+    }
+    let rows: Vec<(&String, &&PulledRow)> = names.iter().zip(rows.values()).collect();
+    execute_all(db, rows.chunks(AT_ONCE).map(confirming)).await
+}
+
+fn confirming(rows: &[(&String, &&PulledRow)]) -> Result<Statement, StoreError> {
+    let rows = rows.iter().map(|(name, row)| {
+        let sum = row.sum.to_le_bytes().to_vec();
+        [(*name).into(), row.scope.clone().into(), signed(row.row_seq).into(), row.hash.clone().into(), sum.into()]
+    });
+    Ok(upsert("confirmed", ["key", "scope", "row_seq", "hash", "sum"], rows))
 }
 
 async fn sums(db: &impl ConnectionTrait) -> Result<BTreeMap<String, u128>, StoreError> {

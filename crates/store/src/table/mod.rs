@@ -4,6 +4,7 @@ pub(crate) mod account;
 pub(crate) mod credential;
 pub(crate) mod job;
 pub(crate) mod job_log;
+pub(crate) mod many;
 pub(crate) mod media;
 pub(crate) mod member;
 pub(crate) mod mutation_log;

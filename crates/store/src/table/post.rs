@@ -3,21 +3,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use domain::id::{PersonaId, PostId, SeriesId};
 use domain::post::{Content, Draft, Post, PostStatus};
 use domain::schedule::Schedule;
+use domain::text::heading::heading;
 use jiff::Timestamp;
 use sea_orm::entity::prelude::*;
-use sea_orm::sea_query::OnConflict;
-use sea_orm::{DbBackend, ExprTrait, QueryOrder, QueryResult, QuerySelect, QueryTrait, Select, Set, Statement};
+use sea_orm::{DbBackend, ExprTrait, QueryOrder, QueryResult, QuerySelect, Select, Statement};
 
 use crate::error::StoreError;
 use crate::store::Store;
+use crate::table::many::{execute_all, upsert};
 use crate::table::{from_json, parsed, post_media, post_target, signs, to_json};
 use crate::time::{instant, micros};
 
 pub(crate) const TABLE: &str = "post";
 
 /// As the index has it.
-pub(super) const MERGED: &str =
-    "SELECT id FROM post INDEXED BY post_merged WHERE deleted = 0 AND json_extract(data, '$.merge') IS NOT NULL";
+pub(super) const MERGED: &str = "SELECT id FROM post INDEXED BY post_merged WHERE deleted = 0 AND merged = 1";
 
 /// Posts that have the same labels count together.
 const LABELLED: &str = "SELECT labels, count(*) FROM post INDEXED BY post_labelled WHERE labels IS NOT NULL AND deleted = 0 GROUP BY labels";
@@ -50,6 +50,7 @@ mod row {
         pub signs: String,
         pub series: Option<String>,
         pub labels: Option<String>,
+        pub merged: bool,
         pub data: String,
     }
 
@@ -87,71 +88,66 @@ pub(super) const AT_ONCE: usize = 1_000;
 
 /// Keeps posts, each of them once.
 pub(crate) async fn save_all(db: &impl ConnectionTrait, posts: &[&Post]) -> Result<(), StoreError> {
-    let mut rest = posts.chunks(AT_ONCE).map(|posts| Ok::<_, StoreError>((posts, insert(posts)?)));
-    let mut next = rest.next().transpose()?;
-    while let Some((posts, insert)) = next {
-        let write = async {
-            db.execute_raw(insert).await?;
-            post_media::save_all(db, posts).await?;
-            post_target::save_all(db, posts).await
-        };
-        // the next rows are made while the database writes these
-        let (written, made) = tokio::join!(biased; write, async { rest.next().transpose() });
-        written?;
-        next = made?;
+    execute_all(db, posts.chunks(AT_ONCE).map(insert)).await?;
+    for posts in posts.chunks(AT_ONCE) {
+        let ids = to_json(TABLE, "", &posts.iter().map(|post| post.id).collect::<Vec<_>>())?;
+        let of_these = Expr::cust_with_values("post IN (SELECT value FROM json_each(?))", [ids]);
+        post_media::save_all(db, posts, &of_these).await?;
+        post_target::save_all(db, posts, &of_these).await?;
     }
     Ok(())
 }
 
 fn insert(posts: &[&Post]) -> Result<Statement, StoreError> {
-    use row::Column as C;
-    // an update, never a replacement: `n` must stay what the search index has
-    const COLUMNS: [C; 16] = [
-        C::Author,
-        C::Persona,
-        C::Status,
-        C::Deleted,
-        C::Version,
-        C::DueAt,
-        C::Zone,
-        C::CreatedAt,
-        C::UpdatedAt,
-        C::Title,
-        C::FirstLine,
-        C::Body,
-        C::Signs,
-        C::Series,
-        C::Labels,
-        C::Data,
-    ];
     let rows = posts.iter().map(|post| row(post)).collect::<Result<Vec<_>, _>>()?;
-    let insert = row::Entity::insert_many(rows);
-    Ok(insert.on_conflict(OnConflict::column(C::Id).update_columns(COLUMNS).to_owned()).build(DbBackend::Sqlite))
+    Ok(upsert(TABLE, COLUMNS, rows))
 }
 
-fn row(post: &Post) -> Result<row::ActiveModel, StoreError> {
+const COLUMNS: [&str; 18] = [
+    "id",
+    "author",
+    "persona",
+    "status",
+    "deleted",
+    "version",
+    "due_at",
+    "zone",
+    "created_at",
+    "updated_at",
+    "title",
+    "first_line",
+    "signs",
+    "body",
+    "series",
+    "labels",
+    "merged",
+    "data",
+];
+
+fn row(post: &Post) -> Result<[Value; COLUMNS.len()], StoreError> {
     let id = post.id.to_string();
     let data = to_json(TABLE, &id, post)?;
-    let body = body(&post.draft);
-    Ok(row::ActiveModel {
-        id: Set(id),
-        author: Set(post.author.to_string()),
-        persona: Set(post.draft.persona.map(|persona| persona.to_string())),
-        status: Set(post.status.wire().to_owned()),
-        deleted: Set(post.deleted),
-        version: Set(post.version.into()),
-        due_at: Set(post.schedule.as_ref().map(|schedule| micros(schedule.at))),
-        zone: Set(post.schedule.as_ref().map(|schedule| schedule.zone.clone())),
-        created_at: Set(micros(post.created_at)),
-        updated_at: Set(micros(post.updated_at)),
-        title: Set(post.draft.title.trim().to_owned()),
-        first_line: Set(first_line(&post.draft)),
-        signs: Set(signs::words(&[post.draft.title.as_str(), body.as_str()])),
-        body: Set(body),
-        series: Set(post.place.as_ref().map(|place| place.series.to_string())),
-        labels: Set(lined(&post.draft.labels)),
-        data: Set(data),
-    })
+    let (draft, body) = (&post.draft, body(&post.draft));
+    Ok([
+        id.into(),
+        post.author.to_string().into(),
+        draft.persona.map(|persona| persona.to_string()).into(),
+        post.status.wire().into(),
+        post.deleted.into(),
+        i64::from(post.version).into(),
+        post.schedule.as_ref().map(|schedule| micros(schedule.at)).into(),
+        post.schedule.as_ref().map(|schedule| schedule.zone.clone()).into(),
+        micros(post.created_at).into(),
+        micros(post.updated_at).into(),
+        draft.title.trim().into(),
+        first_line(draft).into(),
+        signs::words(&[draft.title.as_str(), body.as_str()]).into(),
+        body.into(),
+        post.place.as_ref().map(|place| place.series.to_string()).into(),
+        lined(&draft.labels).into(),
+        post.merge.is_some().into(),
+        data.into(),
+    ])
 }
 
 /// As the column has them.
@@ -239,7 +235,7 @@ impl Store {
 
 /// What an untitled post is called in lists.
 fn first_line(draft: &Draft) -> String {
-    Draft { base: draft.base.clone(), ..Draft::default() }.shown_title()
+    heading(draft.base.parts.iter().map(|part| part.text.as_str()))
 }
 
 /// All words of a post: base, variants, warnings and picture descriptions.

@@ -27,22 +27,21 @@ mod row {
 }
 
 /// Keeps the accounts of posts. Typing does not change them, so mostly nothing is written.
-pub(crate) async fn save_all(db: &impl ConnectionTrait, posts: &[&Post]) -> Result<(), StoreError> {
+pub(crate) async fn save_all(db: &impl ConnectionTrait, posts: &[&Post], of_these: &Expr) -> Result<(), StoreError> {
     let wanted = posts.iter().flat_map(|post| {
         let targets = (0_i64..).zip(&post.draft.targets);
         targets.map(|(position, target)| (post.id.to_string(), position, target.account.to_string()))
     });
     let wanted: BTreeSet<(String, i64, String)> = wanted.collect();
-    let ids: Vec<String> = posts.iter().map(|post| post.id.to_string()).collect();
     let rows = row::Entity::find()
         .select_only()
         .columns([row::Column::Post, row::Column::Position, row::Column::Account])
-        .filter(row::Column::Post.is_in(&ids));
+        .filter(of_these.clone());
     let known: Vec<(String, i64, String)> = rows.into_tuple().all(db).await?;
     if known.into_iter().collect::<BTreeSet<_>>() == wanted {
         return Ok(());
     }
-    row::Entity::delete_many().filter(row::Column::Post.is_in(&ids)).exec(db).await?;
+    row::Entity::delete_many().filter(of_these.clone()).exec(db).await?;
     let rows = wanted.into_iter().map(|(post, position, account)| row::ActiveModel {
         post: Set(post),
         account: Set(account),

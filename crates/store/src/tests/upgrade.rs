@@ -67,6 +67,16 @@ async fn an_older_profile_is_backed_up_and_upgraded_with_its_rows() {
 }
 
 #[tokio::test]
+async fn a_merge_that_nobody_has_read_is_still_known_once_it_has_a_column() {
+    let laptop = older(17).await;
+    let old = Store::open_with(&laptop.dir(), now(), &first(17)).await.unwrap();
+    let merge = "UPDATE post SET data = json_set(data, '$.merge', json('{}')) WHERE body = 'rye'";
+    old.execute(Statement::from_string(DbBackend::Sqlite, merge)).await.unwrap();
+    old.close().await;
+    assert_eq!(laptop.open().await.merged_posts().await.unwrap(), [post_id(2)].into());
+}
+
+#[tokio::test]
 async fn an_upgraded_schema_is_the_schema_of_a_new_profile() {
     let schema = "SELECT type || ' ' || name || ' ' || coalesce(sql, '') FROM sqlite_master ORDER BY 1";
     let new = rows(&Laptop::new().open().await, schema).await;

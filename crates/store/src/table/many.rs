@@ -1,0 +1,37 @@
+//! Thousands of rows at once.
+
+use sea_orm::{ConnectionTrait, DbBackend, Statement, Value};
+
+use crate::error::StoreError;
+
+/// Inserts rows, and updates those whose first column is there already: never a replacement, so a row keeps its number.
+///
+/// Written by hand, because the query builder copies each value three times, which took longer than making the rows.
+pub(crate) fn upsert<const N: usize>(
+    table: &str,
+    columns: [&str; N],
+    rows: impl IntoIterator<Item = [Value; N]>,
+) -> Statement {
+    let values: Vec<Value> = rows.into_iter().flatten().collect();
+    let row = format!("({})", ["?"; N].join(", "));
+    let places: Vec<&str> = values.chunks(N).map(|_| row.as_str()).collect();
+    let key = columns.first().copied().unwrap_or_default();
+    let set: Vec<String> = columns.iter().skip(1).map(|column| format!("{column} = excluded.{column}")).collect();
+    let (columns, places, set) = (columns.join(", "), places.join(", "), set.join(", "));
+    let sql = format!("INSERT INTO {table} ({columns}) VALUES {places} ON CONFLICT ({key}) DO UPDATE SET {set}");
+    Statement::from_sql_and_values(DbBackend::Sqlite, sql, values)
+}
+
+/// One after the other; each is made while the database works on the one before.
+pub(crate) async fn execute_all(
+    db: &impl ConnectionTrait,
+    mut statements: impl Iterator<Item = Result<Statement, StoreError>>,
+) -> Result<(), StoreError> {
+    let mut next = statements.next();
+    while let Some(statement) = next.transpose()? {
+        let (done, made) = tokio::join!(biased; db.execute_raw(statement), async { statements.next() });
+        done?;
+        next = made;
+    }
+    Ok(())
+}
