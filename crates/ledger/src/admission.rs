@@ -118,6 +118,7 @@ mod tests {
         batch_bytes: 1,
         written_bytes: 1,
         share: 1,
+        open: 1,
         waiting: 3,
         waiting_bytes: 10_000,
         waiting_of_person: 2,

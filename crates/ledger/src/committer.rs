@@ -32,6 +32,9 @@ pub struct Limits {
     pub written_bytes: usize,
     /// Mutations of one person, whatever databases they come from, before another one has their turn.
     pub share: usize,
+    /// Organisations that have a transaction open. The others wait before they take anything, so their next one is fuller, and
+    /// what is read and written lies in memory for so many at most.
+    pub open: usize,
     /// Pushes that wait for an organisation; further ones are told to come again.
     pub waiting: usize,
     /// Bytes of the pushes that wait for an organisation.
@@ -53,6 +56,7 @@ impl Default for Limits {
             batch_bytes: 1_000_000,
             written_bytes: 8_000_000,
             share: 32,
+            open: 48,
             waiting: 1_024,
             waiting_bytes: 32_000_000,
             waiting_of_person: 32,
@@ -248,8 +252,8 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
                 Err(_) => continue,
             }
         }
-        // first the wait for the head: whoever comes meanwhile is in this transaction, and needs none of their own
-        let store = shared.store();
+        // first the waits for a turn and the head: whoever comes meanwhile is in this transaction, and needs none of their own
+        let (_open, store) = (shared.open().acquire().await, shared.store());
         let begun = if locked > 0 { store.write(organisation).await } else { store.batch(organisation).await };
         // no more than were admitted
         while let Ok(submission) = mailbox.try_recv() {

@@ -8,7 +8,7 @@ use domain::team::{Member, Organisation, Personas, Role};
 use domain::witness::Witnessed;
 use domain::{Key, Mutation, Record};
 use jiff::Timestamp;
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::{Semaphore, mpsc, oneshot};
 use uuid::Uuid;
 use wire::Fault;
 use wire::push::{BODIES_MAX, Envelope, MUTATIONS_MAX, Opened, Push, PushReply};
@@ -42,6 +42,7 @@ struct Inner {
     limits: Limits,
     hub: Hub,
     admission: Admission,
+    open: Semaphore,
     mailboxes: Mutex<BTreeMap<OrganisationId, mpsc::Sender<Submission>>>,
 }
 
@@ -60,6 +61,11 @@ impl Shared {
 
     pub(crate) fn hub(&self) -> &Hub {
         &self.0.hub
+    }
+
+    /// [`Limits::open`].
+    pub(crate) fn open(&self) -> &Semaphore {
+        &self.0.open
     }
 
     fn mailboxes(&self) -> MutexGuard<'_, BTreeMap<OrganisationId, mpsc::Sender<Submission>>> {
@@ -110,6 +116,7 @@ impl Ledger {
             limits,
             hub: Hub::default(),
             admission: Admission::default(),
+            open: Semaphore::new(limits.open.clamp(1, Semaphore::MAX_PERMITS)),
             mailboxes: Mutex::default(),
         };
         Self(Shared(Arc::new(inner)))

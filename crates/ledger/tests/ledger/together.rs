@@ -6,8 +6,8 @@ use std::sync::Arc;
 use domain::Key;
 use domain::id::OrganisationId;
 use futures::future::join_all;
-use ledger::StoreError;
 use ledger::store::{BatchWrite, ClientRow, LogRow, OrgStore, OrgTx};
+use ledger::{Ledger, Limits, StoreError};
 use uuid::Uuid;
 use wire::push::Answer;
 
@@ -118,4 +118,28 @@ async fn on_postgres_what_takes_no_number_overtakes_too_and_also_who_writes_noth
     assert_eq!(writes.commit().await, Err(StoreError::Overtaken));
     assert_eq!(refuses.commit().await, Err(StoreError::Overtaken));
     assert_eq!(here.batch(org).await.unwrap().commit().await, Ok(()));
+}
+
+#[tokio::test]
+async fn no_more_organisations_have_a_batch_open_than_the_limit() {
+    let slow = crate::desk::memory().await.unwrap();
+    let other = Desk::over(Arc::clone(&slow.store), None).await;
+    for (open, waits) in [(1, true), (2, false)] {
+        let ledger = Ledger::with(Arc::clone(&slow.store), Limits { open, ..Limits::default() }, domain::apply);
+        let push = |desk: &Desk| {
+            let mut laptop = Laptop::of(ADA);
+            let sealed = vec![laptop.seal(&create(post(), None))];
+            Box::pin(ledger.push(desk.org, person(ADA), laptop.push(sealed)))
+        };
+        let (held, before) = (slow.store.write(slow.org).await.unwrap(), other.head().await.seq);
+        let mut both = futures::future::try_join(push(&slow), push(&other));
+        assert!(futures::poll!(&mut both).is_pending());
+        // one thread and no disk: whatever can go on has done so
+        for _ in 0..100 {
+            tokio::task::yield_now().await;
+        }
+        assert_eq!(other.head().await.seq == before, waits);
+        drop(held);
+        both.await.unwrap();
+    }
 }

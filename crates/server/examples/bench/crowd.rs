@@ -164,7 +164,8 @@ impl Connection {
 pub struct Desk {
     pub client: Uuid,
     origin: String,
-    place: String,
+    /// The path of its organisation.
+    pub place: String,
     bearer: HeaderValue,
     http: reqwest::Client,
     /// Of its pushes, from the first on.

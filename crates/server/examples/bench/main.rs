@@ -80,6 +80,13 @@ async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> Burst<
     Burst { mutations, each, waits, desks }
 }
 
+/// How many of one organisation were written at once.
+fn in_a_batch(mutations: usize, desks: &[Desk]) -> f64 {
+    let batches: BTreeSet<_> =
+        desks.iter().flat_map(|desk| desk.commits.iter().map(|head| (&desk.place, head))).collect();
+    mutations as f64 / batches.len() as f64
+}
+
 /// Milliseconds from the start of a push to this `word` on another live stream: the middle and the 99th of a hundred.
 async fn live(mut writer: impl Pushes, listen: reqwest::RequestBuilder, word: &'static str) -> (f64, f64) {
     let answer = listen.send().await.unwrap();
@@ -169,11 +176,10 @@ async fn rates(serving: &Serving, http: &reqwest::Client) {
     };
     for posts in [1, 16] {
         let Burst { mutations, each, waits, desks } = burst(desks(&serving.origin), posts, TIME).await;
-        let commits: BTreeSet<u64> = desks.into_iter().flat_map(|desk| desk.commits).collect();
         let beside = format!(
-            "{:.1} x fdatasync ({} in a commit), {:.1} x bare inserts, {:.2} x empty requests; {waits}",
+            "{:.1} x fdatasync ({:.0} in a commit), {:.1} x bare inserts, {:.2} x empty requests; {waits}",
             each / disk,
-            mutations / commits.len(),
+            in_a_batch(mutations, &desks),
             each / inserts,
             each / hello
         );
@@ -192,12 +198,17 @@ async fn rates(serving: &Serving, http: &reqwest::Client) {
     for posts in [1, 16] {
         let desks = many.iter().cycle().take(WRITERS * ORGANISATIONS);
         let desks = desks.map(|(org, who)| Desk::new(http, &serving.origin, *org, who)).collect();
-        let Burst { each, waits, .. } = burst(desks, posts, TIME).await;
+        let Burst { mutations, each, waits, desks } = burst(desks, posts, TIME).await;
+        let batch = in_a_batch(mutations, &desks);
         tell(
             &format!("{ORGANISATIONS} organisations, {WRITERS} callers each, {posts} in a push"),
             rate(each),
             ">= 5000/s",
-            &format!("{:.1} x fdatasync, {:.2} x empty requests; {waits}", each / disk, each / hello),
+            &format!(
+                "{:.1} x fdatasync ({batch:.1} in a batch), {:.2} x empty requests; {waits}",
+                each / disk,
+                each / hello
+            ),
         );
     }
     let (quiet, people) = organisation(&app, 2).await;
