@@ -33,9 +33,9 @@ pub fn install() -> Result<()> {
     let sources = root().join("tests/counterparts");
     let node = node()?;
     pds(&sources.join("atproto-pds"), &node)?;
-    from_npm(&sources.join("axe"), &folder().join("axe"), &node, "axe-core")?;
+    from_npm(&sources.join("axe"), &folder().join("axe"), &mut npm_for(&node), "axe-core")?;
     // both are started from the start files beside their lock files
-    from_npm(&sources.join("oidc"), &folder().join("oidc"), &node, "identity provider")?;
+    from_npm(&sources.join("oidc"), &folder().join("oidc"), &mut npm_for(&node), "identity provider")?;
     python(&sources.join("mail"), &folder().join("mail-venv"), "mail server")?;
     python(&sources.join("schemathesis"), &folder().join("schemathesis-venv"), "schemathesis")?;
     mastodon(&sources.join("mastodon"))
@@ -44,7 +44,7 @@ pub fn install() -> Result<()> {
 /// What only the benchmark of the server needs.
 pub fn install_pouchdb() -> Result<()> {
     let (source, home) = (root().join("tests/counterparts/pouchdb"), folder().join("pouchdb"));
-    from_npm(&source, &home, &node()?, "express-pouchdb")?;
+    from_npm(&source, &home, &mut npm_for(&node()?), "express-pouchdb")?;
     fs::copy(source.join("start.mjs"), home.join("start.mjs")).context("could not copy start.mjs")?;
     Ok(())
 }
@@ -86,7 +86,8 @@ fn own_node(package: &Path) -> Result<()> {
 
 fn pds(source: &Path, node: &Path) -> Result<()> {
     let home = folder().join("atproto-pds");
-    from_npm(source, &home, node, "Bluesky PDS (about two minutes)")?;
+    // its SQLite is compiled here and holds a few rows: optimising it takes minutes that no test gets back
+    from_npm(source, &home, npm_for(node).env("CFLAGS", "-O0"), "Bluesky PDS")?;
     for name in ["start.mjs", "loopback.mjs", "plc-store.mjs"] {
         fs::copy(source.join(name), home.join(name)).with_context(|| format!("could not copy {name}"))?;
     }
@@ -94,14 +95,21 @@ fn pds(source: &Path, node: &Path) -> Result<()> {
 }
 
 /// Exactly what the lock file beside the package names.
-fn from_npm(source: &Path, home: &Path, node: &Path, name: &str) -> Result<()> {
+fn from_npm(source: &Path, home: &Path, npm: &mut Command, name: &str) -> Result<()> {
     let lock = fs::read_to_string(source.join("package-lock.json"))?;
     once(home, &lock, name, || {
         for name in ["package.json", "package-lock.json"] {
             fs::copy(source.join(name), home.join(name))?;
         }
-        run(npm(&[&node.join("bin")]).current_dir(home).arg("ci").env("npm_config_nodedir", node))
+        run(npm.current_dir(home).arg("ci"))
     })
+}
+
+/// npm that runs and compiles with this Node.
+fn npm_for(node: &Path) -> Command {
+    let mut command = npm(&[&node.join("bin")]);
+    command.env("npm_config_nodedir", node);
+    command
 }
 
 fn mastodon(source: &Path) -> Result<()> {
