@@ -35,7 +35,12 @@ pub fn run(filter: Option<&str>, args: &[String]) -> Result<()> {
         ("SENDOFF_DESKTOP", exe("sendoff-desktop")),
         ("SENDOFF_CLI", exe("sendoff")),
     ];
-    suite::run(suite::programs(SELECTION)?, |program| {
+    let programs = suite::programs(SELECTION)?;
+    if cfg!(target_os = "linux") {
+        // gigabytes of the compiler's are on their way to the disk, and a commit of the first stories would wait behind them
+        execute(&mut std::process::Command::new("sync"))?;
+    }
+    suite::run(programs, |program| {
         program.args(filter).args(args).envs(variables.iter().map(|(name, value)| (name, value)));
     })
 }

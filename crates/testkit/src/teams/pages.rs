@@ -26,7 +26,8 @@ impl Tab {
         let url: Url = authorize.parse().expect("an address");
         let mut tab = Self { origin: url.origin().ascii_serialization(), cookies: BTreeMap::new() };
         let page = tab.send(client().get(authorize)).await;
-        let location = page.headers.get(LOCATION).and_then(|to| to.to_str().ok()).expect("it leads to a page");
+        let location = page.headers.get(LOCATION).and_then(|to| to.to_str().ok());
+        let location = location.unwrap_or_else(|| panic!("it leads nowhere, and says: {}", page.body));
         let flow = location.rsplit_once("flow=").expect("a sign-in").1.to_owned();
         (tab, flow)
     }
