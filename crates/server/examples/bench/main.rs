@@ -80,11 +80,12 @@ async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> Burst<
     Burst { mutations, each, waits, desks }
 }
 
-/// How many of one organisation were written at once.
-fn in_a_batch(mutations: usize, desks: &[Desk]) -> f64 {
+/// How many of one organisation were written at once, in words. Not of longer pushes: they are told only of the last batch that took
+/// something of them.
+fn in_a_batch(mutations: usize, posts: usize, desks: &[Desk]) -> String {
     let batches: BTreeSet<_> =
         desks.iter().flat_map(|desk| desk.commits.iter().map(|head| (&desk.place, head))).collect();
-    mutations as f64 / batches.len() as f64
+    if posts == 1 { format!(" ({:.1} in a batch)", mutations as f64 / batches.len() as f64) } else { String::new() }
 }
 
 /// Milliseconds from the start of a push to this `word` on another live stream: the middle and the 99th of a hundred.
@@ -177,9 +178,9 @@ async fn rates(serving: &Serving, http: &reqwest::Client) {
     for posts in [1, 16] {
         let Burst { mutations, each, waits, desks } = burst(desks(&serving.origin), posts, TIME).await;
         let beside = format!(
-            "{:.1} x fdatasync ({:.0} in a commit), {:.1} x bare inserts, {:.2} x empty requests; {waits}",
+            "{:.1} x fdatasync{}, {:.1} x bare inserts, {:.2} x empty requests; {waits}",
             each / disk,
-            in_a_batch(mutations, &desks),
+            in_a_batch(mutations, posts, &desks),
             each / inserts,
             each / hello
         );
@@ -199,16 +200,12 @@ async fn rates(serving: &Serving, http: &reqwest::Client) {
         let desks = many.iter().cycle().take(WRITERS * ORGANISATIONS);
         let desks = desks.map(|(org, who)| Desk::new(http, &serving.origin, *org, who)).collect();
         let Burst { mutations, each, waits, desks } = burst(desks, posts, TIME).await;
-        let batch = in_a_batch(mutations, &desks);
+        let batch = in_a_batch(mutations, posts, &desks);
         tell(
             &format!("{ORGANISATIONS} organisations, {WRITERS} callers each, {posts} in a push"),
             rate(each),
             ">= 5000/s",
-            &format!(
-                "{:.1} x fdatasync ({batch:.1} in a batch), {:.2} x empty requests; {waits}",
-                each / disk,
-                each / hello
-            ),
+            &format!("{:.1} x fdatasync{batch}, {:.2} x empty requests; {waits}", each / disk, each / hello),
         );
     }
     let (quiet, people) = organisation(&app, 2).await;
