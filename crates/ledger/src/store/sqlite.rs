@@ -51,7 +51,7 @@ fn options(file: &Path) -> SqliteConnectOptions {
         .journal_mode(SqliteJournalMode::Wal)
         // an answer is given after the commit: it must survive a power cut
         .synchronous(SqliteSynchronous::Full)
-        // 64 MB before it is written back: a commit of a hundred organisations touches 4 MB, and the next one the same pages
+        // 64 MB before it is written back: each organisation of a commit touches pages of its own, and the same ones next time
         .pragma("wal_autocheckpoint", "16000")
         .pragma("cache_size", "-32768")
         // a statement that writes many rows keeps each page that it changes until its end, and would keep it in a file

@@ -3,7 +3,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use domain::id::{PersonaId, PostId, SeriesId};
 use domain::post::{Content, Draft, Post, PostStatus};
 use domain::schedule::Schedule;
-use domain::text::heading::heading;
 use jiff::Timestamp;
 use sea_orm::entity::prelude::*;
 use sea_orm::{DbBackend, ExprTrait, QueryOrder, QueryResult, QuerySelect, Select, Statement};
@@ -235,7 +234,7 @@ impl Store {
 
 /// What an untitled post is called in lists.
 fn first_line(draft: &Draft) -> String {
-    heading(draft.base.parts.iter().map(|part| part.text.as_str()))
+    Draft { base: draft.base.clone(), ..Draft::default() }.shown_title()
 }
 
 /// All words of a post: base, variants, warnings and picture descriptions.
