@@ -22,13 +22,14 @@ mod m0015_media_sent;
 mod m0016_merged;
 mod m0017_labels;
 mod m0018_lighter_rows;
+mod m0019_titles_at_hand;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 18] = [
+pub const STEPS: [Sql; 19] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -47,6 +48,7 @@ pub const STEPS: [Sql; 18] = [
     m0016_merged::MIGRATION,
     m0017_labels::MIGRATION,
     m0018_lighter_rows::MIGRATION,
+    m0019_titles_at_hand::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -2,7 +2,7 @@
 
 use sea_orm::{DbBackend, FromQueryResult, Statement, Value};
 
-use super::{LineRow, Order, PostFilter, PostRow, Query};
+use super::{LineRow, PostFilter, PostRow, Query};
 use crate::error::StoreError;
 use crate::store::Store;
 
@@ -32,7 +32,7 @@ impl Store {
 
     async fn found(&self, text: &str, limit: u32) -> Result<Vec<FoundPost>, StoreError> {
         let filter = PostFilter { text: Some(text.to_owned()), ..PostFilter::default() };
-        let query = Query::new(&filter, Order::Changed.index());
+        let query = Query::new(&filter, TITLES);
         if query.search.is_none() {
             return Ok(Vec::new());
         }
@@ -48,28 +48,37 @@ impl Query {
     fn titles_first(&self, text: &str, limit: u32) -> Statement {
         let Self { index, conditions, .. } = self;
         let mut in_title = "1".to_owned();
-        let mut values: Vec<Value> = Vec::new();
+        let mut values = self.values.clone();
         for word in text.split_whitespace().take(WORDS_MAX) {
             // SQLite knows the small letters of English alone: a first letter of another language is tried both ways
             in_title.push_str(&format!(" AND (instr({SHOWN}, ?) OR instr({SHOWN}, ?))"));
             values.extend([Value::from(word.to_lowercase()), Value::from(capitalised(word))]);
         }
-        values.extend(self.values.iter().cloned());
+        // each part walks the index in its order and ends when it has enough; the second is not begun if the first had
+        let part = |sort: u8| {
+            format!(
+                "SELECT * FROM (SELECT p.n, {sort} AS sort FROM post p INDEXED BY {index} WHERE {conditions} \
+                 AND ({in_title}) = {sort} ORDER BY p.updated_at DESC LIMIT {limit})"
+            )
+        };
+        let (titled, others) = (part(1), part(0));
         // the rest of a row is read for those that are shown
         let sql = format!(
-            "WITH best AS (SELECT p.n, ({in_title}) AS sort FROM post p INDEXED BY {index} WHERE {conditions} \
-             ORDER BY sort DESC, p.updated_at DESC, p.id DESC LIMIT {limit}) \
+            "WITH best AS ({titled} UNION ALL {others} LIMIT {limit}) \
              SELECT p.n, p.id, best.sort, p.title, p.first_line, p.status, p.due_at, p.zone, p.persona, p.created_at, \
              p.updated_at, p.version, p.deleted, p.series IS NOT NULL AS repeats, \
              (SELECT group_concat(t.account, ' ' ORDER BY t.position) FROM post_target t WHERE t.post = p.id) \
              AS accounts \
              FROM best JOIN post p ON p.n = best.n ORDER BY best.sort DESC, p.updated_at DESC, p.id DESC"
         );
-        Statement::from_sql_and_values(DbBackend::Sqlite, sql, values)
+        Statement::from_sql_and_values(DbBackend::Sqlite, sql, values.iter().chain(&values).cloned())
     }
 }
 
-/// What lists call a post, in small letters.
+/// By last change, with [`SHOWN`].
+const TITLES: &str = "post_titles";
+
+/// What lists call a post, in small letters; word for word as [`TITLES`] has it.
 const SHOWN: &str = "lower(CASE p.title WHEN '' THEN p.first_line ELSE p.title END)";
 
 /// More than a person types.
@@ -86,6 +95,7 @@ mod tests {
     use domain::Record;
     use jiff::SignedDuration;
 
+    use super::*;
     use crate::tests::{Laptop, now, planned, post_id};
 
     #[tokio::test]
@@ -112,9 +122,19 @@ mod tests {
         let [story, back, _, salt, below] = [0, 1, 2, 3, 4].map(post_id);
         assert_eq!(found("RYE brea", 10).await, [(back, true), (salt, true), (story, false), (below, false)]);
         assert_eq!(found("rye", 2).await, [(back, true), (salt, true)]);
+        assert_eq!(found("rye", 3).await, [(back, true), (salt, true), (story, false)]);
         assert_eq!(found("über", 10).await, [(salt, true)], "the first letter is a capital there");
         assert_eq!(found("  ", 10).await, []);
         let hit = store.posts_found("somewhere", 10).await.unwrap().remove(0).row.snippet;
         assert!(hit.iter().any(|part| part.hit && part.text == "somewhere"), "{hit:?}");
+    }
+
+    #[tokio::test]
+    async fn no_row_is_read_to_know_whose_title_has_the_words() {
+        let laptop = Laptop::new();
+        let filter = PostFilter { text: Some("rye br".to_owned()), ..PostFilter::default() };
+        let statement = Query::new(&filter, TITLES).titles_first("rye br", 20);
+        let plan = laptop.open().await.plan(statement).await;
+        assert_eq!(plan.matches("SEARCH p USING COVERING INDEX post_titles").count(), 2, "{plan}");
     }
 }
