@@ -22,13 +22,26 @@ type Trail = Rc<RefCell<Vec<Element>>>;
 #[hook]
 pub fn use_focus_kept() {
     use_effect_with((), |()| {
-        let watch = platform::document().and_then(|document| {
+        let watching = platform::document().and_then(|document| {
             let trail = Trail::default();
-            let came = {
+            let changed = {
                 let trail = trail.clone();
+                Closure::<dyn Fn()>::new(move || {
+                    restore(&trail);
+                    // what is disabled loses the focus only with the next frame
+                    if trail.borrow().first().is_some_and(|last| last.has_attribute("disabled")) {
+                        let trail = trail.clone();
+                        platform::after_frame(move || restore(&trail));
+                    }
+                })
+            };
+            let observer = MutationObserver::new(changed.as_ref().unchecked_ref()).ok()?;
+            let came = {
+                let (trail, observer) = (trail.clone(), observer.clone());
                 EventListener::new(&document, "focusin", move |event| {
                     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
                     *trail.borrow_mut() = std::iter::successors(target, |element| element.parent_element()).collect();
+                    watch(&observer, &trail.borrow());
                 })
             };
             // a press beside everything takes the focus away on purpose
@@ -36,25 +49,29 @@ pub fn use_focus_kept() {
                 let trail = trail.clone();
                 EventListener::new(&document, "pointerdown", move |_| trail.borrow_mut().clear())
             };
-            let changed = Closure::<dyn Fn()>::new(move || restore(&trail));
-            let observer = MutationObserver::new(changed.as_ref().unchecked_ref()).ok()?;
-            let options = MutationObserverInit::new();
-            options.set_child_list(true);
-            options.set_subtree(true);
-            options.set_attribute_filter(&js_sys::Array::of1(&"disabled".into()));
-            observer.observe_with_options(document.body()?.as_ref(), &options).ok()?;
             Some((came, pressed, changed, observer))
         });
         move || {
-            if let Some((_, _, _, observer)) = &watch {
+            if let Some((_, _, _, observer)) = &watching {
                 observer.disconnect();
             }
-            drop(watch);
+            drop(watching);
         }
     });
 }
 
-/// Runs after each change of the page, when everything that wanted the focus has taken it.
+/// Only the trail is watched: to be told of each of the thousand elements of a screen takes milliseconds.
+fn watch(observer: &MutationObserver, trail: &[Element]) {
+    observer.disconnect();
+    let options = MutationObserverInit::new();
+    options.set_child_list(true);
+    options.set_attribute_filter(&js_sys::Array::of1(&"disabled".into()));
+    for element in trail {
+        observer.observe_with_options(element, &options).ok();
+    }
+}
+
+/// Runs after each change on the trail, when everything that wanted the focus has taken it.
 fn restore(trail: &Trail) {
     if !platform::nothing_has_the_focus() {
         return;

@@ -7,15 +7,29 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::context::use_clock;
+use super::context::{use_clock, use_program};
 use crate::backend::{call, prefetch};
 use crate::screens::calendar::CalendarHandle;
 use crate::state::calendar::{Action, CalendarState};
 
+#[derive(Properties, PartialEq)]
+pub struct KeptCalendarProps {
+    pub children: Html,
+}
+
+/// Gives the calendar's state to what is inside. A component of its own, so that the frame is not drawn anew for each step in it.
+#[component]
+pub fn KeptCalendar(props: &KeptCalendarProps) -> Html {
+    let program = use_program();
+    let calendar = use_kept_calendar(&program);
+    use_calendar_ahead(&calendar, &program.profile);
+    html! { <ContextProvider<CalendarHandle> context={calendar}>{ props.children.clone() }</ContextProvider<CalendarHandle>> }
+}
+
 /// The calendar's state, which begins with the filter that was left, in this run or another one. Words that were looked for are
 /// not kept: they were for that moment.
 #[hook]
-pub fn use_kept_calendar(program: &Program) -> CalendarHandle {
+fn use_kept_calendar(program: &Program) -> CalendarHandle {
     let settings = program.settings.clone();
     let calendar = use_reducer_eq({
         let filter = settings.calendar_filter.clone();
@@ -48,7 +62,7 @@ pub fn use_kept_calendar(program: &Program) -> CalendarHandle {
 
 /// Asks for what the calendar will show once the first screen has come to rest: it is then drawn at once, without a skeleton before it.
 #[hook]
-pub fn use_calendar_ahead(calendar: &CalendarState, profile: &str) {
+fn use_calendar_ahead(calendar: &CalendarState, profile: &str) {
     const AT_REST_MS: u32 = 1_500;
     let (from, to) = calendar.range(use_clock().today());
     let month = GetCalendar { from, to, filter: calendar.filter.clone() };

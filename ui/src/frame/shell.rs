@@ -12,7 +12,7 @@ use super::commands::{FrameActions, leave_sample, quit_from_tray, use_frame_comm
 use super::context::{Clock, Offers, Toaster, use_program, use_toaster};
 use super::dialogs::{DialogsProps, use_door};
 use super::focus::use_focus_kept;
-use super::kept::{use_calendar_ahead, use_kept_calendar};
+use super::kept::KeptCalendar;
 use super::keyboard::use_keyboard;
 use super::palette::Palette;
 use super::routes::Routes;
@@ -26,7 +26,6 @@ use crate::i18n::{Texts, use_texts};
 use crate::later::{Later, Part};
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screens::calendar::CalendarHandle;
 use crate::screens::library::{IntakeHandle, use_new_intake};
 use crate::screens::team::invitation::Invitation;
 use crate::state::toasts::Toasts;
@@ -180,15 +179,13 @@ fn Frame(props: &FrameProps) -> Html {
             }
         });
     }
-    let calendar = use_kept_calendar(&program);
-    use_calendar_ahead(&calendar, &program.profile);
     let intake = use_new_intake();
     let leave = {
         let (toaster, go) = (toaster.clone(), go.clone());
         Callback::from(move |_: MouseEvent| leave_sample(&toaster, &go, false))
     };
     html! {
-        <ContextProvider<CalendarHandle> context={calendar}>
+        <KeptCalendar>
         <ContextProvider<IntakeHandle> context={intake}>
             <a class="skip" href="#screen" onclick={Callback::from(|event: MouseEvent| {
                 // the address behind # is the route's
@@ -208,7 +205,7 @@ fn Frame(props: &FrameProps) -> Html {
             <Palette open={palette.is_open} onclose={palette.close} offers={props.offers.clone()} />
             <Later wanted={dialogs.any_is_open()} part={Part::Dialogs(Box::new(dialogs))} />
         </ContextProvider<IntakeHandle>>
-        </ContextProvider<CalendarHandle>>
+        </KeptCalendar>
     }
 }
 

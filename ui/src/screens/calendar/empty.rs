@@ -3,7 +3,8 @@
 use contract::posts::Filter;
 use yew::prelude::*;
 
-use super::{Grid, use_calendar};
+use super::grid::Grid;
+use super::use_calendar;
 use crate::components::{Button, Empty, Icon};
 use crate::frame::context::use_frame;
 use crate::route::{Route, use_go};

@@ -1,11 +1,13 @@
+use std::rc::Rc;
+
 use contract::posts::PostLine;
 use domain::id::PostId;
 use domain::network::Network;
 use yew::prelude::*;
 use yew_router::Routable as _;
 
-use super::Grid;
 use super::focus::element_id;
+use super::grid::{Acts, Mark};
 use crate::components::{Glyph, Icon, networks, picks, sign, waits_for};
 use crate::frame::context::{Clock, use_clock};
 use crate::route::Route;
@@ -15,7 +17,11 @@ use crate::state::current::Place;
 pub struct EventProps {
     pub line: PostLine,
     pub place: Place,
-    pub grid: Grid,
+    pub mark: Mark,
+    pub acts: Rc<Acts>,
+    /// Without the letters of its networks: where a day is narrow, the title tells most.
+    #[prop_or_default]
+    pub narrow: bool,
     /// Two lines instead of one.
     #[prop_or_default]
     pub tall: bool,
@@ -29,9 +35,8 @@ pub struct EventProps {
 #[component]
 pub fn Event(props: &EventProps) -> Html {
     let clock = use_clock();
-    let (t, line, grid, post) = (clock.texts, &props.line, &props.grid, props.line.post);
-    let selected = grid.selected == Some(post);
-    let picked = grid.picked.contains(&post);
+    let (t, line, acts, post) = (clock.texts, &props.line, &props.acts, props.line.post);
+    let Mark { selected, picked, tabindex } = props.mark;
     let touched = use_mut_ref(Touched::default);
     let (key, is_touched) = touched.borrow_mut().show(post);
     let redraw = use_force_update();
@@ -41,19 +46,19 @@ pub fn Event(props: &EventProps) -> Html {
         }
     };
     let onfocusin = {
-        let (touch, select) = (touch.clone(), grid.selects(props.place));
+        let (touch, select) = (touch.clone(), acts.selects(props.place));
         move |event: FocusEvent| {
             touch();
             select.emit(event);
         }
     };
     let onclick = {
-        let (onpick, go) = (grid.onpick.clone(), grid.go.clone());
+        let acts = acts.clone();
         move |event: MouseEvent| {
             event.prevent_default();
             match picks(&event) {
-                Some(up_to) => onpick.emit((post, up_to)),
-                None => go.emit(Route::Post { post }),
+                Some(up_to) => acts.pick.emit((post, up_to)),
+                None => acts.go.emit(Route::Post { post }),
             }
         }
     };
@@ -71,7 +76,7 @@ pub fn Event(props: &EventProps) -> Html {
             id={element_id(post)}
             href={format!("#{}", Route::Post { post }.to_path())}
             class={classes!("ev", line.status.wire(), selected.then_some("selected"), picked.then_some("picked"), props.tall.then_some("tall"))}
-            tabindex={grid.tabindex(post)}
+            {tabindex}
             aria-current={selected.then_some("true")}
             title={is_touched.then(|| in_full(line, &clock)).flatten()}
             draggable={if line.status.is_ahead() { "true" } else { "false" }}
@@ -83,7 +88,9 @@ pub fn Event(props: &EventProps) -> Html {
             <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{}, {}", (t.status)(line.status), networks(&line.networks))}><path d={sign(line.status).path()} /></svg>
             <time>{ line.due_at.map(|due| clock.time(due)).unwrap_or_default() }</time>
             <bdi class={if props.tall { "ev-title" } else { "ev-title cut" }}>{ &line.title }</bdi>
-            <span class="ev-nets" aria-hidden="true">if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }{ letters(&line.networks) }</span>
+            if !props.narrow {
+                <span class="ev-nets" aria-hidden="true">if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }{ letters(&line.networks) }</span>
+            }
             if line.repeats { <span class="visually-hidden">{ t.series.mark }</span> }
             if line.merged { <span class="visually-hidden">{ t.compose.merged_mark }</span> }
             if !line.waits_for.is_empty() { <span class="visually-hidden">{ waits_for(line, t) }</span> }

@@ -5,10 +5,10 @@ use contract::personas::PersonaView;
 use domain::entry::Entry;
 use yew::prelude::*;
 
-use super::Grid;
 use super::empty::NothingHere;
 use super::entries::Strip;
 use super::focus::element_id;
+use super::grid::{Grid, Mark};
 use super::month::clock_mark;
 use crate::components::{PostRow, VirtualList, use_rem};
 use crate::frame::context::{Clock, use_frame};
@@ -69,7 +69,7 @@ pub fn List(props: &ListProps) -> Html {
         return html! { <NothingHere /> };
     }
     let find = |wanted: &dyn Fn(&Row) -> bool| rows.iter().position(wanted);
-    let of_selected = grid.selected.and_then(|post| {
+    let of_selected = grid.marks.selected.and_then(|post| {
         find(&|row| matches!(row, Row::Post(day, line) if line_of(days, *day, *line).is_some_and(|line| line.post == post)))
     });
     let of_today = find(&|row| matches!(row, Row::Day(day) if days.get(*day).is_some_and(|day| day.day >= grid.today)));
@@ -92,25 +92,25 @@ pub fn List(props: &ListProps) -> Html {
                     let day = grid.calendar.days.get(*day).map(|day| day.day);
                     let entry = grid.calendar.entries.get(*at).cloned();
                     day.zip(entry).map(|(day, entry)| html! {
-                        <ul class="list-strip"><li><Strip entry={Rc::new(entry)} {day} pressed={grid.pressed.clone()} whole=true /></li></ul>
+                        <ul class="list-strip"><li><Strip entry={Rc::new(entry)} {day} pressed={grid.acts.pressed.clone()} whole=true /></li></ul>
                     })
                 }
                 Some(Row::Post(day, line)) => {
                     let day_of = grid.calendar.days.get(*day).map(|day| day.day);
                     line_of(&grid.calendar.days, *day, *line).map(|line| {
-                        let selected = grid.selected == Some(line.post);
-                        let picked = grid.picked.contains(&line.post);
+                        let post = line.post;
+                        let Mark { selected, picked, tabindex } = grid.marks.of(post);
                         html! {
                             <ul key={line.post.to_string()} class={classes!("list-line", selected.then_some("selected"), picked.then_some("picked"))}>
                                 <PostRow
                                     line={line.clone()}
                                     personas={personas.clone()}
                                     id={element_id(line.post)}
-                                    tabindex={grid.tabindex(line.post)}
+                                    {tabindex}
                                     {selected}
                                     {picked}
-                                    onpick={grid.picks(line.post)}
-                                    onfocusin={grid.selects(Place { post: line.post, day: day_of })}
+                                    onpick={grid.acts.pick.reform(move |shift| (post, shift))}
+                                    onfocusin={grid.acts.selects(Place { post, day: day_of })}
                                     within_day=true
                                 />
                             </ul>
@@ -123,7 +123,7 @@ pub fn List(props: &ListProps) -> Html {
         })
     };
     let drawn = {
-        let focus = grid.focus.clone();
+        let focus = grid.acts.focus.clone();
         Callback::from(move |()| focus.settle())
     };
     html! {

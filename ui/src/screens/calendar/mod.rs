@@ -3,6 +3,7 @@
 mod commands;
 mod day_dialog;
 mod drafts;
+mod drag;
 mod empty;
 mod entries;
 mod entry_form;
@@ -10,6 +11,7 @@ mod event;
 mod filters;
 mod focus;
 mod free;
+mod grid;
 mod head;
 mod legend;
 mod list;
@@ -21,15 +23,12 @@ mod picked_bar;
 pub mod texts;
 mod week;
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use contract::calendar::{Calendar, GetCalendar};
-use contract::entries::SaveEntry;
 use contract::personas::ListPersonas;
 use contract::posts::{Filter, PostLine};
-use domain::entry::{Entry, EntryText};
-use domain::id::{EntryId, PostId};
+use domain::id::PostId;
 use gloo_timers::callback::Timeout;
 use jiff::civil::Date;
 use yew::prelude::*;
@@ -37,24 +36,26 @@ use yew::prelude::*;
 use self::commands::for_selected;
 use self::day_dialog::DayDialog;
 use self::drafts::Drafts;
+use self::drag::use_dropped;
 use self::entries::Pressed;
 use self::entry_form::{EntryForm, Form};
 use self::filters::Filters;
-use self::focus::{KeptFocus, VIEW, use_kept_focus};
+use self::focus::{VIEW, use_kept_focus};
+use self::grid::{Acts, Grid, Marks};
 use self::head::Head;
 use self::legend::Legend;
 use self::list::List;
 use self::many::Many;
 use self::month::Month;
 use self::move_dialog::MoveDialog;
-use self::moving::{Target, use_moving};
+use self::moving::use_moving;
 use self::picked_bar::PickedBar;
 use self::week::Week;
 use crate::backend::{prefetch, use_query_if};
 use crate::components::{Skeleton, use_pace, use_steady, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
-use crate::route::{Route, use_go};
+use crate::route::use_go;
 use crate::screens::queues::QueuesDialog;
 use crate::screens::series::SeriesDialog;
 use crate::state::calendar::{Action, CalendarState, View};
@@ -68,51 +69,6 @@ pub type CalendarHandle = UseReducerHandle<CalendarState>;
 pub fn use_calendar() -> CalendarHandle {
     #[expect(clippy::expect_used, reason = "the frame gives it to everything inside it")]
     use_context::<CalendarHandle>().expect("a screen outside the frame")
-}
-
-/// What the views need to draw and to act.
-#[derive(Clone, PartialEq)]
-pub struct Grid {
-    pub calendar: Rc<Calendar>,
-    pub dispatch: UseReducerDispatcher<CalendarState>,
-    /// What the keys act on.
-    pub selected: Option<PostId>,
-    /// The one post that Tab reaches: the current one, or the one that would be it first.
-    pub stop: Option<PostId>,
-    /// What is changed together.
-    pub picked: Rc<BTreeSet<PostId>>,
-    pub onpick: Callback<(PostId, bool)>,
-    /// An entry, or the ground of a day, was pressed.
-    pub pressed: Callback<Pressed>,
-    /// By so many days.
-    pub move_entry: Callback<(EntryId, i32)>,
-    /// The day that the calendar turns around.
-    pub day: Date,
-    pub today: Date,
-    pub open_day: Callback<Date>,
-    pub move_to: Callback<(PostLine, Target)>,
-    pub go: Callback<Route>,
-    pub focus: KeptFocus,
-}
-
-impl Grid {
-    pub fn selects(&self, place: Place) -> Callback<FocusEvent> {
-        self.focus.selects(place, &self.dispatch)
-    }
-
-    /// A press with Ctrl or Shift on a post.
-    pub fn picks(&self, post: PostId) -> Callback<bool> {
-        self.onpick.reform(move |shift: bool| (post, shift))
-    }
-
-    /// What stands on a day beside the posts.
-    pub fn entries(&self, day: Date) -> impl Iterator<Item = Rc<Entry>> {
-        self.calendar.entries_on(day).map(|entry| Rc::new(entry.clone()))
-    }
-
-    pub fn tabindex(&self, post: PostId) -> &'static str {
-        if self.stop == Some(post) { "0" } else { "-1" }
-    }
 }
 
 /// The posts that are shown, and what was asked for to get them.
@@ -293,16 +249,7 @@ pub fn CalendarScreen() -> Html {
         let legend = legend.setter();
         Callback::from(move |()| legend.set(to))
     };
-    let move_entry = use_steady({
-        let (toaster, data) = (toaster.clone(), calendar.data.clone());
-        Callback::from(move |(id, days): (EntryId, i32)| {
-            let Some(entry) = data.iter().flat_map(|data| &data.entries).find(|entry| entry.id == id) else { return };
-            let by = |day: Date| crate::state::month::moved(day, days);
-            let text = EntryText { from: by(entry.text.from), to: by(entry.text.to), ..entry.text.clone() };
-            let said = (t.calendar.moved)(&text.title, &t.time.short_day(text.from, today));
-            toaster.run(SaveEntry { entry: Some(id), text, base: Some(entry.text.clone()) }, said);
-        })
-    });
+    let dropped = use_dropped(calendar.data.clone(), move_to);
     let set_moving = |to: bool| {
         let moving = moving.setter();
         Callback::from(move |()| moving.set(to))
@@ -314,22 +261,21 @@ pub fn CalendarScreen() -> Html {
         view(&calendar, skeleton.clone(), |_| {
             // a month's days make no week
             let Some(data) = calendar.data.clone().filter(|_| !is_of_another_view) else { return skeleton };
-            let grid = Grid {
-                calendar: data,
-                dispatch: state.dispatcher(),
+            let marks = Marks {
                 selected: selected.map(|place| place.post),
                 stop: selected.or(order.entry()).map(|place| place.post),
                 picked: picked.clone(),
-                onpick,
+            };
+            let acts = Acts {
+                dispatch: state.dispatcher(),
+                pick: onpick,
                 pressed: pressed.clone(),
-                move_entry: move_entry.clone(),
-                day: state.day(today),
-                today,
+                dropped,
                 open_day: show_day,
-                move_to,
                 go: go.clone(),
                 focus: focus.clone(),
             };
+            let grid = Grid { calendar: data, marks, day: state.day(today), today, acts: Rc::new(acts) };
             match state.view {
                 View::Month => html! { <Month {grid} /> },
                 View::Week => html! { <Week {grid} personas={personas.clone()} /> },
@@ -349,7 +295,7 @@ pub fn CalendarScreen() -> Html {
             if several {
                 <PickedBar many={many.clone()} personas={personas.clone()} onmove={set_moving(true)} onnone={let state = state.dispatcher(); Callback::from(move |()| state.dispatch(Action::PickNone))} />
             }
-            <div class="calendar" id={VIEW} tabindex="-1" {onfocus} {onpointerdown}>{ body }</div>
+            <div class={classes!("calendar", (state.view == View::Month).then_some("of-month"))} id={VIEW} tabindex="-1" {onfocus} {onpointerdown}>{ body }</div>
             <DayDialog day={*open_day} calendar={calendar.data.clone()} {personas} commands={of_post} focus={focus} {picked} pressed={pressed} onclose={close_day} />
             <MoveDialog open={*moving} {many} onclose={set_moving(false)} />
             if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }

@@ -1,17 +1,17 @@
 use std::cell::Cell;
+use std::rc::Rc;
 
-use contract::calendar::CalendarDay;
-use contract::posts::PostLine;
-use domain::id::PostId;
+use contract::calendar::{Calendar, CalendarDay};
+use domain::entry::Entry;
 use jiff::civil::Date;
 use yew::prelude::*;
 
-use super::Grid;
+use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
-use super::entries::{Strip, add_entry, dropped};
+use super::entries::{Strip, add_entry};
 use super::event::Event;
 use super::free::Free;
-use super::moving::Target;
+use super::grid::{Acts, Grid, Marks};
 use crate::components::{use_overflow, use_rem, use_size};
 use crate::i18n::use_texts;
 use crate::state::current::{Place, Seen, seen};
@@ -26,10 +26,12 @@ const WEEKDAYS: f64 = 1.75;
 const STRIPS_MAX: usize = 2;
 /// A week is never lower than this; then the month scrolls.
 const WEEK_MIN: f64 = 6.875;
+/// Up to this width a day has room for what tells most, and no more.
+const NARROW: f64 = 70.0;
 
 thread_local! {
     /// Pixels of the last month: the next one is drawn once, and not again when it has been measured.
-    static HEIGHT: Cell<f64> = const { Cell::new(0.0) };
+    static SIZE: Cell<(f64, f64)> = const { Cell::new((0.0, 0.0)) };
 }
 
 #[derive(Properties, PartialEq)]
@@ -43,18 +45,16 @@ pub fn Month(props: &MonthProps) -> Html {
     let t = use_texts();
     let grid = &props.grid;
     let node = use_node_ref();
-    let (_, measured) = use_size(&node);
-    let height = if measured > 0.0 { measured } else { HEIGHT.get() };
-    HEIGHT.set(height);
+    let measured = use_size(&node);
+    if measured.1 > 0.0 {
+        SIZE.set(measured);
+    }
+    let (width, height) = SIZE.get();
     let rem = use_rem();
     let scrolls = use_overflow(&node);
-    let over = use_state_eq(|| None::<Date>);
-    let hover = {
-        let over = over.setter();
-        use_callback((), move |day: Option<Date>, ()| over.set(day))
-    };
+    let (over, hover) = use_hover();
     {
-        let focus = grid.focus.clone();
+        let focus = grid.acts.focus.clone();
         use_effect(move || focus.settle());
     }
     let days_shown = &grid.calendar.days;
@@ -74,11 +74,14 @@ pub fn Month(props: &MonthProps) -> Html {
                     { for days.iter().enumerate().map(|(weekday, day)| html! {
                         <DayCell
                             key={weekday}
-                            index={7 * week + weekday}
-                            grid={grid.clone()}
+                            of={DayOf { calendar: grid.calendar.clone(), index: 7 * week + weekday }}
+                            marks={grid.marks.among(&day.lines)}
+                            acts={grid.acts.clone()}
+                            today={grid.today}
                             {room}
+                            narrow={width <= NARROW * rem}
                             outside={day.day.month() != month}
-                            over={*over == Some(day.day)}
+                            over={over == Some(day.day)}
                             hover={hover.clone()}
                         />
                     }) }
@@ -98,12 +101,37 @@ fn fits(height: f64, weeks: usize) -> usize {
     room
 }
 
+/// One day of a calendar. It equals the day of another answer on which the same stands.
+struct DayOf {
+    calendar: Rc<Calendar>,
+    index: usize,
+}
+
+impl DayOf {
+    fn content(&self) -> Option<&CalendarDay> {
+        self.calendar.days.get(self.index)
+    }
+
+    fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.content().into_iter().flat_map(|content| self.calendar.entries_on(content.day))
+    }
+}
+
+impl PartialEq for DayOf {
+    fn eq(&self, other: &Self) -> bool {
+        (Rc::ptr_eq(&self.calendar, &other.calendar) && self.index == other.index)
+            || (self.content() == other.content() && self.entries().eq(other.entries()))
+    }
+}
+
 #[derive(Properties, PartialEq)]
 struct DayCellProps {
-    /// Of the day in the calendar.
-    index: usize,
-    grid: Grid,
+    of: DayOf,
+    marks: Marks,
+    acts: Rc<Acts>,
+    today: Date,
     room: usize,
+    narrow: bool,
     outside: bool,
     /// A post is dragged above it.
     over: bool,
@@ -114,31 +142,27 @@ struct DayCellProps {
 fn DayCell(props: &DayCellProps) -> Html {
     let t = use_texts();
     let before = use_mut_ref(|| 0);
-    let grid = &props.grid;
-    let Some(content) = grid.calendar.days.get(props.index) else { return Html::default() };
+    let acts = &props.acts;
+    let Some(content) = props.of.content() else { return Html::default() };
     let (day, lines) = (content.day, &content.lines);
-    let entries: Vec<_> = grid.entries(day).collect();
+    let entries: Vec<_> = props.of.entries().collect();
     let strips = entries.len().min(STRIPS_MAX);
     let beside = entries.len() - strips;
     let room = props.room.saturating_sub(strips).max(1);
-    let current = grid.selected.and_then(|post| lines.iter().position(|line| line.post == post));
+    let current = props.marks.selected.and_then(|post| lines.iter().position(|line| line.post == post));
     let Seen { skipped, shown } = seen(lines.len() + beside, room, current, *before.borrow());
     *before.borrow_mut() = skipped;
     let shown = shown.min(lines.len().saturating_sub(skipped));
     let hidden = lines.len() - shown + beside;
-    let drop = on_drop(grid, day, &props.hover);
-    let open = {
-        let open = grid.open_day.clone();
-        move |_: MouseEvent| open.emit(day)
-    };
+    let drop = on_drop(acts, day, &props.hover);
     // where the current post stands among them
     let more = match current {
         Some(at) if shown < lines.len() => (t.calendar.nth_of)(at + 1, lines.len()),
         _ => (t.calendar.more)(hidden),
     };
-    let key = Cmd::CalendarDay.keys().iter().flat_map(|chord| caps(chord, false, t.frame.keys)).collect::<String>();
-    let now = day == grid.today;
-    let label = (t.calendar.day_posts)(&t.time.long_day(day, grid.today), lines.len());
+    let key = || Cmd::CalendarDay.keys().iter().flat_map(|chord| caps(chord, false, t.frame.keys)).collect::<String>();
+    let now = day == props.today;
+    let label = (t.calendar.day_posts)(&t.time.long_day(day, props.today), lines.len());
     html! {
         <div
             class={classes!("day", props.outside.then_some("out"), now.then_some("now"), props.over.then_some("over"))}
@@ -152,16 +176,18 @@ fn DayCell(props: &DayCellProps) -> Html {
             <div class="day-head">
                 <b>{ day.day() }</b>
                 { clock_mark(content, t) }
-                { add_entry(day, &grid.pressed, t) }
+                { add_entry(day, &acts.pressed, t) }
             </div>
             { for entries.into_iter().take(strips).map(|entry| html! {
-                <Strip key={format!("entry {}", entry.id)} entry={entry.clone()} {day} pressed={grid.pressed.clone()} />
+                <Strip key={format!("entry {}", entry.id)} entry={Rc::new(entry.clone())} {day} pressed={acts.pressed.clone()} />
             }) }
             { for lines.iter().skip(skipped).take(shown).map(|line| html! {
                 <Event
                     line={line.clone()}
                     place={Place { post: line.post, day: Some(day) }}
-                    grid={grid.clone()}
+                    mark={props.marks.of(line.post)}
+                    acts={acts.clone()}
+                    narrow={props.narrow}
                 />
             }) }
             { for content.free.iter().take(if hidden > 0 { 0 } else { room.saturating_sub(shown) }).map(|slot| html! {
@@ -171,11 +197,11 @@ fn DayCell(props: &DayCellProps) -> Html {
                 <button
                     type="button"
                     class="more"
-                    onclick={open}
-                    title={format!("{} ({key})", t.calendar.whole_day)}
+                    onclick={acts.open_day.reform(move |_| day)}
+                    title={format!("{} ({})", t.calendar.whole_day, key())}
                 >
                     { more }
-                    if current.is_some() && shown < lines.len() {
+                    if current.is_some() && shown < lines.len() && !props.narrow {
                         <span class="more-all">{ " · " }{ t.calendar.show_all }</span>
                     }
                 </button>
@@ -193,58 +219,6 @@ pub fn clock_mark(day: &CalendarDay, t: &'static crate::i18n::Texts) -> Html {
     let by = t.time.span(minutes.abs() * 60);
     let text = if minutes > 0 { (t.calendar.clock_forward)(&by) } else { (t.calendar.clock_back)(&by) };
     html! { <span class="clock-mark">{ text }</span> }
-}
-
-/// What a day does while a post is dragged.
-pub struct DropCallbacks {
-    pub over: Callback<DragEvent>,
-    pub leave: Callback<DragEvent>,
-    pub drop: Callback<DragEvent>,
-}
-
-/// A post that is dropped on a day moves there and keeps its time of day.
-pub fn on_drop(grid: &Grid, day: Date, hover: &Callback<Option<Date>>) -> DropCallbacks {
-    let over = {
-        let hover = hover.clone();
-        Callback::from(move |event: DragEvent| {
-            event.prevent_default();
-            hover.emit(Some(day));
-        })
-    };
-    let leave = {
-        let hover = hover.clone();
-        Callback::from(move |_: DragEvent| hover.emit(None))
-    };
-    let drop = {
-        let (hover, grid) = (hover.clone(), grid.clone());
-        Callback::from(move |event: DragEvent| {
-            event.prevent_default();
-            hover.emit(None);
-            let said = |kind: &str| event.data_transfer().and_then(|data| data.get_data(kind).ok());
-            let text = said("text/plain").unwrap_or_default();
-            if let (Some(entry), Some(from)) =
-                (dropped(&text), said("text/x-day").and_then(|day| day.parse::<Date>().ok()))
-            {
-                let days = from.until(day).map_or(0, |span| span.get_days());
-                if days != 0 {
-                    grid.move_entry.emit((entry, days));
-                }
-                return;
-            }
-            let Ok(post) = text.parse::<PostId>() else {
-                return;
-            };
-            let found = grid.calendar.days.iter().find_map(|other| {
-                other.lines.iter().find(|line| line.post == post).map(|line: &PostLine| (other.day, line.clone()))
-            });
-            if let Some((from, line)) = found
-                && from != day
-            {
-                grid.move_to.emit((line, Target::Day(day)));
-            }
-        })
-    };
-    DropCallbacks { over, leave, drop }
 }
 
 #[cfg(test)]

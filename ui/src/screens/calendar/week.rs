@@ -7,12 +7,13 @@ use contract::queues::FreeSlot;
 use jiff::civil::Date;
 use yew::prelude::*;
 
-use super::Grid;
+use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
 use super::entries::{Strip, add_entry};
 use super::event::Event;
 use super::free::Free;
-use super::month::{clock_mark, on_drop};
+use super::grid::Grid;
+use super::month::clock_mark;
 use crate::components::{Dot, use_overflow};
 use crate::frame::context::use_frame;
 use crate::state::current::Place;
@@ -30,21 +31,17 @@ pub fn Week(props: &WeekProps) -> Html {
     let grid = &props.grid;
     let node = use_node_ref();
     let scrolls = use_overflow(&node);
-    let over = use_state_eq(|| None::<Date>);
-    let hover = {
-        let over = over.setter();
-        Callback::from(move |day: Option<Date>| over.set(day))
-    };
+    let (over, hover) = use_hover();
     html! {
         <div class={classes!("week-grid", scrolls.then_some("scrolls"))} ref={node}>
             { for grid.calendar.days.iter().map(|day| {
-                let drop = on_drop(grid, day.day, &hover);
+                let drop = on_drop(&grid.acts, day.day, &hover);
                 let now = day.day == grid.today;
                 let label = (t.calendar.day_posts)(&t.time.long_day(day.day, clock.today()), day.lines.len());
                 html! {
                     <section
                         key={day.day.to_string()}
-                        class={classes!("week-column", now.then_some("now"), (*over == Some(day.day)).then_some("over"))}
+                        class={classes!("week-column", now.then_some("now"), (over == Some(day.day)).then_some("over"))}
                         aria-label={label}
                         ondragover={drop.over}
                         ondragleave={drop.leave}
@@ -54,10 +51,10 @@ pub fn Week(props: &WeekProps) -> Html {
                             <span>{ t.time.weekday_short(day.day) }</span>
                             <b>{ day.day.day() }</b>
                             { clock_mark(day, t) }
-                            { add_entry(day.day, &grid.pressed, t) }
+                            { add_entry(day.day, &grid.acts.pressed, t) }
                         </header>
-                        { for grid.entries(day.day).map(|entry| html! {
-                            <Strip key={format!("entry {}", entry.id)} entry={entry.clone()} day={day.day} pressed={grid.pressed.clone()} />
+                        { for grid.calendar.entries_on(day.day).map(|entry| html! {
+                            <Strip key={format!("entry {}", entry.id)} entry={Rc::new(entry.clone())} day={day.day} pressed={grid.acts.pressed.clone()} />
                         }) }
                         <div class="week-events">
                             { for in_order(day).map(|entry| match entry {
@@ -102,7 +99,8 @@ fn event(props: &WeekProps, day: Date, line: &PostLine) -> Html {
             key={line.post.to_string()}
             line={line.clone()}
             place={Place { post: line.post, day: Some(day) }}
-            grid={props.grid.clone()}
+            mark={props.grid.marks.of(line.post)}
+            acts={props.grid.acts.clone()}
             tall=true
         >
             if let Some(persona) = persona {

@@ -1,0 +1,79 @@
+//! Posts and entries are dragged to another day.
+
+use std::rc::Rc;
+
+use contract::calendar::Calendar;
+use contract::entries::SaveEntry;
+use contract::posts::PostLine;
+use domain::entry::{Entry, EntryText};
+use domain::id::PostId;
+use jiff::civil::Date;
+use yew::prelude::*;
+
+use super::entries;
+use super::grid::Acts;
+use super::moving::Target;
+use crate::components::use_steady;
+use crate::frame::context::use_frame;
+use crate::state::month::moved;
+
+/// The day that something is dragged above, and how a day says that it is that one, or none is.
+#[hook]
+pub fn use_hover() -> (Option<Date>, Callback<Option<Date>>) {
+    let over = use_state_eq(|| None::<Date>);
+    (*over, use_callback(over.setter(), |day: Option<Date>, over| over.set(day)))
+}
+
+/// What a day does while something is dragged.
+pub struct DropCallbacks {
+    pub over: Callback<DragEvent>,
+    pub leave: Callback<DragEvent>,
+    pub drop: Callback<DragEvent>,
+}
+
+pub fn on_drop(acts: &Acts, day: Date, hover: &Callback<Option<Date>>) -> DropCallbacks {
+    let over = hover.reform(move |event: DragEvent| {
+        event.prevent_default();
+        Some(day)
+    });
+    let drop = {
+        let (hover, dropped) = (hover.clone(), acts.dropped.clone());
+        Callback::from(move |event: DragEvent| {
+            event.prevent_default();
+            hover.emit(None);
+            dropped.emit((event, day));
+        })
+    };
+    DropCallbacks { over, leave: hover.reform(|_| None), drop }
+}
+
+/// A post that is dropped on a day moves there and keeps its time of day; an entry moves by as many days as it was dragged.
+#[hook]
+pub fn use_dropped(
+    calendar: Option<Rc<Calendar>>,
+    move_to: Callback<(PostLine, Target)>,
+) -> Callback<(DragEvent, Date)> {
+    let (t, clock, toaster) = use_frame();
+    let move_entry = move |entry: &Entry, days: i32| {
+        let text =
+            EntryText { from: moved(entry.text.from, days), to: moved(entry.text.to, days), ..entry.text.clone() };
+        let said = (t.calendar.moved)(&text.title, &t.time.short_day(text.from, clock.today()));
+        toaster.run(SaveEntry { entry: Some(entry.id), text, base: Some(entry.text.clone()) }, said);
+    };
+    use_steady(Callback::from(move |(event, day): (DragEvent, Date)| {
+        let Some(calendar) = &calendar else { return };
+        let said = |kind: &str| event.data_transfer().and_then(|data| data.get_data(kind).ok()).unwrap_or_default();
+        let text = said("text/plain");
+        if let (Some(id), Ok(from)) = (entries::dropped(&text), said("text/x-day").parse::<Date>()) {
+            let days = from.until(day).map_or(0, |span| span.get_days());
+            if let Some(entry) = calendar.entries.iter().find(|entry| entry.id == id && days != 0) {
+                move_entry(entry, days);
+            }
+        } else if let Ok(post) = text.parse::<PostId>() {
+            let mut elsewhere = calendar.days.iter().filter(|other| other.day != day).flat_map(|other| &other.lines);
+            if let Some(line) = elsewhere.find(|line| line.post == post) {
+                move_to.emit((line.clone(), Target::Day(day)));
+            }
+        }
+    }))
+}

@@ -1,0 +1,84 @@
+//! What the views need to draw and to act. It comes in parts, so that a day or a post is drawn anew only for what concerns it.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use contract::calendar::Calendar;
+use contract::posts::PostLine;
+use domain::id::PostId;
+use jiff::civil::Date;
+use yew::prelude::*;
+
+use super::entries::Pressed;
+use super::focus::KeptFocus;
+use crate::route::Route;
+use crate::state::calendar::CalendarState;
+use crate::state::current::Place;
+
+#[derive(Clone, PartialEq)]
+pub struct Grid {
+    pub calendar: Rc<Calendar>,
+    pub marks: Marks,
+    /// The day that the calendar turns around.
+    pub day: Date,
+    pub today: Date,
+    pub acts: Rc<Acts>,
+}
+
+/// The posts that stand out.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Marks {
+    /// What the keys act on.
+    pub selected: Option<PostId>,
+    /// The one post that Tab reaches: the current one, or the one that would be it first.
+    pub stop: Option<PostId>,
+    /// What is changed together.
+    pub picked: Rc<BTreeSet<PostId>>,
+}
+
+/// How one post stands out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Mark {
+    pub selected: bool,
+    pub picked: bool,
+    pub tabindex: &'static str,
+}
+
+impl Marks {
+    pub fn of(&self, post: PostId) -> Mark {
+        Mark {
+            selected: self.selected == Some(post),
+            picked: self.picked.contains(&post),
+            tabindex: if self.stop == Some(post) { "0" } else { "-1" },
+        }
+    }
+
+    /// Those that are on one of these posts.
+    pub fn among(&self, lines: &[PostLine]) -> Self {
+        let posts = || lines.iter().map(|line| line.post);
+        let here = |marked: Option<PostId>| marked.filter(|marked| posts().any(|post| post == *marked));
+        let picked = posts().filter(|post| self.picked.contains(post)).collect();
+        Self { selected: here(self.selected), stop: here(self.stop), picked: Rc::new(picked) }
+    }
+}
+
+/// What can be done in a view. It stays the same from drawing to drawing.
+#[derive(PartialEq)]
+pub struct Acts {
+    pub dispatch: UseReducerDispatcher<CalendarState>,
+    /// A press with Ctrl on a post, or with Shift.
+    pub pick: Callback<(PostId, bool)>,
+    /// An entry, or the ground of a day, was pressed.
+    pub pressed: Callback<Pressed>,
+    /// What was dragged is let go above a day.
+    pub dropped: Callback<(DragEvent, Date)>,
+    pub open_day: Callback<Date>,
+    pub go: Callback<Route>,
+    pub focus: KeptFocus,
+}
+
+impl Acts {
+    pub fn selects(&self, place: Place) -> Callback<FocusEvent> {
+        self.focus.selects(place, &self.dispatch)
+    }
+}
