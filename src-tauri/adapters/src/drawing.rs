@@ -10,6 +10,10 @@ const WITHOUT_OPENGL: &str = "WEBKIT_DISABLE_DMABUF_RENDERER";
 /// hears nothing of the system's dark theme or of less motion.
 const IN_SOFTWARE: [&str; 2] = [WITHOUT_OPENGL, "WEBKIT_SKIA_ENABLE_CPU_RENDERING"];
 
+/// `0` lets the page ask for letters that are set one after the other (`text-rendering: optimizeSpeed`). Otherwise WebKitGTK sends every
+/// text through HarfBuzz, each time that it is measured or painted. Scripts that need that get it either way.
+const ALWAYS_SHAPED: &str = "WEBKIT_FORCE_COMPLEX_TEXT";
+
 /// Has the web view draw in software where there is no graphics card, unless the environment says how it is to draw.
 ///
 /// # Safety
@@ -22,6 +26,10 @@ pub unsafe fn choose() {
             // SAFETY: nobody else reads the environment, says the caller
             unsafe { std::env::set_var(name, "1") };
         }
+    }
+    if is_in_software() && std::env::var_os(ALWAYS_SHAPED).is_none() {
+        // SAFETY: as above
+        unsafe { std::env::set_var(ALWAYS_SHAPED, "0") };
     }
 }
 

@@ -56,7 +56,7 @@ pub use keys::Keys;
 pub use labels::use_labels;
 pub use menu::{Menu, MenuItem};
 pub use notice::{Notice, NoticeTone};
-pub use pace::{use_behind_letters, use_first_frame, use_pace};
+pub use pace::{use_behind_letters, use_first_frame, use_held, use_pace};
 pub use picture::Picture;
 pub use post_row::{PostRow, networks, waits_for};
 pub use section::Section;

@@ -25,6 +25,24 @@ pub fn use_pace<T: PartialEq + Clone + 'static>(value: &T, every_ms: u32) -> T {
     before.clone()
 }
 
+/// The value; but while it `waits` for more, the one before, for at most `most_ms`. What would be drawn twice within a moment, without an
+/// answer and with it, is drawn once, and that drawing does not hold the question up.
+#[hook]
+pub fn use_held<T: Clone + 'static>(value: T, waits: bool, most_ms: u32) -> T {
+    let shown = use_mut_ref(|| value.clone());
+    let is_late = use_state_eq(|| false);
+    let setter = is_late.setter();
+    use_effect_with(waits, move |waits| {
+        setter.set(false);
+        let timer = waits.then(|| Timeout::new(most_ms, move || setter.set(true)));
+        move || drop(timer)
+    });
+    if !waits || *is_late {
+        shown.replace(value);
+    }
+    shown.borrow().clone()
+}
+
 /// The value, a frame late while somebody types: what only repeats a text is painted after the letter itself, and does not hold it up.
 #[hook]
 pub fn use_behind_letters<T: PartialEq + Clone + 'static>(value: &T) -> T {

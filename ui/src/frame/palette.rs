@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::context::{Bound, Offers, use_clock};
 use crate::backend::use_query_if;
-use crate::components::{Dialog, Glyph, Icon, Keys, Status, use_pace};
+use crate::components::{Dialog, Glyph, Icon, Keys, Status, use_held, use_pace};
 use crate::i18n::use_texts;
 use crate::platform::{after_dialog, document};
 use crate::route::{Route, use_go};
@@ -13,6 +13,8 @@ use crate::state::keys::{Cmd, Scope};
 
 /// Posts are searched at most this often while somebody types, in milliseconds.
 const SEARCH_EVERY_MS: u32 = 80;
+/// So long the list waits for the posts; then it shows what it has.
+const WAITS_MS: u32 = 60;
 const COMMANDS_MAX: usize = 40;
 const POSTS_MAX: u32 = 20;
 /// No more lines fit into the palette. Those below have their name and their place, and nothing to lay out until somebody goes there.
@@ -116,13 +118,6 @@ fn PaletteList(props: &PaletteListProps) -> Html {
 
     let scrolled = use_state_eq(|| false);
     let drawn_to = if *scrolled || at >= IN_SIGHT { count } else { IN_SIGHT };
-    use_effect_with((at, count), |(at, _)| {
-        if let Some(element) = document().and_then(|document| document.get_element_by_id(&format!("palette-{at}"))) {
-            let options = web_sys::ScrollIntoViewOptions::new();
-            options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-            element.scroll_into_view_with_scroll_into_view_options(&options);
-        }
-    });
 
     let run = {
         let (onclose, go) = (props.onclose.clone(), go.clone());
@@ -233,6 +228,15 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         }
     };
     let drawn: Vec<Html> = groups.iter().map(draw_group).collect();
+    let nothing = (count == 0).then(|| (t.frame.palette_nothing)(typed.trim()));
+    let (drawn, nothing, at, count) = use_held((drawn, nothing, at, count), searches, WAITS_MS);
+    use_effect_with((at, count), |(at, _)| {
+        if let Some(element) = document().and_then(|document| document.get_element_by_id(&format!("palette-{at}"))) {
+            let options = web_sys::ScrollIntoViewOptions::new();
+            options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+            element.scroll_into_view_with_scroll_into_view_options(&options);
+        }
+    });
     html! {
         <>
             <div class="palette-search">
@@ -258,8 +262,8 @@ fn PaletteList(props: &PaletteListProps) -> Html {
             <ul id="palette-list" role="listbox" aria-label={t.frame.palette_label} class="palette-list" onscroll={move |_| scrolled.set(true)}>
                 { for drawn }
             </ul>
-            if count == 0 {
-                <p class="palette-nothing">{ (t.frame.palette_nothing)(typed.trim()) }</p>
+            if let Some(nothing) = nothing {
+                <p class="palette-nothing">{ nothing }</p>
             }
             <footer class="palette-foot">
                 <span>{ t.frame.palette_keys }</span>
