@@ -72,6 +72,7 @@ const drag = async () => {
 }
 const filter = async () => {
   const field = one('#calendar-filter')
+  await shown(() => field.focus())
   for (const letters of [word.slice(0, 3), word.slice(3)]) {
     note('the calendar: filtered by words', await shown(() => type(field, letters), settled))
   }
@@ -102,6 +103,8 @@ const versions = async () => {
   one('dialog[open]').dispatchEvent(new Event('cancel', { bubbles: false, cancelable: true }))
   await until(() => !one('dialog[open]'))
 }
+// The page's clock stands still: its tick, twice a minute, would be taken for the late end of what was done before.
+for (let timer = setTimeout(() => {}); timer > 0; timer--) clearInterval(timer)
 ;(async () => {
   for (const step of [month, alone, another, drag, filter, palette, versions]) await step()
   done({ names: Object.keys(times), ...times })
