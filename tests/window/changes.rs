@@ -31,8 +31,7 @@ fn ada_steps_back_and_forth() {
     window.call("delete_post", &json!({ "post": post }));
     window.show("#/", ".bar h1");
 
-    window.press(&[key::CONTROL, "k"]);
-    window.type_keys("undo");
+    window.ask_the_palette("undo");
     window.find("//dialog[@open]//*[@role='option'][contains(., 'Undo: deleted “Rye week”')]");
     window.press(&[key::ENTER]);
     window.see("Undone: deleted “Rye week”");

@@ -70,8 +70,7 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     window.see("497 posts exported to");
     assert_eq!(rows(), Some(497));
 
-    window.press(&[key::CONTROL, "k"]);
-    window.type_keys("undo");
+    window.ask_the_palette("undo");
     window.find("//dialog[@open]//*[@role='option'][contains(., 'Undo: imported 497 posts')]");
     window.press(&[key::ENTER]);
     window.see("Undone: imported 497 posts");

@@ -226,8 +226,7 @@ fn what_others_wrote_is_only_ever_text() {
         window.show(&format!("#/compose/{post}"), "textarea");
         window.settle();
     }
-    window.press(&[key::CONTROL, "k"]);
-    window.type_keys("window.ran");
+    window.ask_the_palette("window.ran");
     window.settle();
     window.press(&[key::ESCAPE]);
 

@@ -82,8 +82,7 @@ fn a_country_changes_its_clocks_and_ada_says_what_stays() {
     }
     looks_from(&window, "Africa/Casablanca");
     for (title, time) in [("Rye", "09:00"), ("Wheat", "08:00")] {
-        window.press(&[key::CONTROL, "k"]);
-        window.type_keys(title);
+        window.ask_the_palette(title);
         window.find(&format!("//*[@role='option'][contains(., '{title}')][contains(time, '{time}')]"));
         window.press(&[key::ESCAPE]);
     }

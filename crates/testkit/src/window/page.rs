@@ -34,11 +34,19 @@ impl Window {
     /// # Panics
     /// The palette does not open.
     pub fn command(&self, words: &str) {
+        self.ask_the_palette(words);
+        self.press(&[key::ENTER]);
+    }
+
+    /// Opens the palette and types these words into it.
+    ///
+    /// # Panics
+    /// It does not open.
+    pub fn ask_the_palette(&self, words: &str) {
         self.press(&[key::CONTROL, "k"]);
         // before it is open, the screen would take the keys
         self.find("//dialog[@open]//input[@role='combobox']");
         self.type_keys(words);
-        self.press(&[key::ENTER]);
     }
 
     /// Draws the page `light` or `dark`, as the person's settings say from now on.

@@ -148,8 +148,7 @@ fn connect(window: &Window) {
 
 fn look_for_ovens(window: &Window) {
     if window.look_for("//dialog[@open]").is_none() {
-        window.press(&[key::CONTROL, "k"]);
-        window.type_keys("oven");
+        window.ask_the_palette("oven");
     }
     window.find("//dialog[@open]//mark");
 }
