@@ -53,9 +53,7 @@ pub fn Combobox(props: &ComboboxProps) -> Html {
         let option = format!("{list_id}-{}", *active);
         use_effect_with((*open, *active), move |(open, _)| {
             if *open && let Some(element) = document().and_then(|document| document.get_element_by_id(&option)) {
-                let options = web_sys::ScrollIntoViewOptions::new();
-                options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-                element.scroll_into_view_with_scroll_into_view_options(&options);
+                crate::platform::scroll_near(&element);
             }
         });
     }

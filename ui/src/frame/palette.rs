@@ -6,7 +6,7 @@ use super::context::{Bound, Offers, use_clock};
 use crate::backend::use_query_if;
 use crate::components::{Dialog, Glyph, Icon, Keys, Status, use_held, use_pace};
 use crate::i18n::use_texts;
-use crate::platform::{after_dialog, document};
+use crate::platform::{after_dialog, document, scroll_near};
 use crate::route::{Route, use_go};
 use crate::state::fuzzy;
 use crate::state::keys::{Cmd, Scope};
@@ -232,9 +232,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
     let (drawn, nothing, at, count) = use_held((drawn, nothing, at, count), searches, WAITS_MS);
     use_effect_with((at, count), |(at, _)| {
         if let Some(element) = document().and_then(|document| document.get_element_by_id(&format!("palette-{at}"))) {
-            let options = web_sys::ScrollIntoViewOptions::new();
-            options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-            element.scroll_into_view_with_scroll_into_view_options(&options);
+            scroll_near(&element);
         }
     });
     html! {

@@ -66,7 +66,9 @@ pub fn use_dropped(
         let text = said("text/plain");
         if let (Some(id), Ok(from)) = (entries::dropped(&text), said("text/x-day").parse::<Date>()) {
             let days = from.until(day).map_or(0, |span| span.get_days());
-            if let Some(entry) = calendar.entries.iter().find(|entry| entry.id == id && days != 0) {
+            if days != 0
+                && let Some(entry) = calendar.entries.iter().find(|entry| entry.id == id)
+            {
                 move_entry(entry, days);
             }
         } else if let Ok(post) = text.parse::<PostId>() {

@@ -26,7 +26,7 @@ pub struct Grid {
 }
 
 /// The posts that stand out.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Marks {
     /// What the keys act on.
     pub selected: Option<PostId>,
