@@ -88,11 +88,15 @@ const RULES: &[Rule] = &[
         never: &["reqwest", "hyper", "axum", "sea-orm", "sqlx"],
         never_below: &["tauri"],
     },
+    Rule { package: "loro-comparison", ours: &[], never: &[], never_below: &[] },
     Rule { package: "xtask", ours: &[], never: &[], never_below: &["tauri"] },
 ];
 
 /// Used by tests alone, and free in what it uses.
 const TESTS_ONLY: &str = "testkit";
+
+/// Depends on everything and is part of nothing: it only fixes the cargo features of development builds.
+const FEATURES: &str = "features";
 
 /// The one package that may name `tauri` or one of its crates.
 const SHELL: &str = "sendoff";
@@ -128,7 +132,7 @@ impl Dependency {
 pub fn check(graph: &Graph) -> Vec<String> {
     let mut wrong = Vec::new();
     let ours: BTreeSet<&str> = graph.packages.keys().map(String::as_str).collect();
-    for (name, package) in &graph.packages {
+    for (name, package) in graph.packages.iter().filter(|(name, _)| *name != FEATURES) {
         for dependency in &package.dependencies {
             let used = dependency.name.as_str();
             if used == TESTS_ONLY && !dependency.for_tests() {

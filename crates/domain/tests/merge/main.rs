@@ -3,7 +3,6 @@
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing)]
 
 mod ideas;
-mod second_opinion;
 mod seen;
 mod undo;
 mod writers;
