@@ -10,25 +10,29 @@ use std::process::Command;
 pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
     prerequisites::for_testing()?;
     counterparts::install()?;
-    ui::build(if dev { ui::Profile::Dev } else { ui::Profile::Release })?;
+    ui::build(if dev { ui::Profile::Quick } else { ui::Profile::Release })?;
     step("programs");
     let profile: &[&str] = if dev { &[] } else { &["--release"] };
     // in one build: apart, half of all libraries would have other features and be built again
     let mut build = cargo();
     build.args(["build", "--package", "sendoff", "--package", "sendoff-cli", "--package", "testkit"]).args(profile);
-    execute(build.args(["--features", "sendoff/custom-protocol", "--bins", "--example", "empty_window"]))?;
+    if dev {
+        build.args(["--package", "features"]);
+    }
+    build.args(["--features", "sendoff/custom-protocol", "--bins"]);
+    execute(build.args(["--example", "empty_window", "--example", "bench-window", "--example", "bench-due"]))?;
     step("measuring");
     let session = Session::open("bench")?;
     let built = cargo_target()?.join(if dev { "debug" } else { "release" });
     let exe = |name: &str| built.join(format!("{name}{}", std::env::consts::EXE_SUFFIX));
-    let mut window = Command::new(exe("bench"));
+    let mut window = Command::new(exe("examples/bench-window"));
     session.within(&mut window);
     window.args([exe("sendoff-desktop"), exe("sendoff"), exe("examples/empty_window"), ui::dist()]);
     if let Some(part) = part {
         return execute(window.env("SENDOFF_BENCH", part));
     }
     execute(&mut window)?;
-    let mut due = Command::new(exe("bench-due"));
+    let mut due = Command::new(exe("examples/bench-due"));
     session.within(&mut due);
     due.env("SENDOFF_CLI", exe("sendoff")).env("SENDOFF_COUNTERPARTS", counterparts::folder());
     execute(&mut due)

@@ -35,7 +35,7 @@ enum Command {
     /// Build the interface into target/ui-dist
     Ui(UiArgs),
     /// Bring this machine to a green suite, real servers and the real window included
-    Test(TestArgs),
+    Test(test::Args),
     /// Install what the suite needs and build the programs it drives, without running it
     Prepare,
     /// Take pictures of every screen from the real window into target/shots
@@ -69,18 +69,12 @@ struct UiArgs {
     /// Small and fast: what is shipped (the default)
     #[arg(long, conflicts_with = "dev")]
     release: bool,
-    /// Quick to build, with assertions and readable panics
+    /// Not optimised, with assertions and readable panics
     #[arg(long)]
     dev: bool,
-}
-
-#[derive(Debug, Args)]
-struct TestArgs {
-    /// Run only tests whose name contains this
-    filter: Option<String>,
-    /// Arguments of the test programs, after `--`
-    #[arg(last = true)]
-    args: Vec<String>,
+    /// Lightly optimised and quick to rebuild: what `run` and the default suite use
+    #[arg(long, conflicts_with_all = ["dev", "release"])]
+    quick: bool,
 }
 
 #[derive(Debug, Args)]
@@ -131,9 +125,10 @@ struct WindowsArgs {
 fn main() -> ExitCode {
     let outcome = match Cli::parse().command {
         Command::Run(args) => return run::run(args.release, &args.args),
+        Command::Ui(args) if args.quick => ui::build(ui::Profile::Quick),
         Command::Ui(args) => ui::build(if args.dev { ui::Profile::Dev } else { ui::Profile::Release }),
-        Command::Test(args) => test::run(args.filter.as_deref(), &args.args),
-        Command::Prepare => test::prepare().map(drop),
+        Command::Test(args) => test::run(&args),
+        Command::Prepare => test::run(&test::Args::build_only()),
         Command::Shots { team } => shots::run(team),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {

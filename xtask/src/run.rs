@@ -1,6 +1,6 @@
 //! `cargo xtask run`: from a fresh machine to the open window.
 
-use crate::process::{cargo, cargo_target, exit_code, note, run as execute, step};
+use crate::process::{cargo, cargo_dev, cargo_target, exit_code, note, run as execute, step};
 use crate::{prerequisites, ui};
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
@@ -21,13 +21,13 @@ pub fn run(release: bool, args: &[String]) -> ExitCode {
 
 fn prepare(release: bool) -> Result<PathBuf> {
     prerequisites::for_building()?;
-    ui::build(if release { ui::Profile::Release } else { ui::Profile::Dev })?;
+    ui::build(if release { ui::Profile::Release } else { ui::Profile::Quick })?;
     step("program");
-    let mut build = cargo();
-    build.args(["build", "--package", "sendoff", "--bin", "sendoff-desktop", "--features", "custom-protocol"]);
+    let mut build = if release { cargo() } else { cargo_dev("build") };
     if release {
-        build.arg("--release");
+        build.args(["build", "--release"]);
     }
+    build.args(["--package", "sendoff", "--bin", "sendoff-desktop", "--features", "sendoff/custom-protocol"]);
     execute(&mut build)?;
     let folder = cargo_target()?.join(if release { "release" } else { "debug" });
     Ok(folder.join(format!("sendoff-desktop{}", std::env::consts::EXE_SUFFIX)))

@@ -1,23 +1,24 @@
 //! `cargo xtask shots`: what a customer would see, as pictures.
 
-use crate::process::{cargo, cargo_target, run as execute, step, target};
+use crate::process::{cargo_dev, cargo_target, root, run as execute, step, target};
 use crate::session::Session;
 use crate::{prerequisites, ui};
 use anyhow::Result;
+use std::process::Command;
 
 pub fn run(only_team: bool) -> Result<()> {
     prerequisites::for_testing()?;
-    ui::build(ui::Profile::Release)?;
+    ui::build(ui::Profile::Quick)?;
     step("program");
-    execute(cargo().args(["build", "--package", "sendoff", "--features", "custom-protocol"]))?;
-    execute(cargo().args(["build", "--package", "sendoff-cli"]))?;
-    execute(cargo().args(["build", "--package", "testkit", "--bin", "shots"]))?;
+    let mut build = cargo_dev("build");
+    build.args(["--package", "sendoff", "--package", "sendoff-cli", "--package", "testkit"]);
+    execute(build.args(["--bin", "sendoff-desktop", "--bin", "sendoff", "--example", "shots"]))?;
     step("pictures");
     let session = Session::open("shots")?;
     let folder = target().join("shots");
-    let mut shots = cargo();
-    shots.args(["run", "--quiet", "--package", "testkit", "--bin", "shots", "--"]);
     let built = cargo_target()?.join("debug");
+    let mut shots = Command::new(built.join("examples/shots"));
+    shots.current_dir(root());
     shots.args([built.join("sendoff-desktop"), built.join("sendoff"), folder]);
     shots.args(only_team.then_some("team"));
     execute(session.within(&mut shots))

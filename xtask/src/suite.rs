@@ -1,6 +1,6 @@
 //! Running the test programs: two at once, because most tests wait for servers and for one another more than they compute.
 
-use crate::process::{beside, cargo, note, output, step};
+use crate::process::{beside, note, output, step};
 use crate::session::Session;
 use anyhow::{Context, Result, bail};
 use std::io::{BufRead, BufReader};
@@ -18,20 +18,35 @@ const LAST: &str = "http";
 const SILENCE: Duration = Duration::from_secs(900);
 
 /// A built test program.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Program {
     name: String,
     executable: PathBuf,
     /// That of its package, where cargo starts tests.
     folder: PathBuf,
+    /// Built from a package's own sources, not from a file in `tests/`.
+    is_unit_tests: bool,
+    /// The tests to run, if the program is split.
+    only: Vec<String>,
 }
 
-/// The test programs of these packages, built if they are not.
-pub fn programs(selection: &[&str]) -> Result<Vec<Program>> {
-    // no example in the documentation is a test, and looking for them takes a while
-    let kinds = ["test", "--no-run", "--message-format=json-render-diagnostics", "--lib", "--bins", "--tests"];
-    let told = output(cargo().args(kinds).args(selection))?;
-    told.lines().filter_map(|line| program(line).transpose()).collect()
+/// The test programs that `cargo test` builds for this selection.
+pub fn programs(cargo_test: &mut Command, selection: &[&str]) -> Result<Vec<Program>> {
+    cargo_test.args(["--no-run", "--message-format=json-render-diagnostics"]).args(selection);
+    output(cargo_test.stderr(Stdio::inherit()))?.lines().filter_map(|line| program(line).transpose()).collect()
+}
+
+/// Splits the window tests in two, one half for each desktop: on one desktop they can only run one at a time.
+pub fn split_window(mut programs: Vec<Program>) -> Result<Vec<Program>> {
+    let Some(at) = programs.iter().position(|program| program.name == FIRST[0]) else { return Ok(programs) };
+    let window = programs.remove(at);
+    let listed = output(Command::new(&window.executable).args(["--list", "--format", "terse"]))?;
+    let tests: Vec<&str> = listed.lines().filter_map(|line| line.strip_suffix(": test")).collect();
+    for half in 0..2 {
+        let only = tests.iter().skip(half).step_by(2).map(|test| (*test).to_owned()).collect();
+        programs.push(Program { only, ..window.clone() });
+    }
+    Ok(programs)
 }
 
 /// What a message of cargo tells of a test program; most are about something else.
@@ -50,32 +65,41 @@ fn program(message: &str) -> Result<Option<Program>> {
     #[derive(serde::Deserialize)]
     struct Target {
         name: String,
+        kind: Vec<String>,
     }
     let message: Message = serde_json::from_str(message).context("cargo answered something else than JSON")?;
     let Message { executable: Some(executable), profile: Some(Profile { test: true }), .. } = message else {
         return Ok(None);
     };
-    let name = message.target.context("a test program without a name")?.name;
+    let Target { name, kind } = message.target.context("a test program without a name")?;
     let folder = message.manifest_path.as_deref().and_then(Path::parent).context("a test program without a package")?;
-    Ok(Some(Program { name, executable, folder: folder.to_path_buf() }))
+    let is_unit_tests = kind != ["test"];
+    Ok(Some(Program { name, executable, folder: folder.to_path_buf(), is_unit_tests, only: Vec::new() }))
 }
 
 /// Runs them all, whatever fails: one run tells everything that is broken. `prepare` gives each command its arguments and variables.
-pub fn run(mut programs: Vec<Program>, prepare: impl Fn(&mut Command) + Sync) -> Result<()> {
+pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut Command) + Sync) -> Result<()> {
     programs.sort_by_key(|program| {
         let name = program.name.as_str();
         (name == LAST, FIRST.iter().position(|first| *first == name).unwrap_or(FIRST.len()))
     });
     let waiting = Mutex::new(programs.into_iter());
     let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).next();
-    // each line on a desktop of its own
-    let line = |name: &str| -> Result<Vec<Failed>> {
-        let session = Session::open(name)?;
-        let ended = std::iter::from_fn(next).map(|program| program.run(&session, &prepare));
-        Ok(ended.collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
+    // each lane has a desktop of its own
+    let lane = |name: &str| -> Result<Vec<Finished>> {
+        let Some(first) = next() else { return Ok(Vec::new()) };
+        let session = on_desktop.then(|| Session::open(name)).transpose()?;
+        let programs = std::iter::once(first).chain(std::iter::from_fn(next));
+        programs.map(|program| program.run(session.as_ref(), &prepare)).collect()
     };
-    let (mut failed, more) = beside(|| line("one"), || line("two"))?;
-    failed.extend(more);
+    let (mut finished, more) = beside(|| lane("one"), || lane("two"))?;
+    finished.extend(more);
+    finished.sort_by_key(|program| std::cmp::Reverse(program.took));
+    step("seconds by test program");
+    for program in &finished {
+        note(&format!("{:>6.1}  {}", program.took.as_secs_f32(), program.name));
+    }
+    let failed: Vec<Failed> = finished.into_iter().filter_map(|program| program.failed).collect();
     for Failed { name, report } in &failed {
         // once more and in one piece: above it stands among the lines of other programs
         step(&format!("what failed in {name}"));
@@ -88,6 +112,13 @@ pub fn run(mut programs: Vec<Program>, prepare: impl Fn(&mut Command) + Sync) ->
 }
 
 #[derive(Debug)]
+struct Finished {
+    name: String,
+    took: Duration,
+    failed: Option<Failed>,
+}
+
+#[derive(Debug)]
 struct Failed {
     name: String,
     /// What the program said of its failures, or all if it did not come to that.
@@ -95,10 +126,20 @@ struct Failed {
 }
 
 impl Program {
-    fn run(&self, session: &Session, prepare: impl Fn(&mut Command)) -> Result<Option<Failed>> {
+    pub fn is_unit_tests(&self) -> bool {
+        self.is_unit_tests
+    }
+
+    fn run(&self, session: Option<&Session>, prepare: impl Fn(&mut Command)) -> Result<Finished> {
         let begun = Instant::now();
         let mut command = Command::new(&self.executable);
-        prepare(session.within(command.current_dir(&self.folder)));
+        prepare(command.current_dir(&self.folder));
+        if let Some(session) = session {
+            session.within(&mut command);
+        }
+        if !self.only.is_empty() {
+            command.arg("--exact").args(&self.only);
+        }
         let mut child =
             command.stdout(Stdio::piped()).spawn().with_context(|| format!("could not start {}", self.name))?;
         let said = child.stdout.take().map(lines).context("its output is not there")?;
@@ -121,8 +162,8 @@ impl Program {
             report.push(line);
         }
         let status = child.wait()?;
-        note(&format!("{} took {} s", self.name, begun.elapsed().as_secs()));
-        Ok((!status.success()).then(|| Failed { name: self.name.clone(), report }))
+        let failed = (!status.success()).then(|| Failed { name: self.name.clone(), report });
+        Ok(Finished { name: self.name.clone(), took: begun.elapsed(), failed })
     }
 }
 

@@ -1,67 +1,142 @@
-//! `cargo xtask test`: from a fresh machine to a green suite.
+//! `cargo xtask test`: installs and builds what the chosen tests need, and runs them.
 //!
-//! The stories in `tests/` drive the built programs, the real window and real servers; they find them by the variables set
-//! here.
+//! The tests in `tests/` drive the built programs, the real window and real servers. They find them by the variables set here.
 
-use crate::process::{beside, cargo, cargo_target, run as execute, step};
+use crate::process::{beside, cargo, cargo_dev, cargo_target, run as execute, step};
 use crate::{counterparts, prerequisites, suite, ui};
 use anyhow::Result;
 use std::path::PathBuf;
 
-/// xtask is tested by itself: it runs at this moment, and Windows does not replace a running program. Stories kill the program at
-/// named steps: it can be told to stop there.
-const SELECTION: &[&str] =
-    &["--workspace", "--exclude", "xtask", "--features", "sendoff/custom-protocol,engine/failpoints"];
+/// Only the full suite builds this package.
+const FULL_ONLY: &str = "loro-comparison";
+/// Packages whose tests use system programs: PostgreSQL, ffmpeg, a keyring, a session bus.
+const NEED_SYSTEM: &[&str] =
+    &["adapters", "engine", "ledger", "networks", "sendoff", "sendoff-cli", "server", "testkit"];
+/// Packages whose tests talk to the servers that [`counterparts`] installs.
+const NEED_SERVERS: &[&str] = &["networks", "server", "testkit"];
 
-/// Not all of them: the interface is a program for the window, and takes minutes to build for this machine as well.
-const TARGETS: &[&str] = &["--tests", "--examples", "--bin", "sendoff-desktop", "--bin", "sendoff"];
+#[derive(Debug, Default, clap::Args)]
+pub struct Args {
+    /// Build and run only this package's tests
+    #[arg(short, long, value_name = "CRATE")]
+    package: Option<String>,
+    /// Only this test program of the package, such as `headless` or `window` of `testkit`
+    #[arg(long, value_name = "NAME", requires = "package")]
+    test: Option<String>,
+    /// Only the package's unit tests
+    #[arg(long, requires = "package", conflicts_with = "test")]
+    lib: bool,
+    /// Run the long forms too, and use the interface as it is shipped
+    #[arg(long)]
+    full: bool,
+    /// Install and build, but run nothing
+    #[arg(long)]
+    no_run: bool,
+    /// Run only tests whose name contains this
+    filter: Option<String>,
+    /// Arguments of the test programs, after `--`
+    #[arg(last = true)]
+    args: Vec<String>,
+}
 
-pub fn run(filter: Option<&str>, args: &[String]) -> Result<()> {
-    let folder = prepare()?;
-    step("developer commands");
-    let mut own = cargo();
-    own.args(["test", "--package", "xtask"]).args(filter);
-    if !args.is_empty() {
-        own.arg("--").args(args);
+impl Args {
+    /// The default suite, built but not run.
+    pub fn build_only() -> Self {
+        Self { no_run: true, ..Self::default() }
     }
-    execute(&mut own)?;
-    step("suite");
+
+    fn covers(&self, packages: &[&str]) -> bool {
+        self.package.as_deref().is_none_or(|package| packages.contains(&package))
+    }
+
+    /// Whether this test program of `testkit` is among the chosen ones.
+    fn runs(&self, program: &str) -> bool {
+        self.covers(&["testkit"]) && !self.lib && self.test.as_deref().is_none_or(|test| test == program)
+    }
+
+    /// The arguments that make cargo choose the test programs.
+    fn selection(&self) -> Vec<&str> {
+        let mut selection = match self.package.as_deref() {
+            Some(package) => vec!["--package", package],
+            // xtask is running, and Windows cannot replace a running program
+            None => vec!["--workspace", "--exclude", "xtask", "--exclude", FULL_ONLY],
+        };
+        match self.test.as_deref() {
+            Some(name) => selection.extend(["--test", name]),
+            None => selection.push("--tests"),
+        }
+        selection
+    }
+}
+
+pub fn run(args: &Args) -> Result<()> {
+    let needs_system = args.covers(NEED_SYSTEM);
+    if needs_system {
+        prerequisites::for_testing()?;
+    }
+    // the servers download while the compiler works
+    let install = || if args.covers(NEED_SERVERS) { counterparts::install() } else { Ok(()) };
+    let ((), mut programs) = beside(install, || build(args))?;
+    if args.lib {
+        programs.retain(suite::Program::is_unit_tests);
+    }
+    if args.no_run {
+        return Ok(());
+    }
+    if cfg!(target_os = "linux") && args.package.is_none() {
+        // gigabytes of compiler output are on their way to the disk, and the first database commits would wait behind them
+        execute(&mut std::process::Command::new("sync"))?;
+    }
+    step("tests");
+    let folder = cargo_target()?.join("debug");
     let exe = |name: &str| folder.join(format!("{name}{}", std::env::consts::EXE_SUFFIX));
-    // most stories wait for servers and for one another more than they compute
+    // most tests wait for servers more than they compute
     let threads = std::thread::available_parallelism().map_or(2, usize::from) * 3 / 2;
-    let variables: [(&str, PathBuf); 4] = [
+    let mut variables: Vec<(&str, PathBuf)> = vec![
         ("RUST_TEST_THREADS", threads.to_string().into()),
         ("SENDOFF_COUNTERPARTS", counterparts::folder()),
         ("SENDOFF_DESKTOP", exe("sendoff-desktop")),
         ("SENDOFF_CLI", exe("sendoff")),
+        ("SENDOFF_TEST_SERVER", exe("sendoff-server")),
     ];
-    let programs = suite::programs(SELECTION)?;
-    if cfg!(target_os = "linux") {
-        // gigabytes of the compiler's are on their way to the disk, and a commit of the first stories would wait behind them
-        execute(&mut std::process::Command::new("sync"))?;
+    if args.full {
+        variables.push(("SENDOFF_FULL_SUITE", "1".into()));
     }
-    suite::run(programs, |program| {
-        program.args(filter).args(args).envs(variables.iter().map(|(name, value)| (name, value)));
+    if args.filter.is_none() && args.args.is_empty() {
+        programs = suite::split_window(programs)?;
+    }
+    suite::run(programs, needs_system, |program| {
+        program.args(&args.filter).args(&args.args).envs(variables.iter().map(|(name, value)| (name, value)));
     })
 }
 
-/// Installs and builds everything that the suite uses, and answers the folder of the programs.
-pub fn prepare() -> Result<PathBuf> {
-    prerequisites::for_testing()?;
-    // the servers come over the network while the compiler works
-    Ok(beside(counterparts::install, build)?.1)
-}
-
-fn build() -> Result<PathBuf> {
-    // what is shipped: stories take twice as long through what is quick to build. It is work for one core alone, and the others go
-    // on with what does not carry it
-    beside(|| ui::build(ui::Profile::Release), build_without_interface)?;
-    step("programs and tests");
-    execute(cargo().arg("build").args(SELECTION).args(TARGETS))?;
-    Ok(cargo_target()?.join("debug"))
-}
-
-fn build_without_interface() -> Result<()> {
-    step("tests that drive programs");
-    execute(cargo().arg("build").args(SELECTION).args(["--test", "*"]))
+fn build(args: &Args) -> Result<Vec<suite::Program>> {
+    let alone = |package: &str| suite::programs(cargo().arg("test"), &["--package", package, "--tests"]);
+    if let Some(package @ ("xtask" | FULL_ONLY)) = args.package.as_deref() {
+        return alone(package);
+    }
+    let mut driven = Vec::new();
+    if args.runs("window") {
+        ui::build(if args.full { ui::Profile::Release } else { ui::Profile::Quick })?;
+        driven.extend(["--package", "sendoff", "--bin", "sendoff-desktop"]);
+    }
+    if ["window", "headless", "released"].iter().any(|program| args.runs(program)) {
+        driven.extend(["--package", "sendoff-cli", "--bin", "sendoff"]);
+    }
+    if ["released", "killed"].iter().any(|program| args.runs(program)) {
+        driven.extend(["--package", "server", "--bin", "sendoff-server"]);
+    }
+    step("test programs");
+    let mut programs = suite::programs(&mut cargo_dev("test"), &args.selection())?;
+    if !driven.is_empty() {
+        step("programs under test");
+        execute(cargo_dev("build").args(driven))?;
+    }
+    if args.package.is_none() {
+        programs.extend(alone("xtask")?);
+        if args.full {
+            programs.extend(alone(FULL_ONLY)?);
+        }
+    }
+    Ok(programs)
 }

@@ -22,6 +22,8 @@ const SHEET: &str = "styles/all.css";
 pub enum Profile {
     /// The profile `wasm` of the root `Cargo.toml`: small, then fast.
     Release,
+    /// The profile `wasm-quick`: quick to rebuild and fast enough for tests.
+    Quick,
     /// Quick to build, with assertions.
     Dev,
 }
@@ -30,6 +32,7 @@ impl Profile {
     fn cargo_name(self) -> &'static str {
         match self {
             Self::Release => "wasm",
+            Self::Quick => "wasm-quick",
             Self::Dev => "dev",
         }
     }
@@ -37,6 +40,7 @@ impl Profile {
     fn folder(self) -> &'static str {
         match self {
             Self::Release => "wasm",
+            Self::Quick => "wasm-quick",
             Self::Dev => "debug",
         }
     }
@@ -137,7 +141,7 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
         .and_then(|bindgen| {
             bindgen
                 .typescript(false)
-                .debug(!release)
+                .debug(profile == Profile::Dev)
                 // the window cannot read it, and it makes up most of the file; the names stay for panics
                 .keep_debug(false)
                 .remove_name_section(release)
