@@ -20,18 +20,17 @@ pub enum ArgumentError {
     Unknown(String),
 }
 
-pub const USAGE: &str = "\
-Sendoff, the desktop program
+pub const USAGE: &str = "The Sendoff desktop app
 
 Usage: sendoff-desktop [--profile DIR] [--hidden] [LINK]
 
-  --profile DIR  keep everything in this folder instead of the standard one
+  --profile DIR  keep everything in this folder instead of the default one
   --hidden       start without a window; the tray icon opens it
   LINK           a sendoff:// link, passed on by the system
 
 Environment:
-  SENDOFF_BROWSER  a program that is started with an address as its only argument, instead of the system's browser
-  SENDOFF_LOG      how much is written to the log in the profile's folder: error, warn, info (standard), debug, trace
+  SENDOFF_BROWSER  a program to open links with instead of the default browser; the URL is its only argument
+  SENDOFF_LOG      the level of the log in the workspace folder: error, warn, info (default), debug, trace
 ";
 
 impl Arguments {

@@ -127,7 +127,7 @@ fn read<T: DeserializeOwned>(payload: &InvokeBody) -> Result<T, ApiError> {
 
 fn malformed() -> ApiError {
     // says nothing of the contents, which may be a password
-    ApiError::new(Code::BadRequest, "The request is not of the command's form.")
+    ApiError::new(Code::BadRequest, "The request does not match the command's parameters.")
 }
 
 #[cfg(test)]

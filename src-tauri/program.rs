@@ -97,7 +97,7 @@ impl Program {
     /// It still does not, or it is open and needs no remedy.
     pub async fn remedy(&self, remedy: Remedy) -> Result<Host, ApiError> {
         if self.host().await.is_ok() {
-            return Err(ApiError::new(Code::BadRequest, "The profile is open and needs no repair."));
+            return Err(ApiError::new(Code::BadRequest, "The workspace is open and doesn't need repair."));
         }
         let repair = match remedy {
             Remedy::Retry => None,
@@ -117,6 +117,6 @@ fn ended() -> ApiError {
 
 fn no_folder(error: &std::io::Error) -> ApiError {
     let sentence =
-        "The folder of the profile cannot be made. Check that its disk is there and that you may write to it.";
+        "The workspace folder could not be created. Check that the disk is connected and that you can write to it.";
     ApiError::new(Code::Storage, sentence).with_detail(error.to_string())
 }

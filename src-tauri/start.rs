@@ -24,13 +24,13 @@ const AFTER_THE_FIRST_SCREEN: Duration = Duration::from_secs(2);
 /// There is no desktop, or one of its parts could not be set up.
 pub fn start(arguments: Arguments, place: Place) -> Result<(), Box<dyn std::error::Error>> {
     if cfg!(target_os = "linux") && ["DISPLAY", "WAYLAND_DISPLAY"].iter().all(|name| std::env::var_os(name).is_none()) {
-        return Err("there is no desktop to open a window on; `sendoff serve` publishes without one".into());
+        return Err("no desktop session found; use `sendoff serve` to publish without a window".into());
     }
     // a folder that cannot be made is shown in the window, as why the profile did not open
     let folder = place.profile.join("window");
     let made = adapters::own_folder(&folder);
     if let Err(error) = made.and_then(|()| adapters::log::start(&place.profile.join("logs"))) {
-        eprintln!("there will be no log: {error}");
+        eprintln!("logging is disabled: {error}");
     }
     let named = arguments.profile.is_some().then(|| place.profile.clone());
     let mut context = tauri::generate_context!();
@@ -42,7 +42,7 @@ pub fn start(arguments: Arguments, place: Place) -> Result<(), Box<dyn std::erro
         .build();
     // the window system is reached for in here, and not reaching it is a panic
     let built = catch_unwind(AssertUnwindSafe(|| build(context, state, arguments, place)));
-    let app = built.map_err(|_| "the desktop of this session cannot be reached")??;
+    let app = built.map_err(|_| "could not connect to the desktop session")??;
     app.run(happened);
     Ok(())
 }

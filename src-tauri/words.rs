@@ -29,11 +29,11 @@ const ENGLISH: Words = Words {
     locked: "Sendoff: the vault is locked; nothing is published until you unlock it",
     paused: "Sendoff: publishing is paused",
     clock: "Sendoff: the clock may be wrong; nothing is published until you confirm the time",
-    elsewhere: "Sendoff: another copy is publishing this profile",
-    sample: "Sendoff: sample profile, nothing is published",
-    not_open: "Sendoff: the profile is not open",
+    elsewhere: "Sendoff: another instance is publishing this workspace",
+    sample: "Sendoff: sample workspace, nothing is published",
+    not_open: "Sendoff: the workspace is not open",
     kept_title: "Sendoff keeps running",
-    kept: "Your posts go out on time. To stop it, choose “Quit Sendoff” in its settings.",
+    kept: "Your posts will still go out on time. To stop, choose “Quit Sendoff” in Settings.",
 };
 
 const GERMAN: Words = Words {

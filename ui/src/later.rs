@@ -130,7 +130,7 @@ pub fn Later(props: &LaterProps) -> Html {
                 match fetch().await {
                     Ok(()) => is_there.set(true),
                     Err(Missing) => {
-                        failed.set(Some(Rc::new(ApiError::new(Code::Internal, "A part of the window did not come."))));
+                        failed.set(Some(Rc::new(ApiError::new(Code::Internal, "Part of the window failed to load."))));
                     }
                 }
             });

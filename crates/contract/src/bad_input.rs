@@ -7,29 +7,29 @@ use serde::{Deserialize, Serialize};
 pub enum BadInput {
     #[error("This rule is too long.")]
     LongRule,
-    #[error("“{part}” is not a part of a rule: a part is written NAME=VALUE.")]
+    #[error("“{part}” is not valid in a rule. Write each part as NAME=VALUE.")]
     NoRulePart { part: String },
-    #[error("“{name}” cannot be used here. A rule has these parts: {parts}.")]
+    #[error("“{name}” is not supported here. A rule can contain: {parts}.")]
     UnknownRulePart { name: String, parts: String },
-    #[error("“{name}” stands there twice.")]
+    #[error("“{name}” appears twice.")]
     RepeatedRulePart { name: String },
-    #[error("{name} is a number from 1 to {max}.")]
+    #[error("{name} must be a number from 1 to {max}.")]
     RuleNumber { name: String, max: u32 },
-    #[error("A rule ends on a day or after a number of posts, not both.")]
+    #[error("A rule can end on a date or after a number of posts, not both.")]
     TwoRuleEnds,
-    #[error("UNTIL is a day such as 20271231, or a time such as 20271231T090000.")]
+    #[error("UNTIL must be a date such as 20271231, or a time such as 20271231T090000.")]
     NoRuleEnd,
-    #[error("BYSETPOS chooses among the days of a month or a year.")]
+    #[error("BYSETPOS only works in monthly and yearly rules.")]
     PlaceInWeek,
     #[error("BYMONTHDAY in a yearly rule needs BYMONTH.")]
     DayWithoutMonth,
-    #[error("A rule says how often: FREQ is DAILY, WEEKLY, MONTHLY or YEARLY.")]
+    #[error("A rule needs a FREQ of DAILY, WEEKLY, MONTHLY or YEARLY.")]
     NoFrequency,
-    #[error("This rule is not understood. Check it, or choose a rhythm from the list.")]
+    #[error("This rule is not valid. Check it, or choose a recurrence from the list.")]
     UnclearRule,
-    #[error("This rhythm leads to no day at all. Choose another one.")]
+    #[error("This recurrence matches no dates. Choose another one.")]
     LeadsNowhere,
-    #[error("{zone} is not a time zone.")]
+    #[error("{zone} is not a valid time zone.")]
     UnknownZone { zone: String },
     #[error("This file is larger than 20 MB. Split it and import the parts.")]
     LargeTable,
@@ -43,6 +43,6 @@ pub enum BadInput {
     ManyPosts,
     #[error("This file names more than 1,000 images and videos. Split it and import the parts.")]
     ManyFiles,
-    #[error("No queue for this post has a free time. Add one, or choose a time.")]
+    #[error("No queue for this post has an open slot. Add one, or pick a time.")]
     NoFreeTime,
 }

@@ -87,24 +87,24 @@ pub enum BadFile {
     #[error("This is an AVIF image, which Sendoff cannot open. Save it as JPEG and add that.")]
     Avif,
     #[error(
-        "This type of video is not supported. Add an MP4, QuickTime, WebM or Matroska video, named .mp4, .mov, .webm or .mkv."
+        "This type of video is not supported. Add an MP4, QuickTime, WebM or Matroska video (.mp4, .mov, .webm or .mkv)."
     )]
     Video,
     #[error("This video is larger than 1 GB. Make it smaller or shorter and add it again.")]
     LargeVideo,
-    #[error("This video is too long for the size that the networks take. Cut it into shorter ones.")]
+    #[error("This video is too long to fit the networks' size limits. Split it into shorter clips.")]
     LongVideo,
-    #[error("This video is damaged or incomplete. Save it again in the program that made it and add it again.")]
+    #[error("This video is damaged or incomplete. Export it again, then add the new file.")]
     DamagedVideo,
-    #[error("This file holds sound and no picture. Add a video.")]
+    #[error("This file contains only audio. Add a video.")]
     NoPicture,
     #[error(
-        "The camera's places and movements cannot be taken out of this video. Keep its camera data, or save it again as an ordinary MP4."
+        "Location and motion data cannot be removed from this video. Keep its camera data, or export it as a standard MP4."
     )]
     CameraTrack,
-    #[error("This is an SVG drawing, which can hold programs. Save it as PNG and add that.")]
+    #[error("SVG files are not supported because they can contain scripts. Save it as PNG and add that.")]
     Svg,
-    #[error("This is a web page and no image. Save the image that it shows and add that.")]
+    #[error("This is a web page, not an image. Save the image from the page and add that.")]
     WebPage,
     #[error("This type of image is not supported. Add a JPEG, PNG, WebP or GIF.")]
     Unsupported,
@@ -112,11 +112,11 @@ pub enum BadFile {
     Unknown,
     #[error("This image cannot be made small enough for the networks. Add a smaller one.")]
     Incompressible,
-    #[error("This animation has more than 500 pictures. Make it shorter and add it again.")]
+    #[error("This animation has more than 500 frames. Make it shorter and add it again.")]
     LongAnimation,
     #[error("This animation is too large. Make it smaller or shorter and add it again.")]
     LargeAnimation,
-    #[error("What moves cannot be cropped or converted to an image. Choose a still image.")]
+    #[error("Videos and animations cannot be cropped or converted to an image. Choose a still image.")]
     Moves,
 }
 

@@ -76,7 +76,7 @@ pub enum Reject {
     #[error("this already exists")]
     Exists,
     /// The writer read version `read`, the record is at `current`.
-    #[error("this was changed elsewhere in the meantime")]
+    #[error("someone changed this in the meantime")]
     Stale { read: u32, current: u32 },
     #[error("this must not be empty")]
     Empty { field: Field },
@@ -84,101 +84,101 @@ pub enum Reject {
     TooLong { field: Field, measured: u64, limit: u64 },
     #[error("the same account is selected twice")]
     Repeated { account: AccountId },
-    #[error("an account of this post was removed or is disconnected")]
+    #[error("one of this post's accounts was removed or disconnected")]
     AccountUnavailable { account: AccountId },
     /// In an organisation: no persona of whoever plans the post speaks through it.
-    #[error("none of your personas speaks through one of these accounts: deselect it, or ask for a persona that does")]
+    #[error("one of these accounts is not in any of your personas: deselect it, or ask for access to a persona that has it")]
     AccountOutOfReach { account: AccountId },
     #[error("choose at least one account")]
     NoAccounts,
     /// What would be sent breaks rules of a network; nothing was scheduled.
-    #[error("{}", .violations.first().map_or_else(|| "this breaks a rule of a network".to_owned(), Violation::sentence))]
+    #[error("{}", .violations.first().map_or_else(|| "this does not meet a network's requirements".to_owned(), Violation::sentence))]
     BreaksRules { account: AccountId, part: u32, violations: Vec<Violation> },
-    #[error("an image of this post is missing")]
+    #[error("one of this post's images is missing")]
     MediaMissing,
     #[error(transparent)]
     Schedule { error: ScheduleError },
-    #[error("this time has passed")]
+    #[error("this time is in the past")]
     InThePast,
     /// It is on its way or out: it can no longer be changed.
     #[error("the post is already going out")]
     AlreadySent,
     /// The places that a rule was said to lead to are not in their order, or none.
-    #[error("this rhythm leads nowhere")]
+    #[error("this recurrence matches no dates")]
     BadRule,
     /// Nothing of it is to come.
-    #[error("the series has ended")]
+    #[error("this recurring post has ended")]
     SeriesEnded,
     /// Without a column no idea has a place.
-    #[error("the last column stays")]
+    #[error("the last column cannot be deleted")]
     LastColumn,
     /// Only its author changes a comment.
-    #[error("somebody else wrote this")]
+    #[error("someone else wrote this")]
     NotYours,
     #[error("the post is not scheduled")]
     NotScheduled,
-    #[error("this sign-in belongs to another account")]
+    #[error("this login belongs to another account")]
     OtherAccount,
     #[error("the post is on hold: resume it first")]
     OnHold,
     #[error("the post is not on hold")]
     NotOnHold,
     /// Two people changed the same words, and nobody has read what came of it.
-    #[error("two people changed the same words: read what came of it first")]
+    #[error("two people edited the same text: review the result first")]
     MergeUnread,
     /// What stands there is not what the person saw who decided, or nothing says what they saw.
-    #[error("this was changed since it was read: look at it again")]
+    #[error("this has changed since you opened it: review it again")]
     NotAsRead,
     #[error("the post is not signed off")]
     NotSignedOff,
-    #[error("the post changed after sign-off")]
+    #[error("the post was edited after it was signed off")]
     ChangedAfterSignOff,
     /// Those who have to agree have not.
-    #[error("not everybody who has to agree has agreed")]
+    #[error("the post does not have all the required approvals")]
     NotApproved,
     /// No open step asks this person, or nobody asks anybody.
-    #[error("nobody asks for your decision here")]
+    #[error("your approval is not needed here")]
     NotAsked,
     /// What one wrote, or signed off, somebody else has to agree to.
-    #[error("somebody else has to agree to what you wrote")]
+    #[error("you cannot approve your own post")]
     OwnWork,
-    #[error("not possible now: the delivery is {}", .state.wire())]
+    #[error("not possible while the delivery is {}", .state.wire())]
     JobIs { state: JobState },
     #[error("another publisher took over")]
     FenceLost { held: u32, current: u32 },
-    #[error("an older ticket")]
+    #[error("the publishing ticket is out of date")]
     OldTicket { ticket: u32, current: u32 },
-    #[error("another publisher holds it")]
+    #[error("another publisher is handling this")]
     LeaseHeld,
     #[error("too early")]
     NotYet,
-    #[error("the grace time has passed")]
+    #[error("it is too late to send this automatically")]
     TooLate,
     #[error("there is nothing to send")]
     NothingToSend,
     /// Members and roles are a team's.
-    #[error("this is possible in an organisation only")]
+    #[error("this is only available in an organisation")]
     NotInOrganisation,
     #[error("you are not a member of this organisation")]
     NotMember,
     #[error("your role does not allow this")]
     NotPermitted,
-    #[error("nobody raises their own role")]
+    #[error("you cannot give yourself a higher role")]
     OwnRole,
     /// Only somebody who has just proved their second factor gives this ([`Role::takes_proof`](crate::team::Role::takes_proof)).
     #[error("confirm this with your second factor first")]
     FactorNeeded,
-    #[error("an organisation always has an owner")]
+    #[error("an organisation must have at least one owner")]
     LastOwner,
     /// First somebody connects the accounts anew, or entrusts them to another one.
-    #[error("accounts are still entrusted to this publisher")]
+    #[error("accounts are still assigned to this publisher")]
     StillPublishes,
     /// Members have it, or an approval chain asks for it.
-    #[error("this role is still used")]
+    #[error("this role is still in use")]
     RoleInUse,
     /// Of what is signed off: without it somebody who has to agree would not be asked.
     #[error(
-        "an approval chain asks for a label that this post has: keep it, or ask somebody who manages the chains to take it away"
+        "an approval chain requires a label on this post: keep it, or ask someone who manages approval chains to remove it"
     )]
     LabelAsked,
 }

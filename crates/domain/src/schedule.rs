@@ -40,7 +40,7 @@ pub enum ClockMark {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Serialize, Deserialize)]
 #[serde(tag = "schedule", rename_all = "snake_case")]
 pub enum ScheduleError {
-    #[error("{zone} is not a time zone")]
+    #[error("{zone} is not a valid time zone")]
     UnknownZone { zone: String },
     #[error("this date is out of range")]
     OutOfRange,

@@ -39,7 +39,7 @@ impl Call {
                 match name {
                     // on the heap: together they are larger than the stack of a thread
                     $($name => write(&Box::pin(self.run(read::<contract::$module::$command>(body)?)).await?),)+
-                    _ => Err(ApiError::new(Code::UnknownCommand, "There is no such command.")),
+                    _ => Err(ApiError::new(Code::UnknownCommand, "Unknown command.")),
                 }
             };
         }
@@ -82,7 +82,7 @@ fn read<C: Command>(body: Value) -> Result<C, ApiError> {
 
 fn write<R: serde::Serialize>(reply: &R) -> Result<String, ApiError> {
     serde_json::to_string(reply).map_err(|error| {
-        ApiError::new(Code::Internal, "The answer could not be written.").with_detail(error.to_string())
+        ApiError::new(Code::Internal, "The response could not be serialised.").with_detail(error.to_string())
     })
 }
 

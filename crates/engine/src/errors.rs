@@ -41,24 +41,24 @@ pub(crate) fn open(error: &OpenError) -> ApiError {
     };
     let sentence = match error {
         OpenError::NewerSchema { .. } => {
-            "This profile was written by a newer version of Sendoff and was left untouched. Install that version to open it."
+            "This workspace was saved by a newer version of Sendoff and has not been changed. Install that version to open it."
         }
         OpenError::Corrupt(_) => {
-            "The database of this profile is damaged. Nothing was deleted. Restore the latest backup, or start with an \
-             empty profile; the damaged files are kept."
+            "This workspace's database is damaged. Nothing was deleted. Restore the latest backup, or start with an \
+             empty workspace; the damaged files are kept."
         }
         OpenError::Missing => {
-            "The database of this profile is missing. Restore the latest backup, or start with an empty profile."
+            "This workspace's database is missing. Restore the latest backup, or start with an empty workspace."
         }
-        OpenError::InUse => "This profile is already open in another copy of Sendoff. Close it first.",
+        OpenError::InUse => "This workspace is already open in another instance of Sendoff. Close that one first.",
         OpenError::DiskFull | OpenError::Store(StoreError::DiskFull) => {
-            "The disk is full, so the profile cannot be opened. Free some space and try again."
+            "The disk is full, so the workspace cannot be opened. Free some space and try again."
         }
         OpenError::Permissions { .. } => {
-            "Other users of this computer can read this profile, and Sendoff could not change that. Move the profile to a \
-             folder of your own."
+            "Other users of this computer can read this workspace, and Sendoff could not change that. Move the \
+             workspace to a folder of your own."
         }
-        _ => "The profile could not be opened. Nothing was changed.",
+        _ => "The workspace could not be opened. Nothing was changed.",
     };
     ApiError::new(code, sentence).with_detail(error.to_string())
 }
@@ -67,7 +67,7 @@ pub(crate) fn vault(error: VaultError) -> ApiError {
     match error {
         VaultError::Closed(state) => closed(state),
         VaultError::Exists => {
-            ApiError::new(Code::VaultExists, "This profile already has a vault, which was left as it is. Use that one.")
+            ApiError::new(Code::VaultExists, "This workspace already has a vault, which has not been changed. Use that one.")
         }
         VaultError::PassphraseLength => ApiError::new(Code::BadRequest, "A passphrase needs at least 8 characters."),
         VaultError::BadRecoveryKey(slip) => {
@@ -88,12 +88,12 @@ pub(crate) fn vault(error: VaultError) -> ApiError {
         }
         VaultError::Damaged => ApiError::new(
             Code::Storage,
-            "The vault file is damaged. Restore vault.json from a backup of your profile folder.",
+            "The vault file is damaged. Restore vault.json from a backup of your workspace folder.",
         ),
         VaultError::File(error) => storage_io(&error),
         VaultError::DoesNotOpen(_) => ApiError::new(
             Code::WrongKey,
-            "The stored sign-in of this account cannot be decrypted. Reconnect the account.",
+            "This account's saved login cannot be decrypted. Reconnect the account.",
         ),
         VaultError::NoEntropy(error) => internal(&error),
     }
@@ -104,36 +104,36 @@ pub(crate) fn storage_io(error: &std::io::Error) -> ApiError {
     if error.kind() == std::io::ErrorKind::StorageFull {
         return storage(&StoreError::DiskFull);
     }
-    ApiError::new(Code::Storage, "A file of the profile could not be read or written.").with_detail(error.to_string())
+    ApiError::new(Code::Storage, "A workspace file could not be read or written.").with_detail(error.to_string())
 }
 
 fn closed(state: VaultState) -> ApiError {
     let (code, sentence) = match state {
         VaultState::Missing => {
-            (Code::VaultMissing, "Create the vault first: it keeps the sign-ins of your accounts safe.")
+            (Code::VaultMissing, "Create the vault first to keep your logins safe.")
         }
         VaultState::NeedsPassphrase => (Code::VaultLocked, "The vault is locked. Enter its passphrase."),
         VaultState::Asking => (
             Code::VaultLocked,
-            "The keyring of this computer is being asked. Unlock it if it wants that, then try again.",
+            "Waiting for this computer's keyring. Unlock it if prompted, then try again.",
         ),
         VaultState::KeyringLocked => {
-            (Code::VaultLocked, "The keyring of this computer is locked. Unlock it, then try again.")
+            (Code::VaultLocked, "This computer's keyring is locked. Unlock it, then try again.")
         }
         VaultState::KeyringDenied => {
             (Code::KeyringDenied, "The keyring denied Sendoff access to its key. Allow it, then try again.")
         }
         VaultState::KeyringEntryMissing => (
             Code::WrongKey,
-            "The keyring of this computer does not hold the key of this vault. Unlock the vault with your recovery key.",
+            "This computer's keyring has no key for this vault. Unlock the vault with your recovery key.",
         ),
         VaultState::WrongKey => {
             (Code::WrongKey, "The key in the keyring belongs to another vault. Unlock this one with your recovery key.")
         }
-        VaultState::Sample => (Code::SampleOnly, "The sample profile has no vault and connects no accounts."),
+        VaultState::Sample => (Code::SampleOnly, "The sample workspace has no vault and cannot connect accounts."),
         VaultState::KeyringUnavailable | VaultState::Unconfirmed | VaultState::Open => (
             Code::KeyringUnavailable,
-            "The keyring of this computer is not responding. Start it and try again, or use your recovery key.",
+            "This computer's keyring is not responding. Start it and try again, or use your recovery key.",
         ),
     };
     ApiError::new(code, sentence)

@@ -539,7 +539,7 @@ async fn mend(place: &Place, ports: &Ports, how: Repair) -> Result<(), ApiError>
         },
     };
     done.map_err(|error| match error {
-        store::OpenError::NoBackup => ApiError::new(Code::NotFound, "There is no backup that can be read."),
+        store::OpenError::NoBackup => ApiError::new(Code::NotFound, "No readable backup was found."),
         other => errors::open(&other),
     })
 }

@@ -50,7 +50,7 @@ pub trait Entropy: Send + Sync + fmt::Debug {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("the system gives no random numbers")]
+#[error("the system's random number generator is unavailable")]
 pub struct NoEntropy;
 
 /// The keyring of the system: one entry of 32 bytes per profile, named by the vault's id.
@@ -76,9 +76,9 @@ pub enum KeyringError {
     Locked,
     #[error("there is no keyring on this machine")]
     NoBackend,
-    #[error("the keyring refused")]
+    #[error("the keyring denied access")]
     Denied,
-    #[error("the keyring does not answer")]
+    #[error("the keyring is not responding")]
     NoAnswer,
     #[error("the keyring failed: {0}")]
     Other(String),

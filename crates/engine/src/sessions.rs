@@ -109,7 +109,7 @@ impl Engine {
         if self.team.is_none() {
             return NoSession::Reconnect;
         }
-        let sentence = "Another computer holds the sign-in of this account.";
+        let sentence = "This account's login is stored on another computer.";
         NoSession::Later(ApiError::new(contract::Code::WrongCredentials, sentence))
     }
 
@@ -168,7 +168,7 @@ impl Engine {
             Ok(Ok(Some(file))) => Ok(Some(file)),
             Ok(Ok(None)) => Err(NoSession::Later(ApiError::new(
                 contract::Code::Unreachable,
-                "Another process of Sendoff is renewing this sign-in. Try again in a moment.",
+                "Another Sendoff process is renewing this login. Try again in a moment.",
             ))),
             Ok(Err(error)) => {
                 tracing::warn!(%error, "a sign-in is renewed without a lock");

@@ -32,19 +32,19 @@ pub(crate) async fn write(store: &Store, settings: &Settings) -> Result<(), ApiE
 pub(crate) fn check(settings: &Settings) -> Result<(), ApiError> {
     let bad = |sentence: &str| Err(ApiError::new(Code::BadRequest, sentence));
     if !settings.zone.is_empty() && Schedule::at_instant(jiff::Timestamp::UNIX_EPOCH, &settings.zone).is_err() {
-        return bad("There is no such time zone. Choose one from the list, for example Europe/Oslo.");
+        return bad("Unknown time zone. Choose one from the list, for example Europe/Oslo.");
     }
     if settings.grace_s > 24 * 60 * 60 {
-        return bad("The grace time can be 24 hours at most.");
+        return bad("The late-send limit cannot be more than 24 hours.");
     }
     let Filter { text, statuses, personas, accounts, labels } = &settings.calendar_filter;
     let chosen = [statuses.len(), personas.len(), accounts.len(), labels.len()];
     let long = |label: &String| label.chars().count() > Draft::LABEL_MAX;
     if !text.is_empty() || chosen.into_iter().any(|len| len > FILTERED_MAX) || labels.iter().any(long) {
-        return bad("This is too much to filter the calendar by.");
+        return bad("Too many calendar filters are selected.");
     }
     if settings.private_servers.len() > PRIVATE_SERVERS_MAX {
-        return bad("You can allow 50 private servers at most.");
+        return bad("You can allow up to 50 private servers.");
     }
     Ok(())
 }

@@ -32,7 +32,7 @@ impl Drop for Running<'_> {
 }
 
 fn stopped() -> ApiError {
-    ApiError::new(Code::Stopped, "Stopped. Nothing stays of it.")
+    ApiError::new(Code::Stopped, "Cancelled. Nothing was saved.")
 }
 
 impl Transfers {

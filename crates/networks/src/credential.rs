@@ -13,7 +13,7 @@ pub struct Credential(Zeroizing<String>);
 
 /// The stored bytes are not a credential of this network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("The stored sign-in cannot be read. Connect the account again.")]
+#[error("The saved login cannot be read. Reconnect the account.")]
 pub struct Unreadable;
 
 impl Credential {

@@ -76,7 +76,7 @@ pub enum ConnectError {
     #[error("The handle or the app password is wrong. An app password looks like abcd-efgh-ijkl-mnop.")]
     WrongPassword,
     #[error(
-        "This account asks for a second step when its main password is used. Create an app password in the settings of the network, or sign in with the browser."
+        "This account uses two-factor authentication. Create an app password in the network's settings, or sign in with the browser."
     )]
     SecondStepNeeded,
     #[error("The network says that this account is not active. Open it in your browser to see why.")]
@@ -122,7 +122,7 @@ pub enum CallError {
     #[error("Sendoff does not connect to this server. If it is your own server, allow it in the settings.")]
     Blocked { detail: Detail },
     /// The network no longer accepts the credential, or it cannot be read.
-    #[error("The network no longer accepts the sign-in. Reconnect the account.")]
+    #[error("The network no longer accepts the login. Reconnect the account.")]
     SignInRefused,
     #[error("The network is limiting requests. Wait a few minutes, then try again.")]
     RateLimited { until: Timestamp },
@@ -144,9 +144,9 @@ pub enum RefreshError {
     #[error("This account is signed out. Reconnect it.")]
     Ended,
     /// The credential is kept; try again later.
-    #[error("The sign-in could not be renewed. Sendoff will try again.")]
+    #[error("The login could not be renewed. Sendoff will try again.")]
     Temporary { detail: Detail },
-    #[error("The network is limiting requests. The sign-in is renewed later.")]
+    #[error("The network is limiting requests. The login will be renewed later.")]
     RateLimited { until: Timestamp },
 }
 

@@ -18,9 +18,9 @@ use crate::{database, keys, organisations, start};
 /// Why there is no copy.
 #[derive(Debug, thiserror::Error)]
 pub enum BackupError {
-    #[error("the data is in PostgreSQL: use pg_dump, and keep the key file beside its output")]
+    #[error("the data is in PostgreSQL: use pg_dump, and keep the key file with the dump")]
     Postgres,
-    #[error("{0} has something in it: give a folder that is empty or not there")]
+    #[error("{0} is not empty: choose an empty or new folder")]
     NotEmpty(String),
     #[error("{0}: {1}")]
     Folder(String, io::Error),

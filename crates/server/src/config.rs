@@ -271,13 +271,13 @@ impl Settings {
         let text = read_small(&path)?;
         let file: Self = toml::from_str(&text).map_err(|error| {
             let at = error.span().map_or(0, |span| text.get(..span.start).unwrap_or_default().lines().count());
-            Refused(format!("{} is not a settings file, near line {at}: {}", path.display(), error.message()))
+            Refused(format!("{} is not a valid settings file, near line {at}: {}", path.display(), error.message()))
         })?;
         if (file.database_url.is_some() || file.database_owner_url.is_some())
             && readable_by_others(&path).unwrap_or(true)
         {
             return refused(format!(
-                "{} names a database and can be read by others: allow it to its owner alone (chmod 600)",
+                "{} contains a database URL and can be read by others: restrict it to its owner (chmod 600)",
                 path.display()
             ));
         }
@@ -320,7 +320,7 @@ impl Settings {
             Some(data) => data.clone(),
             None => match dirs::data_dir() {
                 Some(folder) => folder.join("sendoff-server"),
-                None => return refused("this system has no folder for data of programs: give one with --data"),
+                None => return refused("this system has no default data folder: set one with --data"),
             },
         };
         let media = media::checked(&self, &data)?;
@@ -328,14 +328,15 @@ impl Settings {
         let tls = self.tls_certificate.zip(self.tls_key);
         if !listen.ip().is_loopback() && tls.is_none() && self.behind_proxy.is_empty() {
             return refused(format!(
-                "{listen} can be reached by others, and passwords would cross the network in the clear: give --tls-certificate \
-                 and --tls-key, or say with --behind-proxy which network the proxy is in that ends TLS"
+                "{listen} is reachable from other machines, so passwords would be sent unencrypted: set \
+                 --tls-certificate and --tls-key, or set --behind-proxy to the network of the proxy that terminates \
+                 TLS"
             ));
         }
         if let Some(wide) =
             self.behind_proxy.iter().find(|net| net.prefix_len() < if net.addr().is_ipv4() { 8 } else { 16 })
         {
-            return refused(format!("--behind-proxy {wide} is too wide: name the network of the proxy alone"));
+            return refused(format!("--behind-proxy {wide} is too wide: give only the proxy's network"));
         }
         if let Some((_, key)) = &tls {
             for_owner_alone(key, "the private key")?;
@@ -344,7 +345,7 @@ impl Settings {
         let public = |metrics: SocketAddr| egress::is_public(metrics.ip()) || metrics.ip().is_unspecified();
         if self.metrics_listen.is_some_and(public) {
             return refused(
-                "--metrics-listen must be an address of this machine or of a private network, and not all of them",
+                "--metrics-listen must be a loopback or private address, not a wildcard",
             );
         }
         if let Some(file) = &self.key_file {
@@ -400,14 +401,14 @@ impl Config {
 fn public_url(given: Option<Url>, listen: SocketAddr, tls: bool) -> Result<Url, Refused> {
     let Some(url) = given else {
         if !listen.ip().is_loopback() {
-            return refused("say with --public-url by which address this server is reached");
+            return refused("set --public-url to the URL this server is reached at");
         }
         let scheme = if tls { "https" } else { "http" };
         return Url::parse(&format!("{scheme}://{listen}")).map_err(|error| Refused(error.to_string()));
     };
     let bare = url.path() == "/" && url.query().is_none() && url.fragment().is_none();
     if !bare || !url.username().is_empty() || url.password().is_some() || url.host().is_none() {
-        return refused("--public-url takes scheme, host and port alone, such as https://sendoff.example.com");
+        return refused("--public-url takes only a scheme, host and port, such as https://sendoff.example.com");
     }
     let local = match url.host() {
         Some(url::Host::Ipv4(address)) => address.is_loopback(),
@@ -417,7 +418,7 @@ fn public_url(given: Option<Url>, listen: SocketAddr, tls: bool) -> Result<Url, 
     match url.scheme() {
         "https" => Ok(url),
         "http" if local => Ok(url),
-        _ => refused("--public-url must begin with https://, except for 127.0.0.1 and [::1]"),
+        _ => refused("--public-url must start with https://, except for 127.0.0.1 and [::1]"),
     }
 }
 
@@ -425,24 +426,24 @@ fn smtp(url: Option<Url>, password_file: Option<&Path>, from: Option<&str>) -> R
     let Some(url) = url else { return Ok(None) };
     if url.password().is_some() {
         return refused(
-            "--smtp-url must not hold the password: put it into a file and name it with --smtp-password-file",
+            "--smtp-url must not contain the password: put it in a file and pass that with --smtp-password-file",
         );
     }
-    let Some(host) = url.host_str() else { return refused("--smtp-url names no host") };
+    let Some(host) = url.host_str() else { return refused("--smtp-url has no host") };
     let local = matches!(host, "127.0.0.1" | "[::1]" | "localhost");
     let (security, port) = match url.scheme() {
         "smtps" => (SmtpSecurity::Tls, 465),
         "smtp" if local => (SmtpSecurity::None, 25),
         "smtp" => (SmtpSecurity::StartTls, 587),
-        _ => return refused("--smtp-url must begin with smtps:// or smtp://"),
+        _ => return refused("--smtp-url must start with smtps:// or smtp://"),
     };
-    let Some(from) = from else { return refused("say with --mail-from who sends the mails") };
-    let from = from.parse().map_err(|_| Refused("--mail-from is not of the form `Name <name@host>`".into()))?;
+    let Some(from) = from else { return refused("set the sender address with --mail-from") };
+    let from = from.parse().map_err(|_| Refused("--mail-from must have the form `Name <name@host>`".into()))?;
     let login = match (url.username(), password_file) {
         ("", None) => None,
         ("", Some(_)) => return refused("--smtp-password-file needs a user in --smtp-url"),
         (_, None) => {
-            return refused("the user in --smtp-url needs a password: name its file with --smtp-password-file");
+            return refused("the user in --smtp-url needs a password: pass its file with --smtp-password-file");
         }
         (user, Some(file)) => Some((user.to_owned(), secret_of(file, "the password file")?)),
     };
@@ -458,16 +459,16 @@ fn providers(all: Vec<ProviderSettings>) -> Result<Vec<Provider>, Refused> {
     for one in all {
         let name = &one.name;
         if name.is_empty() || name.len() > 32 || !name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-') {
-            return refused(format!("the name of a provider has letters, digits and `-` alone: {name:?}"));
+            return refused(format!("a provider's name may only contain letters, digits and `-`: {name:?}"));
         }
         let issuer = one.issuer.as_str();
         if one.issuer.scheme() != "https" && one.allow.is_empty() {
-            return refused(format!("the issuer of {name} must begin with https://"));
+            return refused(format!("the issuer of {name} must start with https://"));
         }
         // discovery compares letter by letter; the parser adds a slash to a bare host that the provider may not have
         let issuer = if one.issuer.path() == "/" { issuer.trim_end_matches('/') } else { issuer };
         if known.iter().any(|before| before.name == *name || before.issuer == issuer) {
-            return refused(format!("the provider {name} or its issuer is there twice"));
+            return refused(format!("the provider {name} or its issuer is listed twice"));
         }
         known.push(Provider {
             client_secret: secret_of(&one.client_secret_file, "the client secret")?,
@@ -485,7 +486,7 @@ fn for_owner_alone(path: &Path, what: &str) -> Result<(), Refused> {
     match readable_by_others(path) {
         Ok(false) => Ok(()),
         Ok(true) => {
-            refused(format!("{what} {} can be read by others: allow it to its owner alone (chmod 600)", path.display()))
+            refused(format!("{what} {} can be read by others: restrict it to its owner (chmod 600)", path.display()))
         }
         Err(error) => refused(format!("{what} {} cannot be read: {error}", path.display())),
     }

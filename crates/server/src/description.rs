@@ -68,13 +68,13 @@ fn page(document: &OpenApi) -> Markup {
                 main.wide {
                     h1 { (document.info.title) " " (document.info.version) }
                     @if let Some(text) = &document.info.description { p { (text) } }
-                    p { a href="/openapi.json" { "The document for programs" } }
+                    p { a href="/openapi.json" { "OpenAPI document" } }
                     @for (path, item) in &document.paths.paths {
                         @for (method, operation) in [("GET", &item.get), ("POST", &item.post), ("PUT", &item.put), ("PATCH", &item.patch), ("DELETE", &item.delete)] {
                             @if let Some(operation) = operation { (one(method, path, operation)) }
                         }
                     }
-                    h2 { "Shapes" }
+                    h2 { "Schemas" }
                     @for (name, schema) in document.components.iter().flat_map(|components| &components.schemas) {
                         h3 id=(name) { (name) }
                         pre { code { (serde_json::to_string_pretty(schema).unwrap_or_default()) } }
@@ -93,7 +93,7 @@ fn one(method: &str, path: &str, operation: &Operation) -> Markup {
             @if let Some(text) = &operation.description { p { (text) } }
             @if operation.security.is_some() { p.hint { "Needs an access token." } }
             table {
-                thead { tr { th scope="col" { "Answer" } th scope="col" { "When" } } }
+                thead { tr { th scope="col" { "Response" } th scope="col" { "When" } } }
                 tbody {
                     @for (status, response) in &operation.responses.responses {
                         tr {

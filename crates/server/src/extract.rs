@@ -95,7 +95,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
         serde_json::from_slice(&bytes).map(Self).map_err(|error| {
             Error::with(
                 Code::Malformed,
-                format!("The body is not of its form at line {}, column {}.", error.line(), error.column()),
+                format!("The body is malformed at line {}, column {}.", error.line(), error.column()),
             )
         })
     }

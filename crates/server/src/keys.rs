@@ -27,13 +27,13 @@ const NONCE: usize = 24;
 
 #[derive(Debug, thiserror::Error)]
 pub enum KeyError {
-    #[error("the key file {0} can be read by others: allow it to its owner alone (chmod 600)")]
+    #[error("the key file {0} can be read by others: restrict it to its owner (chmod 600)")]
     Readable(String),
     #[error("the key file {0} cannot be read or written: {1}")]
     File(String, io::Error),
-    #[error("line {1} of the key file {0} is no key: it must be 32 random bytes in base64url without padding")]
+    #[error("line {1} of the key file {0} is not a valid key: it must be 32 random bytes in base64url without padding")]
     NoKey(String, usize),
-    #[error("line {1} of the key file {0} is not random: let the server make a key, or use `openssl rand 32`")]
+    #[error("line {1} of the key file {0} is not random: let the server generate a key, or use `openssl rand 32`")]
     Weak(String, usize),
     #[error("the key file {0} must hold between one and {MOST} keys")]
     Count(String),

@@ -31,7 +31,7 @@ fn main() -> ExitCode {
     tracing_subscriber::fmt().json().flatten_event(true).with_env_filter(filter).with_writer(std::io::stderr).init();
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
         Ok(runtime) => runtime,
-        Err(error) => return refuse(&format!("the runtime does not start: {error}")),
+        Err(error) => return refuse(&format!("the runtime failed to start: {error}")),
     };
     runtime.block_on(run(settings))
 }
@@ -45,24 +45,24 @@ async fn run(settings: Settings) -> ExitCode {
     match command {
         None => {}
         Some(Command::Backup { to }) => {
-            return done("makes no backup", server::backup::run(&config, &to).await);
+            return done("backup failed", server::backup::run(&config, &to).await);
         }
         Some(Command::Migrate) => {
-            return done("does not migrate", server::server::migrate(&config).await);
+            return done("migration failed", server::server::migrate(&config).await);
         }
         Some(Command::Audit(AuditCommand::Verify { heads, judge })) => {
             let wanted = Wanted { heads: heads.as_deref(), judge };
-            return done("has verified", verify::run(&config, wanted, &mut std::io::stdout().lock()).await);
+            return done("verification failed", verify::run(&config, wanted, &mut std::io::stdout().lock()).await);
         }
         Some(Command::Person(command)) => {
             let out = &mut std::io::stdout().lock();
-            return done("did not do this", operator::run(config, Arc::new(SystemClock), &command, out).await);
+            return done("command failed", operator::run(config, Arc::new(SystemClock), &command, out).await);
         }
     }
     // listened for before anybody is told that it serves
     let stop = match Stop::new() {
         Ok(stop) => stop,
-        Err(error) => return refuse(&format!("signals cannot be received: {error}")),
+        Err(error) => return refuse(&format!("signal handlers could not be installed: {error}")),
     };
     let server = match Server::start(config, Arc::new(SystemClock)).await {
         Ok(server) => server,
@@ -91,7 +91,7 @@ fn done(what_not: &str, done: Result<(), impl std::fmt::Display>) -> ExitCode {
 }
 
 fn refuse(sentence: &str) -> ExitCode {
-    eprintln!("sendoff-server does not start: {sentence}");
+    eprintln!("sendoff-server could not start: {sentence}");
     ExitCode::FAILURE
 }
 

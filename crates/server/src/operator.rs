@@ -39,7 +39,7 @@ pub enum PersonError {
     Sql(#[from] sqlx::Error),
     #[error(transparent)]
     Randomness(#[from] random::NoRandomness),
-    #[error("it is done, and its result cannot be written: {0}")]
+    #[error("the command succeeded, but its result could not be written: {0}")]
     Output(#[from] io::Error),
 }
 
@@ -163,7 +163,7 @@ async fn find(tx: &mut Tx, who: &str) -> Result<Row, PersonError> {
         .fetch_optional(c)
         .await?
     });
-    found.map_or_else(|| refused(format!("there is no account with the address or id {who}")), Ok)
+    found.map_or_else(|| refused(format!("there is no account with the email address or id {who}")), Ok)
 }
 
 fn draw() -> Result<SecretString, random::NoRandomness> {
@@ -171,13 +171,13 @@ fn draw() -> Result<SecretString, random::NoRandomness> {
 }
 
 async fn add(app: &App, email: &str, name: &str) -> Result<(Row, SecretString), PersonError> {
-    let Some(email) = people::email(email) else { return refused(format!("{email} is no e-mail address")) };
-    let Some(name) = line(name, NAME_MAX) else { return refused("a name is one line of 1 to 80 characters") };
+    let Some(email) = people::email(email) else { return refused(format!("{email} is not a valid email address")) };
+    let Some(name) = line(name, NAME_MAX) else { return refused("a name must be 1 to 80 characters on one line") };
     let password = draw()?;
     let hash = app.hashing.hash_new(password.clone(), &email, &name).await?;
     let mut tx = app.database.write().await?;
     let Some(person) = people::create(&mut tx, app, Some(&email), &name, Some(&hash)).await? else {
-        return refused(format!("{email} has an account already"));
+        return refused(format!("{email} already has an account"));
     };
     events::write(&mut tx, app, Event::Registered, Some(person), None).await?;
     let row = find(&mut tx, &email).await?;
@@ -191,7 +191,7 @@ async fn new_password(app: &App, who: &str) -> Result<(Row, SecretString), Perso
     let mut tx = app.database.write().await?;
     let row = find(&mut tx, who).await?;
     let (Some(email), Some(_)) = (row.email.clone(), &row.password_hash) else {
-        return refused(format!("{who} signs in by another service and has no password"));
+        return refused(format!("{who} uses single sign-on and has no password"));
     };
     let person = PersonId::new(row.id);
     on!(&mut tx, c => {

@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 /// The operating system gave no random numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("the system gives no random numbers")]
+#[error("the system's random number generator is unavailable")]
 pub struct NoRandomness;
 
 pub(crate) fn bytes<const N: usize>() -> Result<[u8; N], NoRandomness> {

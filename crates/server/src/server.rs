@@ -38,9 +38,9 @@ pub enum StartError {
     Ledger(#[from] organisations::place::PlaceError),
     #[error(transparent)]
     App(#[from] AppError),
-    #[error("give --database-url and --database-owner-url: SQLite is migrated when the server starts")]
+    #[error("pass --database-url and --database-owner-url: SQLite is migrated when the server starts")]
     NothingToMigrate,
-    #[error("it is not possible to listen at {0}: {1}")]
+    #[error("cannot listen on {0}: {1}")]
     Listen(SocketAddr, std::io::Error),
     #[error("the certificate or its key cannot be used: {0}")]
     Tls(String),

@@ -44,11 +44,11 @@ pub enum VerifyError {
     Store(#[from] StoreError),
     #[error("{0}: {1}")]
     Heads(String, io::Error),
-    #[error("line {0} of the heads is not one that an earlier run printed")]
+    #[error("line {0} of the heads file was not printed by an earlier run")]
     NoHead(usize),
     #[error("the result cannot be written: {0}")]
     Output(io::Error),
-    #[error("{wrong} of {all} histories are not what they should be")]
+    #[error("{wrong} of {all} histories are not intact")]
     Wrong { wrong: usize, all: usize },
 }
 
@@ -124,7 +124,7 @@ async fn look(
         Ok(tx) => tx,
         Err(StoreError::Unknown) => {
             // founding it begins with a note, and a server that ended just then has left no more than that
-            let wrong = before.map(|_| "its history is gone".to_owned());
+            let wrong = before.map(|_| "its history is missing".to_owned());
             return Ok(Found { organisation, seq: 0, chain: None, wrong });
         }
         Err(error) => return Err(error),
@@ -142,9 +142,9 @@ async fn look(
     if let (None, Some(before)) = (&wrong, before) {
         let then = tx.chain_at(before.seq).await?;
         wrong = match then {
-            None if before.seq > seq => Some(format!("the log ends at {seq}, and went to {} before", before.seq)),
+            None if before.seq > seq => Some(format!("the log ends at {seq}, but previously reached {}", before.seq)),
             then if then == before.chain => None,
-            _ => Some(format!("the log up to number {} was written anew", before.seq)),
+            _ => Some(format!("the log up to number {} was rewritten", before.seq)),
         };
     }
     Ok(Found { organisation, seq, chain: Some(chain), wrong })

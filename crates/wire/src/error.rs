@@ -18,27 +18,27 @@ pub enum Fault {
     #[error("a change is missing before this one")]
     Gap { expected: u64 },
     /// Number `n` was used for something else, or by somebody else: the client takes a new identity.
-    #[error("this copy of the data was continued elsewhere")]
+    #[error("this copy of the data is also in use elsewhere")]
     ForkDetected { n: u64 },
     /// The server was restored: start anew, and send again from `last_n` on.
     #[error("the server was restored")]
     EpochChanged { epoch: Uuid, last_n: u64 },
     /// What the client knows never was, or is no more, the history of the server.
-    #[error("the history of the server is another one")]
+    #[error("the server's history does not match")]
     HistoryDiverged,
-    #[error("this is too old to continue from")]
+    #[error("the sync cursor has expired")]
     CursorExpired,
     #[error("this is too large")]
     TooLarge { limit: u64 },
     /// `n`: the mutation; the client sets it aside and goes on without it.
-    #[error("this is not understood")]
+    #[error("the request is malformed")]
     Malformed { n: Option<u64>, place: String },
-    #[error("this program is too old: please update it")]
+    #[error("this version of Sendoff is too old: please update it")]
     UpgradeRequired { min: u16 },
     #[error("too many requests at once")]
     Busy { retry_after_s: u32 },
     /// Nothing is known about the outcome: send the same again.
-    #[error("the server cannot answer now")]
+    #[error("the server is temporarily unavailable")]
     Unavailable { retry_after_s: u32 },
 }
 

@@ -90,12 +90,12 @@ struct Wanted {
 /// Understands all settings before any of them is taken.
 fn read(settings: &NetworkSettings) -> Result<Wanted, String> {
     let exceptions = settings.private_servers.iter().filter(|entry| !entry.trim().is_empty()).map(|entry| {
-        entry.parse().map_err(|error| format!("The private server \u{201c}{entry}\u{201d} is not of its form: {error}"))
+        entry.parse().map_err(|error| format!("The private server \u{201c}{entry}\u{201d} is not valid: {error}"))
     });
     let exceptions = exceptions.collect::<Result<Vec<Exception>, String>>()?;
     let server = |name: &str, typed: &str| Server::parse(typed).map_err(|error| format!("{name}: {error}"));
-    let plc = server("The directory of Bluesky identities", &settings.plc_directory)?;
-    let default_server = server("The first Bluesky server", &settings.bluesky_server)?;
+    let plc = server("The PLC directory", &settings.plc_directory)?;
+    let default_server = server("The Bluesky sign-in server", &settings.bluesky_server)?;
     Ok(Wanted { exceptions, bluesky: BlueskyConfig { plc, default_server, ..BlueskyConfig::default() } })
 }
 

@@ -26,7 +26,7 @@ impl Opener for SystemOpener {
     fn open(&self, url: &str) -> Result<(), String> {
         // the engine checks addresses; this only keeps an argument from being read as an option or a file
         if !(url.starts_with("https://") || url.starts_with("http://")) {
-            return Err("Only web addresses are opened in the browser.".to_owned());
+            return Err("Only web links can be opened in the browser.".to_owned());
         }
         let opened = match &self.program {
             Some(program) => start(Command::new(program).arg(url)),
@@ -34,7 +34,7 @@ impl Opener for SystemOpener {
         };
         opened.map_err(|error| {
             tracing::warn!(error.message = %error.kind(), "the browser did not start");
-            "Your browser could not be opened. Choose a default browser in the system's settings and try again."
+            "Your browser could not be opened. Choose a default browser in your system settings and try again."
                 .to_owned()
         })
     }

@@ -35,9 +35,9 @@ pub fn computer_name() -> String {
 /// Why there is no place to live in.
 #[derive(Debug, thiserror::Error)]
 pub enum NoPlace {
-    #[error("the system names no folder for this program's data; name one with --profile")]
+    #[error("the system has no data folder for this program; choose one with --profile")]
     NoHome,
-    #[error("the named profile folder is not a path: {0}")]
+    #[error("the --profile folder is not a valid path: {0}")]
     Unclear(io::Error),
 }
 

@@ -24,6 +24,6 @@ pub fn ports(notifier: SystemNotifier) -> Result<Ports, NoPorts> {
 /// Something without which no program can be started is missing.
 #[derive(Debug, thiserror::Error)]
 pub enum NoPorts {
-    #[error("connections cannot be made secure: {0}")]
+    #[error("TLS could not be set up: {0}")]
     Tls(#[from] EgressError),
 }

@@ -102,7 +102,7 @@ fn foreign(value: JsValue) -> ApiError {
 }
 
 fn misunderstanding(detail: &str) -> ApiError {
-    let sentence = "The window cannot communicate with Sendoff. Restart Sendoff; nothing you wrote is lost.";
+    let sentence = "The window lost its connection to Sendoff. Restart Sendoff. Your work is safe.";
     ApiError::new(Code::Internal, sentence).with_detail(detail)
 }
 

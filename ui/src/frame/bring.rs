@@ -31,31 +31,31 @@ pub struct Texts {
 }
 
 pub const EN: Texts = Texts {
-    title: "Bring to an organisation",
+    title: "Transfer to an organisation",
     where_to: "Organisation",
-    how: "What becomes of it here",
+    how: "Copy or move",
     copy: "Copy",
     mov: "Move",
-    comes: "Texts, images and videos come along, and the persona: the one of the same name there, or a new one if you may add one.",
-    stays: "Accounts and their sign-ins stay with you, and so do times, comments and earlier versions.",
-    stays_when_moved: "Only drafts can be moved. What was brought before is not brought twice.",
-    go: "Bring",
+    comes: "Text, images and videos are included. The persona is matched by name, or created if you’re allowed to add one.",
+    stays: "Accounts, logins, scheduled times, comments and earlier versions stay in your workspace.",
+    stays_when_moved: "Only drafts can be moved. Posts you’ve already transferred are skipped.",
+    go: "Transfer",
     done: |brought, name| {
         let came = counted(brought.posts.len() as u64, "post", "posts");
         let verb = if brought.posts.len() == 1 { "is" } else { "are" };
         match (brought.posts.len(), brought.already) {
-            (0, _) => format!("All of this was in {name} already."),
-            (_, 0) => format!("{came} {verb} in {name} now."),
-            (_, already) => format!("{came} {verb} in {name} now; {already} were there already."),
+            (0, _) => format!("Everything was already in {name}."),
+            (_, 0) => format!("{came} {verb} now in {name}."),
+            (_, already) => format!("{came} {verb} now in {name}; {already} already there."),
         }
     },
     accounts_left: |count| match count {
-        1 => "An account stayed here: choose one of the organisation before you schedule.".to_owned(),
-        _ => "Accounts stayed here: choose those of the organisation before you schedule.".to_owned(),
+        1 => "One account wasn’t transferred. Choose one of the organisation’s accounts before you schedule.".to_owned(),
+        _ => "Some accounts weren’t transferred. Choose the organisation’s accounts before you schedule.".to_owned(),
     },
-    left: |title, why| format!("“{title}” stays: {why}"),
-    more_left: |count| format!("{} more stay", counted(count as u64, "post", "posts")),
-    taken_back: "Everything is where it was.",
+    left: |title, why| format!("“{title}” was skipped: {why}"),
+    more_left: |count| format!("{} more skipped", counted(count as u64, "post", "posts")),
+    taken_back: "Transfer undone.",
 };
 
 pub const DE: Texts = Texts {

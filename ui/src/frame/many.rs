@@ -47,22 +47,22 @@ pub const EN: Texts = Texts {
                 format!("{what} moved {by} {}", if *days < 0 { "earlier" } else { "later" })
             }
             PostsChange::MoveTo { .. } => format!("{what} scheduled"),
-            PostsChange::MoveEach { .. } if one => format!("{what} scheduled at the next free time"),
-            PostsChange::MoveEach { .. } => format!("{what} scheduled at the next free times"),
+            PostsChange::MoveEach { .. } if one => format!("{what} added to the queue"),
+            PostsChange::MoveEach { .. } => format!("{what} added to the queue"),
             PostsChange::Delete => format!("{what} deleted"),
-            PostsChange::Unschedule if one => format!("{what} is a draft again"),
-            PostsChange::Unschedule => format!("{what} are drafts again"),
-            PostsChange::Persona { .. } | PostsChange::Speak { .. } => format!("Persona of {what} changed"),
+            PostsChange::Unschedule if one => format!("{what} moved to drafts"),
+            PostsChange::Unschedule => format!("{what} moved to drafts"),
+            PostsChange::Persona { .. } | PostsChange::Speak { .. } => format!("Persona changed for {what}"),
             PostsChange::Label { label, on: true } => format!("Label “{label}” added to {what}"),
             PostsChange::Label { label, on: false } => format!("Label “{label}” removed from {what}"),
-            PostsChange::Rezone { .. } => format!("Time of {what} settled"),
+            PostsChange::Rezone { .. } => format!("Time confirmed for {what}"),
         }
     },
-    unsigned: |count| counted(count.into(), "post waits to be signed off again", "posts wait to be signed off again"),
-    waits: |count| counted(count.into(), "post waits for approval", "posts wait for approval"),
+    unsigned: |count| counted(count.into(), "post needs to be confirmed again", "posts need to be confirmed again"),
+    waits: |count| counted(count.into(), "post is waiting for approval", "posts are waiting for approval"),
     left: |count, title, why| match count {
-        1 => format!("“{title}” stays as it is: {why}"),
-        _ => format!("{} stay as they are, such as “{title}”: {why}", counted(count as u64, "post", "posts")),
+        1 => format!("“{title}” was skipped: {why}"),
+        _ => format!("{} were skipped, including “{title}”: {why}", counted(count as u64, "post", "posts")),
     },
 };
 

@@ -169,20 +169,20 @@ impl Rule {
             Self::Hashtags => "Hashtags",
             Self::Mentions => "Mentions",
             Self::ImagesNeeded | Self::ImagesPerPost | Self::GifWithImages => "Images",
-            Self::AltTextLength => "Image description",
+            Self::AltTextLength => "Alt text",
             Self::ImageBytes => "Image size",
             Self::ImagePixels => "Image pixels",
             Self::ImageWidth => "Image width",
-            Self::ImageSides => "Image sides",
-            Self::ImageTooTall | Self::ImageTooWide => "Image shape",
+            Self::ImageSides => "Image dimensions",
+            Self::ImageTooTall | Self::ImageTooWide => "Image aspect ratio",
             Self::ImageType => "Image type",
             Self::VideoNeeded | Self::VideosPerPost | Self::VideoWithImages => "Videos",
             Self::VideoBytes => "Video size",
             Self::VideoTooLong | Self::VideoTooShort => "Video length",
             Self::VideoPixels => "Video pixels",
-            Self::VideoLongSide => "Video sides",
-            Self::VideoTooTall | Self::VideoTooWide => "Video shape",
-            Self::VideoRate | Self::VideoSlow => "Video speed",
+            Self::VideoLongSide => "Video dimensions",
+            Self::VideoTooTall | Self::VideoTooWide => "Video aspect ratio",
+            Self::VideoRate | Self::VideoSlow => "Frame rate",
             Self::VideoType | Self::VideoCodec => "Video type",
             Self::EmptyPost => "Content",
         }
@@ -200,22 +200,22 @@ impl Rule {
             Self::EmptyPost => {
                 return "There is nothing to publish yet: write something or add an image or a video".to_owned();
             }
-            Self::ImagesNeeded => return format!("{name} takes no post without an image or a video: add one"),
-            Self::GifWithImages => return format!("{name} takes a GIF alone: take the other images out, or the GIF"),
+            Self::ImagesNeeded => return format!("{name} requires an image or a video: add one"),
+            Self::GifWithImages => return format!("{name} does not allow a GIF with other images: remove the GIF or the images"),
             Self::ImageWidth => {
                 return format!("This image is {} pixels wide; {name} needs {}", grouped(measured), grouped(limit));
             }
             Self::ImageTooTall => {
                 let (shape, least) = (shape(measured), shape(limit));
-                return format!("This image is too tall for {name}: its shape is {shape}, the tallest is {least}");
+                return format!("This image is too tall for {name}: its aspect ratio is {shape}, and the limit is {least}");
             }
             Self::ImageTooWide => {
                 let (shape, most) = (shape(measured), shape(limit));
-                return format!("This image is too wide for {name}: its shape is {shape}, the widest is {most}");
+                return format!("This image is too wide for {name}: its aspect ratio is {shape}, and the limit is {most}");
             }
             Self::ImageBytes if measured > limit => {
                 let (size, most) = (megabytes(measured.div_ceil(100_000)), megabytes(limit / 100_000));
-                return format!("This image has {size} MB; the limit is {most} MB");
+                return format!("This image is {size} MB; the limit is {most} MB");
             }
             // there every server has a limit of its own
             Self::TextLength if network == Network::Mastodon => ("character", "that this server allows".to_owned()),
@@ -226,10 +226,10 @@ impl Rule {
             Self::Mentions => ("mention", format!("that {name} allows")),
             Self::ImagesPerPost => ("image", "allowed in one post".to_owned()),
             Self::VideosPerPost => ("video", "allowed in one post".to_owned()),
-            Self::AltTextLength => ("character", "allowed in an alt text".to_owned()),
+            Self::AltTextLength => ("character", "allowed in alt text".to_owned()),
             Self::ImageBytes => ("byte", "allowed for one image".to_owned()),
             Self::ImagePixels => ("pixel", "allowed for one image".to_owned()),
-            Self::ImageSides => ("pixel", "allowed for width and height of one image together".to_owned()),
+            Self::ImageSides => ("pixel", "allowed for an image's width and height combined".to_owned()),
             // all others that say a sentence of their own
             _ => ("", format!("that {name} allows")),
         };
@@ -244,42 +244,42 @@ impl Rule {
     fn sentence_of_video(self, name: &str, measured: u32, limit: u32) -> Option<String> {
         let (is, most) = (grouped(measured), grouped(limit));
         Some(match self {
-            Self::VideoNeeded => format!("{name} takes no post without a video: add one"),
-            Self::VideoWithImages => format!("{name} takes a video alone: take the images out, or the video"),
+            Self::VideoNeeded => format!("{name} requires a video: add one"),
+            Self::VideoWithImages => format!("{name} does not allow a video with images: remove the video or the images"),
             Self::VideoBytes => {
                 let (size, most) = (megabytes(measured.div_ceil(100_000)), megabytes(limit / 100_000));
-                format!("This video has {size} MB; the limit is {most} MB: re-encode it smaller")
+                format!("This video is {size} MB; the limit is {most} MB: re-encode it to fit")
             }
             Self::VideoTooLong => {
                 let (is, most) = (seconds(measured), seconds(limit));
-                format!("This video takes {is}; {name} allows {most}: shorten it")
+                format!("This video runs {is}; {name} allows {most}: shorten it")
             }
             Self::VideoTooShort => {
                 let (is, least) = (seconds(measured), seconds(limit));
-                format!("This video takes {is}; {name} needs {least}: add a longer one")
+                format!("This video runs {is}; {name} needs {least}: add a longer one")
             }
-            Self::VideoPixels => format!("This video has {is} pixels; {name} allows {most}: re-encode it smaller"),
+            Self::VideoPixels => format!("This video has {is} pixels; {name} allows {most}: re-encode it to fit"),
             Self::VideoLongSide => {
-                format!("The longer side of this video has {is} pixels; {name} allows {most}: re-encode it smaller")
+                format!("This video's longer side is {is} pixels; {name} allows {most}: re-encode it to fit")
             }
             Self::VideoTooTall => {
                 let (is, least) = (shape(measured), shape(limit));
-                format!("This video is too tall for {name}: its shape is {is}, the tallest is {least}")
+                format!("This video is too tall for {name}: its aspect ratio is {is}, and the limit is {least}")
             }
             Self::VideoTooWide => {
                 let (is, most) = (shape(measured), shape(limit));
-                format!("This video is too wide for {name}: its shape is {is}, the widest is {most}")
+                format!("This video is too wide for {name}: its aspect ratio is {is}, and the limit is {most}")
             }
             Self::VideoRate => {
                 let (is, most) = (per_second(measured), per_second(limit));
-                format!("This video has {is} pictures a second; {name} allows {most}: re-encode it")
+                format!("This video is {is} fps; {name} allows {most}: re-encode it")
             }
             Self::VideoSlow => {
                 let (is, least) = (per_second(measured), per_second(limit));
-                format!("This video has {is} pictures a second; {name} needs {least}: re-encode it")
+                format!("This video is {is} fps; {name} needs {least}: re-encode it")
             }
             Self::VideoType => format!("{name} does not accept this type of video: re-encode it as MP4"),
-            Self::VideoCodec => format!("{name} does not accept how this video is coded: re-encode it with H.264"),
+            Self::VideoCodec => format!("{name} does not accept this video's codec: re-encode it with H.264"),
             _ => return None,
         })
     }

@@ -109,8 +109,8 @@ impl<P, S: Stage> Flows<P, S> {
                 flow.pending = None;
                 flow.state = S::failed(ApiError::new(
                     Code::SignInEnded,
-                    "The browser did not come back in time. If you finished there, another program may have taken the link: \
-                     try again with another method.",
+                    "The sign-in timed out. If you finished it in the browser, another app may have opened the link. \
+                     Try again with another method.",
                 ));
             }
             Some(flow.state.clone())

@@ -102,7 +102,7 @@ impl Engine {
         if self.sample {
             return Err(ApiError::new(
                 Code::SampleOnly,
-                "The sample profile cannot connect accounts. Leave it to connect your own.",
+                "You cannot connect accounts in the sample workspace. Leave it to connect your own.",
             ));
         }
         Ok(())
@@ -119,7 +119,7 @@ impl Engine {
     /// Nobody does: its accounts are served by hand.
     pub(crate) fn adapter(&self, network: Network) -> Result<Arc<dyn Adapter>, ApiError> {
         self.ports.networks.adapter(network).ok_or_else(|| {
-            let sentence = format!("Sendoff does not publish to {} itself. Add the account by hand.", network.name());
+            let sentence = format!("Sendoff cannot publish to {} automatically. Add the account for manual posting.", network.name());
             ApiError::new(Code::BadRequest, sentence)
         })
     }

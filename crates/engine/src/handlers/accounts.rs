@@ -112,11 +112,11 @@ impl Handle<AddByHand> for Call {
         engine.not_sample()?;
         let (handle, url) = (command.handle.trim(), command.url.trim());
         if handle.is_empty() || handle.chars().count() > HANDLE_MAX {
-            return Err(ApiError::new(Code::BadRequest, "Enter the name of the account, at most 100 characters."));
+            return Err(ApiError::new(Code::BadRequest, "Enter an account name of up to 100 characters."));
         }
         let is_address = |url: &str| url::Url::parse(url).is_ok_and(|url| url.scheme() == "https" && url.has_host());
         if !url.is_empty() && (url.len() > URL_MAX || !is_address(url)) {
-            return Err(ApiError::new(Code::BadRequest, "The address of the profile must begin with https://."));
+            return Err(ApiError::new(Code::BadRequest, "The profile URL must start with https://."));
         }
         let accounts = engine.store.accounts().await.map_err(|error| storage(&error))?;
         let same = |account: &&Account| {
@@ -181,7 +181,7 @@ impl Handle<StartConnect> for Call {
 impl Handle<ConnectProgress> for Call {
     async fn handle(&self, command: ConnectProgress) -> Result<ConnectState, ApiError> {
         let state = self.engine.flows.state(command.flow, self.engine.now());
-        state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in is over."))
+        state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in has expired."))
     }
 }
 

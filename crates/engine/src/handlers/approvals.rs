@@ -106,7 +106,7 @@ impl Handle<ReviewPosts> for Call {
     async fn handle(&self, command: ReviewPosts) -> Result<Reviewed, ApiError> {
         let ReviewPosts { posts, verdict, note } = command;
         if posts.is_empty() || posts.len() > ReviewPosts::POSTS_MAX {
-            return Err(ApiError::new(Code::BadRequest, "Decide about 1 to 100 posts at once."));
+            return Err(ApiError::new(Code::BadRequest, "You can review 1 to 100 posts at a time."));
         }
         self.engine.require_team()?;
         let (mut decided, mut left, mut undo) = (Vec::new(), Vec::new(), None);

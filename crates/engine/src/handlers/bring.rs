@@ -67,15 +67,15 @@ impl Call {
         if self.engine.team.as_ref().is_some_and(lives) {
             return Err(ApiError::new(
                 Code::BadRequest,
-                "Open your own profile first: this one belongs to an organisation.",
+                "Open your personal workspace first. This one belongs to an organisation.",
             ));
         }
         if posts == 0 || posts > PostsChange::POSTS_MAX {
-            let sentence = format!("1 to {} posts can be brought at once.", PostsChange::POSTS_MAX);
+            let sentence = format!("You can transfer 1 to {} posts at a time.", PostsChange::POSTS_MAX);
             return Err(ApiError::new(Code::BadRequest, sentence));
         }
         let team = self.host.teams().engine(organisation);
-        team.ok_or_else(|| ApiError::new(Code::NotFound, "There is no such organisation on this computer."))
+        team.ok_or_else(|| ApiError::new(Code::NotFound, "This organisation is not on this computer."))
     }
 
     async fn left(&self, post: PostId, why: ApiError) -> Left {
@@ -99,7 +99,7 @@ impl Call {
         if theirs.author != team.person || theirs.status != PostStatus::Draft || theirs.version != 1 {
             return Err(ApiError::new(
                 Code::NothingToUndo,
-                "Somebody has worked on it in the organisation since. It stays there.",
+                "Someone in the organisation has worked on it since, so it stays there.",
             ));
         }
         // first here: what is interrupted in between is there twice and not nowhere
@@ -141,7 +141,7 @@ impl<'a> Going<'a> {
             return Err(Reject::NotFound.into());
         };
         if !me.is_active() {
-            return Err(ApiError::new(Code::Forbidden, "You are no member of this organisation any more."));
+            return Err(ApiError::new(Code::Forbidden, "You are no longer a member of this organisation."));
         }
         let there: Vec<Account> = living(team.store.accounts().await.map_err(|error| storage(&error))?);
         let here = living(own.store.accounts().await.map_err(|error| storage(&error))?);
@@ -270,7 +270,7 @@ async fn place(team: &Engine, organisation: OrganisationId, post: PostId) -> Res
             _ => return Ok((there, None)),
         }
     }
-    Err(ApiError::new(Code::BadRequest, "This post was brought there and deleted too often. Duplicate it first."))
+    Err(ApiError::new(Code::BadRequest, "This post has been transferred and deleted too many times. Duplicate it first."))
 }
 
 fn living(accounts: Vec<Account>) -> Vec<Account> {
@@ -286,11 +286,11 @@ fn may_go(post: &Post, behind: &[Target]) -> Result<(), ApiError> {
     let stays = |sentence: &str| Err(ApiError::new(Code::BadRequest, sentence));
     if post.status != PostStatus::Draft || post.place.is_some() || !post.deliveries.is_empty() {
         return stays(
-            "Only drafts can be moved: what is planned or was published stays with its account. You can copy it.",
+            "Only drafts can be moved. Scheduled and published posts stay with their account, but you can copy them.",
         );
     }
     if behind.iter().any(|target| target.variant.is_some()) {
-        return stays("It has a text of its own for an account that the organisation does not have. You can copy it.");
+        return stays("It has custom text for an account that the organisation does not have. You can copy it instead.");
     }
     Ok(())
 }

@@ -21,13 +21,13 @@ impl Handle<ReadCard> for Call {
         let url = command.url;
         let is_link = url.starts_with("https://") || url.starts_with("http://");
         if !is_link || url.chars().count() > Card::URL_MAX {
-            return Err(ApiError::new(Code::BadRequest, "A card is made of a link with http or https."));
+            return Err(ApiError::new(Code::BadRequest, "Link previews need an http or https link."));
         }
         if self.engine.sample {
-            return Err(ApiError::new(Code::SampleOnly, "The sample profile reads no pages."));
+            return Err(ApiError::new(Code::SampleOnly, "Link previews are not available in the sample workspace."));
         }
         let page = self.engine.ports.networks.read_page(&url).await.map_err(|error| {
-            let sentence = "The page of this link cannot be read. The link goes out without a card.";
+            let sentence = "The page could not be loaded. The link will go out without a preview.";
             ApiError { detail: Some(error.to_string()), ..ApiError::new(Code::Unreachable, sentence) }
         })?;
         let picture = match page.picture {

@@ -154,7 +154,7 @@ impl Handle<FitImage> for Call {
     async fn handle(&self, command: FitImage) -> Result<ImageFitted, ApiError> {
         let FitImage { media: of, fit } = command;
         if !fit.is_valid() {
-            return Err(ApiError::new(Code::BadRequest, "This part of the image does not exist. Choose another one."));
+            return Err(ApiError::new(Code::BadRequest, "The crop area is outside the image. Choose another one."));
         }
         let asked = self.known(of).await?;
         if asked.kind.is_video() {

@@ -129,13 +129,13 @@ impl Handle<SettleRefused> for Call {
         let engine = &self.engine;
         let all = engine.store.attention().await.map_err(|error| storage(&error))?;
         let refused = all.into_iter().find(|refused| refused.mid == command.id);
-        let refused = refused.ok_or_else(|| ApiError::new(Code::NotFound, "This was settled already."))?;
+        let refused = refused.ok_or_else(|| ApiError::new(Code::NotFound, "This has already been resolved."))?;
         let post = match command.how {
             Settle::Discard => None,
             Settle::KeepAsDraft => {
                 let draft = serde_json::from_str(&refused.body).ok().and_then(draft_in);
                 let draft = draft.ok_or_else(|| {
-                    ApiError::new(Code::BadRequest, "There is no draft in this change. Copy its words instead.")
+                    ApiError::new(Code::BadRequest, "This change has no draft. Copy its text instead.")
                 })?;
                 // first the draft: what is interrupted in between leaves the words twice and not never
                 let post = PostId::new(engine.fresh_id()?);
@@ -146,7 +146,7 @@ impl Handle<SettleRefused> for Call {
                 let unproved = serde_json::from_str(&refused.reject).ok() == Some(Reject::FactorNeeded);
                 let mutation = serde_json::from_str(&refused.body).ok().filter(|_| unproved);
                 let mutation: Mutation = mutation.ok_or_else(|| {
-                    ApiError::new(Code::BadRequest, "The server would refuse this again. Make the change anew.")
+                    ApiError::new(Code::BadRequest, "The server would reject this again. Redo the change instead.")
                 })?;
                 engine.mutate(mutation).await?;
                 None

@@ -101,7 +101,7 @@ impl Handle<OpenLink> for Call {
 
 /// An address that may be handed to the browser: https, a plain host, nothing hidden in it.
 fn openable(text: &str, private_servers: &[String]) -> Result<Url, ApiError> {
-    let refuse = |why: &str| Err(ApiError::new(Code::AddressNotAllowed, format!("This link is not opened: {why}.")));
+    let refuse = |why: &str| Err(ApiError::new(Code::AddressNotAllowed, format!("This link was not opened: {why}.")));
     if text.len() > 2048 {
         return refuse("it is too long");
     }
@@ -112,20 +112,20 @@ fn openable(text: &str, private_servers: &[String]) -> Result<Url, ApiError> {
     if text.chars().any(hidden) {
         return refuse("it contains hidden characters");
     }
-    let Ok(url) = Url::parse(text) else { return refuse("it is not an address") };
+    let Ok(url) = Url::parse(text) else { return refuse("it is not a valid URL") };
     // a server of one's own, allowed in the settings by address and port, may speak plain http
     let allowed = url.port_or_known_default().is_some_and(|port| {
         let end = format!(":{port}");
         private_servers.iter().any(|entry| entry.ends_with(&end))
     });
     if url.scheme() != "https" && !(url.scheme() == "http" && allowed) {
-        return refuse("only https is opened");
+        return refuse("only https links can be opened");
     }
     if !url.username().is_empty() || url.password().is_some() {
         return refuse("it contains a user name");
     }
     if url.host_str().is_none_or(str::is_empty) {
-        return refuse("it names no server");
+        return refuse("it has no host");
     }
     Ok(url)
 }

@@ -74,7 +74,7 @@ impl Handle<SaveImages> for Call {
 impl Handle<SetPublishing> for Call {
     async fn handle(&self, command: SetPublishing) -> Result<(), ApiError> {
         if self.engine.sample {
-            return Err(ApiError::new(Code::SampleOnly, "The sample profile publishes nothing."));
+            return Err(ApiError::new(Code::SampleOnly, "The sample workspace does not publish."));
         }
         self.engine.set_paused(command.paused, Origin::Call { caller: self.caller }).await
     }

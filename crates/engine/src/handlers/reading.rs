@@ -187,7 +187,7 @@ impl Handle<CountPosts> for Call {
 
 impl Handle<ListPosts> for Call {
     async fn handle(&self, command: ListPosts) -> Result<Page, ApiError> {
-        let bad = || ApiError::new(Code::BadRequest, "This is not a page of this list.");
+        let bad = || ApiError::new(Code::BadRequest, "This page cursor is not valid for this list.");
         let after: Option<Cursor> = command.after.map(|text| text.parse()).transpose().map_err(|_| bad())?;
         let filter = filter(command.filter);
         let store = &self.engine.store;
@@ -221,7 +221,7 @@ impl Handle<GetCalendar> for Call {
         let GetCalendar { from, to, filter: wanted } = command;
         let days = to.since(from).map_err(|error| internal(&error))?.get_days();
         if !(0..DAYS_MAX).contains(&days) {
-            return Err(ApiError::new(Code::BadRequest, "A calendar shows one day to a year."));
+            return Err(ApiError::new(Code::BadRequest, "The date range must be between one day and one year."));
         }
         let (zone, tz) = self.time_zone()?;
         let accounts = self.engine.accounts().await?;

@@ -134,7 +134,7 @@ impl Handle<ListSeries> for Call {
 }
 
 fn not_in_series() -> ApiError {
-    ApiError::new(Code::NotFound, "This post is not part of a series.")
+    ApiError::new(Code::NotFound, "This is not a recurring post.")
 }
 
 fn posts_in(done: &Done) -> u32 {

@@ -76,7 +76,7 @@ impl Handle<StartTeamSignIn> for Call {
 impl Handle<TeamSignInProgress> for Call {
     async fn handle(&self, command: TeamSignInProgress) -> Result<TeamSignIn, ApiError> {
         let state = self.host.teams().flows.state(command.flow, self.engine.now());
-        state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in is over."))
+        state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in has expired."))
     }
 }
 
@@ -98,7 +98,7 @@ impl Handle<FoundTeam> for Call {
     async fn handle(&self, command: FoundTeam) -> Result<TeamOpened, ApiError> {
         let name = command.name.trim();
         if name.is_empty() || name.chars().count() > Organisation::NAME_MAX {
-            return Err(ApiError::new(Code::BadRequest, "The name of an organisation has 1 to 80 characters."));
+            return Err(ApiError::new(Code::BadRequest, "An organisation's name must be 1 to 80 characters."));
         }
         let link = self.host.teams().link(&command.server).await?;
         let organisation = OrganisationId::new(self.engine.fresh_id()?);
@@ -111,10 +111,10 @@ impl Handle<FoundTeam> for Call {
 impl Handle<JoinTeam> for Call {
     async fn handle(&self, command: JoinTeam) -> Result<TeamOpened, ApiError> {
         let unreadable =
-            || ApiError::new(Code::BadRequest, "This is no invitation. Copy the whole link out of the mail.");
+            || ApiError::new(Code::BadRequest, "This is not a valid invitation. Copy the full link from the email.");
         let (server, code) = deep_link::invitation(&command.code).ok_or_else(unreadable)?;
         if server.is_some_and(|server| server != command.server) {
-            return Err(ApiError::new(Code::BadRequest, "This invitation is of another server. Sign in there first."));
+            return Err(ApiError::new(Code::BadRequest, "This invitation is for another server. Sign in there first."));
         }
         let link = self.host.teams().link(&command.server).await?;
         let code = SecretString::from(code);
@@ -131,7 +131,7 @@ impl Call {
         let engine = self.host.teams().engine(organisation);
         let engine = engine.ok_or_else(|| {
             failed.remove(&organisation).unwrap_or_else(|| {
-                ApiError::new(Code::NotFound, "The server does not know you as a member of this organisation.")
+                ApiError::new(Code::NotFound, "The server does not recognise you as a member of this organisation.")
             })
         })?;
         let exchanges = Arc::clone(&engine);
@@ -169,8 +169,8 @@ impl Handle<LeaveTeam> for Call {
         if !command.only_here && !self.engine.leave(team).await? {
             return Err(ApiError::new(
                 Code::Unreachable,
-                "The server could not be reached. You leave the organisation, and it is removed from this computer, as soon as \
-                 it can be.",
+                "The server could not be reached. When it is back, you will leave the organisation and it will be \
+                 removed from this computer.",
             ));
         }
         self.host.teams().drop_team(team.organisation).await

@@ -26,7 +26,7 @@ async fn blocking<R: Send + 'static>(
     work: impl FnOnce(&Vault) -> Result<R, VaultError> + Send + 'static,
 ) -> Result<R, ApiError> {
     if engine.sample {
-        return Err(ApiError::new(Code::SampleOnly, "The sample profile has no vault."));
+        return Err(ApiError::new(Code::SampleOnly, "The sample workspace has no vault."));
     }
     let engine = Arc::clone(engine);
     let done = tokio::task::spawn_blocking(move || work(&engine.vault)).await;

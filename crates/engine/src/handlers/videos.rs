@@ -63,7 +63,7 @@ impl Handle<BeginVideo> for Call {
 impl Handle<AppendVideo> for Call {
     async fn handle(&self, command: AppendVideo) -> Result<(), ApiError> {
         let AppendVideo { upload, offset, data } = command;
-        let malformed = || ApiError::new(Code::BadRequest, "A piece of this video did not arrive whole. Add it again.");
+        let malformed = || ApiError::new(Code::BadRequest, "Part of this video was not received. Add it again.");
         // four letters carry three bytes
         if data.len() / 4 * 3 > AppendVideo::PIECE_MAX + 3 {
             return Err(malformed());

@@ -36,7 +36,7 @@ impl Host {
         if left.is_none() && self.0.own.sample {
             return Err(ApiError::new(
                 Code::SampleOnly,
-                "This whole profile is a sample. Start Sendoff without naming it to open your own.",
+                "This whole workspace is a sample. Start Sendoff without --profile to open your own.",
             ));
         }
         if !delete {

@@ -121,7 +121,7 @@ pub(super) async fn look_up(engine: &Shared, lane: &Lane, job: Job, steady_for: 
     let wait = Duration::from_secs((Job::TICKET_S + account.network.repeat_after_s()).unsigned_abs());
     let found = match found {
         Lookup::Absent if !steady_for(wait) => {
-            Lookup::Unknown { detail: "the clock of this computer was set a moment ago".to_owned() }
+            Lookup::Unknown { detail: "this computer's clock was just changed".to_owned() }
         }
         found => found,
     };
@@ -428,7 +428,7 @@ async fn send(engine: &Engine, job: &Job, asked: Duration, account: &Account, cr
     let request = part.request.as_deref()?;
     let adapter = engine.ports.networks.adapter(account.network)?;
     let outcome = if engine.ports.clock.uptime().saturating_sub(asked) > START_WITHIN {
-        Outcome::NeverSent { detail: "this computer was asleep or too busy at that moment".to_owned() }
+        Outcome::NeverSent { detail: "this computer was asleep or too busy at the time".to_owned() }
     } else {
         adapter.send(credential, request, &part.key, engine.now()).await
     };

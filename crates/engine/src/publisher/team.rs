@@ -17,7 +17,7 @@ use super::{step, step_noting};
 use crate::engine::{Done, Engine};
 use crate::errors::storage;
 
-const UNREACHED: &str = "the server of the team could not be reached";
+const UNREACHED: &str = "the team server could not be reached";
 
 /// The accounts of the organisation whose deliveries this computer makes: those that were entrusted to it, and those whose credential
 /// it holds and that were entrusted to nobody. `None`, in the profile of a person alone: all.

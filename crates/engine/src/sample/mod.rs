@@ -80,7 +80,7 @@ pub async fn fill(folder: &Path, posts: usize, ports: &Ports, progress: impl Fn(
     if is_used(&engine).await? {
         return Err(ApiError::new(
             Code::BadRequest,
-            "This folder already contains a profile. Choose another folder for the sample.",
+            "This folder already contains a workspace. Choose another folder for the sample.",
         ));
     }
     engine.store.put_setting(SAMPLE, &json!(true)).await.map_err(|error| storage(&error))?;

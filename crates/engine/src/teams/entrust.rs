@@ -187,12 +187,12 @@ impl Engine {
         let kept = kept.ok_or_else(|| {
             ApiError::new(
                 Code::BadRequest,
-                "Another computer holds the sign-in of this account. Entrust it there, or connect it anew here first.",
+                "This account's login is stored on another computer. Assign it from there, or reconnect it here first.",
             )
         })?;
         let plain = self.vault.open(account, &kept.sealed).map_err(vault)?;
         let sealed = seal(&publisher.key, account, &plain)
-            .ok_or_else(|| ApiError::new(Code::BadRequest, "The key of this publisher cannot be used."))?;
+            .ok_or_else(|| ApiError::new(Code::BadRequest, "This publisher's key is not valid."))?;
         let link = &team.link;
         let left = signed!(link, |access| link.server.entrust(access, team.organisation, account, to, &sealed));
         left.map_err(|error| failure(&error))?;

@@ -88,24 +88,24 @@ pub struct Exchanged {
 /// Why an exchange did not come to its end. What was taken until then is kept.
 #[derive(Debug, thiserror::Error)]
 pub enum NotExchanged {
-    #[error("this profile belongs to no organisation")]
+    #[error("this workspace does not belong to an organisation")]
     NoReplica,
     /// The server has said so, and has whatever was unsent: the profile may be deleted.
-    #[error("you are no member of this organisation any more")]
+    #[error("you are no longer a member of this organisation")]
     Revoked,
     /// As far as it remembers, or there is no such organisation: it may have been restored from a time before. What is here may be all
     /// that is left.
-    #[error("the server never knew you as a member of this organisation")]
+    #[error("the server has no record of you in this organisation")]
     NotKnown,
-    #[error("the sign-in at the server has ended")]
+    #[error("your session on the server has ended")]
     SignInEnded,
-    #[error("this program is too old for the server: please update it")]
+    #[error("the server needs a newer version of Sendoff: please update")]
     UpgradeRequired,
     /// Seconds that the server asks to wait, if it says so.
     #[error("the server cannot be reached now")]
     Later(Option<u32>),
     /// The two do not agree, and beginning anew did not help.
-    #[error("the server and this computer know different histories")]
+    #[error("this computer's history does not match the server's")]
     NoAgreement,
     #[error(transparent)]
     Store(#[from] StoreError),

@@ -320,7 +320,7 @@ async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duratio
     }
     match kept? {
         true => Ok(Went::Whole),
-        false => Err(ApiError::new(Code::BadAnswer, "A file of the team is damaged on the server.")),
+        false => Err(ApiError::new(Code::BadAnswer, "A team file is damaged on the server.")),
     }
 }
 

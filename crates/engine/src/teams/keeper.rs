@@ -95,7 +95,7 @@ impl Teams {
             // never taken for "none": what is there must not be lost by the next write
             Some(Err(error)) => Err(ApiError::new(
                 Code::Storage,
-                "The list of your organisations cannot be read. It was written by another version of Sendoff.",
+                "Your list of organisations cannot be read. It was saved by another version of Sendoff.",
             )
             .with_detail(error.to_string())),
         }
@@ -116,7 +116,7 @@ impl Teams {
 
     pub(crate) async fn server(&self, server: &str) -> Result<KnownServer, ApiError> {
         let known = self.servers().await?.into_iter().find(|known| known.server == server);
-        known.ok_or_else(|| ApiError::new(Code::SignedOut, "Sign in at this server first."))
+        known.ok_or_else(|| ApiError::new(Code::SignedOut, "Sign in to this server first."))
     }
 
     /// The link to a server that somebody has signed in at.
@@ -138,15 +138,15 @@ impl Teams {
         let mut servers = self.servers().await?;
         let at = servers.iter().position(|known| known.server == signed_in.server);
         if at.is_none() && servers.len() >= SERVERS_MAX {
-            return Err(ApiError::new(Code::BadRequest, "You are signed in at 20 servers already."));
+            return Err(ApiError::new(Code::BadRequest, "You are already signed in to 20 servers."));
         }
         let mut signed_in = signed_in;
         if let Some(known) = at.map(|at| servers.remove(at)) {
             let theirs = self.teams().await?.iter().any(|team| team.server == known.server);
             if known.person != signed_in.person && theirs {
                 let sentence = format!(
-                    "This computer holds organisations of {} at this server. Sign in as that person, or leave those organisations \
-                     first.",
+                    "This computer has organisations on this server that belong to {}. Sign in as that person, or \
+                     leave those organisations first.",
                     known.name
                 );
                 return Err(ApiError::new(Code::Forbidden, sentence));
@@ -179,7 +179,7 @@ impl Teams {
             return Ok(None);
         }
         if teams.len() >= TEAMS_MAX {
-            return Err(ApiError::new(Code::BadRequest, "This computer holds 50 organisations already."));
+            return Err(ApiError::new(Code::BadRequest, "This computer already has 50 organisations."));
         }
         let team =
             KnownTeam { organisation: membership.id, server: known.server.clone(), name: membership.name.clone() };
@@ -211,7 +211,7 @@ impl Teams {
         let replica = store.replica().await.map_err(|error| storage(&error))?;
         match replica {
             Some(replica) if replica.organisation != team.organisation => {
-                return Err(ApiError::new(Code::Storage, "This folder holds another organisation."));
+                return Err(ApiError::new(Code::Storage, "This folder contains another organisation."));
             }
             Some(_) => {}
             None => {
@@ -265,7 +265,7 @@ impl Teams {
         if let Some(organisation) = organisation
             && self.engine(organisation).is_none()
         {
-            return Err(ApiError::new(Code::NotFound, "There is no such organisation on this computer."));
+            return Err(ApiError::new(Code::NotFound, "This organisation is not on this computer."));
         }
         self.keep(SHOWN, &organisation).await?;
         *self.shown.write().unwrap_or_else(PoisonError::into_inner) = organisation;
@@ -338,7 +338,7 @@ async fn is_theirs(store: &Store, person: PersonId) -> Result<(), ApiError> {
     match store.setting(PERSON).await.map_err(|error| storage(&error))? {
         Some(known) if known != person => Err(ApiError::new(
             Code::Forbidden,
-            "This computer holds this organisation as somebody else's. Sign in as that person.",
+            "Someone else added this organisation to this computer. Sign in as that person.",
         )),
         Some(_) => Ok(()),
         None => store.put_setting(PERSON, &person).await.map_err(|error| storage(&error)),

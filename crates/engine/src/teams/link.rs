@@ -180,27 +180,27 @@ pub(crate) fn failure(failure: &Failure) -> ApiError {
     match failure {
         Failure::Unreachable { detail } => ApiError::new(
             Code::Unreachable,
-            "The server cannot be reached. What you do here is kept, and goes there when it can.",
+            "The server cannot be reached. Your changes are saved and will sync when it is back.",
         )
         .with_detail(detail.clone()),
         Failure::NotAllowed { detail } => ApiError::new(
             Code::AddressNotAllowed,
-            "Sendoff does not connect to this address. A server inside your own network has to be allowed in the settings.",
+            "Sendoff does not connect to this address. To use a server on your own network, allow it in Settings.",
         )
         .with_detail(detail.clone()),
         Failure::SignedOut => ApiError::new(
             Code::SignedOut,
-            "You are signed out at this server. Sign in again; what waits here is kept.",
+            "You are signed out of this server. Sign in again; your unsynced changes are kept.",
         ),
-        Failure::FactorNeeded => ApiError::new(Code::FactorNeeded, "Confirm this with your second factor, in the browser."),
+        Failure::FactorNeeded => ApiError::new(Code::FactorNeeded, "Confirm this with your second factor in your browser."),
         Failure::Busy { .. } => ApiError::new(Code::RateLimited, "The server is busy. Try again in a moment."),
         Failure::Refused { status: 404, sentence, .. } => ApiError::new(Code::NotFound, sentence.clone()),
         Failure::Refused { status: 403, sentence, .. } => ApiError::new(Code::Forbidden, sentence.clone()),
         Failure::Refused { sentence, .. } => ApiError::new(Code::BadRequest, sentence.clone()),
-        Failure::Fault(fault) => ApiError::new(Code::Forbidden, "The server refused this.").with_detail(fault.to_string()),
+        Failure::Fault(fault) => ApiError::new(Code::Forbidden, "The server rejected this.").with_detail(fault.to_string()),
         Failure::BadAnswer { detail } => ApiError::new(
             Code::BadAnswer,
-            "This is not a server for teams. Check the address.",
+            "This is not a Sendoff team server. Check the URL.",
         )
         .with_detail(detail.clone()),
     }

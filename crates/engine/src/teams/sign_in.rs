@@ -37,7 +37,7 @@ pub(crate) async fn start(host: &Host, command: StartTeamSignIn) -> Result<Conne
     let own = host.teams().own();
     own.may_connect()?;
     let server = parse_server(&command.server)?.ok_or_else(|| {
-        ApiError::new(Code::BadRequest, "Enter the address of the server, such as teams.example.org.")
+        ApiError::new(Code::BadRequest, "Enter the server URL, such as teams.example.org.")
     })?;
     let server = own.ports.networks.team_server(server.origin());
     server.check().await.map_err(|error| failure(&error))?;
@@ -76,10 +76,10 @@ async fn redeem(host: &Host, pending: Pending, back: Return) -> Result<(), ApiEr
     let own = host.teams().own();
     let Pending { server, redirect, verifier } = pending;
     let code = back.code.filter(|_| back.error.is_none());
-    let code = code.ok_or_else(|| ApiError::new(Code::SignInEnded, "The sign-in was stopped in the browser."))?;
+    let code = code.ok_or_else(|| ApiError::new(Code::SignInEnded, "The sign-in was cancelled in the browser."))?;
     // another server than the one that was asked must not get the code (RFC 9207)
     if back.iss.as_deref() != Some(server.origin()) {
-        return Err(ApiError::new(Code::BadAnswer, "Another server answered than the one that was asked."));
+        return Err(ApiError::new(Code::BadAnswer, "The response came from a different server than expected."));
     }
     let key = DeviceKey::new(&*secret(own)?);
     let redeemed = server.redeem(&code, &redirect, &verifier, key, host.computer()).await;

@@ -213,7 +213,7 @@ impl Engine {
 
     pub(crate) fn require_team(&self) -> Result<&Team, ApiError> {
         self.team.as_ref().ok_or_else(|| {
-            ApiError::new(contract::Code::BadRequest, "Open an organisation first: this is the profile of you alone.")
+            ApiError::new(contract::Code::BadRequest, "Open an organisation first. This is your personal workspace.")
         })
     }
 }

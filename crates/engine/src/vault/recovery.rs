@@ -12,9 +12,9 @@ const KEY_LETTERS: usize = BYTES * 8 / 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum BadRecoveryKey {
-    #[error("it has 36 letters and digits")]
+    #[error("it should have 36 letters and digits")]
     Length,
-    #[error("it contains no {0:?}")]
+    #[error("it cannot contain {0:?}")]
     Letter(char),
     #[error("at least one character is wrong")]
     Checksum,

@@ -13,7 +13,7 @@ pub(super) const PIECE: usize = 1024 * 1024;
 
 /// What was begun is no longer wanted.
 pub(crate) fn stopped() -> ApiError {
-    ApiError::new(Code::Stopped, "Stopped. Nothing was added.")
+    ApiError::new(Code::Stopped, "Cancelled. Nothing was added.")
 }
 
 /// A video while it is looked through. Everything that takes long asks whether it is still wanted.

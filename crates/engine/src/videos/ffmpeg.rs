@@ -60,7 +60,7 @@ pub(crate) struct Encode {
 impl Encodes {
     pub fn begin(&mut self, media: MediaId) -> Result<Arc<Encode>, ApiError> {
         if self.0.contains_key(&media) || self.0.len() >= MOST {
-            let sentence = "A video is being re-encoded already. Wait until it is done, or cancel it.";
+            let sentence = "Another video is being re-encoded. Wait for it to finish, or cancel it.";
             return Err(ApiError { retry: true, ..ApiError::new(Code::BadRequest, sentence) });
         }
         let encode = Arc::new(Encode::default());
@@ -162,7 +162,7 @@ fn run<T: Send>(
         }
         let last = said.lines().rev().find(|line| !line.trim().is_empty()).unwrap_or_default();
         let sentence =
-            "ffmpeg could not re-encode this video. Save it again in the program that made it and add it again.";
+            "ffmpeg could not re-encode this video. Export it again, then add the new file.";
         Err(ApiError::new(Code::BadImage, sentence).with_detail(last.chars().take(300).collect::<String>()))
     })
 }

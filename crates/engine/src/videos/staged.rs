@@ -41,7 +41,7 @@ impl Staged {
     /// The next piece. One that was written already may come again, as after an answer that was lost.
     pub fn append(&mut self, offset: u64, data: &[u8]) -> Result<(), ApiError> {
         let end = offset.checked_add(data.len() as u64).filter(|end| *end <= self.bytes && offset <= self.written);
-        let end = end.ok_or_else(|| ApiError::new(Code::BadRequest, "The pieces of this file do not fit together."))?;
+        let end = end.ok_or_else(|| ApiError::new(Code::BadRequest, "The parts of this file do not match up."))?;
         let written = self.file.seek(SeekFrom::Start(offset)).and_then(|_| self.file.write_all(data));
         written.map_err(|error| storage_io(&error))?;
         self.written = self.written.max(end);
@@ -87,7 +87,7 @@ impl Staging {
             return Err(BadFile::LargeVideo.into());
         }
         if self.files.len() + self.finishing.len() >= MOST {
-            let sentence = "Too many videos are being added at once. Wait until one is there, and try again.";
+            let sentence = "Too many videos are being added at once. Wait for one to finish, then try again.";
             return Err(ApiError { retry: true, ..ApiError::new(Code::BadRequest, sentence) });
         }
         let folder = folder(profile);
@@ -112,7 +112,7 @@ impl Staging {
     /// Hands a whole file over to be looked through.
     pub fn finish(&mut self, upload: u64) -> Result<Staged, ApiError> {
         if !self.file(upload)?.is_whole() {
-            return Err(ApiError::new(Code::BadRequest, "This file is not all there. Add it again."));
+            return Err(ApiError::new(Code::BadRequest, "This file is incomplete. Add it again."));
         }
         let staged = self.files.remove(&upload).ok_or_else(gone)?;
         self.finishing.insert(upload, Arc::clone(&staged.stop));
@@ -155,7 +155,7 @@ impl Drop for Made {
 }
 
 fn gone() -> ApiError {
-    ApiError::new(Code::NotFound, "This file is no longer on its way. Add it again.")
+    ApiError::new(Code::NotFound, "This upload has expired. Add the file again.")
 }
 
 /// Removes what processes that ended left behind.

@@ -82,7 +82,7 @@ impl Bluesky {
         let response = self.send_as(stored, ("POST", &url), request, now).await.map_err(CallError::from)?;
         if image.kind.is_video() && response.status == 403 {
             // whoever signed in with OAuth before videos were asked for may upload images alone
-            let sentence = "This sign-in may not upload videos. Connect the account again, then publish this post.";
+            let sentence = "This login does not allow video uploads. Reconnect the account, then publish this post.";
             return Err(PrepareError::BreaksRules { sentence: sentence.to_owned() });
         }
         xrpc::judge(&response, now, stored).call()?;
@@ -104,27 +104,27 @@ fn check(input: &PrepareInput<'_>) -> Result<(), PrepareError> {
     let limit = |rule| NetworkRules::BLUESKY.limit(rule);
     let (images, bytes) = (limit(Rule::ImagesPerPost), limit(Rule::ImageBytes));
     if input.images.len() > images as usize {
-        return breaks(format!("Bluesky takes at most {images} images in one post."));
+        return breaks(format!("Bluesky allows up to {images} images in one post."));
     }
     let (videos, pictures): (Vec<&ImageFile>, Vec<_>) = input.images.iter().partition(|image| image.kind.is_video());
     if pictures.iter().any(|image| image.bytes.len() > bytes as usize) {
-        return breaks(format!("An image is larger than the {} MB that Bluesky takes.", bytes / 1_000_000));
+        return breaks(format!("An image is over Bluesky's {} MB limit.", bytes / 1_000_000));
     }
     if !videos.is_empty() && input.images.len() > 1 {
-        return breaks("Bluesky takes a video alone.".to_owned());
+        return breaks("Bluesky does not allow a video with other media.".to_owned());
     }
     if let Some(video) = videos.first() {
         let bytes = limit(Rule::VideoBytes);
         if video.kind != MediaType::Mp4 {
-            return breaks("Bluesky takes videos as MP4 alone.".to_owned());
+            return breaks("Bluesky only accepts MP4 videos.".to_owned());
         }
         if video.bytes.len() > bytes as usize {
-            return breaks(format!("A video is larger than the {} MB that Bluesky takes.", bytes / 1_000_000));
+            return breaks(format!("A video is over Bluesky's {} MB limit.", bytes / 1_000_000));
         }
     }
     let without_cid = |reply: &Reply<'_>| reply.root.cid.is_empty() || reply.parent.cid.is_empty();
     if input.reply.as_ref().is_some_and(without_cid) {
-        return breaks("The post above this one is not known exactly enough to be answered.".to_owned());
+        return breaks("The previous post in the thread could not be identified, so this reply cannot be sent.".to_owned());
     }
     Ok(())
 }

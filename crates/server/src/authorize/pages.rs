@@ -16,7 +16,7 @@ use crate::error::{Code, Error};
 use crate::factor::{self, Asked};
 use crate::people::password;
 
-pub(crate) const WRONG_CODE: &str = "That code is not right, or not good any more. A code is good for 30 minutes and five tries; go back to get a new one.";
+pub(crate) const WRONG_CODE: &str = "That code is wrong or has expired. Codes are valid for 30 minutes and five attempts. Go back to get a new one.";
 
 /// A page, and where its forms may lead besides this server: Chrome also holds the redirect after a form against the policy.
 pub(crate) struct Page {
@@ -106,35 +106,35 @@ fn new_password_field(label: &str) -> Markup {
         label for="password" { (label) }
         input #password name="password" type="password" autocomplete="new-password" required
             minlength=(password::MIN) maxlength=(password::MAX) aria-describedby="rules";
-        p #rules .hint { (format!("{} to {} characters of any kind. A sentence is easy to remember and hard to guess.", password::MIN, password::MAX)) }
+        p #rules .hint { (format!("{} to {} characters. A sentence is easy to remember and hard to guess.", password::MIN, password::MAX)) }
     }
 }
 
 pub(crate) fn code_field() -> Markup {
     html! {
-        label for="code" { "Code from the mail" }
+        label for="code" { "Code from the email" }
         input #code name="code" autocomplete="one-time-code" required maxlength="16" spellcheck="false" autocapitalize="characters" autofocus;
     }
 }
 
 pub(super) fn sign_in(app: &App, flow: &Flow, email: &str, error: Option<&str>) -> Page {
     let body = html! {
-        p { "Sendoff on this computer asks to sign in at " strong { (app.origin()) } "." }
+        p { "Sendoff on this computer wants to sign in to " strong { (app.origin()) } "." }
         (wrong(error))
         form method="post" action="/authorize/sign-in" {
             (flow_field(flow))
-            label for="email" { "E-mail address" }
+            label for="email" { "Email address" }
             input #email name="email" type="email" autocomplete="username" required maxlength="254" value=(email) autofocus[email.is_empty()];
             label for="password" { "Password" }
             input #password name="password" type="password" autocomplete="current-password" required autofocus[!email.is_empty()];
             button { "Sign in" }
         }
         p { (link("/authorize/reset", flow, "Forgot your password?")) }
-        p { (link("/authorize/register", flow, "Make an account")) }
+        p { (link("/authorize/register", flow, "Create an account")) }
         @for provider in &app.config.providers {
             p { a.button href=(format!("/authorize/provider/{}?flow={}", provider.name, flow.id())) { "Continue with " (provider.title) } }
         }
-        p.hint { "You did not open this from Sendoff? Then close this page." }
+        p.hint { "Didn't open this from Sendoff? Close this page." }
     };
     of_flow(flow, "Sign in", &body)
 }
@@ -144,21 +144,21 @@ pub(super) fn register(_app: &App, flow: &Flow, name: &str, email: &str, error: 
         (wrong(error))
         form method="post" action="/authorize/register" {
             (flow_field(flow))
-            label for="display_name" { "Your name, as others see it" }
+            label for="display_name" { "Display name" }
             input #display_name name="display_name" autocomplete="name" required maxlength="80" value=(name) autofocus;
-            label for="email" { "E-mail address" }
+            label for="email" { "Email address" }
             input #email name="email" type="email" autocomplete="username" required maxlength="254" value=(email);
             (new_password_field("Password"))
-            button { "Make an account" }
+            button { "Create an account" }
         }
         p { (link("/authorize/sign-in", flow, "Back")) }
     };
-    of_flow(flow, "Make an account", &body)
+    of_flow(flow, "Create an account", &body)
 }
 
 pub(super) fn register_code(_app: &App, flow: &Flow, challenge: Uuid, error: Option<&str>) -> Page {
     let body = html! {
-        p { "We sent you a mail. Type the code that stands in it." }
+        p { "We've emailed you a code. Enter it below." }
         (wrong(error))
         form method="post" action="/authorize/register/code" {
             (flow_field(flow))
@@ -168,7 +168,7 @@ pub(super) fn register_code(_app: &App, flow: &Flow, challenge: Uuid, error: Opt
         }
         p { (link("/authorize/register", flow, "Back")) }
     };
-    of_flow(flow, "Confirm your address", &body)
+    of_flow(flow, "Confirm your email", &body)
 }
 
 pub(super) fn reset(_app: &App, flow: &Flow, email: &str, error: Option<&str>) -> Page {
@@ -176,7 +176,7 @@ pub(super) fn reset(_app: &App, flow: &Flow, email: &str, error: Option<&str>) -
         (wrong(error))
         form method="post" action="/authorize/reset" {
             (flow_field(flow))
-            label for="email" { "E-mail address of your account" }
+            label for="email" { "Your account's email address" }
             input #email name="email" type="email" autocomplete="username" required maxlength="254" value=(email) autofocus;
             button { "Send me a code" }
         }
@@ -187,16 +187,16 @@ pub(super) fn reset(_app: &App, flow: &Flow, email: &str, error: Option<&str>) -
 
 pub(super) fn reset_code(_app: &App, flow: &Flow, challenge: Uuid, error: Option<&str>) -> Page {
     let body = html! {
-        p { "If there is an account with that address, we sent it a mail. Type the code that stands in it." }
+        p { "If an account exists for that address, we've emailed it a code. Enter it below." }
         (wrong(error))
         form method="post" action="/authorize/reset/code" {
             (flow_field(flow))
             input type="hidden" name="challenge" value=(challenge);
             (code_field())
             (new_password_field("New password"))
-            button { "Set the new password" }
+            button { "Set new password" }
         }
-        p.hint { "All your devices are signed out." }
+        p.hint { "You'll be signed out on all your devices." }
         p { (link("/authorize/reset", flow, "Back")) }
     };
     of_flow(flow, "New password", &body)
@@ -217,12 +217,12 @@ pub(crate) fn factor(flow: &Flow, asked: &Asked, error: Option<&str>) -> Page {
 /// Before the last recovery code is used up; `typed` is that one.
 pub(crate) fn last_code(flow: &Flow, typed: &SecretString, codes: &[SecretString]) -> Page {
     let body = html! {
-        p { "That is your last recovery code: here are new ones." }
+        p { "That was your last recovery code. Here are your new ones." }
         (factor::listed(codes))
         form method="post" action="/authorize/factor" {
             (flow_field(flow))
             input type="hidden" name="code" value=(typed.expose_secret());
-            button { "I have kept them: sign in" }
+            button { "I've saved them: sign in" }
         }
     };
     of_flow(flow, "Your recovery codes", &body)
@@ -231,13 +231,13 @@ pub(crate) fn last_code(flow: &Flow, typed: &SecretString, codes: &[SecretString
 /// After a provider said who it is: a person has to want it, or a program could sign in without anybody seeing it.
 pub(super) fn confirm(app: &App, flow: &Flow, provider: &str, name: &str) -> Page {
     let body = html! {
-        p { (provider) " says that you are " strong { (name) } "." }
-        p { "Sendoff on this computer asks to sign in at " strong { (app.origin()) } " for you." }
+        p { (provider) " identified you as " strong { (name) } "." }
+        p { "Sendoff on this computer wants to sign in to " strong { (app.origin()) } " as you." }
         form method="post" action="/authorize/provider" {
             (flow_field(flow))
             button autofocus { "Sign in" }
         }
-        p { (link("/authorize/sign-in", flow, "That is not me")) }
+        p { (link("/authorize/sign-in", flow, "That's not me")) }
     };
     of_flow(flow, "Sign in", &body)
 }
@@ -248,16 +248,16 @@ pub(super) fn arrived(back: &Url) -> Page {
     let body = html! {
         p { "You can close this page and go back to Sendoff." }
         p { a.button href=(back) { "Open Sendoff" } }
-        p.hint { "If Sendoff does not open by itself, choose the button within a minute." }
+        p.hint { "If Sendoff doesn't open automatically, click the button within a minute." }
     };
     page("Signed in", &head, &body, None)
 }
 
 pub(crate) fn error(error: &Error) -> Page {
     let title = match error.code {
-        Code::SignInOver | Code::InvalidRequest => "This does not work",
+        Code::SignInOver | Code::InvalidRequest => "That didn't work",
         Code::TooManyRequests | Code::Busy => "One moment",
-        Code::NotFound => "Nothing here",
+        Code::NotFound => "Page not found",
         _ => "Something went wrong",
     };
     let body = html! {

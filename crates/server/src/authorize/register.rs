@@ -61,12 +61,12 @@ pub(crate) async fn submit(
     let again =
         |what: &str| Ok(pages::register(&app, &flow, &asked.display_name, &asked.email, Some(what)).into_response());
     if app.config.mail.is_none() {
-        return again("This server sends no mail. Ask its operator for an account.");
+        return again("This server doesn't send email. Ask your server administrator for an account.");
     }
     let Some(name) = line(&asked.display_name, NAME_MAX) else {
-        return again("Your name is one line of 1 to 80 characters.");
+        return again("Enter a name of 1 to 80 characters on one line.");
     };
-    let Some(email) = people::email(&asked.email) else { return again("This is no e-mail address.") };
+    let Some(email) = people::email(&asked.email) else { return again("Enter a valid email address.") };
     let followed = match cookie::read(&app, &headers, Kind::Invitation) {
         Some(code) => invitations::is_open_for(&app, &code, &email).await?,
         None => false,

@@ -86,20 +86,20 @@ pub(crate) async fn authorize(
 fn judge(asked: &AuthorizeRequest) -> Result<(), Error> {
     let wrong = |what: &'static str| Err(Error::with(Code::InvalidRequest, what));
     if asked.client_id != CLIENT_ID {
-        return wrong("This server does not know the program that asks for a sign-in.");
+        return wrong("This server doesn't recognise the app that requested the sign-in.");
     }
     if !redirect_is_ours(&asked.redirect_uri) {
-        return wrong("The sign-in would not lead back to Sendoff.");
+        return wrong("This sign-in doesn't redirect back to Sendoff.");
     }
     if asked.response_type != "code" {
-        return wrong("Only sign-ins by authorization code are possible.");
+        return wrong("Only the authorization code flow is supported.");
     }
     if asked.code_challenge_method != "S256" || !is_sha256(&asked.code_challenge) {
         return wrong("The sign-in is not protected by PKCE with S256.");
     }
     let state = &asked.state;
     if !(16..=STATE_MAX).contains(&state.len()) || !state.bytes().all(|b| b.is_ascii_graphic()) {
-        return wrong("The sign-in has no usable state.");
+        return wrong("The sign-in has no valid state parameter.");
     }
     Ok(())
 }

@@ -57,9 +57,9 @@ pub(crate) async fn submit(
     let flow = flow::load(&app, &headers, &asked.flow).await?;
     let again = |what: &str| Ok(pages::reset(&app, &flow, &asked.email, Some(what)).into_response());
     if app.config.mail.is_none() {
-        return again("This server sends no mail. Ask its operator for a new password.");
+        return again("This server doesn't send email. Ask your server administrator to reset your password.");
     }
-    let Some(email) = people::email(&asked.email) else { return again("This is no e-mail address.") };
+    let Some(email) = people::email(&asked.email) else { return again("Enter a valid email address.") };
     app.limits.mail(from, AccountKey::of(&email))?;
     let mut tx = app.database.write().await?;
     let (challenge, code) = challenge::put(&mut tx, &app, &flow, Purpose::Reset, &email, None).await?;

@@ -48,7 +48,7 @@ pub(super) fn checked(settings: &Settings, data: &Path) -> Result<Media, Refused
     }
     let place = match &settings.s3_bucket {
         None => MediaPlace::Folder(settings.media.clone().unwrap_or_else(|| data.join(FOLDER))),
-        Some(_) if settings.media.is_some() => return refused("--media and --s3-bucket are two places: name one"),
+        Some(_) if settings.media.is_some() => return refused("use either --media or --s3-bucket, not both"),
         Some(bucket) => MediaPlace::S3(s3(settings, bucket)?),
     };
     Ok(Media { place, quota, file_max: FILE_MAX })
@@ -66,13 +66,13 @@ fn s3(settings: &Settings, bucket: &str) -> Result<S3, Refused> {
     if let Some(endpoint) = &settings.s3_endpoint
         && !(endpoint.scheme() == "https" || (endpoint.scheme() == "http" && local(endpoint)))
     {
-        return refused("--s3-endpoint must begin with https://, except for 127.0.0.1 and [::1]");
+        return refused("--s3-endpoint must start with https://, except for 127.0.0.1 and [::1]");
     }
     Ok(S3 {
         bucket: bucket.to_owned(),
         region: settings.s3_region.clone().unwrap_or_else(|| "us-east-1".to_owned()),
         endpoint: settings.s3_endpoint.clone(),
         access_key_id: id.clone(),
-        secret_access_key: secret_of(file, "the file with the secret of S3")?,
+        secret_access_key: secret_of(file, "the S3 secret file")?,
     })
 }

@@ -30,23 +30,23 @@ const PATIENCE: Duration = Duration::from_secs(5);
 
 #[derive(Debug, thiserror::Error)]
 pub enum DatabaseError {
-    #[error("the address of the database is not of the form postgres://user@host/name")]
+    #[error("the database URL must have the form postgres://user@host/name")]
     Address,
-    #[error("the database does not answer as it should: {0}")]
+    #[error("database error: {0}")]
     Sql(#[from] sqlx::Error),
     #[error("the data folder {0} cannot be used: {1}")]
     Folder(String, std::io::Error),
-    #[error("another server uses the data folder {0}")]
+    #[error("another server is using the data folder {0}")]
     InUse(String),
-    #[error("there is no {0}: give the data folder of a server, or a backup of one")]
+    #[error("{0} not found: pass a server's data folder, or a backup of one")]
     NoFile(String),
     #[error(
-        "the database was written by a newer version of the server (schema {found}, this one knows {known}); it is left untouched"
+        "the database was written by a newer version of the server (schema {found}, this one supports {known}) and has not been changed"
     )]
     Newer { found: i64, known: i64 },
-    #[error("migration {0} in the database is not the one of this server; it is left untouched")]
+    #[error("migration {0} in the database does not match this server's; the database has not been changed")]
     Changed(i64),
-    #[error("the database could not be brought to the schema of this version: {0}")]
+    #[error("the database could not be migrated to this version's schema: {0}")]
     Migration(sqlx::migrate::MigrateError),
     #[error(
         "the role of --database-url owns tables or is above row-level security. Make one that is neither (CREATE ROLE … LOGIN PASSWORD …), \
@@ -54,10 +54,10 @@ pub enum DatabaseError {
     )]
     PowerfulRole,
     #[error(
-        "the database is not at the schema of this version: start the server once, on PostgreSQL with --database-owner-url"
+        "the database needs migrating: start the server once (on PostgreSQL, with --database-owner-url)"
     )]
     Older,
-    #[error("there is no database in {0}: name the data folder of the server with --data")]
+    #[error("there is no database in {0}: pass the server's data folder with --data")]
     Missing(String),
     #[error("this SQLite ({0}) is older than 3.51.3 and can damage a write-ahead log")]
     OldSqlite(String),

@@ -105,7 +105,7 @@ impl Visit {
 }
 
 fn over() -> Error {
-    Error::with(Code::NotFound, "This page is over. Open it again from Sendoff.")
+    Error::with(Code::NotFound, "This page has expired. Open it again from Sendoff.")
 }
 
 /// What the program opens: the browser is the person's from here on.
@@ -155,7 +155,7 @@ pub(super) async fn visitor(app: &App, headers: &HeaderMap) -> Result<Visit, Err
 /// Who asks for a change, if they have just confirmed that it is them.
 pub(super) async fn confirmed(app: &App, headers: &HeaderMap) -> Result<Visit, Error> {
     let visit = visitor(app, headers).await?;
-    let late = || Error::with(Code::Forbidden, "That took too long. Go back, and confirm once more that it is you.");
+    let late = || Error::with(Code::Forbidden, "That took too long. Go back and confirm it's you again.");
     if visit.is_confirmed(app) { Ok(visit) } else { Err(late()) }
 }
 
@@ -247,7 +247,7 @@ pub(crate) async fn confirm(
     app.limits.password(from, AccountKey::of(&visit.session_id.to_string()), None)?;
     if app.hashing.compare(asked.password, Some(kept)).await? == Compared::Wrong {
         crate::people::events::wrong_password(app.clone(), person);
-        return again(&app, &visit, Some("The password is not right.")).await;
+        return again(&app, &visit, Some("Incorrect password.")).await;
     }
     let proof = Proof { code: asked.code, passkey: asked.passkey };
     let mut tx = app.database.write().await?;
@@ -273,7 +273,7 @@ pub(crate) async fn confirm(
     tx.commit().await?;
     app.mail_waits.notify_one();
     Ok(match codes {
-        Some(codes) => page::codes("That was your last recovery code: here are new ones.", &codes).into_response(),
+        Some(codes) => page::codes("That was your last recovery code. Here are your new ones.", &codes).into_response(),
         None => Redirect::to("/account").into_response(),
     })
 }

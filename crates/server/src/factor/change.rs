@@ -99,7 +99,7 @@ pub(crate) async fn confirm(
     if !is_right(&mut tx, &app, person, asked.code.expose_secret()).await? {
         tx.commit().await?;
         // the key is shown once: whoever mistyped begins again with another
-        return again(&app, &visit, Some("That code was not right, so the authenticator stayed off. Begin again, and check the clock of your second device.")).await;
+        return again(&app, &visit, Some("That code was incorrect, so the authenticator app wasn't turned on. Check your device's clock and start again.")).await;
     }
     let on = on!(&mut tx, c => {
         sqlx::query("UPDATE second_factor SET confirmed_at = $1 WHERE person_id = $2 AND confirmed_at IS NULL")
@@ -174,9 +174,9 @@ pub(crate) async fn add(
     // the question is used up
     tx.commit().await?;
     let sentence = match refused {
-        Refused::Wrong => "The passkey was not added: your browser's answer came too late, or did not fit. Try again.",
-        Refused::Known => "This passkey is there already.",
-        Refused::TooMany => "You have as many passkeys as there can be. Remove one first.",
+        Refused::Wrong => "The passkey wasn't added: your browser's response was late or invalid. Try again.",
+        Refused::Known => "This passkey has already been added.",
+        Refused::TooMany => "You've reached the passkey limit. Remove one first.",
     };
     again(&app, &visit, Some(sentence)).await
 }

@@ -143,8 +143,8 @@ impl Proof {
 
     const fn refusal(&self) -> &'static str {
         match self.passkey.is_empty() {
-            true => "That code is not right, or was used already.",
-            false => "That passkey did not count. Try again, or type a code.",
+            true => "That code is incorrect or has already been used.",
+            false => "That passkey wasn't accepted. Try again, or enter a code.",
         }
     }
 }

@@ -70,7 +70,7 @@ fn passkey(question: &str, text: &str, above: &Markup) -> Markup {
             // the script finds it by this name, and would find a button with this id too
             input type="hidden" name="passkey";
             button #ask-passkey type="button" data-question=(question) { (text) }
-            p #failed .wrong role="alert" hidden { "That did not work. Your browser or your device refused, or it took too long." }
+            p #failed .wrong role="alert" hidden { "That didn't work. Your browser or device declined, or the request timed out." }
         }
         (pages::script(ASKS))
     }
@@ -84,12 +84,12 @@ pub(crate) fn proof(asked: &Asked) -> Markup {
         }
         (code_field(if asked.authenticator { FROM_DEVICE } else { "Recovery code" }, asked.passkey.is_none()))
         @if asked.authenticator {
-            p.hint { "You do not have the device? Type one of your recovery codes instead. Each is good once." }
+            p.hint { "Don't have your device? Enter a recovery code instead. Each one works once." }
         }
     }
 }
 
-const FROM_DEVICE: &str = "Code from your second device";
+const FROM_DEVICE: &str = "Code from your authenticator app";
 
 fn code_field(label: &str, focus: bool) -> Markup {
     html! {
@@ -114,18 +114,18 @@ pub(super) fn account(account: &Account, error: Option<&str>) -> Page {
         (wrong(error))
         h2 { "Second factor" }
         @if matches!(account.next, Next::Elsewhere) {
-            p { "You sign in by another service. Turn its second factor on there: it counts here too." }
+            p { "You use single sign-on. Turn on two-factor authentication with your provider, and it applies here too." }
         } @else if on {
-            p { "It is on: whoever signs in as you needs one of your passkeys or a code of your second device." }
+            p { "It's on. Signing in requires one of your passkeys or a code from your authenticator app." }
             p { (account.codes_left) " of your recovery codes are left." }
         } @else {
-            p { "It is off: whoever knows your password can sign in as you. With a second factor they need a passkey or your phone too." }
+            p { "It's off. Anyone who knows your password can sign in as you. With a second factor, they'd also need your passkey or phone." }
         }
         @match &account.next {
             Next::Elsewhere => {}
             Next::Confirm(asked) => {
                 form method="post" action="/account/confirm" {
-                    p { "To change something, confirm that it is you." }
+                    p { "Confirm it's you to make changes." }
                     label for="password" { "Your password" }
                     input #password name="password" type="password" autocomplete="current-password" required autofocus;
                     @if let Some(asked) = asked { (proof(asked)) }
@@ -142,7 +142,7 @@ pub(super) fn account(account: &Account, error: Option<&str>) -> Page {
 fn changes(account: &Account, offer: Option<&str>) -> Markup {
     html! {
         h2 { "Passkeys" }
-        p { "A passkey is kept by your device, your password manager or a security key, which recognises you before it is used." }
+        p { "A passkey is stored on your device, in your password manager or on a security key, which verifies you before using it." }
         @for passkey in &account.passkeys {
             form method="post" action="/account/passkeys/remove" {
                 input type="hidden" name="id" value=(passkey.id);
@@ -152,17 +152,17 @@ fn changes(account: &Account, offer: Option<&str>) -> Markup {
         }
         @if let Some(question) = offer {
             form method="post" action="/account/passkeys" {
-                p #without-passkey { "Your browser makes none here: it is too old, or JavaScript is off." }
+                p #without-passkey { "Your browser can't create passkeys here. It's out of date, or JavaScript is off." }
                 (passkey(question, "Add a passkey", &html! {
-                    label for="name" { "Name of a new passkey" }
+                    label for="name" { "Name for the new passkey" }
                     input #name name="name" required maxlength=(passkeys::NAME_MAX) placeholder="Laptop";
                 }))
             }
         } @else if account.passkeys.is_empty() {
-            p { "This server is reached by an address without a name, which passkeys need." }
+            p { "Passkeys need a domain name, and this server is reached by IP address." }
         }
-        h2 { "Authenticator" }
-        p { "An app on your phone or another device that shows a new code every half minute." }
+        h2 { "Authenticator app" }
+        p { "An app on your phone or another device that shows a new code every 30 seconds." }
         @if account.authenticator {
             form method="post" action="/account/factor/end" { button.second { "Turn it off" } }
         } @else {
@@ -170,7 +170,7 @@ fn changes(account: &Account, offer: Option<&str>) -> Markup {
         }
         @if account.authenticator || !account.passkeys.is_empty() {
             h2 { "Recovery codes" }
-            p { "They let you in when you have none of your devices. New ones take the place of all that you have." }
+            p { "Use these to sign in if you lose your devices. New codes replace all your existing ones." }
             form method="post" action="/account/recovery-codes" { button.second { "New recovery codes" } }
         }
     }
@@ -178,7 +178,7 @@ fn changes(account: &Account, offer: Option<&str>) -> Markup {
 
 pub(super) fn prove(asked: &Asked, error: Option<&str>) -> Page {
     let body = html! {
-        p { "Sendoff on this computer asks to do something that needs your second factor. You did not begin that? Then close this page." }
+        p { "Sendoff on this computer is requesting an action that needs your second factor. If you didn't start this, close this page." }
         (wrong(error))
         form method="post" action="/account/factor" {
             (proof(asked))
@@ -190,7 +190,7 @@ pub(super) fn prove(asked: &Asked, error: Option<&str>) -> Page {
 
 pub(super) fn proved() -> Page {
     let body = html! {
-        p { "Go back to Sendoff, where it goes on. For five minutes you are not asked again." }
+        p { "Go back to Sendoff to continue. You won't be asked again for five minutes." }
         p.hint { "You can close this page." }
     };
     small("Confirmed", &body)
@@ -198,11 +198,11 @@ pub(super) fn proved() -> Page {
 
 pub(super) fn scan(address: &str, secret: &str) -> Page {
     let body = html! {
-        p { "Scan this with the authenticator on your second device, and type the code that it shows." }
+        p { "Scan this with your authenticator app, then enter the code it shows." }
         (picture(address))
         details {
-            summary { "It cannot be scanned?" }
-            p { "Type this key into the authenticator:" }
+            summary { "Can't scan it?" }
+            p { "Enter this key in your authenticator app:" }
             p { code.key { (secret) } }
         }
         form method="post" action="/account/factor/confirm" {
@@ -211,13 +211,13 @@ pub(super) fn scan(address: &str, secret: &str) -> Page {
         }
         p { a href="/account" { "Leave it off" } }
     };
-    small("Your second device", &body)
+    small("Set up your authenticator app", &body)
 }
 
 /// Recovery codes, and what to do with them.
 pub(crate) fn listed(codes: &[SecretString]) -> Markup {
     html! {
-        p { strong { "Keep these codes where you find them without your devices. " } "Each lets you in once. They are shown only now." }
+        p { strong { "Keep these codes somewhere you can reach without your devices. " } "Each code works once. They won't be shown again." }
         ul.codes { @for code in codes { li { code { (code.expose_secret()) } } } }
     }
 }
@@ -227,7 +227,7 @@ pub(super) fn codes(news: &str, codes: &[SecretString]) -> Page {
     let body = html! {
         p { (news) }
         (listed(codes))
-        p { a.button href="/account" { "I have kept them" } }
+        p { a.button href="/account" { "I've saved them" } }
     };
     small("Your recovery codes", &body)
 }

@@ -122,7 +122,7 @@ pub(crate) async fn again(
     Json(asked): Json<AskAgain>,
 ) -> Result<StatusCode, Error> {
     writer(&app, org, signed.person, post).await?;
-    let not_asked = || Error::with(Code::NotFound, "The word of this guest is not needed now.");
+    let not_asked = || Error::with(Code::NotFound, "This guest's approval isn't needed right now.");
     let asking = app.ledger.asking(org, post, app.clock.now()).await.map_err(|fault| refused(&fault))?;
     let asking = asking.ok_or_else(not_asked)?;
     let guest = asking.guests.iter().find(|guest| guest.person.uuid() == asked.person).ok_or_else(not_asked)?;

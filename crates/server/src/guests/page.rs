@@ -46,30 +46,30 @@ fn masked(email: &str) -> String {
 
 pub(super) fn prove(token: &str, email: &str) -> Page {
     let body = html! {
-        p { "Somebody asks for your word about a post. Before we show it, we make sure that it is you: we send a code to " strong { (masked(email)) } "." }
+        p { "You've been asked to review a post. To confirm it's you, we'll send a code to " strong { (masked(email)) } "." }
         form method="post" action=(format!("/review/{token}/code")) { button autofocus { "Send me the code" } }
-        p.hint { "That is not your address? Then this link was meant for somebody else." }
+        p.hint { "Not your email address? This link was meant for someone else." }
     };
-    small("A post waits for your word", &body)
+    small("A post is waiting for your approval", &body)
 }
 
 pub(super) fn code(token: &str, error: Option<&str>) -> Page {
     let body = html! {
-        p { "We sent you a mail. Type the code that stands in it." }
+        p { "We've emailed you a code. Enter it below." }
         (wrong(error))
         form method="post" action=(format!("/review/{token}/prove")) {
             (code_field())
-            button { "Show me the post" }
+            button { "View the post" }
         }
         p { a href=(format!("/review/{token}")) { "Send another code" } }
     };
-    small("Is it you?", &body)
+    small("Confirm it's you", &body)
 }
 
 pub(super) fn changed() -> Page {
     let body = html! {
-        p { "What you were sent does not stand there any more: the post was changed or deleted." }
-        p { "If your word is needed about the new one, you get a mail. There is nothing else to do." }
+        p { "The post you were sent has since been changed or deleted." }
+        p { "You'll get an email if a new version needs your approval. There's nothing else to do." }
     };
     small("This post was changed", &body)
 }
@@ -84,24 +84,24 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
     let stands = said.filter(|vote| !shown.asked || vote.verdict == Verdict::Hold);
     let body = html! {
         p {
-            strong { (organisation.unwrap_or("Somebody")) } " asks whether this may be published" (due(post)) "."
-            @if let Some(deadline) = shown.deadline { " Your word is needed until " (local(post, deadline)) "." }
+            strong { (organisation.unwrap_or("Someone")) } " is asking for your approval" (due(post)) "."
+            @if let Some(deadline) = shown.deadline { " Please respond by " (local(post, deadline)) "." }
         }
         (wrong(shown.wrong))
         @if let Some(vote) = stands {
             p.said role="status" {
                 @match vote.verdict {
                     Verdict::Approve | Verdict::Override => "You approved this.",
-                    Verdict::RequestChanges => "You asked for changes.",
-                    Verdict::Hold => "You put this on hold. It waits until you approve it.",
-                    Verdict::Reject => "You said that this should not be published.",
+                    Verdict::RequestChanges => "You requested changes.",
+                    Verdict::Hold => "You put this on hold. It won't go out until you approve it.",
+                    Verdict::Reject => "You rejected this.",
                 }
                 @if !vote.note.is_empty() { " “" (vote.note) "”" }
             }
         } @else if said.is_some() {
-            p.said role="status" { "You said your word about this before. It is needed once more." }
+            p.said role="status" { "You've reviewed this before, but it needs your approval again." }
         } @else if !shown.asked {
-            p.said role="status" { "Nobody waits for your word about this any more." }
+            p.said role="status" { "Your approval is no longer needed." }
         }
         (difference(post, *guest))
         @for (accounts, content) in versions(post, known) { (version(&accounts, &content, shown)) }
@@ -109,7 +109,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
         @if stands.is_some() || shown.asked { (form(shown, stands.is_some())) }
     };
     // what the organisation calls it is for its members alone
-    small("May this be published?", &body).with_media()
+    small("Review this post", &body).with_media()
 }
 
 fn due(post: &Post) -> String {
@@ -152,7 +152,7 @@ fn version(accounts: &[&Account], content: &Content, shown: &Shown<'_>) -> Marku
                     (account.network.name()) " " span.handle { (account.full_handle()) }
                 }
             }
-            @if !content.content_warning.is_empty() { p.hint { "Behind a warning: " (content.content_warning) } }
+            @if !content.content_warning.is_empty() { p.hint { "Content warning: " (content.content_warning) } }
             @match content.visibility {
                 Visibility::Public => {}
                 Visibility::Unlisted => p.hint { "Visible to everyone, but not in public timelines or search." }
@@ -192,9 +192,9 @@ fn file(id: MediaId, alt: &str, shown: &Shown<'_>) -> Markup {
                 video controls preload="metadata" src=(address) width=(width) height=(height) aria-label=(alt) {}
             }
             Some(Media { width, height, .. }) => img src=(address) alt=(alt) width=(width) height=(height) loading="lazy";,
-            None => p.hint { "An image that is not here yet." }
+            None => p.hint { "This image hasn't been uploaded yet." }
         }
-        @if !alt.is_empty() { p.hint { "For people who do not see it: " (alt) } }
+        @if !alt.is_empty() { p.hint { "Alt text: " (alt) } }
     }
 }
 
@@ -205,12 +205,12 @@ fn difference(post: &Post, guest: PersonId) -> Markup {
     let (before, after) = (plain(&read.draft), plain(&post.draft));
     html! {
         section.difference {
-            h2 { "What is different since you last looked" }
+            h2 { "What's changed since your last review" }
             @if post.schedule.as_ref().is_some_and(|schedule| schedule.at != read.at) {
-                p { "It has another time. It was to be published on " (local(post, read.at)) "." }
+                p { "It was rescheduled. It was due to be published on " (local(post, read.at)) "." }
             }
             @for sentence in beside_the_words(&read.draft, &post.draft) { p { (sentence) } }
-            @if before == after { p { "The words are the same." } }
+            @if before == after { p { "The text is the same." } }
             @else {
                 p.text dir="auto" {
                     @for piece in words(&before, &after) {
@@ -244,13 +244,13 @@ fn beside_the_words(old: &Draft, new: &Draft) -> Vec<&'static str> {
     let other_parts =
         differs(|old, new| old.parts.iter().map(|part| part.wait_s).ne(new.parts.iter().map(|part| part.wait_s)));
     [
-        (accounts(old) != accounts(new), "It goes to other accounts."),
-        (with_own(old) != with_own(new), "Other accounts get a text of their own."),
-        (other_files, "The images or videos are not the same: look at them again."),
-        (differs(|old, new| old.visibility != new.visibility), "Who can see it is different."),
-        (other_parts, "It has other parts, or other pauses between them."),
-        (old.link_tags != new.link_tags, "Its links are tagged differently."),
-        (old.persona != new.persona, "It is written as another persona."),
+        (accounts(old) != accounts(new), "It goes to different accounts."),
+        (with_own(old) != with_own(new), "Different accounts have custom text."),
+        (other_files, "The images or videos have changed. Please check them again."),
+        (differs(|old, new| old.visibility != new.visibility), "Its visibility has changed."),
+        (other_parts, "Its thread parts, or the delays between them, have changed."),
+        (old.link_tags != new.link_tags, "Its link tracking has changed."),
+        (old.persona != new.persona, "It uses a different persona."),
     ]
     .into_iter()
     .filter_map(|(differs, sentence)| differs.then_some(sentence))
@@ -290,7 +290,7 @@ fn comments(shown: &Shown<'_>) -> Markup {
                         p.text dir="auto" { (comment.text) }
                     }
                 }
-                p.hint { "Answers appear here: come back by the link in your mail." }
+                p.hint { "Replies appear here. Use the link in your email to come back." }
             }
         }
     }
@@ -299,14 +299,14 @@ fn comments(shown: &Shown<'_>) -> Markup {
 fn form(shown: &Shown<'_>, again: bool) -> Markup {
     html! {
         form method="post" action=(format!("/review/{}/decide", shown.token)) {
-            h2 { @if again { "Did you change your mind?" } @else { "Your word" } }
-            label for="note" { "A note, if you like; what should be different, if you ask for changes" }
+            h2 { @if again { "Changed your mind?" } @else { "Your decision" } }
+            label for="note" { "Note (required if you request changes)" }
             textarea #note name="note" rows="3" maxlength=(Review::NOTE_MAX) { (shown.note) }
             button name="verdict" value="approve" { "Approve" }
-            button.second name="verdict" value="request_changes" { "Ask for changes" }
-            button.second name="verdict" value="comment" { "Only comment" }
+            button.second name="verdict" value="request_changes" { "Request changes" }
+            button.second name="verdict" value="comment" { "Comment only" }
             button.second name="verdict" value="hold" { "Hold for now" }
-            button.second name="verdict" value="reject" { "Do not publish this" }
+            button.second name="verdict" value="reject" { "Reject" }
         }
     }
 }

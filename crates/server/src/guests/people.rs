@@ -88,13 +88,13 @@ pub(crate) async fn add(
 ) -> Result<axum::Json<Guest>, Error> {
     inviter(&app, org, signed.person, Some(Role::Guest), GUESTS).await?;
     let email =
-        people::email(&asked.email).ok_or_else(|| Error::with(Code::Malformed, "This is no e-mail address."))?;
+        people::email(&asked.email).ok_or_else(|| Error::with(Code::Malformed, "Enter a valid email address."))?;
     let name = asked.name.trim().to_owned();
     if name.is_empty() || name.chars().count() > Organisation::NAME_MAX {
-        return Err(Error::with(Code::Malformed, "A name has 1 to 80 characters."));
+        return Err(Error::with(Code::Malformed, "A name must be 1 to 80 characters."));
     }
     if asked.personas.as_ref().is_some_and(|personas| personas.len() > Member::PERSONAS_MAX) {
-        return Err(Error::with(Code::Malformed, "These are more personas than one member can have."));
+        return Err(Error::with(Code::Malformed, "Too many personas for one member."));
     }
     let personas = match asked.personas {
         None => Personas::All,
@@ -106,7 +106,7 @@ pub(crate) async fn add(
     match reply.map_err(|fault| refused(&fault))?.results.first().map(|outcome| &outcome.answer) {
         Some(Answer::Applied { .. }) => Ok(axum::Json(Guest { person: person.uuid(), email })),
         Some(Answer::Rejected { code, .. }) if code == "exists" => {
-            Err(Error::with(Code::Malformed, "There is a guest with this address already."))
+            Err(Error::with(Code::Malformed, "A guest with this email address already exists."))
         }
         Some(Answer::Rejected { .. }) => Err(witness::denied(&app, org, signed.person, GUESTS).await),
         Some(Answer::RetryLater) | None => Err(Code::Busy.into()),

@@ -68,7 +68,7 @@ impl Link {
         let over = || {
             Error::with(
                 Code::NotFound,
-                "This link is not good any more. If your word is still needed, a new mail comes.",
+                "This link is no longer valid. If your approval is still needed, you'll get a new email.",
             )
         };
         let token = Token::read(Kind::GuestLink, token).ok_or_else(over)?;
@@ -374,7 +374,7 @@ pub(crate) async fn decide(
         Word::Reject => review(Verdict::Reject),
         Word::Hold => review(Verdict::Hold),
         Word::Comment if link.comments(&app).await?.len() >= COMMENTS_MAX => {
-            return show(&app, &link, &token, Some("This post takes no more comments."), &note).await;
+            return show(&app, &link, &token, Some("This post can't take any more comments."), &note).await;
         }
         Word::Comment => {
             let (comment, text) = (CommentId::new(client), note.clone());
@@ -388,11 +388,11 @@ pub(crate) async fn decide(
         Some(Answer::Applied { .. }) => return Ok(Redirect::to(&format!("/review/{token}")).into_response()),
         Some(Answer::Rejected { code, .. }) => match code.as_str() {
             "empty" if matches!(asked.verdict, Word::Comment) => "Write your comment first.",
-            "empty" => "Say what should be different.",
-            "too_long" => "This is too long: 2,000 characters at most.",
-            "already_sent" => "This is published already.",
-            "not_asked" | "not_signed_off" => "Your word is not needed any more.",
-            _ => "This was changed a moment ago. Load the page again.",
+            "empty" => "Describe what needs to change.",
+            "too_long" => "Use 2,000 characters or fewer.",
+            "already_sent" => "This post has already been published.",
+            "not_asked" | "not_signed_off" => "Your approval is no longer needed.",
+            _ => "This post was just changed. Reload the page.",
         },
         Some(Answer::RetryLater) | None => return Err(Code::Busy.into()),
     };

@@ -81,68 +81,67 @@ impl Letter {
     pub(crate) fn write(&self, account: bool, server: &str) -> Option<Written> {
         let (subject, paragraphs, codes): (_, Vec<&str>, Vec<String>) = match self {
             Self::Register { code } if !account => (
-                "Your code for Sendoff",
+                "Your Sendoff verification code",
                 vec![
-                    "Type this code into the page where you made your account:",
-                    "It is good for 30 minutes. If you did not make an account, do nothing: without the code there is none.",
+                    "Enter this code to finish creating your account:",
+                    "The code is valid for 30 minutes. If you didn't sign up, ignore this email and no account will be created.",
                 ],
                 vec![code.clone()],
             ),
             Self::Register { .. } => (
-                "You have a Sendoff account already",
+                "You already have a Sendoff account",
                 vec![
-                    "Somebody, perhaps you, tried to make an account with this address. You have one already: sign in with it, \
-                     or choose \"Forgot your password?\" on the sign-in page.",
-                    "If it was not you, do nothing. Your account is as it was.",
+                    "Someone, perhaps you, tried to create an account with this email address. You already have one: \
+                     sign in, or choose \"Forgot your password?\" on the sign-in page.",
+                    "If this wasn't you, ignore this email. Your account hasn't changed.",
                 ],
                 Vec::new(),
             ),
             Self::Reset { .. } if !account => return None,
             Self::Reset { code } => (
-                "Your code for a new Sendoff password",
+                "Your Sendoff password reset code",
                 vec![
-                    "Type this code into the page where you asked for a new password:",
-                    "It is good for 30 minutes. If you did not ask, do nothing: your password stays as it is. Give the code to nobody.",
+                    "Enter this code to reset your password:",
+                    "The code is valid for 30 minutes. Don't share it with anyone. If you didn't request it, ignore this email and your password won't change.",
                 ],
                 vec![code.clone()],
             ),
             Self::Invitation { code, anyone_with_link } => (
-                "You are invited to an organisation on Sendoff",
+                "You're invited to an organisation on Sendoff",
                 vec![
-                    "Somebody who plans posts with Sendoff invites you to their organisation. Follow this link on the computer that \
-                     has Sendoff, or choose \"Join an organisation\" there and paste it:",
+                    "You've been invited to plan posts with a team on Sendoff. Open this link on a computer with \
+                     Sendoff installed, or choose \"Join an organisation\" in Sendoff and paste it:",
                     match anyone_with_link {
                         true => {
-                            "It is good for a week, once, for whoever has it: give it to nobody. If you did not expect it, do nothing."
+                            "The link is valid for a week and works once, for anyone who has it, so don't share it. If you weren't expecting this, ignore this email."
                         }
-                        false => "It is good for a week, for this address alone. If you did not expect it, do nothing.",
+                        false => "The link is valid for a week, for this email address only. If you weren't expecting this, ignore this email.",
                     },
                 ],
                 vec![invitations::link(server, code)],
             ),
             Self::Asked { links, still: true } => (
-                "Posts still wait for your word",
+                "Reminder: posts are waiting for your approval",
                 vec![
-                    "We asked you before whether you agree to what is going to be published. Your word is still missing, and the time for it is \
-                     nearly over. Each link shows one post:",
-                    "You need no account. If you did not expect this, do nothing.",
+                    "These posts still need your approval, and the deadline is close. Each link opens one post:",
+                    "You don't need an account. If you weren't expecting this, ignore this email.",
                 ],
                 links.iter().map(|link| format!("{server}/review/{link}")).collect(),
             ),
             Self::Asked { links, still: false } => (
-                "Posts wait for your word",
+                "Posts are waiting for your approval",
                 vec![
-                    "Somebody who plans posts with Sendoff asks whether you agree to what is going to be published. Each link shows one post:",
-                    "You need no account. The page sends a code to this address before it shows anything. The links are good for two weeks. \
-                     If you did not expect this, do nothing.",
+                    "A team using Sendoff has asked you to review posts before they're published. Each link opens one post:",
+                    "You don't need an account. We'll send a code to this address to confirm it's you. The links are \
+                     valid for two weeks. If you weren't expecting this, ignore this email.",
                 ],
                 links.iter().map(|link| format!("{server}/review/{link}")).collect(),
             ),
             Self::GuestCode { code } => (
-                "Your code for a post that waits for your word",
+                "Your code to review a post",
                 vec![
-                    "Type this code into the page that you opened from our mail:",
-                    "It is good for 30 minutes. If you did not open such a page, somebody else has your link: give them no code.",
+                    "Enter this code on the review page:",
+                    "The code is valid for 30 minutes. If you didn't open a review page, someone else has your link. Don't share this code.",
                 ],
                 vec![code.clone()],
             ),
@@ -150,57 +149,57 @@ impl Letter {
                 "Your Sendoff password was changed",
                 vec![
                     "Your password was changed, and your other devices were signed out.",
-                    "If it was not you, choose \"Forgot your password?\" on the sign-in page at once.",
+                    "If this wasn't you, choose \"Forgot your password?\" on the sign-in page right away.",
                 ],
                 Vec::new(),
             ),
             Self::FactorChanged { on } => (
                 match on {
-                    true => "Your Sendoff account has a second factor now",
-                    false => "The second factor of your Sendoff account was turned off",
+                    true => "Your Sendoff account now has a second factor",
+                    false => "Your Sendoff account's second factor was turned off",
                 },
                 vec![
                     match on {
                         true => {
-                            "From now on you are asked for a passkey or a code of your second device whenever you sign in. Your other devices were signed out."
+                            "From now on, signing in requires a passkey or a code from your authenticator app. Your other devices were signed out."
                         }
-                        false => "From now on your password is enough to sign in. Your other devices were signed out.",
+                        false => "From now on, you only need your password to sign in. Your other devices were signed out.",
                     },
-                    "If it was not you, choose \"Forgot your password?\" on the sign-in page at once.",
+                    "If this wasn't you, choose \"Forgot your password?\" on the sign-in page right away.",
                 ],
                 Vec::new(),
             ),
             Self::FactorsChanged => (
-                "The second factors of your Sendoff account were changed",
+                "Your Sendoff account's second factors were changed",
                 vec![
-                    "A passkey or an authenticator was added or removed, or there are new recovery codes. Your other devices were signed out.",
-                    "If it was not you, choose \"Forgot your password?\" on the sign-in page at once.",
+                    "A passkey or an authenticator app was added or removed, or new recovery codes were created. Your other devices were signed out.",
+                    "If this wasn't you, choose \"Forgot your password?\" on the sign-in page right away.",
                 ],
                 Vec::new(),
             ),
             Self::RecoveryCodesRenewed => (
                 "Your Sendoff account has new recovery codes",
                 vec![
-                    "Your last recovery code was used, so new ones were shown. Keep them where your devices cannot get lost with them.",
-                    "If it was not you, choose \"Forgot your password?\" on the sign-in page at once.",
+                    "Your last recovery code was used, so new ones were created. Store them separately from your devices.",
+                    "If this wasn't you, choose \"Forgot your password?\" on the sign-in page right away.",
                 ],
                 Vec::new(),
             ),
             Self::FactorGuessed => (
-                "Somebody guesses the codes of your Sendoff account",
+                "Someone is trying to guess your Sendoff codes",
                 vec![
-                    "Somebody who knows your password typed wrong codes, again and again. Codes of your authenticator do not count until you \
-                     sign in with a passkey or a recovery code.",
-                    "If it was not you, choose \"Forgot your password?\" on the sign-in page at once. With a new password your codes count again.",
+                    "Someone who knows your password has repeatedly entered wrong codes. Authenticator codes are \
+                     blocked until you sign in with a passkey or a recovery code.",
+                    "If this wasn't you, choose \"Forgot your password?\" on the sign-in page right away. Resetting your password unblocks your codes.",
                 ],
                 Vec::new(),
             ),
             Self::SessionEnded => (
                 "One of your devices was signed out of Sendoff",
                 vec![
-                    "A sign-in was used in a way that only a copy of it explains, so it was ended. This can happen when a computer \
-                     is restored from a backup.",
-                    "Sign in again on that device. If you do not know why this happened, change your password.",
+                    "One of your sessions appeared to be copied, so we ended it. This can happen when a computer is \
+                     restored from a backup.",
+                    "Sign in again on that device. If you don't know why this happened, change your password.",
                 ],
                 Vec::new(),
             ),

@@ -20,7 +20,7 @@ use crate::config::{MediaPlace, S3};
 
 /// Why there is no place for files.
 #[derive(Debug, thiserror::Error)]
-#[error("the place for media: {0}")]
+#[error("media storage: {0}")]
 pub struct FilesError(String);
 
 /// Files and parts of files.

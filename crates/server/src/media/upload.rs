@@ -115,13 +115,13 @@ pub(crate) async fn offer(
 ) -> Result<axum::Json<Standing>, Error> {
     may_send(&app, org, &signed, &offer.sha256).await?;
     if kind(&offer.mime).is_none() {
-        return Err(Error::with(Code::Malformed, "Files of this type are not taken."));
+        return Err(Error::with(Code::Malformed, "This file type isn't supported."));
     }
     if offer.size == 0 {
-        return Err(Error::with(Code::Malformed, "An empty file is not taken."));
+        return Err(Error::with(Code::Malformed, "The file is empty."));
     }
     if offer.size > app.config.media.file_max {
-        return Err(Error::with(Code::TooLarge, "The file is larger than this server takes."));
+        return Err(Error::with(Code::TooLarge, "The file is over this server's size limit."));
     }
     let upload = Upload { org, person: signed.person, sha256: offer.sha256 };
     let size = i64::try_from(offer.size).map_err(|_| Error::from(Code::TooLarge))?;
@@ -141,7 +141,7 @@ pub(crate) async fn offer(
                 table::end(&mut tx, &upload).await?;
             }
             if table::unfinished(&mut tx, &upload).await? >= UNFINISHED_MAX {
-                return Err(Error::with(Code::TooManyRequests, "Too many uploads are not finished."));
+                return Err(Error::with(Code::TooManyRequests, "Too many uploads are in progress."));
             }
             // of several servers at one moment each may let one in
             if table::used(&mut tx, org).await?.saturating_add(offer.size) > app.config.media.quota {
@@ -176,17 +176,17 @@ pub(crate) async fn part(
     let begun = table::begun(&mut tx, &upload).await?.ok_or(Error::from(Code::NotFound))?;
     drop(tx);
     let size = part_size(begun.file.bytes(), begun.part, number).ok_or(Error::from(Code::NotFound))?;
-    let said = digest(&headers).ok_or_else(|| Error::with(Code::Malformed, "Say the SHA-256 in Content-Digest."))?;
+    let said = digest(&headers).ok_or_else(|| Error::with(Code::Malformed, "Send the SHA-256 in the Content-Digest header."))?;
     // before the body is read: it is held in memory
     let _of_person = OfPerson::take(&app.uploads, signed.person)?;
     let _place = app.uploads.parts.try_acquire().map_err(|_| Error::from(Code::Busy))?;
     let bytes = steady(request).await?;
     if bytes.len() as u64 != size {
-        return Err(Error::with(Code::WrongContent, format!("This part has {size} bytes.")));
+        return Err(Error::with(Code::WrongContent, format!("This part must be {size} bytes.")));
     }
     let (bytes, hash) = hashed(bytes).await?;
     if hash != said {
-        return Err(Error::with(Code::WrongContent, "The part is not what its digest says."));
+        return Err(Error::with(Code::WrongContent, "The part doesn't match its digest."));
     }
     let at = files::part(org, signed.person, &sha256, number, &hash);
     app.files.put(&at, bytes).await.map_err(|error| stored(&error))?;
@@ -290,7 +290,7 @@ async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest
             let from = files::part(upload.org, upload.person, &upload.sha256, *number, hash);
             let bytes = app.files.whole(&from).await.map_err(|error| stored(&error))?;
             if *number == 0 && sniffed(&bytes) != kind(&file.mime) {
-                return Err(Error::with(Code::WrongContent, "The file is not of the type that was said."));
+                return Err(Error::with(Code::WrongContent, "The file doesn't match its declared type."));
             }
             size = size.saturating_add(bytes.len() as u64);
             let hashing = bytes.clone();
@@ -307,7 +307,7 @@ async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest
         }
         let whole = Digest(hasher.finalize().into());
         if whole != upload.sha256 || size != file.bytes() {
-            return Err(Error::with(Code::WrongContent, "The file is not what its hash says."));
+            return Err(Error::with(Code::WrongContent, "The file doesn't match its hash."));
         }
         Ok(())
     };

@@ -51,7 +51,7 @@ pub(crate) async fn bootstrap(
 ) -> Result<Response, Response> {
     let names = asked.scopes.split(',').filter(|name| !name.is_empty());
     let scopes: Result<BTreeSet<Scope>, _> = names.map(str::parse).collect();
-    let scopes = scopes.map_err(|_| Error::with(Code::Malformed, "A scope is not of its form.").into_response())?;
+    let scopes = scopes.map_err(|_| Error::with(Code::Malformed, "A scope is malformed.").into_response())?;
     let place = Arc::clone(&app.streams).try_acquire_owned();
     let place = place.map_err(|_| Error::from(Code::Busy).into_response())?;
     let begun = app.ledger.bootstrap(org, signed.person, &scopes).await;

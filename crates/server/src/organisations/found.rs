@@ -57,7 +57,7 @@ pub(crate) async fn found(
     Json(asked): Json<Found>,
 ) -> Result<axum::Json<Mine>, Error> {
     let name = line(&asked.name, Organisation::NAME_MAX)
-        .ok_or_else(|| Error::with(Code::Malformed, "A name is one line of 1 to 80 characters."))?;
+        .ok_or_else(|| Error::with(Code::Malformed, "A name must be 1 to 80 characters on one line."))?;
     let organisation = OrganisationId::new(asked.id);
     let member = name_of(&app, signed.person).await?;
     if let Some(mine) = mine(&app, organisation, signed.person).await? {
@@ -69,7 +69,7 @@ pub(crate) async fn found(
         sqlx::query_scalar("SELECT count(*) FROM founded WHERE person_id = $1").bind(signed.person.uuid()).fetch_one(c).await?
     });
     if founded >= FOUNDED_MAX {
-        return Err(Error::with(Code::Forbidden, "You have founded as many organisations as one person may."));
+        return Err(Error::with(Code::Forbidden, "You've reached the limit on organisations one person can create."));
     }
     let first = on!(&mut tx, c => {
         sqlx::query("INSERT INTO founded (organisation_id, person_id, at) VALUES ($1, $2, $3) ON CONFLICT (organisation_id) DO NOTHING")

@@ -144,12 +144,12 @@ pub(crate) async fn invite(
 ) -> Result<axum::Json<Invitation>, Error> {
     inviter(&app, org, signed.person, Some(asked.role), INVITATIONS).await?;
     if asked.role.is_outside() {
-        return Err(Error::with(Code::Malformed, "A guest has no account and needs no invitation."));
+        return Err(Error::with(Code::Malformed, "Guests don't have accounts and don't need an invitation."));
     }
     let email =
-        people::email(&asked.email).ok_or_else(|| Error::with(Code::Malformed, "This is no e-mail address."))?;
+        people::email(&asked.email).ok_or_else(|| Error::with(Code::Malformed, "Enter a valid email address."))?;
     if asked.personas.as_ref().is_some_and(|personas| personas.len() > Member::PERSONAS_MAX) {
-        return Err(Error::with(Code::Malformed, "These are more personas than one member can have."));
+        return Err(Error::with(Code::Malformed, "Too many personas for one member."));
     }
     let own = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.roles;
     if asked.role.takes_proof(&own) {
@@ -174,7 +174,7 @@ pub(crate) async fn invite(
         .await?
     });
     if open >= OPEN_MAX {
-        return Err(Error::with(Code::TooManyRequests, "Too many invitations of this organisation are open."));
+        return Err(Error::with(Code::TooManyRequests, "This organisation has too many pending invitations."));
     }
     on!(&mut tx, c => {
         // the newest link to an address is the one that counts
@@ -309,7 +309,7 @@ pub(crate) async fn accept(
     signed: Signed,
     Json(asked): Json<Accept>,
 ) -> Result<axum::Json<Joined>, Error> {
-    let not_there = || Error::with(Code::NotFound, "This invitation is not good any more. Ask for a new one.");
+    let not_there = || Error::with(Code::NotFound, "This invitation is no longer valid. Ask for a new one.");
     let code = Token::read(Kind::Invitation, asked.code.expose_secret()).ok_or_else(not_there)?;
     let name = name_of(&app, signed.person).await?;
     let row = claim(&app, &code, signed.person).await?.ok_or_else(not_there)?;
@@ -360,8 +360,8 @@ async fn claim(app: &App, code: &Token, person: PersonId) -> Result<Option<Row>,
         // dropped, and with it the claim
         return Err(Error::with(
             Code::NotFound,
-            "This invitation was sent to another address than yours. If you sign in by another service, ask for an invitation that \
-             counts for whoever has the link.",
+            "This invitation was sent to a different email address. If you use single sign-on, ask for an invitation \
+             that works for anyone with the link.",
         ));
     }
     tx.commit().await?;
@@ -394,7 +394,7 @@ async fn join(app: &App, org: OrganisationId, row: &Row, person: PersonId, name:
 }
 
 fn gone() -> Error {
-    Error::with(Code::NotFound, "Whoever invited you may not invite anybody any more. Ask for a new invitation.")
+    Error::with(Code::NotFound, "The person who invited you can no longer invite members. Ask for a new invitation.")
 }
 
 /// Closes the invitations of somebody that nobody followed yet: whoever used their sign-in may have sent them.
@@ -441,13 +441,13 @@ if (/^soi_[A-Za-z0-9_-]{43}$/.test(code)) {
 ))]
 pub(crate) async fn page(State(app): State<App>) -> Response {
     let body = html! {
-        p { "You are invited to an organisation on " strong { (app.origin()) } "." }
+        p { "You're invited to an organisation on " strong { (app.origin()) } "." }
         div #found hidden {
             p { a #open .button data-server=(app.origin()) { "Open Sendoff" } }
-            p { "Sendoff does not open? Install it first, or copy this code and choose \"Join an organisation\" there:" }
+            p { "Sendoff didn't open? Install it first, or copy this code and choose \"Join an organisation\" in Sendoff:" }
             p { code #code {} }
         }
-        noscript { p { "Copy the link from the mail, and choose \"Join an organisation\" in Sendoff." } }
+        noscript { p { "Copy the link from the email, then choose \"Join an organisation\" in Sendoff." } }
         (pages::script(OPENS))
     };
     pages::page("Join an organisation", &html! {}, &body, None).running(OPENS).into_response()

@@ -29,8 +29,8 @@ pub enum PlaceError {
     #[error(transparent)]
     Database(#[from] DatabaseError),
     #[error(
-        "{0} is missing, which holds what the organisations of this server wrote: put it back from the backup. If there is none any more, \
-         make an empty file of this name; the members' computers keep what they have"
+        "{0} is missing. It holds the data of this server's organisations: restore it from a backup. If there is no \
+         backup, create an empty file with this name; members' computers keep their own copies"
     )]
     Lost(String),
 }

@@ -78,7 +78,7 @@ pub(crate) async fn change(
     Json(asked): Json<ChangeMe>,
 ) -> Result<StatusCode, Error> {
     let name = line(&asked.display_name, NAME_MAX)
-        .ok_or_else(|| Error::with(Code::Malformed, "A name is one line of 1 to 80 characters."))?;
+        .ok_or_else(|| Error::with(Code::Malformed, "A name must be 1 to 80 characters on one line."))?;
     let mut tx = app.database.write().await?;
     on!(&mut tx, c => {
         sqlx::query("UPDATE person SET display_name = $1 WHERE id = $2")

@@ -10,12 +10,12 @@ pub const MAX: usize = 128;
 /// Why a password is not taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum Unfit {
-    #[error("A password has at least {MIN} characters.")]
+    #[error("A password needs at least {MIN} characters.")]
     Short,
-    #[error("A password has at most {MAX} characters.")]
+    #[error("A password can have at most {MAX} characters.")]
     Long,
     #[error(
-        "This password is too easy to guess: it is one of those that are tried first, or made of your name or address."
+        "This password is too easy to guess. It's a common password, or based on your name or email address."
     )]
     Guessable,
 }

@@ -89,7 +89,7 @@ pub(crate) async fn rename(
     Json(asked): Json<RenameDevice>,
 ) -> Result<StatusCode, Error> {
     let name = line(&asked.name, NAME_MAX)
-        .ok_or_else(|| Error::with(Code::Malformed, "A name is one line of 1 to 80 characters."))?;
+        .ok_or_else(|| Error::with(Code::Malformed, "A name must be 1 to 80 characters on one line."))?;
     let mut tx = app.database.write().await?;
     let renamed = on!(&mut tx, c => {
         sqlx::query("UPDATE device SET name = $1 WHERE id = $2 AND person_id = $3 AND revoked_at IS NULL")

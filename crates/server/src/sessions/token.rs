@@ -166,9 +166,9 @@ async fn redeem(app: &App, grant: CodeGrant) -> Result<Tokens, Error> {
     let refused = || Error::from(Code::InvalidGrant);
     let code = Token::read(Kind::Code, grant.code.expose_secret()).ok_or_else(refused)?;
     let name = line(&grant.device_name, NAME_MAX)
-        .ok_or_else(|| Error::with(Code::Malformed, "The name of a device is one line of 1 to 80 characters."))?;
+        .ok_or_else(|| Error::with(Code::Malformed, "A device name must be 1 to 80 characters on one line."))?;
     let public_key = proof::public_key(&grant.device_public_key)
-        .ok_or_else(|| Error::with(Code::Malformed, "The device's key is no Ed25519 public key in base64url."))?;
+        .ok_or_else(|| Error::with(Code::Malformed, "The device key must be an Ed25519 public key in base64url."))?;
     let now = app.clock.millis();
 
     let mut tx = app.database.write().await?;
@@ -282,7 +282,7 @@ async fn enroll(
             .await?
     });
     if count >= DEVICES_MAX {
-        return Err(Error::with(Code::Forbidden, "You have 50 devices already: revoke one first."));
+        return Err(Error::with(Code::Forbidden, "You already have 50 devices. Revoke one first."));
     }
     let device = DeviceId::new(id::fresh(&*app.clock)?);
     on!(tx, c => {

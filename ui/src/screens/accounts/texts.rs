@@ -111,17 +111,17 @@ pub const EN: Texts = Texts {
     connect: "Connect an account",
     count: |count| match count {
         0 => "None connected".to_owned(),
-        1 => "One connected".to_owned(),
+        1 => "1 connected".to_owned(),
         _ => format!("{count} connected"),
     },
     empty_title: "Connect your accounts",
-    empty_text: "Sendoff publishes to your accounts on Bluesky and Mastodon, and prepares posts for eleven other networks. Sign-ins stay on this computer, encrypted in the vault.",
+    empty_text: "Sendoff publishes to Bluesky and Mastodon, and prepares posts for eleven other networks. Your logins stay on this computer, encrypted in the vault.",
     said_connected: "Account connected",
     said_removed: |name| format!("{name} removed"),
-    said_grace: "Grace time changed",
+    said_grace: "Late-send limit updated",
     checked_fine: |name| format!("{name} is working"),
     checked_reconnect: |name| format!("{name} is signed out. Reconnect it."),
-    checked_silent: |name| format!("The server of {name} is not responding"),
+    checked_silent: |name| format!("The server for {name} is not responding"),
     check_named: |name| format!("Check {name}"),
     reconnect_named: |name| format!("Reconnect {name}"),
     remove_named: |name| format!("Remove {name}"),
@@ -137,26 +137,26 @@ pub const EN: Texts = Texts {
     health_silent: "Not responding",
     advice_reconnect: |network, since| {
         format!(
-            "{network} stopped accepting the sign-in {since}. Reconnect the account. Scheduled posts stay scheduled and wait."
+            "{network} stopped accepting this login {since}. Reconnect the account. Scheduled posts will wait until you do."
         )
     },
     advice_silent: |server, since| {
-        format!("{server} stopped responding {since}. Sendoff keeps trying; nothing is lost.")
+        format!("{server} stopped responding {since}. Sendoff will keep trying, and your posts are safe.")
     },
     limits: "Limits",
     limits_are: |characters, images, megabytes| {
         let characters = characters.map(|count| format!("{count} characters"));
         let images = match (images, megabytes) {
-            (Some(images), Some(megabytes)) => Some(format!("{images} images of {megabytes} MB")),
+            (Some(images), Some(megabytes)) => Some(format!("{images} images, up to {megabytes} MB each")),
             (Some(images), None) => Some(format!("{images} images")),
-            (None, megabytes) => megabytes.map(|megabytes| format!("images of {megabytes} MB")),
+            (None, megabytes) => megabytes.map(|megabytes| format!("images up to {megabytes} MB")),
         };
         let known: Vec<String> = characters.into_iter().chain(images).collect();
         if known.is_empty() { "No known limits".to_owned() } else { known.join(", ") }
     },
-    limits_server: |server| format!("Read from {server}"),
-    limits_network: |network, day| format!("The rules of {network}, as of {day}"),
-    sign_in: "Sign-in",
+    limits_server: |server| format!("Reported by {server}"),
+    limits_network: |network, day| format!("{network}’s limits as of {day}"),
+    sign_in: "Login",
     by_app_password: "app password",
     by_browser: "browser",
     ends: |when| format!("expires {when}"),
@@ -171,37 +171,37 @@ pub const EN: Texts = Texts {
     publishes: |by| match by {
         PublishedBy::Here => "this computer, which must be awake".to_owned(),
         PublishedBy::Elsewhere => "the computer that connected it, which must be awake".to_owned(),
-        PublishedBy::Publisher { name, here: false } => format!("{name}, day and night"),
+        PublishedBy::Publisher { name, here: false } => format!("{name}, around the clock"),
         PublishedBy::Publisher { name, here: true } => format!("{name}: this computer, which must stay awake"),
     },
-    entrust: |name| format!("Let {name} publish"),
-    said_entrusted: |name| format!("{name} publishes here from now on"),
-    last_check: "Checked",
-    grace: "Grace time",
-    grace_hint: "A post that is late by no more than this still goes out on its own. After that, you are asked.",
+    entrust: |name| format!("Assign to {name}"),
+    said_entrusted: |name| format!("{name} now publishes for this account"),
+    last_check: "Last checked",
+    grace: "Still send if late by",
+    grace_hint: "A post that’s late by up to this much still goes out automatically. After that, Sendoff asks you first.",
     grace_none: "none",
     change: "Change",
     // by hand
-    by_hand: "Posted by hand",
-    by_hand_short: "by hand",
-    by_hand_what: "Sendoff checks the text against the rules of these networks, plans it with everything else, and tells you when it is time. You post it, and say where it is.",
+    by_hand: "Manual posting",
+    by_hand_short: "manual",
+    by_hand_what: "Sendoff checks your post against these networks’ limits, adds it to your calendar and reminds you when it’s due. You post it yourself, then mark it as posted.",
     by_hand_how: |network| {
-        format!("Nothing is signed in: you stay signed in to {network} where you are, and post there yourself.")
+        format!("No login needed. You post on {network} yourself, in its app or your browser.")
     },
-    by_hand_name: "Name of the account",
+    by_hand_name: "Account name",
     by_hand_name_hint: "A handle, or the name of a page or channel.",
-    by_hand_profile: "Address of the profile",
-    by_hand_profile_hint: "To open it from here.",
+    by_hand_profile: "Profile URL",
+    by_hand_profile_hint: "Lets you open the profile from Sendoff.",
     by_hand_premium: |network| match network {
         "X" => "X Premium: longer posts".to_owned(),
         _ => format!("{network} Nitro: longer posts"),
     },
     by_hand_add: "Add",
-    change_at: |network| format!("Change the account on {network}"),
-    fault_no_name: "Enter the name of the account.",
-    fault_profile: "This is not an address. It begins with https://.",
+    change_at: |network| format!("Edit {network} account"),
+    fault_no_name: "Enter the account name.",
+    fault_profile: "Enter a URL that starts with https://.",
     // connecting
-    choose_network: "Choose the network of your account.",
+    choose_network: "Choose a network.",
     bluesky_what: "bsky.social or your own server",
     mastodon_what: "Any server with the Mastodon API",
     connect_at: |network| format!("Connect an account on {network}"),
@@ -211,38 +211,38 @@ pub const EN: Texts = Texts {
     way: "Sign in with",
     way_browser: "Browser",
     way_password: "App password",
-    way_browser_is: "You approve Sendoff in your browser and come back here. Sendoff never sees your password.",
-    way_password_is: "A password for this program only. You can revoke it on Bluesky at any time.",
+    way_browser_is: "You authorise Sendoff in your browser, then come back here. Sendoff never sees your password.",
+    way_password_is: "A password just for Sendoff. You can revoke it on Bluesky at any time.",
     app_password: "App password",
     app_password_where: "Create one on Bluesky under Settings › Privacy and security › App passwords.",
     app_password_open: "Open this page",
-    app_password_odd: "This does not look like an app password, which has four groups of four characters. Do not use your main password here.",
+    app_password_odd: "This doesn’t look like an app password, which has four groups of four characters. Don’t use your main password here.",
     own_server: "My account is on another server",
     server: "Server",
-    server_bluesky_hint: "Leave empty to find it from the handle.",
+    server_bluesky_hint: "Leave blank to detect it from your handle.",
     server_mastodon_hint: "The server your account is on, for example mastodon.social. Your full handle works too.",
     go_browser: "Continue in the browser",
     go_sign_in: "Sign in",
     fault_no_handle: "Enter your handle.",
-    fault_no_server: "Enter the name of your server.",
+    fault_no_server: "Enter your server’s name.",
     fault_no_password: "Enter the app password.",
     fault_mail: "This is an email address. Enter your handle instead, for example ada.bsky.social.",
-    fault_handle: "This is not a valid handle. It looks like ada.bsky.social.",
-    fault_server: "This is not a valid server name. It looks like mastodon.social.",
+    fault_handle: "Enter a valid handle, such as ada.bsky.social.",
+    fault_server: "Enter a valid server name, such as mastodon.social.",
     browser_waiting: "Waiting for your browser",
     browser_open: |network| {
-        format!("{network} is open in your browser. Approve Sendoff there; this window continues on its own.")
+        format!("{network} is open in your browser. Authorise Sendoff there, and this window will continue automatically.")
     },
-    browser_finishing: "Approved. Finishing the sign-in…",
+    browser_finishing: "Authorised. Finishing sign-in…",
     browser_time: |minutes| match minutes {
         1 => "Less than a minute left.".to_owned(),
         _ => format!("About {minutes} minutes left."),
     },
     browser_again: "Open the page again",
-    browser_copy: "Copy the address",
-    copy_failed: "The address could not be copied.",
-    browser_stuck: "I approved it, but nothing happens here",
-    browser_other: "On some systems the browser cannot return to Sendoff this way. Start again with another method.",
+    browser_copy: "Copy link",
+    copy_failed: "Couldn’t copy the link.",
+    browser_stuck: "I authorised it, but nothing happened",
+    browser_other: "On some systems the browser can’t return to Sendoff this way. Try again with another method.",
     browser_other_go: "Try another method",
 };
 

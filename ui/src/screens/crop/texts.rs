@@ -30,31 +30,31 @@ pub struct Texts {
 }
 
 pub const EN: Texts = Texts {
-    title: "Crop the image",
+    title: "Crop image",
     crop: "Crop",
-    frame: "Frame. Arrow keys move it",
-    keys: "Arrows move the frame, Shift and an arrow move its right and bottom edge, Alt and an arrow its left and top edge; with Ctrl by one pixel.",
+    frame: "Crop area. Use the arrow keys to move it",
+    keys: "Arrow keys move the crop area. Hold Shift to move its right and bottom edges, Alt for its left and top edges, and Ctrl to move by one pixel.",
     says: |width, height, left, top| {
         format!(
-            "{} by {} pixels, {left} % from the left, {top} % from the top",
+            "{} by {} pixels, {left}% from the left, {top}% from the top",
             grouped(width.into()),
             grouped(height.into())
         )
     },
-    result: "What comes out",
-    shapes: "Shape",
+    result: "Result",
+    shapes: "Aspect ratio",
     free: "Free",
-    own_shape: "Shape of the picture",
-    stays: "The whole picture stays in the library.",
-    reset: "Whole picture",
+    own_shape: "Original ratio",
+    stays: "The original stays in the library.",
+    reset: "Reset",
     apply: "Crop",
     working: "Cropping…",
     cropped: |name| format!("“{name}” cropped"),
     cropped_from: "Cropped from",
-    made_from: "Made from",
-    versions: "Made of it",
+    made_from: "Created from",
+    versions: "Edited versions",
     version: |width, height, kind| format!("{} × {} · {kind}", grouped(width.into()), grouped(height.into())),
-    back_to_whole: "Show the whole picture",
+    back_to_whole: "Show the original",
     show_crops: "Crops",
 };
 

@@ -27,16 +27,16 @@ pub struct Texts {
 pub const EN: Texts = Texts {
     title: "Export posts",
     as_what: "Format",
-    table: "Table",
+    table: "CSV",
     document: "JSON",
     calendar: "Calendar",
-    table_hint: "CSV for Excel, Numbers or LibreOffice, one row per post, with the images beside it.",
-    document_hint: "Everything that a post has, variants and deliveries too, with the images beside it.",
-    calendar_hint: "iCalendar: every post with a time, for Outlook, Google Calendar or Apple Calendar.",
+    table_hint: "CSV for Excel, Numbers or LibreOffice. One row per post, with images saved alongside.",
+    document_hint: "All post data, including per-account versions and deliveries, with images saved alongside.",
+    calendar_hint: "An iCalendar file of all dated posts, for Outlook, Google Calendar or Apple Calendar.",
     which: "Posts",
     all: "All",
     drafts: "Drafts",
-    planned: "Planned",
+    planned: "Scheduled",
     published: "Published",
     go: "Export",
     exported: |posts, missing, path| {
@@ -49,7 +49,7 @@ pub const EN: Texts = Texts {
     reading: "Reading",
     transferred: |done, all| format!("{} of {} files", grouped(done.into()), grouped(all.into())),
     setting: "Export posts",
-    setting_hint: "As a table, as JSON or as a calendar.",
+    setting_hint: "As CSV, JSON or a calendar.",
 };
 
 pub const DE: Texts = Texts {

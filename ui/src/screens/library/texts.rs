@@ -113,7 +113,7 @@ pub const EN: Texts = Texts {
     title: "Library",
     count: |count| counted(count, "file", "files"),
     files: "Files",
-    inspector: "About the file",
+    inspector: "File details",
     filter: "Search the library",
     folder: "Folder",
     all_folders: "All folders",
@@ -121,9 +121,9 @@ pub const EN: Texts = Texts {
     choose_folder: "Choose a folder",
     tag: "Tag",
     all_tags: "All tags",
-    unused: "Not used yet",
+    unused: "Unused",
     videos: "Videos",
-    sorted: "Order",
+    sorted: "Sort by",
     sort: |sort| match sort {
         MediaSort::Newest => "Newest first",
         MediaSort::Oldest => "Oldest first",
@@ -131,36 +131,36 @@ pub const EN: Texts = Texts {
         MediaSort::Largest => "Largest first",
         MediaSort::MostUsed => "Most used first",
     },
-    empty: "Keep the images and videos you post here",
-    empty_what: "Add files, or drop or paste them here. Each gets its alt text once, can be found again, and shows where it was used.",
-    nothing_found: "No file is like that.",
-    choose_one: "Choose a file to see what it shows and where it is used.",
+    empty: "Keep your images and videos here",
+    empty_what: "Add, drop or paste files here. Write alt text once, find files quickly and see where each one is used.",
+    nothing_found: "No files match.",
+    choose_one: "Select a file to see its details and where it’s used.",
     uses: |count| counted(count.into(), "post", "posts"),
     no_alt: "no alt text",
     size: |bytes| size(bytes, '.'),
     alt: "Alt text",
-    alt_hint: "Each use of this file begins with it and may say something else.",
+    alt_hint: "Used by default wherever you add this file. You can change it for each post.",
     name: "Name",
-    fault_name: "A file needs a name; the last one is kept.",
+    fault_name: "A file needs a name. The previous one was kept.",
     tags: "Tags",
-    tags_hint: "Separated by commas.",
-    frames: |frames| format!(" · {} pictures", grouped(frames.into())),
+    tags_hint: "Separate with commas.",
+    frames: |frames| format!(" · {} frames", grouped(frames.into())),
     film: |video| {
-        let rate = (video.rate > 0).then(|| format!("{} pictures a second", rate(video.rate, '.')));
-        let codec = video.codec.name().unwrap_or("unknown video coding").to_owned();
+        let rate = (video.rate > 0).then(|| format!("{} fps", rate(video.rate, '.')));
+        let codec = video.codec.name().unwrap_or("unknown video codec").to_owned();
         let sound = match video.audio {
-            Some(audio) => format!("sound in {}", audio.name().unwrap_or("an unknown coding")),
-            None => "no sound".to_owned(),
+            Some(audio) => format!("audio: {}", audio.name().unwrap_or("unknown codec")),
+            None => "no audio".to_owned(),
         };
         [Some(video.clock()), Some(codec), rate, Some(sound)].into_iter().flatten().collect::<Vec<_>>().join(" · ")
     },
     added_at: |when| format!("Added {when}"),
-    share: "Make a public link",
+    share: "Create a public link",
     address: "Public link",
-    address_until: |time| format!("Anybody who has it can fetch this file until {time}: a network, or your phone."),
-    has_place: "This file still holds what the camera wrote, where it was taken among it. It is published along.",
+    address_until: |time| format!("Anyone with the link can download this file until {time}. Use it for a network or your phone."),
+    has_place: "This file still contains camera and location data, which will be published with it.",
     used_in: "Used in",
-    used_nowhere: "No post uses it yet.",
+    used_nowhere: "Not used in any posts yet.",
     deleted: |name, count, used| {
         let what = if count == 1 {
             format!("“{name}” deleted")
@@ -169,59 +169,59 @@ pub const EN: Texts = Texts {
         };
         match used {
             0 => what,
-            _ if count == 1 => format!("{what}. The posts that use it keep it"),
-            1 => format!("{what}. The posts that use one of them keep it"),
-            _ => format!("{what}. The posts that use {used} of them keep them"),
+            _ if count == 1 => format!("{what}. Posts that use it will keep it"),
+            1 => format!("{what}. One is used in posts, which will keep it"),
+            _ => format!("{what}. {used} are used in posts, which will keep them"),
         }
     },
-    chosen: |count| format!("{} chosen", counted(count as u64, "file", "files")),
-    put_in: |folder| format!("Put into “{folder}”"),
-    take_out: "Take out of their folder",
+    chosen: |count| format!("{} selected", counted(count as u64, "file", "files")),
+    put_in: |folder| format!("Move to “{folder}”"),
+    take_out: "Remove from folder",
     filed: |count, folder| {
         let files = counted(count as u64, "file", "files");
         if folder.trim().is_empty() {
-            format!("{files} taken out of the folder")
+            format!("{files} removed from the folder")
         } else {
-            format!("{files} put into “{}”", folder.trim())
+            format!("{files} moved to “{}”", folder.trim())
         }
     },
-    add_tag: "Add the tag",
+    add_tag: "Add tag",
     tagged: |count, tag| format!("{} tagged “{tag}”", counted(count as u64, "file", "files")),
     delete_count: |count| format!("Delete {}", counted(count as u64, "file", "files")),
     add: "Add files",
     add_count: |count| {
         if count == 0 { "Add".to_owned() } else { format!("Add {}", counted(count as u64, "file", "files")) }
     },
-    drop_here: "Drop the files here",
+    drop_here: "Drop files here",
     drop_or_choose: "Drop images and videos here, paste images, or choose files.",
-    what_happens: "Images up to 30 MB as JPEG, PNG, WebP or GIF are turned upright and made to fit the networks; videos up to 1 GB as MP4, MOV, WebM or Matroska stay as they are. Both are freed of place and camera.",
+    what_happens: "Images (JPEG, PNG, WebP or GIF, up to 30 MB) are rotated upright and resized for the networks. Videos (MP4, MOV, WebM or Matroska, up to 1 GB) aren’t re-encoded. Location and camera data are removed.",
     choose_files: "Choose files",
     more_files: "More files",
     too_many: |count| {
-        format!("{} left out: at most 1 000 are added at a time.", counted(count as u64, "file was", "files were"))
+        format!("{} skipped: you can add up to 1,000 at a time.", counted(count as u64, "file was", "files were"))
     },
     files_to_add: "Files to add",
     keep_all: "Keep camera data in all files",
-    keep_hint: "Camera, time and place stay in the file and are published along.",
+    keep_hint: "Camera, time and location data stay in the file and are published with it.",
     keep_short: "Keep camera data",
     keep_of: |name| format!("Keep camera data in {name}"),
-    keeps: "Camera data and place stay in it",
-    leave_out: |name| format!("Leave out {name}"),
+    keeps: "Keeps camera and location data",
+    leave_out: |name| format!("Skip {name}"),
     adding: |done, all| format!("{done} of {all}"),
-    reading: |percent| format!("Reading, {percent} %"),
-    storing: "Checking and storing…",
+    reading: |percent| format!("Reading, {percent}%"),
+    storing: "Checking and saving…",
     was_added: "Added",
-    first_only: "Added; of this kind of animation only the first picture is kept",
+    first_only: "Added. Only the first frame of this type of animation is kept",
     known: |name| format!("Already in the library as “{name}”"),
-    left_out: "Left out",
+    left_out: "Skipped",
     added: |count| format!("{} added to the library", counted(count as u64, "file", "files")),
     sum_added: |count| format!("{count} added"),
-    sum_known: |count| format!("{count} already there"),
+    sum_known: |count| format!("{count} already in the library"),
     sum_not: |count| format!("{count} not added"),
     from_library_hint: "Choose files from the library",
     pick: "Files from the library",
-    pick_hint: "Each brings its alt text along.",
-    pick_empty: "The library is empty. Images that you add to posts come into it too.",
+    pick_hint: "Each file’s alt text is included.",
+    pick_empty: "The library is empty. Images you add to posts also appear here.",
     insert: |count| {
         if count == 0 { "Insert".to_owned() } else { format!("Insert {}", counted(count as u64, "file", "files")) }
     },

@@ -37,11 +37,11 @@ pub struct Texts {
 }
 
 pub const EN: Texts = Texts {
-    count: |count| if count == 1 { "One persona".to_owned() } else { format!("{count} personas") },
+    count: |count| if count == 1 { "1 persona".to_owned() } else { format!("{count} personas") },
     add: "New persona",
     new_persona: "New persona",
     empty_title: "Add your first persona",
-    empty_text: "A persona is a voice with an audience and a set of accounts. Choose it in a post, and its accounts are selected and its voice is at hand.",
+    empty_text: "A persona is a voice with an audience and a set of accounts. Choose one for a post to select its accounts and see its voice guidelines.",
     line: |accounts, posts| {
         let accounts = match accounts {
             0 => "no account".to_owned(),
@@ -75,19 +75,19 @@ pub const EN: Texts = Texts {
     audience_example: "Neighbours and weekend visitors who like good bread.",
     accounts: "Accounts",
     accounts_hint: "Choosing the persona in a post selects these accounts.",
-    accounts_none: "No account is connected yet.",
+    accounts_none: "No accounts connected yet.",
     accounts_connect: "Connect an account",
-    link_tags: "Tags on links (UTM)",
-    link_tags_hint: "Added to every link of its posts when they go out, so that your statistics show where readers came from. What a link says already stays.",
-    link_source_hint: "{network} becomes the name of the network",
+    link_tags: "Link tracking (UTM)",
+    link_tags_hint: "Added to every link in this persona’s posts, so your analytics show where visitors came from. Existing parameters are kept.",
+    link_source_hint: "{network} is replaced with the network’s name",
     link_example: "https://example.com/news",
     saved: "Saved",
     unsaved: "Not saved",
     said_deleted: |name| format!("{name} deleted"),
     delete_named: |name| format!("Delete “{name}”"),
-    fault_name: "Enter a name. Without one, the persona cannot be saved.",
-    fault_long_name: "The name is too long: 80 characters at most.",
-    fault_long: "This is too long: 8,000 characters at most.",
+    fault_name: "Enter a name to save this persona.",
+    fault_long_name: "Use 80 characters or fewer.",
+    fault_long: "Use 8,000 characters or fewer.",
 };
 
 pub const DE: Texts = Texts {

@@ -38,7 +38,7 @@ pub struct Texts {
 pub const EN: Texts = Texts {
     title: "Queues",
     empty: "No queues",
-    empty_what: "A queue keeps times of the week free for one kind of post. One key puts a post at the next free one.",
+    empty_what: "A queue is a weekly set of time slots for one kind of post. Add a post to it and it takes the next open slot.",
     every_day: "Daily",
     all_posts: "All posts",
     add: "New queue",
@@ -54,7 +54,7 @@ pub const EN: Texts = Texts {
     any_persona: "Any persona",
     removed_persona: "Removed persona",
     accounts: "Accounts",
-    accounts_hint: "Posts to one of these belong here. None chosen: posts to any account.",
+    accounts_hint: "The queue is for posts to these accounts. Select none to allow any account.",
     removed_account: "Removed account",
     times: "Times",
     time: "Time",
@@ -62,12 +62,12 @@ pub const EN: Texts = Texts {
     remove_time: |time| format!("Remove {time}"),
     zone: "Time zone",
     fault_name: "Enter a name.",
-    fault_long_name: "The name is too long: 80 characters at most.",
+    fault_long_name: "Use 80 characters or fewer.",
     fault_time: "Enter a time.",
     fault_day: "Choose at least one day.",
-    next_free: "Next free time",
+    next_free: "Add to queue",
     said_queued: |name, when| format!("Scheduled in “{name}” for {when}"),
-    free: |name, time| format!("{time} {name}: free, write a post for it"),
+    free: |name, time| format!("{time} {name}: open slot, create a post"),
 };
 
 pub const DE: Texts = Texts {

@@ -39,40 +39,40 @@ pub struct Texts {
 }
 
 pub const EN: Texts = Texts {
-    title: "Series",
-    empty: "No series",
-    empty_what: "A post that comes again: choose how often beside its time in Compose.",
+    title: "Recurring posts",
+    empty: "No recurring posts",
+    empty_what: "To repeat a post, choose how often next to its time in Compose.",
     next: |when| format!("next {when}"),
     to_come: |count, ended| {
-        let waiting = counted(count.into(), "post waits", "posts wait");
-        if ended { format!("{waiting}, no more follow") } else { format!("{waiting}, more follow by themselves") }
+        let waiting = counted(count.into(), "post scheduled", "posts scheduled");
+        if ended { format!("{waiting}, no more to come") } else { format!("{waiting}, more are added automatically") }
     },
-    halted: |why| format!("No more posts can be made: {why}"),
+    halted: |why| format!("No more posts can be created: {why}"),
     stop: "End",
-    stopped: |posts| format!("The series has ended, {} deleted", counted(posts.into(), "post", "posts")),
+    stopped: |posts| format!("Recurring post ended, {} deleted", counted(posts.into(), "post", "posts")),
     untitled: "Untitled",
     repeat: "Repeat",
-    as_it_is: |rhythm| format!("As it is: {rhythm}"),
+    as_it_is: |rhythm| format!("Unchanged: {rhythm}"),
     ends: "Ends",
     never: "Never",
-    on_day: "On a day",
+    on_day: "On a date",
     after_posts: "After N posts",
     last_day: "Last day",
-    count: "Posts in all",
+    count: "Number of posts",
     rule: "Rule",
-    rule_hint: "As calendars write it (RFC 5545), such as FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1 for the last workday of a month.",
+    rule_hint: "An iCalendar rule (RFC 5545), such as FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1 for the last weekday of the month.",
     first_times: |days, more| if more { format!("{days} and so on") } else { days.to_owned() },
     total: |count, last| format!("{}, the last on {last}", counted(count.into(), "post", "posts")),
-    gap: |day, time, shown| format!("On {day} the clock jumps over {time}: that post goes out at {shown}."),
-    fold: |day, time| format!("On {day} the clock shows {time} twice: that post goes out the first time."),
-    schedule: "Schedule the series",
+    gap: |day, time, shown| format!("On {day} the clocks go forward and skip {time}, so that post goes out at {shown}."),
+    fold: |day, time| format!("On {day} the clocks go back and {time} occurs twice. That post goes out the first time."),
+    schedule: "Schedule recurring post",
     said_scheduled: |posts| format!("{} scheduled", counted(posts.into(), "post", "posts")),
-    said_signed: |posts| format!("Changes signed off in {}", counted(posts.into(), "post", "posts")),
-    one_of: |rhythm| format!("One of a series: {rhythm}."),
-    only_this: "What you change here changes this post alone.",
-    stop_after: "End the series after this post",
-    sign_all: "Sign off this and all that follow",
-    mark: "part of a series",
+    said_signed: |posts| format!("Changes confirmed for {}", counted(posts.into(), "post", "posts")),
+    one_of: |rhythm| format!("Recurring post: {rhythm}."),
+    only_this: "Changes here apply to this post only.",
+    stop_after: "Stop repeating after this post",
+    sign_all: "Confirm for this and all following posts",
+    mark: "recurring post",
 };
 
 pub const DE: Texts = Texts {

@@ -13,16 +13,16 @@ pub struct Texts {
 }
 
 pub const EN: Texts = Texts {
-    title: "Sendoff could not open this profile",
+    title: "Sendoff could not open this workspace",
     safe: "Nothing was changed or deleted.",
     retry: "Try again",
     restore: "Restore the latest backup",
     restore_text: "Replaces the database with the latest readable backup. The damaged file is kept next to it.",
-    aside: "Start with an empty profile",
-    aside_text: "Renames and keeps the old profile, and creates an empty one.",
+    aside: "Start with an empty workspace",
+    aside_text: "Renames and keeps the old workspace, and creates an empty one.",
     code: |code| format!("Code: {code}"),
-    ask_aside_title: "Start with an empty profile?",
-    ask_aside: "Your posts, personas and accounts are kept in the renamed folder but do not appear in the new profile. To get them back, restore a backup instead.",
+    ask_aside_title: "Start with an empty workspace?",
+    ask_aside: "Your posts, personas and accounts are kept in the renamed folder but do not appear in the new workspace. To get them back, restore a backup instead.",
 };
 
 pub const DE: Texts = Texts {

@@ -13,15 +13,15 @@ pub struct Texts {
 }
 
 pub const EN: Texts = Texts {
-    title: "Clocks were changed",
-    what: "A country changed its clocks after these posts were scheduled. Decide what stays: the time on the clock, or the moment.",
+    title: "Time zone rules changed",
+    what: "A country changed its time zone rules after these posts were scheduled. Choose whether to keep the local time or the original moment.",
     planned: |local, city, shown| {
-        format!("Planned for {local} in {city}; as it stands it goes out when clocks there show {shown}.")
+        format!("Scheduled for {local} in {city}, but it will now go out at {shown} local time.")
     },
-    keep_clock: "Keep the clock time",
-    keep_clock_hint: "Goes out when the clock shows what you chose",
-    keep_instant: "Keep the moment",
-    keep_instant_hint: "Goes out at the same instant; the clock will show another time",
+    keep_clock: "Keep local time",
+    keep_clock_hint: "Goes out at the local time you chose",
+    keep_instant: "Keep original moment",
+    keep_instant_hint: "Goes out at the same moment, at a different local time",
     for_all: |count| format!("For all {count}"),
     more: |count| format!("and {count} more"),
 };

@@ -13,54 +13,54 @@ pub(super) static SENTENCES: Sentences = Sentences {
     unsure: "Did this post go out?",
     missed: "A post was not sent",
     missed_many: "Posts were not sent",
-    missed_count: |count| format!("{count} posts were not sent in time. Nothing is lost: decide what becomes of them."),
-    your_turn: "It is time to post",
+    missed_count: |count| format!("{count} posts were not sent on time. Reschedule, publish or skip them."),
+    your_turn: "Time to post",
     failed: "A post was rejected",
     paused: "Publishing is paused",
     clock_jumped: |minutes| {
-        format!("The clock of this computer may be wrong by {minutes} minutes. Check the time, then resume publishing.")
+        format!("This computer's clock may be off by {minutes} minutes. Check the time, then resume publishing.")
     },
-    restored: "This profile was restored from a backup, which does not know what went out since. Check your accounts, then resume \
-               publishing.",
+    restored: "This workspace was restored from a backup, so some scheduled posts may already have gone out. Check \
+               your accounts, then resume publishing.",
     vault_locked: "Unlock the vault",
     vault_awaited: |at| format!("A post is due at {at}. Nothing is published until you unlock the vault."),
     reconnect: |network| format!("Reconnect your {network} account"),
-    signed_out: |handle| format!("{handle} is signed out. Scheduled posts are kept and wait."),
-    refused: "A change was not taken by your team",
+    signed_out: |handle| format!("{handle} is signed out. Scheduled posts will wait until you reconnect."),
+    refused: "A change could not be synced",
     refused_count: |count| match count {
-        1 => "What you wrote is kept. Look at it and decide.".to_owned(),
-        count => format!("{count} changes. What you wrote is kept. Look at them and decide."),
+        1 => "Your text is saved. Review it and choose what to do.".to_owned(),
+        count => format!("{count} changes were rejected. Your text is saved. Review them and choose what to do."),
     },
     asked: "Waiting for your approval",
-    asked_count: |count| format!("{count} posts wait for your word."),
+    asked_count: |count| format!("{count} posts are waiting for your approval."),
     soon: "Your approval is needed within the hour",
-    soon_count: |count| format!("{count} posts need your word within the hour."),
+    soon_count: |count| format!("{count} posts need your approval within the hour."),
     overdue: "Your approval is overdue",
-    overdue_count: |count| format!("{count} posts wait for your word longer than they should."),
+    overdue_count: |count| format!("{count} posts are overdue for your approval."),
     approved: "Approved",
-    approved_count: |count| format!("{count} of your posts are approved."),
+    approved_count: |count| format!("{count} of your posts were approved."),
     approve: "Approve",
-    not_approved: "Your approval did not count: look at it again",
+    not_approved: "Your approval was not applied: review the post again",
     changes_requested: "Changes requested",
     rejected: "Rejected",
-    sent_back_count: |count| format!("{count} of your posts came back. Look at what was said."),
+    sent_back_count: |count| format!("{count} of your posts were sent back. Review the feedback."),
     held: "Put on hold by an approver",
-    held_count: |count| format!("{count} of your posts are not sent until their holds are lifted."),
+    held_count: |count| format!("{count} of your posts will not go out until their holds are lifted."),
     commented: "A guest commented",
     commented_count: |count| format!("Guests commented on {count} of your posts."),
     unapproved: "Due within the hour, and not approved yet",
-    unapproved_count: |count| format!("{count} of your posts are not sent before somebody approves them."),
-    stuck: "Nobody is left who could approve this",
-    stuck_count: |count| format!("{count} posts wait for people who cannot approve them. Look at the approval chains."),
-    history_changed: |organisation| format!("The history of {organisation} has changed on its server"),
-    history_changed_what: "Ask whoever runs the server whether they restored a backup.",
+    unapproved_count: |count| format!("{count} of your posts will not go out until they are approved."),
+    stuck: "No approvers are left for this post",
+    stuck_count: |count| format!("{count} posts have no available approver. Check your approval chains."),
+    history_changed: |organisation| format!("The history of {organisation} has changed on the server"),
+    history_changed_what: "Ask your server administrator whether they restored a backup.",
     removed: |organisation| format!("You are no longer a member of {organisation}"),
     removed_unsent: |count| match count {
         0 => "It was removed from this computer.".to_owned(),
-        1 => "It was removed from this computer. One change that was not sent yet lies with its administrators."
+        1 => "It was removed from this computer. One unsynced change was passed to its administrators."
             .to_owned(),
         count => format!(
-            "It was removed from this computer. {count} changes that were not sent yet lie with its administrators."
+            "It was removed from this computer. {count} unsynced changes were passed to its administrators."
         ),
     },
 };
@@ -69,21 +69,21 @@ fn step(mutation: &Mutation, job: &Job) -> String {
     let part = part_of(job).map(|(part, all)| format!(" (part {part} of {all})")).unwrap_or_default();
     match mutation {
         Mutation::SchedulePost { .. } => "Scheduled and signed off.".to_owned(),
-        Mutation::SignOff { .. } => "Changes signed off.".to_owned(),
+        Mutation::SignOff { .. } => "Changes confirmed.".to_owned(),
         Mutation::Unschedule { .. } | Mutation::DeletePost { .. } => "Unscheduled.".to_owned(),
         Mutation::RestorePost { .. } => "Scheduled again.".to_owned(),
         Mutation::ChangePosts { .. } if job.state == JobState::Held => "Put on hold.".to_owned(),
         Mutation::ChangePosts { .. } if job.state == JobState::Missed => {
-            "Resumed after its time, so nothing was sent.".to_owned()
+            "Resumed after its scheduled time, so nothing was sent.".to_owned()
         }
-        Mutation::ChangePosts { change: PostsChange::Resume, .. } => "Resumed: it goes out as planned.".to_owned(),
+        Mutation::ChangePosts { change: PostsChange::Resume, .. } => "Resumed. It will go out as scheduled.".to_owned(),
         Mutation::ChangePosts { .. } if job.state == JobState::Cancelled => "Unscheduled.".to_owned(),
         Mutation::ChangePosts { change: PostsChange::Persona { .. } | PostsChange::Speak { .. }, .. } => {
-            "Another persona speaks. It waits to be signed off again.".to_owned()
+            "Persona changed. The change needs to be confirmed.".to_owned()
         }
-        Mutation::ChangePosts { change: PostsChange::Label { .. }, .. } => "Labelled.".to_owned(),
-        Mutation::ChangePosts { .. } => "Moved to another time and signed off.".to_owned(),
-        Mutation::RestorePosts { .. } | Mutation::PutBackPosts { .. } => "Put back to where it stood.".to_owned(),
+        Mutation::ChangePosts { change: PostsChange::Label { .. }, .. } => "Labels changed.".to_owned(),
+        Mutation::ChangePosts { .. } => "Rescheduled and signed off.".to_owned(),
+        Mutation::RestorePosts { .. } | Mutation::PutBackPosts { .. } => "Restored to its previous state.".to_owned(),
         Mutation::Claim { .. } => "Sendoff started the delivery.".to_owned(),
         Mutation::Prepare { .. } => format!("Images uploaded and request prepared{part}."),
         Mutation::BeginSend { .. } => format!("Sign-off, account and time checked; sending{part}."),
@@ -91,14 +91,14 @@ fn step(mutation: &Mutation, job: &Job) -> String {
         Mutation::LoseAnswer { reason, .. } => why(reason),
         Mutation::LookedUp { found, .. } => looked_up(found, job.state),
         Mutation::Release { reason: Reason::Interrupted, .. } => {
-            "Sendoff was closed before the post was sent. It continues now.".to_owned()
+            "Sendoff was closed before the post was sent. Resuming now.".to_owned()
         }
         Mutation::Release { reason, .. } => format!("{} Sendoff will try again.", why(reason)),
-        Mutation::HandOver { .. } => "It was time, and you were asked to post it.".to_owned(),
-        Mutation::Miss { reason, .. } => format!("The time has passed. {}", why(reason)),
+        Mutation::HandOver { .. } => "You were reminded to post it.".to_owned(),
+        Mutation::Miss { reason, .. } => format!("The scheduled time has passed. {}", why(reason)),
         Mutation::Stop { reason, .. } => why(reason),
         Mutation::Decide { decision, .. } => match decision {
-            Decision::ItIsThere { .. } => "You confirmed that it was posted.".to_owned(),
+            Decision::ItIsThere { .. } => "You marked it as posted.".to_owned(),
             Decision::PublishNow => "You chose to publish it now.".to_owned(),
             Decision::Skip => "You chose to skip it.".to_owned(),
         },
@@ -108,10 +108,10 @@ fn step(mutation: &Mutation, job: &Job) -> String {
 
 fn report(outcome: &Outcome) -> String {
     match outcome {
-        Outcome::Published { .. } => "The network accepted the post and returned its address.".to_owned(),
+        Outcome::Published { .. } => "The network accepted the post and returned its link.".to_owned(),
         Outcome::NeverSent { .. } => "No connection, so nothing was sent.".to_owned(),
         Outcome::Refused { status, .. } => format!("The network rejected the post (status {status})."),
-        Outcome::SignInRefused => "The network did not accept the sign-in. Nothing was posted.".to_owned(),
+        Outcome::SignInRefused => "The network did not accept the login. Nothing was posted.".to_owned(),
         Outcome::RateLimited { .. } => "The network is limiting requests. Nothing was posted.".to_owned(),
         Outcome::Ambiguous { .. } => "The response was lost after the post was sent. Checking the network.".to_owned(),
     }
@@ -121,8 +121,8 @@ fn looked_up(found: &Lookup, state: JobState) -> String {
     match (found, state) {
         (Lookup::Found { .. }, _) => "Checked the network: the post is there.",
         (Lookup::Absent, JobState::Prepared) => {
-            "Checked the network: the post is not there. The same request is sent again under its own key, which cannot create a \
-             second post."
+            "Checked the network: the post is not there. Resending with the same idempotency key, so it cannot be \
+             posted twice."
         }
         (Lookup::Absent, JobState::Unsure) => "Checked several times: the post cannot be found. You need to decide.",
         (Lookup::Absent, _) => "Checked the network: the post is not there yet. Sendoff will check again.",
@@ -135,20 +135,20 @@ fn looked_up(found: &Lookup, state: JobState) -> String {
 fn why(reason: &Reason) -> String {
     match reason {
         Reason::RefusedByNetwork { status, .. } => format!("The network rejected the post (status {status})."),
-        Reason::ReconnectNeeded => "The network no longer accepts the sign-in. Reconnect the account.".into(),
+        Reason::ReconnectNeeded => "The network no longer accepts the login. Reconnect the account.".into(),
         Reason::NeverSent { detail } => format!("Nothing was sent: {}", ended(detail)),
         Reason::RateLimited { .. } => "The network is limiting requests.".into(),
         Reason::AnswerLost { .. } => "The network stopped responding after the post was sent.".into(),
         Reason::Interrupted => "Sendoff was closed while the post was being sent.".into(),
         Reason::NotFoundAfterwards => "The network does not show the post.".into(),
         Reason::ChangedAfterSignOff => "The text, time or accounts changed after sign-off.".into(),
-        Reason::NotApproved => "Not everybody who has to approve it had approved it.".into(),
+        Reason::NotApproved => "The post did not have all the required approvals.".into(),
         Reason::AccountUnavailable => "The account is disconnected.".into(),
         Reason::NobodyPublishing => "Sendoff was closed or paused, or the computer was asleep.".into(),
-        Reason::BreaksRules { detail } => format!("The post breaks a rule of the network: {}", ended(detail)),
-        Reason::MediaMissing => "An image of the post is missing from this computer.".into(),
-        Reason::OnHold => "It was on hold when its time passed.".into(),
-        Reason::ByPerson => "This was your decision.".into(),
+        Reason::BreaksRules { detail } => format!("The post does not meet the network's requirements: {}", ended(detail)),
+        Reason::MediaMissing => "One of the post's images is missing from this computer.".into(),
+        Reason::OnHold => "It was on hold when it was due.".into(),
+        Reason::ByPerson => "You chose this.".into(),
     }
 }
 
@@ -162,13 +162,13 @@ fn trouble(job: &Job, account: &Account) -> String {
             times(job.lookups)
         ),
         JobState::Handed => {
-            format!("Post it on {network} as {} now, then tell Sendoff that it is there.", account.full_handle())
+            format!("Post this on {network} as {} now, then mark it as posted.", account.full_handle())
         }
         JobState::Missed => format!("{reason} Nothing was posted to {network}. Publish it now or skip it."),
         JobState::Refused if job.remote().is_some() => {
-            format!("{reason} The first part is on {network}, the rest is not. Change the post or publish the rest.")
+            format!("{reason} The first part is on {network}, but the rest is not. Edit the post or publish the rest.")
         }
-        JobState::Refused => format!("{reason} Nothing was posted to {network}. Change the post or publish it again."),
+        JobState::Refused => format!("{reason} Nothing was posted to {network}. Edit the post or publish it again."),
         _ => reason,
     }
 }
