@@ -118,7 +118,7 @@ fn two_of_three_agree_while_one_is_removed_and_it_goes_out_once() {
             "posts": [{ "post": post, "read": version(&team.dan, &post) }], "verdict": "approve", "note": "",
         }),
     );
-    assert_eq!(refused.unwrap_err().message, "Somebody else has to agree to what you wrote.");
+    assert_eq!(refused.unwrap_err().message, "You cannot approve your own post.");
 
     reviews(&team.bea, &post, "approve", "");
     assert_eq!(queue(&team.bea), 0, "the word is said");
@@ -368,7 +368,7 @@ fn a_deadline_passes_while_bea_sleeps_and_cara_is_asked_in_one_notice() {
     team.all().into_iter().for_each(Laptop::settles);
     team.bea.is_told("Your approval is overdue");
     team.cara.is_told("Waiting for your approval");
-    assert_eq!(team.cara.shown(), ["3 posts wait for your word."]);
+    assert_eq!(team.cara.shown(), ["3 posts are waiting for your approval."]);
 
     reviews(&team.cara, &posts[0], "approve", "");
     is(&team.dan, &posts[0], "scheduled");
@@ -446,7 +446,7 @@ fn a_notification_approves_what_it_told_of_and_not_what_stands_there_by_then() {
     ada.settles();
     assert!(matches!(ada.inside().clicks(&asked), Event::OpenPost { changed: true, .. }));
     asked.offer.expect("a button").taken.try_send(()).unwrap();
-    ada.is_told("Your approval did not count: look at it again");
+    ada.is_told("Your approval was not applied: review the post again");
     ada.settles();
     ben.settles();
     assert_eq!(approval(&ben, &post)["said"], json!([]));

@@ -61,13 +61,10 @@ fn ada_posts_to_linkedin_herself_when_she_is_told_that_it_is_time() {
     assert_eq!(scene.job(&post)["state"], "scheduled");
     scene.clock.sleep_through(Duration::from_secs(40));
     ada::until_status(laptop, &post, "your_turn");
-    assert_eq!(scene.ground.desktop.titles_with("It is time to post").len(), 1);
+    assert_eq!(scene.ground.desktop.titles_with("Time to post").len(), 1);
     let waiting = scene.trouble();
     assert_eq!(waiting.len(), 1);
-    assert_eq!(
-        waiting[0]["sentence"],
-        "Post it on LinkedIn as Harbour Bakery now, then tell Sendoff that it is there."
-    );
+    assert_eq!(waiting[0]["sentence"], "Post this on LinkedIn as Harbour Bakery now, then mark it as posted.");
 
     let job = scene.job(&post);
     let saved = laptop.call("save_images", json!({ "job": job["id"] })).unwrap();
@@ -137,7 +134,7 @@ fn the_rules_of_a_network_hold_though_nobody_is_signed_in() {
     let post = ada::write(laptop, &ada::content(&["Rye"]), &[&instagram]);
     let refused = ada::schedule(laptop, &post, 600).unwrap_err();
     assert_eq!(refused.code, "rejected");
-    assert!(refused.message.contains("Instagram takes no post without an image"), "{refused:?}");
+    assert!(refused.message.contains("Instagram requires an image"), "{refused:?}");
     // what stands below a pin is a comment: it needs no image and has no title
     let pinterest = scene.add("pinterest", "harbourbakery");
     let loaf = ada::import(laptop, "loaf.png", &picture::png(600, 900, 3)).unwrap();

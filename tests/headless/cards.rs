@@ -32,7 +32,7 @@ fn a_link_brings_its_card_along() {
     let link = format!("{web}/rye.html");
     // a server in a private network is nobody's business until somebody says so
     let refused = laptop.call("read_card", json!({ "url": link })).unwrap_err();
-    assert!(refused.message.starts_with("The page of this link cannot be read."), "{}", refused.message);
+    assert!(refused.message.starts_with("The page could not be loaded."), "{}", refused.message);
     let mut settings = laptop.call("get_program", json!({})).unwrap()["settings"].clone();
     settings["private_servers"].as_array_mut().unwrap().extend(exceptions(&web).into_iter().map(|one| json!(one)));
     laptop.call("change_settings", json!({ "settings": settings })).unwrap();

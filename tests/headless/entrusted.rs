@@ -47,7 +47,9 @@ fn what_ada_planned_goes_out_while_her_laptop_is_shut() {
     let entrust = json!({ "account": account, "publisher": publisher["id"] });
     ben.settles();
     assert!(ben.call("entrust_account", entrust.clone()).is_err());
-    assert!(office.call("entrust_account", entrust.clone()).unwrap_err().message.contains("Another computer holds"));
+    assert!(
+        office.call("entrust_account", entrust.clone()).unwrap_err().message.contains("stored on another computer")
+    );
     ada.ask("entrust_account", entrust);
     let by = |here: bool| json!({ "by": "publisher", "name": "Office computer", "here": here });
     assert_eq!(published_by(&ada, &account), by(false));
@@ -63,7 +65,7 @@ fn what_ada_planned_goes_out_while_her_laptop_is_shut() {
     ada.opens();
     ada::until_status(&ada, &post, "published");
     let refused = office.call("end_publishing", json!({ "publisher": publisher["id"] })).unwrap_err();
-    assert!(refused.message.contains("still entrusted"), "{refused:?}");
+    assert!(refused.message.contains("still assigned"), "{refused:?}");
 
     // Ada connects it anew: from then on it is her laptop again, and the office has nothing left of it
     let again = ada::sign_in(&ada, &person, &person.app_password("again"), Some(&account)).unwrap();

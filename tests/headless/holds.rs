@@ -76,7 +76,7 @@ fn what_ada_holds_back_goes_out_when_she_resumes_it_and_never_late_by_itself() {
     ada::until_status(&laptop, &too_late, "missed");
     let today = laptop.call("get_today", json!({})).unwrap();
     let sentence = today["trouble"][0]["sentence"].as_str().unwrap();
-    assert!(sentence.starts_with("It was on hold when its time passed."), "{sentence}");
+    assert!(sentence.starts_with("It was on hold when it was due."), "{sentence}");
     assert_eq!(mastodon.statuses_with(&words).len(), 1, "nothing goes out by itself");
     let decision = json!({ "job": ada::jobs(&laptop, &too_late)[0]["id"], "decision": { "decision": "publish_now" } });
     laptop.call("decide_job", decision).unwrap();

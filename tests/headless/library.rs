@@ -218,7 +218,7 @@ fn a_film_that_is_stopped_or_broken_leaves_nothing() {
     assert_eq!(ada.on_their_way(), 0);
     let refused = |body| ada.laptop.call("append_video", body).unwrap_err();
     let late = refused(json!({ "upload": upload, "offset": 9_000, "data": "AAAA" }));
-    assert!(late.message.contains("no longer on its way"), "{late:?}");
+    assert!(late.message.contains("upload has expired"), "{late:?}");
     let upload = ada.call("begin_video", begin)["upload"].clone();
     let garbage = json!({ "upload": upload, "offset": 0, "data": base64(&vec![7; film::BREAD.len()]) });
     ada.call("append_video", garbage);
@@ -278,7 +278,7 @@ fn a_film_is_made_to_fit_and_stands_beside_the_one_it_is_made_of() {
     let tight = json!({ "media": old["id"], "cut": false, "room": { "bytes": 20_000, "duration_ms": 1, "long_side": 160,
         "pixels": 1_000_000, "rate": 60_000, "slow": 0 } });
     let refused = ada.laptop.call("encode_video", tight).unwrap_err();
-    assert!(refused.message.contains("too long for the size"), "{refused:?}");
+    assert!(refused.message.contains("too long to fit"), "{refused:?}");
 }
 
 #[test]

@@ -120,11 +120,11 @@ fn drafts_take_the_next_free_times_together_and_are_drafts_again_together() {
     let left: Vec<&Value> = queued["left"].as_array().unwrap().iter().map(|left| &left["post"]).collect();
     assert_eq!((queued["changed"].as_array().unwrap().len(), left), (2, vec![&empty, &elsewhere]));
     let why = queued["left"][1]["why"]["message"].as_str().unwrap();
-    assert!(why.contains("No queue for this post has a free time"), "{why}");
+    assert!(why.contains("No queue for this post has an open slot"), "{why}");
     ada.call("undo", json!({ "undo": queued["undo"] }));
     assert_eq!([&one, &other].map(|post| stands(post).0), ["draft", "draft"]);
     let none = ada.refused("queue_posts", json!({ "posts": [elsewhere] }));
-    assert!(none.contains("No queue for this post has a free time"), "{none}");
+    assert!(none.contains("No queue for this post has an open slot"), "{none}");
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn a_queue_is_changed_deleted_and_brought_back_and_outlives_a_restart() {
         let (post, read) = ada.post("no time", &ada.x);
         ada.call("delete_queue", json!({ "queue": queue }));
         let none = ada.refused("queue_post", json!({ "post": post, "read": read, "queue": null }));
-        assert!(none.contains("No queue for this post has a free time"), "{none}");
+        assert!(none.contains("No queue for this post has an open slot"), "{none}");
         let changes = ada.call("list_changes", json!({}));
         ada.call("undo", json!({ "undo": changes["undo"][0]["undo"] }));
         ada

@@ -318,9 +318,9 @@ fn a_rhythm_is_shown_before_anything_is_written_and_what_is_wrong_is_said() {
     let tuesdays = preview("FREQ=WEEKLY;BYDAY=TU", "2027-01-01T09:00:00").unwrap();
     assert_eq!((&tuesdays["first"][0]["local"], &tuesdays["count"]), (&json!("2027-01-05T09:00:00"), &Value::Null));
     for (rule, why) in [
-        ("FREQ=HOURLY", "FREQ is DAILY"),
+        ("FREQ=HOURLY", "FREQ of DAILY"),
         ("every tuesday", "NAME=VALUE"),
-        ("FREQ=MONTHLY;BYMONTH=2;BYMONTHDAY=30", "leads to no day"),
+        ("FREQ=MONTHLY;BYMONTH=2;BYMONTHDAY=30", "matches no dates"),
     ] {
         let refused = preview(rule, "2027-01-01T09:00:00").unwrap_err();
         assert!(refused.message.contains(why), "{rule}: {}", refused.message);
@@ -329,6 +329,6 @@ fn a_rhythm_is_shown_before_anything_is_written_and_what_is_wrong_is_said() {
     let repeat =
         json!({ "post": written["post"], "read": 1, "rule": "FREQ=DAILY", "when": berlin("2020-01-01T09:00:00") });
     let refused = scene.laptop.call("repeat_post", repeat).unwrap_err();
-    assert!(refused.message.contains("passed"), "{}", refused.message);
+    assert!(refused.message.contains("in the past"), "{}", refused.message);
     assert_eq!(scene.call("list_series", json!({})), json!([]));
 }

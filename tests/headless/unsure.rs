@@ -191,7 +191,7 @@ fn a_clock_that_is_wrong_from_the_start_sends_nothing_until_ada_has_looked() {
 
     let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
     laptop.call("unlock_vault", json!({ "passphrase": ada::PASSPHRASE })).unwrap();
-    let told = || ground.desktop.bodies().iter().any(|body| body.contains("may be wrong by"));
+    let told = || ground.desktop.bodies().iter().any(|body| body.contains("may be off by"));
     until("Ada is told", LONG, || told().then_some(()));
     assert_eq!(laptop.call("get_program", json!({})).unwrap()["publishing"]["state"], "clock_jumped");
     assert_eq!(ada::jobs(&laptop, &post)[0]["state"], "scheduled");

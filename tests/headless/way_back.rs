@@ -219,7 +219,7 @@ fn a_link_that_another_program_took_is_worth_nothing_to_it() {
     let ended = ada.state();
     assert_eq!(ended["error"]["code"], "sign_in_ended");
     let sentence = ended["error"]["message"].as_str().unwrap();
-    assert!(sentence.contains("another program may have taken the link"), "{sentence}");
+    assert!(sentence.contains("another app may have opened the link"), "{sentence}");
     until("the listener is gone", Duration::from_secs(10), || {
         TcpStream::connect(("127.0.0.1", taken.port().unwrap())).is_err().then_some(())
     });

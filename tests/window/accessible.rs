@@ -124,7 +124,7 @@ impl Look<'_> {
     fn sample(&mut self) {
         let window = self.window;
         window.call("open_sample", &json!({}));
-        window.see("Sample profile");
+        window.see("Sample workspace");
         for route in ["#/", "#/accounts", "#/personas", "#/settings", "#/vault"] {
             self.screen(route);
         }
@@ -201,9 +201,9 @@ impl Look<'_> {
         window.show(&format!("#/compose/{repeated}"), "textarea");
         self.at("a post of a series");
         window.show("#/calendar", ".bar h1");
-        window.button("Series").click();
-        window.see("more follow by themselves");
-        self.at("all series");
+        window.button("Recurring posts").click();
+        window.see("more are added automatically");
+        self.at("all recurring posts");
         window.press(&[key::ESCAPE]);
         window.button("Queues").click();
         window.see("From the oven");

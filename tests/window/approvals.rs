@@ -161,12 +161,12 @@ fn ada_lets_the_computer_in_the_office_publish() {
     window.show("#/accounts", ".account");
     window.see("this computer, which must be awake");
     window.find("//li[contains(@class, 'account')]//button[starts-with(@aria-label, 'More actions')]").click();
-    window.find("//*[@role='menuitem'][contains(., 'Let Office publish')]").click();
-    window.see("Office, day and night");
+    window.find("//*[@role='menuitem'][contains(., 'Assign to Office')]").click();
+    window.see("Office, around the clock");
     judge.at(&window, "an account that is entrusted");
     ada.waits_until_settled();
     window.show("#/audit", ".team-row");
-    window.find("//li[contains(., 'entrusted an account')][contains(., 'Office')]");
+    window.find("//li[contains(., 'assigned an account')][contains(., 'Office')]");
     judge.is_content();
 }
 
@@ -177,7 +177,7 @@ fn makes_a_role(ada: &Person<'_>, judge: &Judge) {
     window.press(&["m"]);
     window.find("//*[@id='new-role']").click();
     window.find("//*[@id='role-name']").write("Freelancer");
-    window.find("//dialog[@open]//label[contains(., 'Write and plan')]").click();
+    window.find("//dialog[@open]//label[contains(., 'Write and schedule')]").click();
     judge.at(window, "a new role");
     window.find("//*[@id='role-save']").click();
     window.see("Role “Freelancer” saved");
@@ -187,7 +187,7 @@ fn makes_a_role(ada: &Person<'_>, judge: &Judge) {
         window.look_for("//li[contains(@class, 'team-row')][contains(., 'Ben')]").map(drop)
     });
     window.find("//button[@aria-label='More actions for Ben']").click();
-    window.find("//*[@role='menuitem'][contains(., 'Change role')]").click();
+    window.find("//*[@role='menuitem'][contains(., 'Edit role')]").click();
     let at_his_role = "return document.activeElement.matches('[name=team-role]:checked')";
     until("the keys begin at the role that he has", PATIENCE, || {
         (window.script(at_his_role, &[]) == json!(true)).then_some(())
@@ -219,7 +219,7 @@ fn makes_a_chain(ada: &Person<'_>, judge: &Judge) {
     window.find("//nav//a[contains(., 'Approvals')]");
     window.press(&["g"]);
     window.press(&["v"]);
-    window.see("Nothing waits for you");
+    window.see("Nothing is waiting for you");
     judge.at(window, "no approvals");
     ada.waits_until_settled();
 }
@@ -230,7 +230,7 @@ fn approves_in_a_notification(ada: &Person<'_>, ben: &Ben, account: &Value) {
     ada.window.find("//*[@id='notify-words']").click();
     ada.window.press(&["g"]);
     ada.window.press(&["v"]);
-    ada.window.see("Nothing waits for you");
+    ada.window.see("Nothing is waiting for you");
     let post = ben.submits("Bagels are new.", account);
     answer_the_notification("Approve", PATIENCE);
     ben.sees(&post, "scheduled");
@@ -241,7 +241,9 @@ fn approves_in_a_notification(ada: &Person<'_>, ben: &Ben, account: &Value) {
 /// By keys alone: one is approved and taken back, the other one goes back to Ben.
 fn decides(ada: &Person<'_>, ben: &Ben, [first, second]: &[String; 2], judge: &Judge) {
     let window = ada.window;
-    ada.syncs_until("both posts wait", || window.look_for("//nav//a[contains(., '2 posts wait for you')]").map(drop));
+    ada.syncs_until("both posts wait", || {
+        window.look_for("//nav//a[contains(., '2 posts are waiting for you')]").map(drop)
+    });
     window.see("Rye is back.");
     window.find("//*[@id='approve']");
     judge.at(window, "what waits for approval");
@@ -251,7 +253,7 @@ fn decides(ada: &Person<'_>, ben: &Ben, [first, second]: &[String; 2], judge: &J
     shows(ada, "Cake on Saturday.");
     ben.sees(first, "scheduled");
     window.press(&["z"]);
-    window.find("//nav//a[contains(., '2 posts wait for you')]");
+    window.find("//nav//a[contains(., '2 posts are waiting for you')]");
     ben.sees(first, "in_review");
 
     window.press(&["k"]);
@@ -259,10 +261,10 @@ fn decides(ada: &Person<'_>, ben: &Ben, [first, second]: &[String; 2], judge: &J
     window.press(&["r"]);
     judge.at(window, "requesting changes");
     window.press(&[key::CONTROL, key::ENTER]);
-    window.see("Write a word or two");
+    window.see("Add a short note");
     window.find("//*[@id='decide-note']").write("Say when.");
     window.press(&[key::CONTROL, key::ENTER]);
-    window.see("Changes requested in “Rye is back.”");
+    window.see("“Rye is back.” sent back for changes");
     shows(ada, "Cake on Saturday.");
     ben.sees(first, "changes_requested");
     let said = ben.call("get_approval", json!({ "post": first }))["said"].take();
@@ -281,7 +283,9 @@ fn shows(ada: &Person<'_>, title: &str) {
 fn reads_what_is_different(ada: &Person<'_>, ben: &Ben, post: &str, judge: &Judge) {
     let window = ada.window;
     ben.rewrites(post, "Rye is back on Friday.");
-    ada.syncs_until("it waits again", || window.look_for("//nav//a[contains(., '1 post waits for you')]").map(drop));
+    ada.syncs_until("it waits again", || {
+        window.look_for("//nav//a[contains(., '1 post is waiting for you')]").map(drop)
+    });
     window.find("//article//*[contains(@class, 'difference')]//ins[contains(., 'on Friday')]");
     window.see("Changed since you requested changes");
     judge.at(window, "a post that was changed");
@@ -316,7 +320,7 @@ fn approves_several(ada: &Person<'_>, ben: &Ben, account: &Value) {
     let posts = ["One.", "Two.", "Three."].map(|text| ben.submits(text, account));
     window.press(&["g"]);
     window.press(&["v"]);
-    ada.syncs_until("all wait", || window.look_for("//nav//a[contains(., '3 posts wait for you')]").map(drop));
+    ada.syncs_until("all wait", || window.look_for("//nav//a[contains(., '3 posts are waiting for you')]").map(drop));
     window.press(&[key::CONTROL, "a"]);
     window.see("3 posts selected");
     window.press(&["a"]);
@@ -326,7 +330,7 @@ fn approves_several(ada: &Person<'_>, ben: &Ben, account: &Value) {
     for post in &posts {
         ben.sees(post, "scheduled");
     }
-    window.see("Nothing waits for you");
+    window.see("Nothing is waiting for you");
 }
 
 fn sees_that_a_picture_was_swapped(ada: &Person<'_>, ben: &Ben, account: &Value, judge: &Judge) {
@@ -347,7 +351,7 @@ fn sees_that_a_picture_was_swapped(ada: &Person<'_>, ben: &Ben, account: &Value,
     judge.at(window, "a picture that was swapped");
     window.press(&["a"]);
     ben.sees(&post, "scheduled");
-    window.see("Nothing waits for you");
+    window.see("Nothing is waiting for you");
 }
 
 /// Nothing is wrong with it but the moment.
@@ -380,19 +384,19 @@ fn overrides_and_goes_away(ada: &Person<'_>, ben: &Ben, post: &str, judge: &Judg
     let window = ada.window;
     shows(ada, "The oven is mended.");
     window.find("//*[@id='approve']");
-    window.command("Override the approval chain");
+    window.command("Override this post");
     window.find("//*[@id='decide-note']").write("Nobody else is in.");
     judge.at(window, "overriding a chain");
     window.find("//*[@id='decide-go']").click();
-    window.see("let through");
+    window.see("approved by override");
     ben.sees(post, "scheduled");
     assert_eq!(ben.call("get_approval", json!({ "post": post }))["approval"], "overridden");
-    window.command("I am away");
+    window.command("Out of office");
     window.find("//*[@id='away-deputy']");
     judge.at(window, "naming a deputy");
     window.find("//*[@id='away-save']").click();
     window.show("#/team", ".team-row");
-    window.see("Ben decides.");
+    window.see("Delegate: Ben.");
 }
 
 /// The Team screen is open.
@@ -403,10 +407,10 @@ fn lets_ben_only_see_a_persona(ada: &Person<'_>, ben: &Ben, judge: &Judge) {
     // axe knows no top layer: it takes a notice behind so tall a dialog for something that lies on its buttons
     window.find("//body[not(.//*[contains(@class, 'toasts')]//button)]");
     window.find("//button[@aria-label='More actions for Ben']").click();
-    window.find("//*[@role='menuitem'][contains(., 'Change role')]").click();
+    window.find("//*[@role='menuitem'][contains(., 'Edit role')]").click();
     window.find("(//dialog[@open]//label[input[@name='team-personas']])[2]").click();
     window.find("//dialog[@open]//label[contains(., 'Café')]").click();
-    window.find("//dialog[@open]//label[contains(., 'only sees')]").click();
+    window.find("//dialog[@open]//label[contains(., 'view only')]").click();
     judge.at(window, "a persona that Ben only sees");
     window.find("//*[@id='member-save']").click();
     let persona = ada.call("list_personas", json!({}))[0]["persona"]["id"].take();

@@ -21,9 +21,9 @@ fn ada_is_told_when_it_is_time_and_posts_to_linkedin_herself() {
     window.button("Connect an account").click();
     window.find("//*[@id='choose-linkedin']").click();
     window.button("Add").click();
-    window.see("Enter the name of the account");
-    window.field("Name of the account").write("Harbour Bakery");
-    window.field("Address of the profile").write("linkedin.com/company/harbour");
+    window.see("Enter the account name");
+    window.field("Account name").write("Harbour Bakery");
+    window.field("Profile URL").write("linkedin.com/company/harbour");
     window.button("Add").click();
     window.find("//li[contains(@class, 'account') and contains(., 'Harbour Bakery') and contains(., 'LinkedIn')]");
 
@@ -39,10 +39,10 @@ fn ada_is_told_when_it_is_time_and_posts_to_linkedin_herself() {
     window.button("More").click();
     window.find("//*[@role='menuitem'][contains(., 'Publish now')]").click();
     window.find("//dialog[@open]//button[contains(., 'Publish now')]").click();
-    window.button("Copy the text").click();
+    window.button("Copy text").click();
     window.see("Copied");
-    window.see("Post it on LinkedIn, then say that it is there.");
-    let told = || desk.told().iter().any(|told| told.title == "It is time to post");
+    window.see("Post this on LinkedIn now, then mark it as posted.");
+    let told = || desk.told().iter().any(|told| told.title == "Time to post");
     until("the desktop says so", PATIENCE, || told().then_some(()));
 
     // it waits on Today as well, also after a restart
@@ -50,15 +50,15 @@ fn ada_is_told_when_it_is_time_and_posts_to_linkedin_herself() {
     let window = desk.open();
     go(&window, "Today");
     window.find("//article[contains(@class, 'your_turn')]");
-    window.command("It was posted: Rye");
-    window.see("Mark as published");
+    window.command("Mark as posted: Rye");
+    window.see("Mark as posted");
     window.press(&[key::ESCAPE]);
     window.find("//article[contains(@class, 'your_turn')]//a[contains(., 'Post it now')]").click();
-    window.button("Copy the text");
-    window.button("It was posted").click();
+    window.button("Copy text");
+    window.button("Mark as posted").click();
     window.field("Link to the post").write("https://www.linkedin.com/posts/1");
-    window.find("//dialog[@open]//button[contains(., 'It was posted')]").click();
-    window.see("Marked as published");
+    window.find("//dialog[@open]//button[contains(., 'Mark as posted')]").click();
+    window.see("Marked as posted");
     let hash = window.script("return location.hash", &[]);
     let post = hash.as_str().and_then(|hash| hash.strip_prefix("#/compose/")).unwrap();
     let view = window.call("get_post", &json!({ "post": post }));

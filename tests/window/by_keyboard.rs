@@ -17,7 +17,7 @@ fn the_first_start_needs_no_pointer() {
     hands.are_at("INPUT#person");
     window.type_keys("Ada");
     hands.press("Next");
-    hands.are_at("H2# Create the vault");
+    hands.are_at("H2# Keep your logins safe");
     hands.press("Create the vault");
     hands.are_at("H2# Write down the recovery key");
     let recovery = window.find("//*[contains(@class, 'recovery-key')]").read();
@@ -56,7 +56,7 @@ fn what_is_done_leaves_the_focus_in_the_page() {
     let window = desk.open();
     window.see("Welcome to Sendoff");
     window.call("open_sample", &json!({}));
-    window.see("Sample profile");
+    window.see("Sample workspace");
     let hands = Hands { window: &window };
 
     window.show("#/personas", ".persona-editor");

@@ -42,7 +42,7 @@ impl<'a> Plan<'a> {
     fn of_a_crowded_month(window: &'a Window) -> Self {
         window.see("Welcome to Sendoff");
         window.call("open_sample", &json!({}));
-        window.see("Sample profile");
+        window.see("Sample workspace");
         window.resize(1280, 800);
         let program = window.call("get_program", &json!({}));
         let zone = program["zone"].as_str().unwrap().to_owned();
@@ -182,7 +182,7 @@ impl<'a> Plan<'a> {
         self.press(&["u"]);
         self.has(seventh, "/post/status", &json!("draft"));
         self.is_at(eighth);
-        self.takes_back("“In the crowd 7” is a draft again");
+        self.takes_back("“In the crowd 7” moved to drafts");
         self.has(seventh, "/post/status", &json!("scheduled"));
         self.window.find(&format!("//button[@class='more'][contains(., 'of {CROWD}')]"));
 
@@ -283,11 +283,11 @@ impl<'a> Plan<'a> {
         self.press(&["/"]);
         self.is(&json!("calendar-filter"), || self.window.script("return document.activeElement.id", &[]));
         self.window.type_keys("nowhere");
-        self.window.see("No draft matches “nowhere”");
-        let clear = "//*[contains(@class, 'empty')]//button[contains(., 'Clear the filter')]";
+        self.window.see("No drafts match “nowhere”");
+        let clear = "//*[contains(@class, 'empty')]//button[contains(., 'Clear filters')]";
         until("Tab leads to it", PATIENCE, || {
             self.press(&[key::TAB]);
-            (self.window.focus() == "BUTTON# Clear the filter").then_some(())
+            (self.window.focus() == "BUTTON# Clear filters").then_some(())
         });
         self.window.find(clear);
         self.press(&[key::ENTER]);

@@ -47,7 +47,7 @@ fn ada_steps_back_and_forth() {
     window.see("Redone: deleted “Rye week”");
     until("the post is gone again", PATIENCE, || (drafts() == 0).then_some(()));
     window.press(&[key::SHIFT, "z"]);
-    window.see("There is nothing to redo.");
+    window.see("Nothing to redo.");
 }
 
 /// WebKitGTK has no keys of its own for it.

@@ -55,10 +55,10 @@ fn ada_comments_on_a_passage_answers_and_settles_it_by_keys() {
     select(&window, "on Friday");
     window.type_keys("next Monday");
     shows(&window, &json!(["next Monday"]));
-    window.see("The passage was changed");
+    window.see("This text has changed");
     window.press(&[key::CONTROL, "a"]);
     window.type_keys("Something else");
-    window.see("The passage is no longer in the text");
+    window.see("This text is no longer in the post");
     shows(&window, &json!([]));
     window.press(&[key::CONTROL, "a"]);
     window.type_keys("Rye is back on Friday. Come early.");

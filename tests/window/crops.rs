@@ -95,15 +95,15 @@ fn ada_makes_an_image_fit_and_crops_it_as_she_likes() {
 
     // one key: only the account that needs another image gets it
     window.show(&format!("#/compose/{post}"), "textarea");
-    window.see("This image is too tall for Instagram: its shape is 0.60:1, the tallest is 4:5");
+    window.see("This image is too tall for Instagram: its aspect ratio is 0.60:1, and the limit is 4:5");
     window.find("//div[@class='fixes']//button[contains(., 'Crop to 4:5, convert to JPEG for Instagram')]");
     window
         .find("//ul[contains(@class, 'checklist')]//button[contains(., 'Crop to 4:5, convert to JPEG for Instagram')]");
     judged(&window);
     window.field("Text of part 1").click();
     window.press(&[key::ALT, "m"]);
-    window.see("Image fitted where it was needed");
-    let fitted = until("Instagram has its own image", PATIENCE, || {
+    window.see("Image resized for the accounts that need it");
+    let fitted = until("Instagram has custom image", PATIENCE, || {
         let (shared, own) = shown(&window, &post, &instagram);
         assert_eq!(shared, loaf, "whom the image suits keeps it");
         own.map(|(_, image)| image)
@@ -117,7 +117,7 @@ fn ada_makes_an_image_fit_and_crops_it_as_she_likes() {
     until("the image is back", PATIENCE, || shown(&window, &post, &instagram).1.is_none().then_some(()));
     window.press(&[key::ALT, "m"]);
     until("it fits again", PATIENCE, || shown(&window, &post, &instagram).1.map(drop));
-    window.see("own images");
+    window.see("custom images");
     // the text is still that of all
     window.field("Text of part 1").click();
     window.script("document.activeElement.setSelectionRange(99, 99)", &[]);
@@ -135,31 +135,31 @@ fn ada_makes_an_image_fit_and_crops_it_as_she_likes() {
 /// By keys and by mouse, judged by axe, applied, opened again as it was.
 fn crop_in_compose(window: &Window, post: &str, instagram: &Value, loaf: &Value) {
     window.press(&[key::ALT, "x"]);
-    window.see("Crop the image");
-    says(window, "600 by 1000 pixels, 0 % from the left, 0 % from the top");
+    window.see("Crop image");
+    says(window, "600 by 1000 pixels, 0% from the left, 0% from the top");
     until("the frame has the focus", PATIENCE, || {
         (window.script("return document.activeElement?.id", &[]) == "crop-stage").then_some(())
     });
     choose_shape(window, "Instagram 4:5");
-    says(window, "600 by 750 pixels, 0 % from the left, 12 % from the top");
+    says(window, "600 by 750 pixels, 0% from the left, 12% from the top");
     window.script("document.getElementById('crop-stage').focus()", &[]);
     window.press(&[key::DOWN]);
-    says(window, "600 by 750 pixels, 0 % from the left, 13 % from the top");
+    says(window, "600 by 750 pixels, 0% from the left, 13% from the top");
     window.press(&[key::SHIFT, key::LEFT]);
-    says(window, "594 by 742 pixels, 0 % from the left, 13 % from the top");
+    says(window, "594 by 742 pixels, 0% from the left, 13% from the top");
     choose_shape(window, "Free");
     window.script("document.getElementById('crop-stage').focus()", &[]);
     window.press(&[key::ALT, key::RIGHT]);
-    says(window, "588 by 742 pixels, 1 % from the left, 13 % from the top");
+    says(window, "588 by 742 pixels, 1% from the left, 13% from the top");
     pull(window, "whole", -100, -500);
-    says(window, "588 by 742 pixels, 0 % from the left, 0 % from the top");
+    says(window, "588 by 742 pixels, 0% from the left, 0% from the top");
     pull(window, "2", -88, -142);
     // a pixel of the screen is more than one of the picture
     let (width, height) = until("the corner was pulled", PATIENCE, || {
         let (width, height) = size(window);
         (width.abs_diff(500) < 6 && height.abs_diff(600) < 6).then_some((width, height))
     });
-    let framed = format!("{width} by {height} pixels, 0 % from the left, 0 % from the top");
+    let framed = format!("{width} by {height} pixels, 0% from the left, 0% from the top");
     judged(window);
     // at 200 % everything is still within reach
     zoom(window, 2);
@@ -168,7 +168,7 @@ fn crop_in_compose(window: &Window, post: &str, instagram: &Value, loaf: &Value)
     assert_eq!(window.script(fits, &[]), true);
     zoom(window, 1);
     window.find("//*[@id='crop-apply']").click();
-    window.see("Image fitted.");
+    window.see("Image resized.");
     let cropped = until("the shared image is cropped", PATIENCE, || {
         let (shared, _) = shown(window, post, instagram);
         (shared != *loaf).then_some(shared)
@@ -182,7 +182,7 @@ fn crop_in_compose(window: &Window, post: &str, instagram: &Value, loaf: &Value)
     window.find("//button[@aria-label='Crop, image 1']").click();
     says(window, &framed);
     window.find("//*[@id='crop-reset']").click();
-    says(window, "600 by 1000 pixels, 0 % from the left, 0 % from the top");
+    says(window, "600 by 1000 pixels, 0% from the left, 0% from the top");
     window.press(&[key::ESCAPE]);
     assert_eq!(shown(window, post, instagram).0, cropped, "Escape changes nothing");
 }
@@ -195,9 +195,9 @@ fn crop_in_the_library(window: &Window, loaf: &Value) {
     window.find("//button[contains(@class, 'media-tile')]").click();
     window.find("//ul[@class='media-versions']/li[2]");
     window.press(&[key::ALT, "x"]);
-    window.see("Crop the image");
+    window.see("Crop image");
     choose_shape(window, "1:1");
-    says(window, "600 by 600 pixels, 0 % from the left, 20 % from the top");
+    says(window, "600 by 600 pixels, 0% from the left, 20% from the top");
     window.script("document.getElementById('crop-stage').focus()", &[]);
     window.press(&[key::ENTER]);
     window.see("“loaf.png” cropped");

@@ -30,7 +30,7 @@ fn ada_restores_the_backup_and_nothing_goes_out_until_she_has_looked() {
     fs::write(&database, noise).unwrap();
 
     let window = desk.open();
-    window.see("Sendoff could not open this profile");
+    window.see("Sendoff could not open this workspace");
     window.button("Restore the latest backup").click();
     window.see("Rye is back");
     window.see("Publishing paused since");

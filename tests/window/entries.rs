@@ -33,7 +33,7 @@ fn ada_writes_into_the_calendar_what_is_no_post() {
     window.type_keys("Flour arrives");
     window.find("//label[contains(., 'Launch')]").click();
     window.find("//*[@id='save-entry']").click();
-    window.see("“Flour arrives” is in the calendar");
+    window.see("“Flour arrives” saved to the calendar");
     count(".month .strip", 1);
 
     // by a press on another day, over three days
@@ -70,7 +70,7 @@ fn ada_writes_into_the_calendar_what_is_no_post() {
         calendar()["entries"].as_array().is_none_or(Vec::is_empty).then_some(())
     });
     window.press(&["z"]);
-    window.see("Undone: changed in the calendar “Oven repairs”");
+    window.see("Undone: edited the calendar entry “Oven repairs”");
 
     // in the week and the list, changed there
     count(".month .strip", seen + 3);
@@ -79,7 +79,7 @@ fn ada_writes_into_the_calendar_what_is_no_post() {
     window.find("//*[contains(@class, 'strip')][contains(., 'Oven repairs')]").click();
     window.find("//*[@id='entry-title']").rewrite("Oven is repaired");
     window.press(&[key::CONTROL, key::ENTER]);
-    window.see("“Oven is repaired” is in the calendar");
+    window.see("“Oven is repaired” saved to the calendar");
     drop(window);
 
     // it stands there after a restart, and goes

@@ -23,7 +23,7 @@ fn ada_turns_on_second_factors_in_her_browser_and_is_asked_for_them() {
         Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
     ada.settles_in(&server);
     founds_the_bakery(&ada, &server, &judge);
-    opens(&window, "own profile");
+    opens(&window, "Personal workspace");
     window.button("Second factor…").click();
     window.see("Your account is open in the browser");
 
@@ -44,7 +44,7 @@ fn ada_turns_on_second_factors_in_her_browser_and_is_asked_for_them() {
     server.clock.sleep_through(Duration::from_secs(5 * 60));
     makes_a_role(&ada, &browser, &judge);
     // the last page of a sign-in leads to the program, and the browser asks about that before it takes another click
-    opens(&window, "own profile");
+    opens(&window, "Personal workspace");
     signs_in_with_her_key(&ada, &browser, &judge);
     judge.is_content();
 }
@@ -52,18 +52,18 @@ fn ada_turns_on_second_factors_in_her_browser_and_is_asked_for_them() {
 /// Its Team screen.
 fn opens(window: &Window, profile: &str) {
     window.command(profile);
-    window.see(&format!("{profile} is open"));
+    window.see(&format!("Switched to {profile}"));
     window.press(&["g"]);
     window.press(&["m"]);
     window.settle();
 }
 
 fn turns_an_authenticator_on(ada: &Person<'_>, browser: &Window, judge: &Judge) {
-    browser.see("whoever knows your password can sign in as you");
+    browser.see("Anyone who knows your password can sign in as you");
     judge.of_the_server(browser, "her account");
     browser.find("//*[@id='password']").write(testkit::teams::PASSWORD);
     browser.press(&[key::ENTER]);
-    browser.see("Name of a new passkey");
+    browser.see("Name for the new passkey");
     judge.of_the_server(browser, "what she can change");
     browser.find("//form[@action='/account/factor/begin']/button").click();
     browser.see("Scan this");
@@ -77,7 +77,7 @@ fn turns_an_authenticator_on(ada: &Person<'_>, browser: &Window, judge: &Judge) 
     browser.press(&[key::ENTER]);
     browser.see("Keep these codes");
     judge.of_the_server(browser, "her recovery codes");
-    browser.find("//a[contains(., 'I have kept them')]").click();
+    browser.find("//a[contains(., 'saved them')]").click();
     browser.see("10 of your recovery codes are left");
 }
 
@@ -86,10 +86,10 @@ fn exports_who_did_what(ada: &Person<'_>, browser: &Window, judge: &Judge) {
     let window = ada.window;
     opens(window, "Bakery");
     window.find("//*[@id='audit']").click();
-    window.see("turned the second factor on");
+    window.see("turned on their second factor");
     window.button("Export").click();
-    window.find("//*[contains(., 'As a table')][@role='menuitem']").click();
-    window.see("The server asks for your second factor");
+    window.find("//*[contains(., 'Spreadsheet (CSV)')][@role='menuitem']").click();
+    window.see("This action needs your second factor");
     judge.at(window, "a copy that needs her second factor");
     window.find("//*[@id='prove-go']").click();
     browser.visit(&ada.desk.opened());
@@ -97,7 +97,7 @@ fn exports_who_did_what(ada: &Person<'_>, browser: &Window, judge: &Judge) {
     browser.button("Use a passkey").click();
     browser.see("Go back to Sendoff");
     window.find("//*[@id='prove-then']").click();
-    window.see("lines written to");
+    window.see("entries to");
 }
 
 /// To somebody who will read who did what.
@@ -125,7 +125,7 @@ fn makes_a_role(ada: &Person<'_>, browser: &Window, judge: &Judge) {
     ada.call("save_role", json!({ "role": null, "name": "Legal", "permissions": ["audit"] }));
     window.press(&["g"]);
     window.press(&["m"]);
-    window.see("Refused by the server");
+    window.see("Rejected by the server");
     judge.at(window, "a role that needs her second factor");
     proves_it(ada, browser);
     ada.syncs_until("the server has taken the role", || {
@@ -146,10 +146,10 @@ fn signs_in_with_her_key(ada: &Person<'_>, browser: &Window, judge: &Judge) {
     browser.find("//*[@id='email']").write(&ada.email);
     browser.find("//*[@id='password']").write(testkit::teams::PASSWORD);
     browser.press(&[key::ENTER]);
-    browser.see("You do not have the device?");
+    browser.see("Don't have your device?");
     judge.of_the_server(browser, "her second factor");
     browser.button("Use a passkey").click();
     let back = browser.find("//a[contains(., 'Open Sendoff')]").attribute("href");
     ada.desk.follows(ada.profile, &back);
-    window.see("Signed in at");
+    window.see("Signed in to");
 }

@@ -47,7 +47,7 @@ fn ada_shows_her_oven_in_a_film() {
     );
     window.find("//button[contains(@class, 'media-tile')]//img");
     window.find("//button[contains(@class, 'media-tile')]").click();
-    window.see("0:02 · H.264 · 25 pictures a second · sound in AAC");
+    window.see("0:02 · H.264 · 25 fps · audio: AAC");
     window.press(&["n"]);
     window.see("Drop images and videos here");
     choose(&window, "#library-files", "notes.mp4", b"no film at all");

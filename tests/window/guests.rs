@@ -27,18 +27,18 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     window.find("//dialog[@open]//label[contains(., 'Guest')]").click();
     window.find("//*[@id='invite-email']").write(&clara);
     window.press(&[key::ENTER]);
-    window.see("Say how the guest is called");
+    window.see("Enter the guest’s name");
     judge.at(&window, "a new guest");
     window.find("//*[@id='guest-name']").write("Clara");
     window.press(&[key::ENTER]);
-    window.see("Clara is a guest now");
+    window.see("Clara was added as a guest");
     let person = ada.syncs_until("Clara is there", || member(&ada.call("get_team", json!({})), "Clara"));
 
     window.find("//*[@id='offer-publishing']").click();
     window.find("//*[@id='publisher-name']");
     judge.at(&window, "a computer that publishes for everybody");
     window.press(&[key::ENTER]);
-    window.see("Accounts can be entrusted to Office computer now");
+    window.see("You can now assign accounts to Office computer");
     judge.at(&window, "the team with guests and a publisher");
 
     let post = plans_a_post(&ada, &person);
@@ -53,12 +53,12 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     browser.press(&[key::ENTER]);
     browser.see("Rye is back.");
     browser.find("//*[@id='note']").write("Which rye?");
-    browser.button("Only comment").click();
+    browser.button("Comment only").click();
     browser.find("//h2[.='Comments']");
     let told = || desk.told().iter().any(|told| told.title == "A guest commented");
     ada.syncs_until("Ada is told", || told().then_some(()));
     window.show(&format!("#/compose/{}", post.as_str().unwrap()), ".thread");
-    window.see("A guest wrote this, and reads the replies.");
+    window.see("This comment is from a guest, who can see your replies.");
     judge.of_the_server(&browser, "the page of a guest");
     browser.button("Approve").click();
     browser.see("You approved this.");
@@ -71,15 +71,15 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     window.find("//*[@id='audit']").click();
     until("all of it is told", Duration::from_secs(60), || {
         let told = window.text();
-        ["was asked by mail", "opened the link", "approved", "took somebody in", "made a public link"]
+        ["was emailed an approval request", "opened the link", "approved", "added a member", "created a public link"]
             .iter()
             .all(|what| told.contains(what))
             .then_some(())
     });
     judge.at(&window, "who did what");
     window.button("Export").click();
-    window.find("//*[contains(., 'As a table')][@role='menuitem']").click();
-    window.see("lines written to");
+    window.find("//*[contains(., 'Spreadsheet (CSV)')][@role='menuitem']").click();
+    window.see("entries to");
     judge.is_content();
 }
 
@@ -90,12 +90,12 @@ fn sends_another_link(ada: &Person<'_>, server: &TeamServer, guest: &str, post: 
     let first = server.asks(guest);
     window.show(&format!("#/compose/{}", post.as_str().unwrap()), ".guest-link");
     assert_eq!(status(&first), 200);
-    window.find("//button[@aria-label='Take back the link of Clara']").click();
-    window.see("Clara cannot answer: the link was taken back.");
+    window.find("//button[@aria-label='Revoke Clara’s link']").click();
+    window.see("Clara can’t respond: their link was revoked.");
     assert_eq!(status(&first), 404);
     judge.at(window, "a guest without a link");
     window.button("Send again").click();
-    window.see("Clara got a mail");
+    window.see("Clara was emailed");
     until("another mail comes", Duration::from_secs(60), || Some(server.asks(guest)).filter(|link| *link != first))
 }
 
@@ -107,7 +107,7 @@ fn shares_a_picture(ada: &Person<'_>, judge: &Judge) {
     window.press(&["j"]);
     window.find("//*[@id='media-share']");
     window.command("public link");
-    window.see("Anybody who has it can fetch this file until");
+    window.see("Anyone with the link can download this file until");
     judge.at(window, "a file with a public link");
     let url = window.find("//*[@id='media-address']").read();
     assert!(testkit::http::bytes(testkit::http::client().get(url)).starts_with(b"\x89PNG"));

@@ -52,7 +52,7 @@ fn ada_holds_a_post_back_and_resumes_it() {
 
     // in Compose it says so, and a new time leaves it on hold
     window.press(&[key::ENTER]);
-    window.see("it keeps its time and does not go out until you resume it");
+    window.see("keeps its scheduled time but won’t go out until you resume it");
     window.find("//*[@id='resume-post']");
     drop(window);
 

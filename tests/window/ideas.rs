@@ -36,7 +36,7 @@ fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     window.show("#/", ".bar h1");
     window.press(&["g"]);
     window.press(&["i"]);
-    window.see("Collect what may become a post");
+    window.see("Collect ideas for future posts");
     window.press(&["n"]);
     for line in ["Rye week", "https://rye.example/facts", "The old oven"] {
         window.type_keys(line);
@@ -66,7 +66,7 @@ fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     window.find("//*[@id='idea-tags']").click();
     window.type_keys("rye, autumn");
     window.press(&[key::CONTROL, key::ENTER]);
-    window.see("Draft made from the idea");
+    window.see("Draft created from the idea");
     window.see("From the idea");
     assert_eq!(
         window.script("return document.querySelector('textarea').value", &[]),
@@ -92,6 +92,6 @@ fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     window.type_keys("loaves");
     window.see("1 idea");
     window.find("//button[contains(@class, 'idea')][contains(., 'Rye week')]").click();
-    window.find("//*[@id='write-idea'][contains(., 'Open the post')]").click();
+    window.find("//*[@id='write-idea'][contains(., 'Open post')]").click();
     window.see("From the idea");
 }

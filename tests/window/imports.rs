@@ -65,7 +65,7 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     };
     window.button("Done").click();
     window.command("export posts as");
-    window.find("//label[contains(., 'Planned')]").click();
+    window.find("//label[contains(., 'Scheduled')]").click();
     window.find("//*[@id='export-go']").click();
     window.see("497 posts exported to");
     assert_eq!(rows(), Some(497));

@@ -16,7 +16,7 @@ fn what_is_typed_is_kept_or_still_stands_there() {
     let window = desk.open();
     window.see("Welcome to Sendoff");
     window.call("open_sample", &json!({}));
-    window.see("Sample profile");
+    window.see("Sample workspace");
     a_persona(&window);
     a_persona_without_a_name(&window);
     a_time_zone(&window);
@@ -60,14 +60,14 @@ fn a_time_zone(window: &Window) {
     field.click();
     field.write("Atlantis");
     window.press(&[key::TAB]);
-    window.see("There is no such time zone");
+    window.see("Unknown time zone");
     assert_eq!((field.read().as_str(), stored()), ("Atlantis", before));
     field.click();
     window.press(&[key::CONTROL, "a"]);
     field.write("europe/oslo");
     window.press(&[key::ENTER]);
     until("the zone is stored", PATIENCE, || (stored() == "Europe/Oslo").then_some(()));
-    assert!(!window.text().contains("There is no such time zone"));
+    assert!(!window.text().contains("Unknown time zone"));
 }
 
 /// Faster than any answer comes.

@@ -49,7 +49,7 @@ fn ada_fills_her_library_and_posts_from_it() {
     window.show("#/", ".bar h1");
     window.press(&["g"]);
     window.press(&["l"]);
-    window.see("Keep the images and videos you post here");
+    window.see("Keep your images and videos here");
     window.press(&["n"]);
     window.see("Drop images and videos here, paste images, or choose files.");
     bring(&window, "choose", &[("rye.png", picture::png(60, 40, 1)), ("wheat.png", picture::png(40, 60, 2))]);
@@ -71,7 +71,7 @@ fn ada_fills_her_library_and_posts_from_it() {
     window.press(&[key::ENTER]);
     window.see("Already in the library as “rye.png”");
     window.see("Sendoff cannot use this file. Add a JPEG, PNG, WebP or GIF.");
-    window.see("1 added, 1 already there, 1 not added");
+    window.see("1 added, 1 already in the library, 1 not added");
     window.find("//*[@id='add-close']").click();
     stand(&window, &["rye.png", "spelt.png", "wheat.png"]);
     bring(&window, "paste", &[("pasted.png", picture::png(30, 30, 4))]);
@@ -134,7 +134,7 @@ fn ada_fills_her_library_and_posts_from_it() {
     window.see("4 files tagged “bread”");
     window.find("//button[contains(@class, 'media-tile')][contains(., 'rye.png')]").click();
     window.press(&[key::DELETE]);
-    window.see("“rye.png” deleted. The posts that use it keep it");
+    window.see("“rye.png” deleted. Posts that use it will keep it");
     stand(&window, &["pasted.png", "spelt.png", "wheat.png"]);
     window.press(&["z"]);
     stand(&window, &["pasted.png", "rye.png", "spelt.png", "wheat.png"]);

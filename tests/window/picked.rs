@@ -180,7 +180,7 @@ fn several_posts_are_picked_and_changed_as_one() {
     window.find("(//*[contains(@class, 'draft-line')])[4]");
     plan.picks_all(4);
     window.press(&[key::ALT, "q"]);
-    window.see("4 posts scheduled at the next free times");
+    window.see("4 posts added to the queue");
     window.press(&["z"]);
     window.find("(//*[contains(@class, 'draft-line')])[4]");
     plan.picks_all(4);
@@ -198,7 +198,7 @@ fn several_posts_are_picked_and_changed_as_one() {
     window.find("//*[@role='menuitemcheckbox'][contains(., 'Scheduled')]//*[@class='muted sm num'][.='3']");
     window.find("//*[@role='menuitemcheckbox'][contains(., 'On hold')]").click();
     window.press(&[key::ESCAPE]);
-    window.find("//button[@aria-label='All states'][contains(., 'On hold')]");
+    window.find("//button[@aria-label='All statuses'][contains(., 'On hold')]");
     until("the filter is kept", PATIENCE, || {
         let kept = window.call("get_program", &json!({}))["settings"]["calendar_filter"]["statuses"].take();
         (kept == json!(["held"])).then_some(())
@@ -206,7 +206,7 @@ fn several_posts_are_picked_and_changed_as_one() {
     drop(window);
     let window = desk.open();
     window.show("#/calendar", ".calendar");
-    window.find("//button[@aria-label='All states'][contains(., 'On hold')]");
+    window.find("//button[@aria-label='All statuses'][contains(., 'On hold')]");
 
     // by the clock of another place
     window.find("//*[@id='calendar-zone']").click();

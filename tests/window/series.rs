@@ -49,18 +49,18 @@ fn ada_plans_ten_tuesdays_and_changes_her_mind() {
     // a rule that leads nowhere is refused in words, and what was chosen stays
     window.set("repeat", "rule");
     window.set("repeat-rule", "FREQ=HOURLY");
-    window.see("FREQ is DAILY, WEEKLY, MONTHLY or YEARLY");
+    window.see("FREQ of DAILY, WEEKLY, MONTHLY or YEARLY");
     window.set("repeat", "week");
-    window.button("Schedule the series").click();
+    window.button("Schedule recurring post").click();
     window.see("10 posts scheduled");
     are_planned(&window, 10);
-    window.see("One of a series: Every week on Tuesday, 10 times.");
+    window.see("Recurring post: Every week on Tuesday, 10 times.");
 
     // the calendar marks each, and all series are a press away
     window.call("get_calendar", &json!({ "from": "2099-01-01", "to": "2099-03-31", "filter": {} }));
-    window.command("all series");
+    window.command("all recurring");
     window.see("Every week on Tuesday, 10 times, 09:00 Berlin");
-    window.see("10 posts wait, no more follow");
+    window.see("10 posts scheduled, no more to come");
     window.press(&[key::ESCAPE]);
 
     // one word of this and all that follow
@@ -72,29 +72,29 @@ fn ada_plans_ten_tuesdays_and_changes_her_mind() {
         &[],
     );
     window.type_keys("!");
-    window.see("This was changed after sign-off");
+    window.see("This post was edited");
     window.find("//*[@id='sign-all']").click();
-    window.see("Changes signed off in 10 posts");
+    window.see("Changes confirmed for 10 posts");
     let titles = || planned(&window).iter().filter(|line| line["title"] == "Rye on Tuesdays!").count();
     until("all say it", PATIENCE, || (titles() == 10).then_some(()));
 
     // it ends behind the first; z brings the others back
     window.find("//*[@id='stop-series']").click();
-    window.see("The series has ended, 9 posts deleted");
+    window.see("Recurring post ended, 9 posts deleted");
     are_planned(&window, 1);
     window.press(&[key::ESCAPE]);
     window.press(&["z"]);
     are_planned(&window, 10);
-    window.see("Undone: ended the series");
+    window.see("Undone: ended the recurring post");
     drop(window);
 
     // and all of it stands there after a restart
     let window = desk.open();
     are_planned(&window, 10);
     window.show("#/calendar", ".calendar");
-    window.find("//button[@aria-label='Series']").click();
-    window.see("10 posts wait, no more follow");
+    window.find("//button[@aria-label='Recurring posts']").click();
+    window.see("10 posts scheduled, no more to come");
     window.button("End").click();
     are_planned(&window, 0);
-    window.see("No series");
+    window.see("No recurring posts");
 }

@@ -57,7 +57,7 @@ fn ada_writes_snippets_once_and_puts_them_into_posts_by_keys() {
     let bakery = window.call("list_personas", &json!({}))[0]["persona"]["id"].take();
     window.set("snippet-persona", bakery.as_str().unwrap());
     window.press(&[key::CONTROL, key::ENTER]);
-    window.see("below new posts by itself");
+    window.see("added to new posts automatically");
     window.press(&[key::ESCAPE]);
 
     // a new post of the persona is signed, and the caret is above
@@ -104,7 +104,7 @@ fn ada_writes_snippets_once_and_puts_them_into_posts_by_keys() {
     window.find("//*[@id='finder']");
     window.type_keys("rye");
     window.press(&[key::ENTER]);
-    window.see("Draft made from “Rye at noon");
+    window.see("Draft created from “Rye at noon");
     stored(&window, &["Out of the oven:", "Until it is gone.\n\nThe bakers"]);
     drop(window);
 

@@ -38,7 +38,7 @@ fn a_link_that_starts_the_program_is_followed() {
     drop(window);
 
     let window = desk.open_for("sendoff://join?server=https%3A%2F%2Fteam.example.org&code=0123456789abcdef");
-    window.see("You are invited to an organisation on");
+    window.see("You’re invited to an organisation on");
 }
 
 #[test]

@@ -135,8 +135,8 @@ fn ada_founds_a_team_ben_joins_and_they_write_one_draft() {
     change_the_same_words(&ada, &ben, &mut server, &judge);
 
     // back to what is hers alone
-    ada.window.command("own profile");
-    ada.window.see("Your own profile is open");
+    ada.window.command("Personal workspace");
+    ada.window.see("Switched to Personal workspace");
     until("what is hers alone has no server", PATIENCE, || {
         ada.window.look_for("//*[@id='sync-chip']").is_none().then_some(())
     });
@@ -153,14 +153,14 @@ pub fn founds_the_bakery(ada: &Person<'_>, server: &TeamServer, judge: &Judge) {
     window.find("//*[@id='team-sign-in']");
     judge.at(window, "no team yet");
     window.find("//*[@id='team-sign-in']").click();
-    window.field("Address of the server").write("nowhere");
+    window.field("Server URL").write("nowhere");
     window.press(&[key::ENTER]);
     window.find("//dialog[@open]//*[contains(@class, 'field-error')]");
-    window.field("Address of the server").rewrite(&server.origin);
+    window.field("Server URL").rewrite(&server.origin);
     window.press(&[key::ENTER]);
-    window.see("This window continues by itself");
+    window.see("This window will continue automatically");
     ada.registers(server);
-    window.see("Signed in at");
+    window.see("Signed in to");
     window.find("//*[@id='team-found']").click();
     window.field("Name").write("Bakery");
     window.press(&[key::ENTER]);
@@ -175,7 +175,7 @@ fn invites(ada: &Person<'_>, ben: &Person<'_>, judge: &Judge) {
     window.press(&["n"]);
     window.find("//*[@id='invite-email']").write("ben");
     window.press(&[key::ENTER]);
-    window.see("This is no mail address");
+    window.see("Enter a valid email address");
     judge.at(window, "inviting");
     window.find("//*[@id='invite-email']").rewrite(&ben.email);
     window.press(&[key::ENTER]);
@@ -191,7 +191,7 @@ fn follows_the_link(ben: &Person<'_>, server: &TeamServer, judge: &Judge) {
     let (_, code) = page.rsplit_once("code=").expect("a code");
     let at = server.origin.replace(':', "%3A").replace('/', "%2F");
     ben.desk.follows(ben.profile, &format!("sendoff://join?server={at}&code={code}"));
-    window.see("You are invited to an organisation on");
+    window.see("You’re invited to an organisation on");
     judge.at(window, "invited");
     assert_eq!(ben.call("get_teams", json!({}))["teams"], json!([]));
     window.find("//*[@id='join-go']").click();
@@ -218,8 +218,8 @@ fn write_one_draft(ada: &Person<'_>, ben: &Person<'_>, judge: &Judge) {
     });
     ben.window.show(&post, "textarea");
     ben.reads("Rye is back. Come early.");
-    ada.window.find("//header//*[@role='status'][contains(., 'Ben is here too')]");
-    ben.window.see("Ada is here too");
+    ada.window.find("//header//*[@role='status'][contains(., 'Ben is also here')]");
+    ben.window.see("Ada is also here");
     judge.at(ada.window, "a draft that two have open");
 
     ada.goes_behind("Rye is back");
@@ -248,8 +248,8 @@ fn change_the_same_words(ada: &Person<'_>, ben: &Person<'_>, server: &mut TeamSe
         });
     }
     ada.window.find("//*[@id='sync-chip']").click();
-    ada.window.see("Waiting for the server");
-    ada.window.find("//dialog[@open]//*[contains(@class, 'waiting')]//*[contains(., 'Text of a post')]");
+    ada.window.see("Waiting to sync");
+    ada.window.find("//dialog[@open]//*[contains(@class, 'waiting')]//*[contains(., 'Post text')]");
     judge.at(ada.window, "what waits");
     ada.window.press(&[key::ESCAPE]);
 
@@ -260,14 +260,14 @@ fn change_the_same_words(ada: &Person<'_>, ben: &Person<'_>, server: &mut TeamSe
         let text = ada.text();
         (text.contains("Monday") && text.contains("Sunday")).then_some(())
     });
-    ada.window.see("changed the same words");
-    judge.at(ada.window, "two changed the same words");
+    ada.window.see("edited the same text");
+    judge.at(ada.window, "two edited the same text");
     ada.window.press(&[key::ALT, "g"]);
     ada.window.find("//dialog[@open]//ins[contains(., 'Monday')]");
     ada.window.find("//dialog[@open]//ins[contains(., 'Sunday')]");
     judge.at(ada.window, "the comparison");
     ada.window.find("//*[@id='merge-right']").click();
-    ada.window.see("Marked as read");
+    ada.window.see("Marked as reviewed");
     until("the note is gone", PATIENCE, || ada.window.look_for("//*[@id='merge-review']").is_none().then_some(()));
     ada.waits_until_settled();
     ben.syncs_until("Ben sees it too", || ben.window.look_for("//*[@id='merge-review']").is_none().then_some(()));
@@ -285,16 +285,16 @@ fn brings_what_is_hers(ada: &Person<'_>, judge: &Judge) {
         drafts.as_array().unwrap().iter().map(|line| line["title"].clone()).collect::<Vec<_>>()
     };
     until("it is stored", PATIENCE, || (titles() == [json!("Cake on Saturday.")]).then_some(()));
-    window.command("bring this post");
-    window.see("Accounts and their sign-ins stay with you");
+    window.command("transfer this post");
+    window.see("earlier versions stay in your workspace");
     judge.at(window, "bringing a post to an organisation");
     window.find("//dialog[@open]//label[contains(., 'Move')]").click();
     window.find("//*[@id='bring-go']").click();
-    window.see("1 post is in Bakery now.");
+    window.see("1 post is now in Bakery.");
     assert!(titles().is_empty());
     judge.at(window, "what was brought");
     window.find("//dialog[@open]//button[contains(., 'Undo')]").click();
-    window.see("Everything is where it was.");
+    window.see("Transfer undone.");
     assert_eq!(titles(), [json!("Cake on Saturday.")]);
     assert_eq!(ada.text(), "Cake on Saturday.");
 }

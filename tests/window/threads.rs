@@ -44,7 +44,7 @@ fn ada_writes_a_thread_with_a_comment_and_tagged_links_by_keys() {
     window.press(&["n"]);
     window.find("//*[@id='persona-name']").click();
     window.type_keys("Letters");
-    window.find("//summary[.='Tags on links (UTM)']").click();
+    window.find("//summary[.='Link tracking (UTM)']").click();
     for (id, value) in [("persona-utm-source", "{network}"), ("persona-utm-campaign", "May & June")] {
         window.find(&format!("//*[@id='{id}']")).click();
         window.type_keys(value);

@@ -28,7 +28,7 @@ fn an_open_vault_takes_a_passphrase_and_another_recovery_key() {
         window.find(&format!("//input[@id='{id}']")).write(PASSPHRASE);
     }
     window.button("Save").click();
-    window.see("The vault is protected as you chose");
+    window.see("Vault protection updated");
 
     window.find("//summary[contains(., 'have the recovery key')]").click();
     window.button("Create a new key").click();

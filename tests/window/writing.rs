@@ -47,9 +47,9 @@ fn a_post_is_written_split_moved_joined_and_brought_back() {
     until("the caret goes with it", PATIENCE, || focused(&window, "Text of part 1").then_some(()));
     drag_part(&window, 0, 1);
     stored(&window, "base", &["Now at noon", "Rye bread"]);
-    of_part(&window, 2, "Join with the part above");
+    of_part(&window, 2, "Merge with the part above");
     stored(&window, "base", &["Now at noon\n\nRye bread"]);
-    window.see("Parts joined.");
+    window.see("Parts merged.");
     window.button("Undo").click();
     stored(&window, "base", &["Now at noon", "Rye bread"]);
     of_part(&window, 2, "Remove part");
@@ -119,7 +119,7 @@ fn what_stands_in_the_way_is_shown_first(window: &Window) {
 /// By one key, numbered or shortened by a button, and each at one stroke back.
 fn a_text_that_is_too_long_becomes_a_thread(window: &Window) {
     window.press(&[key::CONTROL, "."]);
-    window.see("This text cannot be split");
+    window.see("This text can’t be split");
 
     let text =
         (1..=12).map(|n| format!("Sentence {n} is about rye bread and the second day.")).collect::<Vec<_>>().join(" ");
@@ -185,7 +185,7 @@ fn what_may_have_arrived_is_not_sent_again_by_one_click(window: &Window) {
     window.show(&format!("#/compose/{unsure}"), "textarea");
     let jobs = || window.call("get_post", &json!({ "post": unsure }))["jobs"].take();
     let before = jobs();
-    window.find("//*[@id='deliveries']//button[contains(., 'It was not posted: send again')]").click();
+    window.find("//*[@id='deliveries']//button[contains(., 'It wasn’t posted: send again')]").click();
     window.see("Send it again?");
     assert_eq!(jobs(), before);
     window.press(&[key::ESCAPE]);
@@ -288,7 +288,7 @@ fn arabic_is_written_from_the_right_a_link_brings_its_card_and_a_comment_is_mend
     window.see("1 hashtag over the 30");
     judge.at(&window, "a card, and a comment with too many hashtags");
     window.press(&[key::ALT, "w"]);
-    window.see("The last ones are plain words now.");
+    window.see("The extra ones are now plain text.");
     let comment = || draft(&window)["base"]["first_comment"].take();
     until_is("the comment", &json!(format!("{allowed}spelt")), PATIENCE, comment);
     window.field("Text of part 1").click();

@@ -43,8 +43,8 @@ fn sundays_at_nine_stay_at_nine_across_both_changes_in_berlin_on_lord_howe_and_i
         window.set("schedule-date", "2025-02-16");
         window.set("schedule-time", "09:00");
         window.set("repeat", "week");
-        window.button("Schedule the series").click();
-        window.see("One of a series: Every week on Sunday");
+        window.button("Schedule recurring post").click();
+        window.see("Recurring post: Every week on Sunday");
     }
     looks_from(&window, "UTC");
     reads(&window, "February", &[("Casa", 16, "08:00"), ("Casa", 23, "09:00")]);
@@ -73,9 +73,9 @@ fn a_country_changes_its_clocks_and_ada_says_what_stays() {
     planned_by_old_zone_data(window, &desk.profile(), &["Rye", "Wheat"]);
 
     let (window, judge) = (desk.open(), Judge::new());
-    window.see("09:00 in Casablanca; as it stands it goes out when clocks there show Mon 7 Jan 2041, 08:00");
+    window.see("09:00 in Casablanca, but it will now go out at Mon 7 Jan 2041, 08:00");
     judge.at(&window, "clocks that were changed");
-    for (title, stays) in [("Rye", "Keep the clock time"), ("Wheat", "Keep the moment")] {
+    for (title, stays) in [("Rye", "Keep local time"), ("Wheat", "Keep original moment")] {
         let row = format!("//*[@id='zone-changes']//li[contains(., '{title}')]");
         window.find(&format!("{row}//button[contains(., '{stays}')]")).click();
         window.find(&format!("//body[not({row})]"));

@@ -87,7 +87,9 @@ pub enum Reject {
     #[error("one of this post's accounts was removed or disconnected")]
     AccountUnavailable { account: AccountId },
     /// In an organisation: no persona of whoever plans the post speaks through it.
-    #[error("one of these accounts is not in any of your personas: deselect it, or ask for access to a persona that has it")]
+    #[error(
+        "one of these accounts is not in any of your personas: deselect it, or ask for access to a persona that has it"
+    )]
     AccountOutOfReach { account: AccountId },
     #[error("choose at least one account")]
     NoAccounts,

@@ -158,6 +158,6 @@ mod tests {
     #[test]
     fn an_unknown_zone_is_refused_by_name() {
         let error = Schedule::resolve(date(2026, 1, 1).at(0, 0, 0, 0), "Europe/Olso", Fold::First).unwrap_err();
-        assert_eq!(error.to_string(), "Europe/Olso is not a time zone");
+        assert_eq!(error.to_string(), "Europe/Olso is not a valid time zone");
     }
 }

@@ -66,9 +66,10 @@ pub(crate) fn open(error: &OpenError) -> ApiError {
 pub(crate) fn vault(error: VaultError) -> ApiError {
     match error {
         VaultError::Closed(state) => closed(state),
-        VaultError::Exists => {
-            ApiError::new(Code::VaultExists, "This workspace already has a vault, which has not been changed. Use that one.")
-        }
+        VaultError::Exists => ApiError::new(
+            Code::VaultExists,
+            "This workspace already has a vault, which has not been changed. Use that one.",
+        ),
         VaultError::PassphraseLength => ApiError::new(Code::BadRequest, "A passphrase needs at least 8 characters."),
         VaultError::BadRecoveryKey(slip) => {
             ApiError::new(Code::WrongKey, format!("This is not the recovery key: {slip}."))
@@ -91,10 +92,9 @@ pub(crate) fn vault(error: VaultError) -> ApiError {
             "The vault file is damaged. Restore vault.json from a backup of your workspace folder.",
         ),
         VaultError::File(error) => storage_io(&error),
-        VaultError::DoesNotOpen(_) => ApiError::new(
-            Code::WrongKey,
-            "This account's saved login cannot be decrypted. Reconnect the account.",
-        ),
+        VaultError::DoesNotOpen(_) => {
+            ApiError::new(Code::WrongKey, "This account's saved login cannot be decrypted. Reconnect the account.")
+        }
         VaultError::NoEntropy(error) => internal(&error),
     }
 }
@@ -109,14 +109,11 @@ pub(crate) fn storage_io(error: &std::io::Error) -> ApiError {
 
 fn closed(state: VaultState) -> ApiError {
     let (code, sentence) = match state {
-        VaultState::Missing => {
-            (Code::VaultMissing, "Create the vault first to keep your logins safe.")
-        }
+        VaultState::Missing => (Code::VaultMissing, "Create the vault first to keep your logins safe."),
         VaultState::NeedsPassphrase => (Code::VaultLocked, "The vault is locked. Enter its passphrase."),
-        VaultState::Asking => (
-            Code::VaultLocked,
-            "Waiting for this computer's keyring. Unlock it if prompted, then try again.",
-        ),
+        VaultState::Asking => {
+            (Code::VaultLocked, "Waiting for this computer's keyring. Unlock it if prompted, then try again.")
+        }
         VaultState::KeyringLocked => {
             (Code::VaultLocked, "This computer's keyring is locked. Unlock it, then try again.")
         }

@@ -201,8 +201,8 @@ mod tests {
         assert_eq!(read(" rrule:freq=weekly;byday=tu "), Ok("FREQ=WEEKLY;BYDAY=TU".to_owned()));
         assert_eq!(read("FREQ=DAILY;UNTIL=20271231").unwrap(), "FREQ=DAILY;UNTIL=20271231T235959");
         for (rule, why) in [
-            ("", "how often"),
-            ("FREQ=HOURLY", "how often"),
+            ("", "needs a FREQ"),
+            ("FREQ=HOURLY", "needs a FREQ"),
             ("FREQ=DAILY;COUNT=0", "from 1 to 1000"),
             ("FREQ=DAILY;COUNT=99999999999999999999", "from 1 to 1000"),
             ("FREQ=DAILY;COUNT=2;UNTIL=20271231", "not both"),
@@ -210,8 +210,8 @@ mod tests {
             ("FREQ=DAILY;BYHOUR=9", "BYHOUR"),
             ("FREQ=YEARLY;BYWEEKNO=20", "BYWEEKNO"),
             ("FREQ=DAILY;INTERVAL=-1", "INTERVAL"),
-            ("FREQ=DAILY;UNTIL=tomorrow", "UNTIL is a day"),
-            ("FREQ=WEEKLY;BYDAY=XX", "not understood"),
+            ("FREQ=DAILY;UNTIL=tomorrow", "UNTIL must be a date"),
+            ("FREQ=WEEKLY;BYDAY=XX", "not valid"),
             ("FREQ=WEEKLY;BYSETPOS=2;BYDAY=MO,TU", "BYSETPOS"),
             ("tuesdays", "NAME=VALUE"),
         ] {

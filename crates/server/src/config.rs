@@ -26,10 +26,10 @@ const FILE_MAX: u64 = 64 * 1024;
 const PROVIDERS_MAX: usize = 8;
 const ASK_GUESTS_EVERY: Duration = Duration::from_secs(60);
 
-/// The server for teams that use Sendoff.
+/// The Sendoff team server.
 ///
-/// Every option can also stand in the file given by --config (TOML, same names with `_`); the command line goes before the
-/// environment, the environment before the file.
+/// Every option can also be set in the --config file (TOML, same names with `_`). The command line overrides the
+/// environment, which overrides the file.
 #[derive(Debug, Default, Parser, Deserialize)]
 #[command(name = "sendoff-server", version, about)]
 #[serde(deny_unknown_fields, default)]
@@ -37,78 +37,78 @@ pub struct Settings {
     #[command(subcommand)]
     #[serde(skip)]
     pub command: Option<Command>,
-    /// A file with settings, for its owner alone if it holds a secret.
+    /// A settings file. Must be readable only by its owner if it contains a secret.
     #[arg(long, env = "SENDOFF_CONFIG")]
     #[serde(skip)]
     pub config: Option<PathBuf>,
-    /// The data folder. Default: `sendoff-server` in the system's folder for data of programs.
+    /// The data folder. Default: `sendoff-server` in the system's application data folder.
     #[arg(long, env = "SENDOFF_DATA")]
     pub data: Option<PathBuf>,
-    /// postgres://user@host/name instead of SQLite in the data folder. With a password in it, rather in the environment or the
-    /// file: others on this machine see command lines.
+    /// Use PostgreSQL (postgres://user@host/name) instead of SQLite. If the URL has a password, set it in the environment or
+    /// the settings file: other users of this machine can see command lines.
     #[arg(long, env = "SENDOFF_DATABASE_URL", hide_env_values = true)]
     pub database_url: Option<SecretString>,
-    /// The same database as the owner of its tables: for migrations alone, before serving begins. Without it the tables must be of this
-    /// version already. The role of --database-url owns nothing.
+    /// The same database, as the role that owns the tables. Used only for migrations at startup; without it, the schema must
+    /// already be up to date. The role in --database-url must not own the tables.
     #[arg(long, env = "SENDOFF_DATABASE_OWNER_URL", hide_env_values = true)]
     pub database_owner_url: Option<SecretString>,
-    /// Address and port to serve at. Default: 127.0.0.1:8080.
+    /// Address and port to listen on. Default: 127.0.0.1:8080.
     #[arg(long, env = "SENDOFF_LISTEN")]
     pub listen: Option<SocketAddr>,
-    /// The address by which browsers and programs reach this server, such as https://sendoff.example.com.
+    /// The URL that browsers and clients use to reach this server, such as https://sendoff.example.com.
     #[arg(long, env = "SENDOFF_PUBLIC_URL")]
     pub public_url: Option<Url>,
     /// Certificate chain (PEM).
     #[arg(long, env = "SENDOFF_TLS_CERTIFICATE", requires = "tls_key")]
     pub tls_certificate: Option<PathBuf>,
-    /// Its private key (PEM), readable by its owner alone.
+    /// The certificate's private key (PEM). Must be readable only by its owner.
     #[arg(long, env = "SENDOFF_TLS_KEY", requires = "tls_certificate")]
     pub tls_key: Option<PathBuf>,
-    /// Networks of proxies that end TLS in front of this server; only their forwarding headers count. Repeatable.
+    /// Network of a proxy that terminates TLS for this server. Only its forwarding headers are trusted. Repeatable.
     #[arg(long, env = "SENDOFF_BEHIND_PROXY", value_delimiter = ',')]
     pub behind_proxy: Vec<IpNet>,
-    /// Where GET /metrics is served; an address of this machine or of a private network.
+    /// Address to serve GET /metrics on. Must be a loopback or private address.
     #[arg(long, env = "SENDOFF_METRICS_LISTEN")]
     pub metrics_listen: Option<SocketAddr>,
-    /// The file with the server's keys. Default: server.key in the data folder, made at the first start.
+    /// The server's key file. Default: server.key in the data folder, created on first start.
     #[arg(long, env = "SENDOFF_KEY_FILE")]
     pub key_file: Option<PathBuf>,
-    /// Memory of one password hash in KiB.
+    /// Memory per password hash, in KiB.
     #[arg(long, env = "SENDOFF_PASSWORD_MEMORY_KIB")]
     pub password_memory_kib: Option<u32>,
-    /// Passes of one password hash.
+    /// Passes per password hash.
     #[arg(long, env = "SENDOFF_PASSWORD_PASSES")]
     pub password_passes: Option<u32>,
-    /// Passwords hashed at the same time. Default: one for each core.
+    /// How many passwords to hash in parallel. Default: one per core.
     #[arg(long, env = "SENDOFF_PASSWORD_PARALLEL")]
     pub password_parallel: Option<usize>,
-    /// The mail server: smtps://user@host:465 or smtp://user@host:587 (STARTTLS).
+    /// The SMTP server: smtps://user@host:465 or smtp://user@host:587 (STARTTLS).
     #[arg(long, env = "SENDOFF_SMTP_URL")]
     pub smtp_url: Option<Url>,
-    /// The file with the password for the mail server.
+    /// A file containing the SMTP password.
     #[arg(long, env = "SENDOFF_SMTP_PASSWORD_FILE")]
     pub smtp_password_file: Option<PathBuf>,
-    /// The sender of mails, such as "Sendoff <sendoff@example.com>".
+    /// The sender address for email, such as "Sendoff <sendoff@example.com>".
     #[arg(long, env = "SENDOFF_MAIL_FROM")]
     pub mail_from: Option<String>,
-    /// The folder for files of organisations. Default: media in the data folder.
+    /// The folder for organisations' media files. Default: media in the data folder.
     #[arg(long, env = "SENDOFF_MEDIA")]
     pub media: Option<PathBuf>,
-    /// A bucket of S3 for them instead.
+    /// Store media files in this S3 bucket instead.
     #[arg(long, env = "SENDOFF_S3_BUCKET")]
     pub s3_bucket: Option<String>,
-    /// Default: us-east-1.
+    /// The S3 region. Default: us-east-1.
     #[arg(long, env = "SENDOFF_S3_REGION")]
     pub s3_region: Option<String>,
-    /// The address of an S3 that is not Amazon's.
+    /// The URL of an S3-compatible service other than Amazon's.
     #[arg(long, env = "SENDOFF_S3_ENDPOINT")]
     pub s3_endpoint: Option<Url>,
     #[arg(long, env = "SENDOFF_S3_ACCESS_KEY_ID")]
     pub s3_access_key_id: Option<String>,
-    /// The file with the secret of that key.
+    /// A file containing the S3 secret access key.
     #[arg(long, env = "SENDOFF_S3_SECRET_ACCESS_KEY_FILE")]
     pub s3_secret_access_key_file: Option<PathBuf>,
-    /// Files of one organisation, in GiB. Default: 20.
+    /// Media storage quota per organisation, in GiB. Default: 20.
     #[arg(long, env = "SENDOFF_MEDIA_QUOTA_GIB")]
     pub media_quota_gib: Option<u32>,
     /// Identity providers; in the file alone: `[[provider]]`.
@@ -119,18 +119,18 @@ pub struct Settings {
 /// What to do instead of serving.
 #[derive(Debug, Clone, Subcommand)]
 pub enum Command {
-    /// Brings the tables of PostgreSQL to this version, as their owner, and ends.
+    /// Migrate the PostgreSQL schema to this version, as the tables' owner, then exit.
     Migrate,
-    /// Copies the databases and the key file of the data folder while the server runs. Files of media are copied afterwards, by hand.
+    /// Back up the databases and the key file. Safe while the server is running. Copy media files yourself afterwards.
     Backup {
-        /// A folder that is empty or not there.
+        /// An empty or new folder.
         #[arg(long)]
         to: PathBuf,
     },
-    /// Looks at the histories of organisations.
+    /// Check organisations' audit logs.
     #[command(subcommand)]
     Audit(AuditCommand),
-    /// Looks after accounts, while the server runs or not. Each is printed as a line of JSON.
+    /// Manage accounts, whether or not the server is running. Prints each account as a line of JSON.
     #[command(subcommand)]
     Person(PersonCommand),
 }
@@ -138,13 +138,13 @@ pub enum Command {
 /// What is done with the histories.
 #[derive(Debug, Clone, Subcommand)]
 pub enum AuditCommand {
-    /// Follows the chain of every organisation and prints a line of JSON for each. It only reads: the server may run, and a backup stays
-    /// as it is. Fails if one of them is not what it should be.
+    /// Verify each organisation's hash chain and print a line of JSON for each. Read-only, so it is safe on a running server
+    /// or a backup. Fails if any chain is not intact.
     Verify {
-        /// What an earlier run printed: finds what was cut off or written anew since then.
+        /// The output of an earlier run. Detects logs that were truncated or rewritten since then.
         #[arg(long)]
         heads: Option<PathBuf>,
-        /// Judges every line again by the rules of this version and compares what comes of it with what is stored.
+        /// Replay every entry under this version's rules and compare the result with the stored data.
         #[arg(long)]
         judge: bool,
     },
@@ -153,29 +153,29 @@ pub enum AuditCommand {
 /// What is done with accounts.
 #[derive(Debug, Clone, Subcommand)]
 pub enum PersonCommand {
-    /// Makes an account and prints its password. No mail proves the address: see to it that the person reads what is sent there.
+    /// Create an account and print its password. The email address is not verified, so make sure it is correct.
     Add {
         email: String,
-        /// As others see it.
+        /// The display name.
         #[arg(long)]
         name: String,
     },
-    /// Draws a new password and prints it. All sign-ins of the person end.
+    /// Generate and print a new password. Signs the person out everywhere.
     Password {
-        /// The address of the person, or their id.
+        /// The person's email address or id.
         who: String,
     },
-    /// Shuts somebody out, on all devices at once. What they wrote stays, and so do their memberships.
+    /// Disable an account on all devices immediately. Its content and memberships are kept.
     Disable {
-        /// The address of the person, or their id.
+        /// The person's email address or id.
         who: String,
     },
-    /// Lets them sign in again.
+    /// Re-enable a disabled account.
     Enable {
-        /// The address of the person, or their id.
+        /// The person's email address or id.
         who: String,
     },
-    /// Prints all accounts, the oldest first.
+    /// List all accounts, oldest first.
     List,
 }
 
@@ -344,9 +344,7 @@ impl Settings {
         let public_url = public_url(self.public_url, listen, tls.is_some())?;
         let public = |metrics: SocketAddr| egress::is_public(metrics.ip()) || metrics.ip().is_unspecified();
         if self.metrics_listen.is_some_and(public) {
-            return refused(
-                "--metrics-listen must be a loopback or private address, not a wildcard",
-            );
+            return refused("--metrics-listen must be a loopback or private address, not a wildcard");
         }
         if let Some(file) = &self.key_file {
             for_owner_alone(file, "the key file")?;

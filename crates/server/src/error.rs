@@ -114,7 +114,7 @@ impl Code {
             Self::InvalidRequest => "This sign-in request is not valid.",
             Self::InvalidGrant => "This sign-in is no longer valid.",
             Self::SignInOver => "This sign-in has expired. Start again in Sendoff.",
-            Self::WrongPassword => "Incorrect password.",
+            Self::WrongPassword => "The password is incorrect.",
             Self::WeakPassword => "This password is too easy to guess.",
             Self::NoPassword => "This person signs in without a password.",
             Self::FactorNeeded => "Confirm this with your second factor.",

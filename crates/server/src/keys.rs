@@ -268,15 +268,15 @@ mod tests {
     #[test]
     fn short_typed_and_missing_keys_are_refused_and_not_repeated_in_the_error() {
         for (text, what) in [
-            ("changeme", "no key"),
-            ("Y2hhbmdlbWU", "no key"),
+            ("changeme", "not a valid key"),
+            ("Y2hhbmdlbWU", "not a valid key"),
             ("", "between one"),
             ("# only a comment", "between one"),
             (&line(&[7; 32]), "not random"),
             (&line(b"changemechangemechangemechangeme"), "not random"),
             (&line(b"correct-horse-battery-staple-123"), "not random"),
-            (&line(&[1; 16]), "no key"),
-            (&line(&[1; 64]), "no key"),
+            (&line(&[1; 16]), "not a valid key"),
+            (&line(&[1; 64]), "not a valid key"),
         ] {
             let error = Keys::read(text, "x").unwrap_err().to_string();
             assert!(error.contains(what), "{text}: {error}");

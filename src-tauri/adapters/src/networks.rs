@@ -121,7 +121,7 @@ mod tests {
         wrong.private_servers = vec!["10.0.0.0/8:443".to_owned(), "everything".to_owned()];
         assert!(networks.configure(&wrong).unwrap_err().contains("everything"));
         let elsewhere = NetworkSettings { plc_directory: "ftp://plc".to_owned(), ..settings() };
-        assert!(networks.configure(&elsewhere).unwrap_err().contains("identities"));
+        assert!(networks.configure(&elsewhere).unwrap_err().contains("PLC directory"));
         assert_eq!(networks.egress.policy().exceptions().len(), 1);
     }
 

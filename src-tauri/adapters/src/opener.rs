@@ -71,7 +71,7 @@ mod tests {
     fn what_is_no_web_address_and_a_missing_program_are_said() {
         let opener = SystemOpener { program: Some("/nonexistent/browser".into()) };
         for url in ["--help", "file:///etc/passwd", "/etc/passwd", "javascript:alert(1)"] {
-            assert_eq!(opener.open(url), Err("Only web addresses are opened in the browser.".to_owned()));
+            assert_eq!(opener.open(url), Err("Only web links can be opened in the browser.".to_owned()));
         }
         assert!(opener.open("https://social.example/").is_err_and(|sentence| sentence.contains("could not be opened")));
     }

@@ -190,8 +190,11 @@ mod tests {
         let [house, client] = [1, 2].map(|number| ChainId::new(Uuid::from_u128(number)));
         let steps = [(house, "Marketing", "Ben"), (house, "Legal", "Cara"), (client, "Client", "Dana")]
             .map(|(chain, name, who)| StepView { chain, name: name.into(), ..step(&[who], &[], 1, &[]) });
-        let sentence = |who: &str| format!("Once you sign it off, this needs the approval of {who}.");
-        assert_eq!(will_need(&steps, &[], &EN), sentence("Ben (Marketing), then Cara (Legal); also of Dana (Client)"));
+        let sentence = |who: &str| format!("Once you schedule it, this post needs approval from {who}.");
+        assert_eq!(
+            will_need(&steps, &[], &EN),
+            sentence("Ben (Marketing), then Cara (Legal); also from Dana (Client)")
+        );
         assert_eq!(will_need(&steps[..2], &[house], &EN), sentence("Ben (Marketing) and Cara (Legal)"));
     }
 

@@ -50,7 +50,9 @@ pub const EN: Texts = Texts {
         }
     },
     accounts_left: |count| match count {
-        1 => "One account wasn’t transferred. Choose one of the organisation’s accounts before you schedule.".to_owned(),
+        1 => {
+            "One account wasn’t transferred. Choose one of the organisation’s accounts before you schedule.".to_owned()
+        }
         _ => "Some accounts weren’t transferred. Choose the organisation’s accounts before you schedule.".to_owned(),
     },
     left: |title, why| format!("“{title}” was skipped: {why}"),
@@ -259,9 +261,9 @@ mod tests {
             already,
             ..Brought::default()
         };
-        assert_eq!((EN.done)(&brought(1, 0), "Bakery"), "1 post is in Bakery now.");
-        assert_eq!((EN.done)(&brought(2, 3), "Bakery"), "2 posts are in Bakery now; 3 were there already.");
-        assert_eq!((EN.done)(&brought(0, 3), "Bakery"), "All of this was in Bakery already.");
+        assert_eq!((EN.done)(&brought(1, 0), "Bakery"), "1 post is now in Bakery.");
+        assert_eq!((EN.done)(&brought(2, 3), "Bakery"), "2 posts are now in Bakery; 3 already there.");
+        assert_eq!((EN.done)(&brought(0, 3), "Bakery"), "Everything was already in Bakery.");
         assert_eq!((DE.done)(&brought(1, 0), "Backstube"), "1 Beitrag ist jetzt in Backstube.");
     }
 }

@@ -162,10 +162,10 @@ mod tests {
         let answer = PostsChanged { changed: posts, left: Vec::new(), unsigned: 2, waits: 0, undo: None };
         let speak = PostsChange::Persona { persona: None };
         let say = |change: &PostsChange| said(&EN, change, 3, "", &answer);
-        assert_eq!(say(&speak), "Persona of 3 posts changed. 2 posts wait to be signed off again");
+        assert_eq!(say(&speak), "Persona changed for 3 posts. 2 posts need to be confirmed again");
         assert_eq!(say(&PostsChange::Hold), "3 posts are on hold");
         let moved = PostsChanged { waits: 1, ..answer.clone() };
         let shift = PostsChange::Shift { days: 1 };
-        assert_eq!(said(&EN, &shift, 1, "Rye", &moved), "“Rye” moved 1 day later. 1 post waits for approval");
+        assert_eq!(said(&EN, &shift, 1, "Rye", &moved), "“Rye” moved 1 day later. 1 post is waiting for approval");
     }
 }

@@ -68,7 +68,7 @@ mod tests {
         let answer = Reviewed { decided: vec![post; 2], left, undo: None };
         assert_eq!(
             said(&EN, Verdict::Approve, (3, ""), false, &answer),
-            "2 posts approved. “Rye” stays as it is: It was changed meanwhile."
+            "2 posts approved. “Rye” was skipped: It was changed meanwhile."
         );
         let answer = Reviewed { decided: vec![post], left: Vec::new(), undo: Some(1) };
         assert_eq!(said(&EN, Verdict::Approve, (1, "Rye"), false, &answer), "“Rye” approved");

@@ -290,12 +290,12 @@ mod tests {
                 "Every month on day 24",
                 "Every month on the fourth Tuesday",
                 "Every year on 24 November",
-                "A rule of your own",
+                "Custom rule",
             ]
         );
         let saturday = names(date(2026, 10, 31));
         assert!(saturday.contains(&"Every month on the last Saturday".to_owned()), "{saturday:?}");
-        assert!(saturday.contains(&"Every month on its last day".to_owned()), "{saturday:?}");
+        assert!(saturday.contains(&"Every month on the last day".to_owned()), "{saturday:?}");
         assert!(!saturday.contains(&"Every weekday, Monday to Friday".to_owned()), "{saturday:?}");
     }
 
@@ -328,7 +328,7 @@ mod tests {
         assert_eq!(say("FREQ=MONTHLY;BYDAY=-1FR"), "Every month on the last Friday");
         for rule in ["FREQ=MONTHLY;BYDAY=MO,TU;BYSETPOS=-1", "FREQ=MONTHLY;BYMONTHDAY=99", "FREQ=MONTHLY;BYDAY=É", "x"]
         {
-            assert_eq!(say(rule), format!("By the rule {rule}"));
+            assert_eq!(say(rule), format!("Custom rule: {rule}"));
         }
         assert_eq!(spoken("FREQ=WEEKLY;BYDAY=TU", TUESDAY, &DE.rhythm, &DE.time), "Jede Woche am Dienstag");
     }

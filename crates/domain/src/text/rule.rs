@@ -201,17 +201,23 @@ impl Rule {
                 return "There is nothing to publish yet: write something or add an image or a video".to_owned();
             }
             Self::ImagesNeeded => return format!("{name} requires an image or a video: add one"),
-            Self::GifWithImages => return format!("{name} does not allow a GIF with other images: remove the GIF or the images"),
+            Self::GifWithImages => {
+                return format!("{name} does not allow a GIF with other images: remove the GIF or the images");
+            }
             Self::ImageWidth => {
                 return format!("This image is {} pixels wide; {name} needs {}", grouped(measured), grouped(limit));
             }
             Self::ImageTooTall => {
                 let (shape, least) = (shape(measured), shape(limit));
-                return format!("This image is too tall for {name}: its aspect ratio is {shape}, and the limit is {least}");
+                return format!(
+                    "This image is too tall for {name}: its aspect ratio is {shape}, and the limit is {least}"
+                );
             }
             Self::ImageTooWide => {
                 let (shape, most) = (shape(measured), shape(limit));
-                return format!("This image is too wide for {name}: its aspect ratio is {shape}, and the limit is {most}");
+                return format!(
+                    "This image is too wide for {name}: its aspect ratio is {shape}, and the limit is {most}"
+                );
             }
             Self::ImageBytes if measured > limit => {
                 let (size, most) = (megabytes(measured.div_ceil(100_000)), megabytes(limit / 100_000));
@@ -245,7 +251,9 @@ impl Rule {
         let (is, most) = (grouped(measured), grouped(limit));
         Some(match self {
             Self::VideoNeeded => format!("{name} requires a video: add one"),
-            Self::VideoWithImages => format!("{name} does not allow a video with images: remove the video or the images"),
+            Self::VideoWithImages => {
+                format!("{name} does not allow a video with images: remove the video or the images")
+            }
             Self::VideoBytes => {
                 let (size, most) = (megabytes(measured.div_ceil(100_000)), megabytes(limit / 100_000));
                 format!("This video is {size} MB; the limit is {most} MB: re-encode it to fit")
@@ -384,12 +392,12 @@ mod tests {
                 "2 characters over the 300 that Reddit allows in a title, which is the first line",
             ),
             (Rule::Hashtags, Instagram, 31, 30, "1 hashtag over the 30 that Instagram allows"),
-            (Rule::ImagesNeeded, Instagram, 0, 1, "Instagram takes no post without an image or a video: add one"),
+            (Rule::ImagesNeeded, Instagram, 0, 1, "Instagram requires an image or a video: add one"),
             (Rule::ImagesPerPost, X, 5, 4, "1 image over the 4 allowed in one post"),
             (Rule::ImagesPerPost, X, 0, 1, "0 of the 1 image allowed in one post"),
-            (Rule::AltTextLength, X, 1_502, 1_500, "2 characters over the 1,500 allowed in an alt text"),
-            (Rule::ImageBytes, X, 2_000_001, 2_000_000, "This image has 2.1 MB; the limit is 2 MB"),
-            (Rule::ImageBytes, X, 17_000_000, 16_777_216, "This image has 17 MB; the limit is 16.7 MB"),
+            (Rule::AltTextLength, X, 1_502, 1_500, "2 characters over the 1,500 allowed in alt text"),
+            (Rule::ImageBytes, X, 2_000_001, 2_000_000, "This image is 2.1 MB; the limit is 2 MB"),
+            (Rule::ImageBytes, X, 17_000_000, 16_777_216, "This image is 17 MB; the limit is 16.7 MB"),
             (
                 Rule::ImagePixels,
                 X,
@@ -403,21 +411,21 @@ mod tests {
                 Instagram,
                 562,
                 800,
-                "This image is too tall for Instagram: its shape is 9:16, the tallest is 4:5",
+                "This image is too tall for Instagram: its aspect ratio is 9:16, and the limit is 4:5",
             ),
             (
                 Rule::ImageTooWide,
                 Instagram,
                 3_000,
                 1_910,
-                "This image is too wide for Instagram: its shape is 3:1, the widest is 1.91:1",
+                "This image is too wide for Instagram: its aspect ratio is 3:1, and the limit is 1.91:1",
             ),
             (
                 Rule::ImageTooTall,
                 Telegram,
                 10,
                 50,
-                "This image is too tall for Telegram: its shape is 0.01:1, the tallest is 1:20",
+                "This image is too tall for Telegram: its aspect ratio is 0.01:1, and the limit is 1:20",
             ),
         ] {
             assert_eq!(rule.sentence(network, measured, limit), sentence);
@@ -429,30 +437,36 @@ mod tests {
         use Network::{Bluesky, Instagram, Mastodon, X};
         for (rule, network, measured, limit, sentence) in [
             (Rule::VideosPerPost, X, 2, 1, "1 video over the 1 allowed in one post"),
-            (Rule::VideoWithImages, X, 2, 0, "X takes a video alone: take the images out, or the video"),
+            (Rule::VideoWithImages, X, 2, 0, "X does not allow a video with images: remove the video or the images"),
             (
                 Rule::VideoBytes,
                 Bluesky,
                 312_000_000,
                 300_000_000,
-                "This video has 312 MB; the limit is 300 MB: re-encode it smaller",
+                "This video is 312 MB; the limit is 300 MB: re-encode it to fit",
             ),
-            (Rule::VideoTooLong, X, 200_000, 140_000, "This video takes 3:20 min; X allows 2:20 min: shorten it"),
-            (Rule::VideoTooShort, X, 300, 500, "This video takes 0.3 s; X needs 0.5 s: add a longer one"),
+            (Rule::VideoTooLong, X, 200_000, 140_000, "This video runs 3:20 min; X allows 2:20 min: shorten it"),
+            (Rule::VideoTooShort, X, 300, 500, "This video runs 0.3 s; X needs 0.5 s: add a longer one"),
             (
                 Rule::VideoRate,
                 Mastodon,
                 239_760,
                 120_000,
-                "This video has 239.76 pictures a second; Mastodon allows 120: re-encode it",
+                "This video is 239.76 fps; Mastodon allows 120: re-encode it",
             ),
-            (Rule::VideoTooTall, X, 200, 333, "This video is too tall for X: its shape is 0.20:1, the tallest is 1:3"),
+            (
+                Rule::VideoTooTall,
+                X,
+                200,
+                333,
+                "This video is too tall for X: its aspect ratio is 0.20:1, and the limit is 1:3",
+            ),
             (
                 Rule::VideoCodec,
                 Instagram,
                 0,
                 0,
-                "Instagram does not accept how this video is coded: re-encode it with H.264",
+                "Instagram does not accept this video's codec: re-encode it with H.264",
             ),
         ] {
             assert_eq!(rule.sentence(network, measured, limit), sentence);

@@ -72,7 +72,7 @@ fn images_are_judged_one_by_one() {
     );
     let sentences: Vec<String> =
         check(NetworkRules::BLUESKY, part(&[PHOTO, heavy])).iter().map(Violation::sentence).collect();
-    assert_eq!(sentences, ["Image 2: This image has 2.1 MB; the limit is 2 MB"]);
+    assert_eq!(sentences, ["Image 2: This image is 2.1 MB; the limit is 2 MB"]);
     assert_eq!(rules(NetworkRules::BLUESKY, part(&[ImageFacts { bytes: u64::MAX, ..PHOTO }])).len(), 1);
 }
 
@@ -322,7 +322,7 @@ fn a_video_keeps_the_rules_of_its_network() {
             .filter(|violation| violation.image.is_some())
             .map(Violation::sentence)
             .collect();
-    assert_eq!(sentences, ["Video 1: This video has 120 pictures a second; X allows 60: re-encode it"]);
+    assert_eq!(sentences, ["Video 1: This video is 120 fps; X allows 60: re-encode it"]);
 }
 
 #[test]

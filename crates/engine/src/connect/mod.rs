@@ -119,7 +119,10 @@ impl Engine {
     /// Nobody does: its accounts are served by hand.
     pub(crate) fn adapter(&self, network: Network) -> Result<Arc<dyn Adapter>, ApiError> {
         self.ports.networks.adapter(network).ok_or_else(|| {
-            let sentence = format!("Sendoff cannot publish to {} automatically. Add the account for manual posting.", network.name());
+            let sentence = format!(
+                "Sendoff cannot publish to {} automatically. Add the account for manual posting.",
+                network.name()
+            );
             ApiError::new(Code::BadRequest, sentence)
         })
     }

@@ -270,7 +270,10 @@ async fn place(team: &Engine, organisation: OrganisationId, post: PostId) -> Res
             _ => return Ok((there, None)),
         }
     }
-    Err(ApiError::new(Code::BadRequest, "This post has been transferred and deleted too many times. Duplicate it first."))
+    Err(ApiError::new(
+        Code::BadRequest,
+        "This post has been transferred and deleted too many times. Duplicate it first.",
+    ))
 }
 
 fn living(accounts: Vec<Account>) -> Vec<Account> {
@@ -290,7 +293,9 @@ fn may_go(post: &Post, behind: &[Target]) -> Result<(), ApiError> {
         );
     }
     if behind.iter().any(|target| target.variant.is_some()) {
-        return stays("It has custom text for an account that the organisation does not have. You can copy it instead.");
+        return stays(
+            "It has custom text for an account that the organisation does not have. You can copy it instead.",
+        );
     }
     Ok(())
 }

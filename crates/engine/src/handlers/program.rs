@@ -146,7 +146,7 @@ mod tests {
             "https://ada@example.com",
             "https://exam\u{202e}ple.com",
             "https://example.com/\u{7}",
-            "not an address",
+            "not a valid URL",
             "",
         ] {
             assert!(openable(bad, &[]).is_err(), "{bad}");

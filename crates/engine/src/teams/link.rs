@@ -192,16 +192,19 @@ pub(crate) fn failure(failure: &Failure) -> ApiError {
             Code::SignedOut,
             "You are signed out of this server. Sign in again; your unsynced changes are kept.",
         ),
-        Failure::FactorNeeded => ApiError::new(Code::FactorNeeded, "Confirm this with your second factor in your browser."),
+        Failure::FactorNeeded => {
+            ApiError::new(Code::FactorNeeded, "Confirm this with your second factor in your browser.")
+        }
         Failure::Busy { .. } => ApiError::new(Code::RateLimited, "The server is busy. Try again in a moment."),
         Failure::Refused { status: 404, sentence, .. } => ApiError::new(Code::NotFound, sentence.clone()),
         Failure::Refused { status: 403, sentence, .. } => ApiError::new(Code::Forbidden, sentence.clone()),
         Failure::Refused { sentence, .. } => ApiError::new(Code::BadRequest, sentence.clone()),
-        Failure::Fault(fault) => ApiError::new(Code::Forbidden, "The server rejected this.").with_detail(fault.to_string()),
-        Failure::BadAnswer { detail } => ApiError::new(
-            Code::BadAnswer,
-            "This is not a Sendoff team server. Check the URL.",
-        )
-        .with_detail(detail.clone()),
+        Failure::Fault(fault) => {
+            ApiError::new(Code::Forbidden, "The server rejected this.").with_detail(fault.to_string())
+        }
+        Failure::BadAnswer { detail } => {
+            ApiError::new(Code::BadAnswer, "This is not a Sendoff team server. Check the URL.")
+                .with_detail(detail.clone())
+        }
     }
 }

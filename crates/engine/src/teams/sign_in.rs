@@ -36,9 +36,8 @@ fn secret(engine: &Engine) -> Result<Zeroizing<[u8; 32]>, ApiError> {
 pub(crate) async fn start(host: &Host, command: StartTeamSignIn) -> Result<ConnectFlow, ApiError> {
     let own = host.teams().own();
     own.may_connect()?;
-    let server = parse_server(&command.server)?.ok_or_else(|| {
-        ApiError::new(Code::BadRequest, "Enter the server URL, such as teams.example.org.")
-    })?;
+    let server = parse_server(&command.server)?
+        .ok_or_else(|| ApiError::new(Code::BadRequest, "Enter the server URL, such as teams.example.org."))?;
     let server = own.ports.networks.team_server(server.origin());
     server.check().await.map_err(|error| failure(&error))?;
     let mut way = WayBack::open(own, command.come_back.unwrap_or(ComeBack::DeepLink), DEEP_LINK).await?;

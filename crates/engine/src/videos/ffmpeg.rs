@@ -161,8 +161,7 @@ fn run<T: Send>(
             return Ok(read);
         }
         let last = said.lines().rev().find(|line| !line.trim().is_empty()).unwrap_or_default();
-        let sentence =
-            "ffmpeg could not re-encode this video. Export it again, then add the new file.";
+        let sentence = "ffmpeg could not re-encode this video. Export it again, then add the new file.";
         Err(ApiError::new(Code::BadImage, sentence).with_detail(last.chars().take(300).collect::<String>()))
     })
 }

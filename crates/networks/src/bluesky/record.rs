@@ -124,7 +124,9 @@ fn check(input: &PrepareInput<'_>) -> Result<(), PrepareError> {
     }
     let without_cid = |reply: &Reply<'_>| reply.root.cid.is_empty() || reply.parent.cid.is_empty();
     if input.reply.as_ref().is_some_and(without_cid) {
-        return breaks("The previous post in the thread could not be identified, so this reply cannot be sent.".to_owned());
+        return breaks(
+            "The previous post in the thread could not be identified, so this reply cannot be sent.".to_owned(),
+        );
     }
     Ok(())
 }

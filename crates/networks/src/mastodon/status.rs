@@ -93,7 +93,8 @@ impl Status {
 impl Mastodon {
     pub(super) async fn freeze(&self, stored: &Stored, input: PrepareInput<'_>) -> Result<String, PrepareError> {
         if input.reply.as_ref().is_some_and(|reply| reply.parent.id.is_empty()) {
-            let sentence = "The previous post in the thread could not be identified, so this reply cannot be sent.".to_owned();
+            let sentence =
+                "The previous post in the thread could not be identified, so this reply cannot be sent.".to_owned();
             return Err(PrepareError::BreaksRules { sentence });
         }
         let mut media_ids = Vec::new();

@@ -257,7 +257,7 @@ async fn a_video_is_sent_as_one_and_waited_for() {
     let input = networks::PrepareInput { images: &images, ..crate::people::post(&key, "x") };
     let adapter = Bluesky::new(egress(&[&fake.url]), BlueskyConfig::default());
     let refused = adapter.prepare(&bluesky_credential(&fake.url), input).await.unwrap_err();
-    assert!(refused.to_string().contains("Connect the account again"), "{refused:?}");
+    assert!(refused.to_string().contains("Reconnect the account"), "{refused:?}");
 }
 
 #[tokio::test]

@@ -16,7 +16,7 @@ use crate::error::{Code, Error};
 use crate::factor::{self, Asked};
 use crate::people::password;
 
-pub(crate) const WRONG_CODE: &str = "That code is wrong or has expired. Codes are valid for 30 minutes and five attempts. Go back to get a new one.";
+pub(crate) const WRONG_CODE: &str = "That code is incorrect or has expired. Codes are valid for 30 minutes and five attempts. Go back to get a new one.";
 
 /// A page, and where its forms may lead besides this server: Chrome also holds the redirect after a form against the policy.
 pub(crate) struct Page {

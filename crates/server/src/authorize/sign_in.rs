@@ -70,7 +70,7 @@ pub(crate) async fn submit(
 ) -> Result<Response, Error> {
     let flow = flow::load(&app, &headers, &asked.flow).await?;
     let again = |typed: &str| {
-        Ok(pages::sign_in(&app, &flow, typed, Some("Incorrect email or password.")).into_response())
+        Ok(pages::sign_in(&app, &flow, typed, Some("The email or password is incorrect.")).into_response())
     };
     // what cannot be an address or a password of anybody needs no look-up; that is no secret
     let (Some(email), Ok(())) = (people::email(&asked.email), password::fits(&asked.password)) else {

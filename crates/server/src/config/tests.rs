@@ -28,8 +28,8 @@ fn alone_it_serves_this_machine() {
 #[test]
 fn others_are_served_over_tls_or_a_proxy_only() {
     let open = ["--listen", "0.0.0.0:8080", "--public-url", "https://sendoff.example"];
-    assert!(refusal(&open).contains("in the clear"));
-    assert!(refusal(&["--listen", "[::]:8080"]).contains("in the clear"));
+    assert!(refusal(&open).contains("unencrypted"));
+    assert!(refusal(&["--listen", "[::]:8080"]).contains("unencrypted"));
     let behind = settings(&[&open[..], &["--behind-proxy", "10.0.0.0/24"]].concat()).check().unwrap();
     assert_eq!(behind.proxies.len(), 1);
     assert!(refusal(&[&open[..], &["--behind-proxy", "0.0.0.0/0"]].concat()).contains("too wide"));
@@ -67,7 +67,7 @@ fn weak_settings_are_refused() {
     assert!(refusal(&["--password-passes", "1"]).contains("19456"));
     assert!(refusal(&["--metrics-listen", "0.0.0.0:9090"]).contains("--metrics-listen"));
     assert!(refusal(&["--metrics-listen", "8.8.8.8:9090"]).contains("--metrics-listen"));
-    assert!(refusal(&["--smtp-url", "smtp://ada:secret@mail.example"]).contains("must not hold the password"));
+    assert!(refusal(&["--smtp-url", "smtp://ada:secret@mail.example"]).contains("must not contain the password"));
     assert!(refusal(&["--smtp-url", "smtp://mail.example"]).contains("--mail-from"));
     assert!(refusal(&["--smtp-url", "http://mail.example", "--mail-from", "a@b.example"]).contains("smtps://"));
 }
@@ -100,11 +100,11 @@ fn a_file_fills_what_the_command_line_leaves_open() {
         (config.providers[0].issuer.as_str(), config.providers[0].name.as_str()),
         ("https://id.example", "corp")
     );
-    assert!(!format!("{config:?}").contains("the secret"));
+    assert!(!format!("{config:?}").contains("S3 secret"));
 
     for (wrong, what) in [
-        ("unknown = 1", "not a settings file"),
-        ("listen = 7", "not a settings file"),
+        ("unknown = 1", "not a valid settings file"),
+        ("listen = 7", "not a valid settings file"),
         (&text.replace("https://id.example", "http://id.example"), "https://"),
         (&text.replace("\"corp\"", "\"../x\""), "letters, digits"),
         (&format!("{text}{}", text.split_once("[[").map(|(_, rest)| format!("[[{rest}")).unwrap()), "twice"),

@@ -53,9 +53,7 @@ pub enum DatabaseError {
          and give the owner of the tables with --database-owner-url, which is used for migrations alone"
     )]
     PowerfulRole,
-    #[error(
-        "the database needs migrating: start the server once (on PostgreSQL, with --database-owner-url)"
-    )]
+    #[error("the database needs migrating: start the server once (on PostgreSQL, with --database-owner-url)")]
     Older,
     #[error("there is no database in {0}: pass the server's data folder with --data")]
     Missing(String),

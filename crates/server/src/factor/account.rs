@@ -247,7 +247,7 @@ pub(crate) async fn confirm(
     app.limits.password(from, AccountKey::of(&visit.session_id.to_string()), None)?;
     if app.hashing.compare(asked.password, Some(kept)).await? == Compared::Wrong {
         crate::people::events::wrong_password(app.clone(), person);
-        return again(&app, &visit, Some("Incorrect password.")).await;
+        return again(&app, &visit, Some("The password is incorrect.")).await;
     }
     let proof = Proof { code: asked.code, passkey: asked.passkey };
     let mut tx = app.database.write().await?;

@@ -133,7 +133,10 @@ pub(crate) async fn prove(
     tx.commit().await?;
     app.mail_waits.notify_one();
     let page = match codes {
-        Some(codes) => page::codes("You can continue in Sendoff. That was your last recovery code. Here are your new ones.", &codes),
+        Some(codes) => page::codes(
+            "You can continue in Sendoff. That was your last recovery code. Here are your new ones.",
+            &codes,
+        ),
         None => page::proved(),
     };
     Ok(page.into_response())

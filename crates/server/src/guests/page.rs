@@ -339,10 +339,10 @@ mod tests {
             draft.base.parts[0].text.push('!');
             draft.base.parts[0].images[0].media = "b".repeat(64).parse().unwrap();
         });
-        assert_eq!(told(swapped), "The images or videos are not the same: look at them again.");
+        assert_eq!(told(swapped), "The images or videos have changed. Please check them again.");
         let elsewhere = changed(|draft| draft.targets[0].account = AccountId::new(uuid::Uuid::from_u128(2)));
-        assert_eq!(told(elsewhere), "It goes to other accounts.");
-        assert_eq!(told(changed(|draft| draft.base.visibility = Visibility::Private)), "Who can see it is different.");
+        assert_eq!(told(elsewhere), "It goes to different accounts.");
+        assert_eq!(told(changed(|draft| draft.base.visibility = Visibility::Private)), "Its visibility has changed.");
     }
 
     #[test]

@@ -115,7 +115,9 @@ impl Letter {
                         true => {
                             "The link is valid for a week and works once, for anyone who has it, so don't share it. If you weren't expecting this, ignore this email."
                         }
-                        false => "The link is valid for a week, for this email address only. If you weren't expecting this, ignore this email.",
+                        false => {
+                            "The link is valid for a week, for this email address only. If you weren't expecting this, ignore this email."
+                        }
                     },
                 ],
                 vec![invitations::link(server, code)],
@@ -163,7 +165,9 @@ impl Letter {
                         true => {
                             "From now on, signing in requires a passkey or a code from your authenticator app. Your other devices were signed out."
                         }
-                        false => "From now on, you only need your password to sign in. Your other devices were signed out.",
+                        false => {
+                            "From now on, you only need your password to sign in. Your other devices were signed out."
+                        }
                     },
                     "If this wasn't you, choose \"Forgot your password?\" on the sign-in page right away.",
                 ],

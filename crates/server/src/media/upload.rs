@@ -176,7 +176,8 @@ pub(crate) async fn part(
     let begun = table::begun(&mut tx, &upload).await?.ok_or(Error::from(Code::NotFound))?;
     drop(tx);
     let size = part_size(begun.file.bytes(), begun.part, number).ok_or(Error::from(Code::NotFound))?;
-    let said = digest(&headers).ok_or_else(|| Error::with(Code::Malformed, "Send the SHA-256 in the Content-Digest header."))?;
+    let said = digest(&headers)
+        .ok_or_else(|| Error::with(Code::Malformed, "Send the SHA-256 in the Content-Digest header."))?;
     // before the body is read: it is held in memory
     let _of_person = OfPerson::take(&app.uploads, signed.person)?;
     let _place = app.uploads.parts.try_acquire().map_err(|_| Error::from(Code::Busy))?;

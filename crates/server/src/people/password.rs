@@ -14,9 +14,7 @@ pub enum Unfit {
     Short,
     #[error("A password can have at most {MAX} characters.")]
     Long,
-    #[error(
-        "This password is too easy to guess. It's a common password, or based on your name or email address."
-    )]
+    #[error("This password is too easy to guess. It's a common password, or based on your name or email address.")]
     Guessable,
 }
 

@@ -86,7 +86,7 @@ async fn a_server_goes_on_from_a_copy_that_was_made_while_people_worked() {
     let mut program = Command::new(env!("CARGO_BIN_EXE_sendoff-server"));
     let refused = program.arg("--data").arg(&into).arg("backup").arg("--to").arg(&into).output().unwrap();
     assert!(!refused.status.success());
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("has something in it"));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("is not empty"));
 }
 
 /// What operators read.

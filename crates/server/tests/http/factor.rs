@@ -53,7 +53,7 @@ fn shown(stage: &Stage, totp: &Totp) -> String {
 
 /// Turned on; with the recovery codes.
 async fn turned_on(stage: &Stage, browser: &mut Browser) -> (Totp, Vec<String>) {
-    assert!(browser.get("/account").await.says("It is off"));
+    assert!(browser.get("/account").await.says("It's off"));
     assert_eq!(browser.post("/account/factor/begin", &[]).await.status, 403);
     assert!(confirm(browser, "wrong password", "").await.says("role=\"alert\""));
     assert_eq!(confirm(browser, PASSWORD, "").await.status, 303);
@@ -84,13 +84,13 @@ both!(a_second_factor_stands_in_every_way_to_the_program, |store| {
     let (mut own, device) = (stage.browser(), Device::new("Desktop"));
     let begun = device.begin(&stage, &mut own).await;
     let page = own.sign_in(&begun.flow, &ada, PASSWORD).await;
-    assert!(page.status == 200 && page.says("second device"), "{page:?}");
+    assert!(page.status == 200 && page.says("authenticator app"), "{page:?}");
     // no other form of the sign-in leads around it
     assert_eq!(own.post("/authorize/provider", &[("flow", &begun.flow)]).await.status, 400);
     assert!(!own.cookies.contains_key("sendoff-known"), "{:?}", own.cookies.keys());
     let code = shown(&stage, &totp);
-    assert!(factor(&mut own, &begun.flow, &code).await.says("used already"), "the code that turned it on");
-    assert!(factor(&mut own, &begun.flow, "000000").await.says("not right"));
+    assert!(factor(&mut own, &begun.flow, &code).await.says("already been used"), "the code that turned it on");
+    assert!(factor(&mut own, &begun.flow, "000000").await.says("is incorrect"));
     stage.clock.advance(STEP);
     let code = shown(&stage, &totp);
     let back = factor(&mut own, &begun.flow, &code).await;
@@ -115,24 +115,24 @@ both!(a_second_factor_stands_in_every_way_to_the_program, |store| {
     stage.mailbox().wait(&ada, 3).await;
     let mailed = stage.mailbox().code(&ada).await;
     let page = own.reset_code(&begun.flow, &challenge, &mailed, "a wholly different sentence").await;
-    assert!(page.says("second device"), "{page:?}");
+    assert!(page.says("authenticator app"), "{page:?}");
     // lost: a recovery code, once, however it is typed
     let typed = codes[0].to_lowercase().replace('-', " ");
     let back = factor(&mut own, &begun.flow, &typed).await;
     let desktop = device.redeem(&stage, &begun, &back.code()).await.unwrap();
     let begun = Device::new("Desktop").begin(&stage, &mut own).await;
     own.sign_in(&begun.flow, &ada, "a wholly different sentence").await;
-    assert!(factor(&mut own, &begun.flow, &codes[0]).await.says("not right"));
+    assert!(factor(&mut own, &begun.flow, &codes[0]).await.says("is incorrect"));
 
     let mut browser = account(&stage, &desktop).await;
     assert!(browser.get("/account").await.says("9 of your recovery codes"));
     let (password, right) = ("a wholly different sentence", codes[1].as_str());
-    assert!(confirm(&mut browser, "wrong password", right).await.says("It is on"));
-    assert!(confirm(&mut browser, password, "000000").await.says("It is on"));
+    assert!(confirm(&mut browser, "wrong password", right).await.says("It's on"));
+    assert!(confirm(&mut browser, password, "000000").await.says("It's on"));
     assert_eq!(browser.post("/account/factor/end", &[]).await.status, 403);
     assert_eq!(confirm(&mut browser, password, right).await.status, 303);
     assert_eq!(browser.post("/account/factor/end", &[]).await.status, 303);
-    assert!(browser.get("/account").await.says("It is off"));
+    assert!(browser.get("/account").await.says("It's off"));
     Device::new("Desktop").sign_in(&stage, &ada, password).await;
 });
 
@@ -152,11 +152,11 @@ both!(whoever_uses_their_last_recovery_code_gets_new_ones, |store| {
     let device = Device::new("Desktop");
     let begun = device.begin(&stage, &mut own).await;
     own.sign_in(&begun.flow, &ada, PASSWORD).await;
-    assert!(factor(&mut own, &begun.flow, "000000").await.says("not right"));
+    assert!(factor(&mut own, &begun.flow, "000000").await.says("is incorrect"));
     let new = recovery_codes(&factor(&mut own, &begun.flow, last).await);
     let back = factor(&mut own, &begun.flow, last).await;
     let desktop = device.redeem(&stage, &begun, &back.code()).await.unwrap();
-    assert!(browser.post("/account/factor", &[("code", last)]).await.says("not right"));
+    assert!(browser.post("/account/factor", &[("code", last)]).await.says("is incorrect"));
 
     // whatever asks for it: what Sendoff does, and the account
     let (last, others) = new.split_last().unwrap();
@@ -184,7 +184,7 @@ async fn guessed(stage: &Stage, browser: &mut Browser, email: &str) -> String {
     let begun = Device::new("Eve's").begin(stage, browser).await;
     browser.sign_in(&begun.flow, email, PASSWORD).await;
     for _ in 0..50 {
-        assert!(factor(browser, &begun.flow, "000000").await.says("not right"));
+        assert!(factor(browser, &begun.flow, "000000").await.says("is incorrect"));
     }
     begun.flow
 }
@@ -200,7 +200,7 @@ both!(codes_that_somebody_guesses_at_count_no_more, |store| {
     let page = factor(&mut browser, &flow, &shown(&stage, &totp)).await;
     assert!(page.status == 200 && page.says("Recovery code"), "{page:?}");
     let mails = stage.mailbox().wait(&ada, 3).await;
-    assert!(mails.iter().any(|mail| mail.contains("Subject: Somebody guesses the codes")), "{mails:?}");
+    assert!(mails.iter().any(|mail| mail.contains("Subject: Someone is trying to guess")), "{mails:?}");
     // a recovery code lets in, and the authenticator counts again
     assert_eq!(factor(&mut browser, &flow, &codes[0]).await.status, 303);
     let begun = Device::new("Desktop").begin(&stage, &mut browser).await;
@@ -214,7 +214,7 @@ both!(codes_that_somebody_guesses_at_count_no_more, |store| {
     stage.mailbox().wait(&ada, 5).await;
     let mailed = stage.mailbox().code(&ada).await;
     let page = browser.reset_code(&begun.flow, &challenge, &mailed, "a wholly different sentence").await;
-    assert!(page.says("second device"), "{page:?}");
+    assert!(page.says("authenticator app"), "{page:?}");
 });
 
 both!(what_matters_most_asks_for_it_anew, |store| {
@@ -245,7 +245,7 @@ both!(what_matters_most_asks_for_it_anew, |store| {
 
     let mut browser = led(&stage, &laptop, "/v1/me/factor-page").await;
     assert!(browser.get("/account/factor").await.says("needs your second factor"));
-    assert!(browser.post("/account/factor", &[("code", "000000")]).await.says("not right"));
+    assert!(browser.post("/account/factor", &[("code", "000000")]).await.says("is incorrect"));
     assert_eq!(exports(&laptop).await, 403);
     assert!(browser.post("/account/factor", &[("code", &shown(&stage, &totp))]).await.says("Confirmed"));
     assert_eq!(exports(&laptop).await, 200);
@@ -331,7 +331,7 @@ both!(the_organisation_learns_of_wrong_tries_and_is_not_flooded_by_them, |store|
     let mut browser = stage.browser();
     let flow = Device::new("Desktop").begin(&stage, &mut browser).await.flow;
     for _ in 0..2 {
-        assert!(browser.sign_in(&flow, &email, "a guess at her password").await.says("not right"));
+        assert!(browser.sign_in(&flow, &email, "a guess at her password").await.says("is incorrect"));
         stands("password_refused").await;
     }
     browser.sign_in(&flow, &email, PASSWORD).await;

@@ -175,10 +175,10 @@ both!(a_client_is_asked_by_mail_and_what_they_say_counts, |store| {
     assert!(!stage.browser().get(&first).await.says("Rye"));
 
     let wants = [("verdict", "request_changes"), ("note", "")];
-    assert!(clara.post(&format!("{first}/decide"), &wants).await.says("Say what should be different."));
+    assert!(clara.post(&format!("{first}/decide"), &wants).await.says("Describe what needs to change."));
     let wants = [("verdict", "request_changes"), ("note", "Not \"back\":\r\nit was never gone.")];
     assert_eq!(clara.post(&format!("{first}/decide"), &wants).await.status, 303);
-    assert!(clara.get(&first).await.says("You asked for changes."));
+    assert!(clara.get(&first).await.says("You requested changes."));
     assert_eq!(status(&stage, &ada).await, "changes_requested");
 
     // another text is another link; the old one shows neither
@@ -250,11 +250,11 @@ both!(a_client_hears_nothing_of_names_and_is_asked_once_by_each_step, |store| {
     })
     .await;
     let page = browser.get(&first).await;
-    assert!(page.says("Rye is back.") && page.says("May this be published?") && !page.says("slow"), "{page:?}");
+    assert!(page.says("Rye is back.") && page.says("Review this post") && !page.says("slow"), "{page:?}");
 
     assert_eq!(browser.post(&format!("{first}/decide"), &[("verdict", "approve")]).await.status, 303);
     let second = link(&client, std::slice::from_ref(&first)).await;
-    assert!(browser.get(&second).await.says("needed once more"));
+    assert!(browser.get(&second).await.says("needs your approval again"));
     assert_eq!(browser.post(&format!("{second}/decide"), &[("verdict", "approve")]).await.status, 303);
     assert!(browser.get(&second).await.says("You approved this."));
     assert_eq!(status(&stage, &ada).await, "scheduled");
@@ -369,7 +369,7 @@ both!(a_client_who_does_not_answer_is_reminded_once, |store| {
     let mut browser = stage.browser();
     assert_eq!(browser.get(&second).await.status, 200, "a reminder that got lost takes no link away");
     prove(&mut browser, &third, &client).await;
-    assert!(browser.get(&third).await.says("Your word is needed until"));
+    assert!(browser.get(&third).await.says("Please respond by"));
     let mails = Mailbox::new().all(&client).len();
     pass(&stage, Duration::from_secs(10 * 3600)).await;
     assert_eq!(Mailbox::new().all(&client).len(), mails, "once");

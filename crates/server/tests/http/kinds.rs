@@ -69,12 +69,12 @@ both!(no_token_is_taken_for_one_of_another_kind, |store| {
     // as the mailed code: the right one last, for there are five tries
     for (name, value) in kinds.iter().filter(|(name, _)| !["mailed code"].contains(name)).take(4) {
         let page = browser.reset_code(&waiting.flow, &challenge, value, "a wholly different sentence").await;
-        assert!(page.says("not right"), "{name} as a mailed code");
+        assert!(page.says("is incorrect"), "{name} as a mailed code");
     }
     // after all that the right ones still count
     assert_eq!(laptop.renew_with(&stage, &laptop.refresh).await.0, 200);
     let desktop = Device::new("Desktop");
     assert_eq!(token(&stage, &desktop.grant(&stage, &begun, &kinds[2].1)).await.0, 200);
     let page = browser.reset_code(&waiting.flow, &challenge, &kinds[6].1, "a wholly different sentence").await;
-    assert!(!page.says("not right"), "{page:?}");
+    assert!(!page.says("is incorrect"), "{page:?}");
 });

@@ -16,7 +16,7 @@ both!(a_mail_is_plain_and_simple_and_holds_nothing_that_was_typed, |store| {
     for header in [
         "From: Sendoff <sendoff@example.com>",
         &format!("To: {ada}"),
-        "Subject: Your code for Sendoff",
+        "Subject: Your Sendoff verification code",
         "Auto-Submitted: auto-generated",
         "MIME-Version: 1.0",
         "Date: ",
@@ -47,8 +47,8 @@ both!(an_address_cannot_begin_another_header_or_recipient, |store| {
         format!("{eve}\0"),
     ] {
         let page = browser.register(&begun.flow, "Ada", &bad, PASSWORD).await;
-        assert!(page.says("no e-mail address"), "{bad:?}");
-        assert!(browser.reset(&begun.flow, &bad).await.says("no e-mail address"), "{bad:?}");
+        assert!(page.says("valid email address"), "{bad:?}");
+        assert!(browser.reset(&begun.flow, &bad).await.says("valid email address"), "{bad:?}");
     }
     assert_eq!(stage.count("SELECT count(*) FROM mail").await, 0);
     assert_eq!(stage.count("SELECT count(*) FROM email_challenge").await, 0);
@@ -115,6 +115,6 @@ async fn without_a_mail_server_the_pages_say_so() {
     let stage = Stage::with(Store::Sqlite, |config| config.mail = None).await;
     let mut browser = stage.browser();
     let begun = Device::new("Laptop").begin(&stage, &mut browser).await;
-    assert!(browser.register(&begun.flow, "Ada", &address("ada"), PASSWORD).await.says("sends no mail"));
-    assert!(browser.reset(&begun.flow, &address("ada")).await.says("sends no mail"));
+    assert!(browser.register(&begun.flow, "Ada", &address("ada"), PASSWORD).await.says("doesn't send email"));
+    assert!(browser.reset(&begun.flow, &address("ada")).await.says("doesn't send email"));
 }

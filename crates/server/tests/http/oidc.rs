@@ -77,7 +77,7 @@ async fn visit(stage: &Stage, oidc: &Oidc, login: &str) -> Visit {
 async fn confirm(visit: &mut Visit) -> Page {
     let page = visit.browser.get(visit.back.as_str()).await;
     assert_eq!(page.status, 200, "{page:?}");
-    assert!(page.says("Corp says that you are"), "nobody is signed in without seeing it");
+    assert!(page.says("Corp identified you as"), "nobody is signed in without seeing it");
     visit.browser.post("/authorize/provider", &[("flow", &visit.begun.flow.clone())]).await
 }
 
@@ -207,6 +207,6 @@ async fn a_provider_that_does_not_answer_is_said_so() {
     let mut browser = stage.browser();
     let begun = Device::new("Laptop").begin(&stage, &mut browser).await;
     let page = browser.get(&format!("/authorize/provider/gone?flow={}", begun.flow)).await;
-    assert!(page.status == 502 && page.says("did not confirm"), "{page:?}");
+    assert!(page.status == 502 && page.says("didn't confirm"), "{page:?}");
     assert_eq!(browser.get(&format!("/authorize/provider/other?flow={}", begun.flow)).await.status, 404);
 }

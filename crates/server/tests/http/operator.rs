@@ -33,7 +33,7 @@ both!(the_operator_makes_accounts_and_shuts_people_out, |store| {
     let first = password(&person(&stage, &["add", &ada_mail, "--name", "Ada"]).unwrap());
     let ada = Device::new("Laptop").sign_in(&stage, &ada_mail, &first).await;
     let twice = person(&stage, &["add", &ada_mail.to_uppercase(), "--name", "Eve"]).unwrap_err();
-    assert!(twice.contains("has an account already"), "{twice}");
+    assert!(twice.contains("already has an account"), "{twice}");
     let first = password(&person(&stage, &["add", &ben_mail, "--name", "Ben"]).unwrap());
     let ben = Device::new("Laptop").sign_in(&stage, &ben_mail, &first).await;
 
@@ -49,7 +49,7 @@ both!(the_operator_makes_accounts_and_shuts_people_out, |store| {
     assert_eq!(ben.renew_with(&stage, &ben.refresh).await.0, 400);
     let mut browser = stage.browser();
     let begun = Device::new("Laptop").begin(&stage, &mut browser).await;
-    assert!(browser.sign_in(&begun.flow, &ben_mail, &first).await.says("is not right"));
+    assert!(browser.sign_in(&begun.flow, &ben_mail, &first).await.says("is incorrect"));
     let back = person(&stage, &["enable", &ben.person]).unwrap();
     assert!(back[0]["disabled_since"].is_null(), "{back:?}");
     assert_eq!(stage.me(&ben.access).await.0, 401, "what ended stays over");
@@ -58,7 +58,7 @@ both!(the_operator_makes_accounts_and_shuts_people_out, |store| {
     // the page where somebody forgot theirs sends them to the operator
     let second = password(&person(&stage, &["password", &ben_mail]).unwrap());
     assert_eq!(stage.me(&ben.access).await.0, 401);
-    assert!(browser.sign_in(&begun.flow, &ben_mail, &first).await.says("is not right"));
+    assert!(browser.sign_in(&begun.flow, &ben_mail, &first).await.says("is incorrect"));
     Device::new("Laptop").sign_in(&stage, &ben_mail, &second).await;
 
     let all = person(&stage, &["list"]).unwrap();

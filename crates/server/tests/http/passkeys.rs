@@ -116,22 +116,22 @@ both!(a_passkey_signs_in_once_and_at_this_server_alone, |store| {
 
     // what was answered before, in a sign-in that asks something else
     let (flow, page) = asked(&stage, &mut browser, &ada).await;
-    assert!(sends(&mut browser, &flow, &answer).await.says("did not count"));
+    assert!(sends(&mut browser, &flow, &answer).await.says("wasn't accepted"));
     // and what that one was asked, which is used up now
     let answer = key.answer(&page, &stage.origin).await;
     let page = sends(&mut browser, &flow, &answer).await;
-    assert!(page.says("did not count"), "{page:?}");
+    assert!(page.says("wasn't accepted"), "{page:?}");
 
     // a page of another server on this computer, which has the same name
     let elsewhere = key.answer(&page, "http://localhost:1").await;
     let page = sends(&mut browser, &flow, &elsewhere).await;
-    assert!(page.says("did not count"), "{page:?}");
+    assert!(page.says("wasn't accepted"), "{page:?}");
 
     // too late
     let answer = key.answer(&page, &stage.origin).await;
     stage.clock.advance(Duration::from_secs(5 * 60));
     let page = sends(&mut browser, &flow, &answer).await;
-    assert!(page.says("did not count"), "{page:?}");
+    assert!(page.says("wasn't accepted"), "{page:?}");
 
     // one answer, sent twice at once
     let answer = key.answer(&page, &stage.origin).await;
@@ -147,7 +147,7 @@ both!(a_passkey_signs_in_once_and_at_this_server_alone, |store| {
     assert_eq!(back.status, 303, "{back:?}");
     for nonsense in ["x", "{}", "[]", "null"] {
         let (flow, _) = asked(&stage, &mut browser, &ada).await;
-        assert!(sends(&mut browser, &flow, nonsense).await.says("did not count"), "{nonsense}");
+        assert!(sends(&mut browser, &flow, nonsense).await.says("wasn't accepted"), "{nonsense}");
     }
 });
 
@@ -162,7 +162,7 @@ both!(the_copy_of_a_passkey_and_that_of_somebody_else_do_not_count, |store| {
     let (_, page) = asked(&stage, &mut browser, &ben).await;
     let answer = bens.answer(&page, &stage.origin).await;
     let (flow, page) = asked(&stage, &mut browser, &ada).await;
-    assert!(sends(&mut browser, &flow, &answer).await.says("did not count"));
+    assert!(sends(&mut browser, &flow, &answer).await.says("wasn't accepted"));
     drop(page);
 
     let mut copy = key.clone();
@@ -173,11 +173,11 @@ both!(the_copy_of_a_passkey_and_that_of_somebody_else_do_not_count, |store| {
     let answer = key.answer(&page, &stage.origin).await;
     assert_eq!(sends(&mut browser, &flow, &answer).await.status, 303);
     let answer = copy.clone().answer(&old, &stage.origin).await;
-    assert!(sends(&mut other, &waiting, &answer).await.says("did not count"));
+    assert!(sends(&mut other, &waiting, &answer).await.says("wasn't accepted"));
     let (flow, page) = asked(&stage, &mut browser, &ada).await;
     let answer = copy.answer(&page, &stage.origin).await;
     let page = sends(&mut browser, &flow, &answer).await;
-    assert!(page.says("did not count"), "{page:?}");
+    assert!(page.says("wasn't accepted"), "{page:?}");
     assert_eq!(stage.count("SELECT count(*) FROM event WHERE kind = 'passkey_copied'").await, 2);
     // the key itself goes on
     let answer = key.answer(&page, &stage.origin).await;
@@ -214,7 +214,7 @@ both!(passkeys_are_changed_by_their_person_alone, |store| {
     let mut second = SecurityKey::default();
     let made = second.answer(&page, &stage.origin).await;
     assert!(other.post("/account/passkeys", &[("name", " "), ("passkey", &made)]).await.says("a name"));
-    assert!(other.post("/account/passkeys", &[("name", "Late"), ("passkey", &made)]).await.says("was not added"));
+    assert!(other.post("/account/passkeys", &[("name", "Late"), ("passkey", &made)]).await.says("wasn't added"));
     for _ in 1..10 {
         let page = adds(&mut other, &mut SecurityKey::default()).await;
         assert_eq!(page.status, 303, "{page:?}");
@@ -232,7 +232,7 @@ both!(passkeys_are_changed_by_their_person_alone, |store| {
         assert_eq!(other.post("/account/passkeys/remove", &[("id", &id)]).await.status, 303);
     }
     let page = other.get("/account").await;
-    assert!(page.says("It is off"), "{page:?}");
+    assert!(page.says("It's off"), "{page:?}");
     assert_eq!(stage.count("SELECT count(*) FROM recovery_code").await, 0);
     Device::new("Desktop").sign_in(&stage, &ada, PASSWORD).await;
 });
@@ -244,7 +244,7 @@ async fn a_server_without_a_name_offers_none() {
     let mut browser = account(&stage, &ada).await;
     confirm(&mut browser, PASSWORD, "").await;
     let page = browser.get("/account").await;
-    assert!(page.says("an address without a name") && !page.says("Add a passkey"), "{page:?}");
+    assert!(page.says("reached by IP address") && !page.says("Add a passkey"), "{page:?}");
     let form = [("name", "Blue key"), ("passkey", "{}")];
-    assert!(browser.post("/account/passkeys", &form).await.says("was not added"));
+    assert!(browser.post("/account/passkeys", &form).await.says("wasn't added"));
 }

@@ -66,8 +66,8 @@ both!(a_forgotten_password_is_replaced_by_mail_and_all_devices_are_out, |store| 
     assert_eq!(laptop.renew(&stage).await, 400);
     // the code is used up, in this sign-in and in another
     let begun = Device::new("Desktop").begin(&stage, &mut browser).await;
-    assert!(browser.reset_code(&begun.flow, &challenge, &code, "yet another sentence").await.says("not right"));
-    assert!(browser.sign_in(&begun.flow, &ada, PASSWORD).await.says("not right"));
+    assert!(browser.reset_code(&begun.flow, &challenge, &code, "yet another sentence").await.says("is incorrect"));
+    assert!(browser.sign_in(&begun.flow, &ada, PASSWORD).await.says("is incorrect"));
 });
 
 both!(a_mailed_code_has_five_tries_and_half_an_hour_and_one_browser, |store| {
@@ -83,20 +83,22 @@ both!(a_mailed_code_has_five_tries_and_half_an_hour_and_one_browser, |store| {
     // another browser with the right code
     let mut eve = stage.browser();
     let other = Device::new("Eve's").begin(&stage, &mut eve).await;
-    assert!(eve.register_code(&other.flow, &challenge, &code).await.says("not right"));
+    assert!(eve.register_code(&other.flow, &challenge, &code).await.says("is incorrect"));
     // the code of a registration resets nothing
-    assert!(browser.reset_code(&begun.flow, &challenge, &code, "a wholly different sentence").await.says("not right"));
+    assert!(
+        browser.reset_code(&begun.flow, &challenge, &code, "a wholly different sentence").await.says("is incorrect")
+    );
     for _ in 0..5 {
-        assert!(browser.register_code(&begun.flow, &challenge, "0000-0000").await.says("not right"));
+        assert!(browser.register_code(&begun.flow, &challenge, "0000-0000").await.says("is incorrect"));
     }
-    assert!(browser.register_code(&begun.flow, &challenge, &code).await.says("not right"), "used up by tries");
+    assert!(browser.register_code(&begun.flow, &challenge, &code).await.says("is incorrect"), "used up by tries");
     assert_eq!(stage.count("SELECT count(*) FROM person").await, 0);
 
     let ben = address("ben");
     let challenge = browser.register(&begun.flow, "Ben", &ben, PASSWORD).await.field("challenge");
     let code = stage.mailbox().code(&ben).await;
     stage.clock.advance(std::time::Duration::from_secs(31 * 60));
-    assert!(browser.register_code(&begun.flow, &challenge, &code).await.says("not right"), "too late");
+    assert!(browser.register_code(&begun.flow, &challenge, &code).await.says("is incorrect"), "too late");
     assert_eq!(stage.count("SELECT count(*) FROM person").await, 0);
 });
 

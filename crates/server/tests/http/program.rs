@@ -77,7 +77,7 @@ async fn it_starts_alone_keeps_to_itself_and_stops_when_told() {
     assert!(data.join("server.db").exists());
 
     // a second one on the same folder
-    assert!(refusal(&words, &[]).contains("another server uses"));
+    assert!(refusal(&words, &[]).contains("another server is using"));
 
     let answer = reqwest::Client::new()
         .delete(format!("{}/v1/devices/canary-one?token=canary-two", running.origin))
@@ -115,14 +115,14 @@ fn it_refuses_to_run_unsafely_and_says_why() {
         std::fs::set_permissions(&key, std::fs::Permissions::from_mode(mode)).unwrap();
     };
     write("changeme", 0o600);
-    assert!(refusal(&["--data", data, "--key-file", file], &[]).contains("is no key"));
+    assert!(refusal(&["--data", data, "--key-file", file], &[]).contains("is not a valid key"));
     write("Y2hhbmdlbWVjaGFuZ2VtZWNoYW5nZW1lY2hhbmdlbWU", 0o600);
     assert!(refusal(&["--data", data, "--key-file", file], &[]).contains("not random"));
     write("", 0o600);
     assert!(refusal(&["--data", data, "--key-file", file], &[]).contains("between one"));
     write("x", 0o644);
     assert!(refusal(&["--data", data, "--key-file", file], &[]).contains("read by others"));
-    assert!(refusal(&["--data", data], &[("SENDOFF_LISTEN", "0.0.0.0:0")]).contains("in the clear"));
+    assert!(refusal(&["--data", data], &[("SENDOFF_LISTEN", "0.0.0.0:0")]).contains("unencrypted"));
     assert!(
         refusal(&["--data", data, "--listen", "0.0.0.0:0", "--behind-proxy", "10.0.0.1/32"], &[])
             .contains("--public-url")
@@ -131,7 +131,7 @@ fn it_refuses_to_run_unsafely_and_says_why() {
     assert!(refusal(&["--data", "/proc/nothing/here"], &[]).contains("data folder"));
     let secret = [("SENDOFF_DATABASE_URL", "postgres://ada:the-password@127.0.0.1:1/x")];
     let error = refusal(&["--data", data], &secret);
-    assert!(error.contains("the database does not answer") && !error.contains("the-password"), "{error}");
+    assert!(error.contains("database error") && !error.contains("the-password"), "{error}");
     // the key that was made can be opened to others: then it does not start any more
     let _ = start(&["--data", data, "--listen", "127.0.0.1:0"], &[]).stop();
     let own = std::path::Path::new(data).join("server.key");

@@ -141,7 +141,7 @@ both!(who_is_shut_out_is_out_at_once, |store| {
     assert_eq!(device.redeem(&stage, &begun, &code).await.err().unwrap().0, 400);
     let begun = Device::new("Desktop").begin(&stage, &mut browser).await;
     let page = browser.sign_in(&begun.flow, &ada, PASSWORD).await;
-    assert!(page.status == 200 && page.says("not right"), "as if there were no such account");
+    assert!(page.status == 200 && page.says("is incorrect"), "as if there were no such account");
 });
 
 both!(a_changed_password_ends_everything_else_that_was_held, |store| {
@@ -157,7 +157,7 @@ both!(a_changed_password_ends_everything_else_that_was_held, |store| {
     let reset = Device::new("Other").begin(&stage, &mut other).await;
     let page = other.reset(&reset.flow, &ada).await;
     let mailed = stage.mailbox().wait(&ada, 2).await;
-    assert!(mailed[1].contains("new Sendoff password"));
+    assert!(mailed[1].contains("password reset code"));
     let mailed = stage.mailbox().code(&ada).await;
 
     let body = json!({ "current_password": PASSWORD, "new_password": "a wholly different sentence" });
@@ -168,11 +168,11 @@ both!(a_changed_password_ends_everything_else_that_was_held, |store| {
     assert_eq!(phone.renew(&stage).await, 400);
     assert_eq!(device.redeem(&stage, &begun, &code).await.err().unwrap().0, 400);
     let page = other.reset_code(&reset.flow, &page.field("challenge"), &mailed, "yet another sentence").await;
-    assert!(page.says("not right"));
+    assert!(page.says("is incorrect"));
     assert!(stage.mailbox().wait(&ada, 3).await[2].contains("password was changed"));
 
     let again = Device::new("Desktop").begin(&stage, &mut browser).await;
-    assert!(browser.sign_in(&again.flow, &ada, PASSWORD).await.says("not right"));
+    assert!(browser.sign_in(&again.flow, &ada, PASSWORD).await.says("is incorrect"));
     Device::new("Desktop").sign_in(&stage, &ada, "a wholly different sentence").await;
 });
 

@@ -39,10 +39,10 @@ both!(the_pages_say_the_same_of_everybody, |store| {
     // and each gets what is for them, or nothing
     let mailbox = stage.mailbox();
     let mails = mailbox.wait(&known, 3).await;
-    assert!(mails.iter().any(|mail| mail.contains("You have a Sendoff account already")));
-    assert!(mails.iter().any(|mail| mail.contains("new Sendoff password")));
+    assert!(mails.iter().any(|mail| mail.contains("You already have a Sendoff account")));
+    assert!(mails.iter().any(|mail| mail.contains("password reset code")));
     let mails = mailbox.wait(&unknown, 1).await;
-    assert!(mails[0].contains("Your code for Sendoff"));
+    assert!(mails[0].contains("Your Sendoff verification code"));
     crate::stage::until("an empty outbox", async || {
         (stage.count("SELECT count(*) FROM mail").await == 0).then_some(())
     })

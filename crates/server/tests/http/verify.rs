@@ -128,7 +128,7 @@ both!(a_log_that_was_cut_off_or_written_anew_is_named_by_who_knows_an_earlier_he
 
     // the same organisation, by other hands: each is a good history for itself
     for (posts, named) in
-        [(3, "the log ends at 4, and went to 7 before"), (9, "the log up to number 7 was written anew")]
+        [(3, "the log ends at 4, but previously reached 7"), (9, "the log up to number 7 was rewritten")]
     {
         let mut anew = Stage::new(store).await;
         bakery(&anew, posts).await.unwrap();
@@ -138,7 +138,7 @@ both!(a_log_that_was_cut_off_or_written_anew_is_named_by_who_knows_an_earlier_he
     }
     let mut empty = Stage::new(store).await;
     empty.stop().await;
-    assert_eq!(wrong(&empty, &["--heads", &heads]).as_deref(), Some("its history is gone"));
+    assert_eq!(wrong(&empty, &["--heads", &heads]).as_deref(), Some("its history is missing"));
 
     // a file that is none of ours
     std::fs::write(&heads, "{}").unwrap();

@@ -185,9 +185,7 @@ pub const EN: Texts = Texts {
     by_hand: "Manual posting",
     by_hand_short: "manual",
     by_hand_what: "Sendoff checks your post against these networks’ limits, adds it to your calendar and reminds you when it’s due. You post it yourself, then mark it as posted.",
-    by_hand_how: |network| {
-        format!("No login needed. You post on {network} yourself, in its app or your browser.")
-    },
+    by_hand_how: |network| format!("No login needed. You post on {network} yourself, in its app or your browser."),
     by_hand_name: "Account name",
     by_hand_name_hint: "A handle, or the name of a page or channel.",
     by_hand_profile: "Profile URL",
@@ -231,7 +229,9 @@ pub const EN: Texts = Texts {
     fault_server: "Enter a valid server name, such as mastodon.social.",
     browser_waiting: "Waiting for your browser",
     browser_open: |network| {
-        format!("{network} is open in your browser. Authorise Sendoff there, and this window will continue automatically.")
+        format!(
+            "{network} is open in your browser. Authorise Sendoff there, and this window will continue automatically."
+        )
     },
     browser_finishing: "Authorised. Finishing sign-in…",
     browser_time: |minutes| match minutes {

@@ -250,7 +250,7 @@ mod tests {
             "LinkedIn, Instagram, Facebook 1.91:1",
             "Instagram 4:5",
             "Pinterest 2:3",
-            "Shape of the picture",
+            "Original ratio",
         ];
         assert_eq!(labels(&[]), all);
         let first = labels(&[Network::Bluesky, Network::Instagram]);

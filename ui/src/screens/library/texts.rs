@@ -157,7 +157,9 @@ pub const EN: Texts = Texts {
     added_at: |when| format!("Added {when}"),
     share: "Create a public link",
     address: "Public link",
-    address_until: |time| format!("Anyone with the link can download this file until {time}. Use it for a network or your phone."),
+    address_until: |time| {
+        format!("Anyone with the link can download this file until {time}. Use it for a network or your phone.")
+    },
     has_place: "This file still contains camera and location data, which will be published with it.",
     used_in: "Used in",
     used_nowhere: "Not used in any posts yet.",

@@ -63,8 +63,12 @@ pub const EN: Texts = Texts {
     rule_hint: "An iCalendar rule (RFC 5545), such as FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1 for the last weekday of the month.",
     first_times: |days, more| if more { format!("{days} and so on") } else { days.to_owned() },
     total: |count, last| format!("{}, the last on {last}", counted(count.into(), "post", "posts")),
-    gap: |day, time, shown| format!("On {day} the clocks go forward and skip {time}, so that post goes out at {shown}."),
-    fold: |day, time| format!("On {day} the clocks go back and {time} occurs twice. That post goes out the first time."),
+    gap: |day, time, shown| {
+        format!("On {day} the clocks go forward and skip {time}, so that post goes out at {shown}.")
+    },
+    fold: |day, time| {
+        format!("On {day} the clocks go back and {time} occurs twice. That post goes out the first time.")
+    },
     schedule: "Schedule recurring post",
     said_scheduled: |posts| format!("{} scheduled", counted(posts.into(), "post", "posts")),
     said_signed: |posts| format!("Changes confirmed for {}", counted(posts.into(), "post", "posts")),

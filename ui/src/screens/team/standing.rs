@@ -68,18 +68,21 @@ mod tests {
         let since = "2026-12-01T10:42:00Z".parse().unwrap();
         let done = Sync::UpToDate { at: since };
         assert_eq!(said(done, 0, 0), ("good", "Up to date".into()));
-        assert_eq!(said(done, 1, 0), ("info", "1 change waits".into()));
+        assert_eq!(said(done, 1, 0), ("info", "1 change is waiting".into()));
         assert_eq!(said(done, 0, 2), ("warn", "Up to date".into()));
         let offline = Sync::Offline { since, whole: true };
-        assert_eq!(said(offline, 3, 0), ("warn", "3 changes wait: offline since 10:42".into()));
+        assert_eq!(said(offline, 3, 0), ("warn", "3 changes are waiting: offline since 10:42".into()));
         assert_eq!(said(offline, 0, 0), ("warn", "Offline since 10:42".into()));
         assert_eq!(
             said(Sync::Receiving { came: 900, of: 2_500 }, 0, 0),
-            ("info", "900 of 2\u{202f}500 records are here".into())
+            ("info", "900 of 2\u{202f}500 records synced".into())
         );
-        assert_eq!(said(Sync::SignedOut, 2, 0).1, "Sign in again: 2 changes wait");
-        assert_eq!(said(Sync::ServerTooOld, 2, 0), ("warn", "The server has to be updated: 2 changes wait".into()));
-        assert_eq!(said(Sync::Stuck, 2, 1), ("bad", "Stuck".into()));
-        assert_eq!(said(Sync::NotKnown, 2, 0), ("bad", "Not known to the server".into()));
+        assert_eq!(said(Sync::SignedOut, 2, 0).1, "Sign in again: 2 changes are waiting");
+        assert_eq!(
+            said(Sync::ServerTooOld, 2, 0),
+            ("warn", "The server needs an update: 2 changes are waiting".into())
+        );
+        assert_eq!(said(Sync::Stuck, 2, 1), ("bad", "Sync stopped".into()));
+        assert_eq!(said(Sync::NotKnown, 2, 0), ("bad", "Not recognised by the server".into()));
     }
 }

@@ -57,11 +57,10 @@ pub(super) static SENTENCES: Sentences = Sentences {
     removed: |organisation| format!("You are no longer a member of {organisation}"),
     removed_unsent: |count| match count {
         0 => "It was removed from this computer.".to_owned(),
-        1 => "It was removed from this computer. One unsynced change was passed to its administrators."
-            .to_owned(),
-        count => format!(
-            "It was removed from this computer. {count} unsynced changes were passed to its administrators."
-        ),
+        1 => "It was removed from this computer. One unsynced change was passed to its administrators.".to_owned(),
+        count => {
+            format!("It was removed from this computer. {count} unsynced changes were passed to its administrators.")
+        }
     },
 };
 
@@ -145,7 +144,9 @@ fn why(reason: &Reason) -> String {
         Reason::NotApproved => "The post did not have all the required approvals.".into(),
         Reason::AccountUnavailable => "The account is disconnected.".into(),
         Reason::NobodyPublishing => "Sendoff was closed or paused, or the computer was asleep.".into(),
-        Reason::BreaksRules { detail } => format!("The post does not meet the network's requirements: {}", ended(detail)),
+        Reason::BreaksRules { detail } => {
+            format!("The post does not meet the network's requirements: {}", ended(detail))
+        }
         Reason::MediaMissing => "One of the post's images is missing from this computer.".into(),
         Reason::OnHold => "It was on hold when it was due.".into(),
         Reason::ByPerson => "You chose this.".into(),

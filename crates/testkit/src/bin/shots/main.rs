@@ -69,7 +69,7 @@ fn in_trouble(program: &Path, profile: &Path, folder: PathBuf) -> Result<Shots> 
 
     fs::write(profile.join("sendoff.db"), [0x55; 8192])?;
     let shots = Shots { window: Window::open(program, profile, &[]), folder: shots.folder };
-    shots.window.see("could not open this profile");
+    shots.window.see("could not open this workspace");
     for theme in THEMES {
         // there are no settings to choose it in
         shots.window.script("document.documentElement.dataset.theme = arguments[0]", &[json!(theme)]);
@@ -136,7 +136,7 @@ const WRITE_TOO_MUCH: &str = "document.querySelector('textarea').select(); docum
 
 fn show_the_legend(window: &Window) {
     if window.look_for("//dialog[@open]").is_none() {
-        window.button("Key to the symbols").click();
+        window.button("Legend").click();
     }
 }
 
@@ -371,9 +371,9 @@ impl Shots {
         self.all("series", || {
             if window.look_for("//dialog[@open]").is_none() {
                 window.show("#/calendar", ".bar h1");
-                window.button("Series").click();
+                window.button("Recurring posts").click();
             }
-            window.see("more follow by themselves");
+            window.see("more are added automatically");
         });
         window.press(&[key::ESCAPE]);
         self.all("queues", || {

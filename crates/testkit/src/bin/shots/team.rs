@@ -214,7 +214,7 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     });
     shots.one("team-offline-today", || window.show("#/", READY));
     window.find("//*[@id='sync-chip']").click();
-    shots.one("team-sync-offline", || window.see("Waiting for the server"));
+    shots.one("team-sync-offline", || window.see("Waiting to sync"));
     window.press(&[key::ESCAPE]);
     server.begin();
     until("Ben is through", PATIENCE, || {
@@ -241,11 +241,11 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     }
     shots.all("team-present", || {
         window.show(&format!("#/compose/{third}"), "textarea");
-        window.see("are here too");
+        window.see("are also here");
     });
     shots.all("team-merged", || {
         window.show(&route, "textarea");
-        window.see("changed the same words");
+        window.see("edited the same text");
     });
     window.press(&[key::ALT, "g"]);
     shots.all("team-merge", || {
@@ -277,7 +277,7 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     let own = write(window, "Cake on Saturday, from the small oven.");
     let route = format!("#/compose/{own}");
     window.show(&route, "textarea");
-    window.command("bring this post");
+    window.command("transfer this post");
     shots.one("team-bring", || {
         window.find("//*[@id='bring-go']");
     });
@@ -341,7 +341,7 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
     let change =
         format!("//li[contains(@class, 'chain-row')][contains(., '{}')]//button[@aria-haspopup='menu']", "Every post");
     window.find(&change).click();
-    window.find("//*[@role='menuitem'][contains(., 'Change')]").click();
+    window.find("//*[@role='menuitem'][contains(., 'Edit')]").click();
     shots.all("chain-edit", || {
         window.find("//*[@id='chain-name']");
     });
@@ -354,7 +354,7 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
     ensure!(chain["text"]["steps"].as_array().is_some_and(|steps| steps.len() == 2), "the chain was not stored");
     shots.all("approvals-empty", || {
         window.show("#/approvals", READY);
-        window.see("Nothing waits for you");
+        window.see("Nothing is waiting for you");
     });
     settled(window);
 
@@ -441,12 +441,12 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
     });
     shots.one("approvals-today", || {
         window.show("#/", READY);
-        window.see("For you to approve");
+        window.see("Needs your approval");
     });
     shots.one("approvals-calendar", || {
         window.show("#/calendar", READY);
         window.press(&["3"]);
-        window.see("Waits for");
+        window.see("Waiting for");
     });
     let mut settings = window.call("get_program", &json!({}))["settings"].take();
     settings["language"] = json!("german");

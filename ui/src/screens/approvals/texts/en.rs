@@ -95,9 +95,7 @@ pub const EN: Texts = Texts {
         Verdict::Hold => {
             "The post won’t go out until you lift the hold. No changes are needed, and existing approvals are kept."
         }
-        Verdict::Override => {
-            "The post will go out without all its approvals. Your name and reason are recorded."
-        }
+        Verdict::Override => "The post will go out without all its approvals. Your name and reason are recorded.",
     },
     note: |verdict| match verdict {
         Verdict::RequestChanges => "What needs to change?",

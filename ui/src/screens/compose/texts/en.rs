@@ -219,7 +219,9 @@ pub const EN: Texts = Texts {
             network.name(),
             grouped(needed.into())
         ),
-        Unfit::Torn => "These networks have conflicting image requirements. Use a different image for one of them.".to_owned(),
+        Unfit::Torn => {
+            "These networks have conflicting image requirements. Use a different image for one of them.".to_owned()
+        }
     },
     bytes: "bytes",
     title_of_text: "Title",

@@ -67,9 +67,7 @@ pub const EN: Texts = Texts {
     join_go: "Join",
     invited: |host| format!("You’re invited to an organisation on {host}"),
     invited_what: "If you join, its posts sync to a separate workspace on this computer. Your personal workspace stays private and unchanged.",
-    invited_sign_in: |host| {
-        format!("Sign in to {host} first, using the email address the invitation was sent to.")
-    },
+    invited_sign_in: |host| format!("Sign in to {host} first, using the email address the invitation was sent to."),
     sub: |role, host| format!("You are {role} · {host}"),
     rename: "Rename the organisation",
     said_renamed: "Organisation renamed",
@@ -242,9 +240,7 @@ pub const EN: Texts = Texts {
     explain_receiving: "This organisation is syncing to this computer for the first time. The most recent changes are already here, so you can start working.",
     explain_live: "Your team’s changes appear instantly.",
     explain_not_live: "Your team’s changes appear within seconds. Something on the network is delaying live updates.",
-    explain_up_to_date: |when| {
-        format!("Everything is in sync. Last synced {when}.")
-    },
+    explain_up_to_date: |when| format!("Everything is in sync. Last synced {when}."),
     explain_offline: |host, since| {
         format!("{host} hasn’t responded since {since}. You can keep working; Sendoff will keep trying.")
     },
@@ -254,12 +250,12 @@ pub const EN: Texts = Texts {
         )
     },
     explain_signed_out: |host| {
-        format!("Your session on {host} has ended. You can keep working, and your changes will sync after you sign in again.")
+        format!(
+            "Your session on {host} has ended. You can keep working, and your changes will sync after you sign in again."
+        )
     },
     explain_too_old: |host| {
-        format!(
-            "{host} needs a newer version of Sendoff. Sync is paused until you update, and your changes are safe."
-        )
+        format!("{host} needs a newer version of Sendoff. Sync is paused until you update, and your changes are safe.")
     },
     explain_server_too_old: |host| {
         format!(
@@ -302,7 +298,9 @@ pub const EN: Texts = Texts {
         "override" => "Chain override",
         "withdraw_review" => "Withdrawn decision",
         "recount" => "Approvals recounted",
-        "start_series" | "extend_series" | "edit_series" | "drop_series" | "stop_series" | "resume_series" => "Recurring post",
+        "start_series" | "extend_series" | "edit_series" | "drop_series" | "stop_series" | "resume_series" => {
+            "Recurring post"
+        }
         "add_comment" | "edit_comment" | "delete_comment" | "restore_comment" | "resolve_comment"
         | "reopen_comment" => "Comment",
         "add_persona" | "edit_persona" | "delete_persona" | "restore_persona" => "Persona",

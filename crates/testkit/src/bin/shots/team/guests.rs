@@ -48,12 +48,12 @@ pub fn take(shots: &Shots, server: &TeamServer) -> Result<()> {
         browser.window.button("Send me the code").click();
         browser.window.find("//*[@id='code']").write(&server.code(&email));
         browser.page("guest-code");
-        browser.window.button("Show me the post").click();
+        browser.window.button("View the post").click();
         browser.window.see("Children bring a spoon");
         browser.page("guest-post");
         browser.window.find("//*[@id='note']").write("The museum opens at ten, not at nine.");
-        browser.window.button("Ask for changes").click();
-        browser.window.see("You asked for changes");
+        browser.window.button("Request changes").click();
+        browser.window.see("You requested changes");
         browser.page("guest-said");
         let first = server.asks(&email);
         settled(window);
@@ -74,10 +74,10 @@ pub fn take(shots: &Shots, server: &TeamServer) -> Result<()> {
     }
     shots.all("guest-links", || {
         window.show(&format!("#/compose/{post}"), "textarea");
-        window.see("got a mail");
+        window.see("was emailed");
     });
-    window.find("//button[@aria-label='Take back the link of Clara Voss']").click();
-    shots.one("guest-without-link", || window.see("cannot answer"));
+    window.find("//button[@aria-label='Revoke Clara Voss’s link']").click();
+    shots.one("guest-without-link", || window.see("can’t respond"));
     window.call("offer_publishing", &json!({ "name": "Office computer" }));
     shots.one("team-publishers", || {
         window.show("#/team", READY);
@@ -95,7 +95,7 @@ pub fn take(shots: &Shots, server: &TeamServer) -> Result<()> {
     window.show("#/library", ".media-tile");
     window.press(&["j"]);
     window.find("//*[@id='media-share']").click();
-    shots.one("library-public-link", || window.see("Anybody who has it"));
+    shots.one("library-public-link", || window.see("Anyone with the link"));
     shots.all("audit", || {
         window.show("#/audit", READY);
         window.see("opened the link");

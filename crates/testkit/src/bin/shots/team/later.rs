@@ -29,7 +29,7 @@ pub fn removed(shots: &Shots, server: &TeamServer, who: &Colleague, post: &str) 
     settled(window);
     shots.one("team-unsent", || {
         window.show("#/team", READY);
-        window.see("Left by former members");
+        window.see("Unsynced changes from former members");
         let heading = "[...document.querySelectorAll('h2')].find((h) => h.innerText.includes('former members'))";
         window.script(&format!("{heading}.scrollIntoView({{ block: 'center' }})"), &[]);
     });
@@ -79,6 +79,6 @@ pub fn restored(shots: &Shots, server: &mut TeamServer) {
     settled(window);
     shots.one("audit-restored", || {
         window.show("#/audit", READY);
-        window.see("no longer the one it had seen");
+        window.see("no longer matched what it had seen");
     });
 }
