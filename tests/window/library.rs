@@ -128,7 +128,7 @@ fn ada_fills_her_library_and_posts_from_it() {
     window.find("//button[contains(@class, 'media-tile')][contains(., 'rye.png')]").click();
     window.find("//ul[@class='media-uses']//a[contains(., 'Rye is back')]");
     window.press(&[key::CONTROL, "a"]);
-    window.see("4 files chosen");
+    window.see("4 files selected");
     window.find("//*[@id='media-tag']").write("bread");
     window.press(&[key::ENTER]);
     window.see("4 files tagged “bread”");
