@@ -49,7 +49,7 @@ const REFUSED: [(&str, &str); 21] = [
     ("heif/example.heic", "HEIC"),
     ("generated/bomb_30000x30000_1bit.png", "too large"),
     ("generated/ihdr_lie_2147483647.png", ""),
-    ("generated/gif_1200_frames.gif", "500 pictures"),
+    ("generated/gif_1200_frames.gif", "500 frames"),
     ("generated/html_named.png", "web page"),
     ("generated/script.svg", "SVG"),
     ("generated/truncated.jpg", "damaged"),
