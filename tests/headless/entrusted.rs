@@ -8,7 +8,7 @@ use testkit::{TeamServer, until};
 
 use crate::ada::{self, Program as _};
 use crate::servers_or_skip;
-use crate::teams::{Laptop, PATIENCE, bakery, connects, joins};
+use crate::teams::{Laptop, PATIENCE, bakery, connects, joins, passes};
 
 fn published_by(laptop: &Laptop, account: &str) -> Value {
     let all = laptop.ask("list_accounts", json!({}));
@@ -118,9 +118,11 @@ fn ben_is_told_that_nothing_went_out_while_adas_laptop_is_shut() {
     ada.closes();
     let post = ada::write(&ben, &ada::content(&["Nobody is awake"]), &[&account]);
     ada::schedule(&ben, &post, 2).unwrap();
+    ben.settles();
+    // a job is given up after a minute at the earliest, and its publisher has another minute to say so
+    passes(Duration::from_secs(130), &server, &[&ada, &ben]);
     until("the post is missed", Duration::from_secs(150), || {
         ben.ask("sync_now", json!({}));
-        std::thread::sleep(Duration::from_secs(1));
         let view = ben.ask("get_post", json!({ "post": post }));
         (view["jobs"][0]["state"] == "missed").then_some(())
     });

@@ -7,6 +7,7 @@ use std::fmt::Write as _;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
+use testkit::suite::size;
 use testkit::{BlueskyPerson, TeamServer, until};
 
 use crate::ada::{self, LONG};
@@ -14,14 +15,17 @@ use crate::entrusted::until_published_by;
 use crate::servers_or_skip;
 use crate::teams::{Laptop, connects, joins};
 
-/// Of each account.
-const POSTS: usize = 50;
 /// From the plan to the moment: time enough to make them ready.
 const AHEAD_S: i64 = 45;
 /// What is later than that is not sent by itself.
 const GRACE_S: u32 = 75;
 /// A claim holds for a minute.
 const STANDS_STILL: Duration = Duration::from_secs(62);
+
+/// Posts of each of the ten accounts. The default suite plans 120 in all.
+fn each() -> usize {
+    size(12, 50)
+}
 
 struct Account {
     id: String,
@@ -30,7 +34,7 @@ struct Account {
 
 impl Account {
     fn texts(&self) -> Vec<String> {
-        (10..10 + POSTS).map(|number| format!("Loaf {number} of {}", self.person.handle)).collect()
+        (10..10 + each()).map(|number| format!("Loaf {number} of {}", self.person.handle)).collect()
     }
 
     /// What stands on the network.
@@ -65,7 +69,7 @@ fn plan(laptop: &Laptop, accounts: &[&[Account]]) {
     let columns = json!({ "text": 0, "date": 1, "accounts": 2 });
     let body = json!({ "table": table, "columns": columns, "accounts": [], "zone": "UTC" });
     let imported = laptop.ask("import_posts", body);
-    assert_eq!((&imported["posts"], &imported["left_out"]), (&json!(500), &json!(0)));
+    assert_eq!((&imported["posts"], &imported["left_out"]), (&json!(10 * each()), &json!(0)));
 }
 
 #[test]
@@ -114,9 +118,9 @@ fn five_hundred_posts_of_one_moment_are_there_once_whoever_stops() {
     });
     publishing.stands_still();
     let stood = Instant::now();
-    until("Ada's laptop is at work", LONG, || (posts(&ben, &adas, "published").0 >= 20).then_some(()));
+    until("Ada's laptop is at work", LONG, || (posts(&ben, &adas, "published").0 >= size(4, 20)).then_some(()));
     serving.kill();
-    assert!(posts(&ben, &adas, "published").0 < adas.len() * POSTS, "it was killed at work");
+    assert!(posts(&ben, &adas, "published").0 < adas.len() * each(), "it was killed at work");
     assert_eq!(posts(&ben, &offices, "published").0, 0);
 
     // Ada begins again, and takes one of the office's accounts back
@@ -129,11 +133,13 @@ fn five_hundred_posts_of_one_moment_are_there_once_whoever_stops() {
     let count = |status| everything.iter().map(|of| posts(&ben, std::slice::from_ref(of), status).0).sum::<usize>();
     let last = Cell::new([0; 3]);
     until("each was sent or is asked about", 4 * LONG, || {
+        // thirty queries each time, for a minute or more
+        std::thread::sleep(Duration::from_millis(500));
         let now = ["published", "missed", "unsure"].map(count);
         if last.replace(now) != now {
             println!("sent, missed, unsure: {now:?}");
         }
-        (now.iter().sum::<usize>() == 500).then_some(())
+        (now.iter().sum::<usize>() == 10 * each()).then_some(())
     });
     for account in &everything {
         let (sent, there) = (posts(&ben, std::slice::from_ref(account), "published").0, account.posts());

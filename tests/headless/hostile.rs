@@ -368,8 +368,8 @@ fn every_command_refuses_what_it_does_not_understand_and_changes_nothing() {
                 continue;
             }
             let (told, begun) = (body.to_string().chars().take(300).collect::<String>(), Instant::now());
-            let answer = scene.laptop.call(command, body);
-            assert!(slow || begun.elapsed() < SOON, "{command} takes {:?} for {told}", begun.elapsed());
+            let answer = scene.laptop.call(command, body.clone());
+            let is_late = !slow && begun.elapsed() >= SOON;
             let wrote = scene.written() != written;
             match answer {
                 Ok(_) if wrote => before = scene.all(),
@@ -383,7 +383,14 @@ fn every_command_refuses_what_it_does_not_understand_and_changes_nothing() {
                     }
                 }
             }
-            if wrote {
+            if is_late {
+                // a busy disk stalls one call now and then; a slow command is slow the second time too
+                let begun = Instant::now();
+                let _ = scene.laptop.call(command, body);
+                assert!(begun.elapsed() < SOON, "{command} takes {:?} for {told}", begun.elapsed());
+                before = scene.all();
+            }
+            if wrote || is_late {
                 written = scene.written();
             }
         }

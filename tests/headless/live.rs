@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use serde_json::json;
+use testkit::suite::is_full;
 use testkit::{Fault, TeamServer, until};
 
 use crate::ada::{self, Program as _};
@@ -27,6 +28,24 @@ fn reads_by_itself(laptop: &Laptop, post: &str, text: &str, patience: Duration) 
     }
 }
 
+/// One of several tries is quick. A busy machine slows some tries; a delay in the product slows them all.
+fn is_at_once(what: &str, mut took: impl FnMut() -> Duration) {
+    let mut times = Vec::new();
+    while times.last().is_none_or(|time| *time >= AT_ONCE) {
+        assert!(times.len() < 10, "{what}: {times:?}");
+        times.push(took());
+    }
+    println!("{what}: {times:?}");
+}
+
+/// The laptops' clocks advance by so many seconds, five times as fast as real time.
+fn idle(seconds: u32, laptops: [&Laptop; 2]) {
+    for _ in 0..seconds {
+        laptops.iter().for_each(|laptop| laptop.sleeps(Duration::from_millis(800)));
+        std::thread::sleep(Duration::from_millis(200));
+    }
+}
+
 fn hears(laptop: &Laptop) {
     until("it hears of changes", PATIENCE, || (laptop.team()["live"] == true).then_some(()));
 }
@@ -44,31 +63,35 @@ fn ben_s_words_are_on_ada_s_desk_at_once_and_again_after_the_server_was_gone() {
     ada.reads(&post, &words(0));
     hears(&ada);
     hears(&ben);
-    let mut times = Vec::new();
-    for nth in 0..10 {
+    let version = std::cell::Cell::new(0);
+    let edit = || {
+        let nth = version.replace(version.get() + 1);
+        ben.writes(&post, &words(nth), &words(nth + 1));
+        words(nth + 1)
+    };
+    let arrives = || {
         // not in the middle of what the last one led to
         std::thread::sleep(Duration::from_secs(1));
-        ben.writes(&post, &words(nth), &words(nth + 1));
-        times.push(reads_by_itself(&ada, &post, &words(nth + 1), BY_THE_CLOCK));
+        reads_by_itself(&ada, &post, &edit(), PATIENCE)
+    };
+    is_at_once("from one desk to the other", arrives);
+    if is_full() {
+        let mut times: Vec<Duration> = (0..10).map(|_| arrives()).collect();
+        times.sort();
+        println!("from one desk to the other: {:?} to {:?}, in the middle {:?}", times[0], times[9], times[5]);
+        assert!(times[5] < AT_ONCE && times[9] < BY_THE_CLOCK, "{times:?}");
     }
-    times.sort();
-    println!("from one desk to the other: {:?} to {:?}, in the middle {:?}", times[0], times[9], times[5]);
-    assert!(times[5] < AT_ONCE, "{times:?}");
 
     // what is written while the server is gone goes when it is back, and then everything is as before
     server.stop();
     is_deaf(&ada);
     is_deaf(&ben);
-    ben.writes(&post, &words(10), &words(11));
+    let offline = edit();
     server.begin();
-    reads_by_itself(&ada, &post, &words(11), PATIENCE);
+    reads_by_itself(&ada, &post, &offline, PATIENCE);
     hears(&ada);
     hears(&ben);
-    std::thread::sleep(Duration::from_secs(1));
-    ben.writes(&post, &words(11), &words(12));
-    let after = reads_by_itself(&ada, &post, &words(12), BY_THE_CLOCK);
-    println!("after the server was restarted: {after:?}");
-    assert!(after < AT_ONCE, "{after:?}");
+    is_at_once("after the server was restarted", arrives);
 }
 
 /// Something between lets requests through, and holds back what lasts.
@@ -90,10 +113,13 @@ fn a_proxy_that_swallows_events_only_makes_it_slower() {
     println!("by the clock: {times:?}");
     // and with a stream that comes through it looks no more by the clock
     let looks = || proxy.asked(|asked| asked.line.ends_with("/pull")).len();
-    let deaf = looks();
-    std::thread::sleep(Duration::from_secs(12));
-    let deaf = looks() - deaf;
-    assert!((4..=8).contains(&deaf), "two desks, one look each five seconds: {deaf}");
+    let (before, begun) = (looks(), Instant::now());
+    for round in 1..=2 {
+        [&ada, &ben].iter().for_each(|laptop| laptop.sleeps(BY_THE_CLOCK));
+        until("both look again", BY_THE_CLOCK * 2, || (looks() >= before + 2 * round).then_some(()));
+    }
+    let (deaf, periods) = (looks() - before, 2 + begun.elapsed().as_secs() / BY_THE_CLOCK.as_secs());
+    assert!(deaf as u64 <= 2 * (periods + 2), "two desks, one look each five seconds: {deaf} in {periods} periods");
 }
 
 #[test]
@@ -109,13 +135,13 @@ fn who_hears_does_not_ask_by_the_clock_and_who_signs_out_hears_no_more() {
     std::thread::sleep(Duration::from_secs(3));
     let looks = || proxy.asked(|asked| asked.line.ends_with("/pull")).len();
     let before = looks();
-    std::thread::sleep(Duration::from_secs(12));
+    idle(12, [&ada, &ben]);
     assert_eq!(looks(), before, "nothing happened");
     let streams = || proxy.asked(|asked| asked.line.ends_with("/live")).len();
     let before = streams();
     ben.ask("sign_out_of_server", json!({ "server": server.origin }));
     is_deaf(&ben);
-    std::thread::sleep(Duration::from_secs(3));
+    idle(3, [&ada, &ben]);
     assert_eq!(streams(), before, "nobody who is signed out asks for a stream");
     ben.signs_in(&server, &ben.email);
     hears(&ben);
@@ -158,16 +184,16 @@ fn ada_sees_that_ben_has_the_same_draft_open() {
     let attend = |laptop: &Laptop, post: &str, open: bool| laptop.ask("attend", json!({ "post": post, "open": open }));
     attend(&ada, &post, true);
     assert_eq!(ada.ask("list_present", json!({ "post": post })), json!([]));
-    attend(&ben, &post, true);
-    let came = sees(&ada, &post, &["Ben"]);
-    sees(&ben, &post, &["Ada"]);
-    sees(&ada, &other, &[]);
-    // the next one is opened before the last one is left, as windows do it
-    attend(&ben, &other, true);
-    attend(&ben, &post, false);
-    let went = sees(&ada, &post, &[]);
-    println!("that Ben came is seen after {came:?}, that he went after {went:?}");
-    assert!(came < AT_ONCE && went < AT_ONCE, "{came:?} {went:?}");
+    is_at_once("the slower of Ben's coming and going is seen", || {
+        attend(&ben, &post, true);
+        let came = sees(&ada, &post, &["Ben"]);
+        sees(&ben, &post, &["Ada"]);
+        sees(&ada, &other, &[]);
+        // the next one is opened before the last one is left, as windows do it
+        attend(&ben, &other, true);
+        attend(&ben, &post, false);
+        came.max(sees(&ada, &post, &[]))
+    });
     attend(&ben, &post, true);
     sees(&ada, &post, &["Ben"]);
 

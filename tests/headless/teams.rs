@@ -510,14 +510,16 @@ fn what_ben_plans_goes_out_from_the_laptop_that_holds_the_account() {
 
     // without the server's word nothing leaves: it is missed, and nobody else can have sent it
     let late = ada::write(&ben, &ada::content(&["Nobody says yes to this"]), &[&account]);
-    ada::schedule(&ben, &late, 12).unwrap();
+    ada::schedule(&ben, &late, 35).unwrap();
     ada.reads(&late, "Nobody says yes to this");
     until("Ada's laptop knows when", PATIENCE, || {
         ada.ask("sync_now", json!({}));
         (ada.ask("get_post", json!({ "post": late }))["post"]["status"] == "scheduled").then_some(())
     });
     server.stop();
-    std::thread::sleep(Duration::from_secs(20));
+    passes(Duration::from_secs(40), &server, &[&ada, &ben]);
+    // long enough for a request that must not be sent to arrive
+    std::thread::sleep(Duration::from_secs(3));
     assert_eq!(person.posts().len(), 1, "the server was gone");
     server.begin();
     ada::until_status(&ben, &late, "published");

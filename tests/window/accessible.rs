@@ -13,7 +13,7 @@ fn no_screen_shuts_anybody_out() {
     let window = desk.open();
     window.resize(1280, 800);
     assert_eq!(window.script("return matchMedia('(prefers-reduced-motion: reduce)').matches", &[]), true);
-    let mut look = Look { window: &window, axe, found: Vec::new() };
+    let mut look = Look { window: &window, axe, found: Vec::new(), places: 0 };
     look.first_start();
     look.nothing_yet();
     look.sample();
@@ -26,13 +26,20 @@ struct Look<'a> {
     window: &'a Window,
     axe: Axe,
     found: Vec<String>,
+    places: usize,
 }
 
 impl Look<'_> {
-    /// Judges what is shown now, in both themes.
+    /// Judges what is shown now by all rules. The default suite checks the dark theme's contrast at every fourth place.
     fn at(&mut self, place: &str) {
-        let found = self.axe.in_both_themes(self.window).into_iter();
-        self.found.extend(found.map(|violation| format!("{place}, {violation}")));
+        let found = if self.places.is_multiple_of(testkit::suite::size(4, 1)) {
+            self.axe.in_both_themes(self.window)
+        } else {
+            self.window.settle();
+            self.axe.violations(self.window)
+        };
+        self.places += 1;
+        self.found.extend(found.into_iter().map(|violation| format!("{place}, {violation}")));
     }
 
     fn screen(&mut self, route: &str) {

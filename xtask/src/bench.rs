@@ -42,13 +42,13 @@ pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
 pub fn server() -> Result<()> {
     counterparts::install_pouchdb()?;
     step("programs");
-    let server = ["--release", "--package", "server"];
-    // the program itself, whose memory is measured
-    execute(cargo().arg("build").args(server).arg("--bins"))?;
-    execute(cargo().arg("build").args(server).args(["--example", "bench"]))?;
+    // the program itself too, whose memory is measured
+    let programs =
+        ["--package", "server", "--bin", "sendoff-server", "--package", "testkit", "--example", "bench-server"];
+    execute(cargo().args(["build", "--release"]).args(programs))?;
     step("measuring");
     execute(cargo().args(["run", "--quiet", "--release", "--package", "domain", "--example", "approvals"]))?;
-    let mut bench = cargo();
-    bench.args(["run", "--quiet"]).args(server).args(["--example", "bench"]);
+    let bench = format!("release/examples/bench-server{}", std::env::consts::EXE_SUFFIX);
+    let mut bench = Command::new(cargo_target()?.join(bench));
     execute(bench.env("SENDOFF_COUNTERPARTS", counterparts::folder()))
 }

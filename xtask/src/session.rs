@@ -12,6 +12,23 @@ use std::process::{Child, Command, Stdio};
 /// By which programs find the screen and the session bus.
 const ADDRESSES: [&str; 3] = ["DISPLAY", "XAUTHORITY", "DBUS_SESSION_BUS_ADDRESS"];
 
+/// Runs its arguments on a new X server. The server picks its display number itself: `xvfb-run --auto-servernum` looks for a free
+/// number first and takes it later, so two sessions that start together can get the same one.
+const ON_A_SCREEN: &str = r#"
+    export XAUTHORITY="$XDG_RUNTIME_DIR/Xauthority"
+    ready="$XDG_RUNTIME_DIR/display"
+    cookie=$(mcookie)
+    # the server reads only the cookie; clients look it up by their display
+    touch "$XAUTHORITY" && xauth add :0 . "$cookie" && mkfifo "$ready" || exit 1
+    Xvfb -displayfd 3 -screen 0 1600x1200x24 -nolisten tcp -auth "$XAUTHORITY" 3>"$ready" >/dev/null 2>&1 &
+    server=$!
+    trap 'kill $server; wait $server' EXIT
+    trap 'exit 1' HUP INT TERM
+    read -r number <"$ready" || exit 1
+    export DISPLAY=":$number"
+    xauth add "$DISPLAY" . "$cookie" && "$@"
+"#;
+
 /// A screen, a session bus and base folders, gone when this is dropped. Elsewhere than on Linux: the desktop that is there.
 #[derive(Debug)]
 pub struct Session {
@@ -58,8 +75,8 @@ impl Session {
     fn begin(&mut self) -> Result<()> {
         let tell =
             format!("printf '%s\\n' {}; exec cat >/dev/null", ADDRESSES.map(|name| format!("\"${name}\"")).join(" "));
-        let mut keeper = Command::new("xvfb-run");
-        keeper.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24", "dbus-run-session", "--", "sh", "-c"]);
+        let mut keeper = Command::new("sh");
+        keeper.args(["-c", ON_A_SCREEN, "sh", "dbus-run-session", "--", "sh", "-c"]);
         // the bus starts services, and they inherit what it has
         let mut keeper = self.within(keeper.arg(tell)).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let told = keeper.stdout.take().map(BufReader::new).into_iter().flat_map(BufRead::lines);

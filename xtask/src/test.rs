@@ -98,6 +98,7 @@ pub fn run(args: &Args) -> Result<()> {
         ("SENDOFF_DESKTOP", exe("sendoff-desktop")),
         ("SENDOFF_CLI", exe("sendoff")),
         ("SENDOFF_TEST_SERVER", exe("sendoff-server")),
+        ("SENDOFF_TEST_CHEAP_VAULT", "1".into()),
     ];
     if args.full {
         variables.push(("SENDOFF_FULL_SUITE", "1".into()));

@@ -1,5 +1,8 @@
 //! A few stories with every run of the suite, each twice.
 
+#[path = "../../testkit/src/suite.rs"]
+mod suite;
+
 use std::path::Path;
 
 use anyhow::Result;
@@ -11,7 +14,7 @@ async fn nothing_must_not_be_and_a_seed_tells_the_same_story_twice() -> Result<(
     let place = if memory.is_dir() { tempfile::tempdir_in(memory)? } else { tempfile::tempdir()? };
     let empty = place.path().join("empty");
     store::Store::open(&empty, jiff::Timestamp::UNIX_EPOCH).await?.close().await;
-    for seed in 1..=25 {
+    for seed in 1..=suite::size(8, 25) {
         let mut traces = Vec::new();
         for time in 0..2 {
             let home = place.path().join(format!("{seed}-{time}"));

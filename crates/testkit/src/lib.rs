@@ -19,6 +19,7 @@ pub mod process;
 pub mod programs;
 pub mod proxy;
 pub mod servers;
+pub mod suite;
 pub mod teams;
 pub mod wait;
 pub mod window;

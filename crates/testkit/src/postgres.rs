@@ -2,12 +2,15 @@
 //!
 //! Needs nothing but the programs of PostgreSQL: tests of other crates take this file in by its path.
 
+#[path = "ports.rs"]
+mod ports;
+
 use std::io::{BufRead, BufReader, Write as _};
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicU32, Ordering};
+
+pub use ports::free_port;
 
 /// Whether the system is asked to put onto the disk what was committed. The end of a process loses nothing either way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -108,21 +111,6 @@ fn as_somebody() -> Vec<&'static str> {
     if root { vec!["runuser", "-u", "postgres", "--"] } else { Vec::new() }
 }
 
-/// A port where nobody listens at this moment, and none that the system gives to a connection in the next one: those begin at 32,768.
-///
-/// # Panics
-/// The machine has none.
-pub fn free_port() -> u16 {
-    const FIRST: u32 = 10_240;
-    const COUNT: u32 = 32_768 - FIRST;
-    static ASKED: AtomicU32 = AtomicU32::new(0);
-    // programs that run at the same time begin at different places
-    let begin = std::process::id().wrapping_mul(1_009);
-    let ports = (0..COUNT).map(|_| begin.wrapping_add(ASKED.fetch_add(1, Ordering::Relaxed)) % COUNT + FIRST);
-    let mut ports = ports.filter_map(|port| u16::try_from(port).ok());
-    ports.find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).expect("a port")
-}
-
 impl Cluster {
     pub fn is_installed() -> bool {
         programs().is_some()
@@ -172,10 +160,22 @@ impl Cluster {
     /// # Panics
     /// PostgreSQL does not answer.
     pub fn database(&self) -> Addresses {
+        self.create("template1")
+    }
+
+    /// A new database with the tables, rows and grants of `template`, to which nobody may be connected. Quicker than migrating.
+    ///
+    /// # Panics
+    /// PostgreSQL refuses.
+    pub fn database_from(&self, template: &Addresses) -> Addresses {
+        self.create(template.owner.rsplit('/').next().expect("a name"))
+    }
+
+    fn create(&self, template: &str) -> Addresses {
         let mut bytes = [0; 8];
         getrandom::fill(&mut bytes).expect("randomness");
         let name: String = bytes.iter().map(|byte| char::from(b'a' + byte % 26)).collect();
-        self.asks("postgres", &format!("CREATE DATABASE {name}"));
+        self.asks("postgres", &format!("CREATE DATABASE {name} TEMPLATE {template}"));
         let of = |role: &str| format!("postgres://{role}@127.0.0.1:{}/{name}", self.port);
         Addresses { serving: of("serving"), owner: of("sendoff") }
     }

@@ -10,18 +10,31 @@ use std::sync::OnceLock;
 /// It does not build.
 pub fn sendoff() -> &'static Path {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
-    PROGRAM.get_or_init(|| match std::env::var_os("SENDOFF_CLI") {
-        Some(path) if Path::new(&path).exists() => PathBuf::from(path),
-        _ => build(),
+    let package = ["--package", "sendoff-cli", "--features", "engine/failpoints"];
+    PROGRAM.get_or_init(|| given("SENDOFF_CLI").unwrap_or_else(|| build("sendoff", &package)))
+}
+
+/// `sendoff-server`.
+///
+/// # Panics
+/// It does not build.
+pub fn server() -> &'static Path {
+    static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
+    PROGRAM.get_or_init(|| {
+        given("SENDOFF_TEST_SERVER").unwrap_or_else(|| build("sendoff-server", &["--package", "server"]))
     })
 }
 
-fn build() -> PathBuf {
+fn given(variable: &str) -> Option<PathBuf> {
+    std::env::var_os(variable).map(PathBuf::from).filter(|path| path.exists())
+}
+
+fn build(name: &str, package: &[&str]) -> PathBuf {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let target = std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from);
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    command.args(["build", "--quiet", "--package", "sendoff-cli", "--features", "engine/failpoints"]);
+    command.args(["build", "--quiet"]).args(package);
     let built = command.arg("--target-dir").arg(&target).current_dir(&root).status().expect("cargo runs");
-    assert!(built.success(), "sendoff does not build");
-    target.join("debug/sendoff").canonicalize().expect("the program that was built")
+    assert!(built.success(), "{name} does not build");
+    target.join("debug").join(name).canonicalize().expect("the program that was built")
 }

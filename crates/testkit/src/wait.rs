@@ -3,20 +3,35 @@
 use std::fmt::Debug;
 use std::time::{Duration, Instant};
 
-const BETWEEN: Duration = Duration::from_millis(100);
+/// Pauses between polls. They start at 5 ms, because most conditions are met at once, and double up to 100 ms.
+#[derive(Debug)]
+pub struct Backoff(Duration);
+
+impl Default for Backoff {
+    fn default() -> Self {
+        Self(Duration::from_millis(5))
+    }
+}
+
+impl Backoff {
+    pub fn pause(&mut self) {
+        std::thread::sleep(self.0);
+        self.0 = (self.0 * 2).min(Duration::from_millis(100));
+    }
+}
 
 /// Asks again and again until `look` answers; gives up after `patience`.
 ///
 /// # Panics
 /// It did not happen: the message says what was waited for.
 pub fn until<T>(what: &str, patience: Duration, mut look: impl FnMut() -> Option<T>) -> T {
-    let begun = Instant::now();
+    let (begun, mut backoff) = (Instant::now(), Backoff::default());
     loop {
         if let Some(found) = look() {
             return found;
         }
         assert!(begun.elapsed() < patience, "waited {} s in vain until {what}", patience.as_secs());
-        std::thread::sleep(BETWEEN);
+        backoff.pause();
     }
 }
 
@@ -30,7 +45,7 @@ pub fn until_is<W: Debug + ?Sized, S: Debug + PartialEq<W>>(
     patience: Duration,
     mut look: impl FnMut() -> S,
 ) {
-    let begun = Instant::now();
+    let (begun, mut backoff) = (Instant::now(), Backoff::default());
     loop {
         let seen = look();
         if seen == *wanted {
@@ -38,6 +53,6 @@ pub fn until_is<W: Debug + ?Sized, S: Debug + PartialEq<W>>(
         }
         let waited = patience.as_secs();
         assert!(begun.elapsed() < patience, "waited {waited} s in vain: {what} is {seen:?} and not {wanted:?}");
-        std::thread::sleep(BETWEEN);
+        backoff.pause();
     }
 }

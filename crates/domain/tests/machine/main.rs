@@ -26,6 +26,8 @@ mod rejects;
 mod run;
 mod seen;
 mod series;
+#[path = "../../../testkit/src/suite.rs"]
+mod suite;
 mod world;
 
 use std::time::Instant;
@@ -42,7 +44,7 @@ fn nothing_is_sent_twice_lost_or_unsigned() {
     let begun = Instant::now();
     let (seed, seeds) = (number("SENDOFF_SEED"), number("SENDOFF_SEEDS"));
     let first = seed.unwrap_or(1);
-    let count = seeds.unwrap_or(if seed.is_some() { 1 } else { 2_000 });
+    let count = seeds.unwrap_or(if seed.is_some() { 1 } else { suite::size(400, 2_000) });
     let mut seen = Seen::default();
     for seed in first..first + count {
         match run::simulate(seed, Plant::Nothing) {
@@ -51,8 +53,9 @@ fn nothing_is_sent_twice_lost_or_unsigned() {
         }
     }
     println!("{count} seeds in {:?}: {seen:?}", begun.elapsed());
-    if count >= 2_000 {
-        seen.has_met_everything();
+    if count >= 400 {
+        // 50 of each in 2,000 seeds
+        seen.has_met_everything(if count >= 2_000 { 50 } else { 5 });
     }
 }
 
@@ -60,7 +63,7 @@ fn nothing_is_sent_twice_lost_or_unsigned() {
 #[test]
 fn the_same_seed_tells_the_same_story() {
     let told = |seed| run::simulate(seed, Plant::Nothing).unwrap().told;
-    for seed in 1..=50 {
+    for seed in 1..=suite::size(10, 50) {
         let (once, again) = (told(seed), told(seed));
         let parts = once.iter().zip(&again).position(|(one, other)| one != other);
         assert_eq!(once.len(), again.len(), "seed {seed} ends elsewhere the second time");

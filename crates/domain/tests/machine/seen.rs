@@ -114,9 +114,9 @@ impl Seen {
         }
     }
 
-    pub fn has_met_everything(&mut self) {
+    pub fn has_met_everything(&mut self, times: usize) {
         for (count, name) in self.counts() {
-            assert!(*count > 50, "only {count} {name}: the simulator no longer tries what it says");
+            assert!(*count > times, "only {count} {name}: the simulator no longer tries what it says");
         }
     }
 }

@@ -5,6 +5,7 @@
 mod ideas;
 mod seen;
 mod undo;
+mod words;
 mod writers;
 
 use domain::hash::ContentHash;

@@ -348,7 +348,8 @@ async fn an_open_sample_is_filled_once() {
 /// `SENDOFF_POSTS=10000 cargo test -p engine sample -- --nocapture` measures an ordinary profile.
 #[tokio::test]
 async fn many_posts_are_made_while_one_waits() {
-    let posts: u64 = std::env::var("SENDOFF_POSTS").map_or(2_000, |posts| posts.parse().unwrap());
+    let usual = if std::env::var_os("SENDOFF_FULL_SUITE").is_some() { 2_000 } else { 500 };
+    let posts: u64 = std::env::var("SENDOFF_POSTS").map_or(usual, |posts| posts.parse().unwrap());
     let folder = TempDir::new().unwrap();
     let ports = ports(SUNDAY_MORNING, "Europe/Oslo");
     let begun = Instant::now();

@@ -370,11 +370,12 @@ impl Vault {
                 }
                 let mut salt = [0u8; 16];
                 self.entropy.fill(&mut salt)?;
-                let wrapper = derive(passphrase, &salt, ARGON_KIB, ARGON_PASSES)?;
+                let (memory_kib, passes) = cost();
+                let wrapper = derive(passphrase, &salt, memory_kib, passes)?;
                 file.passphrase = Some(Wrapped {
                     salt: BASE64.encode(salt),
-                    memory_kib: ARGON_KIB,
-                    passes: ARGON_PASSES,
+                    memory_kib,
+                    passes,
                     key: self.sealed(&wrapper, "vault|passphrase", key.bytes())?,
                 });
             }
@@ -450,6 +451,16 @@ fn recovery_wrapper(secret: &[u8; recovery::BYTES]) -> Key {
     let digest: Zeroizing<[u8; 32]> =
         Zeroizing::new(Sha256::new().chain_update(b"sendoff/recovery/wrap").chain_update(secret).finalize().into());
     Key::from_array(digest)
+}
+
+/// The memory in KiB and the passes for a new passphrase.
+fn cost() -> (u32, u32) {
+    // tests create hundreds of vaults; a release build doesn't contain this branch
+    #[cfg(all(debug_assertions, feature = "failpoints"))]
+    if std::env::var_os("SENDOFF_TEST_CHEAP_VAULT").is_some() {
+        return (64, 1);
+    }
+    (ARGON_KIB, ARGON_PASSES)
 }
 
 fn derive(passphrase: &str, salt: &[u8], memory_kib: u32, passes: u32) -> Result<Key, VaultError> {

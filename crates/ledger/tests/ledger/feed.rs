@@ -13,6 +13,7 @@ use wire::Fault;
 use crate::desk::{ADA, BAKERY, CAFE, CARA, Desk, create, edit, fresh, memory, person, persona, post};
 use crate::replica::{Replica, expected};
 use crate::storm::Dice;
+use crate::suite::size;
 
 const SPEAKERS: [Option<u128>; 3] = [None, Some(BAKERY), Some(CAFE)];
 
@@ -106,7 +107,7 @@ async fn told(mut desk: Desk, seed: u64, steps: usize, cara: Replica) -> bool {
 
 #[tokio::test]
 async fn every_copy_that_comes_to_the_end_has_what_its_person_holds() {
-    for seed in 1..=2_000 {
+    for seed in 1..=size(100, 2_000) {
         let desk = memory().await.unwrap();
         assert!(told(desk, seed, 40, Replica::of(CARA)).await, "seed {seed}");
     }
@@ -114,7 +115,7 @@ async fn every_copy_that_comes_to_the_end_has_what_its_person_holds() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn and_so_on_sqlite() {
-    for seed in 1..=12 {
+    for seed in 1..=size(3, 12) {
         let desk = crate::desk::sqlite().await.unwrap();
         assert!(told(desk, seed, 60, Replica::of(CARA)).await, "seed {seed}");
     }
@@ -122,7 +123,7 @@ async fn and_so_on_sqlite() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn and_so_on_postgres() {
-    for seed in 1..=12 {
+    for seed in 1..=size(3, 12) {
         let Some(desk) = crate::desk::postgres().await else { return };
         assert!(told(desk, seed, 60, Replica::of(CARA)).await, "seed {seed}");
     }
@@ -136,11 +137,11 @@ async fn a_client_that_is_wrong_about_exits_is_found() {
         ("drops what lies elsewhere", Replica { drops_anywhere: true, ..Replica::of(CARA) }),
     ];
     for (fault, cara) in faults {
-        let mut found = 0;
-        for seed in 1..=100 {
+        let (mut found, seeds) = (0, size(20, 100));
+        for seed in 1..=seeds {
             let desk = memory().await.unwrap();
-            found += u32::from(!told(desk, seed, 40, cara.clone()).await);
+            found += u64::from(!told(desk, seed, 40, cara.clone()).await);
         }
-        assert!(found > 20, "{fault}: in {found} of 100");
+        assert!(found > seeds / 5, "{fault}: in {found} of {seeds}");
     }
 }

@@ -14,7 +14,6 @@ use wire::push::{Answer, Envelope};
 use crate::desk::{ADA, Laptop, create, noon, person, post};
 
 const FILE: &str = "SENDOFF_LEDGER_KILLED_FILE";
-const RUNS: u64 = 25;
 const ORG: OrganisationId = OrganisationId::new(Uuid::from_u128(0x0907));
 
 /// Not a test of its own: the process that is killed. It tells each answer on a line of its own.
@@ -52,7 +51,8 @@ fn what_was_answered_survives_a_kill_in_the_middle_of_commits() {
     let file = folder.path().join("ledger.db");
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
     let (mut answered, mut lines) = (Vec::new(), 0);
-    for run in 0..RUNS {
+    let runs = crate::suite::size(6, 25);
+    for run in 0..runs {
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["--exact", "kill::writes_until_it_is_killed", "--ignored", "--nocapture"])
             .env(FILE, &file)
@@ -85,6 +85,6 @@ fn what_was_answered_survives_a_kill_in_the_middle_of_commits() {
         });
     }
     let count = answered.iter().filter(|line| line.starts_with("answered ")).count();
-    println!("{RUNS} kills, {count} answers, {lines} lines in the log");
-    assert!(count > 500, "{count}");
+    println!("{runs} kills, {count} answers, {lines} lines in the log");
+    assert!(count > 20 * runs, "{count}");
 }

@@ -17,6 +17,8 @@ mod replica;
 mod rows;
 mod stories;
 mod storm;
+#[path = "../../../testkit/src/suite.rs"]
+mod suite;
 mod together;
 mod writers;
 mod written;

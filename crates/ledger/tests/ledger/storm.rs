@@ -11,6 +11,7 @@ use wire::push::Answer;
 
 use crate::desk::{ADA, BEN, Desk, Laptop, create, edit, new_text, post};
 use crate::replica::Replica;
+use crate::suite::size;
 
 /// Rolls dice: the same every time for a seed.
 pub struct Dice(pub u64);
@@ -99,12 +100,12 @@ async fn weathered(seed: u64) -> u64 {
 
 #[tokio::test]
 async fn nothing_is_lost_or_done_twice_whatever_fails_at_a_commit() {
-    let seen = AtomicU64::new(0);
-    for seed in 1..=1_000 {
+    let (seen, seeds) = (AtomicU64::new(0), size(100, 1_000));
+    for seed in 1..=seeds {
         seen.fetch_add(weathered(seed).await, Ordering::Relaxed);
     }
     let seen = seen.into_inner();
-    assert!(seen > 2_000, "{seen} faults");
+    assert!(seen > 2 * seeds, "{seen} faults");
 }
 
 /// Pushes that arrived while connections were cut.

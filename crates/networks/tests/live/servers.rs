@@ -1,12 +1,15 @@
 //! Starts the real servers, once for all tests of this program. They end with it: their standard input closes.
 
+#[path = "../../../testkit/src/ports.rs"]
+mod ports;
+
 use std::io::{BufRead, BufReader};
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::{OnceLock, mpsc};
 use std::time::{Duration, SystemTime};
 
+use ports::free_port;
 use serde_json::Value;
 
 pub struct Pds {
@@ -72,10 +75,6 @@ fn counterparts() -> Option<PathBuf> {
     assert!(std::env::var("CI").as_deref() != Ok("true"), "the counterpart servers are missing: {}", root.display());
     eprintln!("skipped: no counterpart servers at {}", root.display());
     None
-}
-
-fn free_port() -> u16 {
-    TcpListener::bind(("127.0.0.1", 0)).unwrap().local_addr().unwrap().port()
 }
 
 /// A folder of this run; those of runs long past are cleared away.

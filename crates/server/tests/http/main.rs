@@ -11,6 +11,8 @@
 )]
 
 mod stage;
+#[path = "../../../testkit/src/suite.rs"]
+mod suite;
 
 mod backup;
 mod browser_sign_in;

@@ -4,11 +4,11 @@ use server::config::Provider;
 use url::Url;
 
 use crate::both;
-use crate::stage::{Browser, Device, Oidc, PASSWORD, Page, Stage, Store, address};
+use crate::stage::{Browser, Device, Oidc, PASSWORD, Page, Stage, Store, address, free_port};
 
 /// A stage and the provider that knows it. The server's port has to be known to the provider, so it is chosen first.
 async fn with_provider(store: Store) -> Option<(Stage, Oidc)> {
-    let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let port = free_port();
     let back = format!("http://127.0.0.1:{port}/authorize/provider/corp/callback");
     let oidc = Oidc::start(&[back]).await?;
     let stage = Stage::with(store, |config| {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::stage::{PASSWORD, Stage, Store, address, counterpart_folder, skipped, until};
+use crate::suite::size;
 
 /// What is looked at in each answer.
 const CHECKS: &str = "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance,missing_required_header";
@@ -29,7 +30,7 @@ fn run(program: &Path, origin: &str, more: &[&str]) -> Output {
     Command::new(program)
         .args(["run", &format!("{origin}/openapi.json"), "--checks", CHECKS])
         // below what one address may ask; the same requests every time
-        .args(["--rate-limit", "45/s", "--max-examples", "6", "--seed", "1", "--generation-database", "none"])
+        .args(["--rate-limit", "45/s", "--seed", "1", "--generation-database", "none"])
         .args(["--no-color", "--request-timeout", "10"])
         .args(more)
         .current_dir(folder.path())
@@ -60,9 +61,11 @@ async fn every_answer_of_the_program_is_one_that_its_document_names() {
     let origin = stage.origin.clone();
     let bearer = format!("Authorization: Bearer {}", ada.access);
     let (strangers, members) = tokio::task::spawn_blocking(move || {
-        let strangers = run(&schemathesis, &origin, &["--phases", "examples,coverage", "--max-time", "60"]);
-        let more = ["-H", &bearer, "--exclude-path-regex", NOT_ASKED, "--max-time", "90"];
-        (strangers, run(&schemathesis, &origin, &more))
+        let short: &[&str] = &["--phases", "examples,fuzzing", "--max-examples", "2"];
+        let strangers = size(short, &["--phases", "examples,coverage", "--max-examples", "6", "--max-time", "60"]);
+        let members = size(short, &["--max-examples", "6", "--max-time", "90"]);
+        let members = [members, &["-H", &bearer, "--exclude-path-regex", NOT_ASKED]].concat();
+        (run(&schemathesis, &origin, strangers), run(&schemathesis, &origin, &members))
     })
     .await
     .unwrap();
@@ -78,6 +81,6 @@ async fn every_answer_of_the_program_is_one_that_its_document_names() {
         assert!(output.status.success(), "{text}\n{}", String::from_utf8_lossy(&output.stderr));
         // it did ask
         let asked = text.lines().find_map(|line| line.trim().split_once(" generated, ")).unwrap().0.to_owned();
-        assert!(asked.parse::<u32>().unwrap() > 300, "{text}");
+        assert!(asked.parse::<u32>().unwrap() > size(50, 300), "{text}");
     }
 }

@@ -60,7 +60,8 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
 /// is busy now and then, the median of a whole series falls among the quick or among the slow by chance.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_pages_take_the_same_time_for_everybody() {
-    const SAMPLES: usize = 500;
+    // the short form stops sooner if the times agree, and otherwise takes as many samples
+    let samples = crate::suite::size(40, 500);
     let stage = Stage::with(Store::Sqlite, |config| config.hashing = Cost { parallel: 1, ..Cost::default() }).await;
     if Mailbox::try_new().is_none() {
         return;
@@ -73,8 +74,8 @@ async fn the_pages_take_the_same_time_for_everybody() {
     let flow = Device::new("Laptop").begin(&stage, &mut browser).await.flow;
     let mut rounds = Vec::new();
     // more of them make what the machine does smaller, and leave a real difference as it is
-    for _ in 0..4 {
-        for round in 0..SAMPLES {
+    for _ in 0..2_000 / samples {
+        for round in 0..samples {
             let emails = [known.clone(), shut_out.clone(), address("nobody")];
             let mut took = [0.0; 3];
             // nobody is always the first

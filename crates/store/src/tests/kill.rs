@@ -85,7 +85,8 @@ fn start(test: &str, laptop: &Laptop) -> Child {
 
 /// How often to kill; the requirement's thousand takes some minutes and runs with `SENDOFF_KILLS=1000`.
 fn rounds() -> u32 {
-    std::env::var("SENDOFF_KILLS").ok().and_then(|text| text.parse().ok()).unwrap_or(12)
+    let usual = if std::env::var_os("SENDOFF_FULL_SUITE").is_some() { 12 } else { 4 };
+    std::env::var("SENDOFF_KILLS").ok().and_then(|text| text.parse().ok()).unwrap_or(usual)
 }
 
 #[tokio::test]

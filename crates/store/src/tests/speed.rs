@@ -84,13 +84,14 @@ where
     T: Future,
 {
     let mut times = Vec::new();
-    for _ in 0..21 {
+    // the times are only printed, so the default suite runs each query once
+    for _ in 0..if std::env::var_os("SENDOFF_FULL_SUITE").is_some() { 21 } else { 1 } {
         let start = Instant::now();
         ask().await;
         times.push(start.elapsed());
     }
     times.sort_unstable();
-    times[10]
+    times[times.len() / 2]
 }
 
 fn filter(change: impl FnOnce(&mut PostFilter)) -> PostFilter {

@@ -128,15 +128,14 @@ impl TeamServer {
         config.ask_guests_every = Duration::from_millis(500);
         config.mail = Some(mailbox.smtp());
         change(&mut config);
+        if config.listen.port() == 0 {
+            // it comes back at the same port after a stop, and an ephemeral port could be taken by then
+            config.listen.set_port(free_port());
+            config.public_url.set_port(Some(config.listen.port())).expect("a URL with a port");
+        }
         let clock = Arc::new(HandClock::real());
         let mut server = Self { origin: String::new(), clock, mailbox, config, folder, running: None, second: None };
         server.begin();
-        if server.config.listen.port() == 0 {
-            // it comes back where it was
-            let origin: Url = server.origin.parse().expect("an address");
-            server.config.listen.set_port(origin.port().expect("a port"));
-            server.config.public_url = origin;
-        }
         Some(server)
     }
 
@@ -340,14 +339,27 @@ fn cluster() -> Option<&'static Cluster> {
     CLUSTER.get_or_init(|| Cluster::start(Syncs::Never)).as_ref()
 }
 
-/// A new database of PostgreSQL; `None` where that is not installed.
+/// A new, migrated database of PostgreSQL; `None` where that is not installed.
 fn database() -> Option<Addresses> {
     let Some(cluster) = cluster() else {
         assert!(std::env::var("CI").as_deref() != Ok("true"), "PostgreSQL is not installed");
         eprintln!("skipped: PostgreSQL is not installed");
         return None;
     };
-    Some(cluster.database())
+    static MIGRATED: OnceLock<Addresses> = OnceLock::new();
+    let template = MIGRATED.get_or_init(|| {
+        let (template, folder) = (cluster.database(), TempDir::new().expect("a folder"));
+        let mut config = Config::local(folder.path().join("data")).expect("a configuration");
+        on(&mut config, template.clone());
+        block_on(server::server::migrate(&config)).expect("the template is migrated");
+        template
+    });
+    Some(cluster.database_from(template))
+}
+
+/// Signs in on the pages of any server, from the URL that the program opened. Returns the link that leads back to the program.
+pub fn sign_in_at(authorize: &str, email: &str, password: &str) -> String {
+    block_on(pages::sign_in(authorize, email, password))
 }
 
 /// A folder with all that is in it.

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::http::{answer, client};
 use crate::process::Process;
 use crate::servers::free_port;
-use crate::wait::until;
+use crate::wait::{Backoff, until};
 
 /// A debug build under load takes its time.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -192,13 +192,13 @@ impl Window {
     /// It does not.
     pub fn see_within(&self, words: &str, patience: Duration) {
         let mut last = String::new();
-        let begun = std::time::Instant::now();
+        let (begun, mut backoff) = (std::time::Instant::now(), Backoff::default());
         while begun.elapsed() < patience {
             last = self.text();
             if last.contains(words) {
                 return;
             }
-            std::thread::sleep(Duration::from_millis(100));
+            backoff.pause();
         }
         panic!("the window does not show {words:?}{}:\n{last}", self.fault());
     }
@@ -208,12 +208,12 @@ impl Window {
     /// # Panics
     /// There is no such thing.
     pub fn find(&self, xpath: &str) -> Element<'_> {
-        let begun = std::time::Instant::now();
+        let (begun, mut backoff) = (std::time::Instant::now(), Backoff::default());
         while begun.elapsed() < PATIENCE {
             if let Some(element) = self.look_for(xpath) {
                 return element;
             }
-            std::thread::sleep(Duration::from_millis(100));
+            backoff.pause();
         }
         panic!("nothing is at {xpath}{}:\n{}", self.fault(), self.text());
     }

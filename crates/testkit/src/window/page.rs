@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use super::{Window, key};
-use crate::wait::until;
+use crate::wait::{Backoff, until};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -16,14 +16,14 @@ impl Window {
     /// It does not come.
     pub fn show(&self, route: &str, ready: &str) {
         self.script("location.hash = arguments[0]", &[json!(route)]);
-        let begun = Instant::now();
+        let (begun, mut backoff) = (Instant::now(), Backoff::default());
         let there = "return !!document.querySelector(arguments[0]) && !document.querySelector('.skeleton')";
         while self.script(there, &[json!(ready)]) != true {
             if begun.elapsed() > PATIENCE {
                 let at = self.script("return [location.hash, document.querySelectorAll('.skeleton').length]", &[]);
                 panic!("{route} does not come; the page is at {at}{}\n{}", self.fault(), self.text());
             }
-            std::thread::sleep(Duration::from_millis(50));
+            backoff.pause();
         }
         // after a long drawing Yew lets a timer run out before the effects, which put the focus into the screen
         self.script_until_done("setTimeout(() => setTimeout(arguments[0]))", &[]);
@@ -60,7 +60,7 @@ impl Window {
         }
         self.call("change_settings", &json!({ "settings": settings }));
         // the call was the script's, not the page's own: it hears of it as of any other window's
-        let begun = Instant::now();
+        let (begun, mut backoff) = (Instant::now(), Backoff::default());
         while self.script("return document.documentElement.dataset.theme", &[]) != theme {
             if begun.elapsed() > PATIENCE {
                 let kept = self.call("get_program", &json!({}))["settings"]["theme"].take();
@@ -70,7 +70,7 @@ impl Window {
                 let fault = self.fault();
                 panic!("the page is not drawn {theme}; the program says {kept}, and the page goes to {alive}{fault}");
             }
-            std::thread::sleep(Duration::from_millis(100));
+            backoff.pause();
         }
     }
 
@@ -92,7 +92,7 @@ impl Window {
                     const loading = [...document.images].filter((i) => !i.complete).map((i) => i.src); \
                     return [...moving, ...loading, ...(document.fonts.status === 'loaded' ? [] : ['fonts'])]";
         let mut last = Value::Null;
-        let begun = Instant::now();
+        let (begun, mut backoff) = (Instant::now(), Backoff::default());
         while begun.elapsed() < PATIENCE {
             last = self.script(code, &[]);
             if last == json!([]) {
@@ -100,7 +100,7 @@ impl Window {
                 self.script_until_done(drawn, &[]);
                 return;
             }
-            std::thread::sleep(Duration::from_millis(50));
+            backoff.pause();
         }
         panic!("the page does not come to rest: {last}");
     }

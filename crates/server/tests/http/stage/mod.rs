@@ -31,7 +31,7 @@ pub use browser::{Browser, Page};
 pub use counterpart::{Oidc, folder as counterpart_folder, skipped};
 pub use desktop::{Begun, Desktop, Device, pkce, token};
 pub use mailbox::Mailbox;
-pub use postgres::{database, has_postgres, postgres_program};
+pub use postgres::{database, free_port, has_postgres, postgres_program};
 pub use s3::bucket;
 
 /// A password that nobody has guessed yet.
@@ -116,11 +116,18 @@ impl Stage {
         config.metrics_listen = Some("127.0.0.1:0".parse().unwrap());
         config.mail = mailbox::smtp();
         if store == Store::Postgres {
-            let (serving, owner) = database().await;
+            let (serving, owner) = postgres::migrated_database().await;
             config.database_url = Some(serving.into());
             config.database_owner_url = Some(owner.into());
         }
         change(&mut config);
+        if config.listen.port() == 0 {
+            // it comes back at the same port after a restart, and an ephemeral port could be taken by then
+            config.listen.set_port(free_port());
+            if config.public_url.port() == Some(0) {
+                config.public_url.set_port(Some(config.listen.port())).unwrap();
+            }
+        }
         let clock = Arc::new(MovedClock::default());
         Self::start(store, config, clock, folder, Bounds::default()).await
     }
@@ -160,6 +167,7 @@ impl Stage {
         config.public_url = self.origin.parse().unwrap();
         // the tables are made already
         config.database_owner_url = None;
+        config.listen.set_port(0);
         let mut other = Self::start(self.store, config, self.clock.clone(), folder, Bounds::default()).await;
         other.origin = format!("http://{}", other.address);
         other
@@ -260,11 +268,13 @@ pub fn address(name: &str) -> String {
 
 /// Waits for a condition, never for a time.
 pub async fn until<T>(what: &str, mut look: impl AsyncFnMut() -> Option<T>) -> T {
-    for _ in 0..1500 {
+    let (begun, mut pause) = (std::time::Instant::now(), Duration::from_millis(5));
+    while begun.elapsed() < Duration::from_secs(60) {
         if let Some(found) = look().await {
             return found;
         }
-        tokio::time::sleep(Duration::from_millis(20)).await;
+        tokio::time::sleep(pause).await;
+        pause = (pause * 2).min(Duration::from_millis(40));
     }
     panic!("waited in vain: {what}");
 }

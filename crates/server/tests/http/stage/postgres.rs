@@ -7,7 +7,10 @@ mod cluster;
 use std::process::Command;
 use std::sync::OnceLock;
 
+pub use cluster::free_port;
 use cluster::{Addresses, Cluster, Syncs};
+use server::config::Config;
+use tokio::sync::OnceCell;
 
 use super::counterpart::skipped;
 
@@ -33,6 +36,23 @@ pub fn postgres_program(name: &str) -> Command {
 /// The addresses of a new, empty database: of the role that serves and owns nothing, and of the owner, who is a superuser here.
 pub async fn database() -> (String, String) {
     let made = tokio::task::spawn_blocking(|| cluster().database());
+    let Addresses { serving, owner } = made.await.unwrap();
+    (serving, owner)
+}
+
+/// As [`database`], with the server's tables: a copy of one that was migrated once.
+pub async fn migrated_database() -> (String, String) {
+    static TEMPLATE: OnceCell<Addresses> = OnceCell::const_new();
+    let migrate = async || {
+        let ((serving, owner), folder) = (database().await, tempfile::tempdir().unwrap());
+        let mut config = Config::local(folder.path().join("data")).unwrap();
+        config.database_url = Some(serving.clone().into());
+        config.database_owner_url = Some(owner.clone().into());
+        server::server::migrate(&config).await.unwrap();
+        Addresses { serving, owner }
+    };
+    let template = TEMPLATE.get_or_init(migrate).await;
+    let made = tokio::task::spawn_blocking(|| cluster().database_from(template));
     let Addresses { serving, owner } = made.await.unwrap();
     (serving, owner)
 }

@@ -1,6 +1,5 @@
 //! An organisation with people who have sessions, on a data folder that outlives the programs that serve it.
 
-use std::net::TcpListener;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -20,14 +19,10 @@ use server::people::hashing::Cost;
 use server::policy::Signed;
 use server::server::Server;
 use tempfile::TempDir;
+use testkit::postgres::{Addresses, free_port};
 use uuid::Uuid;
 
-use crate::dice::Dice;
-use crate::postgres::Addresses;
-
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
-/// Below the ports that systems give to those who ask for any: nobody takes it while the server is dead.
-const PORTS: (u64, u64) = (20_000, 32_000);
 const NAMES: [&str; 4] = ["Ada", "Ben", "Cara", "Deniz"];
 
 pub struct Team {
@@ -45,14 +40,9 @@ pub fn fresh() -> Uuid {
 
 impl Team {
     /// Ada has founded the bakery, and the others are in it. On SQLite, or in an empty database of PostgreSQL.
-    pub async fn found(dice: &mut Dice, postgres: Option<Addresses>) -> Self {
+    pub async fn found(postgres: Option<Addresses>) -> Self {
         let folder = TempDir::new().unwrap();
-        let port = loop {
-            let port = u16::try_from(dice.between(PORTS.0, PORTS.1)).unwrap();
-            if TcpListener::bind(("127.0.0.1", port)).is_ok() {
-                break port;
-            }
-        };
+        let port = free_port();
         let mut config = Config::local(folder.path().join("data")).unwrap();
         config.hashing = Cost::TESTS_ONLY;
         config.database_url = postgres.as_ref().map(|addresses| addresses.serving.clone().into());

@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
+use testkit::suite::size;
 
 use crate::caller::{Book, Caller, Figures, Line, client};
 use crate::dice::Dice;
@@ -11,8 +12,8 @@ use crate::program::Program;
 use crate::team::Team;
 use crate::{number, seed};
 
-/// Kills of a run that says nothing else: five minutes of two cores.
-const KILLS: u64 = 2_000;
+/// Kills in the default and the full suite. The latter take five minutes of two cores.
+const KILLS: (u64, u64) = (60, 2_000);
 /// Teams that are served beside each other: while one waits for the disk, another one computes.
 const LANES: u64 = 4;
 /// After so many kills a new team begins, so that looking at everything does not become longer and longer.
@@ -35,7 +36,7 @@ struct Done {
 
 #[test]
 fn what_was_answered_before_a_kill_is_there_after_it() {
-    let (kills, seed) = (number("SENDOFF_KILLS").unwrap_or(KILLS), seed());
+    let (kills, seed) = (number("SENDOFF_KILLS").unwrap_or(size(KILLS.0, KILLS.1)), seed());
     let begun = Instant::now();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
     let lanes: Vec<_> = (0..LANES)
@@ -85,7 +86,7 @@ async fn serves(mut dice: Dice, kills: u64) -> Done {
 
 /// The life of a team, with so many kills in it.
 async fn lives(dice: &mut Dice, kills: u64, done: &mut Done) {
-    let team = Team::found(dice, None).await;
+    let team = Team::found(None).await;
     let book = Arc::new(Mutex::new(Book::default()));
     let of = |nth: usize| team.people[nth % team.people.len()];
     let mut callers: Vec<Caller> = (0..CALLERS).map(|nth| Caller::new(of(nth), dice.roll())).collect();

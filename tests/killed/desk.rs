@@ -23,6 +23,7 @@ use serde::{Deserialize, Serialize};
 use server::clock::{Clock as _, SystemClock};
 use store::{Commit, PendingEntry, Replica, Store};
 use tempfile::TempDir;
+use testkit::suite::size;
 use uuid::Uuid;
 use wire::newest::Newest;
 use wire::pull::{Pull, PullReply};
@@ -34,8 +35,10 @@ use crate::program::Program;
 use crate::team::{Team, fresh};
 use crate::{number, seed};
 
-/// Kills of a run that says nothing else.
-const KILLS: u64 = 60;
+/// Kills in the default and the full suite.
+const KILLS: (u64, u64) = (12, 60);
+/// At most so many more follow, until the kills have met the client at work.
+const EXTRA_KILLS: u64 = 180;
 /// The kill comes so long after the profile was opened, in milliseconds.
 const MOMENT_MS: (u64, u64) = (5, 250);
 /// One of so many kills comes before it is opened.
@@ -281,15 +284,15 @@ impl Heard {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_a_desk_has_stored_survives_kills_and_arrives_once() {
-    let (kills, mut dice) = (number("SENDOFF_KILLS").unwrap_or(KILLS), Dice::new(seed()));
+    let (kills, mut dice) = (number("SENDOFF_KILLS").unwrap_or(size(KILLS.0, KILLS.1)), Dice::new(seed()));
     let begun = Instant::now();
-    let team = Team::found(&mut dice, None).await;
+    let team = Team::found(None).await;
     let (folder, mut heard, mut servers) = (TempDir::new().unwrap(), Heard::default(), 0_u64);
     let mut program = Program::start(&team);
     program.serves();
     let mut killed = 0;
     // a slow computer stores little before each, and gets more of them
-    while killed < kills || (heard.wrote <= kills && killed < 4 * kills) {
+    while killed < kills || ((heard.wrote <= kills || heard.again == 0) && killed < kills + EXTRA_KILLS) {
         killed += 1;
         let setting = setting(&team, 0, folder.path(), dice.roll());
         let mut child = start(&setting);

@@ -13,8 +13,7 @@
     missing_debug_implementations
 )]
 
-#[path = "bench/crowd.rs"]
-#[allow(dead_code, reason = "the benchmark uses the rest of it")]
+#[allow(dead_code, reason = "the test kit's bench-server uses the rest of it")]
 mod crowd;
 
 use std::time::{Duration, Instant};

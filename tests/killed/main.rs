@@ -5,8 +5,8 @@
 //! full before must be there afterwards, once, under the number that was told, and what was not answered gets the same verdict however
 //! often it is asked for.
 //!
-//! `SENDOFF_KILLS=10000 cargo test -p server --test killed` kills as often as that; `SENDOFF_SEED` draws the moments of an earlier run
-//! again, which does not make the machine as fast or as slow as it was then.
+//! `SENDOFF_KILLS=10000 cargo xtask test -p testkit --test killed` kills as often as that; `SENDOFF_SEED` draws the moments of an
+//! earlier run again, which does not make the machine as fast or as slow as it was then.
 #![cfg(unix)]
 #![allow(
     clippy::unwrap_used,
@@ -21,9 +21,6 @@ mod caller;
 mod database;
 mod desk;
 mod dice;
-#[path = "../../../testkit/src/postgres.rs"]
-#[allow(dead_code)]
-mod postgres;
 mod program;
 mod server;
 mod team;

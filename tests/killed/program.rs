@@ -23,7 +23,7 @@ pub struct Program {
 
 impl Program {
     pub fn start(team: &Team) -> Self {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_sendoff-server"));
+        let mut command = Command::new(testkit::programs::server());
         for (name, _) in std::env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("SENDOFF_")) {
             command.env_remove(name);
         }

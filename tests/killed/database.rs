@@ -4,15 +4,17 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use testkit::postgres::{Cluster, End, Syncs};
+use testkit::suite::size;
+
 use crate::caller::{Book, Caller, Figures, Line, Lost, client};
 use crate::dice::Dice;
-use crate::postgres::{Cluster, End, Syncs};
 use crate::program::Program;
 use crate::team::Team;
 use crate::{number, seed};
 
-/// Ends of the database in a run that says nothing else, in turns the one way and the other.
-const ENDS: u64 = 6;
+/// Ends of the database in the default and the full suite, in turns the one way and the other.
+const ENDS: (u64, u64) = (2, 6);
 /// Databases of people that push at the same time.
 const CALLERS: usize = 8;
 /// It is ended so long after everybody has begun, in milliseconds.
@@ -34,9 +36,9 @@ fn what_was_answered_before_postgresql_ended_is_there_after_it() {
 }
 
 async fn lives(cluster: Arc<Cluster>, seed: u64) {
-    let (ends, mut dice) = (number("SENDOFF_KILLS").unwrap_or(ENDS), Dice::new(seed));
+    let (ends, mut dice) = (number("SENDOFF_KILLS").unwrap_or(size(ENDS.0, ENDS.1)), Dice::new(seed));
     let addresses = told(&cluster, |cluster| cluster.database()).await;
-    let team = Team::found(&mut dice, Some(addresses)).await;
+    let team = Team::found(Some(addresses)).await;
     let book = Arc::new(Mutex::new(Book::default()));
     let mut callers: Vec<Caller> =
         (0..CALLERS).map(|nth| Caller::new(team.people[nth % team.people.len()], dice.roll())).collect();

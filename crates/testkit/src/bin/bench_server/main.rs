@@ -10,13 +10,11 @@
     missing_debug_implementations
 )]
 
+#[path = "../../../../server/examples/load/crowd.rs"]
 mod crowd;
 mod desk;
 mod limits;
 mod memory;
-#[path = "../../../testkit/src/postgres.rs"]
-#[allow(dead_code)]
-mod postgres;
 mod pouchdb;
 
 use std::collections::BTreeSet;
@@ -27,7 +25,7 @@ use http::Method;
 use serde_json::{Value, json};
 
 use crowd::{Desk, Pushes, Serving, organisation, quantile};
-use postgres::{Cluster, Syncs};
+use testkit::postgres::{Cluster, Syncs};
 
 /// Those who push at the same time, each with one connection.
 const CALLERS: usize = 256;

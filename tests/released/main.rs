@@ -1,0 +1,13 @@
+//! The two promises to users of a release: programs written against it keep working, and what it stored still opens.
+//!
+//! Each release has a folder of fixtures beside this file. Removals, renames and changes of shape fail here; additions pass.
+#![cfg(unix)]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
+
+mod commands;
+mod compare;
+mod mutations;
+mod openapi;
+mod profile;
+mod release;
+mod team;

@@ -1,0 +1,115 @@
+//! A server's data folder and a member's profile that a release wrote.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use engine::ports::Clock as _;
+use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+use testkit::process::Process;
+use testkit::servers::free_port;
+use testkit::{HandClock, http, until, until_is};
+
+use crate::compare::differences;
+use crate::release::{self, PATIENCE, Release, output};
+
+/// One of the people in `facts.json`, at a profile.
+struct Person<'a> {
+    release: &'a Release,
+    role: &'a str,
+    profile: &'a str,
+    server: String,
+}
+
+impl Person<'_> {
+    fn fact(&self, name: &str) -> &str {
+        self.release.fact(&format!("/{}/{name}", self.role))
+    }
+
+    /// With the vault locked.
+    fn call(&self, command: &str, request: &Value) -> Value {
+        self.release.call(self.profile, None, command, request)
+    }
+
+    fn start(&self, arguments: &[&str]) -> Process {
+        let mut command = self.release.sendoff(self.profile, Some(self.fact("passphrase")));
+        command.args(arguments);
+        Process::start(command)
+    }
+
+    fn sign_in(&self) {
+        let mut call = self.start(&["call", "start_team_sign_in", &json!({ "server": self.server }).to_string()]);
+        let first = until("the sign-in begins", PATIENCE, || call.said().lines().next().map(str::to_owned));
+        let begun: Value = serde_json::from_str(&first).unwrap_or_default();
+        let url = begun["url"].as_str().unwrap_or_else(|| panic!("no sign-in begins: {first}"));
+        let back = testkit::teams::sign_in_at(url, self.fact("email"), self.fact("password"));
+        assert!(back.starts_with("http://127.0.0.1:"), "{back}");
+        http::answer(http::client().get(back));
+        assert!(until("the sign-in ends", PATIENCE, || call.ended()).success(), "{}", call.said());
+    }
+
+    /// Only `serve` syncs: `call sync_now` ends before anything is sent.
+    fn sync(&self) -> Process {
+        let serving = self.start(&["serve"]);
+        // no call before this line: of two processes that open an organisation at once, one may go on without it
+        until("`serve` starts", PATIENCE, || serving.said().contains("\"serving\"").then_some(()));
+        serving
+    }
+}
+
+fn member_sends_the_unsent_change(release: &Release, port: u16) {
+    let member = Person { release, role: "member", profile: "member", server: format!("http://127.0.0.1:{port}") };
+    let team = || member.call("get_team", &json!({}));
+    let waiting = team()["waiting"].take();
+    assert!(waiting.as_array().unwrap().iter().any(|change| change["what"] == "edit_draft"), "{waiting}");
+
+    let request = json!({ "server": member.server });
+    if let Err(error) = release.try_call("member", Some(member.fact("passphrase")), "list_devices", &request) {
+        let has_ended = HandClock::real().now().as_second() >= release.facts["session_ends"].as_i64().unwrap();
+        assert!(has_ended && error.contains("\"signed_out\""), "the old session no longer works: {error}");
+        member.sign_in();
+    }
+    let syncing = member.sync();
+    until_is("what waits to be sent", &json!([]), PATIENCE, || team()["waiting"].take());
+    assert_eq!(team()["attention"], json!([]), "the server refused the change");
+    syncing.end();
+}
+
+/// A new computer knows only what the server has.
+fn owner_finds_everything_on_a_new_computer(release: &Release, port: u16) {
+    let owner = Person { release, role: "owner", profile: "new", server: format!("http://127.0.0.1:{port}") };
+    let passphrase = owner.fact("passphrase");
+    owner.call("create_vault", &json!({ "protection": { "protection": "passphrase", "passphrase": passphrase } }));
+    owner.call("change_settings", &json!({ "settings": { "private_servers": [format!("127.0.0.1/32:{port}")] } }));
+    owner.sign_in();
+    release.call("new", Some(passphrase), "open_team", &json!({ "organisation": release.fact("/organisation") }));
+    let _syncing = owner.sync();
+    let nothing: Vec<String> = Vec::new();
+    until_is("what differs", &nothing, PATIENCE, || differences(release, "new", "team-answers.json"));
+    let request = json!({ "media": release.fact("/image"), "size": "full" });
+    let image = until("the image arrives", PATIENCE, || release.try_call("new", None, "get_image", &request).ok());
+    let hash = Sha256::digest(STANDARD.decode(image["data"].as_str().unwrap()).unwrap());
+    assert_eq!(hash.iter().map(|byte| format!("{byte:02x}")).collect::<String>(), release.fact("/image"));
+}
+
+#[test]
+fn a_members_unsent_change_reaches_the_owner_through_the_old_server_data() {
+    for release in release::all() {
+        let port = u16::try_from(release.facts["port"].as_u64().unwrap()).unwrap();
+        // first, so that the member's profile never talks to another process on that port
+        let _server = release.serve(port);
+        member_sends_the_unsent_change(&release, port);
+        owner_finds_everything_on_a_new_computer(&release, port);
+    }
+}
+
+#[test]
+fn the_audit_log_verifies_against_its_recorded_head() {
+    for release in release::all() {
+        let _server = release.serve(free_port());
+        let mut verify = release.program("sendoff-server");
+        verify.arg("--data").arg(release.path("server")).args(["audit", "verify", "--heads"]);
+        let head: Value = serde_json::from_str(&output(verify.arg(release.path("heads.jsonl"))).unwrap()).unwrap();
+        let recorded = release.json("heads.jsonl");
+        assert_eq!((&head["seq"], &head["chain"]), (&recorded["seq"], &recorded["chain"]));
+    }
+}
