@@ -10,6 +10,7 @@ use domain::schedule::{Fold, Schedule};
 use domain::{Mutation, Record, Reject};
 use uuid::Uuid;
 
+use crate::network::Quirks;
 use crate::planted::Plant;
 use crate::publisher;
 use crate::world::World;
@@ -35,7 +36,7 @@ impl DerefMut for Desk {
 }
 
 pub fn desk() -> Desk {
-    Desk(World::new(1, Plant::Nothing))
+    Desk(World::new(1, Plant::Nothing, Quirks::default()))
 }
 
 pub fn draft(texts: &[&str], accounts: &[AccountId]) -> Draft {

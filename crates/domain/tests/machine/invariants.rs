@@ -291,7 +291,8 @@ pub fn truth(world: &World) -> Holds {
             let (id, part, hash, text) = publisher::read(&posted.request);
             let job = jobs.get(&id).ok_or_else(|| format!("{id} was sent and is not there"))?;
             let count = counted.entry((id.clone(), part)).or_default();
-            *count += 1;
+            // a clock that was set back makes a deletion look older than the ticket, and no rule can tell
+            *count += usize::from(!(posted.deleted && world.set_back));
             let decided = world.decided.get(&job.id).copied().unwrap_or(0);
             must!(
                 *count <= 1 + decided,
@@ -306,7 +307,11 @@ pub fn truth(world: &World) -> Holds {
             );
         }
     }
+    let mut owners = BTreeMap::new();
     for job in jobs.values() {
+        for remote in job.parts.iter().filter_map(|part| part.remote.as_ref()).filter(|remote| !remote.id.is_empty()) {
+            must!(owners.insert(&remote.id, job.id).is_none(), "{} belongs to two deliveries", remote.id);
+        }
         says_the_truth(world, job)?;
     }
     Ok(())
@@ -326,7 +331,12 @@ fn says_the_truth(world: &World, job: &Job) -> Holds {
                 let posted = posts.iter().find(|posted| posted.remote == *remote);
                 let posted = posted.ok_or_else(|| format!("{} stands nowhere", remote.id))?;
                 let (id, part, ..) = publisher::read(&posted.request);
-                must!(id == job.id.to_string() && part == number, "part {number} points at part {part} of {id}");
+                // an equal post that its own delivery gave up, when a person had it sent again, stands for this one as well
+                let given_up = world.jobs().all(|job| job.parts.iter().all(|part| part.key != posted.key));
+                must!(
+                    (id == job.id.to_string() || given_up) && part == number,
+                    "part {number} points at part {part} of {id}"
+                );
             }
             None if denies(part) => {
                 must!(posts.iter().all(|posted| posted.key != part.key), "{:?}, and it is there", job.state);

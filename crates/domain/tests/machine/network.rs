@@ -6,6 +6,7 @@ use domain::job::{Lookup, Outcome, Remote, plus};
 use domain::network::Network as Kind;
 use jiff::Timestamp;
 
+use crate::publisher;
 use crate::random::Random;
 
 /// Mastodon keeps a key for an hour after it made the post.
@@ -16,6 +17,36 @@ const LONG_MS: i64 = i64::MAX / 4;
 const LATE_MS: i64 = 180_000;
 /// The longest that a server works on a request whose connection is gone. It looks the key up first and notes it last.
 const SLOW_MS: i64 = 25_000;
+/// A server that ignores keys gets requests later still: no wait before a repeat would be long enough.
+const VERY_LATE_MS: i64 = 400_000;
+/// The Mastodon adapter looks at statuses from this long before the ticket.
+const BEFORE_MS: i64 = 60_000;
+
+/// How the servers and the people of one run differ from the simplest case.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Quirks {
+    /// The Mastodon-compatible server ignores `Idempotency-Key`, as GoToSocial does.
+    pub ignores_keys: bool,
+    /// Its list of statuses leaves some out, as a "hide" filter does.
+    pub hides_posts: bool,
+    /// Its posts are recognised by their text, and many texts are equal.
+    pub equal_texts: bool,
+    /// The owner deletes posts on the network while their answer is still missing.
+    pub owner_deletes: bool,
+}
+
+impl Quirks {
+    /// Every combination within sixteen seeds; seed 1 has none.
+    pub const fn of(seed: u64) -> Self {
+        let bits = seed.wrapping_sub(1);
+        Self {
+            ignores_keys: bits & 1 != 0,
+            hides_posts: bits & 2 != 0,
+            equal_texts: bits & 4 != 0,
+            owner_deletes: bits & 8 != 0,
+        }
+    }
+}
 
 /// What stands on the network.
 #[derive(Debug, Clone)]
@@ -23,6 +54,10 @@ pub struct Posted {
     pub remote: Remote,
     pub key: String,
     pub request: String,
+    pub deleted: bool,
+    /// The list of statuses leaves it out; a person who opens the profile sees it.
+    hidden: bool,
+    created_at: i64,
     visible_from: i64,
 }
 
@@ -39,6 +74,9 @@ struct Wandering {
 #[derive(Debug, Clone)]
 pub struct Network {
     kind: Kind,
+    quirks: Quirks,
+    /// When a post was last written or deleted.
+    changed_at: i64,
     pub posts: Vec<Posted>,
     /// Key to post, and until when.
     remembered: BTreeMap<String, (usize, i64)>,
@@ -65,14 +103,21 @@ enum Luck {
 }
 
 impl Network {
-    pub fn new(kind: Kind, trouble: u64) -> Self {
+    pub fn new(kind: Kind, trouble: u64, quirks: Quirks) -> Self {
+        let (quirks, remembers_ms) = match kind {
+            Kind::Bluesky => (Quirks::default(), LONG_MS),
+            _ if quirks.ignores_keys => (quirks, -1),
+            _ => (quirks, REMEMBERED_MS),
+        };
         Self {
             kind,
+            quirks,
+            changed_at: 0,
             posts: Vec::new(),
             remembered: BTreeMap::new(),
             wandering: Vec::new(),
             trouble,
-            remembers_ms: if kind == Kind::Bluesky { LONG_MS } else { REMEMBERED_MS },
+            remembers_ms,
             rewritten: None,
         }
     }
@@ -97,6 +142,10 @@ impl Network {
     pub fn send(&mut self, random: &mut Random, now: i64, shown: Timestamp, key: &str, request: &str) -> Outcome {
         let ambiguous = |detail: &str| Outcome::Ambiguous { detail: detail.to_owned() };
         match self.luck(random) {
+            // Mastodon still knows the key, and no longer finds the status that it stands for
+            Luck::Fine if self.known(key, now).is_some_and(|post| self.posts[post].deleted) => {
+                Outcome::Refused { status: 404, detail: "Record not found".to_owned() }
+            }
             Luck::Fine => Outcome::Published { remote: self.arrive(random, now, key, request) },
             Luck::NeverSent => Outcome::NeverSent { detail: "no route".to_owned() },
             Luck::Lost => ambiguous("lost on the way there"),
@@ -105,7 +154,7 @@ impl Network {
                 ambiguous("lost on the way back, or 502 after the commit")
             }
             Luck::Late => {
-                let at = now + random.between(1, LATE_MS);
+                let at = now + random.between(1, if self.quirks.ignores_keys { VERY_LATE_MS } else { LATE_MS });
                 self.wander(at, key, request, false);
                 ambiguous("it wanders")
             }
@@ -149,8 +198,12 @@ impl Network {
             remote: remote.clone(),
             key: key.to_owned(),
             request: request.to_owned(),
+            deleted: false,
+            hidden: self.quirks.hides_posts && random.percent(50),
+            created_at: now,
             visible_from: now + lag,
         });
+        self.changed_at = self.changed_at.max(now);
         self.remembered.insert(key.to_owned(), (number, now + self.remembers_ms));
         remote
     }
@@ -168,19 +221,47 @@ impl Network {
         }
     }
 
-    pub fn look_up(&mut self, random: &mut Random, now: i64, key: &str) -> Lookup {
+    /// The owner deletes the post with this key. Not while another request for it is under way: nobody could stop that one.
+    pub fn delete(&mut self, now: i64, key: &str) -> bool {
+        let under_way = self.wandering.iter().any(|wandering| wandering.key == key);
+        let post = self.posts.iter_mut().find(|post| post.key == key && post.visible_from <= now && !post.deleted);
+        let Some(post) = post.filter(|_| !under_way) else { return false };
+        post.deleted = true;
+        self.changed_at = now;
+        if self.kind == Kind::Bluesky {
+            // the record key is free again
+            self.remembered.remove(key);
+        }
+        true
+    }
+
+    /// What an adapter can find out about `request`, which was first sent at `ticket` in real time.
+    pub fn look_up(&mut self, random: &mut Random, now: i64, key: &str, request: &str, ticket: i64) -> Lookup {
         if random.percent(self.trouble / 2) {
             return Lookup::Unknown { detail: "no answer".to_owned() };
         }
-        match self.visible(now, key) {
-            Some(remote) => Lookup::Found { remote },
-            None => Lookup::Absent,
+        let listed = self.posts.iter().filter(|post| post.visible_from <= now && !post.deleted && !post.hidden);
+        let equal = |post: &&Posted| match self.quirks.equal_texts {
+            true => post.created_at >= ticket - BEFORE_MS && look_alike(&post.request, request),
+            false => post.key == key,
+        };
+        let matches: Vec<Remote> = listed.filter(equal).map(|post| post.remote.clone()).collect();
+        match matches.as_slice() {
+            [] => Lookup::Absent,
+            [remote] => Lookup::Found { remote: remote.clone() },
+            _ => Lookup::Unknown { detail: "several are equal".to_owned() },
         }
     }
 
     /// What a person sees who looks at the profile.
     pub fn visible(&self, now: i64, key: &str) -> Option<Remote> {
-        let found = self.posts.iter().find(|post| post.key == key && post.visible_from <= now);
+        let found = self.posts.iter().find(|post| post.key == key && post.visible_from <= now && !post.deleted);
         found.map(|post| post.remote.clone())
     }
+}
+
+/// The same text, below the same post if it is a reply.
+pub fn look_alike(one: &str, other: &str) -> bool {
+    let ((job, part, _, text), (other_job, other_part, _, other_text)) = (publisher::read(one), publisher::read(other));
+    text == other_text && part == other_part && (part == 0 || job == other_job)
 }

@@ -52,6 +52,19 @@ impl World {
         }
     }
 
+    /// Sees a post on the network whose answer is still missing, and deletes it there.
+    pub fn maybe_delete_on_network(&mut self) {
+        let idle = |job: &&Job| !self.publishers.iter().any(|publisher| publisher.is_busy_with(job));
+        let jobs: Vec<Job> =
+            self.jobs().filter(|job| job.state == JobState::Reconciling).filter(idle).cloned().collect();
+        let Some(job) = self.random.pick(&jobs) else { return };
+        let Some(part) = job.next_part().map(|next| &job.parts[next]) else { return };
+        if self.random.percent(30) && self.networks.get_mut(&job.account).unwrap().delete(self.now, &part.key) {
+            self.seen.deleted_on_network += 1;
+            self.tell(format!("the owner deletes {} on the network", part.key));
+        }
+    }
+
     fn draft(&mut self) -> Draft {
         let mut accounts: Vec<AccountId> = self.accounts().map(|account| account.id).collect();
         match self.random.below(4) {
@@ -70,7 +83,8 @@ impl World {
 
     fn content(&mut self) -> Content {
         let parts = 1 + self.random.below(3) / 2;
-        let text = |world: &mut Self| (*world.random.pick(&WORDS).unwrap()).to_owned();
+        let words = if self.quirks.equal_texts { &WORDS[..1] } else { &WORDS[..] };
+        let text = |world: &mut Self| (*world.random.pick(words).unwrap()).to_owned();
         let wait = |world: &mut Self| if world.random.percent(30) { 60 * world.random.below(90) } else { 0 };
         let part = |world: &mut Self| Part {
             text: text(world),

@@ -43,6 +43,11 @@ impl Publisher {
     pub fn sleeps(&self) -> bool {
         self.stalled > 0
     }
+
+    /// It has a ticket for this job, or an answer about it that it has not written down yet.
+    pub fn is_busy_with(&self, job: &Job) -> bool {
+        self.tasks.iter().any(|task| task.job().id == job.id && !matches!(task, Task::LookUp(_)))
+    }
 }
 
 impl Task {
@@ -180,10 +185,13 @@ impl World {
             Task::Ticket(job, at) => Ok(Some(self.send(job, at))),
             Task::Answered(job, outcome) => self.report(job, outcome),
             Task::LookUp(job) => {
-                let Some(part) = job.next_part().map(|next| job.parts[next].key.clone()) else { return Ok(None) };
+                let Some(part) = job.next_part().map(|next| &job.parts[next]) else { return Ok(None) };
+                let (Some(request), Some(ticket)) = (&part.request, part.first_ticket_at) else { return Ok(None) };
+                // an adapter corrects the ticket's time by the server's `Date` header
+                let ticket = ticket.as_millisecond() - self.ahead;
                 let found = if self.account(job.account).can_publish() {
                     let network = self.networks.get_mut(&job.account).unwrap();
-                    network.look_up(&mut self.random, self.now, &part)
+                    network.look_up(&mut self.random, self.now, &part.key, request, ticket)
                 } else {
                     Lookup::Unknown { detail: "no sign-in".to_owned() }
                 };

@@ -8,6 +8,7 @@ use domain::job::{JobState, plus};
 use domain::mutation::PostsChange;
 
 use crate::invariants;
+use crate::network::Quirks;
 use crate::planted::Plant;
 use crate::seen::Seen;
 use crate::world::World;
@@ -37,7 +38,13 @@ const STEPS: usize = 160;
 /// # Errors
 /// What broke, with the last steps before it.
 pub fn simulate(seed: u64, plant: Plant) -> Result<Story, Broken> {
-    let mut world = World::new(seed, plant);
+    simulate_with(seed, plant, Quirks::of(seed))
+}
+
+/// # Errors
+/// As [`simulate`].
+pub fn simulate_with(seed: u64, plant: Plant, quirks: Quirks) -> Result<Story, Broken> {
+    let mut world = World::new(seed, plant, quirks);
     // some stories have one publisher, as it should be
     let publishers = 1 + world.random.below(2);
     for _ in 0..STEPS {
@@ -78,6 +85,9 @@ pub fn simulate(seed: u64, plant: Plant) -> Result<Story, Broken> {
                 let ms = world.random.between(1, 3 * 3_600_000);
                 world.pass(ms);
             }
+        }
+        if quirks.owner_deletes {
+            world.maybe_delete_on_network();
         }
         invariants::truth(&world).map_err(|what| world.broken(what))?;
     }

@@ -19,6 +19,7 @@ pub struct Seen {
     pub undone: usize,
     pub restored: usize,
     pub taken_back: usize,
+    pub deleted_on_network: usize,
     held: usize,
     resumed: usize,
     resumed_late: usize,
@@ -33,7 +34,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    fn counts(&mut self) -> [(&mut usize, &'static str); 23] {
+    fn counts(&mut self) -> [(&mut usize, &'static str); 24] {
         [
             (&mut self.tickets, "tickets"),
             (&mut self.tickets_unused, "unused tickets"),
@@ -47,6 +48,7 @@ impl Seen {
             (&mut self.undone, "undone changes"),
             (&mut self.restored, "deleted posts that wait again"),
             (&mut self.taken_back, "deliveries taken back from who made them ready"),
+            (&mut self.deleted_on_network, "posts that their owner deleted on the network"),
             (&mut self.held, "held back"),
             (&mut self.resumed, "resumed in time"),
             (&mut self.resumed_late, "resumed too late"),

@@ -15,7 +15,7 @@ use jiff::Timestamp;
 use uuid::Uuid;
 
 use crate::invariants;
-use crate::network::Network;
+use crate::network::{Network, Quirks};
 use crate::planted::Plant;
 use crate::publisher::Publisher;
 use crate::random::Random;
@@ -32,6 +32,7 @@ pub type Undoable = (Vec<Record>, Option<Mutation>);
 pub struct World {
     pub random: Random,
     pub plant: Plant,
+    pub quirks: Quirks,
     /// How often in a hundred a publisher hangs with a ticket in its hand.
     pub stalls: u64,
     /// Real time, in milliseconds since 1970.
@@ -63,13 +64,14 @@ pub struct World {
 }
 
 impl World {
-    pub fn new(seed: u64, plant: Plant) -> Self {
+    pub fn new(seed: u64, plant: Plant, quirks: Quirks) -> Self {
         let mut random = Random::new(seed);
         let stalls = [0, 5, 60][usize::try_from(random.below(3)).unwrap()];
         let trouble = [0, 10, 30, 60][usize::try_from(random.below(4)).unwrap()];
         let mut world = Self {
             random,
             plant,
+            quirks,
             stalls,
             now: BEGIN_MS,
             ahead: 0,
@@ -90,7 +92,7 @@ impl World {
         };
         for (number, kind) in [(1, Kind::Bluesky), (2, Kind::Mastodon)] {
             let account = account(number, kind);
-            let mut network = Network::new(kind, trouble);
+            let mut network = Network::new(kind, trouble, quirks);
             match plant {
                 Plant::NetworkIgnoresKeys => network.remembers_ms = -1,
                 // far less than the grace time, within which a repeat may go
