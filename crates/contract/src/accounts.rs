@@ -15,6 +15,9 @@ pub struct AccountView {
     /// Deliveries that wait for this account.
     pub waiting: u32,
     pub published_by: PublishedBy,
+    /// The server's own words, if it refuses the account: it is suspended or deactivated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub refusal: Option<String>,
 }
 
 /// Which computer publishes to an account. It has to be awake.

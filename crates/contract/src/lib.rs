@@ -33,6 +33,7 @@ pub mod snippets;
 mod table;
 pub mod teams;
 pub mod transfers;
+pub mod trash;
 pub mod vault;
 pub mod videos;
 pub mod zones;

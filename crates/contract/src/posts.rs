@@ -94,6 +94,9 @@ pub struct GetToday {}
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Today {
     pub trouble: Vec<Trouble>,
+    /// Past their time and still waiting to be sent, the oldest first. The decision `publish_now` sends one at once.
+    #[serde(default)]
+    pub late: Vec<Trouble>,
     /// What goes out, or went out, between this local midnight and the next, by time.
     pub going_out: Vec<PostLine>,
     /// The next one after today, if today has none left.
@@ -112,7 +115,7 @@ pub struct Today {
     pub accounts: Vec<Account>,
     /// Series that can make no more posts.
     pub halted: Vec<SeriesView>,
-    /// Published per local day, the last seven days, oldest first; the last one is today.
+    /// Published per local day, the last seven days, oldest first; the last one is today. Posts that were deleted since count too.
     pub published: Vec<DayCount>,
 }
 

@@ -53,7 +53,10 @@ macro_rules! commands {
             posts::EditDraft => posts::Written, "edit_draft", Writes[Posts];
             posts::ListLabels => Vec<posts::Label>, "list_labels", Reads[Posts];
             posts::CountPosts => std::collections::BTreeMap<domain::post::PostStatus, u64>, "count_posts", Reads[Posts, Jobs];
-            posts::DeletePost => program::Saved, "delete_post", Writes[Posts, Jobs];
+            posts::DeletePost => trash::PostDeleted, "delete_post", Writes[Posts, Jobs];
+            trash::TakeDownPost => trash::TakenDown, "take_down_post", Writes[Posts, Jobs];
+            trash::ListTrash => trash::Trash, "list_trash", Reads[Posts, Jobs];
+            trash::RestorePost => posts::Written, "restore_post", Writes[Posts, Jobs];
             posts::SchedulePost => posts::Written, "schedule_post", Writes[Posts, Jobs];
             posts::PublishNow => posts::Written, "publish_now", Writes[Posts, Jobs];
             posts::SignOff => posts::Written, "sign_off", Writes[Posts, Jobs];

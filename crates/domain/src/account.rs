@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::id::AccountId;
 use crate::network::Network;
+use crate::server::PdsLimits;
 use crate::text::NetworkRules;
 use crate::text::mastodon::MastodonLimits;
 
@@ -35,14 +36,53 @@ pub enum Health {
 
 /// What the network says it accepts. A value read at run time overrides the default.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(tag = "network", rename_all = "snake_case")]
+#[serde(from = "StoredLimits", into = "StoredLimits")]
 pub enum Limits {
+    /// The server says nothing beyond the rules of the network.
     Bluesky,
+    /// It does; see [`Limits::of_pds`].
+    Pds(PdsLimits),
     Mastodon(MastodonLimits),
     /// What the rulebook says of the account's network. `premium`: the account pays the network for more.
     Book {
         premium: bool,
     },
+}
+
+impl Limits {
+    pub fn of_pds(told: PdsLimits) -> Self {
+        if told == PdsLimits::default() { Self::Bluesky } else { Self::Pds(told) }
+    }
+}
+
+/// [`Limits`] in JSON. Both forms of Bluesky share one tag, so that older versions read either.
+#[derive(Serialize, Deserialize)]
+#[serde(tag = "network", rename_all = "snake_case")]
+enum StoredLimits {
+    Bluesky(PdsLimits),
+    Mastodon(MastodonLimits),
+    Book { premium: bool },
+}
+
+impl From<StoredLimits> for Limits {
+    fn from(stored: StoredLimits) -> Self {
+        match stored {
+            StoredLimits::Bluesky(told) => Self::of_pds(told),
+            StoredLimits::Mastodon(told) => Self::Mastodon(told),
+            StoredLimits::Book { premium } => Self::Book { premium },
+        }
+    }
+}
+
+impl From<Limits> for StoredLimits {
+    fn from(limits: Limits) -> Self {
+        match limits {
+            Limits::Bluesky => Self::Bluesky(PdsLimits::default()),
+            Limits::Pds(told) => Self::Bluesky(told),
+            Limits::Mastodon(told) => Self::Mastodon(told),
+            Limits::Book { premium } => Self::Book { premium },
+        }
+    }
 }
 
 /// Everything that the network told when the account was connected or checked.
@@ -102,9 +142,24 @@ impl Account {
     pub const fn rules(&self) -> NetworkRules<'_> {
         match &self.profile.limits {
             Limits::Bluesky => NetworkRules::BLUESKY,
+            Limits::Pds(told) => NetworkRules::Pds(told),
             Limits::Mastodon(told) => NetworkRules::Mastodon(told),
             Limits::Book { premium } => NetworkRules::Book { network: self.network, premium: *premium },
         }
+    }
+
+    /// Whether this account's server is known to recognise a repeated request by its key. If not, nothing is ever sent again
+    /// without a person's decision.
+    pub fn honours_keys(&self) -> bool {
+        match &self.profile.limits {
+            Limits::Mastodon(told) => told.software.honours_keys(),
+            _ => self.network.key_lifetime_s() != Some(0),
+        }
+    }
+
+    /// When the sign-in ends, if that is before `at`: a post that is due then needs a new sign-in first.
+    pub fn ends_before(&self, at: Timestamp) -> Option<Timestamp> {
+        self.ends_at.filter(|ends| *ends <= at)
     }
 
     /// When the sign-in ends, if that is so near that the person should renew it: within three days.

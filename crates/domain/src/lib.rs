@@ -39,6 +39,7 @@ mod role;
 pub mod schedule;
 pub mod scope;
 pub mod series;
+pub mod server;
 pub mod snippet;
 pub mod speaker;
 pub mod team;

@@ -428,9 +428,11 @@ pub enum Mutation {
     DiscardPosts {
         posts: Vec<PostId>,
     },
-    /// Brings it back as it was; what was scheduled is scheduled again as long as its grace time lasts.
+    /// Brings it back as it was; what was scheduled is scheduled again as long as its grace time lasts, unless `as_draft`.
     RestorePost {
         post: PostId,
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        as_draft: bool,
         keys: PartKeys,
     },
 

@@ -86,6 +86,7 @@ impl Network {
 
     /// For how many seconds after a ticket the network recognises a repeated key as the same post; `None` is for ever.
     ///
+    /// This holds only for a server that honours keys at all ([`Account::honours_keys`](crate::account::Account::honours_keys)).
     /// Mastodon: documented as "up to 1 hour" (docs.joinmastodon.org/methods/statuses, read 2026-11); we stop at 50 minutes.
     /// Bluesky: the record key is the address of the record, so it never expires.
     pub const fn key_lifetime_s(self) -> Option<i64> {

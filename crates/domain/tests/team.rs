@@ -352,7 +352,7 @@ fn what_lies_out_of_reach_looks_like_what_is_not_there() {
             Mutation::EditDraft { post: post(which), read: 1, draft: draft(Some(BAKERY), None), since: None },
             Mutation::RestoreVersion { post: post(which), read: 1, seen: None, draft: draft(None, None) },
             Mutation::DeletePost { post: post(which) },
-            Mutation::RestorePost { post: post(which), keys: KEYS },
+            Mutation::RestorePost { post: post(which), as_draft: false, keys: KEYS },
             Mutation::SchedulePost { post: post(which), read: 1, seen: None, when: when(), keys: KEYS },
             Mutation::Unschedule { post: post(which) },
             Mutation::DiscardPosts { posts: vec![post(which)] },

@@ -1,5 +1,6 @@
 //! Credentials at work: opened from the vault, refreshed by one caller at a time, stored before they are used.
 
+mod refused;
 #[cfg(test)]
 pub(crate) mod tests;
 mod watch;

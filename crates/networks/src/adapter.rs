@@ -5,7 +5,7 @@ use std::fmt;
 
 use async_trait::async_trait;
 use domain::account::{Profile, SignIn};
-use domain::job::{Lookup, Outcome, Remote};
+use domain::job::{Claims, Lookup, Outcome, Remote};
 use domain::media::MediaType;
 use domain::network::Network;
 use domain::post::Visibility;
@@ -14,7 +14,7 @@ use secrecy::SecretString;
 use url::Url;
 
 use crate::credential::Credential;
-use crate::error::{CallError, ConnectError, PrepareError, RefreshError};
+use crate::error::{CallError, ConnectError, PrepareError, RefreshError, TakeDownError};
 use crate::server::Server;
 
 /// Everything the engine asks of a network. Adapters keep no state that matters: what must last is in the
@@ -92,6 +92,41 @@ pub trait Adapter: Send + Sync + fmt::Debug {
         first_ticket_at: Timestamp,
         now: Timestamp,
     ) -> Lookup;
+
+    /// As [`Adapter::look_up`], and never answers with a post that belongs to another delivery, or may. Override it where a post is
+    /// recognised by its content and not by its key.
+    async fn look_up_among(
+        &self,
+        credential: &Credential,
+        request: &str,
+        key: &str,
+        claims: &Claims,
+        first_ticket_at: Timestamp,
+        now: Timestamp,
+    ) -> Lookup {
+        match self.look_up(credential, request, key, first_ticket_at, now).await {
+            Lookup::Found { remote } => claims.choose(vec![remote], |_, other| other == request),
+            found => found,
+        }
+    }
+
+    /// Removes one published post from the network. A post that is gone already counts as removed, so this may be repeated.
+    ///
+    /// # Errors
+    /// See [`TakeDownError`]. The post may still be there.
+    async fn take_down(
+        &self,
+        _credential: &Credential,
+        _remote: &Remote,
+        _now: Timestamp,
+    ) -> Result<(), TakeDownError> {
+        Err(TakeDownError::NotOffered)
+    }
+
+    /// The handles in a frozen request that go out as plain text, because the network did not say whose they are.
+    fn plain_mentions(&self, _request: &str) -> Vec<String> {
+        Vec::new()
+    }
 
     /// People whose names begin like `typed`, as the account's server knows them; at most a handful.
     ///

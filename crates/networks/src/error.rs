@@ -170,6 +170,28 @@ impl From<Unreadable> for PrepareError {
     }
 }
 
+/// A post could not be removed from the network.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum TakeDownError {
+    #[error(transparent)]
+    Call(#[from] CallError),
+    #[error("Sendoff can't delete posts on this network. Delete the post there.")]
+    NotOffered,
+    /// The sign-in is valid, and older than the permission to delete.
+    #[error("This login doesn't allow deleting posts. Reconnect the account, then try again.")]
+    NotPermitted,
+    /// A person marked it as posted and gave no link to it.
+    #[error("Sendoff doesn't know which post this is on the network. Delete it there.")]
+    NotIdentified,
+}
+
+impl From<Unreadable> for TakeDownError {
+    fn from(unreadable: Unreadable) -> Self {
+        Self::Call(unreadable.into())
+    }
+}
+
 impl ConnectError {
     /// What the network itself said, if anything.
     pub fn detail(&self) -> Option<&Detail> {

@@ -25,6 +25,6 @@ pub use adapter::{
 pub use bluesky::{Bluesky, BlueskyConfig};
 pub use credential::{Credential, Unreadable};
 pub use egress::Bytes;
-pub use error::{CallError, ConnectError, Detail, PrepareError, RefreshError};
+pub use error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
 pub use mastodon::Mastodon;
 pub use server::{Server, ServerError};

@@ -16,6 +16,11 @@ pub(crate) const fn upload_timeout(bytes: usize) -> Duration {
     Duration::from_secs(60 + bytes as u64 / 250_000)
 }
 
+#[expect(clippy::disallowed_methods, reason = "a pause between two questions to a server, not a point in time")]
+pub(crate) async fn pause_for(pause: Duration) {
+    tokio::time::sleep(pause).await;
+}
+
 /// An error in the network's own words: the JSON object with `error` that all of them use.
 #[derive(Debug, Clone)]
 pub(crate) struct PlatformError {

@@ -87,6 +87,14 @@ impl BlueskyPerson {
         answer(client().post(url).bearer_auth(self.session()).json(&body));
     }
 
+    /// Calls a procedure of the server as this person, with another client.
+    ///
+    /// # Panics
+    /// The server refuses.
+    pub fn does(&self, procedure: &str, body: &Value) {
+        bytes(client().post(format!("{}/xrpc/{procedure}", self.pds)).bearer_auth(self.session()).json(body));
+    }
+
     /// The bytes of an image as it lies in the repository.
     pub fn blob(&self, cid: &str) -> Vec<u8> {
         let url = format!("{}/xrpc/com.atproto.sync.getBlob", self.pds);

@@ -89,6 +89,7 @@ const fn what(mutation: &Mutation) -> &'static str {
             Decision::ItIsThere { .. } => "it_is_there",
             Decision::PublishNow => "publish_now",
             Decision::Skip => "skip",
+            Decision::TakenDown => "taken_down",
         },
         other => other.name(),
     }

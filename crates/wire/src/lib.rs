@@ -22,7 +22,7 @@ pub use error::{ErrorReply, Fault};
 pub use hash::{Digest, Digest16};
 
 /// The newest version of mutations that this build writes and understands ([`push::version_of`]).
-pub const MUTATION_VERSION: u16 = 3;
+pub const MUTATION_VERSION: u16 = 4;
 
 /// The oldest version that is still understood.
 pub const MUTATION_VERSION_MIN: u16 = 1;

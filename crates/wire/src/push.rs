@@ -1,6 +1,7 @@
 //! `POST /v1/orgs/{org}/push`: mutations of one client, in the order of their numbers.
 
 use domain::approval::{ChainText, Condition, Verdict};
+use domain::job::{Decision, Lookup};
 use domain::mutation::{PostsChange, Stood};
 use domain::{Mutation, Reject};
 use jiff::Timestamp;
@@ -87,6 +88,9 @@ pub fn version_of(mutation: &Mutation) -> u16 {
         Mutation::AddChain { text, .. } | Mutation::EditChain { text, .. } if asks_for_labels(text) => 2,
         Mutation::PutBackPosts { posts, .. } if posts.iter().any(|one| matches!(one.stood, Stood::Said { .. })) => 2,
         Mutation::Review { verdict: Verdict::Hold, .. } => 3,
+        Mutation::LookedUp { found: Lookup::MaybeDeleted, .. }
+        | Mutation::Decide { decision: Decision::TakenDown, .. }
+        | Mutation::RestorePost { as_draft: true, .. } => 4,
         _ => 1,
     }
 }
@@ -248,7 +252,10 @@ mod tests {
         assert_eq!(sealed(PostsChange::Speak { now: Default::default(), before: Vec::new() }), 2);
         let (post, note) = (domain::id::PostId::new(Uuid::nil()), String::new());
         let hold = Mutation::Review { post, read: 1, seen: None, verdict: Verdict::Hold, note };
-        assert_eq!(version_of(&hold), crate::MUTATION_VERSION);
+        assert_eq!(version_of(&hold), 3);
+        let job = domain::id::JobId::new(Uuid::nil());
+        assert_eq!(version_of(&Mutation::LookedUp { job, found: Lookup::Absent }), 1);
+        assert_eq!(version_of(&Mutation::LookedUp { job, found: Lookup::MaybeDeleted }), 4);
     }
 
     #[test]

@@ -11,6 +11,7 @@ use crate::screens::series::SeriesDialog;
 use crate::screens::snippets::{SnippetsDialog, TemplateFinder};
 use crate::screens::team::invitation::Invitation;
 use crate::screens::team::{BeAway, JoinDialog, SyncDialog};
+use crate::screens::trash::TrashDialog;
 
 /// Whether one of them is open, and how it is opened and closed.
 #[derive(Clone, PartialEq)]
@@ -35,6 +36,7 @@ pub struct DialogsProps {
     pub export: Door,
     pub everything: Door,
     pub series: Door,
+    pub trash: Door,
     pub queues: Door,
     pub snippets: Door,
     pub template: Door,
@@ -49,7 +51,7 @@ impl DialogsProps {
     pub fn any_is_open(&self) -> bool {
         let Self { shortcuts, import, export, everything, series, queues, snippets, template, sync, away, .. } = self;
         let doors = [shortcuts, import, export, everything, series, queues, snippets, template, sync, away];
-        self.invitation.is_some() || doors.iter().any(|door| door.is_open)
+        self.invitation.is_some() || self.trash.is_open || doors.iter().any(|door| door.is_open)
     }
 }
 
@@ -61,6 +63,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         export,
         everything,
         series,
+        trash,
         queues,
         snippets,
         template,
@@ -74,6 +77,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             <ExportDialog open={export.is_open} onclose={export.close} />
             <EverythingDialog open={everything.is_open} onclose={everything.close} />
             <SeriesDialog open={series.is_open} onclose={series.close} />
+            <TrashDialog open={trash.is_open} onclose={trash.close} />
             <QueuesDialog open={queues.is_open} onclose={queues.close} />
             <SnippetsDialog open={snippets.is_open} onclose={snippets.close} />
             <TemplateFinder open={template.is_open} onclose={template.close} onmanage={snippets.open} />

@@ -125,6 +125,11 @@ impl Toaster {
         self.settle(command, move |answer| said(texts, &change, asked, &title, answer), then);
     }
 
+    /// Published posts were deleted with others.
+    pub fn say_still_live(&self) {
+        self.point_out(self.texts.trash.published_stay_live);
+    }
+
     /// As [`Toaster::change_posts`]: schedules drafts at the next free times of their queues.
     pub fn queue_posts(&self, posts: Vec<PostId>, title: &str, then: impl FnOnce(Option<&PostsChanged>) + 'static) {
         let (texts, asked, title) = (self.texts, posts.len(), title.to_owned());

@@ -228,6 +228,8 @@ pub static DE: Texts = Texts {
     export: screens::export::texts::DE,
     import: screens::import::texts::DE,
     series: screens::series::texts::DE,
+    trash: screens::trash::texts::DE,
+    delivery: super::delivery::DE,
     queues: screens::queues::texts::DE,
     comments: screens::compose::comments::texts::DE,
     snippets: screens::snippets::texts::DE,

@@ -3,6 +3,7 @@
 //! Texts of one screen lie beside the screen; here are those of the frame and of the whole program.
 
 mod de;
+mod delivery;
 mod en;
 mod frame;
 
@@ -46,6 +47,8 @@ pub struct Texts {
     pub export: screens::export::texts::Texts,
     pub import: screens::import::texts::Texts,
     pub series: screens::series::texts::Texts,
+    pub trash: screens::trash::texts::Texts,
+    pub delivery: delivery::Texts,
     pub queues: screens::queues::texts::Texts,
     pub comments: screens::compose::comments::texts::Texts,
     pub snippets: screens::snippets::texts::Texts,

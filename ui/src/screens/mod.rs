@@ -18,6 +18,7 @@ pub mod snippets;
 pub mod start_error;
 pub mod team;
 pub mod today;
+pub mod trash;
 pub mod vault;
 pub mod welcome;
 pub mod zones;

@@ -105,6 +105,7 @@ commands! {
     ImportPosts: Everywhere [];
     ExportPosts: Everywhere [];
     ShowSeries: Everywhere [];
+    ShowTrash: Everywhere [];
     ShowQueues: Everywhere [];
     ShowSnippets: Everywhere [];
     ExportAll: Everywhere [];

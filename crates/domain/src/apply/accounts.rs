@@ -68,7 +68,7 @@ fn bounds(profile: &Profile) -> Result<(), Reject> {
     let Profile { remote_id, handle, display_name, url, limits } = profile;
     let types = match limits {
         Limits::Mastodon(told) => told.supported_mime_types.as_slice(),
-        Limits::Bluesky | Limits::Book { .. } => &[],
+        Limits::Bluesky | Limits::Pds(_) | Limits::Book { .. } => &[],
     };
     bounded_count(Field::Profile, types.len(), Profile::TYPES_MAX)?;
     let texts = [remote_id, handle, display_name, url].into_iter().chain(types);

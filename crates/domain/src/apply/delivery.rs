@@ -7,11 +7,11 @@ use jiff::Timestamp;
 use super::approvals::{approval, organisation};
 use super::posts::{as_seen, finish, job_ids, jobs_with};
 use super::{Context, Decided, View};
+use crate::account::Account;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonId};
 use crate::job::{Decision, Job, JobPart, JobState, Lookup, Outcome, Plan, Reason, Repeat, plus};
 use crate::mutation::{Mutation, PartKeys};
-use crate::network::Network;
 use crate::post::{Post, SignOff};
 use crate::record::{Key, Record};
 use crate::reject::Reject;
@@ -136,7 +136,7 @@ fn begin_send(context: &Context, set: View<'_>, id: JobId, fence: u32) -> Decide
         return Err(Reject::AccountUnavailable { account: account.id }.into());
     }
     // a repeat under a key that the network forgot would be a second post, and one that is too late is asked about
-    if first_ticket(job).is_some() && repeat(context, job, account.network) == Repeat::Unsafe {
+    if first_ticket(job).is_some() && matches!(repeat(context, job, account), Repeat::Unsafe | Repeat::AskFrom(_)) {
         return Err(Reject::TooLate.into());
     }
     Ok(job.clone().begin_send(fence, publisher(context), context.now)?)
@@ -181,11 +181,15 @@ fn first_ticket(job: &Job) -> Option<Timestamp> {
 /// How far a clock may seem to go back without having been set.
 const CLOCK_SLACK_S: i64 = 60;
 
-/// A repeat under the same key is safe as long as the network remembers the key, and once it is not at work on the last
+/// A repeat under the same key is safe on a server that honours keys, as long as it remembers this one, and once it is not at work on the last
 /// request any more. A post of which nothing is out has no more time for it than for its first try: after that nobody expects it.
-fn repeat(context: &Context, job: &Job, network: Network) -> Repeat {
-    let now = context.now;
+fn repeat(context: &Context, job: &Job, account: &Account) -> Repeat {
+    let (now, network) = (context.now, account.network);
     let Some(ticket) = first_ticket(job) else { return Repeat::Unsafe };
+    let alone = job.deadline.map(|deadline| plus(deadline, network.repeat_after_s())).filter(|alone| *alone > now);
+    if !account.honours_keys() {
+        return alone.filter(|_| now >= plus(ticket, -CLOCK_SLACK_S)).map_or(Repeat::Unsafe, Repeat::AskFrom);
+    }
     let in_time = job.remote().is_some() || now <= job.latest_start();
     let safe = if in_time { Repeat::Safe } else { Repeat::Unsafe };
     let Some(lifetime) = network.key_lifetime_s().filter(|_| !planted!(KeyKnownForEver)) else { return safe };
@@ -193,16 +197,13 @@ fn repeat(context: &Context, job: &Job, network: Network) -> Repeat {
     if now > plus(ticket, lifetime) || now < plus(ticket, -CLOCK_SLACK_S) {
         return Repeat::Unsafe;
     }
-    match job.deadline.map(|deadline| plus(deadline, network.repeat_after_s())) {
-        Some(alone) if alone > now => Repeat::SafeFrom(alone),
-        _ => safe,
-    }
+    alone.map_or(safe, Repeat::SafeFrom)
 }
 
 /// A refused or absent lookup after the key's lifetime, or after the grace time, is a person's matter.
 fn looked_up(context: &Context, set: View<'_>, id: JobId, found: &Lookup) -> Decided<Job> {
     let job = set.job(id)?;
-    let repeat = repeat(context, job, set.account(job.account)?.network);
+    let repeat = repeat(context, job, set.account(job.account)?);
     Ok(job.clone().looked_up(found.clone(), repeat, context.now)?)
 }
 

@@ -62,7 +62,8 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             let jobs = cancel_open(set, old, context.now)?;
             finish(set, Post { deleted: true, ..touched(old, context.now) }, jobs)
         }
-        Mutation::RestorePost { post, keys } => restore(context, set, set.post(*post)?, *keys),
+        Mutation::RestorePost { post, as_draft: true, .. } => restore_as_draft(context, set, set.post(*post)?),
+        Mutation::RestorePost { post, keys, .. } => restore(context, set, set.post(*post)?, *keys),
         Mutation::SchedulePost { post, read, seen, when, keys } => {
             let old = set.post(*post)?;
             as_read(context, old, *read, *seen)?;
@@ -446,6 +447,16 @@ pub(super) fn restore(context: &Context, set: View<'_>, old: &Post, keys: PartKe
         waiting.push(if old.held && again.can_be_held() { again.hold()? } else { again });
     }
     finish(set, restored, waiting)
+}
+
+/// Brings a deleted post back without scheduling anything. One that went out, or waits for a decision, keeps its time.
+fn restore_as_draft(context: &Context, set: View<'_>, old: &Post) -> Decided {
+    if !old.deleted {
+        return Err(Reject::Exists.into());
+    }
+    let restored = Post { deleted: false, ..touched(old, context.now) };
+    let draft = jobs_of(set, old)?.iter().all(|job| job.state == JobState::Cancelled);
+    finish(set, if draft { Post { schedule: None, sign_off: None, ..restored } } else { restored }, Vec::new())
 }
 
 /// Takes off the schedule what has not gone out. A post of which something is out keeps its time: it is history.

@@ -187,7 +187,7 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
             let draft = post_of(before, *post)?.draft.clone();
             Some(Mutation::RestoreVersion { post: *post, read: read.saturating_add(1), seen: None, draft })
         }
-        Mutation::DeletePost { post } => Some(Mutation::RestorePost { post: *post, keys: FRESH }),
+        Mutation::DeletePost { post } => Some(Mutation::RestorePost { post: *post, as_draft: false, keys: FRESH }),
         Mutation::RestorePost { post, .. } => Some(Mutation::DeletePost { post: *post }),
         Mutation::SchedulePost { post, read, seen, when, keys } => match post_of(before, *post)? {
             old if old.schedule.is_none() => Some(Mutation::Unschedule { post: *post }),

@@ -93,7 +93,7 @@ fn looked(found: &mut Lookup) -> Option<Told<'_>> {
     match found {
         Lookup::Found { remote } => Some(Told::There(remote)),
         Lookup::Unknown { detail } => Some(Told::Detail(detail)),
-        Lookup::Absent => None,
+        Lookup::Absent | Lookup::MaybeDeleted => None,
     }
 }
 

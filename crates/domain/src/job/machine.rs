@@ -123,7 +123,10 @@ impl Job {
             Outcome::NeverSent { detail } | Outcome::Ambiguous { detail } if repeated => {
                 self.look_up(Reason::AnswerLost { detail }, now);
             }
-            Outcome::SignInRefused | Outcome::RateLimited { .. } | Outcome::Refused { .. } if repeated => {
+            Outcome::Refused { status, detail } if repeated => {
+                self.look_up(Reason::RefusedByNetwork { status, detail }, now);
+            }
+            Outcome::SignInRefused | Outcome::RateLimited { .. } if repeated => {
                 self.look_up(Reason::AnswerLost { detail: "refused after an answer was lost".to_owned() }, now);
                 if let Outcome::RateLimited { until } = outcome {
                     self.not_before = Some(until.max(now));
@@ -198,6 +201,9 @@ impl Job {
         self.expect(&[JobState::Reconciling])?;
         let (settled, current) = (self.next().map_or(self.attempt, |part| part.after), self.attempt);
         self.lookups = self.lookups.saturating_add(1);
+        // Mastodon refuses the key of a status that was deleted; whatever the reason, the same request would be refused again
+        let refused = self.reason.clone().filter(|reason| matches!(reason, Reason::RefusedByNetwork { .. }));
+        let repeat = if refused.is_some() { Repeat::Unsafe } else { repeat };
         match found {
             // an answer to a question about an earlier part, asked by somebody who was overtaken
             Lookup::Found { remote } if self.knows(&remote) => Err(Reject::OldTicket { ticket: settled, current }),
@@ -213,19 +219,19 @@ impl Job {
                 Ok(self)
             }
             // it may still arrive: nobody is asked before that is over
-            Lookup::Absent | Lookup::Unknown { .. } if let Repeat::SafeFrom(at) = repeat => {
+            _ if let Repeat::SafeFrom(at) | Repeat::AskFrom(at) = repeat => {
                 self.not_before = Some(at.min(plus(now, back_off_s(self.lookups))));
                 Ok(self)
             }
-            Lookup::Absent if self.lookups >= 3 => {
-                self.finish(JobState::Unsure, Reason::NotFoundAfterwards, now);
+            Lookup::Absent | Lookup::MaybeDeleted if self.lookups >= 3 => {
+                self.finish(JobState::Unsure, refused.unwrap_or(Reason::NotFoundAfterwards), now);
                 Ok(self)
             }
-            Lookup::Absent | Lookup::Unknown { .. } if self.lookups < Self::LOOKUPS_MAX => {
+            Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknown { .. } if self.lookups < Self::LOOKUPS_MAX => {
                 self.not_before = Some(plus(now, back_off_s(self.lookups)));
                 Ok(self)
             }
-            Lookup::Absent | Lookup::Unknown { .. } => {
+            Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknown { .. } => {
                 let reason = self.reason.clone().unwrap_or(Reason::NotFoundAfterwards);
                 self.finish(JobState::Unsure, reason, now);
                 Ok(self)

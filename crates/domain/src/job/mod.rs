@@ -12,10 +12,12 @@
 //! a person.
 
 mod bounds;
+mod claims;
 mod machine;
 mod plan;
 
 pub(crate) use bounds::check;
+pub use claims::Claims;
 
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -209,6 +211,9 @@ pub struct Job {
     /// A person asked for this late delivery: the grace time counts from here.
     pub released_at: Option<Timestamp>,
     pub finished_at: Option<Timestamp>,
+    /// When what it had published was removed from the network.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taken_down_at: Option<Timestamp>,
 }
 
 /// What came back from one send.
@@ -247,6 +252,8 @@ pub enum Lookup {
         remote: Remote,
     },
     Absent,
+    /// It is not there, but it may have been: its owner could have deleted it, and a repeat would bring it back.
+    MaybeDeleted,
     /// The network could not be asked.
     Unknown {
         detail: String,
@@ -261,9 +268,11 @@ pub enum Decision {
     ItIsThere {
         url: String,
     },
-    /// "It is not there, publish again", or "publish the missed one now".
+    /// "It is not there, publish again", or "publish the missed one now", or "send the late one without waiting".
     PublishNow,
     Skip,
+    /// What was published is gone from the network. This only records it; `take_down_post` removes it there.
+    TakenDown,
 }
 
 impl JobPart {
@@ -294,6 +303,8 @@ pub enum Repeat {
     Safe,
     /// Not before this instant: the network may still be at work on the last one.
     SafeFrom(Timestamp),
+    /// Never, but the first request may still arrive until this instant: a person is asked after that.
+    AskFrom(Timestamp),
     /// The network may have forgotten the key, or the grace time is over: a person is asked.
     Unsafe,
 }
@@ -339,6 +350,22 @@ impl Job {
     /// It is published, or what is out of a thread that was not brought to its end.
     pub fn is_out(&self) -> bool {
         self.state == JobState::Published || (self.state == JobState::Skipped && self.remote().is_some())
+    }
+
+    /// Something of it is on the network, as far as is known here.
+    pub fn is_live(&self) -> bool {
+        self.remote().is_some() && self.taken_down_at.is_none()
+    }
+
+    /// It is live, and nothing more of it is on its way or in doubt.
+    pub fn can_be_taken_down(&self) -> bool {
+        self.is_live() && matches!(self.state, JobState::Published | JobState::Skipped | JobState::Refused)
+    }
+
+    /// Its time has passed and it still waits to be sent: after an outage, or for its turn behind other late ones.
+    pub fn is_late(&self, now: Timestamp) -> bool {
+        let waits = matches!(self.state, JobState::Scheduled | JobState::Claimed | JobState::Prepared);
+        waits && !self.begun() && now > plus(self.counts_from(), ON_TIME_S)
     }
 
     /// When lateness is counted from: the due time, or the moment a person released it.

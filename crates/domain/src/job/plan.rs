@@ -30,6 +30,7 @@ impl Job {
             reason: None,
             released_at: None,
             finished_at: None,
+            taken_down_at: None,
         }
     }
 
@@ -198,8 +199,21 @@ impl Job {
                 self.finish(JobState::Skipped, Reason::ByPerson, now);
                 Ok(self)
             }
+            Decision::TakenDown => {
+                if !self.can_be_taken_down() {
+                    return Err(Reject::JobIs { state: self.state });
+                }
+                // the rest of a thread has nothing left to reply to
+                if self.state == JobState::Refused {
+                    self.finish(JobState::Skipped, Reason::ByPerson, now);
+                }
+                self.taken_down_at = Some(now);
+                Ok(self)
+            }
             Decision::PublishNow => {
-                self.expect(&[JobState::Unsure, JobState::Missed, JobState::Refused])?;
+                if by_hand || !self.is_late(now) {
+                    self.expect(&[JobState::Unsure, JobState::Missed, JobState::Refused])?;
+                }
                 self.state = JobState::Scheduled;
                 self.fence = self.fence.saturating_add(1);
                 self.failures = 0;

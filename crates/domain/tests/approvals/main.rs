@@ -375,7 +375,7 @@ fn what_waits_for_approval_is_moved_held_and_brought_back_like_anything_planned(
     office.done(DAN, &change(PostsChange::Resume));
     assert_eq!((office.status(), office.ticket()), (PostStatus::Scheduled, Ok(())));
     office.done(DAN, &Mutation::DeletePost { post: POST });
-    office.done(DAN, &Mutation::RestorePost { post: POST, keys: KEYS });
+    office.done(DAN, &Mutation::RestorePost { post: POST, as_draft: false, keys: KEYS });
     assert_eq!((office.status(), office.ticket()), (PostStatus::Scheduled, Ok(())));
 }
 

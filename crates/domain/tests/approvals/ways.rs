@@ -89,7 +89,7 @@ ways! {
     };
     RestorePost <- |office| {
         office.done(DAN, &Mutation::DeletePost { post: POST });
-        vec![Mutation::RestorePost { post: POST, keys: KEYS }]
+        vec![Mutation::RestorePost { post: POST, as_draft: false, keys: KEYS }]
     };
     SchedulePost <- |office| {
         let read = office.post().version;

@@ -160,7 +160,11 @@ fn may(mutation: &Mutation, job: &Job, from: JobState, to: JobState) -> bool {
             (asks || matches!(from, Handed | Scheduled)) && to == Skipped
         }
         Mutation::Decide { decision: Decision::PublishNow, job: decided, .. } if job.id == *decided => {
-            asks && to == Scheduled
+            // or it is late and waits
+            (asks || matches!(from, Scheduled | Claimed | Prepared)) && to == Scheduled
+        }
+        Mutation::Decide { decision: Decision::TakenDown, .. } => {
+            (from == Published && to == Published) || (matches!(from, Refused | Skipped) && to == Skipped)
         }
         Mutation::Decide { .. } => {
             (from.before_send() && matches!(to, Scheduled | Cancelled)) || (from == Cancelled && to == Scheduled)

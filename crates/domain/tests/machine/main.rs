@@ -26,6 +26,7 @@ mod rejects;
 mod run;
 mod seen;
 mod series;
+mod servers;
 #[path = "../../../testkit/src/suite.rs"]
 mod suite;
 mod world;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use domain::job::{Lookup, Outcome, Remote, plus};
+use domain::job::{Claims, JobPart, Lookup, Outcome, Remote, plus};
 use domain::network::Network as Kind;
 use jiff::Timestamp;
 
@@ -235,8 +235,9 @@ impl Network {
         true
     }
 
-    /// What an adapter can find out about `request`, which was first sent at `ticket` in real time.
-    pub fn look_up(&mut self, random: &mut Random, now: i64, key: &str, request: &str, ticket: i64) -> Lookup {
+    /// What an adapter can find out about `part`, which was first sent at `ticket` in real time.
+    pub fn look_up(&mut self, random: &mut Random, now: i64, part: &JobPart, ticket: i64, claims: &Claims) -> Lookup {
+        let (key, request) = (part.key.as_str(), part.request.as_deref().unwrap());
         if random.percent(self.trouble / 2) {
             return Lookup::Unknown { detail: "no answer".to_owned() };
         }
@@ -246,10 +247,9 @@ impl Network {
             false => post.key == key,
         };
         let matches: Vec<Remote> = listed.filter(equal).map(|post| post.remote.clone()).collect();
-        match matches.as_slice() {
-            [] => Lookup::Absent,
-            [remote] => Lookup::Found { remote: remote.clone() },
-            _ => Lookup::Unknown { detail: "several are equal".to_owned() },
+        match claims.choose(matches, |_, other| self.quirks.equal_texts && look_alike(other, request)) {
+            Lookup::Absent if self.kind == Kind::Bluesky && self.changed_at >= ticket => Lookup::MaybeDeleted,
+            found => found,
         }
     }
 

@@ -28,8 +28,8 @@ impl World {
             return self.plan(post);
         };
         if post.deleted {
-            let keys = self.fresh_keys();
-            return self.mutate(&Mutation::RestorePost { post: post.id, keys }).map(|_| ());
+            let (as_draft, keys) = (self.random.percent(30), self.fresh_keys());
+            return self.mutate(&Mutation::RestorePost { post: post.id, as_draft, keys }).map(|_| ());
         }
         match self.random.below(100) {
             0..=24 => self.edit(&post),
@@ -195,7 +195,7 @@ impl World {
     /// Looks at the profile, then says what they see.
     fn decide(&mut self) -> Result<(), Broken> {
         let asks = |job: &&Job| matches!(job.state, JobState::Unsure | JobState::Missed | JobState::Refused);
-        let jobs: Vec<Job> = self.jobs().filter(asks).cloned().collect();
+        let jobs: Vec<Job> = self.jobs().filter(|job| asks(job) || job.is_late(self.shown())).cloned().collect();
         let Some(job) = self.random.pick(&jobs).cloned() else { return Ok(()) };
         let key = job.next_part().map(|next| job.parts[next].key.clone()).unwrap_or_default();
         let there = self.networks[&job.account].visible(self.now, &key);

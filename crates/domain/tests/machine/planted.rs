@@ -42,9 +42,13 @@ pub enum Plant {
     RestoredAtRest,
     /// Undo brings back the text, without its variants.
     UndoForgetsVariants,
+    /// A look-up takes any equal post for its own.
+    ClaimsIgnored,
+    /// A post that is not on Bluesky counts as never written.
+    DeletionOverlooked,
 }
 
-const ALL: [Plant; 15] = [
+const ALL: [Plant; 17] = [
     Plant::RetryBlindly,
     Plant::FenceIgnored,
     Plant::TicketNotKept,
@@ -60,6 +64,8 @@ const ALL: [Plant; 15] = [
     Plant::DeliveryForgotten,
     Plant::RestoredAtRest,
     Plant::UndoForgetsVariants,
+    Plant::ClaimsIgnored,
+    Plant::DeletionOverlooked,
 ];
 
 type Decided = Result<Vec<Record>, Reject>;

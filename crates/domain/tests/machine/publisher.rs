@@ -1,7 +1,7 @@
 //! A publisher as the engine has it, taken apart: between any two of its steps the others move, and it may die.
 
 use domain::hash::ContentHash;
-use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
+use domain::job::{Claims, Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
 use domain::post::Post;
 use domain::{Mutation, Record, Reject};
 use jiff::Timestamp;
@@ -186,12 +186,17 @@ impl World {
             Task::Answered(job, outcome) => self.report(job, outcome),
             Task::LookUp(job) => {
                 let Some(part) = job.next_part().map(|next| &job.parts[next]) else { return Ok(None) };
-                let (Some(request), Some(ticket)) = (&part.request, part.first_ticket_at) else { return Ok(None) };
+                let Some(ticket) = part.first_ticket_at else { return Ok(None) };
+                let recent = |other: &&Job| other.finished_at.is_none_or(|at| at >= Claims::since(ticket));
+                let claims = match self.plant {
+                    Plant::ClaimsIgnored => Claims::default(),
+                    _ => Claims::against(&job, self.jobs().filter(recent)),
+                };
                 // an adapter corrects the ticket's time by the server's `Date` header
                 let ticket = ticket.as_millisecond() - self.ahead;
                 let found = if self.account(job.account).can_publish() {
                     let network = self.networks.get_mut(&job.account).unwrap();
-                    network.look_up(&mut self.random, self.now, &part.key, request, ticket)
+                    network.look_up(&mut self.random, self.now, part, ticket, &claims)
                 } else {
                     Lookup::Unknown { detail: "no sign-in".to_owned() }
                 };
@@ -202,6 +207,7 @@ impl World {
                     Lookup::Absent if self.now - self.set_at < CLOCK_SET_MS => {
                         Lookup::Unknown { detail: "the clock was set".to_owned() }
                     }
+                    Lookup::MaybeDeleted if self.plant == Plant::DeletionOverlooked => Lookup::Absent,
                     found => found,
                 };
                 self.mutate(&Mutation::LookedUp { job: job.id, found })?.ok();

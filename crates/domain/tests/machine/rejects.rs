@@ -360,8 +360,8 @@ fn what_is_deleted_is_there_only_for_who_brings_it_back() {
         assert_eq!(world.refuses(&change), Reject::NotFound, "{}", change.name());
     }
     let keys = world.fresh_keys();
-    world.does(&Mutation::RestorePost { post, keys });
-    assert_eq!(world.refuses(&Mutation::RestorePost { post, keys }), Reject::Exists);
+    world.does(&Mutation::RestorePost { post, as_draft: false, keys });
+    assert_eq!(world.refuses(&Mutation::RestorePost { post, as_draft: false, keys }), Reject::Exists);
 }
 
 /// Every step of the publisher from every state: it works where it may, and is refused by name everywhere else.

@@ -9,6 +9,7 @@ use domain::job::{Decision, Job, plus};
 use domain::mutation::{PartKeys, PostsChange};
 use domain::network::Network as Kind;
 use domain::post::{Draft, Post};
+use domain::server::Software;
 use domain::text::mastodon::MastodonLimits;
 use domain::{Context, Key, Mutation, Record, Reject, Step, WorkingSet, apply, inverse};
 use jiff::Timestamp;
@@ -91,7 +92,10 @@ impl World {
             keys: 0,
         };
         for (number, kind) in [(1, Kind::Bluesky), (2, Kind::Mastodon)] {
-            let account = account(number, kind);
+            let mut account = account(number, kind);
+            if let (Limits::Mastodon(told), true) = (&mut account.profile.limits, quirks.ignores_keys) {
+                told.software = if quirks.hides_posts { Software::GoToSocial } else { Software::Unknown };
+            }
             let mut network = Network::new(kind, trouble, quirks);
             match plant {
                 Plant::NetworkIgnoresKeys => network.remembers_ms = -1,
@@ -304,7 +308,9 @@ impl World {
 pub fn account(number: u128, kind: Kind) -> Account {
     let limits = match kind {
         Kind::Bluesky => Limits::Bluesky,
-        Kind::Mastodon => Limits::Mastodon(MastodonLimits::default()),
+        Kind::Mastodon => {
+            Limits::Mastodon(MastodonLimits { software: Software::Mastodon, ..MastodonLimits::default() })
+        }
         _ => Limits::Book { premium: false },
     };
     Account {

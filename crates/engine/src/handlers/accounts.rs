@@ -36,7 +36,8 @@ impl Call {
         let open = self.engine.store.open_jobs(JOBS_COUNTED).await.map_err(|error| storage(&error))?;
         let waiting = open.iter().filter(|job| job.account == account.id).count();
         let published_by = self.holders().await?.of(&account);
-        Ok(AccountView { account, waiting: u32::try_from(waiting).unwrap_or(u32::MAX), published_by })
+        let refusal = self.engine.refusals().await?.of(&account);
+        Ok(AccountView { account, waiting: u32::try_from(waiting).unwrap_or(u32::MAX), published_by, refusal })
     }
 }
 
@@ -80,7 +81,9 @@ impl Handle<ListAccounts> for Call {
         let accounts = store.accounts().await.map_err(|error| storage(&error))?;
         let waiting = |id| open.iter().filter(|job| job.account == id).count();
         let holders = self.holders().await?;
+        let refusals = self.engine.refusals().await?;
         let view = |account: Account| AccountView {
+            refusal: refusals.of(&account),
             waiting: u32::try_from(waiting(account.id)).unwrap_or(u32::MAX),
             published_by: holders.of(&account),
             account,
@@ -236,6 +239,9 @@ impl crate::engine::Engine {
                 Err(errors::call(&CallError::SignInRefused))
             }
             Err(error) => {
+                if let CallError::Refused { detail, .. } = &error {
+                    self.account_refused(account, detail.as_str()).await?;
+                }
                 if matches!(error, CallError::NoAnswer { .. }) && account.health == Health::Healthy {
                     let health = Health::Unreachable { since: self.now() };
                     self.mutate(Mutation::RecordHealth { account: account.id, health }).await?;

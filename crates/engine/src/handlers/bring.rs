@@ -105,7 +105,7 @@ impl Call {
         // first here: what is interrupted in between is there twice and not nowhere
         if moved && self.own_post(post).await?.deleted {
             let keys = self.engine.fresh_keys(1)?;
-            self.engine.mutate(Mutation::RestorePost { post, keys }).await?;
+            self.engine.mutate(Mutation::RestorePost { post, as_draft: false, keys }).await?;
         }
         team.mutate(Mutation::DeletePost { post: there }).await?;
         Ok(())

@@ -1,6 +1,5 @@
 use contract::ApiError;
-use contract::posts::{CreatePost, DeletePost, EditDraft, PublishNow, SchedulePost, SignOff, UnschedulePost, Written};
-use contract::program::Saved;
+use contract::posts::{CreatePost, EditDraft, PublishNow, SchedulePost, SignOff, UnschedulePost, Written};
 use domain::id::PostId;
 use domain::mutation::{Since, When};
 use domain::schedule::Schedule;
@@ -30,13 +29,6 @@ impl Handle<EditDraft> for Call {
         let base = base.filter(|_| self.engine.team.is_some());
         let since = base.map(|base| Box::new(Since { base: *base, saves: 1 }));
         self.write(post, Mutation::EditDraft { post, read, draft, since }).await
-    }
-}
-
-impl Handle<DeletePost> for Call {
-    async fn handle(&self, command: DeletePost) -> Result<Saved, ApiError> {
-        let done = self.engine.mutate(Mutation::DeletePost { post: command.post }).await?;
-        Ok(Saved { undo: done.undo() })
     }
 }
 

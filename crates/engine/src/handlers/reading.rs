@@ -75,8 +75,11 @@ impl Call {
         let (start, end) = (midnight(day(6)?, tz)?, midnight(next_day(today)?, tz)?);
         let times = self.engine.store.due_times(PostStatus::Published, start, end).await;
         let times = times.map_err(|error| storage(&error))?;
+        // deleting a post afterwards does not change that it went out
+        let deleted = PostFilter { statuses: vec![PostStatus::Published], deleted: true, ..PostFilter::default() };
+        let deleted = self.engine.store.posts_between(start, end, &deleted).await.map_err(|error| storage(&error))?;
         let mut counts = BTreeMap::<Date, u32>::new();
-        for at in times {
+        for at in times.into_iter().chain(deleted.iter().filter_map(|row| row.due_at)) {
             *counts.entry(tz.to_datetime(at).date()).or_default() += 1;
         }
         let count = |day: Date| DayCount { day, posts: counts.get(&day).copied().unwrap_or(0) };
@@ -152,6 +155,7 @@ impl Handle<GetToday> for Call {
         let lines = |rows: Vec<store::PostRow>| rows.into_iter().map(|row| line(row, &beside)).collect();
         Ok(Today {
             trouble: self.trouble(&accounts).await?,
+            late: self.late(&accounts).await?,
             next: next.map(|row| line(row, &beside)),
             going_out: lines(going_out),
             waiting: lines(waiting),

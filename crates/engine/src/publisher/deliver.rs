@@ -5,7 +5,7 @@ use std::time::Duration;
 use contract::posts::ImageSize;
 use contract::program::Publishing;
 use domain::account::Account;
-use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
+use domain::job::{Job, JobState, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
 use domain::network::Network;
 use domain::post::{Content, Image, Post};
 use domain::text::{ImageFacts, Violation};
@@ -14,7 +14,8 @@ use fail::fail_point;
 use networks::{CallError, CardFile, Credential, ImageFile, PrepareError, PrepareInput, Reply};
 use tokio::sync::Notify;
 
-use super::{Lane, notices, step, step_noting, team, until};
+use super::sentences::sentences;
+use super::{Lane, look_up, notices, step, step_noting, team, until};
 use crate::engine::{Engine, Note, Shared};
 use crate::images;
 use crate::sessions::NoSession;
@@ -31,7 +32,13 @@ const NAP: Duration = Duration::from_secs(1);
 const TICKETS_ASKED: u32 = 10;
 
 /// Takes a waiting job as far as it gets now.
-pub(super) async fn deliver(engine: &Shared, lane: &Lane, bell: &Notify, job: Job) {
+pub(super) async fn deliver(
+    engine: &Shared,
+    lane: &Lane,
+    bell: &Notify,
+    job: Job,
+    steady_for: impl Fn(Duration) -> bool,
+) {
     let early = carries_video(engine, &job).await;
     let making = if early { &lane.filming } else { &lane.making };
     let mut making = Some(making.lock().await);
@@ -76,9 +83,23 @@ pub(super) async fn deliver(engine: &Shared, lane: &Lane, bell: &Notify, job: Jo
                 let Some(claimed) = team::claim(engine, &after).await else { return };
                 job = claimed;
             }
-            JobState::Refused => return notices::failed(engine, &after).await,
+            JobState::Refused => return refused(engine, &after, &account).await,
+            // before the account's next post goes out, which would hide whether this one came and went
+            JobState::Reconciling if after.not_before.is_none_or(|at| at <= engine.now()) => {
+                return look_up::look_up(engine, after, steady_for).await;
+            }
             _ => return,
         }
+    }
+}
+
+/// A 403 may be about the account and not about the post: a check tells, and marks the account.
+async fn refused(engine: &Engine, job: &Job, account: &Account) {
+    notices::failed(engine, job).await;
+    if matches!(job.reason, Some(Reason::RefusedByNetwork { status: 403, .. }))
+        && let Err(error) = engine.check_account(account).await
+    {
+        tracing::info!(error.code = ?error.code, "the account of a refused post is not well");
     }
 }
 
@@ -106,40 +127,6 @@ fn running(engine: &Engine) -> bool {
     matches!(engine.publishing(), Publishing::Running)
 }
 
-/// Asks the network for a post whose answer was lost. "It is not there" lets the same request go again once the wall clock
-/// shows that enough time has passed; shortly after somebody set that clock it shows nothing.
-pub(super) async fn look_up(engine: &Shared, lane: &Lane, job: Job, steady_for: impl Fn(Duration) -> bool) {
-    let _one_at_a_time = lane.making.lock().await;
-    let Some((_, account)) = load(engine, &job).await else { return };
-    let Some(part) = job.next_part().and_then(|next| job.parts.get(next)) else { return };
-    let (Some(request), Some(ticket)) = (&part.request, part.first_ticket_at) else { return };
-    let Some(adapter) = engine.ports.networks.adapter(account.network) else { return };
-    let found = match engine.credential(&account).await {
-        Ok(credential) => adapter.look_up(&credential, request, &part.key, ticket, engine.now()).await,
-        Err(none) => Lookup::Unknown { detail: contract::ApiError::from(none).message },
-    };
-    let wait = Duration::from_secs((Job::TICKET_S + account.network.repeat_after_s()).unsigned_abs());
-    let found = match found {
-        Lookup::Absent if !steady_for(wait) => {
-            Lookup::Unknown { detail: "this computer's clock was just changed".to_owned() }
-        }
-        found => found,
-    };
-    fail_point!("publisher-looked-up");
-    let detail = match &found {
-        Lookup::Unknown { detail } => detail.clone(),
-        _ => String::new(),
-    };
-    let Some(after) = step_noting(engine, Mutation::LookedUp { job: job.id, found }, detail).await else { return };
-    match after.state {
-        JobState::Published => notices::published(engine, &after).await,
-        JobState::Unsure => notices::unsure(engine, &after).await,
-        // its text changed while nobody knew that a part of it is out
-        JobState::Refused => notices::failed(engine, &after).await,
-        _ => {}
-    }
-}
-
 /// What goes out next needs more time than images do.
 pub(super) async fn carries_video(engine: &Engine, job: &Job) -> bool {
     let Some((post, _)) = load(engine, job).await else { return false };
@@ -155,7 +142,7 @@ pub(super) async fn carries_video(engine: &Engine, job: &Job) -> bool {
     false
 }
 
-async fn load(engine: &Engine, job: &Job) -> Option<(Post, Account)> {
+pub(super) async fn load(engine: &Engine, job: &Job) -> Option<(Post, Account)> {
     let post = engine.record(Key::Post(job.post)).await;
     let account = engine.record(Key::Account(job.account)).await;
     match (post, account) {
@@ -279,7 +266,12 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
     };
     let adapter = engine.ports.networks.adapter(account.network)?;
     match adapter.prepare(credential, input).await {
-        Ok(request) => step(engine, Mutation::Prepare { job: job.id, fence: job.fence, request }).await,
+        Ok(request) => {
+            let plain = adapter.plain_mentions(&request);
+            let note = plain.iter().map(|handle| (sentences(engine.settings().language).plain_mention)(handle));
+            let note = note.collect::<Vec<_>>().join(" ");
+            step_noting(engine, Mutation::Prepare { job: job.id, fence: job.fence, request }, note).await
+        }
         Err(error) => {
             not_prepared(engine, job, account, credential, error).await;
             None

@@ -6,13 +6,14 @@
 mod deliver;
 mod hand;
 mod locked;
+mod look_up;
 mod notices;
 pub(crate) mod sentences;
 mod skew;
 mod team;
 mod watch;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -53,6 +54,8 @@ pub(crate) struct Running {
     lanes: HashMap<AccountId, Arc<Lane>>,
     /// The late delivery that was taken on last.
     last_late: HashMap<AccountId, (JobId, Timestamp)>,
+    /// Accounts whose late deliveries wait for their turn, and whose person was told so.
+    told_late: HashSet<AccountId>,
     watch: Watch,
 }
 
@@ -65,6 +68,11 @@ impl Running {
         }
         self.last_late.insert(job.account, (job.id, now));
         true
+    }
+
+    /// The late delivery that `job` waits for has had its try, so `job` waits for the whole distance.
+    fn keeps_distance(&self, job: &Job) -> bool {
+        self.last_late.get(&job.account).is_some_and(|(last, _)| !self.in_flight.contains_key(last))
     }
 
     /// A delivery came as far as it gets now. If nothing of it can be out, no other has to keep its distance: it may be tried again
@@ -167,6 +175,8 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     // another computer of the team may be at work on what this process did not begin
     let first = first && engine.team.is_none();
     let mut next = jobs.iter().filter_map(|job| next_look(job, now)).min();
+    let unchecked = unchecked_accounts(&jobs, now, first);
+    lock(running).told_late.retain(|account| jobs.iter().any(|job| job.account == *account && job.is_late(now)));
     for job in jobs {
         if let Some(bell) = lock(running).in_flight.get(&job.id) {
             if job.state == JobState::Scheduled {
@@ -186,6 +196,7 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
             }
             state if state.before_send() => match hand::is_by_hand(engine, &job).await {
                 true => next = hand::waiting(engine, job, now, paused).await.into_iter().chain(next).min(),
+                false if closed.is_none() && unchecked.contains(&job.account) && job.due_at <= now => {}
                 false => {
                     let moment = Moment { now, paused, first, closed: closed.as_deref() };
                     missed.extend(waiting(engine, running, job, moment).await);
@@ -196,6 +207,17 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     }
     notices::missed(engine, &missed).await;
     Ok(next)
+}
+
+/// Accounts with a lost answer that nobody has asked the network about yet. That comes before their next post, which would hide
+/// whether the lost one came and went.
+fn unchecked_accounts(jobs: &[Job], now: Timestamp, first: bool) -> HashSet<AccountId> {
+    let unchecked = |job: &&Job| match job.state {
+        JobState::Sending => first || job.deadline.is_none_or(|deadline| deadline <= now),
+        JobState::Reconciling => job.lookups == 0 && job.not_before.is_none_or(|at| at <= now),
+        _ => false,
+    };
+    jobs.iter().filter(unchecked).map(|job| job.account).collect()
 }
 
 /// When there will be something to do, as far as the clock says it: what waits for a word, a turn or an answer is woken by that.
@@ -253,6 +275,11 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
         return None;
     }
     if !begun && now > plus(job.counts_from(), LATE_S) && !lock(running).takes_on_late(&job, now) {
+        // one that is only being tried holds up nobody
+        let waits = lock(running).keeps_distance(&job);
+        if waits && lock(running).told_late.insert(job.account) {
+            notices::late(engine, &job).await;
+        }
         return None;
     }
     start(engine, running, job, Work::Deliver);
@@ -278,19 +305,20 @@ fn start(engine: &Shared, running: &SharedRunning, job: Job, work: Work) {
     };
     let place = Place { running: Arc::clone(running), job: job.id, engine: Arc::clone(engine) };
     tokio::spawn(async move {
+        let steady_for = |time| {
+            let (now, uptime) = place.engine.ports.clock.both();
+            lock(&place.running).watch.is_steady_for(time, now, uptime)
+        };
         match work {
             Work::Deliver => {
-                deliver::deliver(&place.engine, &lane, &bell, job).await;
+                deliver::deliver(&place.engine, &lane, &bell, job, steady_for).await;
                 if let Ok(Record::Job(job)) = place.engine.record(Key::Job(place.job)).await {
                     lock(&place.running).has_ended(&job);
                 }
             }
             Work::LookUp => {
-                let steady_for = |time| {
-                    let (now, uptime) = place.engine.ports.clock.both();
-                    lock(&place.running).watch.is_steady_for(time, now, uptime)
-                };
-                deliver::look_up(&place.engine, &lane, job, steady_for).await;
+                let _one_at_a_time = lane.making.lock().await;
+                look_up::look_up(&place.engine, job, steady_for).await;
             }
         }
     });

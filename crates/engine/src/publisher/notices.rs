@@ -38,6 +38,11 @@ pub(super) async fn missed(engine: &Engine, jobs: &[Job]) {
     }
 }
 
+/// Late posts of this account wait for their turn; `job` is the first of them.
+pub(super) async fn late(engine: &Engine, job: &Job) {
+    trouble(engine, job, NoticeKind::Missed, |words| words.late).await;
+}
+
 pub(super) async fn your_turn(engine: &Engine, job: &Job) {
     trouble(engine, job, NoticeKind::YourTurn, |words| words.your_turn).await;
 }

@@ -226,6 +226,12 @@ impl Story {
             let at = plus(self.now, -HOUR_S * (40 - i64::try_from(number).unwrap_or(0)));
             self.history.step(at, Mutation::AddIdea { idea, text, column })?;
         }
+        // so that the trash is not empty
+        let (post, at) = (PostId::new(fixed(b't', 0)), plus(self.now, -3 * DAY_S));
+        let base =
+            Content::text("Pumpkin loaves are back on Friday! (Not this year: the mill has no more pumpkin seeds.)");
+        self.history.create(at, post, Draft { base, ..Draft::default() })?;
+        self.history.step(plus(at, HOUR_S), Mutation::DeletePost { post })?;
         Ok(())
     }
 

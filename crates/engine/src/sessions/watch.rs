@@ -41,11 +41,14 @@ pub(super) async fn look(engine: &Shared) -> Result<(), ApiError> {
     if engine.vault.require_open().is_err() || matches!(engine.publishing(), Publishing::ClockJumped { .. }) {
         return Ok(());
     }
+    let refusals = engine.refusals().await?;
     for account in signed_in_here(engine).await? {
         let now = engine.now();
         let is_due = match account.health {
             Health::Healthy => plus(account.checked_at, ASK_S) <= now,
             Health::Unreachable { .. } => true,
+            // a suspension may be lifted, and the sign-in still holds then
+            Health::ReconnectNeeded { .. } if refusals.of(&account).is_some() => true,
             Health::ReconnectNeeded { .. } => continue,
         };
         if let Some(ends_at) = account.ends_soon(now) {

@@ -47,7 +47,7 @@ async fn happens(desk: &mut Desk, dice: &mut Dice, posts: &mut Vec<PostId>) {
         }
         (5, Some(post)) => {
             let (_, _, deleted) = version(desk, post).await;
-            if deleted { Mutation::RestorePost { post, keys } } else { Mutation::DeletePost { post } }
+            if deleted { Mutation::RestorePost { post, as_draft: false, keys } } else { Mutation::DeletePost { post } }
         }
         (6, Some(post)) if !version(desk, post).await.2 => Mutation::AddComment {
             comment: CommentId::new(fresh()),
@@ -60,7 +60,7 @@ async fn happens(desk: &mut Desk, dice: &mut Dice, posts: &mut Vec<PostId>) {
             (read, was, false) => edit(post, read, was, "Again", speaker),
             // brought back, and somewhere else at once: re-creation in another scope
             (read, was, true) => {
-                desk.does(&Mutation::RestorePost { post, keys }).await;
+                desk.does(&Mutation::RestorePost { post, as_draft: false, keys }).await;
                 edit(post, read + 1, was, "Back", speaker)
             }
         },

@@ -55,6 +55,15 @@ impl DidDocument {
     }
 }
 
+/// What a server says about a handle.
+pub(super) enum Resolved {
+    To(String),
+    Nobody,
+    /// Nobody has that name, or the server's own look-up failed: a PDS answers both with 400 "Unable to resolve handle"
+    /// (packages/pds/src/api/com/atproto/identity/resolveHandle.ts, read 2026-12).
+    Failed,
+}
+
 impl Bluesky {
     /// The DID behind a handle, as the server `via` sees it; `None` if nobody has that name there.
     pub(super) async fn resolve_handle(
@@ -63,6 +72,13 @@ impl Bluesky {
         handle: &str,
         now: Timestamp,
     ) -> Result<Option<String>, CallError> {
+        Ok(match self.try_handle(via, handle, now).await? {
+            Resolved::To(did) => Some(did),
+            Resolved::Nobody | Resolved::Failed => None,
+        })
+    }
+
+    pub(super) async fn try_handle(&self, via: &Server, handle: &str, now: Timestamp) -> Result<Resolved, CallError> {
         #[derive(Deserialize)]
         struct Answer {
             did: String,
@@ -70,11 +86,14 @@ impl Bluesky {
         let request = Request::get(via.at("/xrpc/com.atproto.identity.resolveHandle")).query("handle", handle);
         let response = self.egress.send(request).await?;
         match wire::judge(&response, now, &[]) {
-            Verdict::Refused { status: 400 | 404, .. } => Ok(None),
+            Verdict::Refused { status: 400 | 404, .. } => match wire::platform_error(&response) {
+                Some(error) if error.code == "HandleNotFound" => Ok(Resolved::Nobody),
+                _ => Ok(Resolved::Failed),
+            },
             verdict => {
                 verdict.call()?;
                 let answer: Answer = read(&response)?;
-                Ok(is_valid_did(&answer.did).then_some(answer.did))
+                Ok(if is_valid_did(&answer.did) { Resolved::To(answer.did) } else { Resolved::Nobody })
             }
         }
     }

@@ -2,6 +2,8 @@
 
 mod authorize;
 mod identity;
+mod limits;
+mod mentions;
 mod password;
 mod people;
 mod publish;
@@ -13,8 +15,8 @@ mod xrpc;
 use std::fmt;
 
 use async_trait::async_trait;
-use domain::account::{Limits, Profile, SignIn};
-use domain::job::{Lookup, Outcome, plus};
+use domain::account::{Profile, SignIn};
+use domain::job::{Lookup, Outcome, Remote, plus};
 use domain::network::Network;
 use domain::text::handle::normalize_handle;
 use egress::{Egress, Request};
@@ -26,7 +28,7 @@ use url::Url;
 use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
-use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError};
+use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
 use crate::oauth::dpop::Nonces;
 use crate::server::Server;
 
@@ -43,6 +45,10 @@ pub struct BlueskyConfig {
     pub default_server: Server,
     /// Where people read profiles and posts.
     pub web: Server,
+    /// Bluesky's video service, which knows each account's daily quota.
+    pub video: Server,
+    /// How the names of the servers end that Bluesky runs itself. Only their accounts are checked with the video service.
+    pub hosted_suffix: String,
 }
 
 impl Default for BlueskyConfig {
@@ -52,6 +58,8 @@ impl Default for BlueskyConfig {
             plc: Server::https("plc.directory"),
             default_server: Server::https("bsky.social"),
             web: Server::https("bsky.app"),
+            video: Server::https("video.bsky.app"),
+            hosted_suffix: ".bsky.network".to_owned(),
         }
     }
 }
@@ -97,6 +105,9 @@ impl Bluesky {
             active: Option<bool>,
             #[serde(default)]
             status: Option<String>,
+            /// Not shown to a sign-in with the browser.
+            #[serde(default, rename = "emailConfirmed")]
+            email_confirmed: Option<bool>,
         }
         let url = xrpc::method(&stored.pds, "com.atproto.server.getSession", &[])?;
         let response = self.send_as(stored, ("GET", &url), Request::get(&url), now).await?;
@@ -117,7 +128,7 @@ impl Bluesky {
             url: self.web_address(&["profile", &handle]),
             display_name: self.display_name(stored).await,
             handle,
-            limits: Limits::Bluesky,
+            limits: self.limits(stored, answer.email_confirmed, now).await?,
         })
     }
 
@@ -223,13 +234,21 @@ impl Adapter for Bluesky {
         credential: &Credential,
         request: &str,
         key: &str,
-        _first_ticket_at: Timestamp,
+        first_ticket_at: Timestamp,
         now: Timestamp,
     ) -> Lookup {
         match Stored::read(credential) {
-            Ok(stored) => self.find_record(&stored, request, key, now).await,
+            Ok(stored) => self.find_record(&stored, request, key, first_ticket_at, now).await,
             Err(unreadable) => Lookup::Unknown { detail: unreadable.to_string() },
         }
+    }
+
+    async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {
+        self.delete(&Stored::read(credential)?, remote, now).await
+    }
+
+    fn plain_mentions(&self, request: &str) -> Vec<String> {
+        mentions::plain(request)
     }
 
     async fn sign_out(&self, credential: &Credential, now: Timestamp) -> Result<(), CallError> {

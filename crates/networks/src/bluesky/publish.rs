@@ -1,15 +1,17 @@
-//! Writes a frozen record once, and looks whether it is there.
+//! Writes a frozen record once, looks whether it is there, and deletes it.
 
-use domain::job::{Lookup, Outcome, Remote};
+use domain::job::{Lookup, Outcome, Remote, plus};
+use domain::text::tid;
 use egress::Request;
 use jiff::Timestamp;
 use serde::Deserialize;
+use serde_json::json;
 
 use super::Bluesky;
 use super::record::COLLECTION;
 use super::stored::Stored;
 use super::xrpc::{self, Failed};
-use crate::error::{CallError, Detail};
+use crate::error::{CallError, Detail, TakeDownError};
 use crate::wire::{self, Verdict};
 
 /// The parts of a frozen request that name the record.
@@ -82,7 +84,14 @@ impl Bluesky {
     }
 
     /// Needs no sign-in, so it works after the tokens have ended.
-    pub(super) async fn find_record(&self, stored: &Stored, request: &str, key: &str, now: Timestamp) -> Lookup {
+    pub(super) async fn find_record(
+        &self,
+        stored: &Stored,
+        request: &str,
+        key: &str,
+        ticket: Timestamp,
+        now: Timestamp,
+    ) -> Lookup {
         let Some(address) = Address::read(request, key, stored) else {
             return Lookup::Unknown { detail: MIXED_UP.to_owned() };
         };
@@ -97,7 +106,13 @@ impl Bluesky {
         };
         let absent = wire::platform_error(&response).is_some_and(|error| error.code == "RecordNotFound");
         match wire::judge(&response, now, &[]) {
-            Verdict::Refused { status: 400 | 404, .. } if absent => Lookup::Absent,
+            Verdict::Refused { status: 400 | 404, .. } if absent => {
+                // only ever towards "earlier": a person is asked once too often rather than once too seldom
+                let behind_s = wire::server_ahead_s(&response, now).unwrap_or(0).min(0);
+                self.never_written(stored, plus(ticket, behind_s), now)
+                    .await
+                    .unwrap_or_else(|error| unknown(error.detail().cloned().unwrap_or_default()))
+            }
             Verdict::Success => match response.json::<Written>() {
                 Ok(found) if found.uri == address.uri() && !found.cid.is_empty() => {
                     Lookup::Found { remote: self.remote(&address, found.cid) }
@@ -113,6 +128,40 @@ impl Bluesky {
                 Ok(()) => Lookup::Absent,
             },
         }
+    }
+
+    /// A deleted record leaves its key free, so a repeat would bring the post back. A missing record was never written only if the
+    /// repository has not changed since the ticket. Its revision is the time of its last change (atproto.com/specs/repository).
+    async fn never_written(&self, stored: &Stored, ticket: Timestamp, now: Timestamp) -> Result<Lookup, CallError> {
+        #[derive(Deserialize)]
+        struct Commit {
+            rev: String,
+        }
+        let request = Request::get(stored.pds.at("/xrpc/com.atproto.sync.getLatestCommit")).query("did", &stored.did);
+        let response = self.egress.send(request).await?;
+        wire::judge(&response, now, &[]).call()?;
+        let commit: Commit = super::identity::read(&response)?;
+        let changed = tid::parse(&commit.rev).and_then(|(micros, _)| i64::try_from(micros).ok());
+        let unchanged = changed.is_some_and(|micros| micros < ticket.as_microsecond());
+        Ok(if unchanged { Lookup::Absent } else { Lookup::MaybeDeleted })
+    }
+
+    /// Deleting a record that is not there succeeds (packages/pds/src/api/com/atproto/repo/deleteRecord.ts, read 2026-12).
+    pub(super) async fn delete(&self, stored: &Stored, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {
+        let ours = format!("at://{}/{COLLECTION}/", stored.did);
+        let rkey = remote.id.strip_prefix(&ours).ok_or(TakeDownError::NotIdentified)?;
+        let url = xrpc::method(&stored.pds, "com.atproto.repo.deleteRecord", &[])?;
+        let request = Request::post(&url).json(&json!({ "repo": stored.did, "collection": COLLECTION, "rkey": rkey }));
+        let response = self.send_as(stored, ("POST", &url), request, now).await.map_err(CallError::from)?;
+        if wire::platform_error(&response).is_some_and(|error| error.message.starts_with("Missing required scope")) {
+            return Err(TakeDownError::NotPermitted);
+        }
+        xrpc::judge(&response, now, stored).call()?;
+        // a captive portal answers 200 too, but not with JSON
+        if !response.body.is_empty() {
+            super::identity::read::<serde_json::Map<_, _>>(&response)?;
+        }
+        Ok(())
     }
 
     /// The address in the browser names the DID and not the handle: it stays right when the handle changes.

@@ -1,10 +1,8 @@
 //! Makes the record of a post, and the request that writes it.
 
-use std::collections::BTreeMap;
-
 use domain::job::Remote;
 use domain::media::MediaType;
-use domain::text::bluesky::{Facet, Feature, facets, shown};
+use domain::text::bluesky::{Facet, Feature, shown};
 use domain::text::handle::is_valid_tid;
 use domain::text::{NetworkRules, Rule};
 use egress::Request;
@@ -14,6 +12,7 @@ use serde_json::{Value, json};
 
 use super::Bluesky;
 use super::identity::read;
+use super::mentions::Mentioned;
 use super::stored::Stored;
 use super::xrpc;
 use crate::adapter::{CardFile, ImageFile, PrepareInput, Reply};
@@ -21,9 +20,6 @@ use crate::error::{CallError, PrepareError};
 use crate::wire;
 
 pub(super) const COLLECTION: &str = "app.bsky.feed.post";
-
-/// `handle` to DID, for the handles that lead somewhere.
-type Mentioned = BTreeMap<String, String>;
 
 impl Bluesky {
     /// The body of `com.atproto.repo.putRecord`, complete. `swapRecord: null` means "only if nothing is there"; the same
@@ -53,28 +49,15 @@ impl Bluesky {
         Ok(body.to_string())
     }
 
-    /// Asks for every handle in the text once. A name that leads nowhere stays plain text; a server that cannot be asked
-    /// stops the preparation, because a mention must not get lost for that.
-    async fn resolve_mentions(&self, stored: &Stored, text: &str, now: Timestamp) -> Result<Mentioned, CallError> {
-        let mut mentioned = Mentioned::new();
-        for facet in facets(text) {
-            let Feature::Mention { handle } = facet.feature else { continue };
-            let handle = handle.to_ascii_lowercase();
-            if !mentioned.contains_key(&handle)
-                && let Some(did) = self.resolve_handle(&stored.pds, &handle, now).await?
-            {
-                mentioned.insert(handle, did);
-            }
-        }
-        Ok(mentioned)
-    }
-
     /// Uploads one image or video; the server names it by its content, so a second upload is the same blob. A video is worked on
     /// once the post is there, and shows some seconds later (docs.bsky.app/docs/tutorials/video, "Simple method", read 2026-11).
     async fn upload(&self, stored: &Stored, image: &ImageFile, now: Timestamp) -> Result<Value, PrepareError> {
         #[derive(Deserialize)]
         struct Answer {
             blob: Value,
+        }
+        if image.kind.is_video() {
+            self.check_quota(stored, image.bytes.len(), now).await?;
         }
         let url = xrpc::method(&stored.pds, "com.atproto.repo.uploadBlob", &[])?;
         let timeout = wire::upload_timeout(image.bytes.len());

@@ -2,16 +2,16 @@
 
 use url::form_urlencoded;
 
-/// Writing posts, uploading images and videos, and looking for people to mention, nothing else.
+/// Writing and deleting posts, uploading images and videos, asking for the video quota, and looking for people to mention.
 pub(super) const LEAST: &str = concat!(
-    "atproto repo:app.bsky.feed.post?action=create&action=update blob:image/* blob:video/mp4 ",
-    "rpc:app.bsky.actor.searchActorsTypeahead?aud=*",
+    "atproto repo:app.bsky.feed.post?action=create&action=update&action=delete blob:image/* blob:video/mp4 ",
+    "rpc:app.bsky.actor.searchActorsTypeahead?aud=* rpc:app.bsky.video.getUploadLimits?aud=*",
 );
 /// For servers from before the fine-grained permissions: everything an app password may do.
 pub(super) const BROAD: &str = "atproto transition:generic";
 
-/// Whether the granted scopes allow all that posting needs; otherwise what is missing, in words. Videos and people to
-/// mention are not needed: who signed in before they were asked for goes on without them.
+/// Whether the granted scopes allow all that posting needs; otherwise what is missing, in words. Videos, deleting and
+/// people to mention are not needed: who signed in before they were asked for goes on without them.
 pub(super) fn missing(granted: &str) -> Option<&'static str> {
     let granted: Vec<&str> = granted.split_ascii_whitespace().collect();
     if !granted.contains(&"atproto") {

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{Mastodon, read};
+use super::{Mastodon, read, software};
 use crate::error::CallError;
 use crate::server::Server;
 use crate::wire;
@@ -22,6 +22,12 @@ struct Instance {
     /// Pleroma and its relatives.
     #[serde(default)]
     max_toot_chars: Value,
+    #[serde(default)]
+    upload_limit: Value,
+    #[serde(default)]
+    description_limit: Value,
+    #[serde(default)]
+    source_url: Value,
 }
 
 #[derive(Debug, Default, Deserialize)]
@@ -33,17 +39,22 @@ struct Configuration {
 
 impl Instance {
     fn limits(&self) -> MastodonLimits {
-        let mut limits = MastodonLimits::default();
+        let software = software::detect(&self.version, self.source_url.as_str().unwrap_or_default());
+        let mut limits = MastodonLimits { software, ..MastodonLimits::default() };
+        let upload_limit = number(Some(&self.upload_limit));
         let statuses = |name: &str| number(self.configuration.statuses.get(name));
         let media = |name: &str| number(self.configuration.media_attachments.get(name));
         let set = |limit: &mut u32, value: Option<u32>| *limit = value.unwrap_or(*limit);
         set(&mut limits.max_characters, statuses("max_characters").or_else(|| number(Some(&self.max_toot_chars))));
         set(&mut limits.characters_reserved_per_url, statuses("characters_reserved_per_url"));
         set(&mut limits.max_media_attachments, statuses("max_media_attachments"));
-        set(&mut limits.description_limit, media("description_limit"));
-        set(&mut limits.image_size_limit, media("image_size_limit"));
+        set(
+            &mut limits.description_limit,
+            media("description_limit").or_else(|| number(Some(&self.description_limit))),
+        );
+        set(&mut limits.image_size_limit, media("image_size_limit").or(upload_limit));
         set(&mut limits.image_matrix_limit, media("image_matrix_limit"));
-        set(&mut limits.video_size_limit, media("video_size_limit"));
+        set(&mut limits.video_size_limit, media("video_size_limit").or(upload_limit));
         set(&mut limits.video_matrix_limit, media("video_matrix_limit"));
         set(&mut limits.video_frame_rate_limit, media("video_frame_rate_limit"));
         if let Some(Value::Array(kinds)) = self.configuration.media_attachments.get("supported_mime_types") {
@@ -104,6 +115,7 @@ mod tests {
             video_matrix_limit: 8,
             video_frame_rate_limit: 9,
             supported_mime_types: vec!["image/png".to_owned()],
+            ..MastodonLimits::default()
         };
         assert_eq!(full, expected);
         let usual = MastodonLimits::default();

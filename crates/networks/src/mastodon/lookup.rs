@@ -1,9 +1,9 @@
 //! Finds out whether a status that may have been sent is there.
 //!
-//! Calling an existing status absent leads to a second one, so "absent" is only said when every status of the time in
-//! question was looked at and none can be ours. What only resembles ours is told as not known.
+//! "Absent" is only said when every listed status of the time in question was looked at and none can be ours. It proves nothing,
+//! because a list may hide statuses: only the server's own key makes a repeat safe. What only resembles ours is told as not known.
 
-use domain::job::{Lookup, plus};
+use domain::job::{Claims, Lookup, Remote, plus};
 use egress::{Request, Response};
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -20,6 +20,8 @@ const PAGE: usize = 40;
 const PAGES: usize = 5;
 /// Seconds before the first ticket from which statuses are looked at: clocks differ, and a server stamps when it begins.
 const BEFORE_S: i64 = 60;
+/// A status that is older than the ticket by more than this is not taken for ours, however equal it is.
+const EARLY_S: i64 = 5;
 /// How many sources of statuses are read at most.
 const SOURCES: usize = 10;
 
@@ -31,11 +33,19 @@ enum Match {
     Other,
 }
 
+/// A status that could be ours.
+struct Candidate {
+    status: Status,
+    /// It seems older than the ticket.
+    early: bool,
+}
+
 impl Mastodon {
     pub(super) async fn find_status(
         &self,
         stored: &Stored,
         request: &str,
+        claims: &Claims,
         first_ticket_at: Timestamp,
         now: Timestamp,
     ) -> Lookup {
@@ -43,7 +53,7 @@ impl Mastodon {
             return Lookup::Unknown { detail: "The stored request cannot be read.".to_owned() };
         };
         match self.candidates(stored, &sent, first_ticket_at, now).await {
-            Ok(candidates) => self.decide(stored, &sent, &candidates, now).await,
+            Ok(candidates) => self.decide(stored, &sent, &candidates, claims, now).await,
             Err(error) => unknown(&error),
         }
     }
@@ -55,7 +65,7 @@ impl Mastodon {
         sent: &NewStatus,
         first_ticket_at: Timestamp,
         now: Timestamp,
-    ) -> Result<Vec<Status>, CallError> {
+    ) -> Result<Vec<Candidate>, CallError> {
         let mut candidates = Vec::new();
         let mut before: Option<String> = None;
         for _ in 0..PAGES {
@@ -73,7 +83,9 @@ impl Mastodon {
             let reached = page.iter().any(|status| status.created_at().is_some_and(|at| at < since)) || page.is_empty();
             before = page.last().map(|status| status.id.clone());
             let recent = |status: &Status| status.created_at().is_none_or(|at| at >= since);
-            candidates.extend(page.into_iter().filter(|status| recent(status) && could_be(status, sent)));
+            let early = |status: &Status| status.created_at().is_some_and(|at| at < plus(since, BEFORE_S - EARLY_S));
+            let page = page.into_iter().filter(|status| recent(status) && could_be(status, sent));
+            candidates.extend(page.map(|status| Candidate { early: early(&status), status }));
             if reached {
                 return Ok(candidates);
             }
@@ -81,10 +93,18 @@ impl Mastodon {
         Err(CallError::NoAnswer { detail: Detail::new("too many statuses since then to look at all of them", &[]) })
     }
 
-    async fn decide(&self, stored: &Stored, sent: &NewStatus, candidates: &[Status], now: Timestamp) -> Lookup {
+    async fn decide(
+        &self,
+        stored: &Stored,
+        sent: &NewStatus,
+        candidates: &[Candidate],
+        claims: &Claims,
+        now: Timestamp,
+    ) -> Lookup {
         let mut ours = Vec::new();
         let mut resembling = 0;
-        for (number, status) in candidates.iter().enumerate() {
+        let free = candidates.iter().filter(|candidate| !claims.taken.contains(&candidate.status.id));
+        for (number, Candidate { status, early }) in free.enumerate() {
             let judged = match judge(status, sent) {
                 // images decide by themselves; a text that was formatted can be read as it was sent
                 seen @ (Match::Resembles | Match::Other) if by_text(status, sent) && number < SOURCES => {
@@ -97,20 +117,19 @@ impl Mastodon {
                 seen => seen,
             };
             match judged {
-                Match::Ours => ours.push(status),
-                Match::Resembles => resembling += 1,
+                Match::Ours if !sent.media_ids.is_empty() || (!early && same_settings(status, sent)) => {
+                    ours.push(status.remote(stored));
+                }
+                Match::Ours | Match::Resembles => resembling += 1,
                 Match::Other => {}
             }
         }
-        match (ours.as_slice(), resembling) {
-            ([status], _) => Lookup::Found { remote: status.remote(stored) },
-            ([], 0) => Lookup::Absent,
-            ([], _) => {
+        let fits = |_: &Remote, other: &str| serde_json::from_str(other).is_ok_and(|other| look_alike(sent, &other));
+        match claims.choose(ours, fits) {
+            Lookup::Absent if resembling > 0 => {
                 Lookup::Unknown { detail: "A status of that time resembles this one, but is not equal.".to_owned() }
             }
-            (several, _) => {
-                Lookup::Unknown { detail: format!("{} statuses of that time are equal to this one.", several.len()) }
-            }
+            found => found,
         }
     }
 
@@ -127,7 +146,7 @@ impl Mastodon {
 
     async fn answer_to(&self, stored: &Stored, request: Request, now: Timestamp) -> Result<Response, CallError> {
         let response = self.egress.send(request.bearer(stored.token.expose())).await?;
-        wire::judge(&response, now, &stored.secrets()).call()?;
+        super::judge(&response, now, stored).call()?;
         Ok(response)
     }
 }
@@ -137,8 +156,29 @@ fn could_be(status: &Status, sent: &NewStatus) -> bool {
     let other_app = status.application.as_ref().is_some_and(|app| !app.name.is_empty() && app.name != APP_NAME);
     status.reblog.is_none()
         && !other_app
+        && status.poll.is_none()
+        && status.visibility.as_deref().is_none_or(|shown| may_show_as(&sent.visibility, shown))
         && status.in_reply_to_id == sent.in_reply_to_id
         && status.media_attachments.len() == sent.media_ids.len()
+}
+
+/// A server may take a public status out of its timelines (Mastodon does for a limited account), and changes no other audience.
+fn may_show_as(sent: &str, shown: &str) -> bool {
+    sent == shown || (sent, shown) == ("public", "unlisted")
+}
+
+/// Whether all that was sent beside the text is there unchanged, as far as the server shows it.
+fn same_settings(status: &Status, sent: &NewStatus) -> bool {
+    status.visibility.as_ref().is_none_or(|shown| *shown == sent.visibility)
+        && (!sent.sensitive || status.sensitive != Some(false))
+}
+
+/// Whether two requests make statuses that cannot be told apart.
+fn look_alike(one: &NewStatus, other: &NewStatus) -> bool {
+    html::comparable(&one.status) == html::comparable(&other.status)
+        && html::comparable(&one.spoiler_text) == html::comparable(&other.spoiler_text)
+        && (may_show_as(&one.visibility, &other.visibility) || may_show_as(&other.visibility, &one.visibility))
+        && (&one.in_reply_to_id, &one.media_ids) == (&other.in_reply_to_id, &other.media_ids)
 }
 
 fn judge(status: &Status, sent: &NewStatus) -> Match {

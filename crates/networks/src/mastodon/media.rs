@@ -20,6 +20,9 @@ const PAUSES_FOR_VIDEO: usize = 40;
 #[derive(Deserialize)]
 struct Attachment {
     id: String,
+    /// Set once the file is ready.
+    #[serde(default)]
+    url: Option<String>,
 }
 
 impl Mastodon {
@@ -42,8 +45,9 @@ impl Mastodon {
         let mut request = Request::post(stored.server.at("/api/v2/media")).multipart(form);
         request = request.bearer(stored.token.expose()).timeout(wire::upload_timeout(image.bytes.len()));
         let response = self.answer(stored, request, now).await?;
-        let id = read::<Attachment>(&response)?.id;
-        if !processing(&response) {
+        let Attachment { id, url } = read(&response)?;
+        // Akkoma answers 202 to every upload, and asking it again needs a scope that we don't have
+        if !processing(&response) || url.is_some_and(|url| !url.is_empty()) {
             return Ok(id);
         }
         self.wait_for(stored, &id, video, now).await?;
@@ -55,7 +59,7 @@ impl Mastodon {
         let last = PAUSES_MS.last().copied().unwrap_or_default();
         let more = if video { PAUSES_FOR_VIDEO } else { 0 };
         for pause in PAUSES_MS.into_iter().chain(std::iter::repeat_n(last, more)) {
-            pause_for(Duration::from_millis(pause)).await;
+            wire::pause_for(Duration::from_millis(pause)).await;
             let request = Request::get(stored.server.at(&format!("/api/v1/media/{}", escaped(id))));
             let response = self.answer(stored, request.bearer(stored.token.expose()), now).await?;
             if !processing(&response) {
@@ -67,7 +71,7 @@ impl Mastodon {
 
     async fn answer(&self, stored: &Stored, request: Request, now: Timestamp) -> Result<Response, CallError> {
         let response = self.egress.send(request).await?;
-        wire::judge(&response, now, &stored.secrets()).call()?;
+        super::judge(&response, now, stored).call()?;
         Ok(response)
     }
 }
@@ -79,9 +83,4 @@ fn processing(response: &Response) -> bool {
 /// An id as part of a path.
 pub(super) fn escaped(id: &str) -> String {
     url::form_urlencoded::byte_serialize(id.as_bytes()).collect()
-}
-
-#[expect(clippy::disallowed_methods, reason = "a pause between two questions to a server, not a point in time")]
-async fn pause_for(pause: Duration) {
-    tokio::time::sleep(pause).await;
 }

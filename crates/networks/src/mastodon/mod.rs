@@ -6,6 +6,7 @@ mod instance;
 mod lookup;
 mod media;
 mod people;
+mod software;
 mod status;
 mod stored;
 
@@ -13,7 +14,7 @@ use std::fmt;
 
 use async_trait::async_trait;
 use domain::account::{Limits, Profile};
-use domain::job::{Lookup, Outcome, plus};
+use domain::job::{Claims, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
 use egress::{Egress, Request, Response};
 use jiff::Timestamp;
@@ -25,9 +26,9 @@ use self::media::escaped;
 use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
-use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError};
+use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
 use crate::server::Server;
-use crate::wire;
+use crate::wire::{self, Verdict};
 
 /// The name under which this program registers; servers show it below posts, and posts are recognised by it.
 const APP_NAME: &str = "Sendoff";
@@ -61,7 +62,7 @@ impl Mastodon {
         }
         let request = Request::get(stored.server.at("/api/v1/accounts/verify_credentials"));
         let response = self.egress.send(request.bearer(stored.token.expose())).await?;
-        wire::judge(&response, now, &stored.secrets()).call()?;
+        judge(&response, now, stored).call()?;
         let account: Account = read(&response)?;
         let other = !stored.account_id.is_empty() && account.id != stored.account_id;
         if other || account.id.is_empty() || account.username.is_empty() {
@@ -74,6 +75,16 @@ impl Mastodon {
         let display_name = account.display_name.chars().take(640).collect();
         Ok(Profile { remote_id: account.id, handle: account.username, display_name, url, limits })
     }
+}
+
+/// As [`wire::judge`]. Akkoma and Pleroma answer a revoked token with 403 and this sentence, not with 401
+/// (lib/pleroma/web/plugs/ensure_authenticated_plug.ex).
+fn judge(response: &Response, now: Timestamp, stored: &Stored) -> Verdict {
+    let revoked = || wire::platform_error(response).is_some_and(|error| error.code == "Invalid credentials.");
+    if response.status == 403 && revoked() {
+        return Verdict::SignInRefused;
+    }
+    wire::judge(response, now, &stored.secrets())
 }
 
 /// The body as the expected shape.
@@ -151,14 +162,30 @@ impl Adapter for Mastodon {
         &self,
         credential: &Credential,
         request: &str,
+        key: &str,
+        first_ticket_at: Timestamp,
+        now: Timestamp,
+    ) -> Lookup {
+        self.look_up_among(credential, request, key, &Claims::default(), first_ticket_at, now).await
+    }
+
+    async fn look_up_among(
+        &self,
+        credential: &Credential,
+        request: &str,
         _key: &str,
+        claims: &Claims,
         first_ticket_at: Timestamp,
         now: Timestamp,
     ) -> Lookup {
         match Stored::read(credential) {
-            Ok(stored) => self.find_status(&stored, request, first_ticket_at, now).await,
+            Ok(stored) => self.find_status(&stored, request, claims, first_ticket_at, now).await,
             Err(unreadable) => Lookup::Unknown { detail: unreadable.to_string() },
         }
+    }
+
+    async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {
+        self.delete(&Stored::read(credential)?, remote, now).await
     }
 
     async fn sign_out(&self, credential: &Credential, now: Timestamp) -> Result<(), CallError> {

@@ -8,7 +8,6 @@ use super::stored::Stored;
 use super::{Mastodon, read};
 use crate::adapter::Person;
 use crate::error::CallError;
-use crate::wire;
 
 const LIMIT: usize = 8;
 
@@ -25,7 +24,7 @@ impl Mastodon {
         let request = Request::get(stored.server.at("/api/v1/accounts/search"));
         let request = request.query("q", typed).query("limit", &LIMIT.to_string()).query("resolve", "false");
         let response = self.egress.send(request.bearer(stored.token.expose())).await?;
-        wire::judge(&response, now, &stored.secrets()).call()?;
+        super::judge(&response, now, stored).call()?;
         let accounts: Vec<Account> = read(&response)?;
         let host = stored.server.host();
         let person = |account: Account| {

@@ -10,7 +10,7 @@ use super::Mastodon;
 use super::media::escaped;
 use super::stored::Stored;
 use crate::adapter::PrepareInput;
-use crate::error::{Detail, PrepareError};
+use crate::error::{CallError, Detail, PrepareError, TakeDownError};
 use crate::wire::{self, Verdict};
 
 /// The body of `POST /api/v1/statuses`, as it is frozen, sent and later recognised.
@@ -21,7 +21,8 @@ pub(super) struct NewStatus {
     pub media_ids: Vec<String>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub spoiler_text: String,
-    #[serde(default)]
+    /// Left out unless it is set, so that the account's own default applies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub sensitive: bool,
     pub visibility: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -42,6 +43,12 @@ pub(super) struct Status {
     pub content: String,
     #[serde(default)]
     pub spoiler_text: String,
+    #[serde(default)]
+    pub visibility: Option<String>,
+    #[serde(default)]
+    pub sensitive: Option<bool>,
+    #[serde(default)]
+    pub poll: Option<serde_json::Value>,
     #[serde(default)]
     pub in_reply_to_id: Option<String>,
     #[serde(default)]
@@ -127,12 +134,27 @@ impl Mastodon {
             Err(error) if error.never_sent() => return Outcome::NeverSent { detail: error.to_string() },
             Err(error) => return Outcome::Ambiguous { detail: error.to_string() },
         };
-        match wire::judge(&response, now, &stored.secrets()) {
+        match super::judge(&response, now, stored) {
             Verdict::Success => published(stored, &response),
             Verdict::SignInRefused => Outcome::SignInRefused,
             Verdict::RateLimited { until } => Outcome::RateLimited { until },
             Verdict::Refused { status, detail } => Outcome::Refused { status, detail: detail.into_string() },
             Verdict::Unclear { detail } => Outcome::Ambiguous { detail: detail.into_string() },
+        }
+    }
+
+    /// `DELETE /api/v1/statuses/:id` (docs.joinmastodon.org/methods/statuses). A 404 in the server's own words means it is gone.
+    pub(super) async fn delete(&self, stored: &Stored, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {
+        if remote.id.is_empty() {
+            return Err(TakeDownError::NotIdentified);
+        }
+        let request = Request::delete(stored.server.at(&format!("/api/v1/statuses/{}", escaped(&remote.id))));
+        let response = self.egress.send(request.bearer(stored.token.expose())).await.map_err(CallError::from)?;
+        match super::judge(&response, now, stored) {
+            Verdict::Refused { status: 404, .. } => Ok(()),
+            // a captive portal answers 200 too: the server itself sends the deleted status
+            Verdict::Success => super::read::<serde_json::Map<_, _>>(&response).map(drop).map_err(Into::into),
+            verdict => Ok(verdict.call()?),
         }
     }
 }

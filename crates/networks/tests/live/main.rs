@@ -21,3 +21,4 @@ mod mastodon_post;
 mod mix_up;
 mod people;
 mod servers;
+mod software;

@@ -168,6 +168,19 @@ impl Store {
         self.jobs(of_account(account, from, to)).await
     }
 
+    /// Deliveries to an account that were sent at least once, or may have been, and had not ended before `since`.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn jobs_sent_since(&self, account: AccountId, since: Timestamp) -> Result<Vec<Job>, StoreError> {
+        let ended = row::Column::FinishedAt;
+        let rows = row::Entity::find()
+            .filter(row::Column::Account.eq(account.to_string()))
+            .filter(Condition::any().add(ended.is_null()).add(ended.gte(micros(since))))
+            .filter(Expr::cust("json_extract(job.data, '$.attempt') > 0"));
+        self.jobs(rows).await
+    }
+
     /// Deliveries that the publisher has work with, now or later, by due time.
     ///
     /// # Errors

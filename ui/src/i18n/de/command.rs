@@ -79,6 +79,7 @@ pub fn command(cmd: Cmd) -> &'static str {
         Cmd::LeaveSample => "Beispielprofil verlassen",
         Cmd::ImportPosts => "Beiträge aus einer Tabelle importieren",
         Cmd::ExportPosts => "Beiträge als Tabelle, JSON oder Kalender exportieren",
+        Cmd::ShowTrash => "Gelöschte Beiträge zeigen (Papierkorb)",
         Cmd::ShowSeries => "Alle Serien zeigen",
         Cmd::ShowQueues => "Alle Warteschlangen zeigen",
         Cmd::GoLibrary => "Zur Mediathek",

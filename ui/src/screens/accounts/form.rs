@@ -117,6 +117,7 @@ pub fn SignInForm(props: &FormProps) -> Html {
                     <span class="label">{ t.way }</span>
                     <Segmented label={t.way} options={ways} value={if by_password { "password" } else { "browser" }} onchange={on_way} disabled={props.busy} />
                     <p class="hint">{ if by_password { t.way_password_is } else { t.way_browser_is } }</p>
+                    if !by_password { <p class="hint" id="sign-in-ends">{ texts.delivery.browser_sign_in_ends }</p> }
                 </div>
             }
             if by_password {

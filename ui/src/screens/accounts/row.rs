@@ -97,7 +97,7 @@ pub fn AccountRow(props: &Props) -> Html {
                         <></>
                     } else if by_hand {
                         <Button icon={Icon::Compose} onclick={reconnect}>{ t.change }</Button>
-                    } else if sick {
+                    } else if sick && props.view.refusal.is_none() {
                         <Button look={Look::Go} icon={Icon::Key} onclick={reconnect}>{ t.reconnect }</Button>
                     } else if here {
                         <Button icon={Icon::Refresh} busy={props.checking} onclick={props.on_check.reform(move |_: MouseEvent| id)}>{ t.check }</Button>
@@ -107,7 +107,9 @@ pub fn AccountRow(props: &Props) -> Html {
                     }
                 </div>
             </div>
-            if let Some(sentence) = advice(account, texts, &clock) { <p class="sm account-says">{ sentence }</p> }
+            if let Some(words) = &props.view.refusal {
+                <p class="sm account-says">{ (texts.delivery.account_refused)(account.host(), words) }</p>
+            } else if let Some(sentence) = advice(account, texts, &clock) { <p class="sm account-says">{ sentence }</p> }
             { facts(props, texts, &clock, &toaster) }
         </li>
     }

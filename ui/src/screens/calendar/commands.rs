@@ -1,6 +1,7 @@
 //! What can be done with the current post, by its keys and in the palette.
 
 use contract::posts::{DeletePost, PostLine, UnschedulePost};
+use domain::id::PostId;
 use domain::mutation::PostsChange;
 use domain::post::PostStatus;
 use yew::prelude::*;
@@ -9,6 +10,7 @@ use super::moving::Target;
 use crate::frame::context::{Bound, Toaster};
 use crate::i18n::Texts;
 use crate::route::Route;
+use crate::screens::trash;
 use crate::state::keys::Cmd;
 
 pub fn for_selected(
@@ -17,15 +19,21 @@ pub fn for_selected(
     toaster: &Toaster,
     go: &Callback<Route>,
     move_to: &Callback<(PostLine, Target)>,
+    ask_to_delete: Callback<PostId>,
 ) -> Vec<Bound> {
     let post = line.post;
     let open = {
         let go = go.clone();
         Bound::new(Cmd::CalendarOpen, move || go.emit(Route::Post { post }))
     };
-    let delete = {
+    let delete = if trash::may_be_live(line.status) {
+        Bound::new(Cmd::CalendarDelete, move || ask_to_delete.emit(post))
+    } else {
         let (toaster, said) = (toaster.clone(), (t.calendar.deleted)(&line.title));
-        Bound::new(Cmd::CalendarDelete, move || toaster.run(DeletePost { post }, said.clone()))
+        Bound::new(Cmd::CalendarDelete, move || {
+            let said = said.clone();
+            toaster.run_saying(DeletePost { post }, move |answer| trash::deleted(t, &said, answer));
+        })
     };
     let mut commands = vec![open, delete];
     let held = line.status == PostStatus::Held;

@@ -27,6 +27,7 @@ pub struct FiltersProps {
     pub onlegend: Callback<()>,
     /// Shows what comes again.
     pub onseries: Callback<()>,
+    pub ontrash: Callback<()>,
     /// Shows which times wait for posts.
     pub onqueues: Callback<()>,
 }
@@ -181,6 +182,7 @@ pub fn Filters(props: &FiltersProps) -> Html {
                     <span class="muted sm num" role="status">{ (t.calendar.count)(count) }</span>
                 }
                 <IconButton icon={Icon::Queue} label={t.queues.title} onclick={props.onqueues.reform(|_: MouseEvent| ())} />
+                <IconButton icon={Icon::Trash} label={t.trash.title} onclick={props.ontrash.reform(|_: MouseEvent| ())} />
                 <IconButton icon={Icon::Repeat} label={t.series.title} onclick={props.onseries.reform(|_: MouseEvent| ())} />
                 <IconButton icon={Icon::Help} label={t.calendar.legend} onclick={props.onlegend.reform(|_: MouseEvent| ())} />
             </span>

@@ -44,8 +44,14 @@ impl Many {
                     state.dispatch(Action::Follow(place));
                 }
                 let (state, asked) = (state.clone(), change.clone());
+                let live: Vec<PostId> =
+                    lines.iter().filter(|line| line.status == PostStatus::Published).map(|line| line.post).collect();
+                let teller = toaster.clone();
                 toaster.change_posts(posts, change, &title, move |answer| {
                     let Some(answer) = answer else { return };
+                    if asked == PostsChange::Delete && live.iter().any(|post| answer.changed.contains(post)) {
+                        teller.say_still_live();
+                    }
                     match asked {
                         PostsChange::Shift { days } => {
                             // the calendar goes along with the current one

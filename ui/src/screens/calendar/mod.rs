@@ -58,6 +58,7 @@ use crate::platform;
 use crate::route::use_go;
 use crate::screens::queues::QueuesDialog;
 use crate::screens::series::SeriesDialog;
+use crate::screens::trash::{DeleteDialog, TrashDialog};
 use crate::state::calendar::{Action, CalendarState, View};
 use crate::state::current::{Order, Place, Way};
 use crate::state::keys::Cmd;
@@ -208,7 +209,12 @@ pub fn CalendarScreen() -> Html {
     if state.is_filtered() {
         commands.push(act(Cmd::CalendarClearFilter, Action::Clear));
     }
-    let mut of_post = line.as_ref().map(|line| for_selected(line, t, &toaster, &go, &move_to)).unwrap_or_default();
+    let deleting = use_state_eq(|| None::<PostId>);
+    let trash = use_state_eq(|| false);
+    let show_trash = trash.setter().to_callback();
+    let delete = deleting.setter().to_callback();
+    let of_line = |line| for_selected(line, t, &toaster, &go, &move_to, delete.reform(Some));
+    let mut of_post = line.as_ref().map(of_line).unwrap_or_default();
     if several {
         // of what is done to one alone, opening it is left
         of_post.retain(|bound| bound.cmd == Cmd::CalendarOpen);
@@ -291,12 +297,14 @@ pub fn CalendarScreen() -> Html {
     html! {
         <>
             <Head />
-            <Filters {count} personas={personas.clone()} onlegend={set_legend(true)} onseries={let series = series.setter(); Callback::from(move |()| series.set(true))} onqueues={let queues = queues.setter(); Callback::from(move |()| queues.set(true))} />
+            <Filters {count} personas={personas.clone()} onlegend={set_legend(true)} ontrash={show_trash.reform(|()| true)} onseries={let series = series.setter(); Callback::from(move |()| series.set(true))} onqueues={let queues = queues.setter(); Callback::from(move |()| queues.set(true))} />
             if several {
                 <PickedBar many={many.clone()} personas={personas.clone()} onmove={set_moving(true)} onnone={let state = state.dispatcher(); Callback::from(move |()| state.dispatch(Action::PickNone))} />
             }
             <div class={classes!("calendar", (state.view == View::Month).then_some("of-month"))} id={VIEW} tabindex="-1" {onfocus} {onpointerdown}>{ body }</div>
             <DayDialog day={*open_day} calendar={calendar.data.clone()} {personas} commands={of_post} focus={focus} {picked} pressed={pressed} onclose={close_day} />
+            if let Some(post) = *deleting { <DeleteDialog {post} onclose={delete.reform(|_: bool| None)} /> }
+            <TrashDialog open={*trash} onclose={show_trash.reform(|()| false)} />
             <MoveDialog open={*moving} {many} onclose={set_moving(false)} />
             if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
             if *queues { <QueuesDialog open=true onclose={let queues = queues.setter(); Callback::from(move |()| queues.set(false))} /> }

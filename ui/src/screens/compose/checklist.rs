@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use contract::posts::FindRepeats;
-use domain::account::{Account, Health};
+use domain::account::{Account, Health, Limits};
 use domain::id::PostId;
 use domain::text::{Fix, Rule};
 use jiff::Timestamp;
@@ -40,11 +40,15 @@ pub struct Props {
     /// Those that the post goes to.
     pub accounts: Rc<Vec<Account>>,
     pub on_go: Callback<(Layer, usize)>,
+    /// The post has a video.
+    #[prop_or_default]
+    pub video: bool,
 }
 
 #[component]
 pub fn Checklist(props: &Props) -> Html {
-    let t = &use_texts().compose;
+    let texts = use_texts();
+    let t = &texts.compose;
     let go = use_go();
     let clock = use_clock();
     let repeats = use_query_if(props.post.map(|post| FindRepeats { post, at: props.at }));
@@ -101,6 +105,18 @@ pub fn Checklist(props: &Props) -> Html {
             )
         },
     );
+    let warn = |sentence: String| {
+        line(Icon::Warning, "warn", html! { { sentence } }, go.reform(|_: MouseEvent| Route::Accounts))
+    };
+    let ending = props.accounts.iter().filter(|account| account.can_publish()).filter_map(|account| {
+        let ends = account.ends_before(props.at?)?;
+        Some(warn((texts.delivery.sign_in_ends_first)(&account.full_handle(), &clock.full(ends))))
+    });
+    let unverified = |account: &&Account| matches!(account.profile.limits, Limits::Pds(told) if told.email_unverified);
+    let unverified = props.accounts.iter().filter(|_| props.video).filter(unverified);
+    let sick = sick
+        .chain(ending)
+        .chain(unverified.map(|account| warn((texts.delivery.email_unverified)(&account.full_handle()))));
     let alt = (props.outline.missing_alt > 0).then(|| {
         let part = props.outline.alt_part.unwrap_or(0);
         let onclick = props.on_go.reform(move |_: MouseEvent| (Layer::Base, part));

@@ -30,6 +30,7 @@ use crate::frame::bring::{BringDialog, use_bringable};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::team::{use_reads_only, use_team};
 use crate::route::{Route, use_go};
+use crate::screens::trash::{self, DeleteDialog};
 use crate::state::keys::Cmd;
 use crate::state::rhythm::Rhythm;
 
@@ -88,6 +89,7 @@ pub fn Header(props: &Props) -> Html {
     let confirming = use_state(|| false);
     let history = use_state_eq(|| false);
     let bringing = use_state_eq(|| false);
+    let deleting = use_state_eq(|| false);
     let bringable = !use_bringable().is_empty();
     {
         // what was scheduled, moved or unscheduled, here or elsewhere
@@ -188,14 +190,27 @@ pub fn Header(props: &Props) -> Html {
         Primary::Decide => Callback::from(|()| crate::platform::focus_id("deliveries")),
         Primary::Waits => pick.clone(),
     };
-    let delete = {
-        let (sheet, toaster, go) = (props.sheet.clone(), toaster.clone(), go.clone());
-        Callback::from(move |()| {
-            if let Some(post) = sheet.post() {
-                toaster.run(DeletePost { post }, t.said_deleted);
+    let deleted = {
+        let (deleting, sheet, go) = (deleting.setter(), props.sheet.clone(), go.clone());
+        Callback::from(move |gone: bool| {
+            deleting.set(false);
+            if gone {
+                sheet.discard();
+                go.emit(Route::Today);
             }
-            sheet.discard();
-            go.emit(Route::Today);
+        })
+    };
+    let delete = {
+        let (sheet, toaster, deleted) = (props.sheet.clone(), toaster.clone(), deleted.clone());
+        let (deleting, asks) = (deleting.setter(), trash::may_be_live(props.status));
+        Callback::from(move |()| {
+            if asks {
+                return deleting.set(true);
+            }
+            if let Some(post) = sheet.post() {
+                toaster.run_saying(DeletePost { post }, move |answer| trash::deleted(texts, t.said_deleted, answer));
+            }
+            deleted.emit(true);
         })
     };
     let unschedule = {
@@ -351,6 +366,7 @@ pub fn Header(props: &Props) -> Html {
                 onclose={let confirming = confirming.clone(); Callback::from(move |()| confirming.set(false))}
                 onconfirm={let confirming = confirming.clone(); Callback::from(move |()| { confirming.set(false); ask.emit(Act::PublishNow) })} />
             if let Some(post) = props.sheet.post() {
+                if *deleting { <DeleteDialog {post} onclose={deleted} /> }
                 <BringDialog open={*bringing} posts={vec![post]} onclose={brought} />
                 <History open={*history} {post} sheet={props.sheet.clone()} {locked} onclose={let history = history.clone(); Callback::from(move |()| history.set(false))} />
             }

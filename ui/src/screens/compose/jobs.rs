@@ -8,7 +8,7 @@ use contract::program::OpenLink;
 use contract::publishing::DecideJob;
 use domain::account::Account;
 use domain::id::JobId;
-use domain::job::{Decision, Job, JobState};
+use domain::job::{Decision, Job, JobState, Reason};
 use domain::post::{Content, Draft, PostStatus};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -105,6 +105,12 @@ fn Delivery(props: &DeliveryProps) -> Html {
         (Some(reason), Some(network)) => Some((t.reason)(reason, job.state, network)),
         _ => None,
     };
+    let words = match &job.reason {
+        Some(Reason::RefusedByNetwork { detail, .. } | Reason::BreaksRules { detail }) => Some(detail.trim()),
+        _ => None,
+    };
+    let late =
+        job.is_late(clock.now) && props.waits.is_none() && props.account.as_ref().is_some_and(Account::can_publish);
     let done = job.parts.iter().filter(|part| part.remote.is_some()).count();
     let when = match job.state {
         JobState::Published => job.finished_at.map(|at| clock.both(at)),
@@ -132,8 +138,11 @@ fn Delivery(props: &DeliveryProps) -> Html {
                 <div class="xs muted">{ (c.parts_out)(done, job.parts.len()) }</div>
             }
             if let Some(sentence) = sentence { <p class="sm">{ sentence }</p> }
+            if let Some(words) = words.filter(|words| !words.is_empty()) { <p class="sm">{ (t.delivery.server_says)(words) }</p> }
+            if late { <p class="sm">{ t.delivery.late_why }</p> }
+            if let Some(at) = job.taken_down_at { <p class="sm">{ (t.trash.taken_down_at)(&clock.moment(at)) }</p> }
             <div class="row wrap">
-                if let Some(remote) = job.remote().filter(|remote| !remote.url.is_empty()) {
+                if let Some(remote) = job.remote().filter(|remote| job.is_live() && !remote.url.is_empty()) {
                     <Button look={Look::Plain} onclick={open(remote.url.clone())}>{ t.frame.open_on_network }</Button>
                 }
                 if let (Some(content), Some(account)) = (&props.handed, &props.account) {
@@ -152,6 +161,9 @@ fn Delivery(props: &DeliveryProps) -> Html {
                 }
                 if matches!(job.state, JobState::Missed | JobState::Refused) {
                     <Button look={Look::Plain} onclick={decide(Decision::PublishNow, c.sent_again)}>{ c.publish_it_now }</Button>
+                }
+                if late {
+                    <Button look={Look::Plain} onclick={decide(Decision::PublishNow, t.delivery.sending_now)}>{ t.delivery.send_now }</Button>
                 }
                 if needs_person {
                     <Button look={Look::Quiet} onclick={decide(Decision::Skip, c.skipped)}>{ c.skip }</Button>

@@ -3,6 +3,7 @@
 mod accounts;
 mod chart;
 mod held;
+mod late;
 mod start;
 pub mod texts;
 mod trouble;
@@ -20,6 +21,7 @@ use yew::prelude::*;
 use self::accounts::AccountsCard;
 use self::chart::Week;
 use self::held::OnHold;
+use self::late::Late;
 use self::start::StartCard;
 use self::trouble::Troubles;
 use crate::backend::use_query;
@@ -100,6 +102,9 @@ fn Content(props: &ContentProps) -> Html {
                 <Later part={Part::Attention} wanted=false />
                 if !today.trouble.is_empty() {
                     <Troubles list={today.trouble.clone()} />
+                }
+                if !today.late.is_empty() {
+                    <Late today={today.clone()} personas={personas.clone()} />
                 }
                 if !today.halted.is_empty() {
                     <Section title={t.series.title}>

@@ -138,6 +138,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
                 Decision::ItIsThere { .. } => t.today.said_there,
                 Decision::PublishNow => t.today.said_again,
                 Decision::Skip => t.today.said_skip,
+                Decision::TakenDown => t.trash.said_taken_down,
             };
             toaster.run(DecideJob { job, decision }, text);
         })

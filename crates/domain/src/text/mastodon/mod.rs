@@ -7,6 +7,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 
 use super::graphemes;
+use crate::server::Software;
 
 /// What one server allows, as `configuration` of `GET /api/v2/instance` tells; a field that a server leaves out has
 /// Mastodon's default. Source of the defaults: mastodon/documentation methods/instance.md, 2026-07-02.
@@ -35,6 +36,8 @@ pub struct MastodonLimits {
     pub video_frame_rate_limit: u32,
     /// Media types of attachments, sounds and videos among them. Empty: the server does not tell, all images may be tried.
     pub supported_mime_types: Vec<String>,
+    #[serde(skip_serializing_if = "Software::is_unknown")]
+    pub software: Software,
 }
 
 impl MastodonLimits {
@@ -69,6 +72,7 @@ impl Default for MastodonLimits {
             video_matrix_limit: video_matrix(),
             video_frame_rate_limit: video_rate(),
             supported_mime_types: images.into_iter().map(|kind| format!("image/{kind}")).collect(),
+            software: Software::Unknown,
         }
     }
 }

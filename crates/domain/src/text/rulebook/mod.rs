@@ -23,6 +23,8 @@ pub enum NetworkRules<'a> {
         premium: bool,
     },
     Mastodon(&'a MastodonLimits),
+    /// Bluesky, on a server that has a limit of its own.
+    Pds(&'a crate::server::PdsLimits),
 }
 
 /// How far a row can be relied on.
@@ -116,6 +118,7 @@ impl<'a> NetworkRules<'a> {
         match self {
             Self::Book { network, .. } => network,
             Self::Mastodon(_) => Network::Mastodon,
+            Self::Pds(_) => Network::Bluesky,
         }
     }
 
@@ -141,6 +144,11 @@ impl<'a> NetworkRules<'a> {
         match self {
             Self::Book { premium: true, .. } => limit = row.premium.unwrap_or(limit),
             Self::Book { premium: false, .. } => {}
+            Self::Pds(told) => {
+                if let (Rule::VideoBytes | Rule::ImageBytes, Some(most)) = (row.rule, told.upload_limit) {
+                    limit = limit.min(most);
+                }
+            }
             // what a server tells of itself counts more than what is written about all of them
             Self::Mastodon(told) => match row.rule {
                 Rule::TextLength => limit = told.max_characters,
@@ -161,7 +169,7 @@ impl<'a> NetworkRules<'a> {
         }
         let per_link = match self {
             Self::Mastodon(told) => told.characters_reserved_per_url,
-            Self::Book { .. } => MastodonLimits::PER_LINK,
+            Self::Book { .. } | Self::Pds(_) => MastodonLimits::PER_LINK,
         };
         Row { rule: row.rule, limit, source, count: row.count.with(types, per_link), when: row.when }
     }

@@ -3,11 +3,16 @@ use domain::account::Account;
 use domain::job::{Decision, Job, JobState, Lookup, Outcome, Reason};
 use domain::mutation::PostsChange;
 
-use super::{Sentences, ended, part_of};
+use super::{Sentences, ended, part_of, quoting};
 
 pub(super) static SENTENCES: Sentences = Sentences {
     step,
     trouble,
+    plain_mention: |handle| {
+        format!("@{handle} couldn't be looked up, so it goes out as plain text and nobody is notified.")
+    },
+    late: "Posts are running late",
+    account_refused: |network| format!("{network} refused your account"),
     live: "Your post is live",
     live_as: |network, handle| format!("On {network} as {handle}. Click to open it."),
     unsure: "Did this post go out?",
@@ -99,6 +104,7 @@ fn step(mutation: &Mutation, job: &Job) -> String {
         Mutation::Decide { decision, .. } => match decision {
             Decision::ItIsThere { .. } => "You marked it as posted.".to_owned(),
             Decision::PublishNow => "You chose to publish it now.".to_owned(),
+            Decision::TakenDown => "Taken down from the network.".to_owned(),
             Decision::Skip => "You chose to skip it.".to_owned(),
         },
         other => ended(&other.name().replace('_', " ")),
@@ -119,6 +125,9 @@ fn report(outcome: &Outcome) -> String {
 fn looked_up(found: &Lookup, state: JobState) -> String {
     match (found, state) {
         (Lookup::Found { .. }, _) => "Checked the network: the post is there.",
+        (Lookup::MaybeDeleted, _) => {
+            "Checked the network: the post isn't there, but it may have been deleted. Sendoff won't send it again unless you say so."
+        }
         (Lookup::Absent, JobState::Prepared) => {
             "Checked the network: the post is not there. Resending with the same idempotency key, so it cannot be \
              posted twice."
@@ -133,7 +142,9 @@ fn looked_up(found: &Lookup, state: JobState) -> String {
 
 fn why(reason: &Reason) -> String {
     match reason {
-        Reason::RefusedByNetwork { status, .. } => format!("The network rejected the post (status {status})."),
+        Reason::RefusedByNetwork { status, detail } => {
+            quoting(format!("The network rejected the post (status {status})"), detail)
+        }
         Reason::ReconnectNeeded => "The network no longer accepts the login. Reconnect the account.".into(),
         Reason::NeverSent { detail } => format!("Nothing was sent: {}", ended(detail)),
         Reason::RateLimited { .. } => "The network is limiting requests.".into(),
@@ -170,6 +181,12 @@ fn trouble(job: &Job, account: &Account) -> String {
             format!("{reason} The first part is on {network}, but the rest is not. Edit the post or publish the rest.")
         }
         JobState::Refused => format!("{reason} Nothing was posted to {network}. Edit the post or publish it again."),
+        JobState::Scheduled | JobState::Claimed | JobState::Prepared if !job.begun() => format!(
+            "This post is late and hasn't gone out yet. Sendoff sends late posts to {network} five minutes apart, or you can send \
+             it now. {reason}"
+        )
+        .trim_end()
+        .to_owned(),
         _ => reason,
     }
 }

@@ -3,11 +3,16 @@ use domain::account::Account;
 use domain::job::{Decision, Job, JobState, Lookup, Outcome, Reason};
 use domain::mutation::PostsChange;
 
-use super::{Sentences, ended, part_of};
+use super::{Sentences, ended, part_of, quoting};
 
 pub(super) static SENTENCES: Sentences = Sentences {
     step,
     trouble,
+    plain_mention: |handle| {
+        format!("@{handle} wurde nicht gefunden und wird als einfacher Text gesendet; niemand wird benachrichtigt.")
+    },
+    late: "Beiträge verspäten sich",
+    account_refused: |network| format!("{network} lehnt Ihr Konto ab"),
     live: "Ihr Beitrag ist veröffentlicht",
     live_as: |network, handle| format!("Auf {network} als {handle}. Klicken, um ihn zu öffnen."),
     unsure: "Ist dieser Beitrag erschienen?",
@@ -120,6 +125,7 @@ fn step(mutation: &Mutation, job: &Job) -> String {
         Mutation::Decide { decision, .. } => match decision {
             Decision::ItIsThere { .. } => "Sie haben bestätigt, dass er erschienen ist.".to_owned(),
             Decision::PublishNow => "Sie haben entschieden, ihn jetzt zu veröffentlichen.".to_owned(),
+            Decision::TakenDown => "Aus dem Netzwerk entfernt.".to_owned(),
             Decision::Skip => "Sie haben entschieden, ihn zu überspringen.".to_owned(),
         },
         other => ended(&other.name().replace('_', " ")),
@@ -146,6 +152,9 @@ fn report(outcome: &Outcome) -> String {
 fn looked_up(found: &Lookup, state: JobState) -> String {
     match (found, state) {
         (Lookup::Found { .. }, _) => "Netzwerk geprüft: Der Beitrag ist da.",
+        (Lookup::MaybeDeleted, _) => {
+            "Netzwerk geprüft: Der Beitrag ist nicht da, wurde aber vielleicht gelöscht. Sendoff sendet ihn nur auf Ihren Wunsch erneut."
+        }
         (Lookup::Absent, JobState::Prepared) => {
             "Netzwerk geprüft: Der Beitrag ist nicht da. Dieselbe Anfrage wird unter ihrem Schlüssel erneut gesendet; ein zweiter \
              Beitrag kann dabei nicht entstehen."
@@ -164,7 +173,9 @@ fn looked_up(found: &Lookup, state: JobState) -> String {
 
 fn why(reason: &Reason) -> String {
     match reason {
-        Reason::RefusedByNetwork { status, .. } => format!("Das Netzwerk hat den Beitrag abgelehnt (Status {status})."),
+        Reason::RefusedByNetwork { status, detail } => {
+            quoting(format!("Das Netzwerk hat den Beitrag abgelehnt (Status {status})"), detail)
+        }
         Reason::ReconnectNeeded => {
             "Das Netzwerk akzeptiert die Anmeldung nicht mehr. Verbinden Sie das Konto neu.".into()
         }
@@ -209,6 +220,12 @@ fn trouble(job: &Job, account: &Account) -> String {
         JobState::Refused => format!(
             "{reason} Auf {network} wurde nichts veröffentlicht. Ändern Sie den Beitrag oder veröffentlichen Sie ihn erneut."
         ),
+        JobState::Scheduled | JobState::Claimed | JobState::Prepared if !job.begun() => format!(
+            "Dieser Beitrag ist verspätet und noch nicht gesendet. Sendoff sendet verspätete Beiträge an {network} im Abstand von \
+             fünf Minuten; Sie können ihn auch sofort senden. {reason}"
+        )
+        .trim_end()
+        .to_owned(),
         _ => reason,
     }
 }

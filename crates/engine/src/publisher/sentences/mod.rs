@@ -15,7 +15,11 @@ pub(crate) struct Sentences {
     pub step: fn(&Mutation, &Job) -> String,
     /// What a person must know about a delivery that needs them, and what to do.
     pub trouble: fn(&Job, &Account) -> String,
+    /// In the log: a handle goes out without a link to its account.
+    pub plain_mention: fn(handle: &str) -> String,
     // notifications
+    pub late: &'static str,
+    pub account_refused: fn(network: &str) -> String,
     pub live: &'static str,
     pub live_as: fn(network: &str, handle: &str) -> String,
     pub unsure: &'static str,
@@ -76,6 +80,17 @@ pub(crate) const fn sentences(language: Language) -> &'static Sentences {
 fn ended(text: &str) -> String {
     let text = text.trim();
     if text.ends_with(['.', '!', '?']) || text.is_empty() { text.to_owned() } else { format!("{text}.") }
+}
+
+/// `sentence`, followed by the network's own reason if it gave one.
+fn quoting(sentence: String, detail: &str) -> String {
+    const SHOWN: usize = 300;
+    let detail = detail.trim();
+    match detail.char_indices().nth(SHOWN) {
+        _ if detail.is_empty() => ended(&sentence),
+        Some((end, _)) => format!("{sentence}: {}…", detail.get(..end).unwrap_or_default()),
+        None => format!("{sentence}: {}", ended(detail)),
+    }
 }
 
 /// Which part of a thread is next, counted from one, and how many there are; nothing for a post of one part.

@@ -1,0 +1,150 @@
+//! Deleting a post here, taking it down from its networks, and the trash.
+
+use contract::posts::{DeletePost, Written};
+use contract::trash::{
+    ListTrash, LivePost, NotTakenDown, PostDeleted, RestorePost, TakeDownPost, TakenDown, Trash, TrashedPost,
+};
+use contract::{ApiError, Code};
+use domain::account::Account;
+use domain::id::PostId;
+use domain::job::{Decision, Job, Remote};
+use domain::{Key, Mutation, Reject, Step, WorkingSet};
+use networks::{CallError, TakeDownError};
+use store::{Cursor, Order, PostFilter};
+
+use crate::dispatch::{Call, Handle};
+use crate::engine::Engine;
+use crate::errors::{self, storage};
+use crate::lines::{Accounts, line};
+
+const PAGE: u32 = 50;
+
+/// Where `post` is live, by these deliveries.
+fn live(post: PostId, jobs: &[Job], accounts: &Accounts) -> Vec<LivePost> {
+    let live = jobs.iter().filter(|job| job.post == post && job.is_live()).filter_map(|job| {
+        let (account, url) = (accounts.get(&job.account)?, job.remote()?.url.clone());
+        Some(LivePost { account: account.id, network: account.network, handle: account.full_handle(), url })
+    });
+    live.collect()
+}
+
+impl Handle<DeletePost> for Call {
+    async fn handle(&self, DeletePost { post }: DeletePost) -> Result<PostDeleted, ApiError> {
+        let done = self.engine.mutate(Mutation::DeletePost { post }).await?;
+        let jobs = self.engine.store.jobs_of_post(post).await.map_err(|error| storage(&error))?;
+        Ok(PostDeleted { undo: done.undo(), still_live: live(post, &jobs, &self.engine.accounts().await?) })
+    }
+}
+
+impl Handle<ListTrash> for Call {
+    async fn handle(&self, command: ListTrash) -> Result<Trash, ApiError> {
+        let bad = |_| ApiError::new(Code::BadRequest, "This is not a page of the trash.");
+        let after: Option<Cursor> = command.after.map(|text| text.parse()).transpose().map_err(bad)?;
+        let text = Some(command.text).filter(|text| !text.trim().is_empty());
+        let filter = PostFilter { text, deleted: true, ..PostFilter::default() };
+        let (store, limit) = (&self.engine.store, command.limit.unwrap_or(PAGE).clamp(1, 200));
+        let page = store.posts_page(&filter, Order::Changed, after, limit).await.map_err(|error| storage(&error))?;
+        let total = store.posts_count(&filter).await.map_err(|error| storage(&error))?;
+        let ids: Vec<PostId> = page.rows.iter().map(|row| row.id).collect();
+        let jobs = store.jobs_of_posts(&ids).await.map_err(|error| storage(&error))?;
+        let accounts = self.engine.accounts().await?;
+        let beside = self.engine.beside(&accounts).await?;
+        let trashed =
+            |row: store::PostRow| TrashedPost { still_live: live(row.id, &jobs, &accounts), line: line(row, &beside) };
+        Ok(Trash {
+            posts: page.rows.into_iter().map(trashed).collect(),
+            next: page.next.map(|next| next.to_string()),
+            total,
+        })
+    }
+}
+
+impl Handle<RestorePost> for Call {
+    async fn handle(&self, RestorePost { post }: RestorePost) -> Result<Written, ApiError> {
+        self.write(post, Mutation::RestorePost { post, as_draft: true, keys: self.engine.fresh_keys(1)? }).await
+    }
+}
+
+impl Handle<TakeDownPost> for Call {
+    async fn handle(&self, command: TakeDownPost) -> Result<TakenDown, ApiError> {
+        let engine = &self.engine;
+        engine.not_sample()?;
+        engine.record(Key::Post(command.post)).await?;
+        let mut jobs = engine.store.jobs_of_post(command.post).await.map_err(|error| storage(&error))?;
+        jobs.retain(|job| job.remote().is_some());
+        if jobs.is_empty() || command.accounts.iter().any(|account| jobs.iter().all(|job| job.account != *account)) {
+            let place = if command.accounts.is_empty() { "any account" } else { "one of these accounts" };
+            let sentence = format!("This post isn't published on {place}, so nothing was taken down.");
+            return Err(ApiError::new(Code::BadRequest, sentence));
+        }
+        jobs.retain(|job| command.accounts.is_empty() || command.accounts.contains(&job.account));
+        let accounts = engine.accounts().await?;
+        let mut answer = TakenDown { taken_down: Vec::new(), failed: Vec::new() };
+        for job in jobs {
+            let account = accounts.get(&job.account).ok_or(Reject::NotFound)?;
+            match take_down(engine, &job, account).await {
+                Ok(()) => answer.taken_down.push(account.id),
+                Err(why) => answer.failed.push(NotTakenDown { account: account.id, why }),
+            }
+        }
+        match answer.failed.first() {
+            Some(first) if answer.taken_down.is_empty() => Err(first.why.clone()),
+            _ => Ok(answer),
+        }
+    }
+}
+
+/// Removes the replies first: if that stops half way, what is left is still a thread, and the delivery is still live.
+async fn take_down(engine: &Engine, job: &Job, account: &Account) -> Result<(), ApiError> {
+    if !job.is_live() {
+        return Ok(());
+    }
+    if account.is_by_hand() {
+        return Err(not_taken_down(&TakeDownError::NotOffered));
+    }
+    let record =
+        Mutation::Decide { job: job.id, decision: Decision::TakenDown, seen: None, keys: engine.fresh_keys(1)? };
+    would_be_allowed(engine, &record).await?;
+    for remote in job.parts.iter().rev().filter_map(|part| part.remote.as_ref()) {
+        remove(engine, account, remote).await?;
+    }
+    engine.mutate(record).await.map(drop)
+}
+
+async fn remove(engine: &Engine, account: &Account, remote: &Remote) -> Result<(), ApiError> {
+    let adapter = engine.adapter(account.network)?;
+    let credential = engine.credential(account).await?;
+    let mut removed = adapter.take_down(&credential, remote, engine.now()).await;
+    if removed == Err(TakeDownError::Call(CallError::SignInRefused)) {
+        let fresh = engine.renew(account, &credential).await?;
+        removed = adapter.take_down(&fresh, remote, engine.now()).await;
+    }
+    removed.map_err(|error| not_taken_down(&error))
+}
+
+/// Asks the rules without writing anything. What a network has deleted cannot be refused afterwards.
+async fn would_be_allowed(engine: &Engine, mutation: &Mutation) -> Result<(), ApiError> {
+    let (context, mut set) = (engine.context(), WorkingSet::default());
+    loop {
+        match domain::apply(&context, &set, mutation) {
+            Step::Done(decided) => return Ok(decided.map(drop)?),
+            Step::Need(keys) => {
+                for key in keys {
+                    set.load(key, engine.store.record(key).await.map_err(|error| storage(&error))?);
+                }
+            }
+        }
+    }
+}
+
+fn not_taken_down(error: &TakeDownError) -> ApiError {
+    match error {
+        TakeDownError::Call(CallError::NoAnswer { detail }) => {
+            let sentence = "The network didn't answer, so the post may still be live. Try again.";
+            ApiError::new(Code::Unreachable, sentence).with_detail(detail.as_str())
+        }
+        TakeDownError::Call(error) => errors::call(error),
+        TakeDownError::NotPermitted => ApiError::new(Code::WrongCredentials, error.to_string()),
+        _ => ApiError::new(Code::BadRequest, error.to_string()),
+    }
+}

@@ -1,0 +1,73 @@
+//! Asks the network for a post whose answer was lost.
+
+use std::time::Duration;
+
+use contract::ApiError;
+use domain::Mutation;
+use domain::account::Account;
+use domain::job::{Claims, Job, JobState, Lookup};
+use fail::fail_point;
+use jiff::Timestamp;
+
+use super::{deliver, notices, step_noting};
+use crate::engine::Engine;
+use crate::errors::storage;
+
+/// "It is not there" lets the same request go again once the wall clock shows that enough time has passed; shortly after somebody
+/// set that clock it shows nothing.
+pub(super) async fn look_up(engine: &Engine, job: Job, steady_for: impl Fn(Duration) -> bool) {
+    let Some((_, account)) = deliver::load(engine, &job).await else { return };
+    let Some(part) = job.next_part().and_then(|next| job.parts.get(next)) else { return };
+    let (Some(request), Some(ticket)) = (&part.request, part.first_ticket_at) else { return };
+    let found = ask(engine, &job, &account, (request, &part.key), ticket).await;
+    let wait = Duration::from_secs((Job::TICKET_S + account.network.repeat_after_s()).unsigned_abs());
+    let found = match found {
+        Ok(Lookup::Absent) if !steady_for(wait) => {
+            Lookup::Unknown { detail: "this computer's clock was just changed".to_owned() }
+        }
+        Ok(found) => found,
+        Err(error) => Lookup::Unknown { detail: error.message },
+    };
+    fail_point!("publisher-looked-up");
+    let detail = match &found {
+        Lookup::Unknown { detail } => detail.clone(),
+        _ => String::new(),
+    };
+    let Some(after) = step_noting(engine, Mutation::LookedUp { job: job.id, found }, detail).await else { return };
+    match after.state {
+        JobState::Published => notices::published(engine, &after).await,
+        JobState::Unsure => notices::unsure(engine, &after).await,
+        // its text changed while nobody knew that a part of it is out
+        JobState::Refused => notices::failed(engine, &after).await,
+        _ => {}
+    }
+}
+
+async fn ask(
+    engine: &Engine,
+    job: &Job,
+    account: &Account,
+    (request, key): (&str, &str),
+    ticket: Timestamp,
+) -> Result<Lookup, ApiError> {
+    let adapter = engine.adapter(account.network)?;
+    let credential = engine.credential(account).await?;
+    let before = claims(engine, job, ticket).await?;
+    let found = adapter.look_up_among(&credential, request, key, &before, ticket, engine.now()).await;
+    if !matches!(found, Lookup::Found { .. }) {
+        return Ok(found);
+    }
+    // another delivery may have been sent while the network was answering: its post is not ours either
+    let after = claims(engine, job, ticket).await?;
+    if after == before {
+        return Ok(found);
+    }
+    let again = adapter.look_up_among(&credential, request, key, &after, ticket, engine.now()).await;
+    let detail = "another post went out on this account meanwhile".to_owned();
+    Ok(if again == found { found } else { Lookup::Unknown { detail } })
+}
+
+async fn claims(engine: &Engine, job: &Job, ticket: Timestamp) -> Result<Claims, ApiError> {
+    let others = engine.store.jobs_sent_since(job.account, Claims::since(ticket)).await;
+    Ok(Claims::against(job, &others.map_err(|error| storage(&error))?))
+}
