@@ -39,6 +39,7 @@ mod snippets;
 mod started_again;
 mod teams;
 mod threads;
+mod trash;
 mod tray;
 mod vault;
 mod versions;

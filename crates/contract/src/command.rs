@@ -4,8 +4,8 @@ use serde::de::DeserializeOwned;
 use crate::event::Tag;
 use crate::{
     accounts, approvals, calendar, cards, changes, comments, emoji, entries, export, guests, ideas, import, library,
-    many, people, personas, posts, program, publishing, queues, series, snippets, teams, transfers, vault, videos,
-    zones,
+    many, people, personas, posts, program, publishing, queues, series, snippets, teams, transfers, trash, vault,
+    videos, zones,
 };
 
 /// What a command does to what others see.

@@ -69,6 +69,12 @@ async fn the_browser_connects_the_account_and_it_can_post() {
     // the adapter of the next start knows no nonces: the first request is rejected unread, and sent once more
     let fresh = bluesky(pds);
     assert_eq!(fresh.send(&credential, &request, &key, now()).await, outcome);
+
+    let ticket = now();
+    for _ in 0..2 {
+        fresh.take_down(&credential, remote, now()).await.unwrap();
+    }
+    assert_eq!(fresh.look_up(&credential, &request, &key, ticket, now()).await, Lookup::MaybeDeleted);
 }
 
 #[tokio::test]
