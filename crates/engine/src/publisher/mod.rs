@@ -196,9 +196,9 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
             }
             state if state.before_send() => match hand::is_by_hand(engine, &job).await {
                 true => next = hand::waiting(engine, job, now, paused).await.into_iter().chain(next).min(),
-                false if closed.is_none() && unchecked.contains(&job.account) && job.due_at <= now => {}
                 false => {
-                    let moment = Moment { now, paused, first, closed: closed.as_deref() };
+                    let unchecked = unchecked.contains(&job.account);
+                    let moment = Moment { now, paused, first, unchecked, closed: closed.as_deref() };
                     missed.extend(waiting(engine, running, job, moment).await);
                 }
             },
@@ -210,11 +210,13 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
 }
 
 /// Accounts with a lost answer that nobody has asked the network about yet. That comes before their next post, which would hide
-/// whether the lost one came and went.
+/// whether the lost one came and went. A look-up that gets nowhere holds the account up for a minute at most.
 fn unchecked_accounts(jobs: &[Job], now: Timestamp, first: bool) -> HashSet<AccountId> {
     let unchecked = |job: &&Job| match job.state {
         JobState::Sending => first || job.deadline.is_none_or(|deadline| deadline <= now),
-        JobState::Reconciling => job.lookups == 0 && job.not_before.is_none_or(|at| at <= now),
+        JobState::Reconciling => {
+            job.lookups == 0 && job.not_before.is_some_and(|at| at <= now && now < plus(at, LATE_S))
+        }
         _ => false,
     };
     jobs.iter().filter(unchecked).map(|job| job.account).collect()
@@ -233,13 +235,15 @@ struct Moment<'a> {
     paused: bool,
     /// Nobody looked before in this process.
     first: bool,
+    /// The account has a lost answer that is looked up first.
+    unchecked: bool,
     /// The vault is, and this is why.
     closed: Option<&'a str>,
 }
 
 /// A delivery that has not been sent. Gives it back if it is missed.
 async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment: Moment<'_>) -> Option<Job> {
-    let Moment { now, paused, first, closed } = moment;
+    let Moment { now, paused, first, unchecked, closed } = moment;
     // a clock that nobody trusts makes nothing late
     if matches!(engine.publishing(), Publishing::ClockJumped { .. }) {
         return None;
@@ -265,7 +269,7 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
     }
     let held = leased(&job);
     let backing_off = job.not_before.is_some_and(|at| at > now);
-    if paused || closed.is_some() || held || backing_off {
+    if paused || closed.is_some() || held || backing_off || unchecked {
         return None;
     }
     if plus(now, LEAD_S) < job.due_at && !deliver::carries_video(engine, &job).await {

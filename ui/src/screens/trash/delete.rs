@@ -131,7 +131,7 @@ pub fn DeleteDialog(props: &Props) -> Html {
                 if !chosen.is_empty() { <p class="sm">{ t.cannot_undo }</p> }
                 if places.is_empty() && !in_trash { <p>{ t.goes_to_trash }</p> }
                 if !stays.is_empty() { <Notice>{ (t.stays_live)(&stays) }</Notice> }
-                { for failures.iter().map(|failure| html! { <Notice tone={NoticeTone::Bad}>{ failure }</Notice> }) }
+                { for failures.iter().map(|failure| html! { <Notice tone={NoticeTone::Bad}>{ failure.clone() }</Notice> }) }
             </div>
         }
     });
