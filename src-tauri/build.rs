@@ -13,6 +13,9 @@ macro_rules! names {
     ($($command:ty => $reply:ty, $name:literal, $access:ident [$($tag:ident),*];)+) => { [$($name),+] };
 }
 
+/// Generated from the command table, and ignored by git.
+const COMMANDS: &str = "src-tauri/permissions/commands.toml";
+
 fn main() {
     // the interface is embedded; a checkout that has not built it yet still compiles, and its window says so
     let interface = Path::new("target/ui-dist");
@@ -28,11 +31,12 @@ fn main() {
     println!("cargo:rerun-if-changed=src-tauri/commands.rs");
     let shell = commands::ShellCommand::ALL.map(commands::ShellCommand::name);
     let names: Vec<&'static str> = crate::commands!(names).into_iter().chain(shell).collect();
-    refuse_what_is_not_granted(&names);
-    // there are no permissions but those of the commands. At the usual place the build writes them down itself, and would then
-    // take them for a change
-    let manifest =
-        tauri_build::AppManifest::new().commands(names.leak()).permissions_path_pattern("src-tauri/permissions/*");
+    if let Err(error) = grant(&names) {
+        println!("cargo:warning={COMMANDS} cannot be written: {error}");
+        std::process::exit(1);
+    }
+    // at the usual place, the build would take its own output for a change
+    let manifest = tauri_build::AppManifest::new().permissions_path_pattern(COMMANDS);
     let attributes = tauri_build::Attributes::new()
         .capabilities_path_pattern("./src-tauri/capabilities/*.json")
         .app_manifest(manifest);
@@ -42,13 +46,18 @@ fn main() {
     }
 }
 
-/// A command that the window's own capability forgets would be refused when somebody presses its button.
-fn refuse_what_is_not_granted(names: &[&str]) {
-    let granted = std::fs::read_to_string("src-tauri/capabilities/main.json").unwrap_or_default();
-    let is_granted = |name: &&&str| granted.contains(&format!("\"allow-{}\"", name.replace('_', "-")));
-    let missing: Vec<&str> = names.iter().filter(|name| !is_granted(name)).copied().collect();
-    if !missing.is_empty() {
-        println!("cargo:warning=src-tauri/capabilities/main.json does not grant {}", missing.join(", "));
-        std::process::exit(1);
+/// Writes the permission that allows every command. `capabilities/main.json` grants it to the window.
+fn grant(names: &[&str]) -> std::io::Result<()> {
+    let permission = format!(
+        "[[permission]]
+identifier = \"all-commands\"
+commands.allow = {names:?}
+"
+    );
+    // an unchanged file keeps its time, or this script would run on every build
+    if std::fs::read_to_string(COMMANDS).is_ok_and(|before| before == permission) {
+        return Ok(());
     }
+    std::fs::create_dir_all("src-tauri/permissions")?;
+    std::fs::write(COMMANDS, permission)
 }

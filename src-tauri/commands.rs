@@ -39,15 +39,13 @@ mod tests {
     fn the_window_is_granted_the_commands_and_nothing_else() {
         let capability: serde_json::Value = serde_json::from_str(include_str!("capabilities/main.json")).unwrap();
         assert_eq!(capability["windows"], serde_json::json!([crate::window::MAIN]));
-        let granted = capability["permissions"].as_array().unwrap();
-        let unique: BTreeSet<&str> = granted.iter().map(|one| one.as_str().unwrap()).collect();
-        assert_eq!(unique.len(), granted.len());
-
+        // zooming is for the keys for larger and smaller
+        let granted = serde_json::json!(["core:webview:allow-set-webview-zoom", "all-commands"]);
+        assert_eq!(capability["permissions"], granted);
+        let generated = include_str!("permissions/commands.toml").split_once("commands.allow =").unwrap().1;
+        let allowed: BTreeSet<&str> = serde_json::from_str(generated).unwrap();
         let names = contract::TABLE.iter().map(|row| row.name).chain(ShellCommand::ALL.map(ShellCommand::name));
-        let mut wanted: BTreeSet<String> = names.map(|name| format!("allow-{}", name.replace('_', "-"))).collect();
-        // the keys for larger and smaller
-        wanted.insert("core:webview:allow-set-webview-zoom".to_owned());
-        assert_eq!(unique, wanted.iter().map(String::as_str).collect());
+        assert_eq!(allowed, names.collect());
         // no page from elsewhere has any grant, and there is no second file that could give one
         assert!(capability.get("remote").is_none());
         let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src-tauri/capabilities")).unwrap();
