@@ -6,6 +6,7 @@
 //!
 //! Nothing here decides anything: rules live in `domain`, use cases in `engine`.
 
+pub mod bulk;
 mod error;
 mod mutate;
 mod open;
