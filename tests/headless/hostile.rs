@@ -81,6 +81,7 @@ impl Scene {
         let snippet = json!({ "kind": "template", "name": "N", "parts": ["T"], "persona": NOBODY });
         let anchor = json!({ "account": NOBODY, "part": 7, "start": 0, "quote": "Q", "before": "", "after": "" });
         let text = json!({ "name": "N", "color": "fern", "voice": "V", "audience": "A", "accounts": [NOBODY] });
+        let audience = json!({ "name": "N", "language": "en", "zone": "UTC", "avoid": ["a"], "personas": [NOBODY] });
         let step = json!({ "id": NOBODY, "name": "N", "people": [NOBODY], "roles": ["owner"], "quorum": { "at_least": 2 },
             "only_if": ["has_link", { "mentions": ["ad"] }], "within_h": 7, "then": [NOBODY] });
         let covers = json!({ "personas": [NOBODY], "accounts": [NOBODY], "networks": ["x"] });
@@ -108,6 +109,11 @@ impl Scene {
             ("rename_team", json!({ "name": "N" })),
             ("change_member", json!({ "person": NOBODY, "role": "owner", "personas": "all" })),
             ("remove_member", json!({ "person": NOBODY })),
+            ("list_audiences", json!({})),
+            ("save_audience", json!({ "audience": NOBODY, "text": audience, "base": audience })),
+            ("delete_audience", json!({ "audience": NOBODY })),
+            ("get_voice", json!({ "persona": NOBODY })),
+            ("save_voice", json!({ "text": { "persona": NOBODY, "dos": ["D"], "examples": ["E"], "banned": ["B"] } })),
             ("list_chains", json!({})),
             ("save_chain", json!({ "chain": NOBODY, "read": 7, "text": chain })),
             ("delete_chain", json!({ "chain": NOBODY, "read": 7 })),

@@ -6,6 +6,7 @@
 mod ada;
 mod apart;
 mod approvals;
+mod audiences;
 mod bring;
 mod by_hand;
 mod cards;

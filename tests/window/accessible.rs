@@ -120,7 +120,7 @@ impl Look<'_> {
 
     /// Every screen before anything is there.
     fn nothing_yet(&mut self) {
-        for route in ["#/", "#/calendar", "#/accounts", "#/personas", "#/settings", "#/vault"] {
+        for route in ["#/", "#/calendar", "#/accounts", "#/personas", "#/audiences", "#/settings", "#/vault"] {
             self.screen(route);
         }
         self.window.show("#/compose", "textarea");

@@ -57,20 +57,7 @@ mod split {
 
 fn html_of(part: Part) -> Html {
     match part {
-        Part::Screen(Route::Compose) => html! { <screens::compose::ComposeScreen post={None} /> },
-        Part::Screen(Route::Post { post }) => html! { <screens::compose::ComposeScreen post={Some(post)} /> },
-        Part::Screen(Route::Calendar) => html! { <screens::calendar::CalendarScreen /> },
-        Part::Screen(Route::Approvals) => html! { <screens::approvals::ApprovalsScreen /> },
-        Part::Screen(Route::Ideas) => html! { <screens::ideas::IdeasScreen /> },
-        Part::Screen(Route::Library) => html! { <screens::library::LibraryScreen /> },
-        Part::Screen(Route::Accounts) => html! { <screens::accounts::AccountsScreen /> },
-        Part::Screen(Route::Personas) => html! { <screens::personas::PersonasScreen /> },
-        Part::Screen(Route::Team) => html! { <screens::team::TeamScreen /> },
-        Part::Screen(Route::Audit) => html! { <screens::audit::AuditScreen /> },
-        Part::Screen(Route::Settings) => html! { <screens::settings::SettingsScreen /> },
-        Part::Screen(Route::Vault) => html! { <screens::vault::VaultScreen /> },
-        // these are there from the beginning
-        Part::Screen(Route::Today | Route::Welcome | Route::Nowhere) => Html::default(),
+        Part::Screen(route) => screens::draw(route),
         Part::Attention => html! { <screens::team::AttentionCard /> },
         Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
         Part::Welcome => html! { <screens::welcome::WelcomeScreen /> },

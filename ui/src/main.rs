@@ -10,6 +10,7 @@ mod i18n;
 mod later;
 mod platform;
 mod route;
+mod screen;
 mod screens;
 mod state;
 

@@ -1,46 +1,10 @@
 //! Where the window can be. The address lives behind `#`, so that reloading comes back to it and the web view's own scheme
 //! never has to answer for a path.
 
-use domain::id::PostId;
 use yew::prelude::*;
 use yew_router::prelude::*;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Routable)]
-pub enum Route {
-    #[at("/")]
-    Today,
-    /// A post that does not exist yet: it does with the first keystroke.
-    #[at("/compose")]
-    Compose,
-    #[at("/compose/:post")]
-    Post { post: PostId },
-    #[at("/calendar")]
-    Calendar,
-    #[at("/approvals")]
-    Approvals,
-    #[at("/ideas")]
-    Ideas,
-    #[at("/library")]
-    Library,
-    #[at("/accounts")]
-    Accounts,
-    #[at("/personas")]
-    Personas,
-    #[at("/team")]
-    Team,
-    /// Who did what in the open organisation.
-    #[at("/audit")]
-    Audit,
-    #[at("/settings")]
-    Settings,
-    #[at("/vault")]
-    Vault,
-    #[at("/welcome")]
-    Welcome,
-    #[not_found]
-    #[at("/nowhere")]
-    Nowhere,
-}
+pub use crate::screens::Route;
 
 /// Goes somewhere.
 #[hook]
@@ -70,23 +34,8 @@ mod tests {
 
     #[test]
     fn every_place_has_an_address_that_leads_back() {
-        let post = PostId::new(uuid::Uuid::from_u128(7));
-        for route in [
-            Route::Today,
-            Route::Compose,
-            Route::Post { post },
-            Route::Calendar,
-            Route::Approvals,
-            Route::Ideas,
-            Route::Library,
-            Route::Accounts,
-            Route::Personas,
-            Route::Team,
-            Route::Audit,
-            Route::Settings,
-            Route::Vault,
-            Route::Welcome,
-        ] {
+        let post = domain::id::PostId::new(uuid::Uuid::from_u128(7));
+        for route in crate::screens::ROUTES.iter().copied().chain([Route::Post { post }, Route::Welcome]) {
             assert_eq!(Route::recognize(&route.to_path()), Some(route));
         }
         assert_eq!(Route::recognize("/compose/not-a-post"), Some(Route::Nowhere));

@@ -71,9 +71,15 @@ pub fn build(profile: Profile) -> Result<()> {
     let mut files = BTreeMap::new();
     collect(&glue, Path::new(""), &mut files)?;
     collect(&root().join("ui/assets"), Path::new("assets"), &mut files)?;
-    let (html, sheet) = one_sheet(&html, |name| {
+    let (html, mut sheet) = one_sheet(&html, |name| {
         fs::read_to_string(root().join("ui").join(name)).with_context(|| format!("ui/index.html names {name}"))
     })?;
+    // a screen's own style sheets are in its folder
+    let mut screens = BTreeMap::new();
+    collect(&root().join("ui/src/screens"), Path::new(""), &mut screens)?;
+    for (_, bytes) in screens.iter().filter(|(name, _)| name.extension().is_some_and(|end| end == "css")) {
+        sheet.push_str(&String::from_utf8_lossy(bytes));
+    }
     files.insert(PathBuf::from("index.html"), html.into_bytes());
     files.insert(PathBuf::from(SHEET), sheet.into_bytes());
     files.insert(PathBuf::from("boot.js"), BOOT.as_bytes().to_vec());

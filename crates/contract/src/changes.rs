@@ -88,6 +88,10 @@ pub enum ChangeKind {
     AddEntry,
     EditEntry,
     DeleteEntry,
+    /// Of any type; the subject is its title.
+    AddDocument,
+    EditDocument,
+    DeleteDocument,
     ImportMedia,
     FitMedia,
     EditMedia,

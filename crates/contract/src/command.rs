@@ -1,12 +1,8 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::event::Tag;
-use crate::{
-    accounts, approvals, calendar, cards, changes, comments, emoji, entries, export, guests, ideas, import, library,
-    many, people, personas, posts, program, publishing, queues, series, snippets, teams, transfers, trash, vault,
-    videos, zones,
-};
+// every feature module, for the rows of the table
+use crate::*;
 
 /// What a command does to what others see.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -33,12 +29,17 @@ pub struct Row {
     pub access: Access,
 }
 
+macro_rules! tags {
+    (Everything) => { &Tag::ALL };
+    ($($tag:ident),*) => { &[$(Tag::$tag),*] };
+}
+
 macro_rules! expand {
     ($($command:ty => $reply:ty, $name:literal, $access:ident [$($tag:ident),*];)+) => {
         $(impl Command for $command {
             type Reply = $reply;
             const NAME: &'static str = $name;
-            const ACCESS: Access = Access::$access(&[$(Tag::$tag),*]);
+            const ACCESS: Access = Access::$access(tags!($($tag),*));
         })+
 
         /// Every command by its wire name, in the order of the table.

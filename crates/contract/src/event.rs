@@ -17,6 +17,8 @@ pub enum Tag {
     Comments,
     Ideas,
     Entries,
+    /// Documents of every type: audiences, voices.
+    Documents,
     /// Organisations, members, and what waits for a server.
     Team,
     /// Who else has a post open.
@@ -24,7 +26,7 @@ pub enum Tag {
 }
 
 impl Tag {
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::Program,
         Self::Vault,
         Self::Accounts,
@@ -37,6 +39,7 @@ impl Tag {
         Self::Comments,
         Self::Ideas,
         Self::Entries,
+        Self::Documents,
         Self::Team,
         Self::Presence,
     ];

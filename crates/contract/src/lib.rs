@@ -5,6 +5,7 @@
 
 pub mod accounts;
 pub mod approvals;
+pub mod audiences;
 mod bad_input;
 pub mod calendar;
 pub mod cards;

@@ -53,6 +53,8 @@ pub struct Filter {
     pub accounts: Vec<AccountId>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub labels: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub audiences: Vec<domain::id::DocumentId>,
 }
 
 /// What posts are sorted by, those of most posts first.

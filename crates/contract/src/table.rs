@@ -1,4 +1,4 @@
-/// The table of all commands: type, reply, wire name, and the tags it reads or changes.
+/// The table of all commands: type, reply, wire name, and the tags it reads or changes (`Everything` for all of them).
 ///
 /// `$with` is a macro that takes the rows. Nothing else stands in this file: the build script of the window reads it by itself.
 #[macro_export]
@@ -10,13 +10,13 @@ macro_rules! commands {
             program::NamePerson => program::Saved, "name_person", Writes[Program];
             program::ChangeSettings => program::Settings, "change_settings", Writes[Program];
             program::FinishWelcome => (), "finish_welcome", Writes[Program];
-            program::OpenSample => (), "open_sample", Writes[Program, Vault, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Team, Presence];
-            program::LeaveSample => (), "leave_sample", Writes[Program, Vault, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Team, Presence];
+            program::OpenSample => (), "open_sample", Writes[Everything];
+            program::LeaveSample => (), "leave_sample", Writes[Everything];
             program::OpenLink => (), "open_link", Reads[];
             program::ExportAll => program::Exported, "export_all", Reads[];
             // what was changed
-            changes::ListChanges => changes::Changes, "list_changes", Reads[Program, Accounts, Personas, Posts, Media, Queues, Snippets, Comments, Ideas, Entries];
-            changes::Undo => (), "undo", Writes[Program, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries];
+            changes::ListChanges => changes::Changes, "list_changes", Reads[Program, Accounts, Personas, Posts, Media, Queues, Snippets, Comments, Ideas, Entries, Documents];
+            changes::Undo => (), "undo", Writes[Program, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Documents];
             // the vault
             vault::CreateVault => vault::RecoveryKey, "create_vault", Writes[Vault];
             vault::RenewRecoveryKey => vault::RecoveryKey, "renew_recovery_key", Writes[Vault];
@@ -39,6 +39,12 @@ macro_rules! commands {
             personas::ListPersonas => Vec<personas::PersonaView>, "list_personas", Reads[Personas, Accounts, Posts];
             personas::SavePersona => program::Saved, "save_persona", Writes[Personas];
             personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas];
+            // audiences and voices
+            audiences::ListAudiences => audiences::Audiences, "list_audiences", Reads[Documents];
+            audiences::SaveAudience => audiences::AudienceSaved, "save_audience", Writes[Documents];
+            audiences::DeleteAudience => program::Saved, "delete_audience", Writes[Documents];
+            audiences::GetVoice => domain::document::voice::Voice, "get_voice", Reads[Documents];
+            audiences::SaveVoice => program::Saved, "save_voice", Writes[Documents];
             // posts
             posts::GetToday => posts::Today, "get_today", Reads[Program, Posts, Jobs, Accounts, Personas, Comments];
             posts::ListPosts => posts::Page, "list_posts", Reads[Posts, Jobs, Comments];
@@ -136,10 +142,10 @@ macro_rules! commands {
             teams::SignOutOfServer => (), "sign_out_of_server", Writes[Team];
             teams::OpenAccount => (), "open_account", Reads[];
             teams::ProveFactor => (), "prove_factor", Reads[];
-            teams::FoundTeam => teams::TeamOpened, "found_team", Writes[Program, Vault, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Team, Presence];
-            teams::JoinTeam => teams::TeamOpened, "join_team", Writes[Program, Vault, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Team, Presence];
-            teams::OpenTeam => (), "open_team", Writes[Program, Vault, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Team, Presence];
-            teams::LeaveTeam => (), "leave_team", Writes[Program, Vault, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Team, Presence];
+            teams::FoundTeam => teams::TeamOpened, "found_team", Writes[Everything];
+            teams::JoinTeam => teams::TeamOpened, "join_team", Writes[Everything];
+            teams::OpenTeam => (), "open_team", Writes[Everything];
+            teams::LeaveTeam => (), "leave_team", Writes[Everything];
             teams::GetTeam => Option<teams::Team>, "get_team", Reads[Team, Posts];
             teams::SettleRefused => teams::Settled, "settle_refused", Writes[Team, Posts];
             teams::ListUnsent => Vec<teams::Unsent>, "list_unsent", Reads[Team];

@@ -34,7 +34,7 @@ impl ContentHash {
     /// a version it is the same on every desk, and no two texts have it. Targets count in the order of their ids.
     pub fn of_seen(draft: &Draft, at: Option<Timestamp>) -> Self {
         // taken apart by name, so that a new field cannot be forgotten here
-        let Draft { title, persona, base, targets, link_tags, labels } = draft;
+        let Draft { title, persona, base, targets, link_tags, labels, audience } = draft;
         let mut writer = Canonical::new(b"sendoff/seen/1");
         writer.length(usize::from(at.is_some()));
         if let Some(at) = at {
@@ -65,6 +65,10 @@ impl ContentHash {
             // only where there are any: older hashes stay
             writer.bytes(b"labels");
             labels.iter().for_each(|label| writer.bytes(label.as_bytes()));
+        }
+        if let Some(audience) = audience {
+            writer.bytes(b"audience");
+            writer.bytes(audience.uuid().as_bytes());
         }
         writer.finish()
     }

@@ -86,6 +86,8 @@ ids! {
     PublisherId,
     /// A role that an organisation made for itself.
     RoleId,
+    /// A document of any type, such as an audience.
+    DocumentId,
 }
 
 impl PostId {
@@ -109,6 +111,17 @@ impl PostId {
         hash.update(organisation.0.as_bytes());
         hash.update(post.0.as_bytes());
         hash.update(round.to_be_bytes());
+        Self(derived(hash))
+    }
+}
+
+impl DocumentId {
+    /// The id of a document that exists once per owner. Derived, so every device writes to the same one.
+    pub fn of(kind: &str, owner: Uuid) -> Self {
+        let mut hash = Sha256::new();
+        hash.update(b"sendoff/document/1");
+        hash.update(owner.as_bytes());
+        hash.update(kind);
         Self(derived(hash))
     }
 }

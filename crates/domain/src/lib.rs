@@ -18,6 +18,7 @@ pub mod account;
 mod apply;
 pub mod approval;
 pub mod comment;
+pub mod document;
 pub mod entry;
 pub mod hash;
 pub mod id;

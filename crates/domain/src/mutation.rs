@@ -8,6 +8,7 @@ mod origin;
 mod pending;
 mod seen;
 mod when;
+mod written;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,23 +37,9 @@ use crate::snippet::SnippetText;
 use crate::team::{OwnRole, Personas, Role};
 use crate::witness::Witnessed;
 pub use keys::PartKeys;
-pub use many::{Earlier, Keep, PostsChange, Stood};
+pub use many::{Earlier, ImportedPost, Keep, PostsChange, Stood};
 pub use pending::Since;
 pub use when::When;
-
-/// One post of an import.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ImportedPost {
-    pub post: PostId,
-    pub draft: Draft,
-    /// Without one it is a draft.
-    pub when: Option<When>,
-}
-
-impl ImportedPost {
-    /// Posts of one import: half a year of three a day, and what one transaction writes while a person waits.
-    pub const POSTS_MAX: usize = 1_000;
-}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "mutation", rename_all = "snake_case")]
@@ -320,6 +307,9 @@ pub enum Mutation {
     RestoreEntry {
         entry: EntryId,
     },
+
+    /// Adds, edits, deletes or restores a document of any type.
+    WriteDocument(crate::document::Write),
 
     /// A finished sign-in at a network. Connecting an account that is known brings it back with its schedule.
     ConnectAccount {

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::account::Account;
 use crate::approval::Review;
 use crate::hash::ContentHash;
-use crate::id::{AccountId, MediaId, PersonId, PersonaId, PostId};
+use crate::id::{AccountId, DocumentId, MediaId, PersonId, PersonaId, PostId};
 use crate::link_tags::LinkTags;
 use crate::schedule::Schedule;
 use crate::series::Place;
@@ -217,6 +217,9 @@ pub struct Draft {
     /// What an organisation sorts its posts by, never published: "Campaign", "Paid partnership". At most [`Draft::LABELS_MAX`].
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub labels: BTreeSet<String>,
+    /// The audience that it is written for; never published.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub audience: Option<DocumentId>,
 }
 
 impl Draft {
@@ -250,8 +253,13 @@ impl Draft {
     /// Whether both lead to the same being sent, to whatever accounts: what is never published makes no difference.
     pub fn sends_the_same(&self, other: &Self) -> bool {
         // taken apart by name, so that a new field cannot be forgotten here
-        let Self { title: _, persona, base, targets, link_tags, labels: _ } = self;
+        let Self { title: _, persona, base, targets, link_tags, labels: _, audience: _ } = self;
         (persona, base, targets, link_tags) == (&other.persona, &other.base, &other.targets, &other.link_tags)
+    }
+
+    /// Whether it has a field that version 0.1.0 doesn't know. That version refuses to read such a draft.
+    pub fn uses_newer_fields(&self) -> bool {
+        self.audience.is_some()
     }
 
     /// The title, or the heading of the text; empty for an empty post.

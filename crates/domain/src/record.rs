@@ -6,10 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::account::Account;
 use crate::comment::Comment;
+use crate::document::Document;
 use crate::entry::Entry;
 use crate::id::{
-    AccountId, BoardId, CommentId, EntryId, IdeaId, JobId, MediaId, OrganisationId, PersonId, PersonaId, PostId,
-    QueueId, SeriesId, SnippetId,
+    AccountId, BoardId, CommentId, DocumentId, EntryId, IdeaId, JobId, MediaId, OrganisationId, PersonId, PersonaId,
+    PostId, QueueId, SeriesId, SnippetId,
 };
 use crate::idea::{Board, Idea};
 use crate::job::Job;
@@ -41,6 +42,7 @@ pub enum Key {
     Organisation(OrganisationId),
     /// Of the one organisation whose records these are.
     Member(PersonId),
+    Document(DocumentId),
 }
 
 /// One record of any kind, whole.
@@ -62,6 +64,7 @@ pub enum Record {
     Entry(Entry),
     Organisation(Organisation),
     Member(Member),
+    Document(Document),
 }
 
 impl Record {
@@ -82,6 +85,7 @@ impl Record {
             Self::Entry(entry) => Key::Entry(entry.id),
             Self::Organisation(organisation) => Key::Organisation(organisation.id),
             Self::Member(member) => Key::Member(member.person),
+            Self::Document(document) => Key::Document(document.id),
         }
     }
 }

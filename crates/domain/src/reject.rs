@@ -82,6 +82,9 @@ pub enum Reject {
     Empty { field: Field },
     #[error("this is too long: {measured}, the limit is {limit}")]
     TooLong { field: Field, measured: u64, limit: u64 },
+    /// A field of a document.
+    #[error(transparent)]
+    Field { error: crate::document::FieldError },
     #[error("the same account is selected twice")]
     Repeated { account: AccountId },
     #[error("one of this post's accounts was removed or disconnected")]

@@ -97,6 +97,7 @@ impl Record {
             Self::Series(series) => Home::Scope(Scope::of(series.draft.persona)),
             Self::Queue(queue) => Home::Scope(Scope::of(queue.text.persona)),
             Self::Snippet(snippet) => Home::Scope(Scope::of(snippet.text.persona)),
+            Self::Document(document) => Home::Scope(document.scope),
             Self::Job(job) => Home::Post(job.post),
             Self::Comment(comment) => Home::Post(comment.post),
         }

@@ -2,12 +2,14 @@
 //! [`ports`], and it changes state only by mutations that [`domain::apply`] decides.
 
 mod approvals;
+mod audiences;
 mod connect;
 #[cfg(test)]
 #[path = "../../imaging/src/data.rs"]
 mod data;
 mod deep_link;
 mod dispatch;
+mod documents;
 mod emoji;
 mod engine;
 mod errors;

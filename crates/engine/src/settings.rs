@@ -37,8 +37,8 @@ pub(crate) fn check(settings: &Settings) -> Result<(), ApiError> {
     if settings.grace_s > 24 * 60 * 60 {
         return bad("The late-send limit cannot be more than 24 hours.");
     }
-    let Filter { text, statuses, personas, accounts, labels } = &settings.calendar_filter;
-    let chosen = [statuses.len(), personas.len(), accounts.len(), labels.len()];
+    let Filter { text, statuses, personas, accounts, labels, audiences } = &settings.calendar_filter;
+    let chosen = [statuses.len(), personas.len(), accounts.len(), labels.len(), audiences.len()];
     let long = |label: &String| label.chars().count() > Draft::LABEL_MAX;
     if !text.is_empty() || chosen.into_iter().any(|len| len > FILTERED_MAX) || labels.iter().any(long) {
         return bad("Too many calendar filters are selected.");

@@ -5,15 +5,25 @@ use std::collections::BTreeSet;
 use domain::id::{OrganisationId, PersonId};
 use domain::{Key, Record, Scope};
 use wire::Fault;
+use wire::hash::Kind;
 use wire::newest::Newest;
 
 use crate::ledger::{Ledger, active_member};
 use crate::pull::{held, row};
 use crate::store::{OrgTx, Stored, StoredRow};
 
-/// Kinds ([`wire::hash::kind_of`]) that are read together, each group up to its own limit, so that nothing others refer to is crowded out:
-/// the organisation; members; people, personas and accounts; series, queues, snippets, boards and entries; posts, files and ideas.
-const GROUPS: [&[u8]; 5] = [&[14], &[15], &[1, 2, 3], &[7, 8, 9, 12, 13], &[4, 6, 11]];
+/// The kinds of a group are read together, each group up to its own limit, so that nothing others refer to is crowded out. Jobs come
+/// with their posts, and comments with the pull.
+const fn group(kind: Kind) -> Option<u8> {
+    match kind {
+        Kind::Organisation => Some(0),
+        Kind::Member => Some(1),
+        Kind::Person | Kind::Persona | Kind::Account => Some(2),
+        Kind::Series | Kind::Queue | Kind::Snippet | Kind::Board | Kind::Entry | Kind::Document => Some(3),
+        Kind::Post | Kind::Media | Kind::Idea => Some(4),
+        Kind::Job | Kind::Comment => None,
+    }
+}
 
 /// Records of a group, and how many of them are read at once.
 const MANY: usize = 1_000;
@@ -36,9 +46,11 @@ impl Ledger {
             return Ok(Newest { count, rows });
         }
         let scopes: Vec<Scope> = held.into_keys().collect();
-        for kinds in GROUPS {
+        for number in Kind::ALL.iter().copied().filter_map(group).collect::<BTreeSet<u8>>() {
+            let kinds = Kind::ALL.iter().filter(|kind| group(**kind) == Some(number));
+            let kinds: Vec<u8> = kinds.map(|kind| *kind as u8).collect();
             let mut bytes = 0_usize;
-            for keys in tx.newest(&scopes, kinds, MANY).await?.chunks(AT_ONCE) {
+            for keys in tx.newest(&scopes, &kinds, MANY).await?.chunks(AT_ONCE) {
                 let mut found = tx.rows(keys).await?;
                 found.extend(beside(tx.as_mut(), &found).await?);
                 for stored in found.into_iter().filter(|row| scopes.contains(&row.scope) && told.insert(row.key)) {

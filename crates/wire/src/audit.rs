@@ -60,6 +60,7 @@ impl Line {
         let (about, role, words) = details(mutation);
         let words = match mutation {
             Mutation::Witness { what: Witnessed::PostsExported { posts } } => posts.to_string(),
+            Mutation::WriteDocument(write) => write.title().chars().take(Self::WORDS_MAX).collect(),
             _ => words.chars().take(Self::WORDS_MAX).collect(),
         };
         let (version, seen) = match mutation {
@@ -159,7 +160,67 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
             | Witnessed::AuditExported
             | Witnessed::PostsExported { .. } => (None, None, ""),
         },
-        _ => (None, None, ""),
+        M::WriteDocument(write) => (Some(Key::Document(write.document)), None, ""),
+        // no catch-all: a new mutation must say which record its line names
+        M::DeleteRole { .. }
+        | M::Leave
+        | M::ComeBack
+        | M::EndPublishing { .. }
+        | M::DeleteChain { .. }
+        | M::Recount { .. }
+        | M::NamePerson { .. }
+        | M::AddQueue { .. }
+        | M::EditQueue { .. }
+        | M::DeleteQueue { .. }
+        | M::RestoreQueue { .. }
+        | M::AddSnippet { .. }
+        | M::EditSnippet { .. }
+        | M::DeleteSnippet { .. }
+        | M::RestoreSnippet { .. }
+        | M::EditComment { .. }
+        | M::DeleteComment { .. }
+        | M::RestoreComment { .. }
+        | M::ResolveComment { .. }
+        | M::ReopenComment { .. }
+        | M::AddIdea { .. }
+        | M::EditIdea { .. }
+        | M::MoveIdea { .. }
+        | M::DeleteIdea { .. }
+        | M::RestoreIdea { .. }
+        | M::DraftIdea { .. }
+        | M::UndraftIdea { .. }
+        | M::AddColumn { .. }
+        | M::RenameColumn { .. }
+        | M::MoveColumn { .. }
+        | M::DeleteColumn { .. }
+        | M::AddEntry { .. }
+        | M::EditEntry { .. }
+        | M::DeleteEntry { .. }
+        | M::RestoreEntry { .. }
+        | M::RecordProfile { .. }
+        | M::RecordHealth { .. }
+        | M::AddMedia { .. }
+        | M::ImportMedia { .. }
+        | M::FitMedia { .. }
+        | M::EditMedia { .. }
+        | M::FileMedia { .. }
+        | M::DeleteMedia { .. }
+        | M::RestoreMedia { .. }
+        | M::ImportPosts { .. }
+        | M::DiscardPosts { .. }
+        | M::ChangePosts { .. }
+        | M::RestorePosts { .. }
+        | M::PutBackPosts { .. }
+        | M::DropSeries { .. }
+        | M::ExtendSeries { .. }
+        | M::EditSeries { .. }
+        | M::StopSeries { .. }
+        | M::ResumeSeries { .. }
+        | M::Claim { .. }
+        | M::Prepare { .. }
+        | M::BeginSend { .. }
+        | M::Release { .. }
+        | M::HandOver { .. } => (None, None, ""),
     }
 }
 

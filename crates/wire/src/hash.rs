@@ -167,75 +167,63 @@ impl Link<'_> {
     }
 }
 
-/// The number of a kind of record in stores and hashes. Never used again for another kind.
-pub const fn kind_of(key: Key) -> u8 {
-    match key {
-        Key::Person(_) => 1,
-        Key::Persona(_) => 2,
-        Key::Account(_) => 3,
-        Key::Post(_) => 4,
-        Key::Job(_) => 5,
-        Key::Media(_) => 6,
-        Key::Series(_) => 7,
-        Key::Queue(_) => 8,
-        Key::Snippet(_) => 9,
-        Key::Comment(_) => 10,
-        Key::Idea(_) => 11,
-        Key::Board(_) => 12,
-        Key::Entry(_) => 13,
-        Key::Organisation(_) => 14,
-        Key::Member(_) => 15,
-    }
+/// Numbers each kind of record once; both directions follow from it. Media has a 32-byte id, all others a UUID.
+macro_rules! kinds {
+    ($($kind:ident($id:ident) = $number:literal;)+) => {
+        /// The kinds of record by their numbers in stores and hashes. A number is never reused.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        #[repr(u8)]
+        pub enum Kind {
+            Media = 6,
+            $($kind = $number),+
+        }
+
+        impl Kind {
+            pub const ALL: &'static [Self] = &[Self::Media, $(Self::$kind),+];
+        }
+
+        /// The number of a key's [`Kind`].
+        pub const fn kind_of(key: Key) -> u8 {
+            match key {
+                Key::Media(_) => Kind::Media as u8,
+                $(Key::$kind(_) => $number),+
+            }
+        }
+
+        /// The id of a record in stores and hashes: 16 bytes, of a file 32.
+        pub fn key_bytes(key: Key) -> Vec<u8> {
+            match key {
+                Key::Media(id) => id.bytes().to_vec(),
+                $(Key::$kind(id) => id.uuid().as_bytes().to_vec()),+
+            }
+        }
+
+        /// The key back from a store; `None` if no build of this program wrote it.
+        pub fn key_from(kind: u8, id: &[u8]) -> Option<Key> {
+            Some(match Kind::ALL.iter().find(|known| **known as u8 == kind)? {
+                Kind::Media => Key::Media(domain::id::MediaId::from_digest(id.try_into().ok()?)),
+                $(Kind::$kind => Key::$kind(domain::id::$id::new(Uuid::from_slice(id).ok()?))),+
+            })
+        }
+    };
 }
 
-/// The id of a record in stores and hashes: 16 bytes, of a file 32.
-pub fn key_bytes(key: Key) -> Vec<u8> {
-    let uuid = match key {
-        Key::Media(id) => return id.bytes().to_vec(),
-        Key::Person(id) | Key::Member(id) => id.uuid(),
-        Key::Persona(id) => id.uuid(),
-        Key::Account(id) => id.uuid(),
-        Key::Post(id) => id.uuid(),
-        Key::Job(id) => id.uuid(),
-        Key::Series(id) => id.uuid(),
-        Key::Queue(id) => id.uuid(),
-        Key::Snippet(id) => id.uuid(),
-        Key::Comment(id) => id.uuid(),
-        Key::Idea(id) => id.uuid(),
-        Key::Board(id) => id.uuid(),
-        Key::Entry(id) => id.uuid(),
-        Key::Organisation(id) => id.uuid(),
-    };
-    uuid.as_bytes().to_vec()
-}
-
-/// The key back from a store; `None` if no build of this program wrote it.
-pub fn key_from(kind: u8, id: &[u8]) -> Option<Key> {
-    use domain::id::{
-        AccountId, BoardId, CommentId, EntryId, IdeaId, JobId, MediaId, OrganisationId, PersonId, PersonaId, PostId,
-        QueueId, SeriesId, SnippetId,
-    };
-    if kind == 6 {
-        return id.try_into().ok().map(|digest| Key::Media(MediaId::from_digest(digest)));
-    }
-    let uuid = Uuid::from_slice(id).ok()?;
-    Some(match kind {
-        1 => Key::Person(PersonId::new(uuid)),
-        2 => Key::Persona(PersonaId::new(uuid)),
-        3 => Key::Account(AccountId::new(uuid)),
-        4 => Key::Post(PostId::new(uuid)),
-        5 => Key::Job(JobId::new(uuid)),
-        7 => Key::Series(SeriesId::new(uuid)),
-        8 => Key::Queue(QueueId::new(uuid)),
-        9 => Key::Snippet(SnippetId::new(uuid)),
-        10 => Key::Comment(CommentId::new(uuid)),
-        11 => Key::Idea(IdeaId::new(uuid)),
-        12 => Key::Board(BoardId::new(uuid)),
-        13 => Key::Entry(EntryId::new(uuid)),
-        14 => Key::Organisation(OrganisationId::new(uuid)),
-        15 => Key::Member(PersonId::new(uuid)),
-        _ => return None,
-    })
+kinds! {
+    Person(PersonId) = 1;
+    Persona(PersonaId) = 2;
+    Account(AccountId) = 3;
+    Post(PostId) = 4;
+    Job(JobId) = 5;
+    Series(SeriesId) = 7;
+    Queue(QueueId) = 8;
+    Snippet(SnippetId) = 9;
+    Comment(CommentId) = 10;
+    Idea(IdeaId) = 11;
+    Board(BoardId) = 12;
+    Entry(EntryId) = 13;
+    Organisation(OrganisationId) = 14;
+    Member(PersonId) = 15;
+    Document(DocumentId) = 16;
 }
 
 #[cfg(test)]
@@ -252,7 +240,7 @@ mod tests {
             assert_eq!(key_from(kind, &[7; 15]), None);
         }
         let known = |kind: &u8| key_from(*kind, &vec![7; if *kind == 6 { 32 } else { 16 }]).is_some();
-        assert_eq!((0..=u8::MAX).filter(known).count(), 15);
+        assert_eq!((0..=u8::MAX).filter(known).count(), 16);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use domain::approval::{ChainText, Condition, Verdict};
 use domain::job::{Decision, Lookup};
 use domain::mutation::{PostsChange, Stood};
+use domain::post::Draft;
 use domain::{Mutation, Reject};
 use jiff::Timestamp;
 use serde::de::value::{MapDeserializer, StrDeserializer};
@@ -80,6 +81,9 @@ pub enum Opened {
 /// The version that a mutation is written as: the first that has all of it. A server that is older takes everything else, and lets
 /// this wait instead of refusing what it cannot read.
 pub fn version_of(mutation: &Mutation) -> u16 {
+    if mutation.drafts().into_iter().any(Draft::uses_newer_fields) {
+        return 4;
+    }
     match mutation {
         Mutation::ChangePosts {
             change: PostsChange::MoveEach { .. } | PostsChange::Speak { .. } | PostsChange::Label { .. },
@@ -91,6 +95,8 @@ pub fn version_of(mutation: &Mutation) -> u16 {
         Mutation::LookedUp { found: Lookup::MaybeDeleted, .. }
         | Mutation::Decide { decision: Decision::TakenDown, .. }
         | Mutation::RestorePost { as_draft: true, .. } => 4,
+        Mutation::WriteDocument(_) => 4,
+        // a server lets an unknown kind wait whatever its version, so only new fields of a known kind need an arm
         _ => 1,
     }
 }
@@ -103,6 +109,15 @@ fn asks_for_labels(text: &ChainText) -> bool {
 struct Kind<'a> {
     #[serde(borrow)]
     mutation: std::borrow::Cow<'a, str>,
+    #[serde(rename = "type")]
+    document_type: Option<String>,
+}
+
+impl Kind<'_> {
+    fn is_unknown_document(&self) -> bool {
+        let unknown = |name: &str| domain::document::Kind::of(name).is_none();
+        self.mutation == "write_document" && self.document_type.as_deref().is_some_and(unknown)
+    }
 }
 
 impl Envelope {
@@ -127,9 +142,10 @@ impl Envelope {
             return Opened::Older;
         }
         match serde_json::from_str::<Mutation>(self.body.get()) {
+            Ok(Mutation::WriteDocument(write)) if write.version > write.kind.version() => Opened::Newer,
             Ok(mutation) => Opened::Known(Box::new(mutation)),
             Err(error) => match serde_json::from_str::<Kind<'_>>(self.body.get()) {
-                Ok(kind) if !is_known(&kind.mutation) => Opened::Newer,
+                Ok(kind) if !is_known(&kind.mutation) || kind.is_unknown_document() => Opened::Newer,
                 _ => Opened::Malformed { place: format!("line {} column {}", error.line(), error.column()) },
             },
         }
@@ -256,6 +272,21 @@ mod tests {
         let job = domain::id::JobId::new(Uuid::nil());
         assert_eq!(version_of(&Mutation::LookedUp { job, found: Lookup::Absent }), 1);
         assert_eq!(version_of(&Mutation::LookedUp { job, found: Lookup::MaybeDeleted }), 4);
+        let create = |audience| Mutation::CreatePost { post, draft: Draft { audience, ..Draft::default() } };
+        assert_eq!(version_of(&create(None)), 1);
+        assert_eq!(version_of(&create(Some(domain::id::DocumentId::new(Uuid::nil())))), crate::MUTATION_VERSION);
+    }
+
+    #[test]
+    fn a_document_of_an_unknown_type_or_version_waits() {
+        let write = |kind: &str, version: u16| {
+            let (id, change) = (Uuid::nil(), r#"{"op":"delete"}"#);
+            let fields = format!(r#""document":"{id}","type":"{kind}","version":{version},"change":{change}"#);
+            envelope(&format!(r#"{{"mutation":"write_document",{fields}}}"#)).open()
+        };
+        assert!(matches!(write("audience", 1), Opened::Known(_)));
+        assert_eq!(write("audience", u16::MAX), Opened::Newer);
+        assert_eq!(write("time_machine", 1), Opened::Newer);
     }
 
     #[test]

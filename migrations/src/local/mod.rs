@@ -23,13 +23,14 @@ mod m0016_merged;
 mod m0017_labels;
 mod m0018_lighter_rows;
 mod m0019_titles_at_hand;
+mod m0020_documents;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 19] = [
+pub const STEPS: [Sql; 20] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -49,6 +50,7 @@ pub const STEPS: [Sql; 19] = [
     m0017_labels::MIGRATION,
     m0018_lighter_rows::MIGRATION,
     m0019_titles_at_hand::MIGRATION,
+    m0020_documents::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

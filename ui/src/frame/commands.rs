@@ -15,6 +15,7 @@ use crate::backend;
 use crate::i18n::use_texts;
 use crate::platform;
 use crate::route::{Route, use_go};
+use crate::screen::{Entry, Workspace};
 use crate::state::keys::Cmd;
 
 /// One way to set something: what it sets, its command, and the change.
@@ -58,18 +59,11 @@ pub fn use_frame_commands(actions: FrameActions) {
         change(&mut settings);
         Bound::new(cmd, move || toaster.run_quietly(ChangeSettings { settings: settings.clone() }))
     };
-    let mut bound = vec![
-        Bound { cmd: Cmd::Palette, run: actions.palette, title: None },
-        to(Cmd::NewPost, Route::Compose),
-        to(Cmd::GoToday, Route::Today),
-        to(Cmd::GoCompose, Route::Compose),
-        to(Cmd::GoCalendar, Route::Calendar),
-        to(Cmd::GoIdeas, Route::Ideas),
-        to(Cmd::GoLibrary, Route::Library),
-        to(Cmd::GoAccounts, Route::Accounts),
-        to(Cmd::GoPersonas, Route::Personas),
-        to(Cmd::GoTeam, Route::Team),
-        to(Cmd::GoSettings, Route::Settings),
+    let mut bound =
+        vec![Bound { cmd: Cmd::Palette, run: actions.palette, title: None }, to(Cmd::NewPost, Route::Compose)];
+    let screens = Entry::offered(Workspace { is_sample: program.sample, has_chains });
+    bound.extend(screens.map(|(route, _)| to(Cmd::Go(route), route)));
+    bound.extend([
         Bound { cmd: Cmd::Shortcuts, run: actions.shortcuts, title: None },
         Bound { cmd: Cmd::ImportPosts, run: actions.import, title: None },
         Bound { cmd: Cmd::ExportPosts, run: actions.export, title: None },
@@ -80,7 +74,7 @@ pub fn use_frame_commands(actions: FrameActions) {
         Bound { cmd: Cmd::ShowSnippets, run: actions.snippets, title: None },
         Bound { cmd: Cmd::NewFromTemplate, run: actions.template, title: None },
         Bound { cmd: Cmd::ToggleSidebar, run: actions.sidebar, title: None },
-    ];
+    ]);
     let themes: [Choice<Theme>; 3] = [
         (Theme::Light, Cmd::ThemeLight, |settings| settings.theme = Theme::Light),
         (Theme::Dark, Cmd::ThemeDark, |settings| settings.theme = Theme::Dark),
@@ -124,7 +118,6 @@ pub fn use_frame_commands(actions: FrameActions) {
         bound.push(to(Cmd::OpenVault, Route::Vault));
     }
     if has_chains {
-        bound.push(to(Cmd::GoApprovals, Route::Approvals));
         bound.push(Bound { cmd: Cmd::BeAway, run: actions.away, title: None });
     }
     bound.extend(use_profiles(program.sample, actions.sync));

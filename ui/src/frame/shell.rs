@@ -26,6 +26,7 @@ use crate::i18n::{Texts, use_texts};
 use crate::later::{Later, Part};
 use crate::platform;
 use crate::route::{Route, use_go};
+use crate::screen::Entry;
 use crate::screens::library::{IntakeHandle, use_new_intake};
 use crate::screens::team::invitation::Invitation;
 use crate::state::toasts::Toasts;
@@ -218,18 +219,10 @@ fn use_title_and_focus(t: &'static Texts) {
     let first = use_mut_ref(|| true);
     use_effect_with((route, t), move |(route, t)| {
         let name = match route {
-            Route::Today | Route::Nowhere | Route::Welcome => t.frame.today,
-            Route::Compose | Route::Post { .. } => t.frame.compose,
-            Route::Calendar => t.frame.calendar,
-            Route::Approvals => t.approvals.title,
-            Route::Ideas => t.ideas.title,
-            Route::Library => t.library.title,
-            Route::Accounts => t.frame.accounts,
-            Route::Personas => t.frame.personas,
+            Route::Post { .. } => t.frame.compose,
             Route::Audit => t.audit.title,
-            Route::Team => t.team.title,
-            Route::Settings => t.frame.settings,
             Route::Vault => t.vault.title,
+            other => Entry::of(*other).map_or(t.frame.today, |entry| (entry.title)(t)),
         };
         platform::show_title(&format!("{name} · Sendoff"));
         // the first screen leaves the focus where the system put it

@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use yew::prelude::*;
 
 use crate::components::{Dialog, Keys};
@@ -10,39 +12,27 @@ pub struct ShortcutsProps {
     pub onclose: Callback<()>,
 }
 
-const SCOPES: [Scope; 10] = [
-    Scope::Everywhere,
-    Scope::Today,
-    Scope::Compose,
-    Scope::Calendar,
-    Scope::Approvals,
-    Scope::Ideas,
-    Scope::Library,
-    Scope::Accounts,
-    Scope::Personas,
-    Scope::Team,
-];
-
 /// All keys of the window.
 #[component]
 pub fn Shortcuts(props: &ShortcutsProps) -> Html {
     let t = use_texts();
     let group = |scope: Scope| {
-        let rows: Vec<&Cmd> = Cmd::ALL.iter().filter(|cmd| cmd.scope() == scope && !cmd.keys().is_empty()).collect();
+        let rows: Vec<Cmd> = Cmd::all().filter(|cmd| cmd.scope() == scope && !cmd.keys().is_empty()).collect();
         html! {
             <section class="shortcut-group" key={(t.scope)(scope)}>
                 <h3>{ (t.scope)(scope) }</h3>
                 <dl>
                     { for rows.into_iter().map(|cmd| html! {
-                        <div><dt>{ (t.command)(*cmd) }</dt><dd><Keys cmd={*cmd} spelled=true /></dd></div>
+                        <div><dt>{ (t.command)(cmd) }</dt><dd><Keys {cmd} spelled=true /></dd></div>
                     }) }
                 </dl>
             </section>
         }
     };
+    let scopes: BTreeSet<Scope> = Cmd::all().map(Cmd::scope).collect();
     html! {
         <Dialog open={props.open} title={t.frame.shortcuts} onclose={props.onclose.clone()} wide=true reading=true>
-            <div class="shortcuts">{ for SCOPES.into_iter().map(group) }</div>
+            <div class="shortcuts">{ for scopes.into_iter().map(group) }</div>
         </Dialog>
     }
 }

@@ -12,6 +12,7 @@ use crate::components::{Dot, Glyph, Icon, IconButton, Keys, To, use_wide};
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::route::{Route, use_go};
+use crate::screen::{Entry, Workspace};
 use crate::screens::calendar::use_calendar;
 use crate::state::calendar::Action;
 use crate::state::keys::Cmd;
@@ -31,11 +32,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     let go = use_go();
     let has_chains = use_has_chains();
     let waiting = use_to_approve().count;
-    let shown = |item: &&Item| match item.route {
-        Route::Team => !program.sample,
-        Route::Approvals => has_chains,
-        _ => true,
-    };
+    let screens = Entry::offered(Workspace { is_sample: program.sample, has_chains });
     let toggle_label = if props.collapsed { t.frame.expand } else { t.frame.collapse };
     html! {
         <nav class={classes!("side", props.collapsed.then_some("collapsed"))} aria-label={t.frame.main_navigation}>
@@ -53,7 +50,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             </button>
             <div class="side-scroll">
                 <ul class="nav">
-                    { for SCREENS.iter().filter(shown).map(|item| entry(item, t, route, if item.route == Route::Approvals { waiting } else { 0 })) }
+                    { for screens.map(|(to, item)| entry(to, item, t, route, if to == Route::Approvals { waiting } else { 0 })) }
                 </ul>
                 // below the screens, so that none of them moves from under the pointer when a persona comes or goes
                 <Personas />
@@ -64,43 +61,23 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     }
 }
 
-struct Item {
-    route: Route,
-    icon: Icon,
-    text: fn(&Texts) -> &'static str,
-    cmd: Cmd,
-}
-
-const SCREENS: [Item; 10] = [
-    Item { route: Route::Today, icon: Icon::Today, text: |t| t.frame.today, cmd: Cmd::GoToday },
-    Item { route: Route::Compose, icon: Icon::Compose, text: |t| t.frame.compose, cmd: Cmd::GoCompose },
-    Item { route: Route::Calendar, icon: Icon::Calendar, text: |t| t.frame.calendar, cmd: Cmd::GoCalendar },
-    Item { route: Route::Approvals, icon: Icon::Signed, text: |t| t.approvals.title, cmd: Cmd::GoApprovals },
-    Item { route: Route::Ideas, icon: Icon::Idea, text: |t| t.ideas.title, cmd: Cmd::GoIdeas },
-    Item { route: Route::Library, icon: Icon::Library, text: |t| t.library.title, cmd: Cmd::GoLibrary },
-    Item { route: Route::Personas, icon: Icon::Personas, text: |t| t.frame.personas, cmd: Cmd::GoPersonas },
-    Item { route: Route::Accounts, icon: Icon::Accounts, text: |t| t.frame.accounts, cmd: Cmd::GoAccounts },
-    Item { route: Route::Team, icon: Icon::Team, text: |t| t.team.title, cmd: Cmd::GoTeam },
-    Item { route: Route::Settings, icon: Icon::Settings, text: |t| t.frame.settings, cmd: Cmd::GoSettings },
-];
-
 /// `waiting`: so many things wait there for whoever looks.
-fn entry(item: &Item, t: &'static Texts, route: Route, waiting: u32) -> Html {
+fn entry(to: Route, item: &Entry, t: &'static Texts, route: Route, waiting: u32) -> Html {
     let here = match route {
-        Route::Post { .. } => item.route == Route::Compose,
-        Route::Audit => item.route == Route::Team,
-        other => item.route == other,
+        Route::Post { .. } => to == Route::Compose,
+        Route::Audit => to == Route::Team,
+        other => to == other,
     };
     html! {
-        <li key={item.route.to_path()}>
-            <To route={item.route} class={classes!("nav-link", here.then_some("on"))} {here} title={(item.text)(t)}>
+        <li key={to.to_path()}>
+            <To route={to} class={classes!("nav-link", here.then_some("on"))} {here} title={(item.title)(t)}>
                 <Glyph icon={item.icon} />
-                <span class="grow">{ (item.text)(t) }</span>
+                <span class="grow">{ (item.title)(t) }</span>
                 if waiting > 0 {
                     // in the place of its keys: there is no room for both
                     <span class="badge"><span aria-hidden="true">{ waiting }</span><span class="visually-hidden">{ (t.approvals.waits_for_me)(waiting) }</span></span>
                 } else {
-                    <Keys cmd={item.cmd} />
+                    <Keys cmd={Cmd::Go(to)} />
                 }
             </To>
         </li>

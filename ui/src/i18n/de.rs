@@ -190,6 +190,8 @@ pub static DE: Texts = Texts {
         Scope::Team => "Team",
         Scope::Ideas => "Ideen",
         Scope::Library => "Mediathek",
+        Scope::Screen(route) => crate::screen::Entry::of(route)
+            .map_or("", |entry| (entry.title)(super::texts(contract::program::Language::German))),
     },
     status: |status| match status {
         PostStatus::Draft => "Entwurf",
@@ -316,6 +318,9 @@ fn change(kind: ChangeKind, subject: &str, count: u32) -> String {
         ChangeKind::AddEntry => of("in den Kalender eingetragen"),
         ChangeKind::EditEntry => of("im Kalender geändert"),
         ChangeKind::DeleteEntry => of("aus dem Kalender gelöscht"),
+        ChangeKind::AddDocument => of("angelegt"),
+        ChangeKind::EditDocument => of("geändert"),
+        ChangeKind::DeleteDocument => of("gelöscht"),
         ChangeKind::DeleteColumn => of("Spalte gelöscht"),
     }
 }

@@ -5,6 +5,7 @@ use domain::network::Network;
 use domain::post::PostStatus;
 
 use super::{Frame, Texts, counted};
+use crate::screen::Entry;
 use crate::screens;
 use crate::state::keys::{Cmd, KeyNames, Scope};
 use crate::state::rhythm::RhythmWords;
@@ -180,6 +181,9 @@ pub static EN: Texts = Texts {
         Scope::Team => "Team",
         Scope::Ideas => "Ideas",
         Scope::Library => "Library",
+        Scope::Screen(route) => {
+            Entry::of(route).map_or("", |entry| (entry.title)(super::texts(contract::program::Language::English)))
+        }
     },
     status: |status| match status {
         PostStatus::Draft => "Draft",
@@ -305,13 +309,15 @@ fn change(kind: ChangeKind, subject: &str, count: u32) -> String {
         ChangeKind::AddEntry => of("added to the calendar"),
         ChangeKind::EditEntry => of("edited the calendar entry"),
         ChangeKind::DeleteEntry => of("deleted the calendar entry"),
+        ChangeKind::AddDocument => of("added"),
+        ChangeKind::EditDocument => of("edited"),
+        ChangeKind::DeleteDocument => of("deleted"),
         ChangeKind::DeleteColumn => of("deleted a column"),
     }
 }
 
 fn command(cmd: Cmd) -> &'static str {
     match cmd {
-        Cmd::GoApprovals => "Go to Approvals",
         Cmd::ComposeApprove => "Approve this post",
         Cmd::ComposeRequestChanges => "Request changes to this post",
         Cmd::ComposeHoldReview => "Put this post on hold as an approver",
@@ -353,13 +359,8 @@ fn command(cmd: Cmd) -> &'static str {
         Cmd::ComposeSignature => "Add the persona’s signature",
         Cmd::ComposeSaveTemplate => "Save this post as a template",
         Cmd::ComposeInsertSnippet => "Insert a specific snippet",
-        Cmd::GoToday => "Go to Today",
-        Cmd::GoCompose => "Go to Compose",
-        Cmd::GoCalendar => "Go to Calendar",
-        Cmd::GoAccounts => "Go to Accounts",
-        Cmd::GoPersonas => "Go to Personas",
-        Cmd::GoSettings => "Go to Settings",
-        Cmd::GoTeam => "Go to Team",
+        Cmd::Go(route) => Entry::of(route).map_or("", |entry| entry.go.en),
+        Cmd::Own(shortcut) => shortcut.title.en,
         Cmd::SwitchProfile => "Switch workspace",
         Cmd::OpenProfile => "Open a workspace",
         Cmd::ShowSync => "Show sync status",
@@ -391,7 +392,6 @@ fn command(cmd: Cmd) -> &'static str {
         Cmd::ShowSeries => "Show all recurring posts",
         Cmd::ShowTrash => "Show deleted posts (trash)",
         Cmd::ShowQueues => "Show all queues",
-        Cmd::GoLibrary => "Go to Library",
         Cmd::LibraryAdd => "Add files to the library",
         Cmd::LibraryFilter => "Search the library",
         Cmd::LibraryNext => "Next file",
@@ -410,7 +410,6 @@ fn command(cmd: Cmd) -> &'static str {
         Cmd::LibraryShare => "Create a public link to the file",
         Cmd::LibraryDelete => "Delete the file",
         Cmd::ComposeFromLibrary => "Add images from the library",
-        Cmd::GoIdeas => "Go to Ideas",
         Cmd::IdeaNew => "New idea",
         Cmd::IdeaFilter => "Filter ideas",
         Cmd::IdeaNext => "Next idea",

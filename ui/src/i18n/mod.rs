@@ -1,11 +1,12 @@
 //! All words of the window, in a typed catalogue: a text that one language lacks does not compile.
 //!
-//! Texts of one screen lie beside the screen; here are those of the frame and of the whole program.
+//! Here are the texts of the frame and of the whole program. A new screen keeps its own in a [`Localized`] and adds nothing here.
 
 mod de;
 mod delivery;
 mod en;
 mod frame;
+mod localized;
 
 use std::fmt;
 
@@ -17,6 +18,7 @@ use domain::post::PostStatus;
 use yew::prelude::*;
 
 pub use frame::Frame;
+pub use localized::{Localized, document_noun, problem};
 
 use crate::screens;
 use crate::state::keys::{Cmd, Scope};
@@ -126,8 +128,8 @@ mod tests {
     #[test]
     fn every_command_has_a_title_of_its_own_in_both_languages() {
         for texts in [&EN, &DE] {
-            let titles: BTreeSet<_> = Cmd::ALL.iter().map(|cmd| (cmd.scope(), (texts.command)(*cmd))).collect();
-            assert_eq!(titles.len(), Cmd::ALL.len(), "{}", texts.code);
+            let titles: BTreeSet<_> = Cmd::all().map(|cmd| (cmd.scope(), (texts.command)(cmd))).collect();
+            assert_eq!(titles.len(), Cmd::all().count(), "{}", texts.code);
             assert!(titles.iter().all(|(_, title)| !title.is_empty()));
         }
     }

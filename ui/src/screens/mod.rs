@@ -1,7 +1,8 @@
-//! One folder per screen.
+//! One folder per screen, and the table that gives each its route, sidebar entry, palette command, keys and lazy loading.
 
 pub mod accounts;
 pub mod approvals;
+pub mod audiences;
 pub mod audit;
 pub mod calendar;
 pub mod compose;
@@ -22,3 +23,35 @@ pub mod trash;
 pub mod vault;
 pub mod welcome;
 pub mod zones;
+
+use crate::components::Icon;
+use crate::screen::{Entry, screens};
+
+// in the order of the sidebar; a row without an entry is only reached from other screens
+screens! {
+    Today "/" => today::TodayScreen,
+        Entry::new(Icon::Today, |t| t.frame.today, "t", ["Go to Today", "Heute öffnen"]);
+    Compose "/compose" => compose::ComposeScreen,
+        Entry::new(Icon::Compose, |t| t.frame.compose, "w", ["Go to Compose", "Schreiben öffnen"]);
+    Calendar "/calendar" => calendar::CalendarScreen,
+        Entry::new(Icon::Calendar, |t| t.frame.calendar, "c", ["Go to Calendar", "Kalender öffnen"]);
+    Approvals "/approvals" => approvals::ApprovalsScreen,
+        Entry::new(Icon::Signed, |t| t.approvals.title, "v", ["Go to Approvals", "Zu den Genehmigungen"])
+            .shown_if(|workspace| workspace.has_chains);
+    Ideas "/ideas" => ideas::IdeasScreen,
+        Entry::new(Icon::Idea, |t| t.ideas.title, "i", ["Go to Ideas", "Zu den Ideen"]);
+    Library "/library" => library::LibraryScreen,
+        Entry::new(Icon::Library, |t| t.library.title, "l", ["Go to Library", "Zur Mediathek"]);
+    Personas "/personas" => personas::PersonasScreen,
+        Entry::new(Icon::Personas, |t| t.frame.personas, "p", ["Go to Personas", "Personas öffnen"]);
+    Audiences "/audiences" => audiences::AudiencesScreen, audiences::ENTRY;
+    Accounts "/accounts" => accounts::AccountsScreen,
+        Entry::new(Icon::Accounts, |t| t.frame.accounts, "a", ["Go to Accounts", "Konten öffnen"]);
+    Team "/team" => team::TeamScreen,
+        Entry::new(Icon::Team, |t| t.team.title, "m", ["Go to Team", "Zum Team"])
+            .shown_if(|workspace| !workspace.is_sample);
+    Settings "/settings" => settings::SettingsScreen,
+        Entry::new(Icon::Settings, |t| t.frame.settings, "s", ["Go to Settings", "Einstellungen öffnen"]);
+    Audit "/audit" => audit::AuditScreen;
+    Vault "/vault" => vault::VaultScreen;
+}

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use contract::posts::Filter;
-use domain::id::{AccountId, PersonaId, PostId};
+use domain::id::{AccountId, DocumentId, PersonaId, PostId};
 use domain::post::PostStatus;
 use jiff::civil::Date;
 use yew::Reducible;
@@ -77,6 +77,8 @@ pub enum Action {
     Account(AccountId),
     Status(PostStatus),
     Label(String),
+    Audience(DocumentId),
+    AnyAudience,
     AnyPersona,
     AnyAccount,
     AnyStatus,
@@ -179,6 +181,8 @@ impl CalendarState {
             Action::Account(account) => toggle(&mut self.filter.accounts, account),
             Action::Status(status) => toggle(&mut self.filter.statuses, status),
             Action::Label(label) => toggle(&mut self.filter.labels, label),
+            Action::Audience(audience) => toggle(&mut self.filter.audiences, audience),
+            Action::AnyAudience => self.filter.audiences.clear(),
             Action::AnyLabel => self.filter.labels.clear(),
             Action::AnyPersona => self.filter.personas.clear(),
             Action::AnyAccount => self.filter.accounts.clear(),

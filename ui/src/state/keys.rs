@@ -1,356 +1,18 @@
-//! Every command of the window, the keys that run it, and how key presses become commands.
+//! Keys, and how key presses become commands.
 
-/// Where a command's keys count. Keys of [`Scope::Everywhere`] count in every other scope as well.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Scope {
-    Everywhere,
-    Today,
-    Compose,
-    Calendar,
-    Approvals,
-    Ideas,
-    Library,
-    Accounts,
-    Personas,
-    Team,
-}
+mod commands;
+
+pub use commands::{Cmd, Scope, Shortcut};
 
 /// One press: with the platform's main modifier (Ctrl, on a Mac Cmd), Alt, Shift, and the key as the browser names it.
 /// Shift counts for named keys only; for letters and signs it is part of the key. On a Mac Alt is pressed together with Ctrl: alone it
 /// writes other characters, among them the @ of some keyboards, and moves the caret by words.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chord {
     pub main: bool,
     pub alt: bool,
     pub shift: bool,
     pub key: &'static str,
-}
-
-const fn key(key: &'static str) -> Chord {
-    Chord { main: false, alt: false, shift: false, key }
-}
-
-const fn main(key: &'static str) -> Chord {
-    Chord { main: true, alt: false, shift: false, key }
-}
-
-const fn alt(key: &'static str) -> Chord {
-    Chord { main: false, alt: true, shift: false, key }
-}
-
-const fn shift(key: &'static str) -> Chord {
-    Chord { main: false, alt: false, shift: true, key }
-}
-
-macro_rules! commands {
-    ($($name:ident: $scope:ident [$($chord:expr),*];)+) => {
-        /// Every command of the window. Its title is in the catalogue of texts.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        pub enum Cmd {
-            $($name),+
-        }
-
-        impl Cmd {
-            pub const ALL: &'static [Self] = &[$(Self::$name),+];
-
-            pub const fn scope(self) -> Scope {
-                match self {
-                    $(Self::$name => Scope::$scope),+
-                }
-            }
-
-            /// The presses that run it, one after the other; empty: only the palette runs it.
-            pub const fn keys(self) -> &'static [Chord] {
-                match self {
-                    $(Self::$name => const { &[$($chord),*] }),+
-                }
-            }
-        }
-    };
-}
-
-commands! {
-    // everywhere
-    Palette: Everywhere [main("k")];
-    Shortcuts: Everywhere [key("?")];
-    UndoLast: Everywhere [key("z")];
-    RedoLast: Everywhere [shift("z")];
-    NewPost: Everywhere [key("c")];
-    NewFromTemplate: Everywhere [shift("c")];
-    GoToday: Everywhere [key("g"), key("t")];
-    GoCompose: Everywhere [key("g"), key("w")];
-    GoCalendar: Everywhere [key("g"), key("c")];
-    GoApprovals: Everywhere [key("g"), key("v")];
-    GoIdeas: Everywhere [key("g"), key("i")];
-    GoLibrary: Everywhere [key("g"), key("l")];
-    GoAccounts: Everywhere [key("g"), key("a")];
-    GoPersonas: Everywhere [key("g"), key("p")];
-    GoTeam: Everywhere [key("g"), key("m")];
-    GoSettings: Everywhere [key("g"), key("s")];
-    SwitchProfile: Everywhere [key("g"), key("o")];
-    OpenProfile: Everywhere [];
-    ShowSync: Everywhere [key("g"), key("x")];
-    SyncNow: Everywhere [];
-    BeAway: Everywhere [];
-    ToggleSidebar: Everywhere [main("b")];
-    PausePublishing: Everywhere [];
-    ResumePublishing: Everywhere [];
-    ThemeLight: Everywhere [];
-    ThemeDark: Everywhere [];
-    ThemeSystem: Everywhere [];
-    LanguageEnglish: Everywhere [];
-    LanguageGerman: Everywhere [];
-    OpenSample: Everywhere [];
-    LeaveSample: Everywhere [];
-    ImportPosts: Everywhere [];
-    ExportPosts: Everywhere [];
-    ShowSeries: Everywhere [];
-    ShowTrash: Everywhere [];
-    ShowQueues: Everywhere [];
-    ShowSnippets: Everywhere [];
-    ExportAll: Everywhere [];
-    OpenVault: Everywhere [];
-    Quit: Everywhere [];
-    // today
-    TodayNext: Today [key("j")];
-    TodayPrevious: Today [key("k")];
-    TodayOpen: Today [key("Enter")];
-    TodayPublish: Today [];
-    TodayThere: Today [];
-    TodaySkip: Today [];
-    TodaySignOff: Today [];
-    // compose
-    ComposeSchedule: Compose [main("Enter")];
-    ComposePublishNow: Compose [];
-    ComposeSignOff: Compose [key("a")];
-    ComposeUnschedule: Compose [];
-    ComposeHold: Compose [key("h")];
-    ComposeQueue: Compose [alt("q")];
-    ComposeAddPart: Compose [alt("Enter")];
-    ComposeCard: Compose [alt("l")];
-    ComposeFirstComment: Compose [alt("f")];
-    ComposeUndo: Compose [main("z")];
-    ComposeThread: Compose [main(".")];
-    ComposeNumberedThread: Compose [alt("t")];
-    ComposeShorten: Compose [alt("s")];
-    ComposeShortenTitle: Compose [alt("u")];
-    ComposeShortenAlt: Compose [alt("e")];
-    ComposeUntag: Compose [alt("w")];
-    ComposeMoveLink: Compose [alt("o")];
-    ComposeFewerImages: Compose [alt("p")];
-    ComposeFit: Compose [alt("m")];
-    ComposeFitAll: Compose [];
-    ComposeCrop: Compose [alt("x")];
-    ComposeReencode: Compose [alt("v")];
-    ComposeCutVideo: Compose [alt("k")];
-    ComposeAddImage: Compose [main("i")];
-    ComposeComment: Compose [alt("c")];
-    ComposeNextComment: Compose [alt("n")];
-    ComposeResolveComment: Compose [alt("r")];
-    ComposeEmoji: Compose [main("e")];
-    ComposeSnippet: Compose [main("j")];
-    ComposeSignature: Compose [];
-    ComposeSaveTemplate: Compose [];
-    ComposeInsertSnippet: Compose [];
-    ComposeFromLibrary: Compose [alt("i")];
-    ComposePickTime: Compose [key("s")];
-    ComposeEdit: Compose [key("e")];
-    ComposeHistory: Compose [alt("h")];
-    ComposeMerge: Compose [alt("g")];
-    ComposeApprove: Compose [alt("a")];
-    ComposeRequestChanges: Compose [alt("d")];
-    ComposeReject: Compose [];
-    ComposeHoldReview: Compose [];
-    ComposeOverride: Compose [];
-    ComposeWithdrawReview: Compose [];
-    ComposeDelete: Compose [];
-    ComposeDuplicate: Compose [];
-    ComposeBring: Compose [];
-    ComposeNextAccount: Compose [alt("ArrowRight")];
-    ComposePreviousAccount: Compose [alt("ArrowLeft")];
-    ComposeFollowBase: Compose [alt("b")];
-    ComposeJobLog: Compose [];
-    // calendar
-    CalendarToday: Calendar [key("t")];
-    CalendarEarlier: Calendar [key("p")];
-    CalendarLater: Calendar [key("n")];
-    CalendarMonth: Calendar [key("1")];
-    CalendarWeek: Calendar [key("2")];
-    CalendarList: Calendar [key("3")];
-    CalendarDrafts: Calendar [key("4")];
-    CalendarFilter: Calendar [key("/")];
-    CalendarFilterPersonas: Calendar [key("w")];
-    CalendarFilterAccounts: Calendar [key("a")];
-    CalendarFilterStates: Calendar [key("f")];
-    CalendarBring: Calendar [];
-    CalendarClearFilter: Calendar [];
-    CalendarNext: Calendar [key("j")];
-    CalendarPrevious: Calendar [key("k")];
-    CalendarUp: Calendar [key("ArrowUp")];
-    CalendarDown: Calendar [key("ArrowDown")];
-    CalendarLeft: Calendar [key("ArrowLeft")];
-    CalendarRight: Calendar [key("ArrowRight")];
-    CalendarPick: Calendar [key("x")];
-    CalendarPickAll: Calendar [main("a")];
-    CalendarPickNone: Calendar [key("Escape")];
-    CalendarExtendNext: Calendar [shift("j")];
-    CalendarExtendPrevious: Calendar [shift("k")];
-    CalendarExtendDown: Calendar [shift("ArrowDown")];
-    CalendarExtendUp: Calendar [shift("ArrowUp")];
-    CalendarEntry: Calendar [key("e")];
-    CalendarMoveTo: Calendar [key("s")];
-    CalendarQueue: Calendar [alt("q")];
-    CalendarDay: Calendar [key("d")];
-    CalendarOpen: Calendar [key("Enter")];
-    CalendarDelete: Calendar [key("Delete")];
-    CalendarHold: Calendar [key("h")];
-    CalendarUnschedule: Calendar [key("u")];
-    CalendarDayEarlier: Calendar [shift("ArrowLeft")];
-    CalendarDayLater: Calendar [shift("ArrowRight")];
-    CalendarWeekEarlier: Calendar [alt("ArrowUp")];
-    CalendarWeekLater: Calendar [alt("ArrowDown")];
-    CalendarLegend: Calendar [];
-    // approvals
-    ApprovalNext: Approvals [key("j")];
-    ApprovalPrevious: Approvals [key("k")];
-    ApprovalDown: Approvals [key("ArrowDown")];
-    ApprovalUp: Approvals [key("ArrowUp")];
-    ApprovalOpen: Approvals [key("Enter")];
-    ApprovalApprove: Approvals [key("a")];
-    ApprovalRequestChanges: Approvals [key("r")];
-    ApprovalReject: Approvals [];
-    ApprovalHold: Approvals [key("h")];
-    ApprovalOverride: Approvals [];
-    ApprovalWithdraw: Approvals [];
-    ApprovalPick: Approvals [key("x")];
-    ApprovalPickAll: Approvals [main("a")];
-    ApprovalPickNone: Approvals [key("Escape")];
-    // ideas
-    IdeaNew: Ideas [key("n")];
-    IdeaFilter: Ideas [key("/")];
-    IdeaNext: Ideas [key("j")];
-    IdeaPrevious: Ideas [key("k")];
-    IdeaUp: Ideas [key("ArrowUp")];
-    IdeaDown: Ideas [key("ArrowDown")];
-    IdeaLeft: Ideas [key("ArrowLeft")];
-    IdeaRight: Ideas [key("ArrowRight")];
-    IdeaEdit: Ideas [key("e")];
-    IdeaWrite: Ideas [key("w")];
-    IdeaMoveUp: Ideas [shift("ArrowUp")];
-    IdeaMoveDown: Ideas [shift("ArrowDown")];
-    IdeaMoveLeft: Ideas [shift("ArrowLeft")];
-    IdeaMoveRight: Ideas [shift("ArrowRight")];
-    IdeaDelete: Ideas [key("Delete")];
-    // the library
-    LibraryAdd: Library [key("n")];
-    LibraryFilter: Library [key("/")];
-    LibraryNext: Library [key("j")];
-    LibraryPrevious: Library [key("k")];
-    LibraryUp: Library [key("ArrowUp")];
-    LibraryDown: Library [key("ArrowDown")];
-    LibraryLeft: Library [key("ArrowLeft")];
-    LibraryRight: Library [key("ArrowRight")];
-    LibraryChoose: Library [key("x")];
-    LibraryAll: Library [main("a")];
-    LibraryEdit: Library [key("e")];
-    LibraryCrop: Library [alt("x")];
-    LibraryShare: Library [];
-    LibraryDelete: Library [key("Delete")];
-    // accounts
-    AccountConnectBluesky: Accounts [];
-    AccountConnectMastodon: Accounts [];
-    AccountConnect: Accounts [key("n")];
-    AccountNext: Accounts [key("j")];
-    AccountPrevious: Accounts [key("k")];
-    AccountCheck: Accounts [key("r")];
-    AccountReconnect: Accounts [];
-    AccountRemove: Accounts [key("Delete")];
-    // personas
-    PersonaNew: Personas [key("n")];
-    PersonaNext: Personas [key("j")];
-    PersonaPrevious: Personas [key("k")];
-    PersonaEdit: Personas [key("e")];
-    PersonaDelete: Personas [key("Delete")];
-    // the team
-    TeamSignIn: Team [];
-    TeamFound: Team [];
-    TeamJoin: Team [];
-    TeamInvite: Team [key("n")];
-    TeamNext: Team [key("j")];
-    TeamPrevious: Team [key("k")];
-    TeamChange: Team [key("e")];
-    TeamRemove: Team [key("Delete")];
-    TeamRename: Team [];
-    TeamAudit: Team [];
-    TeamChain: Team [];
-    TeamRole: Team [];
-    TeamLeave: Team [];
-}
-
-impl Cmd {
-    /// Is done again and again while its key is held; anything else is done once.
-    pub const fn repeats(self) -> bool {
-        self.is_step()
-            || matches!(
-                self,
-                Self::CalendarEarlier
-                    | Self::CalendarLater
-                    | Self::CalendarDayEarlier
-                    | Self::CalendarDayLater
-                    | Self::CalendarWeekEarlier
-                    | Self::CalendarWeekLater
-                    | Self::IdeaMoveUp
-                    | Self::IdeaMoveDown
-                    | Self::IdeaMoveLeft
-                    | Self::IdeaMoveRight
-                    | Self::ComposeNextAccount
-                    | Self::ComposePreviousAccount
-                    | Self::ComposeNextComment
-            )
-    }
-
-    /// Moves a selection by one, which is a thing for keys, or is offered once for each of many: lists of commands show it last.
-    pub const fn is_step(self) -> bool {
-        matches!(
-            self,
-            Self::TodayNext
-                | Self::TodayPrevious
-                | Self::CalendarNext
-                | Self::CalendarPrevious
-                | Self::CalendarUp
-                | Self::CalendarDown
-                | Self::CalendarLeft
-                | Self::CalendarRight
-                | Self::CalendarExtendNext
-                | Self::CalendarExtendPrevious
-                | Self::CalendarExtendDown
-                | Self::CalendarExtendUp
-                | Self::ApprovalNext
-                | Self::ApprovalPrevious
-                | Self::ApprovalDown
-                | Self::ApprovalUp
-                | Self::IdeaNext
-                | Self::IdeaPrevious
-                | Self::IdeaUp
-                | Self::IdeaDown
-                | Self::IdeaLeft
-                | Self::IdeaRight
-                | Self::LibraryNext
-                | Self::LibraryPrevious
-                | Self::LibraryUp
-                | Self::LibraryDown
-                | Self::LibraryLeft
-                | Self::LibraryRight
-                | Self::AccountNext
-                | Self::AccountPrevious
-                | Self::PersonaNext
-                | Self::PersonaPrevious
-                | Self::TeamNext
-                | Self::TeamPrevious
-                | Self::OpenProfile
-                | Self::ComposeInsertSnippet
-        )
-    }
 }
 
 /// A key press as the browser reported it.
@@ -382,6 +44,11 @@ impl Press {
 }
 
 impl Chord {
+    /// A key without modifiers.
+    pub const fn key(key: &'static str) -> Self {
+        Self { main: false, alt: false, shift: false, key }
+    }
+
     /// Whether this press is the chord. `mac` decides which modifier is the main one.
     pub fn matches(&self, press: &Press, mac: bool) -> bool {
         let (main, other) = if mac { (press.meta, press.ctrl) } else { (press.ctrl, press.meta) };
@@ -502,8 +169,9 @@ mod tests {
 
     #[test]
     fn no_two_commands_of_one_scope_share_their_keys() {
-        for (at, cmd) in Cmd::ALL.iter().enumerate() {
-            for other in &Cmd::ALL[at + 1..] {
+        let all: Vec<Cmd> = Cmd::all().collect();
+        for (at, cmd) in all.iter().enumerate() {
+            for other in &all[at + 1..] {
                 let together = cmd.scope() == other.scope()
                     || cmd.scope() == Scope::Everywhere
                     || other.scope() == Scope::Everywhere;
@@ -518,16 +186,19 @@ mod tests {
     #[test]
     fn a_sequence_runs_its_command_and_not_that_of_its_second_key() {
         let mut keyboard = Keyboard::default();
-        let bound = [Cmd::NewPost, Cmd::GoCalendar, Cmd::GoToday];
+        let bound = [Cmd::NewPost, Cmd::Go(crate::route::Route::Calendar), Cmd::Go(crate::route::Route::Today)];
         assert_eq!(keyboard.press(&press("g"), &bound, false, 0.0), Meaning::Begun);
-        assert_eq!(keyboard.press(&press("c"), &bound, false, 300.0), Meaning::Run(Cmd::GoCalendar));
+        assert_eq!(
+            keyboard.press(&press("c"), &bound, false, 300.0),
+            Meaning::Run(Cmd::Go(crate::route::Route::Calendar))
+        );
         assert_eq!(keyboard.press(&press("c"), &bound, false, 600.0), Meaning::Run(Cmd::NewPost));
     }
 
     #[test]
     fn a_sequence_is_forgotten_after_a_pause() {
         let mut keyboard = Keyboard::default();
-        let bound = [Cmd::NewPost, Cmd::GoCalendar];
+        let bound = [Cmd::NewPost, Cmd::Go(crate::route::Route::Calendar)];
         assert_eq!(keyboard.press(&press("g"), &bound, false, 0.0), Meaning::Begun);
         assert_eq!(keyboard.press(&press("c"), &bound, false, SEQUENCE_MS + 1.0), Meaning::Run(Cmd::NewPost));
     }

@@ -5,6 +5,7 @@ mod approvals;
 mod comments;
 mod delivery;
 mod discard;
+mod documents;
 mod entries;
 mod ideas;
 mod library;
@@ -170,6 +171,7 @@ fn rules(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         | Mutation::EditEntry { .. }
         | Mutation::DeleteEntry { .. }
         | Mutation::RestoreEntry { .. } => entries::apply(context, set, mutation),
+        Mutation::WriteDocument(write) => documents::apply(context, set, write),
         Mutation::ConnectAccount { .. }
         | Mutation::RecordProfile { .. }
         | Mutation::RecordHealth { .. }

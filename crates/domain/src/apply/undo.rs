@@ -285,7 +285,45 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
             };
             Some(Mutation::StopSeries { series: *series, after, moved: posts.clone() })
         }
-        _ => None,
+        Mutation::WriteDocument(write) => {
+            let old = match before.get(Key::Document(write.document))? {
+                Some(Record::Document(old)) => Some(old),
+                _ => None,
+            };
+            write.inverse(old).map(Mutation::WriteDocument)
+        }
+        // no catch-all: a new mutation must say whether it can be undone
+        Mutation::FoundOrganisation { .. }
+        | Mutation::RemoveMember { .. }
+        | Mutation::Leave
+        | Mutation::ComeBack
+        | Mutation::OfferPublishing { .. }
+        | Mutation::EndPublishing { .. }
+        | Mutation::Entrust { .. }
+        | Mutation::Witness { .. }
+        | Mutation::WithdrawReview { .. }
+        | Mutation::Recount { .. }
+        | Mutation::ConnectAccount { .. }
+        | Mutation::RecordProfile { .. }
+        | Mutation::RecordHealth { .. }
+        | Mutation::Reconnect { .. }
+        | Mutation::RestoreAccount { .. }
+        | Mutation::AddMedia { .. }
+        | Mutation::SettleMerge { .. }
+        | Mutation::DiscardPosts { .. }
+        | Mutation::SignOff { .. }
+        | Mutation::ExtendSeries { .. }
+        | Mutation::Claim { .. }
+        | Mutation::Prepare { .. }
+        | Mutation::BeginSend { .. }
+        | Mutation::Report { .. }
+        | Mutation::LoseAnswer { .. }
+        | Mutation::LookedUp { .. }
+        | Mutation::Release { .. }
+        | Mutation::HandOver { .. }
+        | Mutation::Miss { .. }
+        | Mutation::Stop { .. }
+        | Mutation::Decide { .. } => None,
     }
 }
 

@@ -46,6 +46,7 @@ pub fn draft(base: &Draft, mine: &Draft, theirs: &Draft) -> MergedDraft {
         targets: merge.targets(&base.base, &base.targets, &mine.targets, &theirs.targets),
         link_tags: merge.one(&base.link_tags, &mine.link_tags, &theirs.link_tags),
         labels: labels(&base.labels, &mine.labels, &theirs.labels),
+        audience: merge.one(&base.audience, &mine.audience, &theirs.audience),
     };
     MergedDraft { draft, overlaps: merge.overlaps }
 }
@@ -134,6 +135,7 @@ pub fn holds(draft: &Draft, side: &Draft) -> bool {
     said.into_iter().all(|(word, times)| there.remove(&word).is_some_and(|found| found >= times))
         && side.persona == draft.persona
         && side.link_tags == draft.link_tags
+        && side.audience == draft.audience
         && side.labels.is_subset(&draft.labels)
         && cards(side).all(|card| cards(draft).any(|other| other == card))
         && side.images().is_subset(&draft.images())

@@ -81,6 +81,20 @@ impl PostsChange {
     }
 }
 
+/// One post of an import.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ImportedPost {
+    pub post: PostId,
+    pub draft: Draft,
+    /// Without one it is a draft.
+    pub when: Option<When>,
+}
+
+impl ImportedPost {
+    /// Posts of one import: half a year of three a day, and what one transaction writes while a person waits.
+    pub const POSTS_MAX: usize = 1_000;
+}
+
 /// How a post stood before a change of many.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Earlier {

@@ -68,6 +68,7 @@ impl Mutation {
             Self::EditEntry { .. } => "edit_entry",
             Self::DeleteEntry { .. } => "delete_entry",
             Self::RestoreEntry { .. } => "restore_entry",
+            Self::WriteDocument(write) => write.name(),
             Self::ConnectAccount { .. } => "connect_account",
             Self::RecordProfile { .. } => "record_profile",
             Self::RecordHealth { .. } => "record_health",

@@ -40,38 +40,6 @@ impl Mutation {
             since: Some(Box::new(Since { base: since.base.clone(), saves })),
         })
     }
-
-    /// What somebody wrote in it, to be read and to be kept if it is refused; empty if they wrote nothing.
-    pub fn words(&self) -> String {
-        let draft = |draft: &Draft| {
-            let own = draft.targets.iter().filter_map(|target| target.variant.as_ref());
-            let contents = std::iter::once(&draft.base).chain(own);
-            let texts = contents.flat_map(|content| {
-                let parts = content.parts.iter().map(|part| part.text.as_str());
-                parts.chain([content.content_warning.as_str(), content.first_comment.as_str()])
-            });
-            let texts = std::iter::once(draft.title.as_str()).chain(texts);
-            texts.filter(|text| !text.trim().is_empty()).collect::<Vec<_>>().join("\n\n")
-        };
-        match self {
-            Self::EditDraft { draft: written, .. }
-            | Self::RestoreVersion { draft: written, .. }
-            | Self::CreatePost { draft: written, .. } => draft(written),
-            Self::ImportPosts { posts, .. } => {
-                posts.iter().map(|one| draft(&one.draft)).collect::<Vec<_>>().join("\n\n")
-            }
-            Self::AddComment { text, .. } | Self::EditComment { text, .. } => text.clone(),
-            Self::Review { note, .. } => note.clone(),
-            Self::AddIdea { text, .. } | Self::EditIdea { text, .. } => {
-                [text.title.as_str(), text.note.as_str()].join("\n\n").trim().to_owned()
-            }
-            Self::AddSnippet { text, .. } | Self::EditSnippet { text, .. } => text.parts.join("\n\n"),
-            Self::AddPersona { text, .. } | Self::EditPersona { text, .. } => {
-                [text.name.as_str(), text.voice.as_str(), text.audience.as_str()].join("\n\n").trim().to_owned()
-            }
-            _ => String::new(),
-        }
-    }
 }
 
 #[cfg(test)]

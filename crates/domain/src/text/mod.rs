@@ -14,6 +14,7 @@ pub mod handle;
 pub mod heading;
 pub mod mastodon;
 pub mod mention;
+pub mod phrases;
 pub mod rule;
 pub mod rulebook;
 pub mod tid;

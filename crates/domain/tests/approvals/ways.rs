@@ -65,7 +65,7 @@ ways! {
         AddSnippet EditSnippet DeleteSnippet RestoreSnippet
         AddComment EditComment DeleteComment RestoreComment ResolveComment ReopenComment
         AddIdea EditIdea MoveIdea DeleteIdea RestoreIdea UndraftIdea
-        AddColumn RenameColumn MoveColumn DeleteColumn AddEntry EditEntry DeleteEntry RestoreEntry
+        AddColumn RenameColumn MoveColumn DeleteColumn AddEntry EditEntry DeleteEntry RestoreEntry WriteDocument
         ConnectAccount RecordProfile RecordHealth Reconnect SetGrace RemoveAccount RestoreAccount
         AddMedia ImportMedia FitMedia FileMedia DeleteMedia RestoreMedia
         DeletePost DiscardPosts Unschedule StopSeries

@@ -38,6 +38,10 @@ macro_rules! rejects {
 }
 
 rejects! {
+    an_audience_without_a_name: Field <- |world| {
+        let (id, audience) = (domain::id::DocumentId::new(world.fresh()), domain::document::audience::Audience::default());
+        world.refuses(&Mutation::WriteDocument(domain::document::Write::add(id, &audience)))
+    };
     a_post_that_nobody_wrote: NotFound <- |world| {
         let post = PostId::new(world.fresh());
         world.refuses(&Mutation::Unschedule { post })

@@ -15,6 +15,7 @@ use contract::export::{ExportFormat, ExportedPosts};
 use contract::program::Exported;
 use domain::account::Account;
 use domain::comment::Comment;
+use domain::document::Document;
 use domain::entry::Entry;
 use domain::id::{AccountId, MediaId, PersonaId, PostId, SeriesId};
 use domain::idea::{Board, Idea};
@@ -52,6 +53,7 @@ struct Gathered {
     /// On the posts.
     comments: Vec<Comment>,
     entries: Vec<Entry>,
+    documents: Vec<Document>,
     /// What else there is, where everything is wanted.
     rest: Option<Rest>,
 }
@@ -99,6 +101,7 @@ impl Gathered {
             series: store.all_series().await.map_err(|error| storage(&error))?,
             comments,
             entries: store.entries().await.map_err(|error| storage(&error))?,
+            documents: store.documents(None).await.map_err(|error| storage(&error))?,
             queues: store.queues().await.map_err(|error| storage(&error))?,
             snippets: store.snippets().await.map_err(|error| storage(&error))?,
             posts,
@@ -141,6 +144,7 @@ impl Gathered {
             "snippets": self.snippets,
             "comments": self.comments,
             "entries": self.entries,
+            "documents": self.documents,
             "deliveries": self.jobs.values().flatten().collect::<Vec<_>>(),
         });
         if let (Some(Rest { people, ideas, boards }), Some(document)) = (&self.rest, document.as_object_mut()) {

@@ -212,6 +212,8 @@ impl<'a> Going<'a> {
             }
         }
         draft.targets = targets;
+        // audiences stay in the workspace that has them
+        draft.audience = None;
         draft.persona = match draft.persona {
             Some(persona) => self.persona(persona).await?,
             None => None,

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use contract::changes::{Change, ChangeKind, Changes, ListChanges, Undo};
 use contract::{ApiError, Code};
+use domain::document::{Kind, Verb};
 use domain::mutation::PostsChange;
 use domain::post::{Draft, Post};
 use domain::series::Ahead;
 use domain::text::heading::heading;
-use domain::{Key, Mutation, Record};
+use domain::{Key, Mutation, Record, Scope};
 use jiff::{SignedDuration, Timestamp};
 use store::LoggedChange;
 
@@ -112,6 +113,12 @@ impl Call {
             Ok(Record::Comment(comment)) => heading([comment.text.as_str()]),
             Ok(Record::Idea(idea)) => idea.text.title,
             Ok(Record::Entry(entry)) => entry.text.title,
+            Ok(Record::Document(document)) => match (document.title(), document.scope) {
+                (title, Scope::Persona(persona)) if title.is_empty() => {
+                    Box::pin(self.subject(Key::Persona(persona))).await
+                }
+                (title, _) => title,
+            },
             Ok(Record::Media(media)) => media.name,
             Ok(Record::Member(member)) => member.name,
             Ok(Record::Account(account)) => account.full_handle(),
@@ -249,7 +256,11 @@ fn known(entry: LoggedChange) -> Option<Known> {
         "edit_series" => ChangeKind::EditSeries,
         "stop_series" => ChangeKind::StopSeries,
         "unschedule" => ChangeKind::UnschedulePost,
-        _ => return None,
+        other => match Kind::of_log_name(other)?.1 {
+            Verb::Add | Verb::Restore => ChangeKind::AddDocument,
+            Verb::Edit => ChangeKind::EditDocument,
+            Verb::Delete => ChangeKind::DeleteDocument,
+        },
     };
     let change = Change { undo: entry.seq, kind, subject: String::new(), count: entry.count.max(1), at: entry.at };
     Some(Known { change, about })

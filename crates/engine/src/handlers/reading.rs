@@ -53,6 +53,7 @@ pub(super) fn filter(filter: Filter) -> PostFilter {
         personas: filter.personas,
         accounts: filter.accounts,
         labels: filter.labels,
+        audiences: filter.audiences,
         ..PostFilter::default()
     }
 }

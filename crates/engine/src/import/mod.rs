@@ -163,6 +163,7 @@ impl Table {
             targets: targets.map(|account| Target { account: *account, variant: None }).collect(),
             link_tags: persona.and_then(|persona| persona.text.link_tags.clone()),
             labels: tidy_tags(value(values, columns.labels).split([',', ';'])).into_iter().collect::<BTreeSet<_>>(),
+            audience: None,
         };
         let when = self.when(values, known.zone, &mut problems);
         Planned::new(line, draft, when, problems, known.now)

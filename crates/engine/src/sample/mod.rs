@@ -4,6 +4,7 @@
 //! accounts are marked as examples and can never publish. Nothing in it depends on chance: the same moment and the same
 //! number of posts give the same sample.
 
+mod audiences;
 mod canvas;
 mod entries;
 mod film;
@@ -211,6 +212,9 @@ impl Story {
             let at = plus(then, i64::from(voice as u8));
             self.history.step(at, Mutation::AddPersona { persona: voice.persona(), text: voice.text() })?;
         }
+        for write in audiences::all() {
+            self.history.step(plus(then, 30), Mutation::WriteDocument(write))?;
+        }
         for (queue, text) in people::queues(zone) {
             self.history.step(plus(then, 60), Mutation::AddQueue { queue, text })?;
         }
@@ -331,6 +335,7 @@ impl Story {
             base: self.content(item, text, text.parts, ""),
             targets: item.places.iter().map(target).collect(),
             link_tags: item.voice.link_tags(),
+            audience: audiences::of(item.voice),
             ..Draft::default()
         }
     }

@@ -2,6 +2,7 @@
 
 pub(crate) mod account;
 pub(crate) mod credential;
+mod document;
 pub(crate) mod job;
 pub(crate) mod job_log;
 pub(crate) mod many;
@@ -68,6 +69,7 @@ pub(crate) async fn load(db: &impl ConnectionTrait, key: Key) -> Result<Option<R
         Key::Entry(id) => plain::entry::find(db, id).await?.map(Record::Entry),
         Key::Organisation(id) => plain::organisation::find(db, id).await?.map(Record::Organisation),
         Key::Member(id) => member::find(db, id).await?.map(Record::Member),
+        Key::Document(id) => document::find(db, id).await?.map(Record::Document),
     })
 }
 
@@ -105,6 +107,7 @@ pub(crate) async fn save(db: &impl ConnectionTrait, record: &Record) -> Result<(
         Record::Entry(entry) => plain::entry::save(db, entry).await,
         Record::Organisation(organisation) => plain::organisation::save(db, organisation).await,
         Record::Member(member) => member::save(db, member).await,
+        Record::Document(document) => document::save(db, document).await,
     }
 }
 
@@ -141,6 +144,7 @@ pub(crate) async fn delete(db: &impl ConnectionTrait, key: Key) -> Result<(), St
         Key::Entry(id) => ("entry", "id", id.to_string()),
         Key::Organisation(id) => ("organisation", "id", id.to_string()),
         Key::Member(person) => ("member", "person", person.to_string()),
+        Key::Document(id) => ("document", "id", id.to_string()),
     };
     let mut sql = vec![format!("DELETE FROM {table} WHERE {column} = ?")];
     match key {

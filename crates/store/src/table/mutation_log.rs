@@ -98,6 +98,7 @@ struct ChangeRow {
     comment: Option<String>,
     idea: Option<String>,
     entry: Option<String>,
+    document: Option<String>,
     media: Option<String>,
     posts: Option<i64>,
     inverse_name: Option<String>,
@@ -132,6 +133,7 @@ impl ChangeRow {
             .or(key(id, self.comment.as_ref(), Key::Comment)?)
             .or(key(id, self.idea.as_ref(), Key::Idea)?)
             .or(key(id, self.entry.as_ref(), Key::Entry)?)
+            .or(key(id, self.document.as_ref(), Key::Document)?)
             .or(key(id, self.media.as_ref(), Key::Media)?))
     }
 }
@@ -369,6 +371,7 @@ impl Store {
             .column_as(Expr::cust("json_extract(data, '$.comment')"), "comment")
             .column_as(Expr::cust("json_extract(data, '$.idea')"), "idea")
             .column_as(Expr::cust("json_extract(data, '$.entry')"), "entry")
+            .column_as(Expr::cust("json_extract(data, '$.document')"), "document")
             .column_as(Expr::cust(MEDIA), "media")
             .column_as(Expr::cust(COUNT), "posts")
             .column_as(Expr::cust("json_extract(inverse, '$.mutation')"), "inverse_name")

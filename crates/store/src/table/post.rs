@@ -49,6 +49,7 @@ mod row {
         pub signs: String,
         pub series: Option<String>,
         pub labels: Option<String>,
+        pub audience: Option<String>,
         pub merged: bool,
         pub data: String,
     }
@@ -102,7 +103,7 @@ fn insert(posts: &[&Post]) -> Result<Statement, StoreError> {
     Ok(upsert(TABLE, COLUMNS, rows))
 }
 
-const COLUMNS: [&str; 18] = [
+const COLUMNS: [&str; 19] = [
     "id",
     "author",
     "persona",
@@ -119,6 +120,7 @@ const COLUMNS: [&str; 18] = [
     "body",
     "series",
     "labels",
+    "audience",
     "merged",
     "data",
 ];
@@ -144,6 +146,7 @@ fn row(post: &Post) -> Result<[Value; COLUMNS.len()], StoreError> {
         body.into(),
         post.place.as_ref().map(|place| place.series.to_string()).into(),
         lined(&draft.labels).into(),
+        draft.audience.map(|audience| audience.to_string()).into(),
         post.merge.is_some().into(),
         data.into(),
     ])

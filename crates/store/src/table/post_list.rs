@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-use domain::id::{AccountId, BadId, PersonaId, PostId};
+use domain::id::{AccountId, BadId, DocumentId, PersonaId, PostId};
 use domain::post::PostStatus;
 use jiff::Timestamp;
 use sea_orm::{ConnectionTrait, DbBackend, FromQueryResult, Statement, Value};
@@ -27,6 +27,7 @@ pub struct PostFilter {
     pub accounts: Vec<AccountId>,
     /// As they are written.
     pub labels: Vec<String>,
+    pub audiences: Vec<DocumentId>,
     /// Only posts with a time, from here on.
     pub from: Option<Timestamp>,
     /// Only posts with a time, before this.
@@ -268,6 +269,11 @@ impl Query {
             let labelled = "SELECT l.id FROM post l INDEXED BY post_labelled WHERE l.labels IS NOT NULL";
             let lines = filter.labels.iter().map(|label| format!("\n{label}\n").into());
             query.and(&format!("p.id IN ({labelled} AND ({one}))"), lines);
+        }
+        if !filter.audiences.is_empty() {
+            let marks = marks(filter.audiences.len());
+            let condition = format!("p.id IN (SELECT a.id FROM post a WHERE a.audience IN ({marks}))");
+            query.and(&condition, filter.audiences.iter().map(|audience| audience.to_string().into()));
         }
         if let Some(search) = &search {
             if let Some(expression) = &search.index {

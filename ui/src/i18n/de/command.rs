@@ -1,8 +1,8 @@
+use crate::screen::Entry;
 use crate::state::keys::Cmd;
 
 pub fn command(cmd: Cmd) -> &'static str {
     match cmd {
-        Cmd::GoApprovals => "Zu den Genehmigungen",
         Cmd::ComposeApprove => "Diesem Beitrag zustimmen",
         Cmd::ComposeRequestChanges => "Um Änderungen an diesem Beitrag bitten",
         Cmd::ComposeHoldReview => "Diesen Beitrag bei der Genehmigung zurückstellen",
@@ -44,13 +44,8 @@ pub fn command(cmd: Cmd) -> &'static str {
         Cmd::ComposeSignature => "Signatur der Persona anfügen",
         Cmd::ComposeSaveTemplate => "Diesen Beitrag als Vorlage speichern",
         Cmd::ComposeInsertSnippet => "Einen Textbaustein einfügen",
-        Cmd::GoToday => "Heute öffnen",
-        Cmd::GoCompose => "Schreiben öffnen",
-        Cmd::GoCalendar => "Kalender öffnen",
-        Cmd::GoAccounts => "Konten öffnen",
-        Cmd::GoPersonas => "Personas öffnen",
-        Cmd::GoSettings => "Einstellungen öffnen",
-        Cmd::GoTeam => "Zum Team",
+        Cmd::Go(route) => Entry::of(route).map_or("", |entry| entry.go.de),
+        Cmd::Own(shortcut) => shortcut.title.de,
         Cmd::SwitchProfile => "Zwischen eigenem Profil und Organisationen wechseln",
         Cmd::OpenProfile => "Ein Profil öffnen",
         Cmd::ShowSync => "Anzeigen, was auf den Server wartet",
@@ -82,7 +77,6 @@ pub fn command(cmd: Cmd) -> &'static str {
         Cmd::ShowTrash => "Gelöschte Beiträge zeigen (Papierkorb)",
         Cmd::ShowSeries => "Alle Serien zeigen",
         Cmd::ShowQueues => "Alle Warteschlangen zeigen",
-        Cmd::GoLibrary => "Zur Mediathek",
         Cmd::LibraryAdd => "Dateien zur Mediathek hinzufügen",
         Cmd::LibraryFilter => "Mediathek durchsuchen",
         Cmd::LibraryNext => "Nächste Datei",
@@ -101,7 +95,6 @@ pub fn command(cmd: Cmd) -> &'static str {
         Cmd::LibraryShare => "Öffentlichen Link zur Datei erzeugen",
         Cmd::LibraryDelete => "Die Datei löschen",
         Cmd::ComposeFromLibrary => "Bilder aus der Mediathek hinzufügen",
-        Cmd::GoIdeas => "Zu den Ideen",
         Cmd::IdeaNew => "Neue Idee",
         Cmd::IdeaFilter => "Ideen filtern",
         Cmd::IdeaNext => "Nächste Idee",

@@ -12,6 +12,7 @@ pub fn reject(reject: &Reject) -> String {
         Reject::TooLong { field: which, measured, limit } => {
             format!("{} ist zu lang: {measured}, erlaubt sind {limit}.", field(*which))
         }
+        Reject::Field { error } => format!("{}: {}", error.field, crate::i18n::problem(error.problem, &crate::i18n::DE)),
         Reject::Repeated { .. } => "Dasselbe Konto ist doppelt ausgewählt.".into(),
         Reject::AccountUnavailable { .. } => "Ein Konto dieses Beitrags ist entfernt oder nicht verbunden.".into(),
         Reject::AccountOutOfReach { .. } => {

@@ -7,6 +7,7 @@ use domain::post::PostStatus;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::by_audience::AudienceFilter;
 use super::focus::VIEW;
 use super::use_calendar;
 use crate::backend::use_query;
@@ -171,6 +172,7 @@ pub fn Filters(props: &FiltersProps) -> Html {
             if state.view != View::Drafts {
                 <Menu label={t.calendar.all_states} trigger={trigger(state_text)} items={state_items} class={classes!(chip(!filter.statuses.is_empty()), by_state)} many=true />
             }
+            <AudienceFilter />
             if label_items.len() > 1 {
                 <Menu label={t.calendar.all_labels} trigger={trigger(label_text)} items={label_items} class={chip(!filter.labels.is_empty())} many=true />
             }

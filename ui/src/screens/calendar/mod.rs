@@ -1,5 +1,6 @@
 //! The calendar: what goes out when, as a month, a week or a list; and the drafts that have no time yet.
 
+mod by_audience;
 mod commands;
 mod day_dialog;
 mod drafts;

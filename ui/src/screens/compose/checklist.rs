@@ -9,6 +9,7 @@ use domain::text::{Fix, Rule};
 use jiff::Timestamp;
 use yew::prelude::*;
 
+use super::audience::Wording;
 use super::checks::Blocker;
 use super::edit::Layer;
 use super::fitting::{Spot, steps};
@@ -24,6 +25,7 @@ use crate::state::keys::Cmd;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub blockers: Rc<Vec<Blocker>>,
+    pub wording: Vec<Wording>,
     /// Where images do not fit, and what can be done.
     pub spots: Rc<Vec<Spot>>,
     /// The text that is shown.
@@ -135,8 +137,20 @@ pub fn Checklist(props: &Props) -> Html {
         let onclick = Callback::from(|_: MouseEvent| crate::platform::focus_id("compose-accounts"));
         line(Icon::Warning, "bad", html! { { t.blocked_gone } }, onclick)
     });
-    let lines: Vec<Html> =
-        unread.into_iter().chain(no_accounts).chain(gone).chain(rules).chain(sick).chain(repeats).chain(alt).collect();
+    let wording = props.wording.iter().map(|Wording { place, sentence }| {
+        let place = *place;
+        line(Icon::Warning, "warn", html! { { sentence } }, props.on_go.reform(move |_: MouseEvent| place))
+    });
+    let lines: Vec<Html> = unread
+        .into_iter()
+        .chain(no_accounts)
+        .chain(gone)
+        .chain(rules)
+        .chain(sick)
+        .chain(wording)
+        .chain(repeats)
+        .chain(alt)
+        .collect();
     let clear = lines.is_empty();
     html! {
         <section class="box" aria-label={t.before_out}>

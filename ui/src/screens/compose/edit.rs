@@ -36,6 +36,8 @@ pub enum Edit {
     LinkTags(Option<LinkTags>),
     /// Adds the label, or takes it away.
     Label(String),
+    /// The audience that it is written for.
+    Audience(Option<domain::id::DocumentId>),
     /// Adds the account, or takes it away.
     Toggle(AccountId),
     /// Brings a target back with the text of its own that it had.
@@ -211,6 +213,10 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
         }
         Edit::LinkTags(tags) => {
             draft.link_tags = tags;
+            None
+        }
+        Edit::Audience(audience) => {
+            draft.audience = audience;
             None
         }
         Edit::Label(label) => {

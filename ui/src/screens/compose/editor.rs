@@ -22,6 +22,7 @@ use yew::prelude::*;
 
 use super::accounts_row::{AccountsRow, Layers};
 use super::approval::ApprovalPanel;
+use super::audience::{AudienceBox, use_wording};
 use super::awake::awake;
 use super::checklist::Checklist;
 use super::checks::{Blocker, MediaById, alt_gauge, audience, blockers, part_checks};
@@ -251,6 +252,7 @@ pub fn Editor(props: &Props) -> Html {
     use_commands(comment_command(locked, &on_comment));
     let readers = audience(&draft, layer, &every).into_iter().map(|account| account.id).collect::<Vec<_>>();
     let readers = use_memo(readers, Clone::clone);
+    let wording = use_wording(&draft);
     let waits = targets.iter().any(|account| !account.is_by_hand());
     let awake = if in_team && !is_locked(status) { awake(&props.accounts, &goes_to, t) } else { String::new() };
     let fields = fields.borrow();
@@ -267,7 +269,7 @@ pub fn Editor(props: &Props) -> Html {
     html! {
         <>
             <Header sheet={sheet.clone()} schedule={props.schedule.clone()} series={props.series.clone()} held={props.held} {status} {signed} {asks} {exists} {acting} name={draft.title.clone()} title={draft.shown_title()}
-                persona={persona.map(|persona| persona.text.name.clone()).unwrap_or_default()} belongs={Belongs { persona: draft.persona, accounts: goes_to }} {awake}
+                persona={persona.map(|persona| persona.text.name.clone()).unwrap_or_default()} belongs={Belongs { persona: draft.persona, audience: draft.audience, accounts: goes_to }} {awake}
                 blocked={blocked(props.merge.is_some(), &outline, &targets, &uploads, &found, t)} {on_blocked} {on_time} />
             <div class="compose">
                 <div class="compose-main">
@@ -298,12 +300,13 @@ pub fn Editor(props: &Props) -> Html {
                     <Deliveries {status} jobs={props.jobs.clone()} accounts={props.accounts.clone()} draft={draft.clone()} />
                     <Preview color={persona.map(|persona| persona.text.color)} content={preview} accounts={targets.clone()} shown={previewed} {when} {on_show} />
                     if !locked {
-                        <Checklist {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />
+                        <Checklist {wording} {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />
                     }
                     if let Some(post) = post {
                         <CommentsBox {post} {threads} accounts={every.clone()} {layer} part={current_part.clone()} hands={hands.clone()} />
                     }
                     <PersonaBox personas={props.personas.clone()} accounts={every.clone()} persona={draft.persona} link_tags={draft.link_tags.clone()} {locked} on_edit={hands.edit.clone()} />
+                    <AudienceBox persona={draft.persona} audience={draft.audience} {locked} on_edit={hands.edit.clone()} />
                     <LabelsBox labels={Rc::new(draft.labels.clone())} {kept} {locked} on_edit={hands.edit.clone()} />
                     if let Some(idea) = props.idea.clone() { <IdeaBox {idea} /> }
                 </aside>

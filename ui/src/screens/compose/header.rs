@@ -13,6 +13,7 @@ use jiff::Timestamp;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::audience::AudienceTime;
 use super::choice::{Choice, Reading};
 use super::desk::Sheet;
 use super::edit::Edit;
@@ -72,6 +73,7 @@ pub struct Props {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Belongs {
     pub persona: Option<PersonaId>,
+    pub audience: Option<domain::id::DocumentId>,
     pub accounts: Rc<Vec<AccountId>>,
 }
 
@@ -244,7 +246,7 @@ pub fn Header(props: &Props) -> Html {
     });
     let waiting = props.status.is_ahead();
     let queues = use_query(ListQueues {}).data;
-    let Belongs { persona, accounts } = &props.belongs;
+    let Belongs { persona, accounts, .. } = &props.belongs;
     let in_a_queue = props.status == PostStatus::Draft
         && queues.iter().flat_map(|all| all.iter()).any(|queue| queue.takes(*persona, accounts));
     let queue = ask.reform(|()| Act::Queue);
@@ -328,6 +330,7 @@ pub fn Header(props: &Props) -> Html {
     let sub = html! {
         <>
             <SaveLine sheet={props.sheet.clone()} persona={props.persona.clone()} />
+            if let Some(schedule) = &props.schedule { <AudienceTime persona={props.belongs.persona} audience={props.belongs.audience} at={schedule.at} /> }
             if !props.awake.is_empty() { <i>{ "·" }</i><span class="cut awake" title={props.awake.clone()}>{ props.awake.clone() }</span> }
         </>
     };

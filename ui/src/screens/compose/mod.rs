@@ -2,6 +2,7 @@
 
 mod accounts_row;
 mod approval;
+mod audience;
 mod awake;
 mod by_hand;
 mod checklist;
@@ -74,6 +75,7 @@ use crate::state::snippets::signed_base;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// None: a new one.
+    #[prop_or_default]
     pub post: Option<PostId>,
 }
 

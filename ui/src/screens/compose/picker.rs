@@ -7,6 +7,7 @@ use jiff::civil::DateTime;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::audience::AudienceTime;
 use super::choice::{Choice, Quick, Reading, quick};
 use super::header::Belongs;
 use super::repeat::Repeat;
@@ -107,7 +108,7 @@ pub fn Picker(props: &Props) -> Html {
         };
         html! { <button type="button" class="btn quiet quick" {onclick}>{ word }<span class="num muted">{ time::time(local) }</span></button> }
     });
-    let slots = use_query_if(props.belongs.as_ref().map(|Belongs { persona, accounts }| NextSlots {
+    let slots = use_query_if(props.belongs.as_ref().map(|Belongs { persona, accounts, .. }| NextSlots {
         persona: *persona,
         accounts: accounts.to_vec(),
         limit: SLOTS_SHOWN,
@@ -133,6 +134,9 @@ pub fn Picker(props: &Props) -> Html {
             <label for="schedule-zone">{ t.zone }</label>
             <ZonePicker id="schedule-zone" value={choice.zone.clone()} onchange={on_zone} own={Some(clock.zone_name.clone())} />
             <div class="reading" aria-live="polite">{ explain(&reading, choice, &clock, texts, today, &on_fold) }</div>
+            if let (Some(belongs), Reading::Ready(moment)) = (&props.belongs, &reading) {
+                <AudienceTime persona={belongs.persona} audience={belongs.audience} at={moment.schedule.at} />
+            }
             <Repeat rhythm={props.rhythm.clone()} {when} series={props.series.clone()} on_change={props.on_rhythm.clone()} />
             <div class="row wrap">
                 if props.can_clear {

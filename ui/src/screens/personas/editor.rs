@@ -15,6 +15,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::editing::{Editing, Fault, Notes};
+use super::voice::{PersonaAudiences, VoiceGuide};
 use crate::backend::call;
 use crate::components::{AccountChip, Avatar, Button, Field, Glyph, Icon, Look, Swatches, TextArea, TextInput};
 use crate::frame::context::{Toaster, use_frame};
@@ -165,6 +166,7 @@ pub fn PersonaEditor(props: &Props) -> Html {
                 <TextArea id="persona-voice" rows={5} value={now.text.voice.clone()} oninput={write(|text, value| text.voice = value)} placeholder={t.voice_example} />
                 { count(&now.text.voice) }
             </Field>
+            if let Some(persona) = now.persona { <VoiceGuide {persona} /><PersonaAudiences {persona} /> }
             <Field id="persona-audience" label={t.audience} hint={t.audience_hint} error={at(&[Fault::LongAudience])}>
                 <TextArea id="persona-audience" rows={2} value={now.text.audience.clone()} oninput={write(|text, value| text.audience = value)} placeholder={t.audience_example} />
             </Field>

@@ -3,6 +3,7 @@
 mod editing;
 mod editor;
 pub mod texts;
+mod voice;
 
 use contract::accounts::ListAccounts;
 use contract::personas::{DeletePersona, ListPersonas, PersonaView};

@@ -93,7 +93,7 @@ struct Screen {
 }
 
 const READY: &str = ".bar h1";
-const ROUTES: [(&str, &str); 8] = [
+const ROUTES: [(&str, &str); 9] = [
     ("today", "#/"),
     ("compose", "#/compose"),
     ("calendar", "#/calendar"),
@@ -101,10 +101,12 @@ const ROUTES: [(&str, &str); 8] = [
     ("library", "#/library"),
     ("accounts", "#/accounts"),
     ("personas", "#/personas"),
+    ("audiences", "#/audiences"),
     ("settings", "#/settings"),
 ];
 
 const SCREENS: &[Screen] = &[
+    Screen { name: "audiences", route: "#/audiences", ready: ".audience", then: |_| {} },
     Screen { name: "today", route: "#/", ready: ".bar h1", then: |_| {} },
     Screen { name: "compose-new", route: "#/compose", ready: "textarea", then: |_| {} },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },

@@ -343,7 +343,7 @@ pub const DE: Texts = Texts {
         "name_person" => "Ihr Name",
         "claim" | "prepare" | "begin_send" | "report" | "lose_answer" | "looked_up" | "release" | "hand_over"
         | "miss" | "stop" | "decide" => "Zustellung",
-        _ => "Änderung",
+        other => crate::i18n::document_noun(other).map_or("Änderung", |noun| noun.de),
     },
     attention: "Vom Server abgelehnt",
     attention_what: "Der Server hat diese Änderungen nicht angenommen. Ihre Worte sind hier, bis Sie entscheiden.",

@@ -328,7 +328,7 @@ pub const EN: Texts = Texts {
         "name_person" => "Your name",
         "claim" | "prepare" | "begin_send" | "report" | "lose_answer" | "looked_up" | "release" | "hand_over"
         | "miss" | "stop" | "decide" => "Delivery",
-        _ => "Change",
+        other => crate::i18n::document_noun(other).map_or("Change", |noun| noun.en),
     },
     attention: "Rejected by the server",
     attention_what: "The server didn’t accept these changes. Your text is kept here until you decide what to do.",

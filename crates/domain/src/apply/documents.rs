@@ -1,0 +1,18 @@
+//! Documents of every type: the rules are those of [`crate::document`].
+
+use super::{Context, Decided, View};
+use crate::document::Write;
+use crate::record::{Key, Record};
+use crate::scope::Scope;
+
+pub(super) fn apply(context: &Context, set: View<'_>, write: &Write) -> Decided {
+    let old = match set.find(Key::Document(write.document))? {
+        Some(Record::Document(old)) => Some(old),
+        _ => None,
+    };
+    let document = write.applied(old, context.now)?;
+    if let Scope::Persona(persona) = document.scope {
+        set.persona(persona)?;
+    }
+    Ok(vec![Record::Document(document)])
+}

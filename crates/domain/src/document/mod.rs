@@ -1,0 +1,176 @@
+//! Documents: the generic kind of synced record (ADR 63).
+//!
+//! A new type of record is a struct that implements [`Body`], and one row in the table below. Storage, sync, merging, undo, the
+//! change list, export and the audit log follow from that. A document never decides what is published: such data needs a typed
+//! mutation, so that sign-off and approval see it.
+
+pub mod field;
+mod merge;
+mod typed;
+mod write;
+
+use jiff::Timestamp;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::id::DocumentId;
+use crate::scope::Scope;
+use crate::team::Right;
+pub use field::{FieldError, Problem};
+use typed::Rules;
+pub use typed::Typed;
+pub use write::{Change, Verb, Write};
+
+/// Declares the types: module, body, and the name on the wire, which never changes.
+macro_rules! types {
+    ($($module:ident :: $body:ident, $wire:literal;)+) => {
+        $(pub mod $module;)+
+
+        /// The types of document that this build knows.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        pub enum Kind {
+            $(#[serde(rename = $wire)] $body),+
+        }
+
+        $(impl Registered for $module::$body {
+            const KIND: Kind = Kind::$body;
+        })+
+
+        impl Kind {
+            pub const ALL: &'static [Self] = &[$(Self::$body),+];
+
+            pub const fn wire(self) -> &'static str {
+                match self {
+                    $(Self::$body => $wire),+
+                }
+            }
+
+            /// What a change is called in the logs, such as `add_audience`.
+            pub const fn log_name(self, verb: Verb) -> &'static str {
+                match (self, verb) {
+                    $(
+                        (Self::$body, Verb::Add) => concat!("add_", $wire),
+                        (Self::$body, Verb::Edit) => concat!("edit_", $wire),
+                        (Self::$body, Verb::Delete) => concat!("delete_", $wire),
+                        (Self::$body, Verb::Restore) => concat!("restore_", $wire),
+                    )+
+                }
+            }
+
+            const fn rules(self) -> Rules {
+                match self {
+                    $(Self::$body => Rules::of::<$module::$body>()),+
+                }
+            }
+        }
+    };
+}
+
+types! {
+    audience::Audience, "audience";
+    voice::Voice, "voice";
+}
+
+/// Implemented by the table of types.
+pub trait Registered {
+    const KIND: Kind;
+}
+
+/// The content of one type of document. It serialises as a JSON object with all of its fields, and refuses unknown ones.
+pub trait Body: Registered + Default + Clone + Serialize + DeserializeOwned {
+    /// Raise it when a field is added. A server with a lower number lets the change wait; an older client keeps the field.
+    const VERSION: u16 = 1;
+    /// What a member needs to change it.
+    const RIGHT: Right;
+    /// The type's name in the interface.
+    const NOUN: Noun;
+    /// Fields that hold prose: concurrent edits are merged word by word. Lists are merged by item; otherwise the later edit wins.
+    const PROSE: &'static [&'static str] = &[];
+    /// Documents of this type in one workspace.
+    const COUNT_MAX: usize = 1_000;
+
+    /// The body as it is stored: trimmed and within its limits.
+    ///
+    /// # Errors
+    /// The first field that is not valid.
+    fn checked(self) -> Result<Self, FieldError>;
+
+    /// What lists and logs call it. If it is empty, they use the name of the persona in whose scope it is.
+    fn title(&self) -> String;
+
+    /// Who sees it.
+    fn scope(&self) -> Scope {
+        Scope::Organisation
+    }
+
+    /// For a type that exists once per owner: the id derived from that owner. Such a document is never added. It counts as
+    /// [`Default`] until its first edit, so two devices that write it offline are merged.
+    fn derived_id(&self) -> Option<DocumentId> {
+        None
+    }
+}
+
+/// The name of a type in the interface's languages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Noun {
+    pub english: &'static str,
+    pub german: &'static str,
+}
+
+impl Kind {
+    /// `None` for a type of a newer build.
+    pub fn of(wire: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|kind| kind.wire() == wire)
+    }
+
+    /// The inverse of [`Kind::log_name`].
+    pub fn of_log_name(name: &str) -> Option<(Self, Verb)> {
+        let kind = Self::of(name.split_once('_')?.1)?;
+        Verb::ALL.into_iter().find(|verb| kind.log_name(*verb) == name).map(|verb| (kind, verb))
+    }
+
+    pub const fn version(self) -> u16 {
+        self.rules().version
+    }
+
+    pub const fn right(self) -> Right {
+        self.rules().right
+    }
+
+    pub const fn noun(self) -> Noun {
+        self.rules().noun
+    }
+}
+
+/// One document as it is stored and synced. Its type may be unknown to this build.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Document {
+    pub id: DocumentId,
+    /// [`Kind::wire`].
+    #[serde(rename = "type")]
+    pub kind: String,
+    /// The highest [`Body::VERSION`] that has written it.
+    pub version: u16,
+    pub scope: Scope,
+    pub deleted: bool,
+    pub body: Value,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+impl Document {
+    /// [`Body::title`]; empty for an unknown type.
+    pub fn title(&self) -> String {
+        Kind::of(&self.kind).map(|kind| kind.rules().title_of(&self.body)).unwrap_or_default()
+    }
+
+    /// `None` if it is deleted or of another type. Fields of a newer version are left out.
+    pub fn read<B: Body>(&self) -> Option<Typed<B>> {
+        if self.deleted || self.kind != B::KIND.wire() {
+            return None;
+        }
+        let text = serde_json::from_value(B::KIND.rules().known(&self.body)).ok()?;
+        Some(Typed { id: self.id, text, created_at: self.created_at, updated_at: self.updated_at })
+    }
+}

@@ -1,0 +1,69 @@
+//! Between a type's own struct and the JSON that is stored.
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::{Body, FieldError, Noun, Problem};
+use crate::id::DocumentId;
+use crate::scope::Scope;
+use crate::team::Right;
+
+/// A document of a known type, as commands return it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Typed<B> {
+    pub id: DocumentId,
+    pub text: B,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+/// A valid body, with what follows from it.
+#[derive(Debug)]
+pub(super) struct Checked {
+    pub body: Value,
+    pub scope: Scope,
+    pub title: String,
+    pub derived_id: Option<DocumentId>,
+}
+
+/// A [`Body`] implementation without its type.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Rules {
+    pub version: u16,
+    pub right: Right,
+    pub noun: Noun,
+    pub prose: &'static [&'static str],
+    pub blank: fn() -> Value,
+    pub check: fn(&Value) -> Result<Checked, FieldError>,
+}
+
+impl Rules {
+    pub(super) const fn of<B: Body>() -> Self {
+        let (blank, check) = (|| json(&B::default()), check::<B>);
+        Self { version: B::VERSION, right: B::RIGHT, noun: B::NOUN, prose: B::PROSE, blank, check }
+    }
+
+    /// The fields of `body` that this build knows.
+    pub(super) fn known(self, body: &Value) -> Value {
+        let blank = (self.blank)();
+        let fields = body.as_object().into_iter().flatten().filter(|(name, _)| blank.get(name).is_some());
+        Value::Object(fields.map(|(name, value)| (name.clone(), value.clone())).collect())
+    }
+
+    pub(super) fn title_of(self, body: &Value) -> String {
+        (self.check)(&self.known(body)).map(|checked| checked.title).unwrap_or_default()
+    }
+}
+
+fn check<B: Body>(body: &Value) -> Result<Checked, FieldError> {
+    // serde would read a list as the fields in their order
+    let read = body.is_object().then(|| B::deserialize(body).ok()).flatten();
+    let body = read.ok_or_else(|| FieldError::new("body", Problem::Invalid))?.checked()?;
+    Ok(Checked { body: json(&body), scope: body.scope(), title: body.title(), derived_id: body.derived_id() })
+}
+
+/// A body is plain data, which always has a JSON form; `null` would be refused as invalid.
+pub(super) fn json<B: Body>(body: &B) -> Value {
+    serde_json::to_value(body).unwrap_or_default()
+}

@@ -1,0 +1,165 @@
+//! The one mutation of documents: what it does, and what undoes it.
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::typed::{Checked, json};
+use super::{Body, Document, Kind, merge};
+use crate::id::DocumentId;
+use crate::reject::Reject;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Write {
+    pub document: DocumentId,
+    #[serde(rename = "type")]
+    pub kind: Kind,
+    /// The writer's [`Body::VERSION`].
+    pub version: u16,
+    pub change: Change,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "op", rename_all = "snake_case")]
+pub enum Change {
+    Add {
+        body: Value,
+    },
+    Edit {
+        body: Value,
+        /// The body that the writer started from: only what differs from it is written. Without it, every field is.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        base: Option<Value>,
+    },
+    Delete,
+    Restore,
+}
+
+/// A [`Change`] without its data.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Verb {
+    Add,
+    Edit,
+    Delete,
+    Restore,
+}
+
+impl Verb {
+    pub const ALL: [Self; 4] = [Self::Add, Self::Edit, Self::Delete, Self::Restore];
+}
+
+impl Write {
+    pub fn add<B: Body>(document: DocumentId, body: &B) -> Self {
+        Self::of::<B>(document, Change::Add { body: json(body) })
+    }
+
+    pub fn edit<B: Body>(document: DocumentId, body: &B, base: Option<&B>) -> Self {
+        Self::of::<B>(document, Change::Edit { body: json(body), base: base.map(json) })
+    }
+
+    pub fn delete<B: Body>(document: DocumentId) -> Self {
+        Self::of::<B>(document, Change::Delete)
+    }
+
+    const fn of<B: Body>(document: DocumentId, change: Change) -> Self {
+        Self { document, kind: B::KIND, version: B::VERSION, change }
+    }
+
+    /// The name in the logs.
+    pub const fn name(&self) -> &'static str {
+        self.kind.log_name(match self.change {
+            Change::Add { .. } => Verb::Add,
+            Change::Edit { .. } => Verb::Edit,
+            Change::Delete => Verb::Delete,
+            Change::Restore => Verb::Restore,
+        })
+    }
+
+    const fn body(&self) -> Option<&Value> {
+        match &self.change {
+            Change::Add { body } | Change::Edit { body, .. } => Some(body),
+            Change::Delete | Change::Restore => None,
+        }
+    }
+
+    /// The title that it writes; empty if it writes no body.
+    pub fn title(&self) -> String {
+        self.body().map(|body| self.kind.rules().title_of(body)).unwrap_or_default()
+    }
+
+    /// Every text in it, so that nothing is lost if a server refuses it.
+    pub fn words(&self) -> String {
+        let values = self.body().and_then(Value::as_object).into_iter().flat_map(|fields| fields.values());
+        let values = values.flat_map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice));
+        let texts = values.filter_map(Value::as_str).filter(|text| !text.is_empty());
+        texts.filter(|text| text.parse::<DocumentId>().is_err()).collect::<Vec<_>>().join("\n\n")
+    }
+
+    /// The document after this change; `old` is what is stored under its id.
+    pub(crate) fn applied(&self, old: Option<&Document>, now: Timestamp) -> Result<Document, Reject> {
+        if old.is_some_and(|old| old.kind != self.kind.wire()) {
+            return Err(Reject::NotFound);
+        }
+        let marked = |old: &Document, deleted| Document { deleted, updated_at: now, ..old.clone() };
+        let Checked { body, scope, derived_id, .. } = match (&self.change, old) {
+            (Change::Delete, Some(old)) => return Ok(marked(old, true)),
+            (Change::Restore, Some(old)) => return Ok(marked(old, false)),
+            (Change::Delete | Change::Restore, None) => return Err(Reject::NotFound),
+            (Change::Add { .. }, Some(_)) => return Err(Reject::Exists),
+            (Change::Add { body }, None) => self.checked(body)?,
+            (Change::Edit { body, base }, old) => self.edited(old, body, base.as_ref())?,
+        };
+        if derived_id.is_some_and(|id| id != self.document) {
+            return Err(Reject::NotFound);
+        }
+        Ok(Document {
+            id: self.document,
+            kind: self.kind.wire().to_owned(),
+            version: old.map_or(0, |old| old.version).max(self.kind.version()),
+            scope,
+            deleted: false,
+            body,
+            created_at: old.map_or(now, |old| old.created_at),
+            updated_at: now,
+        })
+    }
+
+    fn checked(&self, body: &Value) -> Result<Checked, Reject> {
+        (self.kind.rules().check)(body).map_err(|error| Reject::Field { error })
+    }
+
+    fn edited(&self, old: Option<&Document>, body: &Value, base: Option<&Value>) -> Result<Checked, Reject> {
+        let rules = self.kind.rules();
+        let checked = self.checked(body)?;
+        let old = match old {
+            Some(old) if !old.deleted => &old.body,
+            None if checked.derived_id.is_some() => return Ok(checked),
+            _ => return Err(Reject::NotFound),
+        };
+        // an older writer doesn't send the newer fields, and must not reset them to their defaults
+        let mut mine = checked.body;
+        if let Some(fields) = mine.as_object_mut() {
+            fields.retain(|name, _| body.get(name).is_some());
+        }
+        let base = base.map(|base| self.checked(base)).transpose()?.map(|base| base.body).unwrap_or_default();
+        let merged = merge::fields(&base, &mine, old, rules.prose);
+        // the fields of a newer version are kept as they are
+        let known = self.checked(&rules.known(&merged))?;
+        Ok(Checked { body: merge::fields(&Value::Null, &known.body, &merged, &[]), ..known })
+    }
+
+    /// What undoes it; `None` if it would be refused.
+    pub(crate) fn inverse(&self, old: Option<&Document>) -> Option<Self> {
+        let rules = self.kind.rules();
+        let change = match &self.change {
+            Change::Add { .. } | Change::Restore => Change::Delete,
+            Change::Delete => Change::Restore,
+            Change::Edit { body, base } => {
+                let new = rules.known(&self.edited(old, body, base.as_ref()).ok()?.body);
+                let before = old.map(|old| rules.known(&old.body)).or_else(|| base.clone())?;
+                Change::Edit { body: before, base: Some(new) }
+            }
+        };
+        Some(Self { change, ..*self })
+    }
+}

@@ -1,0 +1,47 @@
+//! Documents of every type, known to this build or not.
+
+use domain::document::Document;
+use domain::id::DocumentId;
+use sea_orm::{ConnectionTrait, DbBackend, Statement, Value};
+
+use crate::error::StoreError;
+use crate::store::Store;
+use crate::table::many::upsert;
+use crate::table::{from_json, to_json};
+use crate::time::micros;
+
+const TABLE: &str = "document";
+
+pub(crate) async fn find(db: &impl ConnectionTrait, id: DocumentId) -> Result<Option<Document>, StoreError> {
+    Ok(select(db, "SELECT id, data FROM document WHERE id = ?", vec![id.to_string().into()]).await?.pop())
+}
+
+pub(crate) async fn save(db: &impl ConnectionTrait, document: &Document) -> Result<(), StoreError> {
+    let id = document.id.to_string();
+    let data = to_json(TABLE, &id, document)?;
+    let row =
+        [id.into(), (&document.kind).into(), document.deleted.into(), micros(document.created_at).into(), data.into()];
+    db.execute_raw(upsert(TABLE, ["id", "type", "deleted", "created_at", "data"], vec![row])).await?;
+    Ok(())
+}
+
+async fn select(db: &impl ConnectionTrait, sql: &str, values: Vec<Value>) -> Result<Vec<Document>, StoreError> {
+    let rows = db.query_all_raw(Statement::from_sql_and_values(DbBackend::Sqlite, sql, values)).await?;
+    let read = |row: &sea_orm::QueryResult| {
+        let (id, data): (String, String) = (row.try_get_by_index(0)?, row.try_get_by_index(1)?);
+        from_json(TABLE, &id, &data)
+    };
+    rows.iter().map(read).collect()
+}
+
+impl Store {
+    /// The documents of one type, or of all, that aren't deleted; oldest first.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn documents(&self, kind: Option<&str>) -> Result<Vec<Document>, StoreError> {
+        let of_type = if kind.is_some() { "type = ? AND" } else { "" };
+        let sql = format!("SELECT id, data FROM document WHERE {of_type} deleted = 0 ORDER BY created_at, id");
+        select(&self.readers, &sql, kind.into_iter().map(Value::from).collect()).await
+    }
+}

@@ -1,0 +1,77 @@
+//! An audience and a voice, from their forms to the warnings in Compose and the calendar's filter.
+
+use serde_json::json;
+use testkit::until;
+use testkit::window::key;
+
+use crate::desk::{Desk, PATIENCE};
+
+#[test]
+fn compose_warns_about_wording_and_shows_the_audiences_time() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    window.resize(1280, 800);
+    let manual = json!({ "network": "linkedin", "handle": "Ada bakes", "url": "", "premium": false, "account": null });
+    let account = window.call("add_by_hand", &manual)["account"].take();
+    let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
+    window.call("save_persona", &json!({ "persona": null, "text": text }));
+    window.find("//nav//*[.='Bakery']");
+
+    window.type_keys("gu");
+    window.see("No audiences yet");
+    window.press(&["n"]);
+    window.find("//*[@id='audience-name']").click();
+    window.press(&[key::CONTROL, key::ENTER]);
+    window.see("This can’t be empty.");
+    window.type_keys("Home bakers");
+    window.find("//*[@id='audience-avoid']").write("foolproof");
+    window.find("//*[@id='audience-zone']").write("Tokyo");
+    window.find("//*[@role='option'][contains(., 'Tokyo')]").click();
+    window.find("//dialog//button[contains(., 'Bakery')]").click();
+    window.find("//*[@id='save-audience']").click();
+    window.find("//li[contains(@class, 'audience')][contains(., 'Home bakers')][contains(., 'in Tokyo')]");
+    window.press(&[key::DELETE]);
+    window.see("Deleted “Home bakers”.");
+    window.press(&["z"]);
+    window.find("//li[contains(@class, 'audience')]");
+
+    window.show("#/personas", "#edit-voice");
+    window.find("//button[@aria-pressed='true'][contains(., 'Home bakers')]");
+    window.find("//*[@id='edit-voice']").click();
+    window.find("//*[@id='voice-banned']").write("artisanal");
+    window.find("//*[@id='save-voice']").click();
+    window.see("Banned phrases: artisanal");
+
+    window.show("#/compose", "textarea");
+    window.find("//textarea").write("Artisanal rye: a foolproof recipe.");
+    window.see("“artisanal” is a banned phrase for this persona.");
+    window.see("Avoid “foolproof” for Home bakers.");
+    window.find("//*[@id='post-audience']/option[.='Home bakers']").click();
+    let audience = window.call("list_audiences", &json!({}))[0]["id"].take();
+    let for_them = json!({ "filter": { "audiences": [audience] }, "after": null, "limit": 9 });
+    let post = until("the post is saved with its audience", PATIENCE, || {
+        window.call("list_posts", &for_them)["lines"][0]["post"].as_str().map(str::to_owned)
+    });
+    // the warnings block nothing; 20:00 UTC on a Friday is Saturday morning in Tokyo
+    let read = window.call("get_post", &json!({ "post": post }))["post"]["version"].take();
+    let when = json!({ "local": "2036-05-16T20:00:00", "zone": "UTC", "fold": "first" });
+    window.call("schedule_post", &json!({ "post": post, "read": read, "when": when }));
+    window.see("Sat 05:00 for Home bakers");
+
+    for (title, audience) in [("For the bakers", audience), ("For everybody", json!(null))] {
+        let base = json!({ "parts": [{ "text": title, "images": [] }], "content_warning": "", "visibility": "public" });
+        let draft = json!({ "title": "", "persona": null, "base": base, "targets": [], "audience": audience });
+        window.call("create_post", &json!({ "draft": draft }));
+    }
+    window.show("#/calendar", ".by-audience");
+    window.press(&["4"]);
+    window.see("For everybody");
+    window.find("//*[contains(@class, 'by-audience')]").click();
+    window.find("//*[starts-with(@role, 'menuitem')][contains(., 'Home bakers')]").click();
+    until("only the audience’s draft is listed", PATIENCE, || {
+        let shown = window.text();
+        (shown.contains("For the bakers") && !shown.contains("For everybody")).then_some(())
+    });
+}

@@ -1,0 +1,157 @@
+//! Audiences: who the personas write for.
+
+mod form;
+mod texts;
+
+use contract::audiences::{DeleteAudience, ListAudiences};
+use contract::personas::{ListPersonas, PersonaView};
+use domain::document::Typed;
+use domain::document::audience::Audience;
+use domain::id::DocumentId;
+use yew::prelude::*;
+
+use self::form::AudienceForm;
+use self::texts::TEXTS;
+use crate::backend::use_query;
+use crate::components::{Bar, Button, Dot, Empty, Icon, IconButton, Look, Skeleton, view};
+use crate::frame::context::{Bound, Clock, use_commands, use_frame};
+use crate::frame::team::use_team;
+use crate::i18n::Localized;
+use crate::platform;
+use crate::route::Route;
+use crate::screen::Entry;
+use crate::state::keys::{Cmd, Shortcut};
+use crate::state::time;
+
+const TITLE: Localized<&str> = Localized { en: "Audiences", de: "Zielgruppen" };
+
+const NEW: Shortcut = Shortcut::new(Route::Audiences, "n", ["New audience", "Neue Zielgruppe"]);
+const NEXT: Shortcut = Shortcut::new(Route::Audiences, "j", ["Next audience", "Nächste Zielgruppe"]).step();
+const PREVIOUS: Shortcut = Shortcut::new(Route::Audiences, "k", ["Previous audience", "Vorige Zielgruppe"]).step();
+const EDIT: Shortcut = Shortcut::new(Route::Audiences, "e", ["Edit audience", "Zielgruppe bearbeiten"]);
+const DELETE: Shortcut = Shortcut::new(Route::Audiences, "Delete", ["Delete audience", "Zielgruppe löschen"]);
+
+pub const ENTRY: Entry = Entry::new(Icon::Target, |t| *TITLE.get(t), "u", ["Go to Audiences", "Zu den Zielgruppen"])
+    .with_shortcuts(&[NEW, NEXT, PREVIOUS, EDIT, DELETE]);
+
+/// What the form edits: a stored audience, or a new one.
+type Editing = (Option<DocumentId>, Audience);
+
+#[component]
+pub fn AudiencesScreen() -> Html {
+    let (texts, clock, toaster) = use_frame();
+    let t = TEXTS.get(texts);
+    let audiences = use_query(ListAudiences {});
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let editing = use_state_eq(|| None::<Editing>);
+    let chosen = use_state_eq(|| None::<DocumentId>);
+    let may = use_team().is_none_or(|team| team.role.may_manage_personas());
+
+    let list = audiences.data.clone().unwrap_or_default();
+    let at = list.iter().position(|audience| Some(audience.id) == *chosen).unwrap_or(0);
+    let edit = {
+        let editing = editing.setter();
+        Callback::from(move |next: Option<Editing>| editing.set(next))
+    };
+    let add = edit.reform(|()| Some((None, Audience::default())));
+    let open = edit.reform(|audience: Typed<Audience>| Some((Some(audience.id), audience.text)));
+    let delete = Callback::from(move |audience: Typed<Audience>| {
+        toaster.run(DeleteAudience { audience: audience.id }, (t.deleted)(&audience.text.name));
+    });
+
+    let mut bound = Vec::new();
+    for (shortcut, place) in [(&NEXT, at + 1), (&PREVIOUS, at.saturating_sub(1))] {
+        let target = list.get(place).or(list.get(at)).map(|audience| audience.id);
+        bound.extend(target.map(|id| Bound::new(Cmd::Own(shortcut), move || platform::focus_id(&card_id(id)))));
+    }
+    if may {
+        bound.push(Bound { cmd: Cmd::Own(&NEW), run: add.clone(), title: None });
+        for (shortcut, action) in [(&EDIT, &open), (&DELETE, &delete)] {
+            let run = list.get(at).cloned().map(|current| action.reform(move |()| current.clone()));
+            bound.extend(run.map(|run| Bound { cmd: Cmd::Own(shortcut), run, title: None }));
+        }
+    }
+    use_commands(bound);
+
+    let add_button = html! {
+        if may {
+            <Button id="new-audience" look={Look::Go} icon={Icon::Plus} keys={Cmd::Own(&NEW)} onclick={add.reform(|_: MouseEvent| ())}>{ *NEW.title.get(texts) }</Button>
+        } else {
+            <p class="muted">{ t.read_only }</p>
+        }
+    };
+    let body = view(&audiences, html! { <Skeleton rows=4 /> }, |list| {
+        if list.is_empty() {
+            return html! { <Empty icon={Icon::Target} title={t.empty} text={t.empty_text}>{ add_button.clone() }</Empty> };
+        }
+        let cards = list.iter().enumerate().map(|(place, audience)| {
+            let (id, name) = (audience.id, &audience.text.name);
+            let with = |action: &Callback<Typed<Audience>>| {
+                let audience = audience.clone();
+                action.reform(move |_: MouseEvent| audience.clone())
+            };
+            let onfocusin = {
+                let chosen = chosen.setter();
+                move |_: FocusEvent| chosen.set(Some(id))
+            };
+            html! {
+                <li key={id.to_string()} id={card_id(id)} class={classes!("card", "audience", (place == at).then_some("on"))} tabindex="-1" {onfocusin}>
+                    <div class="row">
+                        <h2 class="grow cut" title={name.clone()}><bdi>{ name }</bdi></h2>
+                        if may {
+                            <IconButton icon={Icon::Compose} label={format!("{}: {name}", t.edit)} onclick={with(&open)} />
+                            <IconButton icon={Icon::Trash} label={format!("{}: {name}", texts.frame.delete)} onclick={with(&delete)} />
+                        }
+                    </div>
+                    { details(&audience.text, &personas, &clock) }
+                </li>
+            }
+        });
+        html! { <ul class="audiences" aria-label={*TITLE.get(texts)}>{ for cards }</ul> }
+    });
+    html! {
+        <>
+            <Bar title={*TITLE.get(texts)}>if !list.is_empty() { { add_button } }</Bar>
+            <div class="audiences-screen">{ body }</div>
+            if let Some((audience, start)) = (*editing).clone() {
+                <AudienceForm {audience} {start} {personas} onclose={edit.reform(|()| None)} />
+            }
+        </>
+    }
+}
+
+fn card_id(audience: DocumentId) -> String {
+    format!("audience-{audience}")
+}
+
+fn details(audience: &Audience, personas: &[PersonaView], clock: &Clock) -> Html {
+    let t = TEXTS.get(clock.texts);
+    let local = (!audience.zone.is_empty()).then(|| {
+        let now = time::zone(&audience.zone).to_datetime(clock.now);
+        (t.local_time)(&time::time(now), &time::city(&audience.zone))
+    });
+    let facts = [audience.region.clone(), audience.language.clone(), local.unwrap_or_default()];
+    let facts: Vec<String> = facts.into_iter().filter(|fact| !fact.is_empty()).collect();
+    let tags = |label: &'static str, items: &[String]| {
+        let tags = items.iter().map(|item| html! { <span class="tag"><bdi>{ item }</bdi></span> });
+        html! { if !items.is_empty() { <div><dt>{ label }</dt><dd class="row wrap">{ for tags }</dd></div> } }
+    };
+    let writers = personas.iter().map(|view| &view.persona).filter(|persona| audience.personas.contains(&persona.id));
+    let writers: Vec<Html> = writers
+        .map(|persona| html! { <span class="row writer"><Dot color={persona.text.color} /><bdi class="cut">{ &persona.text.name }</bdi></span> })
+        .collect();
+    html! {
+        <>
+            if !facts.is_empty() { <p class="sm muted">{ facts.join(" · ") }</p> }
+            if !audience.description.is_empty() { <p class="description" dir="auto">{ &audience.description }</p> }
+            <dl class="sm">
+                { tags(t.topics, &audience.topics) }
+                { tags(t.avoid, &audience.avoid) }
+                <div>
+                    <dt>{ t.personas }</dt>
+                    <dd class="row wrap">if writers.is_empty() { { t.no_personas } } else { { for writers } }</dd>
+                </div>
+            </dl>
+        </>
+    }
+}

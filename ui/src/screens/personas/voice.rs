@@ -1,0 +1,191 @@
+//! The structured voice of a persona, and the audiences that it writes for.
+
+use contract::audiences::{GetVoice, ListAudiences, SaveAudience, SaveVoice};
+use domain::document::Body as _;
+use domain::document::audience::Audience;
+use domain::document::voice::Voice;
+use domain::id::PersonaId;
+use yew::prelude::*;
+
+use crate::backend::use_query;
+use crate::components::{Button, Choices, Field, FormDialog, Icon, TextArea, To, lines, pick_chip};
+use crate::frame::context::use_frame;
+use crate::i18n::{Localized, counted, problem};
+use crate::route::Route;
+
+struct Texts {
+    guide: &'static str,
+    edit: &'static str,
+    empty: &'static str,
+    saved: &'static str,
+    dos: &'static str,
+    donts: &'static str,
+    per_line: &'static str,
+    banned: &'static str,
+    banned_hint: &'static str,
+    examples: &'static str,
+    examples_hint: &'static str,
+    example: fn(usize) -> String,
+    example_count: fn(u64) -> String,
+    audiences: &'static str,
+    manage: &'static str,
+}
+
+static TEXTS: Localized<Texts> = Localized {
+    en: Texts {
+        guide: "Voice guide",
+        edit: "Edit voice guide",
+        empty: "Add do’s and don’ts, example posts and banned phrases.",
+        saved: "Saved the voice guide.",
+        dos: "Do",
+        donts: "Don’t",
+        per_line: "One per line.",
+        banned: "Banned phrases",
+        banned_hint: "One per line. Compose warns you about them.",
+        examples: "Example posts",
+        examples_hint: "Posts that sound just like this persona. Clear one to remove it.",
+        example: |number| format!("Example post {number}"),
+        example_count: |count| counted(count, "post", "posts"),
+        audiences: "Audiences",
+        manage: "Manage audiences",
+    },
+    de: Texts {
+        guide: "Stilregeln",
+        edit: "Stilregeln bearbeiten",
+        empty: "Ergänze Regeln, Beispielbeiträge und verbotene Formulierungen.",
+        saved: "Stilregeln gespeichert.",
+        dos: "So",
+        donts: "So nicht",
+        per_line: "Eine pro Zeile.",
+        banned: "Verbotene Formulierungen",
+        banned_hint: "Eine pro Zeile. Beim Schreiben wirst du davor gewarnt.",
+        examples: "Beispielbeiträge",
+        examples_hint: "Beiträge, die genau wie diese Persona klingen. Leere ein Feld, um ihn zu entfernen.",
+        example: |number| format!("Beispielbeitrag {number}"),
+        example_count: |count| counted(count, "Beitrag", "Beiträge"),
+        audiences: "Zielgruppen",
+        manage: "Zielgruppen verwalten",
+    },
+};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: PersonaId,
+}
+
+/// A summary of the voice, and the button that edits it.
+#[component]
+pub fn VoiceGuide(props: &Props) -> Html {
+    let t = TEXTS.get(use_frame().0);
+    let voice = use_query(GetVoice { persona: props.persona }).data;
+    let editing = use_state_eq(|| None::<Voice>);
+    let Some(voice) = voice.filter(|voice| voice.persona == Some(props.persona)) else { return Html::default() };
+    let examples =
+        if voice.examples.is_empty() { String::new() } else { (t.example_count)(voice.examples.len() as u64) };
+    let rows = [
+        (t.dos, voice.dos.join(" · ")),
+        (t.donts, voice.donts.join(" · ")),
+        (t.banned, voice.banned.join(" · ")),
+        (t.examples, examples),
+    ];
+    let rows = rows.into_iter().filter(|(_, text)| !text.is_empty());
+    let rows: Vec<Html> =
+        rows.map(|(label, text)| html! { <p class="sm"><b>{ label }{ ": " }</b><bdi>{ text }</bdi></p> }).collect();
+    let edit = {
+        let editing = editing.setter();
+        Callback::from(move |next: Option<Voice>| editing.set(next))
+    };
+    html! {
+        <Choices class="field" label={t.guide}>
+            if rows.is_empty() { <p class="hint">{ t.empty }</p> } else { { for rows } }
+            <div><Button id="edit-voice" icon={Icon::Compose} onclick={edit.reform(move |_: MouseEvent| Some((*voice).clone()))}>{ t.edit }</Button></div>
+            if let Some(start) = (*editing).clone() { <VoiceForm {start} onclose={edit.reform(|()| None)} /> }
+        </Choices>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FormProps {
+    start: Voice,
+    onclose: Callback<()>,
+}
+
+#[component]
+fn VoiceForm(props: &FormProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = TEXTS.get(texts);
+    let form = use_state_eq(|| props.start.clone());
+    let onsave = {
+        let (form, base, onclose) = (form.clone(), props.start.clone(), props.onclose.clone());
+        Callback::from(move |()| match (*form).clone().checked() {
+            Ok(text) => {
+                let onclose = onclose.clone();
+                toaster.run_then(SaveVoice { text, base: Some(base.clone()) }, t.saved, move |saved| {
+                    if saved.is_some() {
+                        onclose.emit(());
+                    }
+                });
+            }
+            Err(error) => crate::platform::focus_id(&format!("voice-{}", error.field)),
+        })
+    };
+    let wrong = (*form).clone().checked().err();
+    let error = |field: &str| {
+        let wrong = wrong.as_ref().filter(|wrong| wrong.field == field)?;
+        Some(AttrValue::from(problem(wrong.problem, texts)))
+    };
+    let list = |field: &str, label: &'static str, hint: &'static str, of: fn(&mut Voice) -> &mut Vec<String>| {
+        let (id, value, form) = (format!("voice-{field}"), of(&mut (*form).clone()).join("\n"), form.clone());
+        let oninput = Callback::from(move |text: String| {
+            let mut next = (*form).clone();
+            *of(&mut next) = lines(&text);
+            form.set(next);
+        });
+        html! { <Field id={id.clone()} {label} {hint} error={error(field)}><TextArea {id} {value} {oninput} /></Field> }
+    };
+    // one empty field is always there for the next example
+    let blank = form.examples.last().is_none_or(|last| !last.is_empty()) && form.examples.len() < Voice::EXAMPLES_MAX;
+    let examples = (0..form.examples.len() + usize::from(blank)).map(|place| {
+        let (value, form) = (form.examples.get(place).cloned().unwrap_or_default(), form.clone());
+        let oninput = Callback::from(move |text: String| {
+            let mut next = (*form).clone();
+            match next.examples.get_mut(place) {
+                Some(example) => *example = text,
+                None => next.examples.push(text),
+            }
+            form.set(next);
+        });
+        let id = if place == 0 { "voice-examples".to_owned() } else { format!("voice-examples-{place}") };
+        html! { <TextArea key={place} {id} rows={2} label={(t.example)(place + 1)} {value} {oninput} /> }
+    });
+    html! {
+        <FormDialog title={t.guide} save_id="save-voice" changed={*form != props.start} {onsave} onclose={props.onclose.clone()}>
+            { list("dos", t.dos, t.per_line, |voice| &mut voice.dos) }
+            { list("donts", t.donts, t.per_line, |voice| &mut voice.donts) }
+            { list("banned", t.banned, t.banned_hint, |voice| &mut voice.banned) }
+            <Field id="voice-examples" label={t.examples} hint={t.examples_hint} error={error("examples")}>{ for examples }</Field>
+        </FormDialog>
+    }
+}
+
+/// Every audience as a chip; pressing one adds this persona to it, or removes it.
+#[component]
+pub fn PersonaAudiences(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = TEXTS.get(texts);
+    let audiences = use_query(ListAudiences {}).data.unwrap_or_default();
+    let persona = props.persona;
+    let chips = audiences.iter().map(|audience| {
+        let on = audience.text.personas.contains(&persona);
+        let others = audience.text.personas.iter().copied().filter(|other| *other != persona);
+        let text = Audience { personas: others.chain((!on).then_some(persona)).collect(), ..audience.text.clone() };
+        let save = SaveAudience { audience: Some(audience.id), text, base: Some(audience.text.clone()) };
+        let toaster = toaster.clone();
+        pick_chip(on, Callback::from(move |_| toaster.run_quietly(save.clone())), Html::default(), &audience.text.name)
+    });
+    html! {
+        <Choices class="field" label={t.audiences}>
+            <div class="row wrap">{ for chips }<To route={Route::Audiences} class="link sm">{ t.manage }</To></div>
+        </Choices>
+    }
+}
