@@ -6,6 +6,7 @@
 mod calls;
 mod configuration;
 mod dependencies;
+mod features;
 mod files;
 mod migrations;
 mod names;
@@ -29,6 +30,7 @@ pub fn run() -> Result<()> {
         wrong += violations.len();
     };
     report("who depends on whom", dependencies::check(&graph));
+    report("one set of features", features::check()?);
     report("security settings", configuration::check(&tracked, &graph));
     report("file sizes", sizes::too_long(&tracked));
     report("names of types", names::check(&tracked));
