@@ -21,6 +21,7 @@ fn a_link_brings_its_card_along() {
     std::fs::write(site.path().join("plain.txt"), "no page").unwrap();
     let latin = b"<meta charset=iso-8859-1><title>Br\xf6tchen</title>";
     std::fs::write(site.path().join("latin.html"), latin).unwrap();
+    std::fs::write(site.path().join("late.html"), include_bytes!("inputs/card-late-charset.html")).unwrap();
     std::fs::write(site.path().join("loaf.png"), picture::png(1_600, 900, 7)).unwrap();
     let Some((_server, web)) = servers::site(site.path()) else { return };
 
@@ -41,6 +42,8 @@ fn a_link_brings_its_card_along() {
     assert_eq!((&card["title"], &card["description"]), (&json!("Rye & salt"), &json!("Every morning")));
     let latin = laptop.call("read_card", json!({ "url": format!("{web}/latin.html") })).unwrap();
     assert_eq!((&latin["title"], &latin["picture"]), (&json!("Brötchen"), &json!(null)));
+    let late = laptop.call("read_card", json!({ "url": format!("{web}/late.html") })).unwrap();
+    assert_eq!(late["title"], "Пекарня у гавани");
     for wrong in [format!("{web}/plain.txt"), format!("{web}/nothing"), "ftp://127.0.0.1/".to_owned()] {
         laptop.call("read_card", json!({ "url": wrong })).unwrap_err();
     }

@@ -168,6 +168,7 @@ impl Scene {
             ("open_account", json!({ "server": "https://127.0.0.1:1" })),
             ("prove_factor", json!({})),
             ("find_people", json!({ "text": "ad", "accounts": [NOBODY], "ask": true })),
+            ("detect_language", json!({ "text": "Brot" })),
             ("read_card", json!({ "url": "https://127.0.0.1:1/" })),
             ("list_series", json!({})),
             ("preview_series", json!({ "rule": "FREQ=DAILY", "when": when })),

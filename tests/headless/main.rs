@@ -27,6 +27,7 @@ mod imports;
 mod killed;
 mod languages;
 mod library;
+mod links;
 mod live;
 mod mentions;
 mod minute;

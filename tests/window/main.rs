@@ -31,6 +31,7 @@ mod ideas;
 mod imports;
 mod in_background;
 mod kept;
+mod languages;
 mod library;
 mod picked;
 mod queues;

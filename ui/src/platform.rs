@@ -335,6 +335,22 @@ pub fn own_zone() -> Option<String> {
     js_sys::Reflect::get(&format.resolved_options(), &"timeZone".into()).ok()?.as_string()
 }
 
+/// The names of languages in the language `shown_in`, as the web view knows them. A code that it does not know stays a code.
+pub fn language_names(shown_in: &str) -> impl Fn(&str) -> String + use<> {
+    let options = js_sys::Object::new();
+    js_sys::Reflect::set(&options, &"type".into(), &"language".into()).ok();
+    let member = |of: &wasm_bindgen::JsValue, name: &str| js_sys::Reflect::get(of, &name.into()).ok();
+    let class = member(&js_sys::global(), "Intl").and_then(|intl| member(&intl, "DisplayNames"));
+    let arguments = js_sys::Array::of2(&shown_in.into(), &options);
+    let names = class.and_then(|class| js_sys::Reflect::construct(&js_sys::Function::from(class), &arguments).ok());
+    move |code| {
+        let name = names
+            .as_ref()
+            .and_then(|names| js_sys::Function::from(member(names, "of")?).call1(names, &code.into()).ok());
+        name.and_then(|name| name.as_string()).unwrap_or_else(|| code.to_owned())
+    }
+}
+
 /// Brings an element to the top of its area and puts the focus there.
 pub fn reveal_id(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {

@@ -20,6 +20,7 @@ pub mod export;
 pub mod guests;
 pub mod ideas;
 pub mod import;
+pub mod language;
 pub mod library;
 pub mod many;
 pub mod people;

@@ -98,6 +98,7 @@ macro_rules! commands {
             // emoji: their names are in the language of the settings
             emoji::FindEmoji => Vec<emoji::EmojiView>, "find_emoji", Reads[Program];
             // snippets
+            language::DetectLanguage => language::DetectedLanguage, "detect_language", Reads[Program];
             cards::ReadCard => domain::post::Card, "read_card", Writes[];
             people::FindPeople => people::PeopleFound, "find_people", Reads[];
 

@@ -57,6 +57,7 @@ pub struct AbandonVideo {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EncodeVideo {
+    /// A video, or an animated GIF that is to become one.
     pub media: MediaId,
     pub room: VideoRoom,
     /// Takes its end away if it is longer than `room` has it.

@@ -131,7 +131,7 @@ impl Canonical {
 
     fn content(&mut self, content: &Content) {
         // taken apart by name, so that a new field cannot be forgotten here
-        let Content { parts, content_warning, visibility, first_comment } = content;
+        let Content { parts, content_warning, visibility, language, first_comment } = content;
         self.bytes(content_warning.as_bytes());
         self.bytes(visibility.wire().as_bytes());
         self.length(parts.len());
@@ -161,6 +161,10 @@ impl Canonical {
                     self.bytes(picture.as_ref().map(MediaId::bytes).map_or(&[], |bytes| bytes.as_slice()));
                 }
             }
+        }
+        if let Some(language) = language {
+            self.bytes(b"language");
+            self.bytes(language.as_str().as_bytes());
         }
         if !first_comment.is_empty() {
             self.bytes(b"first comment");

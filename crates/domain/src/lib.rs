@@ -24,6 +24,7 @@ pub mod hash;
 pub mod id;
 pub mod idea;
 pub mod job;
+pub mod language;
 pub mod link_tags;
 pub mod media;
 pub mod merge;

@@ -10,7 +10,7 @@ use url::form_urlencoded;
 
 use crate::network::Network;
 use crate::post::Content;
-use crate::text::bluesky::{Feature, facets};
+use crate::text::link;
 
 /// The five parameters of Urchin, as every analytics program reads them. Each may be empty, then it is left out; `{network}`
 /// stands for the network that gets the post.
@@ -74,20 +74,11 @@ impl LinkTags {
     pub fn tagged_text<'a>(&self, text: &'a str, network: Network) -> Cow<'a, str> {
         let mut tagged = String::new();
         let mut copied = 0;
-        if !may_hold_link(text) {
-            return Cow::Borrowed(text);
-        }
-        for facet in facets(text) {
-            let Feature::Link { .. } = facet.feature else { continue };
-            let (Ok(start), Ok(end)) = (usize::try_from(facet.start), usize::try_from(facet.end)) else { continue };
-            let (Some(before), Some(link)) = (text.get(copied..start), text.get(start..end)) else { continue };
-            // what closes a sentence or a quotation is not the link's, although it stands right behind it
-            let link = link.trim_end_matches(is_behind);
-            let end = start + link.len();
-            let Some(with_tags) = self.tagged_link(link, network) else { continue };
-            tagged.push_str(before);
+        for link in link::with_scheme(text) {
+            let Some(with_tags) = self.tagged_link(link.text, network) else { continue };
+            tagged.push_str(text.get(copied..link.range.start).unwrap_or_default());
             tagged.push_str(&with_tags);
-            copied = end;
+            copied = link.range.end;
         }
         if copied == 0 {
             return Cow::Borrowed(text);
@@ -133,10 +124,6 @@ impl LinkTags {
 /// Quickly told of most texts: without it there is no link to be tagged.
 fn may_hold_link(text: &str) -> bool {
     text.contains("://")
-}
-
-const fn is_behind(c: char) -> bool {
-    matches!(c, '.' | ',' | ';' | ':' | '!' | '?' | '…' | '*' | '"' | '\'' | '“' | '”' | '„' | '’' | '‘' | '»' | '«')
 }
 
 #[cfg(test)]

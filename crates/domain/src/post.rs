@@ -10,6 +10,7 @@ use crate::account::Account;
 use crate::approval::Review;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, DocumentId, MediaId, PersonId, PersonaId, PostId};
+use crate::language::LanguageCode;
 use crate::link_tags::LinkTags;
 use crate::schedule::Schedule;
 use crate::series::Place;
@@ -99,6 +100,9 @@ pub struct Content {
     pub content_warning: String,
     /// Mastodon only.
     pub visibility: Visibility,
+    /// The language that the writer chose. Without one, it is detected from the text when the post goes out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<LanguageCode>,
     /// What the same account says below it as soon as it is out; empty for nothing. Where a network knows only posts it is the
     /// last reply of the thread.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -125,6 +129,7 @@ impl Default for Content {
             parts: vec![Part::default()],
             content_warning: String::new(),
             visibility: Visibility::Public,
+            language: None,
             first_comment: String::new(),
         }
     }
@@ -147,6 +152,11 @@ impl Content {
     pub fn is_blank(&self) -> bool {
         let empty = |part: &Part| part.text.trim().is_empty() && part.images.is_empty();
         self.parts.iter().all(empty) && self.first_comment.trim().is_empty()
+    }
+
+    /// The text of the parts and the first comment, one below the other.
+    pub fn words(&self) -> String {
+        self.outgoing().map(|outgoing| outgoing.text).collect::<Vec<_>>().join("\n")
     }
 
     /// Every file that it names: images, videos, and the pictures of cards.

@@ -1,16 +1,20 @@
 //! Where stored images lie: below the profile's folder, named by their hash, with smaller ones to look at beside them.
 
+mod convert;
+
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use contract::ApiError;
 use contract::posts::ImageSize;
 use domain::id::MediaId;
-use domain::media::MediaType;
-pub(crate) use imaging::{FILE_MAX, Taken, fit, take};
-use imaging::{PREVIEW_SIDE, thumbnail};
+use domain::media::{Media, MediaType};
+pub(crate) use imaging::FILE_MAX;
+use imaging::PREVIEW_SIDE;
 use sha2::{Digest, Sha256};
 
+use self::convert::thumbnail;
+pub(crate) use self::convert::{Taken, animation_ms, fit, for_network, take};
 use crate::errors::storage_io;
 
 /// Pixels of the longer side of what a grid shows.
@@ -125,6 +129,19 @@ pub(crate) fn hand_out(folder: &Path, id: MediaId, kind: MediaType, to: &Path) -
     }
     let Some(bytes) = load(folder, id, ImageSize::Full)? else { return Ok(false) };
     crate::files::replace(to, &bytes).map_err(|error| storage_io(&error))?;
+    Ok(true)
+}
+
+/// As [`hand_out`], scaled down to `most` bytes if that is given.
+///
+/// # Errors
+/// What the disk says.
+pub(crate) fn hand_out_within(folder: &Path, media: Media, most: Option<u32>, to: &Path) -> Result<bool, ApiError> {
+    if most.is_none() {
+        return hand_out(folder, media.id, media.kind, to);
+    }
+    let Some(bytes) = load(folder, media.id, ImageSize::Full)? else { return Ok(false) };
+    crate::files::replace(to, &for_network(media, bytes, most)?.1).map_err(|error| storage_io(&error))?;
     Ok(true)
 }
 

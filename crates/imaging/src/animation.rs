@@ -3,13 +3,12 @@
 use std::io::Cursor;
 use std::num::NonZeroU64;
 
-use contract::{ApiError, BadFile};
 use gif::{ColorOutput, DecodeOptions, Decoder, Encoder, MemoryLimit};
 use image::ImageFormat;
 use image::codecs::png::PngDecoder;
 use image::codecs::webp::WebPDecoder;
 
-use crate::{DECODE_MAX, SIDE_MAX};
+use crate::{DECODE_MAX, Error, Problem, SIDE_MAX};
 
 const FRAMES_MAX: u32 = 500;
 /// Pixels of all frames together: what is decoded and written in well below two seconds.
@@ -26,7 +25,7 @@ pub(crate) struct Animation {
 }
 
 /// Writes a GIF anew, if it has more than one frame.
-pub(crate) fn gif(bytes: &[u8]) -> Result<Option<Animation>, ApiError> {
+pub(crate) fn gif(bytes: &[u8]) -> Result<Option<Animation>, Error> {
     let damaged = |error: gif::DecodingError| damage(&error);
     let unwritten = |error: gif::EncodingError| damage(&error);
     let Some(frames) = count(bytes)? else { return Ok(None) };
@@ -48,16 +47,16 @@ pub(crate) fn gif(bytes: &[u8]) -> Result<Option<Animation>, ApiError> {
     }
     drop(encoder);
     if written.len() > BYTES_MAX {
-        return Err(BadFile::LargeAnimation.into());
+        return Err(Problem::LargeAnimation.into());
     }
     Ok(Some(Animation { frames, width: width.into(), height: height.into(), bytes: written }))
 }
 
-fn damage(error: &dyn std::error::Error) -> ApiError {
-    ApiError::from(BadFile::Damaged).with_detail(error.to_string())
+fn damage(error: &dyn std::error::Error) -> Error {
+    Error::caused(Problem::Damaged, error)
 }
 
-fn open(bytes: &[u8], skip: bool) -> Result<Decoder<Cursor<&[u8]>>, ApiError> {
+fn open(bytes: &[u8], skip: bool) -> Result<Decoder<Cursor<&[u8]>>, Error> {
     let mut options = DecodeOptions::new();
     options.set_color_output(ColorOutput::Indexed);
     options.skip_frame_decoding(skip);
@@ -68,10 +67,10 @@ fn open(bytes: &[u8], skip: bool) -> Result<Decoder<Cursor<&[u8]>>, ApiError> {
 }
 
 /// How many frames there are, without decoding them; `None` if it does not move.
-fn count(bytes: &[u8]) -> Result<Option<u32>, ApiError> {
+fn count(bytes: &[u8]) -> Result<Option<u32>, Error> {
     let mut decoder = open(bytes, true)?;
     if u32::from(decoder.width()) > SIDE_MAX || u32::from(decoder.height()) > SIDE_MAX {
-        return Err(BadFile::TooLarge.into());
+        return Err(Problem::TooLarge.into());
     }
     let (mut frames, mut pixels) = (0_u32, 0_u64);
     // what follows a damaged frame is not counted, and found when it is decoded
@@ -79,13 +78,26 @@ fn count(bytes: &[u8]) -> Result<Option<u32>, ApiError> {
         frames += 1;
         pixels += u64::from(frame.width) * u64::from(frame.height);
         if frames > FRAMES_MAX {
-            return Err(BadFile::LongAnimation.into());
+            return Err(Problem::LongAnimation.into());
         }
         if pixels > PIXELS_MAX {
-            return Err(BadFile::LargeAnimation.into());
+            return Err(Problem::LargeAnimation.into());
         }
     }
     Ok((frames > 1).then_some(frames))
+}
+
+/// How long one loop of a GIF takes. As in browsers, a frame of less than 20 ms is shown for 100 ms.
+///
+/// # Errors
+/// It is not a GIF.
+pub fn duration_ms(gif: &[u8]) -> Result<u64, Error> {
+    let mut decoder = open(gif, true)?;
+    let mut total = 0;
+    while let Ok(Some(frame)) = decoder.next_frame_info() {
+        total += if frame.delay < 2 { 100 } else { u64::from(frame.delay) * 10 };
+    }
+    Ok(total)
 }
 
 /// Whether there is more in the file than the one picture that is kept of it.

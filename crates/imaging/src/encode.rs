@@ -2,8 +2,6 @@
 
 use std::io::Cursor;
 
-use contract::{ApiError, BadFile};
-use domain::media::{Media, MediaType};
 use fast_image_resize::pixels::{U8x3, U8x4};
 use fast_image_resize::{IntoImageView, IntoImageViewMut, PixelTrait, ResizeOptions, Resizer};
 use image::codecs::jpeg::JpegEncoder;
@@ -12,34 +10,38 @@ use image::imageops::FilterType;
 use image::{ColorType, DynamicImage, ImageEncoder, ImageError};
 use moxcms::{ColorProfile, DataColorSpace, Layout, TransformOptions};
 
-use crate::explain;
+use crate::{Error, Format, OPAQUE_BYTES, Problem, TRANSPARENT_BYTES, explain};
 
-pub(crate) const STORED_BYTES: usize = Media::STILL_BYTES as usize;
+/// The most bytes in which this image is stored.
+pub(crate) fn stored_bytes(image: &DynamicImage) -> usize {
+    if has_alpha(image) { TRANSPARENT_BYTES } else { OPAQUE_BYTES }
+}
 
 /// The first encoding that fits; scaled down step by step if none does.
 pub(crate) fn fitting(
     mut image: DynamicImage,
     lossy: bool,
     exif: Option<&[u8]>,
-) -> Result<(DynamicImage, MediaType, Vec<u8>), ApiError> {
+) -> Result<(DynamicImage, Format, Vec<u8>), Error> {
     loop {
+        let most = stored_bytes(&image);
         if !lossy {
             let bytes = png(&image, exif)?;
-            if bytes.len() <= STORED_BYTES {
-                return Ok((image, MediaType::Png, bytes));
+            if bytes.len() <= most {
+                return Ok((image, Format::Png, bytes));
             }
         }
         if !has_alpha(&image) {
             for quality in [90, 82, 74] {
                 let bytes = jpeg(&image, quality, exif)?;
-                if bytes.len() <= STORED_BYTES {
-                    return Ok((image, MediaType::Jpeg, bytes));
+                if bytes.len() <= most {
+                    return Ok((image, Format::Jpeg, bytes));
                 }
             }
         }
         let (width, height) = (image.width() * 4 / 5, image.height() * 4 / 5);
         if width == 0 || height == 0 {
-            return Err(BadFile::Incompressible.into());
+            return Err(Problem::Incompressible.into());
         }
         image = resized(&image, width, height);
     }
@@ -110,7 +112,7 @@ fn converted(image: &DynamicImage, profile: &[u8]) -> Option<DynamicImage> {
 }
 
 /// An image that is only looked at.
-pub(crate) fn look(image: &DynamicImage) -> Result<Vec<u8>, ApiError> {
+pub(crate) fn look(image: &DynamicImage) -> Result<Vec<u8>, Error> {
     if has_alpha(image) { png(image, None) } else { jpeg(image, 80, None) }
 }
 
@@ -119,7 +121,7 @@ pub(crate) fn has_alpha(image: &DynamicImage) -> bool {
 }
 
 /// `exif`: written into the file as it is.
-pub(crate) fn png(image: &DynamicImage, exif: Option<&[u8]>) -> Result<Vec<u8>, ApiError> {
+pub(crate) fn png(image: &DynamicImage, exif: Option<&[u8]>) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     let mut encoder = PngEncoder::new(Cursor::new(&mut bytes));
     if let Some(exif) = exif {
@@ -131,7 +133,7 @@ pub(crate) fn png(image: &DynamicImage, exif: Option<&[u8]>) -> Result<Vec<u8>, 
     Ok(bytes)
 }
 
-pub(crate) fn jpeg(image: &DynamicImage, quality: u8, exif: Option<&[u8]>) -> Result<Vec<u8>, ApiError> {
+pub(crate) fn jpeg(image: &DynamicImage, quality: u8, exif: Option<&[u8]>) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     let mut encoder = JpegEncoder::new_with_quality(&mut bytes, quality);
     if let Some(exif) = exif {

@@ -2,107 +2,115 @@
 
 use std::io::Cursor;
 
-use contract::{ApiError, BadFile};
-use domain::id::MediaId;
-use domain::media::{Fit, Media, MediaType, Size};
 use image::metadata::Orientation;
-use image::{DynamicImage, ImageDecoder, ImageReader, Rgb, RgbImage};
-use jiff::Timestamp;
+use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Rgb, RgbImage};
 
-use crate::{PREVIEW_SIDE, STORED_SIDE, Taken, encode, exif, explain, limits};
+use crate::{Error, Format, PREVIEW_SIDE, Problem, Taken, encode, exif, explain, limits};
 
 /// Of JPEG, the best first. Below the last one, fewer pixels look better than these.
 const QUALITIES: [u8; 11] = [90, 86, 82, 78, 74, 70, 66, 62, 58, 54, 50];
 /// How often an image that is too heavy is scaled down.
 const ROUNDS: usize = 8;
 
-/// Makes what `fit` says of a stored image: `bytes` are those of `media`. The result has its words, and says nothing yet of what it
-/// was made from. Blocks: run it on a thread of its own.
+/// A part of an image, in pixels.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Rect {
+    pub left: u32,
+    pub top: u32,
+    pub width: u32,
+    pub height: u32,
+}
+
+/// What to make of a stored image. It is cropped first, then scaled.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Edit {
+    pub crop: Option<Rect>,
+    /// Width and height of the result. An image is never scaled up.
+    pub size: Option<(u32, u32)>,
+    /// The most bytes of the result. Quality goes down first, then the size.
+    pub bytes: Option<usize>,
+    /// JPEG or PNG.
+    pub format: Option<Format>,
+    pub keep_metadata: bool,
+}
+
+/// Makes a new image from a stored one. Blocks: run it on a thread of its own.
 ///
 /// # Errors
-/// A sentence saying why it cannot be made.
-pub fn fit(media: &Media, bytes: &[u8], fit: &Fit, now: Timestamp) -> Result<Taken, ApiError> {
-    if media.frames > 1 || !matches!(media.kind, MediaType::Jpeg | MediaType::Png | MediaType::Webp) {
-        return Err(BadFile::Moves.into());
-    }
-    let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| BadFile::Unknown)?;
+/// Why it cannot be made.
+pub fn fit(bytes: &[u8], edit: &Edit) -> Result<Taken, Error> {
+    let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| Problem::Unknown)?;
+    let had = match reader.format() {
+        Some(ImageFormat::Gif) => return Err(Problem::Moves.into()),
+        Some(ImageFormat::Jpeg) => Format::Jpeg,
+        _ => Format::Png,
+    };
     reader.limits(limits());
     let mut decoder = reader.into_decoder().map_err(|error| explain(&error))?;
-    let written = if media.metadata { decoder.exif_metadata().map_err(|error| explain(&error))? } else { None };
+    let written = if edit.keep_metadata { decoder.exif_metadata().map_err(|error| explain(&error))? } else { None };
     let mut image = DynamicImage::from_decoder(decoder).map_err(|error| explain(&error))?;
-    let whole = Size::new(image.width(), image.height());
-    let cropped = fit.crop.map(|crop| crop.rect(whole)).filter(|rect| rect.size != whole);
+    let cropped = edit.crop.filter(|rect| (rect.width, rect.height) != (image.width(), image.height()));
     if let Some(rect) = cropped {
-        image = image.crop_imm(rect.left, rect.top, rect.size.width, rect.size.height);
+        image = image.crop_imm(rect.left, rect.top, rect.width, rect.height);
     }
-    let room = Size::new(STORED_SIDE, STORED_SIDE);
-    let size = Size::new(image.width(), image.height()).within(room);
-    let size = fit.size.map_or(size, |most| size.within(most));
-    if size != Size::new(image.width(), image.height()) {
-        image = encode::resized(&image, size.width, size.height);
+    let whole = (image.width(), image.height());
+    let size = edit.size.map_or(whole, |(width, height)| (width.min(whole.0), height.min(whole.1)));
+    if size.0 == 0 || size.1 == 0 {
+        return Err(Problem::Damaged.into());
+    }
+    if size != whole {
+        image = encode::resized(&image, size.0, size.1);
     }
     let written = written.and_then(|mut chunk| {
         let _ = Orientation::remove_from_exif_chunk(&mut chunk);
         // the camera's own small picture shows what was cut away
         if cropped.is_some() { exif::without_thumbnail(chunk) } else { Some(chunk) }
     });
-    let most = fit.bytes.map_or(encode::STORED_BYTES, |most| usize::try_from(most).unwrap_or(usize::MAX));
-    let (image, kind, stored) =
-        lightened(image, fit.kind, media.kind, most.min(encode::STORED_BYTES), written.as_deref())?;
+    let most = edit.bytes.unwrap_or(usize::MAX);
+    let (image, format, bytes) = lightened(image, edit.format, had, most, written.as_deref())?;
     let preview = encode::look(&image.thumbnail(PREVIEW_SIDE, PREVIEW_SIDE))?;
-    let media = Media {
-        id: MediaId::of(&stored),
-        kind,
-        width: image.width(),
-        height: image.height(),
-        bytes: stored.len() as u64,
-        frames: 1,
-        metadata: written.is_some(),
-        deleted: false,
-        made_from: None,
-        created_at: now,
-        ..media.clone()
-    };
-    Ok(Taken { media, bytes: stored, preview, first_only: false })
+    let (width, height) = (image.width(), image.height());
+    Ok(Taken { format, width, height, frames: 1, metadata: written.is_some(), bytes, preview, first_only: false })
 }
 
 /// The best encoding that is not heavier than `most`: of the wanted type, or of the type that it had as long as that does; with
 /// fewer pixels, step by step, if none is light enough.
 fn lightened(
     mut image: DynamicImage,
-    wanted: Option<MediaType>,
-    had: MediaType,
+    wanted: Option<Format>,
+    had: Format,
     most: usize,
     exif: Option<&[u8]>,
-) -> Result<(DynamicImage, MediaType, Vec<u8>), ApiError> {
-    let jpeg = wanted.unwrap_or(had) == MediaType::Jpeg;
+) -> Result<(DynamicImage, Format, Vec<u8>), Error> {
+    let jpeg = wanted.unwrap_or(had) == Format::Jpeg;
     if jpeg {
         image = on_white(image);
     }
+    let most = most.min(encode::stored_bytes(&image));
     // a drawing that is too heavy becomes a JPEG, unless somebody needs a PNG or it is transparent
     let either = wanted.is_none() && !jpeg && !encode::has_alpha(&image);
     for _ in 0..ROUNDS {
         let lightest = if jpeg { None } else { Some(encode::png(&image, exif)?) };
         let lightest = match lightest {
-            Some(png) if png.len() <= most => return Ok((image, MediaType::Png, png)),
+            Some(png) if png.len() <= most => return Ok((image, Format::Png, png)),
             Some(png) if !either => png.len(),
             _ => match best(&image, most, exif)? {
-                Ok(bytes) => return Ok((image, MediaType::Jpeg, bytes)),
+                Ok(bytes) => return Ok((image, Format::Jpeg, bytes)),
                 Err(lightest) => lightest,
             },
         };
-        let size = Size::new(image.width(), image.height());
-        let less = size.within(shrinking(size, lightest, most));
+        let size = (image.width(), image.height());
+        let less = shrinking(size, lightest, most);
         if less == size {
             break;
         }
-        image = encode::resized(&image, less.width, less.height);
+        image = encode::resized(&image, less.0, less.1);
     }
-    Err(BadFile::Incompressible.into())
+    Err(Problem::Incompressible.into())
 }
 
 /// A JPEG of the best quality that is light enough, found by halves; else how many bytes the worst has.
-fn best(image: &DynamicImage, most: usize, exif: Option<&[u8]>) -> Result<Result<Vec<u8>, usize>, ApiError> {
+fn best(image: &DynamicImage, most: usize, exif: Option<&[u8]>) -> Result<Result<Vec<u8>, usize>, Error> {
     let [first, rest @ ..] = QUALITIES;
     let whole = encode::jpeg(image, first, exif)?;
     if whole.len() <= most {
@@ -125,12 +133,17 @@ fn best(image: &DynamicImage, most: usize, exif: Option<&[u8]>) -> Result<Result
 }
 
 /// How large it may be to have `most` bytes, if bytes grow as pixels do; a little less, and at least a tenth less.
-fn shrinking(size: Size, bytes: usize, most: usize) -> Size {
+/// Rounding shortens the longer side, so that a shape which a network just accepts stays acceptable.
+fn shrinking((width, height): (u32, u32), bytes: usize, most: usize) -> (u32, u32) {
     #[expect(clippy::cast_precision_loss, reason = "a share")]
     let share = ((most as f64 / bytes.max(1) as f64).sqrt() * 0.95).clamp(0.1, 0.9);
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than the side itself")]
     let side = |side: u32| ((f64::from(side) * share) as u32).max(1);
-    Size::new(side(size.width), side(size.height))
+    let (shorter, longer) = (width.min(height).max(1), width.max(height));
+    let short = side(shorter);
+    // a side of one pixel cannot get shorter
+    let long = if short == shorter { side(longer) } else { short * longer / shorter };
+    if width <= height { (short, long) } else { (long, short) }
 }
 
 /// JPEG knows no transparency: what shows through is white, as in the programs that show it.

@@ -1,10 +1,13 @@
 //! Images on their way in: decoded within limits, turned upright, freed of camera and location data, made to fit the
-//! networks. Bytes in, bytes out: a crate of its own because it is optimised in every build.
+//! networks. Bytes in, bytes out: a crate of its own because it is optimised in every build. It depends on none of our
+//! other crates, so that a change there never rebuilds it.
 
 mod animation;
+mod cmyk;
 #[cfg(test)]
 mod data;
 mod encode;
+mod error;
 mod exif;
 mod fit;
 #[cfg(test)]
@@ -14,14 +17,12 @@ mod tests;
 
 use std::io::Cursor;
 
-use contract::{ApiError, BadFile};
-use domain::id::MediaId;
-use domain::media::{Media, MediaType};
 use image::metadata::Orientation;
 use image::{DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Limits};
-use jiff::Timestamp;
 
-pub use fit::fit;
+pub use animation::duration_ms;
+pub use error::{Error, Problem};
+pub use fit::{Edit, Rect, fit};
 
 /// Bytes of a file as it comes.
 pub const FILE_MAX: usize = 30 * 1024 * 1024;
@@ -29,15 +30,34 @@ const SIDE_MAX: u32 = 12_000;
 const PIXELS_MAX: u64 = 50_000_000;
 const DECODE_MAX: u64 = 256 * 1024 * 1024;
 /// Longer sides are scaled down: no network shows more.
-const STORED_SIDE: u32 = 2_560;
+pub const STORED_SIDE: u32 = 2_560;
+/// The most bytes of a stored opaque image. Every network takes that many.
+pub const OPAQUE_BYTES: usize = 1_950_000;
+/// The most bytes of a stored image with transparency. Only PNG keeps that, and a photo as PNG is several times as large.
+pub const TRANSPARENT_BYTES: usize = 16_000_000;
 /// Pixels of the longer side of what stands beside a text.
 pub const PREVIEW_SIDE: u32 = 640;
 /// What the camera wrote, as far as it fits into one segment of a JPEG.
 const EXIF_MAX: usize = 65_000;
 
+/// The formats in which images are stored.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Format {
+    Jpeg,
+    Png,
+    /// Animations only.
+    Gif,
+}
+
 /// An image that may be stored.
 pub struct Taken {
-    pub media: Media,
+    pub format: Format,
+    pub width: u32,
+    pub height: u32,
+    /// 1 for a still image.
+    pub frames: u32,
+    /// The file still has its EXIF data.
+    pub metadata: bool,
     pub bytes: Vec<u8>,
     pub preview: Vec<u8>,
     /// It was an animation of a type of which only the first picture is kept.
@@ -46,7 +66,7 @@ pub struct Taken {
 
 impl std::fmt::Debug for Taken {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Taken").field("media", &self.media).finish_non_exhaustive()
+        write!(f, "Taken({:?}, {} x {}, {} bytes)", self.format, self.width, self.height, self.bytes.len())
     }
 }
 
@@ -71,18 +91,18 @@ fn cut_short(jpeg: &[u8]) -> bool {
 }
 
 /// What a file that is no image for the program is, as far as its first bytes tell.
-fn foreign(bytes: &[u8]) -> BadFile {
+fn foreign(bytes: &[u8]) -> Problem {
     let brand = bytes.get(4..8).filter(|kind| *kind == b"ftyp").and_then(|_| bytes.get(8..12));
     let head = bytes.get(..bytes.len().min(512)).unwrap_or_default();
     let says = |word: &[u8]| head.windows(word.len()).any(|window| window.eq_ignore_ascii_case(word));
     match brand {
-        Some(b"avif" | b"avis") => BadFile::Avif,
-        Some(b"heic" | b"heix" | b"hevc" | b"hevx" | b"heim" | b"heis" | b"mif1" | b"msf1") => BadFile::Heic,
-        Some(_) => BadFile::Video,
-        None if bytes.is_empty() => BadFile::Empty,
-        None if says(b"<svg") => BadFile::Svg,
-        None if says(b"<html") || says(b"<!doctype") || says(b"<script") => BadFile::WebPage,
-        None => BadFile::Unknown,
+        Some(b"avif" | b"avis") => Problem::Avif,
+        Some(b"heic" | b"heix" | b"hevc" | b"hevx" | b"heim" | b"heis" | b"mif1" | b"msf1") => Problem::Heic,
+        Some(_) => Problem::Video,
+        None if bytes.is_empty() => Problem::Empty,
+        None if says(b"<svg") => Problem::Svg,
+        None if says(b"<html") || says(b"<!doctype") || says(b"<script") => Problem::WebPage,
+        None => Problem::Unknown,
     }
 }
 
@@ -90,24 +110,24 @@ fn foreign(bytes: &[u8]) -> BadFile {
 /// applied. Blocks: run it on a thread of its own.
 ///
 /// # Errors
-/// A sentence saying what is wrong with the file.
-pub fn take(name: &str, bytes: &[u8], keep_metadata: bool, now: Timestamp) -> Result<Taken, ApiError> {
+/// What is wrong with the file.
+pub fn take(bytes: &[u8], keep_metadata: bool) -> Result<Taken, Error> {
     if bytes.len() > FILE_MAX {
-        return Err(BadFile::ManyBytes.into());
+        return Err(Problem::ManyBytes.into());
     }
-    let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| BadFile::Unknown)?;
+    let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| Problem::Unknown)?;
     let format = match reader.format() {
         Some(ImageFormat::Avif) | None => return Err(foreign(bytes).into()),
         Some(format) => format,
     };
     if format == ImageFormat::Jpeg && cut_short(bytes) {
-        return Err(BadFile::Damaged.into());
+        return Err(Problem::Damaged.into());
     }
     reader.limits(limits());
     let mut decoder = reader.into_decoder().map_err(|error| explain(&error))?;
     let (width, height) = decoder.dimensions();
     if u64::from(width) * u64::from(height) > PIXELS_MAX || width == 0 || height == 0 {
-        return Err(BadFile::ManyPixels.into());
+        return Err(Problem::ManyPixels.into());
     }
     let moving = if format == ImageFormat::Gif { animation::gif(bytes)? } else { None };
     let orientation = decoder.orientation().map_err(|error| explain(&error))?;
@@ -119,7 +139,11 @@ pub fn take(name: &str, bytes: &[u8], keep_metadata: bool, now: Timestamp) -> Re
     });
     // without one that can be read, colours mean what they mean
     let profile = decoder.icc_profile().ok().flatten();
-    let image = DynamicImage::from_decoder(decoder).map_err(|error| explain(&error))?;
+    let printed = profile.as_deref().filter(|_| format == ImageFormat::Jpeg).and_then(|icc| cmyk::decode(bytes, icc));
+    let image = match printed {
+        Some(image) => image,
+        None => DynamicImage::from_decoder(decoder).map_err(|error| explain(&error))?,
+    };
     // small first: turning needs a second one
     let mut image = encode::shrunk(encode::in_eight_bits(image), STORED_SIDE);
     image.apply_orientation(orientation);
@@ -127,7 +151,7 @@ pub fn take(name: &str, bytes: &[u8], keep_metadata: bool, now: Timestamp) -> Re
     let moves = moving.is_some();
     let (image, stored, about) = match moving {
         Some(moving) => {
-            let about = (MediaType::Gif, moving.width, moving.height, moving.frames);
+            let about = (Format::Gif, moving.width, moving.height, moving.frames);
             (image, moving.bytes, about)
         }
         None => {
@@ -139,33 +163,16 @@ pub fn take(name: &str, bytes: &[u8], keep_metadata: bool, now: Timestamp) -> Re
     };
     let preview = encode::look(&image.thumbnail(PREVIEW_SIDE, PREVIEW_SIDE))?;
     let (kind, width, height, frames) = about;
-    let shown: String = name.chars().filter(|c| !c.is_control()).take(Media::NAME_MAX).collect();
-    let media = Media {
-        id: MediaId::of(&stored),
-        kind,
-        width,
-        height,
-        bytes: stored.len() as u64,
-        frames,
-        video: None,
-        metadata: exif.is_some() && !moves,
-        name: if shown.trim().is_empty() { format!("image.{}", kind.extension()) } else { shown },
-        alt: String::new(),
-        folder: String::new(),
-        tags: Vec::new(),
-        deleted: false,
-        made_from: None,
-        created_at: now,
-    };
-    Ok(Taken { media, bytes: stored, preview, first_only: animation::has_more(format, bytes) })
+    let (metadata, first_only) = (exif.is_some() && !moves, animation::has_more(format, bytes));
+    Ok(Taken { format: kind, width, height, frames, metadata, bytes: stored, preview, first_only })
 }
 
 /// A stored image, small: `side` pixels at its longer side at most. For looking at, not for sending.
 ///
 /// # Errors
-/// A sentence saying what is wrong with the file.
-pub fn thumbnail(bytes: &[u8], side: u32) -> Result<Vec<u8>, ApiError> {
-    let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| BadFile::Unknown)?;
+/// What is wrong with the file.
+pub fn thumbnail(bytes: &[u8], side: u32) -> Result<Vec<u8>, Error> {
+    let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| Problem::Unknown)?;
     reader.limits(limits());
     let image = reader.decode().map_err(|error| explain(&error))?;
     encode::look(&image.thumbnail(side, side))
@@ -180,11 +187,11 @@ fn limits() -> Limits {
     limits
 }
 
-fn explain(error: &ImageError) -> ApiError {
+fn explain(error: &ImageError) -> Error {
     let file = match error {
-        ImageError::Limits(_) => BadFile::TooLarge,
-        ImageError::Unsupported(_) => BadFile::Unsupported,
-        _ => BadFile::Damaged,
+        ImageError::Limits(_) => Problem::TooLarge,
+        ImageError::Unsupported(_) => Problem::Unsupported,
+        _ => Problem::Damaged,
     };
-    ApiError::from(file).with_detail(error.to_string())
+    Error::caused(file, error)
 }

@@ -3,19 +3,14 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use contract::{ApiError, Code};
-use domain::id::MediaId;
-use domain::media::MediaType;
 use image::codecs::gif::GifDecoder;
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
 use image::codecs::webp::WebPEncoder;
 use image::{AnimationDecoder, DynamicImage, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Rgb, RgbImage};
-use jiff::Timestamp;
 
 use super::data::data;
-use super::encode::STORED_BYTES;
-use super::{STORED_SIDE, Taken, take};
+use super::{Error, Format, OPAQUE_BYTES, Problem, STORED_SIDE, Taken, take};
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -27,8 +22,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-fn taken(path: &Path) -> Result<Taken, ApiError> {
-    take("picture", &std::fs::read(path).unwrap(), false, Timestamp::UNIX_EPOCH)
+fn taken(path: &Path) -> Result<Taken, Error> {
+    take(&std::fs::read(path).unwrap(), false)
 }
 
 fn decoded(bytes: &[u8]) -> DynamicImage {
@@ -43,29 +38,29 @@ fn difference(one: &DynamicImage, other: &DynamicImage) -> f64 {
     sum as f64 / one.as_raw().len() as f64
 }
 
-/// Files of the data that are no images that the program takes, by a word of the sentence that says so. All others are taken.
+/// Files of the data that are no images that the program takes, with the name of their problem. All others are taken.
 const REFUSED: [(&str, &str); 21] = [
-    ("heif/example.avif", "AVIF"),
-    ("heif/example.heic", "HEIC"),
-    ("generated/bomb_30000x30000_1bit.png", "too large"),
+    ("heif/example.avif", "Avif"),
+    ("heif/example.heic", "Heic"),
+    ("generated/bomb_30000x30000_1bit.png", "TooLarge"),
     ("generated/ihdr_lie_2147483647.png", ""),
-    ("generated/gif_1200_frames.gif", "500 frames"),
-    ("generated/html_named.png", "web page"),
-    ("generated/script.svg", "SVG"),
-    ("generated/truncated.jpg", "damaged"),
-    ("generated/zero.jpg", "empty"),
-    ("image-rs-bad/bmp/Bad_badbitcount.bmp", "not supported"),
-    ("image-rs-bad/bmp/Bad_clrsUsed.bmp", "not supported"),
-    ("image-rs-bad/bmp/Bad_height.bmp", "not supported"),
-    ("image-rs-bad/bmp/Bad_reallybig.bmp", "not supported"),
-    ("image-rs-bad/bmp/Bad_shortfile.bmp", "not supported"),
-    ("image-rs-bad/bmp/Bad_unusual_extend_buffer_usage.bmp", "not supported"),
-    ("image-rs-bad/bmp/Bad_width.bmp", "not supported"),
-    ("exif-orientation/LICENSE", "cannot use"),
-    ("heif/COPYING", "cannot use"),
-    ("image-rs/LICENSE-MIT", "cannot use"),
-    ("image-rs/png/apng/wpt/LICENSE.md", "cannot use"),
-    ("image-rs/png/apng/wpt/README.txt", "cannot use"),
+    ("generated/gif_1200_frames.gif", "LongAnimation"),
+    ("generated/html_named.png", "WebPage"),
+    ("generated/script.svg", "Svg"),
+    ("generated/truncated.jpg", "Damaged"),
+    ("generated/zero.jpg", "Empty"),
+    ("image-rs-bad/bmp/Bad_badbitcount.bmp", "Unsupported"),
+    ("image-rs-bad/bmp/Bad_clrsUsed.bmp", "Unsupported"),
+    ("image-rs-bad/bmp/Bad_height.bmp", "Unsupported"),
+    ("image-rs-bad/bmp/Bad_reallybig.bmp", "Unsupported"),
+    ("image-rs-bad/bmp/Bad_shortfile.bmp", "Unsupported"),
+    ("image-rs-bad/bmp/Bad_unusual_extend_buffer_usage.bmp", "Unsupported"),
+    ("image-rs-bad/bmp/Bad_width.bmp", "Unsupported"),
+    ("exif-orientation/LICENSE", "Unknown"),
+    ("heif/COPYING", "Unknown"),
+    ("image-rs/LICENSE-MIT", "Unknown"),
+    ("image-rs/png/apng/wpt/LICENSE.md", "Unknown"),
+    ("image-rs/png/apng/wpt/README.txt", "Unknown"),
 ];
 
 const ONE: &str = "SENDOFF_TEST_ONE_IMAGE";
@@ -126,14 +121,14 @@ fn one_image_in_a_process_of_its_own() {
     let path = PathBuf::from(std::env::var_os(ONE).unwrap());
     let (outcome, took) = timed(|| taken(&path));
     let words = match &outcome {
-        Ok(taken) => format!("ok {:?}", taken.media.kind),
-        Err(error) => format!("refused {}", error.message),
+        Ok(taken) => format!("ok {:?}", taken.format),
+        Err(error) => format!("refused {:?}", error.problem),
     };
     tell(took, &words);
 }
 
 #[test]
-fn every_file_of_the_data_is_taken_or_refused_with_a_sentence_and_costs_little() {
+fn every_file_of_the_data_is_taken_or_refused_with_a_reason_and_costs_little() {
     let Some(folder) = data("images") else { return };
     let (mut good, mut slowest, mut largest) = (0, Duration::ZERO, 0);
     for path in files(&folder) {
@@ -144,8 +139,8 @@ fn every_file_of_the_data_is_taken_or_refused_with_a_sentence_and_costs_little()
         (slowest, largest) = (slowest.max(took), largest.max(peak));
         match REFUSED.iter().find(|(refused, _)| *refused == name) {
             Some((_, why)) => {
-                let sentence = words.strip_prefix("refused ").unwrap_or_else(|| panic!("{name} was taken: {words}"));
-                assert!(sentence.contains(why) && sentence.ends_with('.'), "{name}: {sentence}");
+                let problem = words.strip_prefix("refused ").unwrap_or_else(|| panic!("{name} was taken: {words}"));
+                assert!(problem.contains(why), "{name}: {problem}");
             }
             None => {
                 assert!(words.starts_with("ok "), "{name}: {words}");
@@ -163,8 +158,7 @@ fn what_comes_out_is_what_went_in() {
     for path in files(&folder) {
         let Ok(taken) = taken(&path) else { continue };
         let name = path.display();
-        assert!(taken.bytes.len() <= STORED_BYTES, "{name}");
-        assert_eq!(MediaId::of(&taken.bytes), taken.media.id, "{name}");
+        assert!(taken.bytes.len() <= OPAQUE_BYTES, "{name}");
         let mut decoder = ImageReader::new(Cursor::new(std::fs::read(&path).unwrap()))
             .with_guessed_format()
             .unwrap()
@@ -176,12 +170,12 @@ fn what_comes_out_is_what_went_in() {
         let mut source = DynamicImage::from_decoder(decoder).unwrap();
         source.apply_orientation(orientation);
         let result = decoded(&taken.bytes);
-        if source.width().max(source.height()) <= STORED_SIDE && taken.media.kind != MediaType::Gif {
+        if source.width().max(source.height()) <= STORED_SIDE && taken.format != Format::Gif {
             assert_eq!((result.width(), result.height()), (source.width(), source.height()), "{name}");
         }
         assert!(difference(&source, &result) < close, "{name}: {}", difference(&source, &result));
         let scaled = source.width().max(source.height()) > STORED_SIDE;
-        if taken.media.kind == MediaType::Png
+        if taken.format == Format::Png
             && !scaled
             && source.color().channel_count() >= 3
             && source.color().bits_per_pixel() <= 32
@@ -189,8 +183,8 @@ fn what_comes_out_is_what_went_in() {
             assert!(source.to_rgba8() == result.to_rgba8(), "{name}: nothing may be lost");
         }
         assert!(decoded(&taken.preview).width() <= 640, "{name}");
-        let again = take("again", &taken.bytes, false, Timestamp::UNIX_EPOCH).unwrap();
-        assert_eq!((again.media.width, again.media.height), (taken.media.width, taken.media.height), "{name}");
+        let again = take(&taken.bytes, false).unwrap();
+        assert_eq!((again.width, again.height), (taken.width, taken.height), "{name}");
     }
 }
 
@@ -209,8 +203,8 @@ fn animations_keep_every_picture_and_its_time() {
                 || name.ends_with("ball.png"),
             "{name}"
         );
-        if taken.media.kind != MediaType::Gif {
-            assert_eq!(taken.media.frames, 1);
+        if taken.format != Format::Gif {
+            assert_eq!(taken.frames, 1);
             continue;
         }
         moving += 1;
@@ -221,7 +215,7 @@ fn animations_keep_every_picture_and_its_time() {
         };
         let (before, after) = (frames(&std::fs::read(&path).unwrap()), frames(&taken.bytes));
         assert!(before == after, "{name}");
-        assert_eq!(taken.media.frames as usize, after.len(), "{name}");
+        assert_eq!(taken.frames as usize, after.len(), "{name}");
     }
     assert!(moving >= 4, "{moving}");
 }
@@ -373,25 +367,25 @@ pub(super) fn holds(bytes: &[u8], words: &[u8]) -> bool {
 fn nothing_is_left_of_place_and_camera_unless_it_is_wanted() {
     for (kind, bytes) in telling() {
         assert!(holds(&bytes, SECRET), "{kind}");
-        let stripped = take("a", &bytes, false, Timestamp::UNIX_EPOCH).unwrap();
+        let stripped = take(&bytes, false).unwrap();
         for bytes in [&stripped.bytes, &stripped.preview] {
             assert!(!holds(bytes, SECRET), "{kind}");
             assert_eq!(extras(bytes), [""; 0], "{kind}");
         }
-        assert!(!stripped.media.metadata, "{kind}");
-        let kept = take("a", &bytes, true, Timestamp::UNIX_EPOCH).unwrap();
-        assert_eq!(kept.media.metadata, kind != "gif", "{kind}: a GIF has no place for it");
+        assert!(!stripped.metadata, "{kind}");
+        let kept = take(&bytes, true).unwrap();
+        assert_eq!(kept.metadata, kind != "gif", "{kind}: a GIF has no place for it");
         assert!(!holds(&kept.preview, SECRET), "{kind}");
         if kind == "gif" {
-            assert_eq!(kept.media.id, stripped.media.id);
+            assert_eq!(kept.bytes, stripped.bytes);
             continue;
         }
-        assert!(holds(&kept.bytes, SECRET) && kept.media.id != stripped.media.id, "{kind}");
+        assert!(holds(&kept.bytes, SECRET) && kept.bytes != stripped.bytes, "{kind}");
         // upright, and marked as such: another program must not turn it once more
         let mut decoder =
             ImageReader::new(Cursor::new(&kept.bytes)).with_guessed_format().unwrap().into_decoder().unwrap();
         assert_eq!(decoder.orientation().unwrap(), image::metadata::Orientation::NoTransforms, "{kind}");
-        assert_eq!((kept.media.width, kept.media.height), (40, 60), "{kind}");
+        assert_eq!((kept.width, kept.height), (40, 60), "{kind}");
     }
 }
 
@@ -420,7 +414,7 @@ fn colours_of_a_wider_space_come_out_as_they_were_meant() {
     grass.write_with_encoder(encoder).unwrap();
 
     let shown = |bytes: &[u8]| {
-        let taken = take("a", bytes, false, Timestamp::UNIX_EPOCH).unwrap();
+        let taken = take(bytes, false).unwrap();
         assert_eq!(extras(&taken.bytes), [""; 0]);
         decoded(&taken.bytes).to_rgb8().get_pixel(16, 16).0
     };
@@ -446,19 +440,8 @@ fn the_largest_photograph_that_is_allowed_costs_no_more() {
 #[test]
 fn a_photograph_with_a_film_behind_it_is_whole_and_one_without_its_end_is_not() {
     let (_, jpeg) = telling().remove(0);
-    let refused = |bytes: &[u8]| take("moves", bytes, false, Timestamp::UNIX_EPOCH).err().and_then(|error| error.file);
+    let refused = |bytes: &[u8]| take(bytes, false).err().map(|error| error.problem);
     assert_eq!(refused(&[&jpeg[..], b"\0\0\0\x18ftypmp42\0\0\0\0 \xff\xda and so on"].concat()), None);
     let half = jpeg.len() - SECRET.len() - 40;
-    assert_eq!(refused(&jpeg[..half]), Some(contract::BadFile::Damaged));
-}
-
-#[test]
-fn a_name_is_only_a_name() {
-    let (_, jpeg) = telling().remove(0);
-    let named = |name: &str| take(name, &jpeg, false, Timestamp::UNIX_EPOCH).unwrap().media.name;
-    assert_eq!(named("../../etc/\u{0}passwd\r\n"), "../../etc/passwd");
-    assert_eq!(named(" \u{7}"), "image.jpg");
-    assert_eq!(named(&"ä".repeat(5_000)).chars().count(), 200);
-    let refused = take("a.jpg", b"", false, Timestamp::UNIX_EPOCH).unwrap_err();
-    assert_eq!(refused.code, Code::BadImage);
+    assert_eq!(refused(&jpeg[..half]), Some(Problem::Damaged));
 }

@@ -6,6 +6,7 @@ use std::fmt;
 use async_trait::async_trait;
 use domain::account::{Profile, SignIn};
 use domain::job::{Claims, Lookup, Outcome, Remote};
+use domain::language::LanguageCode;
 use domain::media::MediaType;
 use domain::network::Network;
 use domain::post::Visibility;
@@ -247,6 +248,8 @@ pub struct PrepareInput<'a> {
     pub content_warning: &'a str,
     /// Mastodon only.
     pub visibility: Visibility,
+    /// `None` if it was neither chosen nor detected.
+    pub language: Option<LanguageCode>,
     pub images: &'a [ImageFile],
     /// Where a post brings the card of a link along; elsewhere the network reads the page itself.
     pub card: Option<CardFile<'a>>,

@@ -1,9 +1,10 @@
 //! What a web page says of itself to whoever links to it: its title, a description, a picture.
 
+mod charset;
+
 use std::time::Duration;
 
 use egress::{Egress, Request, Response};
-use encoding_rs::{Encoding, UTF_8};
 use html5gum::{StartTag, Token, Tokenizer};
 use url::Url;
 
@@ -45,7 +46,8 @@ pub async fn read(egress: &Egress, url: &str) -> Result<Page, CallError> {
     if !response.is_success() || !(kind.starts_with("text/html") || kind.starts_with("application/xhtml")) {
         return Err(no_page(&format!("{} {kind}", response.status)));
     }
-    let said = Said::of(&decoded(&response, &kind));
+    let head = response.body.get(..HEAD_MAX).unwrap_or(&response.body);
+    let said = Said::of(&charset::decode(head, &kind));
     let picture = match said.picture.as_deref().and_then(|picture| response.final_url.join(picture).ok()) {
         Some(picture) => {
             let request = Request::get(&picture).timeout(TIMEOUT).max_response_bytes(PICTURE_MAX);
@@ -80,23 +82,6 @@ fn led_to(response: &Response) -> Option<Url> {
 /// The same server, by the same way.
 fn is_same(one: &Url, other: &Url) -> bool {
     one.origin() == other.origin()
-}
-
-/// As text, by the character set that the answer or the page names (Encoding Standard, and HTML 13.2.3.2, read 2026-11).
-fn decoded(response: &Response, kind: &str) -> String {
-    let head = response.body.get(..HEAD_MAX).unwrap_or(&response.body);
-    let named = |text: &str| {
-        let (_, behind) = text.split_once("charset=")?;
-        let name: String = behind
-            .trim_start_matches(['"', '\''])
-            .chars()
-            .take_while(|c| c.is_ascii_alphanumeric() || "-_:".contains(*c))
-            .collect();
-        Encoding::for_label(name.as_bytes())
-    };
-    let begins = String::from_utf8_lossy(head.get(..1_024).unwrap_or(head)).to_ascii_lowercase();
-    let encoding = named(kind).or_else(|| named(&begins)).unwrap_or(UTF_8);
-    encoding.decode(head).0.into_owned()
 }
 
 /// Of several words for the same, the one that is meant for this.

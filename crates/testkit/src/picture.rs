@@ -4,7 +4,7 @@ use std::io::Cursor;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use image::{ImageFormat, Rgb, RgbImage};
+use image::{ImageFormat, Rgb, RgbImage, Rgba, RgbaImage};
 use serde_json::{Value, json};
 
 /// A photograph of nothing, different for each `seed`, as a PNG file.
@@ -14,6 +14,22 @@ use serde_json::{Value, json};
 pub fn png(width: u32, height: u32, seed: u8) -> Vec<u8> {
     let shade = |x: u32, y: u32| [(x % 256) as u8, (y % 256) as u8, seed];
     let picture = RgbImage::from_fn(width, height, |x, y| Rgb(shade(x, y)));
+    let mut file = Cursor::new(Vec::new());
+    picture.write_to(&mut file, ImageFormat::Png).expect("a PNG");
+    file.into_inner()
+}
+
+/// A grainy photo with a transparent corner, as a PNG file. It compresses as badly as a real one.
+///
+/// # Panics
+/// It cannot be written.
+pub fn cutout(width: u32, height: u32) -> Vec<u8> {
+    let mut state = 7_u32;
+    let picture = RgbaImage::from_fn(width, height, |x, y| {
+        state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+        let [red, green, blue, _] = state.to_be_bytes().map(|grain| 100 + grain / 16);
+        Rgba([red, green, blue, if x + y < 200 { 0 } else { 255 }])
+    });
     let mut file = Cursor::new(Vec::new());
     picture.write_to(&mut file, ImageFormat::Png).expect("a PNG");
     file.into_inner()

@@ -45,7 +45,7 @@ const RULES: &[Rule] = &[
         never: &["reqwest", "hyper"],
         never_below: &["tauri", "sea-orm"],
     },
-    Rule { package: "imaging", ours: &["domain", "contract"], never: &[], never_below: PURE },
+    Rule { package: "imaging", ours: &[], never: &[], never_below: PURE },
     Rule {
         package: "engine",
         ours: &["domain", "contract", "wire", "store", "imaging", "networks", "remote"],

@@ -205,6 +205,7 @@ impl Merge {
             parts: self.parts(&base.parts, &mine.parts, &theirs.parts),
             content_warning: self.words(&base.content_warning, &mine.content_warning, &theirs.content_warning),
             visibility: self.one(&base.visibility, &mine.visibility, &theirs.visibility),
+            language: self.one(&base.language, &mine.language, &theirs.language),
             first_comment: self.words(&base.first_comment, &mine.first_comment, &theirs.first_comment),
         }
     }

@@ -108,7 +108,7 @@ pub fn check(rules: NetworkRules<'_>, part: PartText<'_>) -> Vec<Violation> {
     for (place, image) in (0_u32..).zip(part.images) {
         for row in &rows {
             match row.count.of_image(image) {
-                OfImage::Amount(measured) if row.rule.is_broken(measured, row.limit) => {
+                OfImage::Amount(measured) if row.refuses(image, measured) => {
                     found.push(broken(row.rule, measured, row.limit, Some(place)));
                 }
                 OfImage::Refused => found.push(broken(row.rule, 0, 0, Some(place))),
@@ -155,6 +155,17 @@ pub fn together(rules: NetworkRules<'_>, part: PartText<'_>) -> usize {
 }
 
 impl Row<'_> {
+    /// Whether `measured` of this image keeps it from being sent.
+    pub(super) fn refuses(&self, image: &ImageFacts<'_>, measured: u32) -> bool {
+        self.rule.is_broken(measured, self.limit) && !self.scales(image)
+    }
+
+    /// A transparent PNG is stored with more bytes than other images. For a network that takes those others, it is scaled down on
+    /// delivery, and the writer has nothing to do.
+    pub(super) fn scales(&self, image: &ImageFacts<'_>) -> bool {
+        self.rule == Rule::ImageBytes && image.mime == "image/png" && self.limit >= Media::STILL_BYTES
+    }
+
     fn is_about(&self, part: &PartText<'_>, network: Network) -> bool {
         let is_comment = part.is_reply && !network.has_threads();
         if is_comment && (!self.rule.is_of_text() || self.rule == Rule::TitleLength) {

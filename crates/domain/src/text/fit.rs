@@ -59,6 +59,13 @@ pub fn fits(media: &Media, rules: NetworkRules<'_>) -> bool {
     breaks(rules, &facts(media)).is_none()
 }
 
+/// The bytes to which the image is scaled down when it is delivered to this network; `None` if it goes out as it is stored.
+pub fn bytes_on_delivery(media: &Media, rules: NetworkRules<'_>) -> Option<u32> {
+    let image = facts(media);
+    let rows = rules.rows().filter(|row| row.scales(&image) && row.count.names(image.mime));
+    rows.map(|row| row.limit).filter(|limit| u64::from(*limit) < media.bytes).min()
+}
+
 /// What makes `image` fit all of `rules`; `None` if it does already. A crop keeps the middle.
 ///
 /// # Errors
@@ -126,7 +133,7 @@ fn facts(media: &Media) -> ImageFacts<'_> {
 /// The first rule that the image itself breaks.
 fn breaks(rules: NetworkRules<'_>, image: &ImageFacts<'_>) -> Option<Rule> {
     let broken = rules.rows().find(|row| match row.count.of_image(image) {
-        OfImage::Amount(measured) => row.rule != Rule::AltTextLength && row.rule.is_broken(measured, row.limit),
+        OfImage::Amount(measured) => row.rule != Rule::AltTextLength && row.refuses(image, measured),
         OfImage::Refused => true,
         OfImage::Fine => false,
     });
@@ -162,7 +169,8 @@ impl Bounds {
         let mut all =
             Self { tallest: 0, widest: u32::MAX, narrowest: None, bytes: None, pixels: u64::MAX, sides: u64::MAX };
         for rules in rules {
-            for row in rules.rows() {
+            // what is said of GIFs alone does not bound a still image
+            for row in rules.rows().filter(|row| row.count.names("image/jpeg") || row.count.names("image/png")) {
                 let limit = row.limit;
                 match row.rule {
                     Rule::ImageTooTall => all.tallest = all.tallest.max(limit),

@@ -10,11 +10,10 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation;
 
-use super::bluesky::{Facet, Feature, facets};
-use super::check::{ImageFacts, Measure, PartText, measure, measure_alt};
+use super::check::{ImageFacts, Measure, PartText, Violation, measure, measure_alt};
 use super::rule::Rule;
 use super::rulebook::{NetworkRules, first_line};
-use super::x;
+use super::{link, x};
 use crate::link_tags::LinkTags;
 
 /// A repair of a broken rule.
@@ -76,6 +75,13 @@ impl Rule {
             Self::VideoTooLong => &[Fix::CutVideo],
             _ => &[],
         }
+    }
+}
+
+impl Violation {
+    /// What can be done about it, the best first.
+    pub const fn fixes(&self) -> &'static [Fix] {
+        if self.rule.is_still_gif(self.network) { &[Fix::Reencode] } else { self.rule.fixes() }
     }
 }
 
@@ -171,7 +177,15 @@ pub fn shorten_title(text: &str, room: Room<'_>) -> Option<String> {
 
 /// `text` with no more hashtags and mentions than all take: the last ones lose their sign, so that no sentence loses a word.
 pub fn untag(text: &str, rules: &[NetworkRules<'_>]) -> String {
-    let most = |rule| rules.iter().map(|rules| rules.limit(rule) as usize).min().unwrap_or(usize::MAX);
+    untag_part(text, rules, false)
+}
+
+/// As [`untag`], for the post or for what follows it: a comment may have a limit of its own.
+pub fn untag_part(text: &str, rules: &[NetworkRules<'_>], is_reply: bool) -> String {
+    let part = PartText { is_reply, ..PartText::default() };
+    let limits: Vec<Measure> = rules.iter().flat_map(|rules| measure(*rules, part)).collect();
+    let most =
+        |rule| limits.iter().filter(|one| one.rule == rule).map(|one| one.limit as usize).min().unwrap_or(usize::MAX);
     let found = x::entities(text);
     let over = |kind, rule| found.iter().filter(move |one| one.kind == kind).skip(most(rule));
     let signs = over(x::Kind::Hashtag, Rule::Hashtags).chain(over(x::Kind::Mention, Rule::Mentions));
@@ -193,19 +207,14 @@ fn shortened(text: &str, fits: impl Fn(&str) -> bool) -> Option<String> {
     };
     let by = |ends: &[usize]| last_that(ends, |end| fits(&written(end)));
     let words: Vec<usize> = word_ends(text).collect();
-    let end = by(&words).or_else(|| by(&grapheme_ends(text)))?;
+    let end = by(&words).or_else(|| by(&ends_outside_links(text)))?;
     Some(written(end))
 }
 
 /// `text` without its last link, and that link; `None` without a link that is written with `http://` or `https://`.
 pub fn without_link(text: &str) -> Option<(String, String)> {
-    let links = facets(text).into_iter().filter(|facet| matches!(facet.feature, Feature::Link { .. }));
-    let written = |facet: Facet| {
-        let (start, end) = (usize::try_from(facet.start).ok()?, usize::try_from(facet.end).ok()?);
-        let link = text.get(start..end).filter(|link| link.contains("://"))?;
-        Some((text.get(..start)?, link, text.get(end..)?))
-    };
-    let (before, link, after) = links.rev().find_map(written)?;
+    let found = link::with_scheme(text).pop()?;
+    let (before, link, after) = (text.get(..found.range.start)?, found.text, text.get(found.range.end..)?);
     let (before, after) = match (before.strip_suffix('('), after.strip_prefix(')')) {
         (Some(before), Some(after)) => (before, after),
         _ => (before, after),
@@ -213,7 +222,8 @@ pub fn without_link(text: &str) -> Option<(String, String)> {
     let (before, after) = (before.trim_end_matches(' '), after.trim_start_matches(' '));
     // what stood behind it on the same line goes on behind what stood before it
     let stands = before.is_empty() || before.ends_with('\n') || after.is_empty();
-    let joint = if stands || after.starts_with(['\n', '.', ',', ')']) { "" } else { " " };
+    let joint =
+        if stands || after.starts_with(['\n', '.', ',', ')', '!', '?', '。', '、', '，']) { "" } else { " " };
     Some((format!("{before}{joint}{after}").trim_end().to_owned(), link.to_owned()))
 }
 
@@ -262,8 +272,13 @@ fn word_ends(text: &str) -> impl Iterator<Item = usize> {
     ends.filter(move |end| text.get(..*end).is_some_and(|front| front.ends_with(|c: char| !c.is_whitespace())))
 }
 
-fn grapheme_ends(text: &str) -> Vec<usize> {
-    text.grapheme_indices(true).map(|(at, grapheme)| at + grapheme.len()).collect()
+/// The ends of the graphemes of a text without spaces. Half a link would lead somewhere else, so none lies within one.
+fn ends_outside_links(text: &str) -> Vec<usize> {
+    let links = link::with_scheme(text);
+    let is_outside = |end: &usize| {
+        links.get(links.partition_point(|link| link.range.end <= *end)).is_none_or(|link| *end <= link.range.start)
+    };
+    text.grapheme_indices(true).map(|(at, grapheme)| at + grapheme.len()).filter(is_outside).collect()
 }
 
 /// The last of the rising `ends` that `fits`, if one does. What is longer is taken to fit less, and looked at only up to twice

@@ -1,5 +1,7 @@
 //! What a post without a title of its own is called.
 
+use super::link::{self, Link};
+
 /// Characters of a heading.
 const LENGTH_MAX: usize = 80;
 /// Characters of an address behind its server.
@@ -10,26 +12,25 @@ const PATH_MAX: usize = 24;
 pub fn heading<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
     let mut lines = texts.into_iter().flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty()).peekable();
     let first = lines.peek().copied().unwrap_or_default();
-    let telling = lines.find(|line| line.split_whitespace().any(|word| address(word).is_none())).unwrap_or(first);
-    let words: Vec<String> =
-        telling.split_whitespace().map(|word| address(word).unwrap_or_else(|| word.to_owned())).collect();
-    cut(&words.join(" "), LENGTH_MAX)
+    let telling = lines.find(|line| !replaced(line, |_| String::new()).trim().is_empty()).unwrap_or(first);
+    cut(&replaced(telling, address).split_whitespace().collect::<Vec<_>>().join(" "), LENGTH_MAX)
+}
+
+/// `line` with each link replaced.
+fn replaced(line: &str, by: impl Fn(&Link<'_>) -> String) -> String {
+    let mut line = line.to_owned();
+    let links: Vec<_> = link::with_scheme(&line).iter().map(|link| (link.range.clone(), by(link))).collect();
+    for (range, text) in links.into_iter().rev() {
+        line.replace_range(range, &text);
+    }
+    line
 }
 
 /// `example.org/bread/rye…` of `https://www.example.org/bread/rye-with-seeds-and-more?from=here`.
-fn address(word: &str) -> Option<String> {
-    let (scheme, rest) = word.split_once("://")?;
-    if !scheme.eq_ignore_ascii_case("https") && !scheme.eq_ignore_ascii_case("http") {
-        return None;
-    }
-    let rest = rest.strip_prefix("www.").unwrap_or(rest);
-    let end = rest.find(['?', '#']).unwrap_or(rest.len());
-    let (host, path) = rest.get(..end)?.trim_end_matches('/').split_once('/').unwrap_or((rest.get(..end)?, ""));
-    let host = host.trim_end_matches('/');
-    if host.is_empty() {
-        return None;
-    }
-    Some(if path.is_empty() { host.to_owned() } else { format!("{host}/{}", cut(path, PATH_MAX)) })
+fn address(link: &Link<'_>) -> String {
+    let host = link.host.strip_prefix("www.").unwrap_or(link.host);
+    let path = link.tail.split(['?', '#']).next().unwrap_or_default().trim_matches('/');
+    if path.is_empty() { host.to_owned() } else { format!("{host}/{}", cut(path, PATH_MAX)) }
 }
 
 fn cut(text: &str, most: usize) -> String {

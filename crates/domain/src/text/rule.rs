@@ -145,6 +145,12 @@ impl Rule {
         )
     }
 
+    /// The broken rule means that the network would show an animated GIF as a still image. Bluesky takes every other type of image
+    /// that is stored. This is not a rule of its own because older desktops could not read its name in a server's refusal.
+    pub const fn is_still_gif(self, network: Network) -> bool {
+        matches!((self, network), (Self::ImageType, Network::Bluesky))
+    }
+
     /// It says yes or no, and no number.
     pub const fn is_plain(self) -> bool {
         matches!(self, Self::ImageType | Self::VideoType | Self::VideoCodec | Self::EmptyPost)
@@ -196,6 +202,9 @@ impl Rule {
             return sentence;
         }
         let (unit, allowed) = match self {
+            _ if self.is_still_gif(network) => {
+                return format!("{name} would show this GIF as a still image: re-encode it as a video");
+            }
             Self::ImageType => return format!("{name} does not accept this type of image: convert it to JPEG"),
             Self::EmptyPost => {
                 return "There is nothing to publish yet: write something or add an image or a video".to_owned();

@@ -118,7 +118,11 @@ fn the_limits_are_those_of_the_lexicons() {
     assert_eq!(text["maxGraphemes"], limit(Rule::TextLength));
     assert_eq!(text["maxLength"], limit(Rule::TextBytes));
     let images = lexicon("atproto/lexicons/app/bsky/embed/images.json").unwrap();
-    assert_eq!(images["defs"]["main"]["properties"]["images"]["maxLength"], limit(Rule::ImagesPerPost));
+    assert_eq!(images["defs"]["main"]["properties"]["images"]["maxLength"], 4, "more go into a gallery");
+    let gallery = lexicon("atproto/lexicons/app/bsky/embed/gallery.json").unwrap();
+    let advice = gallery["defs"]["main"]["properties"]["items"]["description"].as_str().unwrap();
+    assert!(advice.contains(&format!("limit of {} items", limit(Rule::ImagesPerPost))), "{advice}");
+    assert_eq!(gallery["defs"]["image"]["properties"]["image"]["maxSize"], limit(Rule::ImageBytes));
     let image = &images["defs"]["image"]["properties"];
     assert_eq!(image["image"]["maxSize"], limit(Rule::ImageBytes));
     assert_eq!(image["image"]["accept"], serde_json::json!(["image/*"]));
@@ -196,7 +200,7 @@ fn a_tag_that_is_too_long_in_bytes_is_none() {
 fn of_facets_that_overlap_the_first_stays() {
     let tag = |tag: &str| Feature::Tag { tag: tag.to_owned() };
     assert_eq!(features("#a(@ada.com"), [tag("a(@ada.com")]);
-    assert_eq!(features("https://example.com/(@ada.com"), [link("https://example.com/(@ada.com")]);
+    assert_eq!(features("https://example.com/(@ada.com)"), [link("https://example.com/(@ada.com)")]);
     assert_eq!(features("#a(example.com b.com"), [tag("a(example.com"), link("https://b.com")]);
 }
 

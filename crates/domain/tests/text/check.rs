@@ -59,12 +59,15 @@ fn images_are_judged_one_by_one() {
     fn part<'a>(images: &'a [ImageFacts<'a>]) -> PartText<'a> {
         PartText { images, ..text("hi") }
     }
-    assert_eq!(rules(NetworkRules::BLUESKY, part(&[PHOTO; 4])), []);
+    assert_eq!(rules(NetworkRules::BLUESKY, part(&[PHOTO; 10])), []);
     assert_eq!(rules(NetworkRules::BLUESKY, part(&[ImageFacts { bytes: 2_000_000, ..PHOTO }])), []);
     assert_eq!(
-        rules(NetworkRules::BLUESKY, part(&[PHOTO, heavy, wordy, film, PHOTO])),
+        rules(
+            NetworkRules::BLUESKY,
+            part(&[PHOTO, heavy, wordy, film, PHOTO, PHOTO, PHOTO, PHOTO, PHOTO, PHOTO, PHOTO])
+        ),
         [
-            (Rule::ImagesPerPost, 5, 4, None),
+            (Rule::ImagesPerPost, 11, 10, None),
             (Rule::ImageBytes, 2_000_001, 2_000_000, Some(1)),
             (Rule::AltTextLength, 2_001, 2_000, Some(2)),
             (Rule::ImageType, 0, 0, Some(3)),
@@ -216,8 +219,8 @@ fn what_stands_below_a_post_is_counted_as_text_and_needs_no_image_where_it_is_a_
     assert_eq!(rules(by_hand(Network::LinkedIn), text(&long)), []);
     assert_eq!(rules(by_hand(Network::LinkedIn), comment(&long)), [(Rule::TextLength, 1_251, 1_250, None)]);
     // where there are threads, a reply is a post
-    let wide = PartText { images: &[PHOTO; 5], ..comment("More") };
-    assert_eq!(rules(NetworkRules::BLUESKY, wide), [(Rule::ImagesPerPost, 5, 4, None)]);
+    let wide = PartText { images: &[PHOTO; 11], ..comment("More") };
+    assert_eq!(rules(NetworkRules::BLUESKY, wide), [(Rule::ImagesPerPost, 11, 10, None)]);
     assert_eq!(rules(by_hand(Network::Instagram), wide), []);
 }
 
@@ -259,7 +262,7 @@ fn the_first_images_stand_together_as_far_as_the_network_takes_them() {
     let of = |network, images: &[ImageFacts<'_>]| {
         together(NetworkRules::of(network), PartText { images, ..PartText::default() })
     };
-    assert_eq!([Network::Bluesky, Network::Instagram].map(|network| of(network, &[PHOTO; 7])), [4, 7]);
+    assert_eq!([Network::X, Network::Bluesky, Network::Instagram].map(|network| of(network, &[PHOTO; 7])), [4, 7, 7]);
     assert_eq!(of(Network::Bluesky, &[PHOTO, PHOTO, film]), 2);
     assert_eq!(of(Network::Bluesky, &[film, PHOTO, PHOTO]), 1, "the video alone");
     assert_eq!(of(Network::X, &[ImageFacts { mime: "image/gif", ..PHOTO }, PHOTO]), 1);
@@ -355,4 +358,23 @@ fn a_server_says_itself_which_videos_it_takes() {
         .for_each(|name| drop(fields.remove(*name)));
     let read: MastodonLimits = serde_json::from_value(stored).unwrap();
     assert_eq!((read.video_size_limit, read.video_frame_rate_limit), (103_809_024, 120));
+}
+
+#[test]
+fn a_gif_is_a_video_for_bluesky_and_small_for_mastodon() {
+    let gif = |width, height| [ImageFacts { mime: "image/gif", width, height, ..PHOTO }];
+    let still = check(NetworkRules::BLUESKY, PartText { images: &gif(120, 120), ..text("hi") });
+    assert_eq!(still[0].fixes(), [domain::text::Fix::Reencode]);
+    assert!(still[0].sentence().contains("GIF as a still image"));
+    let limits = MastodonLimits::default();
+    let of = |images: &[ImageFacts<'_>]| rules(NetworkRules::Mastodon(&limits), PartText { images, ..text("hi") });
+    assert_eq!((of(&gif(1_280, 720)), of(&[PHOTO])), (vec![], vec![]));
+    assert_eq!(of(&gif(1_280, 721)), [(Rule::ImagePixels, 922_880, 921_600, Some(0))]);
+}
+
+#[test]
+fn premium_accounts_and_people_get_larger_videos_than_others_and_bots() {
+    let x = |premium| NetworkRules::Book { network: Network::X, premium }.limit(Rule::VideoLongSide);
+    assert_eq!((x(false), x(true)), (1_280, 1_920));
+    assert_eq!(NetworkRules::of(Network::Telegram).limit(Rule::VideoBytes), 2_000_000_000);
 }

@@ -3,7 +3,7 @@
 use domain::id::MediaId;
 use domain::media::{Crop, Media, MediaType, Size};
 use domain::network::Network;
-use domain::text::fit::{fits, plan, shape, shapes};
+use domain::text::fit::{bytes_on_delivery, fits, plan, shape, shapes};
 use domain::text::mastodon::MastodonLimits;
 use domain::text::{ImageFacts, NetworkRules, PartText, Plan, Rule, Step, Unfit, check};
 use jiff::Timestamp;
@@ -43,6 +43,17 @@ fn an_image_that_fits_stays_as_it_is() {
     let photo = image(1_600, 1_200, MediaType::Jpeg);
     assert_eq!(planned(&photo, &Network::ALL), Ok(None));
     assert_eq!(planned(&photo, &[]), Ok(None));
+}
+
+#[test]
+fn a_large_png_is_scaled_on_delivery_only_where_it_has_to_be() {
+    let cutout = Media { bytes: 4_500_000, ..image(1_800, 1_200, MediaType::Png) };
+    let networks = [Network::Bluesky, Network::Mastodon, Network::X];
+    assert_eq!(planned(&cutout, &networks), Ok(None));
+    assert_eq!(
+        networks.map(|network| bytes_on_delivery(&cutout, NetworkRules::of(network))),
+        [Some(2_000_000), None, None]
+    );
 }
 
 #[test]

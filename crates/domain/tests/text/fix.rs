@@ -159,8 +159,9 @@ fn the_last_link_can_be_taken_out() {
 #[test]
 fn hashtags_over_the_limit_become_words_from_the_end() {
     let instagram = [NetworkRules::of(domain::network::Network::Instagram)];
-    let allowed: String = (0..30).map(|n| format!("#rye{n} ")).collect();
+    let allowed: String = (0..5).map(|n| format!("#rye{n} ")).collect();
     let text = format!("{allowed}with #Crème, ＃spelt and @ada https://example.org/#top");
     assert_eq!(untag(&text, &instagram), format!("{allowed}with Crème, spelt and @ada https://example.org/#top"));
     assert_eq!(untag(&text, &[]), text);
+    assert_eq!(domain::text::fix::untag_part(&text, &instagram, true), text, "a comment may have 30");
 }

@@ -14,6 +14,7 @@ mod data;
 mod fit;
 mod fix;
 mod js;
+mod link;
 mod mastodon;
 mod properties;
 mod syntax;

@@ -12,6 +12,7 @@ mod export;
 mod guests;
 mod ideas;
 mod import;
+mod language;
 mod late;
 pub(crate) mod library;
 mod many;

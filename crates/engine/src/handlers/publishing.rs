@@ -45,12 +45,15 @@ impl Handle<SaveImages> for Call {
         let content = post.draft.content_for(job.account).ok_or(Reject::NotFound)?;
         let images: Vec<MediaId> =
             content.parts.iter().flat_map(|part| &part.images).map(|image| image.media).collect();
-        let mut kinds = Vec::new();
+        let Record::Account(account) = engine.record(Key::Account(job.account)).await? else {
+            return Err(Reject::NotFound.into());
+        };
+        let mut stored = Vec::new();
         for id in images {
             let Record::Media(media) = engine.record(Key::Media(id)).await? else {
                 return Err(Reject::MediaMissing.into());
             };
-            kinds.push((id, media.kind));
+            stored.push((domain::text::fit::bytes_on_delivery(&media, account.rules()), media));
         }
         let stamp = engine.now().strftime("%Y-%m-%d-%H%M%S");
         let folder = self.host.documents().join(format!("sendoff-images-{stamp}"));
@@ -58,9 +61,9 @@ impl Handle<SaveImages> for Call {
         let written = tokio::task::spawn_blocking(move || -> Result<SavedImages, ApiError> {
             std::fs::create_dir_all(&folder).map_err(|error| storage_io(&error))?;
             let mut files = Vec::new();
-            for (place, (id, kind)) in (1..).zip(kinds) {
-                let name = format!("{place}.{}", kind.extension());
-                if !images::hand_out(&from, id, kind, &folder.join(&name))? {
+            for (place, (most, media)) in (1..).zip(stored) {
+                let name = format!("{place}.{}", media.kind.extension());
+                if !images::hand_out_within(&from, media, most, &folder.join(&name))? {
                     return Err(Reject::MediaMissing.into());
                 }
                 files.push(name);

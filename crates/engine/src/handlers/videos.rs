@@ -40,6 +40,7 @@ impl Call {
             if !from.is_file() {
                 return Err(Reject::MediaMissing.into());
             }
+            let media = ffmpeg::as_video(media, &from)?;
             ffmpeg::encode(&program, (&from, &made.0), &media, room, cut, &encode)?;
             let name = named_mp4(&media.name);
             let staged = videos::Staged::made(made.0.clone(), name, Arc::clone(&encode.stop))?;
@@ -111,7 +112,7 @@ impl Handle<EncodeVideo> for Call {
         let Record::Media(media) = self.engine.record(Key::Media(command.media)).await? else {
             return Err(Reject::NotFound.into());
         };
-        if media.video.is_none() {
+        if media.video.is_none() && media.kind != domain::media::MediaType::Gif {
             return Err(Reject::NotFound.into());
         }
         let made = self.encode(&media, &command).await?;

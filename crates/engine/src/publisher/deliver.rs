@@ -225,7 +225,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
         stop(engine, job, Reason::BreaksRules { detail: broken.sentence() }, String::new()).await;
         return None;
     }
-    let images = match load_images(engine, outgoing.images).await {
+    let images = match load_images(engine, account, outgoing.images).await {
         Ok(images) => images,
         // in a team it comes from the computer that added it
         Err(reason) if engine.team.is_some() => {
@@ -240,7 +240,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
     // elsewhere the network reads the page itself; and a card without its picture is better than no post
     let pictured = outgoing.card.filter(|_| account.network == Network::Bluesky).and_then(|card| card.picture);
     let picture = match pictured {
-        Some(media) => load_images(engine, &[Image { media, alt: String::new() }]).await.ok(),
+        Some(media) => load_images(engine, account, &[Image { media, alt: String::new() }]).await.ok(),
         None => None,
     };
     let picture = picture.and_then(|files| files.into_iter().next());
@@ -258,6 +258,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
         text: outgoing.text,
         content_warning: &content.content_warning,
         visibility: content.visibility,
+        language: content.language.or_else(|| networks::language::detect(&content.words())),
         images: &images,
         card,
         reply,
@@ -322,7 +323,7 @@ async fn stop(engine: &Engine, job: &Job, reason: Reason, detail: String) {
     }
 }
 
-async fn load_images(engine: &Engine, images: &[Image]) -> Result<Vec<ImageFile>, Reason> {
+async fn load_images(engine: &Engine, account: &Account, images: &[Image]) -> Result<Vec<ImageFile>, Reason> {
     let mut files = Vec::new();
     for image in images {
         let Ok(Record::Media(media)) = engine.record(Key::Media(image.media)).await else {
@@ -333,9 +334,12 @@ async fn load_images(engine: &Engine, images: &[Image]) -> Result<Vec<ImageFile>
         {
             tracing::info!(error.code = ?error.code, "a file of a team is not here yet");
         }
-        let folder = engine.folder.clone();
-        let loaded = tokio::task::spawn_blocking(move || images::load(&folder, media.id, ImageSize::Full)).await;
-        let Ok(Ok(Some(bytes))) = loaded else { return Err(Reason::MediaMissing) };
+        let (folder, most) = (engine.folder.clone(), domain::text::fit::bytes_on_delivery(&media, account.rules()));
+        let loaded = tokio::task::spawn_blocking(move || {
+            let bytes = images::load(&folder, media.id, ImageSize::Full).ok()??;
+            images::for_network(media, bytes, most).ok()
+        });
+        let Ok(Some((media, bytes))) = loaded.await else { return Err(Reason::MediaMissing) };
         files.push(ImageFile {
             bytes: bytes.into(),
             kind: media.kind,

@@ -15,6 +15,7 @@ use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
 use domain::media::{Media, MediaType};
 use domain::text::film::VideoRoom;
+use domain::video::{Video, VideoCodec};
 
 use super::stopped;
 use crate::errors::{internal, storage_io};
@@ -104,7 +105,11 @@ fn file(path: &Path) -> OsString {
 fn command(program: &Path, kind: MediaType, from: &Path, seek: Option<String>) -> Command {
     let mut command = Command::new(program);
     command.args(["-nostdin", "-hide_banner", "-loglevel", "error", "-y", "-protocol_whitelist", "file,pipe"]);
-    command.args(["-f", if matches!(kind, MediaType::WebM | MediaType::Mkv) { "matroska" } else { "mov" }]);
+    match kind {
+        MediaType::WebM | MediaType::Mkv => command.args(["-f", "matroska"]),
+        MediaType::Gif => command.args(["-f", "gif"]),
+        _ => command.args(["-f", "mov"]),
+    };
     if let Some(seek) = seek {
         command.args(["-ss", &seek]);
     }
@@ -198,6 +203,18 @@ struct Aim {
 /// Longer than one picture at ten a second.
 const LAST_PICTURE_MS: u64 = 100;
 
+/// Frames in a thousand seconds of a video that is made of a GIF, whose frames each have their own duration.
+const GIF_RATE: u32 = 30_000;
+
+/// A GIF described as a silent video, so that it is encoded like one. A video stays as it is.
+pub(crate) fn as_video(media: Media, file: &Path) -> Result<Media, ApiError> {
+    if media.kind != MediaType::Gif {
+        return Ok(media);
+    }
+    let duration_ms = crate::images::animation_ms(&std::fs::read(file).map_err(|error| storage_io(&error))?)?;
+    Ok(Media { video: Some(Video { duration_ms, codec: VideoCodec::Other, audio: None, rate: GIF_RATE }), ..media })
+}
+
 fn aim(media: &Media, room: VideoRoom, cut: bool) -> Result<Aim, ApiError> {
     let video = media.video.ok_or(BadFile::Video)?;
     // the last picture is shown to its end, which is behind the cut
@@ -215,6 +232,7 @@ fn aim(media: &Media, room: VideoRoom, cut: bool) -> Result<Aim, ApiError> {
     } else {
         Some(room.slow).filter(|slow| video.rate > 0 && *slow > video.rate)
     };
+    let rate = rate.or((media.kind == MediaType::Gif).then_some(GIF_RATE));
     let size = room.size(media.width, media.height);
     Ok(Aim { size, rate, bits: bits.min(VIDEO_BITS_MOST), cut_ms })
 }
@@ -264,7 +282,7 @@ pub(crate) fn encode(
 
 #[cfg(test)]
 mod tests {
-    use domain::video::{AudioCodec, Video, VideoCodec};
+    use domain::video::AudioCodec;
     use jiff::Timestamp;
 
     use super::*;

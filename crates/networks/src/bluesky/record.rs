@@ -114,7 +114,7 @@ fn check(input: &PrepareInput<'_>) -> Result<(), PrepareError> {
     Ok(())
 }
 
-/// Lexicon `app.bsky.feed.post`, read 2026-06-03. Languages are left out: nobody says what they are.
+/// Lexicon `app.bsky.feed.post`, read 2026-06-03.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Record {
@@ -126,6 +126,8 @@ struct Record {
     created_at: String,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     facets: Vec<Value>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    langs: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     embed: Option<Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -140,12 +142,17 @@ fn record(input: &PrepareInput<'_>, mentioned: &Mentioned, embed: Option<Value>)
         text,
         created_at: input.created_at.strftime("%Y-%m-%dT%H:%M:%S.%3fZ").to_string(),
         facets: facets.into_iter().filter_map(|facet| written(facet, mentioned)).collect(),
+        langs: input.language.iter().map(ToString::to_string).collect(),
         embed,
         reply: input.reply.map(|reply| json!({ "root": reference(reply.root), "parent": reference(reply.parent) })),
     }
 }
 
-/// Images together, a video alone (lexicons `app.bsky.embed.images` and `app.bsky.embed.video`).
+/// The most images of `app.bsky.embed.images`. Every client shows that embed, so a gallery is used only for more, as the official
+/// client does.
+const GRID_MAX: usize = 4;
+
+/// Images together, a video alone (lexicons `app.bsky.embed.images`, `app.bsky.embed.gallery` and `app.bsky.embed.video`).
 fn embed(mut images: Vec<Value>) -> Option<Value> {
     match images.as_mut_slice() {
         [] => None,
@@ -154,6 +161,12 @@ fn embed(mut images: Vec<Value>) -> Option<Value> {
                 fields.insert("$type".to_owned(), "app.bsky.embed.video".into());
             }
             images.pop()
+        }
+        items if items.len() > GRID_MAX => {
+            for fields in items.iter_mut().filter_map(Value::as_object_mut) {
+                fields.insert("$type".to_owned(), "app.bsky.embed.gallery#image".into());
+            }
+            Some(json!({ "$type": "app.bsky.embed.gallery", "items": images }))
         }
         _ => Some(json!({ "$type": "app.bsky.embed.images", "images": images })),
     }

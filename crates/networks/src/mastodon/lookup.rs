@@ -215,6 +215,7 @@ mod tests {
 
     fn sent(text: &str) -> NewStatus {
         NewStatus {
+            language: None,
             status: text.to_owned(),
             media_ids: Vec::new(),
             spoiler_text: String::new(),

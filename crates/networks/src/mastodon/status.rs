@@ -25,6 +25,9 @@ pub(super) struct NewStatus {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub sensitive: bool,
     pub visibility: String,
+    /// Without one, the server uses the default language of the account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub in_reply_to_id: Option<String>,
 }
@@ -114,6 +117,7 @@ impl Mastodon {
             spoiler_text: input.content_warning.to_owned(),
             sensitive: !input.content_warning.is_empty(),
             visibility: input.visibility.wire().to_owned(),
+            language: input.language.map(|language| language.to_string()),
             in_reply_to_id: input.reply.map(|reply| reply.parent.id.clone()),
         };
         serde_json::to_string(&status)

@@ -194,12 +194,12 @@ async fn what_breaks_the_rules_is_refused() {
     assert!(detail.contains("InvalidRequest"), "{detail}");
     assert_eq!(how_many(pds, &ada).await, 0);
 
-    let five: Vec<_> = (0..5).map(|_| picture("")).collect();
+    let eleven: Vec<_> = (0..11).map(|_| picture("")).collect();
     let mut huge = picture("");
     huge.bytes = vec![0; 2_000_001].into();
     let headless = Remote { id: String::new(), url: String::new(), cid: String::new() };
     for input in [
-        PrepareInput { images: &five, ..post(&key, "five") },
+        PrepareInput { images: &eleven, ..post(&key, "eleven") },
         PrepareInput { images: &[huge], ..post(&key, "huge") },
         post("not a key", "key"),
         reply(post(&key, "reply"), &headless, &headless),

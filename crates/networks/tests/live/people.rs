@@ -105,6 +105,7 @@ pub fn post<'a>(key: &'a str, text: &'a str) -> PrepareInput<'a> {
         text,
         content_warning: "",
         visibility: domain::post::Visibility::Public,
+        language: None,
         images: &[],
         card: None,
         reply: None,

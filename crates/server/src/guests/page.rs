@@ -158,6 +158,7 @@ fn version(accounts: &[&Account], content: &Content, shown: &Shown<'_>) -> Marku
                 Visibility::Unlisted => p.hint { "Visible to everyone, but not in public timelines or search." }
                 Visibility::Private => p.hint { "Visible only to followers." }
             }
+            @if let Some(language) = content.language { p.hint { "Language: " (language.as_str()) } }
             @for outgoing in content.outgoing() { (part(&outgoing, shown)) }
         }
     }
@@ -251,6 +252,7 @@ fn beside_the_words(old: &Draft, new: &Draft) -> Vec<&'static str> {
         (other_parts, "Its thread parts, or the delays between them, have changed."),
         (old.link_tags != new.link_tags, "Its link tracking has changed."),
         (old.persona != new.persona, "It uses a different persona."),
+        (differs(|old, new| old.language != new.language), "The language has changed."),
     ]
     .into_iter()
     .filter_map(|(differs, sentence)| differs.then_some(sentence))

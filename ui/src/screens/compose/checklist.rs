@@ -81,7 +81,7 @@ pub fn Checklist(props: &Props) -> Html {
         let onclick = props.on_go.reform(move |_: MouseEvent| target);
         let text = html! { <><b>{ who }</b>{ " · " }{ place }{ sentence }</> };
         // each part is made to fit at once: behind the first of its lines
-        let fits = violation.rule.fixes().contains(&Fix::Fit) && !offered.contains(&target);
+        let fits = violation.fixes().contains(&Fix::Fit) && !offered.contains(&target);
         let spot = props.spots.iter().find(|spot| fits && (spot.layer, spot.part) == target);
         match spot.filter(|spot| !spot.fitting.orders.is_empty()) {
             Some(spot) => {

@@ -7,6 +7,7 @@
 use std::ops::Range;
 
 use domain::id::{AccountId, MediaId};
+use domain::language::LanguageCode;
 use domain::link_tags::LinkTags;
 use domain::merge;
 use domain::post::{Card, Content, Draft, Image, Part, Target, Visibility};
@@ -170,6 +171,8 @@ pub enum Change {
     RemoveComment,
     Warning(String),
     Visibility(Visibility),
+    /// `None`: it is detected.
+    Language(Option<LanguageCode>),
     /// Puts a whole text back.
     Replace(Content),
 }
@@ -469,6 +472,10 @@ pub(super) fn change(content: &mut Content, change: Change) -> Option<Change> {
         }
         Change::Visibility(visibility) => {
             content.visibility = visibility;
+            None
+        }
+        Change::Language(language) => {
+            content.language = language;
             None
         }
         Change::Replace(whole) => {

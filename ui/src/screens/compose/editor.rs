@@ -38,6 +38,7 @@ use super::idea::IdeaBox;
 use super::inserts::Inserts;
 use super::jobs::Deliveries;
 use super::labels::LabelsBox;
+use super::language::LanguageField;
 use super::merge_review::{self, MergeReview};
 use super::notices::Notices;
 use super::options::Options;
@@ -255,6 +256,7 @@ pub fn Editor(props: &Props) -> Html {
     let wording = use_wording(&draft);
     let waits = targets.iter().any(|account| !account.is_by_hand());
     let awake = if in_team && !is_locked(status) { awake(&props.accounts, &goes_to, t) } else { String::new() };
+    let words = AttrValue::from(content.words());
     let fields = fields.borrow();
     let wish = (*focus).clone().filter(|focus| fields.is_meant(focus));
     let entries = content.parts.iter().enumerate().map(|(index, part)| {
@@ -293,7 +295,8 @@ pub fn Editor(props: &Props) -> Html {
                         }
                         <Inserts sheet={sheet.clone()} {layer} persona={draft.persona} part={current_part.clone()} {parts} {has_comment} hands={hands.clone()} {locked} />
                     </div>
-                    <Options warning={content.content_warning.clone()} visibility={content.visibility} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
+                    <LanguageField text={words.clone()} chosen={content.language} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
+                    <Options text={words} warning={content.content_warning.clone()} visibility={content.visibility} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
                     if let Some(taken) = (*taken).clone() { <TakenBar sheet={sheet.clone()} {taken} fresh={*fresh} {on_over} /> }
                 </div>
                 <aside class="insp" aria-label={t.inspector}>

@@ -54,7 +54,7 @@ pub struct Spot {
 /// All such parts, in the order in which they are told.
 pub fn spots(blockers: &[Blocker], draft: &Draft, accounts: &[Account], media: &MediaById) -> Vec<Spot> {
     let mut spots: Vec<Spot> = Vec::new();
-    for blocker in blockers.iter().filter(|blocker| blocker.problem.violation.rule.fixes().contains(&Fix::Fit)) {
+    for blocker in blockers.iter().filter(|blocker| blocker.problem.violation.fixes().contains(&Fix::Fit)) {
         let (layer, part) = (blocker.layer, usize::try_from(blocker.part).unwrap_or(0));
         if !spots.iter().any(|spot| (spot.layer, spot.part) == (layer, part)) {
             spots.push(Spot { layer, part, fitting: fitting(draft, layer, part, accounts, media) });

@@ -3,7 +3,7 @@
 use domain::account::Account;
 use domain::post::{Content, Draft, Outgoing};
 use domain::text::NetworkRules;
-use domain::text::fix::{Fix, Room, shorten, shorten_alt, shorten_title, thread, untag, without_link};
+use domain::text::fix::{Fix, Room, shorten, shorten_alt, shorten_title, thread, untag_part, without_link};
 
 use super::checks::{MediaById, PartChecks, audience, kept, known};
 use super::edit::{Change, Edit, Layer};
@@ -11,7 +11,7 @@ use crate::state::keys::Cmd;
 
 /// What the window offers for the text of a part, the best first. What its images need is [another question](super::fitting).
 pub fn offered(checks: &PartChecks) -> Vec<Fix> {
-    let all = checks.problems.iter().flat_map(|problem| problem.violation.rule.fixes()).copied();
+    let all = checks.problems.iter().flat_map(|problem| problem.violation.fixes()).copied();
     let can = |fix: &Fix| match fix {
         Fix::Fit => false,
         Fix::Thread | Fix::NumberedThread => !checks.is_comment,
@@ -63,7 +63,7 @@ pub fn repair(
         Fix::NumberedThread => Change::Rewrite { part, texts: thread(text, room, true, most)? },
         Fix::Shorten => Change::Mend { part, text: shorten(text, room)?, fix },
         Fix::ShortenTitle => Change::Mend { part, text: shorten_title(text, room)?, fix },
-        Fix::Untag => Change::Mend { part, text: untag(text, room.rules), fix },
+        Fix::Untag => Change::Mend { part, text: untag_part(text, room.rules, is_reply), fix },
         Fix::ShortenAlt => {
             let posts: Vec<_> =
                 rules.iter().copied().filter(|rules| !is_reply || rules.network().has_threads()).collect();
@@ -84,7 +84,7 @@ pub fn repair(
 /// The place in its part of the first video that this would repair.
 pub fn video(checks: &PartChecks, fix: Fix) -> Option<usize> {
     let mut violations = checks.problems.iter().map(|problem| problem.violation);
-    usize::try_from(violations.find(|violation| violation.rule.fixes().contains(&fix))?.image?).ok()
+    usize::try_from(violations.find(|violation| violation.fixes().contains(&fix))?.image?).ok()
 }
 
 /// Only those who take no more images get fewer. The text that all share has fewer only if nobody takes more.
@@ -246,7 +246,7 @@ mod tests {
 
     #[test]
     fn only_whoever_takes_no_more_images_gets_the_first_and_goes_on_sharing_the_text() {
-        let accounts = [bluesky(1), by_hand(2, Network::Instagram)];
+        let accounts = [by_hand(1, Network::X), by_hand(2, Network::Instagram)];
         let media = loaves(7);
         let mut draft = long(&accounts);
         draft.base.parts.truncate(1);
@@ -255,28 +255,28 @@ mod tests {
             (0..7_u8).map(|number| Image { media: MediaId::of(&[number]), alt: "A loaf".into() }).collect();
         let (whole, all) = (draft.clone(), shown(&draft.base));
         let checks = part_checks(&draft, Layer::Base, &accounts, &media);
-        assert_eq!((offered(&checks[0]), &checks[0].kept), (vec![Fix::FewerImages], &vec![(Network::Bluesky, 4)]));
+        assert_eq!((offered(&checks[0]), &checks[0].kept), (vec![Fix::FewerImages], &vec![(Network::X, 4)]));
 
         let repair = |draft: &Draft| repair(draft, Layer::Base, &accounts, &media, 0, Fix::FewerImages);
         let fewer = repair(&draft).unwrap();
         let undo = edit(&mut draft, fewer).unwrap();
         assert_eq!(blockers(&draft, &accounts, &media), []);
-        let of_bluesky = |draft: &Draft| own_text(draft, accounts[0].id).cloned().unwrap();
-        assert_eq!((shown(&of_bluesky(&draft)), &draft.base), (all[..4].to_vec(), &whole.base));
+        let of_x = |draft: &Draft| own_text(draft, accounts[0].id).cloned().unwrap();
+        assert_eq!((shown(&of_x(&draft)), &draft.base), (all[..4].to_vec(), &whole.base));
         assert_eq!(repair(&draft), None, "there is nothing left to do");
 
         // what is written for all reaches it, and it shows the first four whatever becomes of the images
         let typed = |text: &str| Edit::In { layer: Layer::Base, change: Change::Text { part: 0, text: text.into() } };
         edit(&mut draft, typed("Rye is back"));
-        assert_eq!(of_bluesky(&draft).parts[0].text, "Rye is back");
+        assert_eq!(of_x(&draft).parts[0].text, "Rye is back");
         edit(&mut draft, Edit::In { layer: Layer::Base, change: Change::RemoveImage { part: 0, image: 0 } });
-        assert_eq!(shown(&of_bluesky(&draft)), all[1..5]);
+        assert_eq!(shown(&of_x(&draft)), all[1..5]);
         edit(&mut draft, Edit::In { layer: Layer::Base, change: Change::MoveImage { part: 0, image: 4, up: true } });
-        assert_eq!(shown(&of_bluesky(&draft)), [all[1], all[2], all[3], all[5]]);
+        assert_eq!(shown(&of_x(&draft)), [all[1], all[2], all[3], all[5]]);
         edit(&mut draft, Edit::In { layer: Layer::Base, change: Change::Split { part: 0, at: Some(3) } });
         edit(&mut draft, Edit::In { layer: Layer::Base, change: Change::MovePart { part: 0, to: 1 } });
         edit(&mut draft, Edit::In { layer: Layer::Base, change: Change::MovePart { part: 1, to: 2 } });
-        let parts = of_bluesky(&draft).parts;
+        let parts = of_x(&draft).parts;
         assert_eq!((parts[0].images.len(), parts[1].images.len()), (0, 4), "they go along with their part");
 
         // who inherits again meanwhile shows each of them once
@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn the_shared_text_shows_fewer_images_if_nobody_takes_more() {
-        let accounts = [bluesky(1), by_hand(2, Network::Telegram)];
+        let accounts = [by_hand(1, Network::X), by_hand(2, Network::Telegram)];
         let media = loaves(12);
         let mut draft = long(&accounts);
         draft.base.parts.truncate(1);

@@ -24,6 +24,7 @@ mod insert;
 mod inserts;
 mod jobs;
 mod labels;
+mod language;
 mod merge_review;
 mod notices;
 mod options;

@@ -5,14 +5,17 @@ use std::rc::Rc;
 use domain::account::Account;
 use domain::network::Network;
 use domain::post::Visibility;
+use domain::text::mastodon::swallowed;
 use yew::prelude::*;
 
 use super::edit::{Change, Layer};
-use crate::components::{Field, Segmented, TextInput};
+use crate::components::{Field, Notice, NoticeTone, Segmented, TextInput};
 use crate::i18n::use_texts;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
+    /// All text of the post.
+    pub text: AttrValue,
     pub warning: AttrValue,
     pub visibility: Visibility,
     /// Those that the post goes to.
@@ -52,9 +55,12 @@ pub fn Options(props: &Props) -> Html {
         Visibility::Unlisted => t.visibility_unlisted_is,
         Visibility::Private => t.visibility_private_is,
     };
+    let swallowed =
+        swallowed(&props.text).filter(|_| !props.locked).map(|words| words.chars().take(20).collect::<String>());
     html! {
         <section class="card mastodon-options" aria-label={t.mastodon_only}>
             <h2 class="xs muted">{ t.mastodon_only }</h2>
+            if let Some(words) = swallowed { <Notice tone={NoticeTone::Warn}>{ (t.link_swallows)(&words) }</Notice> }
             <Field id="content-warning" label={t.warning} hint={t.warning_hint} optional=true>
                 <TextInput id="content-warning" value={props.warning.clone()} disabled={props.locked} oninput={props.on_change.reform(Change::Warning)} placeholder={t.warning_placeholder} />
             </Field>

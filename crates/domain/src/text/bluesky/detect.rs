@@ -4,38 +4,41 @@
 //! regular expressions are scanners here. Where it would produce a record that a server refuses, or miss what it means, this
 //! goes its own way:
 //! - a link must be a valid `uri`, else the server refuses the whole post (`https://...` alone is none);
-//! - `HTTPS://` is a scheme too, and `httpbin.org` becomes `https://httpbin.org`;
+//! - links begin and end where [`link`] says: the official pattern runs to the next space and swallows what follows a link;
 //! - a mention must be a valid handle; its letter case does not matter;
 //! - a tag of more than 640 bytes is none, also when it has few graphemes;
 //! - of two facets that overlap, the first stays: the official client shows no other.
 
 use super::{Facet, Feature, MAX_TAG_BYTES, MAX_TAG_GRAPHEMES};
-use crate::text::graphemes;
 use crate::text::handle::{is_valid_handle, is_valid_uri};
 use crate::text::tld::ends_in_tld;
 use crate::text::unicode::{is_js_space, is_punctuation};
+use crate::text::{graphemes, link};
 
 /// What a reader can act on in `text`, in the order of the text and without overlaps.
 pub fn facets(text: &str) -> Vec<Facet> {
     let mut found = Vec::new();
-    // Everything below the first of these is found only where something begins: most words are passed over at once.
-    let mut links_resume = 0;
+    let mut links = link::find(text).into_iter().peekable();
     let mut before = None;
     for (start, c) in text.char_indices() {
         let place = Place { text, start, opening: Opening::after(before) };
         before = Some(c);
+        if let Some(link) = links.next_if(|link| link.range.start == start) {
+            let uri = link.url();
+            found.extend(is_valid_uri(&uri).then(|| place.facet(link.text.len(), Feature::Link { uri })));
+        }
         if place.opening == Opening::Nothing {
             continue;
         }
         match c {
             '@' => found.extend(mention(&place)),
-            '#' | '＃' if place.opening == Opening::Space => found.extend(tag(&place, c)),
-            '$' => found.extend(cashtag(&place)),
-            _ if c.is_ascii_alphabetic() && start >= links_resume => {
-                let candidate = link(&place);
-                links_resume = candidate.resume.unwrap_or(links_resume);
-                found.extend(candidate.facet);
+            '#' | '＃' if place.opening == Opening::Space => {
+                // `#bread:https://example.org` is a tag and a link
+                let link = links.peek().filter(|link| link.has_scheme());
+                let text = link.and_then(|link| text.get(..link.range.start)).unwrap_or(text);
+                found.extend(tag(&Place { text, ..place }, c));
             }
+            '$' => found.extend(cashtag(&place)),
             _ => {}
         }
     }
@@ -106,59 +109,6 @@ fn mention(place: &Place<'_>) -> Option<Facet> {
     let lower = handle.to_ascii_lowercase();
     let known = ends_in_tld(&lower) || lower.ends_with(".test");
     (known && is_valid_handle(handle)).then(|| place.facet(1 + length, Feature::Mention { handle: handle.to_owned() }))
-}
-
-struct LinkCandidate {
-    facet: Option<Facet>,
-    /// Where the search for links goes on, if something that looks like a link was passed over.
-    resume: Option<usize>,
-}
-
-/// `/(^|\s|\()((https?:\/\/[\S]+)|((?<domain>[a-z][a-z0-9]*(\.[a-z0-9]+)+)[\S]*))/im`, then the trailing punctuation.
-fn link(place: &Place<'_>) -> LinkCandidate {
-    let rest = place.rest(0);
-    let scheme = scheme(rest);
-    let domain = bare_domain(rest);
-    if scheme.is_none() && domain.is_none() {
-        return LinkCandidate { facet: None, resume: None };
-    }
-    let run = leading(rest, |c| !is_js_space(c));
-    let resume = Some(place.start + run.len());
-    if scheme.is_none() && !domain.is_some_and(ends_in_tld) {
-        return LinkCandidate { facet: None, resume };
-    }
-    let scheme = scheme.unwrap_or_default();
-    let tail = run.get(scheme.len()..).unwrap_or_default();
-    let mut kept = tail.strip_suffix(['.', ',', ';', ':', '!', '?']).unwrap_or(tail);
-    if !kept.contains('(') {
-        kept = kept.strip_suffix(')').unwrap_or(kept);
-    }
-    let uri = format!("{}{kept}", if scheme.eq_ignore_ascii_case("http://") { "http://" } else { "https://" });
-    let facet = is_valid_uri(&uri).then(|| place.facet(scheme.len() + kept.len(), Feature::Link { uri }));
-    LinkCandidate { facet, resume }
-}
-
-/// The scheme at the beginning of `text`, if something follows it.
-fn scheme(text: &str) -> Option<&str> {
-    ["https://", "http://"].into_iter().find_map(|scheme| {
-        let (front, tail) = text.split_at_checked(scheme.len())?;
-        (front.eq_ignore_ascii_case(scheme) && tail.starts_with(|c| !is_js_space(c))).then_some(front)
-    })
-}
-
-/// The domain without hyphens at the beginning of `text`.
-fn bare_domain(text: &str) -> Option<&str> {
-    let bytes = text.as_bytes();
-    let letters = |from: usize| bytes.iter().skip(from).take_while(|byte| byte.is_ascii_alphanumeric()).count();
-    let mut end = letters(0);
-    let first_label = end;
-    while bytes.get(end) == Some(&b'.') {
-        match letters(end + 1) {
-            0 => break,
-            length => end += 1 + length,
-        }
-    }
-    if end > first_label { text.get(..end) } else { None }
 }
 
 /// `/(^|\s)[#＃]((?!\ufe0f)[^\s…]*[^\d\s\p{P}…]+[^\s…]*)?/u`, where … are invisible characters, then the trailing punctuation.

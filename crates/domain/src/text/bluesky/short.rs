@@ -2,33 +2,31 @@
 
 use std::borrow::Cow;
 
-use url::Url;
+use unicode_segmentation::UnicodeSegmentation;
 
 use super::{Facet, Feature, facets};
+use crate::text::link;
 
-/// Bytes behind the server's name that are shown whole, and how many are left of more.
+/// Characters after the host name that are shown whole, and how many are left of more.
 const PATH_MAX: usize = 15;
 const PATH_KEPT: usize = 13;
 
-/// A link as the official client writes it into a post: without its scheme, and with the beginning of what stands behind the server.
-/// A name without a scheme stays as it is.
+/// A link as it is written into a post: without its scheme, and with the beginning of its path. A bare domain stays as it is.
 ///
-/// Source: `toShortUrl` of the official client (bluesky-social/social-app src/lib/strings/url-helpers.ts, read 2026-12-22).
+/// The lengths are those of `toShortUrl` in the official client (bluesky-social/social-app src/lib/strings/url-helpers.ts, read
+/// 2026-12-22). Unlike there, letters stay as they were typed, and nothing is cut that may be a word of the sentence.
 pub fn short_link(written: &str) -> Cow<'_, str> {
-    let Some(url) = Url::parse(written).ok().filter(|url| matches!(url.scheme(), "http" | "https")) else {
+    let Some(link) = link::with_scheme(written).into_iter().next().filter(|link| link.range.start == 0) else {
         return Cow::Borrowed(written);
     };
-    let port = url.port().map(|port| format!(":{port}")).unwrap_or_default();
-    let server = format!("{}{port}", url.host_str().unwrap_or_default());
-    let behind = |sign: char, part: Option<&str>| {
-        part.filter(|part| !part.is_empty()).map(|part| format!("{sign}{part}")).unwrap_or_default()
-    };
-    let path = if url.path() == "/" { "" } else { url.path() };
-    // whatever was written, this is ASCII
-    let path = format!("{path}{}{}", behind('?', url.query()), behind('#', url.fragment()));
-    Cow::Owned(match path.get(..PATH_KEPT) {
-        Some(kept) if path.len() > PATH_MAX => format!("{server}{kept}..."),
-        _ => format!("{server}{path}"),
+    let host = link.host.to_ascii_lowercase();
+    let tail = written.get(link.range.end - link.tail.len()..).unwrap_or_default().trim_end_matches(['?', '#']);
+    let tail = tail.strip_prefix('/').filter(|rest| rest.is_empty() || rest.starts_with(['?', '#'])).unwrap_or(tail);
+    let start_of = |place: usize| tail.grapheme_indices(true).nth(place).map(|(at, _)| at);
+    let cut = start_of(PATH_MAX).and(start_of(PATH_KEPT)).map(|cut| cut.max(link::doubtful_end(tail)));
+    Cow::Owned(match cut.filter(|cut| *cut < tail.len()).and_then(|cut| tail.get(..cut)) {
+        Some(kept) => format!("{host}{kept}..."),
+        None => format!("{host}{tail}"),
     })
 }
 
@@ -71,7 +69,7 @@ mod tests {
             ("https://example.org/sixteen-letters", "example.org/sixteen-lett..."),
             ("HTTP://Example.org:8080?utm_source=bluesky#top", "example.org:8080?utm_source=b..."),
             ("https://example.org/?#", "example.org"),
-            ("https://bücher.example/ä", "xn--bcher-kva.example/%C3%A4"),
+            ("https://bücher.example/ä", "bücher.example/ä"),
             ("example.org/a-path-that-is-long", "example.org/a-path-that-is-long"),
             ("example.org:80/a-path-that-is-long", "example.org:80/a-path-that-is-long"),
         ] {

@@ -3,10 +3,12 @@
 mod entities;
 
 use std::borrow::Cow;
+use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::graphemes;
+use super::twitter_text::links;
+use super::{graphemes, link};
 use crate::server::Software;
 
 /// What one server allows, as `configuration` of `GET /api/v2/instance` tells; a field that a server leaves out has
@@ -93,4 +95,18 @@ pub fn count_with_warning(warning: &str, text: &str, per_link: u32) -> u32 {
     let shortened = entities::shorten(text, per_link);
     let joined = if warning.is_empty() { shortened.text } else { Cow::Owned(format!("{warning}{}", shortened.text)) };
     graphemes::count(&joined).saturating_add(shortened.reserved)
+}
+
+/// The links of `text` as the server finds them. A post carries no facets, so the server decides where they end.
+pub fn links(text: &str) -> Vec<Range<usize>> {
+    links::find(text, &links::MASTODON)
+}
+
+/// The first piece of `text` that follows a link and that the server would take into that link, such as the next Japanese sentence.
+pub fn swallowed(text: &str) -> Option<&str> {
+    let (meant, theirs) = (link::with_scheme(text), links(text));
+    meant.iter().find_map(|link| {
+        let theirs = theirs.get(theirs.binary_search_by_key(&link.range.start, |range| range.start).ok()?)?;
+        text.get(link.range.end..theirs.end).filter(|piece| !piece.is_empty())
+    })
 }

@@ -87,7 +87,7 @@ fn amount(count: impl TryInto<u32>) -> u32 {
 }
 
 impl Count<'_> {
-    fn names(self, kind: &str) -> bool {
+    pub(in crate::text) fn names(self, kind: &str) -> bool {
         self.types.is_empty() || self.types.iter().any(|known| known == kind)
     }
 
@@ -164,7 +164,7 @@ impl Count<'_> {
             Kind::AltGraphemes => OfImage::Amount(graphemes::count(image.alt)),
             Kind::AltCodePoints => OfImage::Amount(amount(image.alt.chars().count())),
             Kind::ImageBytes if self.names(image.mime) => OfImage::Amount(amount(image.bytes)),
-            Kind::ImagePixels => OfImage::Amount(width.saturating_mul(height)),
+            Kind::ImagePixels if self.names(image.mime) => OfImage::Amount(width.saturating_mul(height)),
             Kind::ImageWidth => OfImage::Amount(width),
             Kind::ImageSides => OfImage::Amount(width.saturating_add(height)),
             Kind::AspectRatio => aspect(width, height),

@@ -155,7 +155,8 @@ impl<'a> NetworkRules<'a> {
                 Rule::ImagesPerPost => limit = told.max_media_attachments,
                 Rule::AltTextLength => limit = told.description_limit,
                 Rule::ImageBytes => limit = told.image_size_limit,
-                Rule::ImagePixels => limit = told.image_matrix_limit,
+                // servers do not tell their limit for GIFs
+                Rule::ImagePixels if types.is_empty() => limit = told.image_matrix_limit,
                 Rule::ImageType => types = &told.supported_mime_types,
                 Rule::VideoBytes => limit = told.video_size_limit,
                 Rule::VideoPixels => limit = told.video_matrix_limit,

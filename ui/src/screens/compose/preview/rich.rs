@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use domain::network::Network;
 use domain::text::bluesky::{self, Feature, facets};
-use domain::text::x;
+use domain::text::{link, mastodon as server, x};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -43,7 +43,8 @@ pub fn marked(network: Network, text: &str) -> Vec<(Kind, &str)> {
         Network::Instagram | Network::TikTok => {
             entities(text).into_iter().filter(|(_, kind)| *kind != Kind::Link).collect()
         }
-        _ => entities(text),
+        Network::X => entities(text),
+        _ => with_links(link::find(text).into_iter().map(|link| link.range), entities(text)),
     };
     let mut pieces = Vec::new();
     let mut done = 0;
@@ -85,22 +86,24 @@ fn entities(text: &str) -> Vec<(Range<usize>, Kind)> {
     x::entities(text).into_iter().map(|entity| (entity.range, kind(entity.kind))).collect()
 }
 
-/// Tags and links as on Bluesky, but a link needs its scheme, money is no tag, and a name may have a server.
+/// Links as the server finds them, tags as on Bluesky, but money is no tag, and a name may have a server.
 fn mastodon(text: &str) -> Vec<(Range<usize>, Kind)> {
-    let mut marks: Vec<(Range<usize>, Kind)> = bluesky(text)
-        .into_iter()
-        .filter(|(range, kind)| {
-            let inside = text.get(range.clone()).unwrap_or_default();
-            match kind {
-                Kind::Link => inside.get(..4).is_some_and(|scheme| scheme.eq_ignore_ascii_case("http")),
-                Kind::Tag => !inside.starts_with('$'),
-                Kind::Mention | Kind::Plain => false,
-            }
-        })
-        .collect();
-    for range in names(text) {
-        if !marks.iter().any(|(other, _)| other.start < range.end && range.start < other.end) {
-            marks.push((range, Kind::Mention));
+    let is_tag = |(range, kind): &(Range<usize>, Kind)| {
+        *kind == Kind::Tag && text.get(range.clone()).is_some_and(|tag| !tag.starts_with('$'))
+    };
+    let tags = bluesky(text).into_iter().filter(is_tag);
+    with_links(server::links(text), tags.chain(names(text).into_iter().map(|range| (range, Kind::Mention))))
+}
+
+/// The links, and those of the other marks that overlap nothing before them.
+fn with_links(
+    links: impl IntoIterator<Item = Range<usize>>,
+    others: impl IntoIterator<Item = (Range<usize>, Kind)>,
+) -> Vec<(Range<usize>, Kind)> {
+    let mut marks: Vec<(Range<usize>, Kind)> = links.into_iter().map(|range| (range, Kind::Link)).collect();
+    for (range, kind) in others {
+        if kind != Kind::Link && !marks.iter().any(|(other, _)| other.start < range.end && range.start < other.end) {
+            marks.push((range, kind));
         }
     }
     marks.sort_by_key(|(range, _)| range.start);

@@ -277,6 +277,14 @@ pub const DE: Texts = Texts {
     warning: "Inhaltswarnung",
     warning_hint: "Wird statt des Textes angezeigt, bis ihn jemand öffnet. Zählt zur Textlänge.",
     warning_placeholder: "Spoiler, Essen, Politik…",
+    language: "Sprache",
+    language_auto: |name| name.map_or_else(|| "Automatisch".to_owned(), |name| format!("Automatisch ({name})")),
+    language_hint: "Bluesky und Mastodon filtern damit Feeds und bieten Übersetzungen an.",
+    language_undetected: "Sendoff erkennt die Sprache dieses Textes nicht. Wählen Sie eine, sonst erscheint der Beitrag ohne Angabe.",
+    language_none_found: "Keine Sprache passt.",
+    link_swallows: |words| {
+        format!("Mastodon würde „{words}“ zum Link davor zählen. Fügen Sie nach dem Link ein Leerzeichen ein.")
+    },
     visibility: "Sichtbarkeit",
     visibility_public: "Öffentlich",
     visibility_unlisted: "Öffentlich (still)",
@@ -423,6 +431,9 @@ fn rule(rule: Rule, of: Network, measured: u32, limit: u32) -> String {
         return sentence;
     }
     let (one, many, allowed) = match rule {
+        _ if rule.is_still_gif(of) => {
+            return format!("{network} würde dieses GIF als Standbild zeigen: Kodieren Sie es als Video");
+        }
         Rule::ImageType => {
             return format!("{network} nimmt diese Art von Bild nicht an: Wandeln Sie es in JPEG um");
         }

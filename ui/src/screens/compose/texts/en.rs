@@ -274,6 +274,14 @@ pub const EN: Texts = Texts {
     warning: "Content warning",
     warning_hint: "Shown instead of the text until a reader opens it. Counts towards the limit.",
     warning_placeholder: "Spoilers, food, politics…",
+    language: "Language",
+    language_auto: |name| name.map_or_else(|| "Automatic".to_owned(), |name| format!("Automatic ({name})")),
+    language_hint: "Bluesky and Mastodon use it to filter feeds and offer translations.",
+    language_undetected: "Sendoff can't tell the language from this text. Choose one, or the post goes out without it.",
+    language_none_found: "No language matches.",
+    link_swallows: |words| {
+        format!("Mastodon would make “{words}” part of the link before it. Add a space after the link.")
+    },
     visibility: "Visibility",
     visibility_public: "Public",
     visibility_unlisted: "Quiet public",

@@ -202,6 +202,13 @@ pub struct Texts {
     pub warning: &'static str,
     pub warning_hint: &'static str,
     pub warning_placeholder: &'static str,
+    pub language: &'static str,
+    /// With the name of the detected language, if there is one.
+    pub language_auto: fn(Option<&str>) -> String,
+    pub language_hint: &'static str,
+    pub language_undetected: &'static str,
+    pub language_none_found: &'static str,
+    pub link_swallows: fn(&str) -> String,
     pub visibility: &'static str,
     pub visibility_public: &'static str,
     pub visibility_unlisted: &'static str,

@@ -1,0 +1,117 @@
+//! Decodes a web page as a browser would (HTML 13.2.3, "The input byte stream").
+
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{Encoding, UTF_8};
+use html5gum::{StartTag, Token, Tokenizer};
+
+/// The page as text. A byte order mark counts most, then the `Content-Type` header, then a `<meta>` tag wherever it is: a browser
+/// that meets one late starts again. Without any of them the encoding is guessed.
+pub(super) fn decode(page: &[u8], content_type: &str) -> String {
+    // servers often say UTF-8 of every file, whatever it is
+    let said = named_in(content_type).filter(|encoding| *encoding != UTF_8 || is_utf8(page));
+    let encoding = said.or_else(|| declared(page)).unwrap_or_else(|| guessed(page));
+    encoding.decode(page).0.into_owned()
+}
+
+/// Whether more of the bytes above ASCII are valid UTF-8 than not. A stray byte or a cut at the end does not count against a page.
+fn is_utf8(page: &[u8]) -> bool {
+    let (mut valid, mut invalid) = (0, 0);
+    for chunk in page.utf8_chunks() {
+        valid += chunk.valid().chars().filter(|c| !c.is_ascii()).count();
+        invalid += chunk.invalid().len();
+    }
+    valid >= invalid
+}
+
+/// The encoding in `text/html; charset=...`.
+fn named_in(content_type: &str) -> Option<&'static Encoding> {
+    let lower = content_type.to_ascii_lowercase();
+    let value = lower.split_once("charset")?.1.trim_start().strip_prefix('=')?.trim_start_matches([' ', '"', '\'']);
+    Encoding::for_label(value.split([' ', '"', '\'', ';']).next()?.as_bytes())
+}
+
+fn declared(page: &[u8]) -> Option<&'static Encoding> {
+    let found = Tokenizer::new(page).flatten().find_map(|token| match token {
+        Token::StartTag(tag) if tag.name.as_slice() == b"meta" => of_meta(&tag),
+        _ => None,
+    });
+    // a page whose tags could be read as ASCII is not UTF-16
+    found.map(Encoding::output_encoding)
+}
+
+fn of_meta(tag: &StartTag<()>) -> Option<&'static Encoding> {
+    let of = |name: &[u8]| tag.attributes.get(name).map(|value| String::from_utf8_lossy(value).into_owned());
+    match of(b"charset") {
+        Some(label) => Encoding::for_label(label.as_bytes()),
+        None if of(b"http-equiv")?.trim().eq_ignore_ascii_case("content-type") => named_in(&of(b"content")?),
+        None => None,
+    }
+}
+
+fn guessed(page: &[u8]) -> &'static Encoding {
+    if is_utf8(page) {
+        return UTF_8;
+    }
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    // it may have been cut within a character
+    detector.feed(page, false);
+    detector.guess(None, Utf8Detection::Deny)
+}
+
+#[cfg(test)]
+mod tests {
+    use encoding_rs::{EUC_KR, SHIFT_JIS, WINDOWS_1251, WINDOWS_1252};
+
+    use super::super::Said;
+    use super::*;
+
+    const RUSSIAN: &str = "Пекарня у гавани";
+
+    fn title(head: &str, title: &str, encoding: &'static Encoding, content_type: &str) -> String {
+        let page = format!("<!DOCTYPE html><html><head>{head}<title>{title}</title></head><body><p>x</p>");
+        Said::of(&decode(&encoding.encode(&page).0, content_type)).title
+    }
+
+    #[test]
+    fn a_charset_counts_however_late_and_in_any_spelling() {
+        let script = format!("<script charset=utf-8>{}</script>", "settings = { charset: 'utf-8' };\n".repeat(200));
+        for (meta, text, encoding) in [
+            (r#"<meta http-equiv="Content-Type" content="text/html; charset=windows-1251">"#, RUSSIAN, WINDOWS_1251),
+            ("<META CONTENT='text/html;CHARSET = \"cp1251\"' HTTP-EQUIV=content-type>", RUSSIAN, WINDOWS_1251),
+            ("<!-- <meta charset=utf-8> --><meta charset = ' Shift_JIS '>", "港のパン屋", SHIFT_JIS),
+            ("<meta name=x content='charset=utf-8'><meta charset=euc-kr />", "항구 빵집", EUC_KR),
+            ("<meta charset=nonsense><meta charset=iso-8859-1>", "Bäckerei – Café", WINDOWS_1252),
+            ("<meta charset=utf-16>", RUSSIAN, UTF_8),
+        ] {
+            assert_eq!(title(&format!("{script}{meta}"), text, encoding, "text/html"), text, "{meta}");
+        }
+    }
+
+    #[test]
+    fn the_header_wins_unless_it_cannot_be_true() {
+        let meta = "<meta charset=windows-1251>";
+        assert_eq!(title(meta, RUSSIAN, UTF_8, "text/html; charset=utf-8"), RUSSIAN);
+        assert_eq!(title(meta, RUSSIAN, WINDOWS_1251, "text/html; charset=utf-8"), RUSSIAN);
+        assert_eq!(title("<meta charset=utf-8>", RUSSIAN, WINDOWS_1251, "text/html;charset=\"windows-1251\""), RUSSIAN);
+    }
+
+    #[test]
+    fn a_page_that_names_no_charset_is_guessed() {
+        for (text, encoding) in [(RUSSIAN, WINDOWS_1251), (RUSSIAN, UTF_8), ("明日は朝七時から営業します", SHIFT_JIS)]
+        {
+            assert_eq!(title("", text, encoding, "text/html"), text);
+        }
+    }
+
+    #[test]
+    fn any_bytes_are_decoded() {
+        let page = b"<meta http-equiv=content-type content='text/html; charset=gbk'><title>\xb8\xdb</title>";
+        for at in 0..page.len() {
+            for byte in [0, b'\'', b'<', b'=', 0x80, 0xff] {
+                let mut damaged = page.to_vec();
+                damaged[at] = byte;
+                assert!(!decode(&damaged, "").is_empty());
+            }
+        }
+    }
+}
