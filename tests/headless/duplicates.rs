@@ -41,7 +41,7 @@ impl Scene {
     }
 
     /// The server says that it is GoToSocial.
-    fn connect_gotosocial(&self) -> String {
+    pub fn connect_gotosocial(&self) -> String {
         let source = "https://codeberg.org/superseriousbusiness/gotosocial";
         let instance = answer(200, &json!({ "version": "0.20.0+git-57cb4fe", "source_url": source }));
         self.proxy.fault(instance, u32::MAX, |asked| asked.line.starts_with("GET /api/v2/instance"));

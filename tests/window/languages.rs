@@ -37,7 +37,6 @@ fn ada_changes_the_detected_language_and_turns_a_gif_into_a_video() {
     until("the language is detected", PATIENCE, || (shown() == "Automatic (German)").then_some(()));
     window.see("Mastodon would make “—kommt” part of the link");
     window.see("would show this GIF as a still image");
-    std::fs::write("/tmp/links_shot.png", window.picture()).unwrap();
     window.find("//*[@id='post-language']").click();
     window.type_keys("Dutch");
     window.press(&[key::ENTER]);

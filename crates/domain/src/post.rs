@@ -269,7 +269,8 @@ impl Draft {
 
     /// Whether it has a field that version 0.1.0 doesn't know. That version refuses to read such a draft.
     pub fn uses_newer_fields(&self) -> bool {
-        self.audience.is_some()
+        let mut contents = std::iter::once(&self.base).chain(self.targets.iter().filter_map(|t| t.variant.as_ref()));
+        self.audience.is_some() || contents.any(|content| content.language.is_some())
     }
 
     /// The title, or the heading of the text; empty for an empty post.

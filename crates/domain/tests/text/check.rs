@@ -1,6 +1,7 @@
 //! The entry point of composer and publisher.
 
 use domain::network::Network;
+use domain::server::Software;
 use domain::text::mastodon::MastodonLimits;
 use domain::text::{
     ImageFacts, Measure, NetworkRules, PartText, Rule, Violation, check, measure, measure_alt, together,
@@ -377,4 +378,26 @@ fn premium_accounts_and_people_get_larger_videos_than_others_and_bots() {
     let x = |premium| NetworkRules::Book { network: Network::X, premium }.limit(Rule::VideoLongSide);
     assert_eq!((x(false), x(true)), (1_280, 1_920));
     assert_eq!(NetworkRules::of(Network::Telegram).limit(Rule::VideoBytes), 2_000_000_000);
+}
+
+#[test]
+fn each_server_program_counts_in_its_own_way() {
+    let link = format!("{} https://example.org/{}", "a".repeat(399), "b".repeat(153));
+    let families = format!("{}{}", "a".repeat(480), "👨‍👩‍👧‍👧".repeat(5));
+    let warned = PartText { content_warning: "Brød", ..text("@ada@example.social") };
+    let gif = [ImageFacts { mime: "image/gif", ..PHOTO }];
+    for (software, counts, takes_gif) in [
+        (Software::Mastodon, [425, 485, 8], false),
+        (Software::Unknown, [425, 485, 8], false),
+        (Software::GoToSocial, [573, 515, 23], true),
+        (Software::Akkoma, [573, 515, 23], true),
+        (Software::Pleroma, [573, 515, 23], true),
+    ] {
+        let limits = MastodonLimits { software, characters_reserved_per_url: 25, ..MastodonLimits::default() };
+        let server = NetworkRules::Mastodon(&limits);
+        assert_eq!([text(&link), text(&families), warned].map(|part| measure(server, part)[0].used), counts);
+        assert_eq!(domain::text::mastodon::count(&link, &limits), counts[0]);
+        assert_eq!(check(server, text(&link)).is_empty(), counts[0] <= 500, "{software:?}");
+        assert_eq!(check(server, PartText { images: &gif, ..text("hi") }).is_empty(), takes_gif, "{software:?}");
+    }
 }

@@ -45,6 +45,20 @@ pub struct MastodonLimits {
 impl MastodonLimits {
     /// What a link counts where the server does not tell. Source: mastodon/documentation methods/instance.md, 2026-07-02.
     pub const PER_LINK: u32 = 23;
+
+    /// The server counts the text as it is: links and mentions in full, whatever length per link it announces.
+    ///
+    /// GoToSocial 0.20 counts code points (internal/processing/status/common.go). Akkoma and Pleroma count graphemes
+    /// (`validate_character_limit` in lib/pleroma/web/common_api/utils.ex), by whichever Unicode version their runtime has; code
+    /// points are never fewer, so a post that fits here fits there. Read 2026-12.
+    pub const fn counts_code_points(&self) -> bool {
+        matches!(self.software, Software::GoToSocial | Software::Akkoma | Software::Pleroma)
+    }
+
+    /// Mastodon has a limit for GIFs that it does not announce. A server that is not recognised may be a Mastodon too.
+    pub const fn limits_gifs(&self) -> bool {
+        matches!(self.software, Software::Mastodon | Software::Unknown)
+    }
 }
 
 // what was read before these were asked for has none of them
@@ -86,6 +100,9 @@ impl Default for MastodonLimits {
 /// `Account::MENTION_RE`, config/initializers/twitter_regex.rb and the gem twitter-text 3.1.0, read 2026-11. The server also
 /// strips white space at both ends first; its own web page does not, and neither does this, so a post that fits here fits there.
 pub fn count(text: &str, limits: &MastodonLimits) -> u32 {
+    if limits.counts_code_points() {
+        return u32::try_from(text.chars().count()).unwrap_or(u32::MAX);
+    }
     count_with_warning("", text, limits.characters_reserved_per_url)
 }
 

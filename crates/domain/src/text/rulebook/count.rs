@@ -23,6 +23,8 @@ pub(super) enum Kind {
     XWeighted,
     /// Graphemes with short links and names; the content warning counts too.
     Mastodon,
+    /// Code points of the text and the content warning.
+    CodePointsWithWarning,
     /// Code points of the first line, which is the title.
     FirstLine,
     CodePointsBehindFirstLine,
@@ -102,6 +104,7 @@ impl Count<'_> {
             Kind::EmojiAsBytes => emoji_as_bytes(text),
             Kind::XWeighted => x::weighted_length(text),
             Kind::Mastodon => mastodon::count_with_warning(part.content_warning, text, self.per_link),
+            Kind::CodePointsWithWarning => amount(text.chars().count() + part.content_warning.chars().count()),
             Kind::FirstLine => amount(first_line(text).0.chars().count()),
             Kind::CodePointsBehindFirstLine => amount(body(part).chars().count()),
             Kind::BytesBehindFirstLine => amount(body(part).len()),

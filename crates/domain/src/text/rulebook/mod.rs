@@ -157,6 +157,7 @@ impl<'a> NetworkRules<'a> {
                 Rule::ImageBytes => limit = told.image_size_limit,
                 // servers do not tell their limit for GIFs
                 Rule::ImagePixels if types.is_empty() => limit = told.image_matrix_limit,
+                Rule::ImagePixels if !told.limits_gifs() => limit = u32::MAX,
                 Rule::ImageType => types = &told.supported_mime_types,
                 Rule::VideoBytes => limit = told.video_size_limit,
                 Rule::VideoPixels => limit = told.video_matrix_limit,
@@ -172,7 +173,13 @@ impl<'a> NetworkRules<'a> {
             Self::Mastodon(told) => told.characters_reserved_per_url,
             Self::Book { .. } | Self::Pds(_) => MastodonLimits::PER_LINK,
         };
-        Row { rule: row.rule, limit, source, count: row.count.with(types, per_link), when: row.when }
+        let count = match self {
+            Self::Mastodon(told) if row.rule == Rule::TextLength && told.counts_code_points() => {
+                count::Kind::CodePointsWithWarning
+            }
+            _ => row.count,
+        };
+        Row { rule: row.rule, limit, source, count: count.with(types, per_link), when: row.when }
     }
 }
 
