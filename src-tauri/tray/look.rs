@@ -23,7 +23,7 @@ impl Look {
     pub fn of(state: Option<(Publishing, VaultState)>, words: &'static Words) -> Self {
         let (icon, tooltip, choice, resume) = match state {
             Some((Publishing::Running, vault)) if vault.needs_opening() => (ATTENTION, words.locked, true, false),
-            Some((Publishing::Running, _)) => (RUNNING, words.publishing, true, false),
+            Some((Publishing::Running | Publishing::NotRunning, _)) => (RUNNING, words.publishing, true, false),
             Some((Publishing::Paused { .. }, _)) => (PAUSED, words.paused, true, true),
             Some((Publishing::ClockJumped { .. }, _)) => (ATTENTION, words.clock, true, true),
             Some((Publishing::Elsewhere, _)) => (RUNNING, words.elsewhere, false, false),

@@ -141,12 +141,15 @@ pub struct ApiError {
     /// What the other side literally said, bounded, without secrets; shown on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
+    /// The field of the request that is wrong, such as `draft.base.parts[0].text`, when the request does not fit its command.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
 }
 
 impl ApiError {
     pub fn new(code: Code, message: impl Into<String>) -> Self {
         let retry = matches!(code, Code::Unreachable | Code::RateLimited | Code::DiskFull | Code::Storage);
-        Self { code, message: message.into(), retry, reject: None, file: None, input: None, detail: None }
+        Self { code, message: message.into(), retry, reject: None, file: None, input: None, detail: None, path: None }
     }
 
     #[must_use]

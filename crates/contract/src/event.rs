@@ -1,6 +1,8 @@
 use domain::id::{OrganisationId, PostId};
 use serde::{Deserialize, Serialize};
 
+use crate::publishing::Delivery;
+
 /// Groups of answers that go out of date together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -90,6 +92,8 @@ pub enum Screen {
 #[serde(tag = "event", rename_all = "snake_case")]
 pub enum Event {
     Changed(Changed),
+    /// This process published a post to an account, or gave up on it.
+    Delivery(Box<Delivery>),
     /// A notification or a link asks for this post.
     OpenPost {
         post: PostId,

@@ -116,6 +116,8 @@ pub enum Publishing {
     },
     /// Another process publishes for this profile.
     Elsewhere,
+    /// No process publishes for this profile: the window is closed and `sendoff serve` is not running. Only the command line sees this.
+    NotRunning,
     /// The sample profile publishes nothing.
     Sample,
 }
@@ -136,11 +138,33 @@ pub struct NamePerson {
     pub name: String,
 }
 
-/// Replaces all settings; the reply is what was stored.
+/// Changes the settings that the request names and keeps the others. The reply is all settings as they were stored.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "SettingsRequest", into = "SettingsRequest")]
 pub struct ChangeSettings {
     pub settings: Settings,
+}
+
+// A `Settings` value is always complete, but its JSON may skip fields that have their default. So typed callers send `replace`.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SettingsRequest {
+    settings: Settings,
+    /// Reset the fields that are left out to their defaults, instead of keeping them.
+    #[serde(default)]
+    replace: bool,
+}
+
+impl From<SettingsRequest> for ChangeSettings {
+    fn from(request: SettingsRequest) -> Self {
+        Self { settings: request.settings }
+    }
+}
+
+impl From<ChangeSettings> for SettingsRequest {
+    fn from(change: ChangeSettings) -> Self {
+        Self { settings: change.settings, replace: true }
+    }
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -1,9 +1,30 @@
 //! Publishing: what happened to a delivery, and what a person decides about it.
 
-use domain::id::JobId;
-use domain::job::{Decision, Job};
+use domain::id::{AccountId, JobId, OrganisationId, PostId};
+use domain::job::{Decision, Job, JobState, Reason};
+use domain::network::Network;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
+
+/// What happened to a post on one account. It never contains the post's text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Delivery {
+    pub state: JobState,
+    pub post: PostId,
+    pub job: JobId,
+    pub account: AccountId,
+    pub network: Network,
+    pub handle: String,
+    /// The post's URL on the network, once it is there.
+    pub url: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<Reason>,
+    /// What went wrong and what to do, in the user's language.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub organisation: Option<OrganisationId>,
+}
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

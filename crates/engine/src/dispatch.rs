@@ -5,12 +5,14 @@ use std::future::Future;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
+use contract::program::ChangeSettings;
 use contract::{Access, ApiError, Changed, Code, Command, Event, Origin};
 use futures::FutureExt;
 use serde_json::Value;
 
 use crate::engine::Engine;
 use crate::host::Host;
+use crate::settings;
 
 /// One call: who asks, and which profile is open.
 #[derive(Debug, Clone)]
@@ -27,13 +29,23 @@ pub(crate) trait Handle<C: Command> {
 
 /// JSON nested deeper than this is no request of ours.
 const DEPTH_MAX: usize = 32;
+/// Characters of a path in an error: it may end in an unknown field of any length.
+const PATH_MAX: usize = 200;
 
 impl Call {
     /// Runs one command by its wire name; the answer is JSON text.
-    pub(crate) async fn by_name(&self, name: &str, body: Value) -> Result<String, ApiError> {
+    pub(crate) async fn by_name(&self, name: &str, mut body: Value) -> Result<String, ApiError> {
         if depth(&body) > DEPTH_MAX {
             return Err(ApiError::new(Code::BadRequest, "The request is nested too deeply."));
         }
+        // only the JSON still shows which fields were left out
+        let _settings_lock = if name == ChangeSettings::NAME {
+            let lock = settings::lock(self.engine.keeper()).await?;
+            settings::complete(self.engine.keeper(), &mut body).await?;
+            Some(lock)
+        } else {
+            None
+        };
         macro_rules! dispatch {
             ($($module:ident :: $command:ident => $reply:ty, $name:literal, $access:ident [$($tag:ident),*];)+) => {
                 match name {
@@ -71,13 +83,35 @@ impl Call {
     }
 }
 
-fn read<C: Command>(body: Value) -> Result<C, ApiError> {
-    let malformed = || ApiError::new(Code::BadRequest, "The request is not of the form that this command takes.");
+/// Reads the request of a command.
+///
+/// # Errors
+/// It does not fit the command; the error names the field.
+pub fn read<C: Command>(body: Value) -> Result<C, ApiError> {
     // a list would be read as the fields in their order
     if !body.is_object() {
-        return Err(malformed());
+        return Err(ApiError::new(Code::BadRequest, "The request must be a JSON object."));
     }
-    serde_json::from_value(body).map_err(|error| malformed().with_detail(error.to_string()))
+    serde_path_to_error::deserialize(body).map_err(malformed)
+}
+
+/// The message names the field and never its value, which may be a secret.
+fn malformed(error: serde_path_to_error::Error<serde_json::Error>) -> ApiError {
+    let detail = error.inner().to_string();
+    let parent = error.path().iter().next().map(|_| error.path().to_string());
+    let missing = detail.strip_prefix("missing field `").and_then(|rest| rest.strip_suffix('`'));
+    let path = parent.as_deref().into_iter().chain(missing).collect::<Vec<_>>().join(".");
+    let path: String = path.chars().take(PATH_MAX).collect();
+    let message = match missing {
+        Some(_) => format!("The request needs the field `{path}`."),
+        None if path.is_empty() => "The request doesn't fit this command.".to_owned(),
+        None if detail.starts_with("unknown field") => format!("The request has an unknown field at `{path}`."),
+        None => format!("The request has an invalid value at `{path}`."),
+    };
+    ApiError {
+        path: (!path.is_empty()).then_some(path),
+        ..ApiError::new(Code::BadRequest, message).with_detail(detail)
+    }
 }
 
 fn write<R: serde::Serialize>(reply: &R) -> Result<String, ApiError> {

@@ -3,6 +3,7 @@
 use std::fs::{File, OpenOptions};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime};
 
 use jiff::Timestamp;
@@ -29,7 +30,9 @@ pub(crate) struct Fresh {
 impl Fresh {
     pub(crate) fn begin(path: &Path) -> io::Result<Self> {
         let mut beside = path.as_os_str().to_owned();
-        beside.push(".new");
+        // a name of its own: other processes and tasks may replace the same file at the same moment
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        beside.push(format!(".{}-{}.new", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed)));
         let beside = PathBuf::from(beside);
         Ok(Self { file: Some(BufWriter::new(private(&beside)?)), beside, path: path.to_owned() })
     }
@@ -86,4 +89,21 @@ pub(crate) fn private(path: &Path) -> io::Result<File> {
 pub(crate) fn age(entry: &std::fs::DirEntry, now: Timestamp) -> Option<Duration> {
     let written = entry.metadata().and_then(|data| data.modified()).ok()?;
     SystemTime::from(now).duration_since(written).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn two_writers_of_one_file_do_not_mix_their_bytes() {
+        let folder = tempfile::TempDir::new().unwrap();
+        let path = folder.path().join("file");
+        let mut slow = Fresh::begin(&path).unwrap();
+        slow.write_all(b"slow").and_then(|()| slow.flush()).unwrap();
+        replace(&path, b"quick and long").unwrap();
+        slow.take_over().unwrap();
+        assert_eq!(std::fs::read(&path).unwrap(), b"slow");
+        assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
+    }
 }

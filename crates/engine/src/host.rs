@@ -1,5 +1,7 @@
 //! The program without its window: the own profile, beside it at times the sample profile, and the commands of both.
 
+mod organisations;
+mod others;
 mod removed;
 mod sample;
 #[cfg(test)]
@@ -7,7 +9,6 @@ mod tests;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
 use contract::program::{Publishing, Settings};
@@ -26,6 +27,7 @@ use crate::deep_link::{self, DeepLink, Invited, Return};
 use crate::dispatch::Call;
 use crate::engine::{Engine, PAUSED, Shared};
 use crate::errors::{self, internal, storage};
+use crate::locks::{self, FileLock};
 use crate::ports::{Notice, NoticeKind, Opens, Place, Ports};
 use crate::publisher::sentences::sentences;
 use crate::teams::link::signed;
@@ -33,6 +35,7 @@ use crate::teams::{KnownTeam, Teams};
 use crate::vault::Vault;
 use crate::{connect, publisher, series, sessions, settings, teams, zone};
 
+use self::others::watch_log;
 pub(crate) use self::removed::forget_removed;
 
 /// Setting: the welcome was gone through.
@@ -44,8 +47,6 @@ pub(crate) const PERSON: &str = "person";
 const EVENTS_KEPT: usize = 1024;
 /// How often a process that does not publish looks whether the one that did is gone.
 const LOCK_PATIENCE: std::time::Duration = std::time::Duration::from_secs(3);
-/// How often a process looks for what others did.
-const LOG_PATIENCE: std::time::Duration = std::time::Duration::from_secs(2);
 /// A copy of the whole database does not compete with the first screen.
 const BACKUP_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
 /// How often is looked whether a backup is due.
@@ -55,7 +56,7 @@ const BACKUP_PATIENCE: std::time::Duration = std::time::Duration::from_secs(60 *
 #[derive(Debug, Clone)]
 pub struct Options {
     pub place: Place,
-    /// Publish in this process.
+    /// This process keeps running, and publishes and syncs in the background. Otherwise it only does what a command asks for.
     pub publish: bool,
     pub version: &'static str,
     /// The name of this computer, as its person reads it in the list of their devices.
@@ -72,6 +73,7 @@ struct Inner {
     events: broadcast::Sender<Event>,
     image_places: Arc<Semaphore>,
     tasks: Mutex<Vec<JoinHandle<()>>>,
+    not_opened: Mutex<organisations::NotOpened>,
 }
 
 /// The running program. Cheap to clone.
@@ -109,6 +111,7 @@ impl Host {
             events,
             image_places: Arc::new(Semaphore::new(2)),
             tasks: Mutex::default(),
+            not_opened: Mutex::default(),
         }));
         if own.sample {
             // no vault to unlock and nothing to publish
@@ -138,10 +141,13 @@ impl Host {
             zone::watch(&*here.ports.clock, || here.announce(&[Tag::Program], Origin::Shell)).await;
         });
         if host.0.options.publish {
-            host.spawn(publish(own));
+            host.start_publishing(own);
             host.spawn(publisher::watch_vault(host.clone()));
         }
         Box::pin(host.open_teams()).await;
+        if host.keeps_running() {
+            host.spawn(host.clone().follow_teams());
+        }
         Ok(host)
     }
 
@@ -284,7 +290,7 @@ impl Host {
         &self.0.image_places
     }
 
-    fn open_call(&self, caller: u64) -> Call {
+    pub(crate) fn open_call(&self, caller: u64) -> Call {
         let sample = self.0.sample.read().unwrap_or_else(PoisonError::into_inner).clone();
         let engine = sample.or_else(|| self.0.teams.shown()).unwrap_or_else(|| Arc::clone(&self.0.own));
         Call { host: self.clone(), engine, caller }
@@ -308,26 +314,6 @@ impl Host {
         &self.0.options.computer
     }
 
-    /// Opens the profiles of all organisations. One that cannot be opened keeps none of the others from it.
-    async fn open_teams(&self) {
-        let listed = match self.teams().teams().await {
-            Ok(listed) => listed,
-            Err(error) => return tracing::error!(detail = error.detail.as_deref(), "organisations are not opened"),
-        };
-        if let Err(error) = self.teams().sweep().await {
-            tracing::warn!(error.code = ?error.code, "what was left of an organisation is still there");
-        }
-        for team in listed {
-            if let Err(error) = self.reopen_team(&team).await {
-                tracing::error!(
-                    organisation = %team.organisation, error.code = ?error.code, detail = error.detail.as_deref(),
-                    "the profile of an organisation cannot be opened"
-                );
-            }
-        }
-        self.teams().show_as_before().await;
-    }
-
     /// Opens the profile of an organisation that is in the list, unless it is open.
     pub(crate) async fn reopen_team(&self, team: &KnownTeam) -> Result<(), ApiError> {
         if let Some(engine) = Box::pin(self.teams().reopen(team)).await? {
@@ -338,12 +324,19 @@ impl Host {
 
     /// Does what a profile of an organisation needs to have done.
     fn run_team(&self, organisation: OrganisationId, engine: Shared) {
-        self.spawn(teams::keep(self.clone(), Arc::clone(&engine)));
         let mut tasks = vec![self.spawn(watch_log(Arc::clone(&engine))), self.spawn(back_up(Arc::clone(&engine)))];
         if self.0.options.publish {
-            tasks.push(self.spawn(publish(Arc::clone(&engine))));
+            // not in a process that ends after one command: cut off in the middle, it could lose a renewed session
+            self.spawn(teams::keep(self.clone(), Arc::clone(&engine)));
+            tasks.push(self.start_publishing(Arc::clone(&engine)));
         }
         self.teams().opened(organisation, engine, tasks);
+    }
+
+    fn start_publishing(&self, engine: Shared) -> AbortHandle {
+        // known before the first command asks
+        engine.set_elsewhere(locks::is_held(&engine.folder.join(locks::PUBLISHER)));
+        self.spawn(publish(engine))
     }
 
     /// Makes a profile for every organisation that the person belongs to at a server. Answers which cannot be opened here, and why:
@@ -389,6 +382,9 @@ pub(crate) async fn open(
     for warning in store.warnings() {
         tracing::warn!(?warning, "the profile lies in a questionable place");
     }
+    // two first starts at once must not each make up a person
+    let is_new = store.setting(PERSON).await.map_err(|error| storage(&error))?.is_none();
+    let _one_process = if is_new { Some(FileLock::take(&folder.join("start.lock")).await?) } else { None };
     let vault = Vault::load(folder, Arc::clone(&ports.keyring), Arc::clone(&ports.entropy)).map_err(errors::vault)?;
     let settings: Settings = settings::read(&store).await?;
     let sample = sample || store.setting(SAMPLE).await.map_err(|error| storage(&error))?.is_some();
@@ -455,33 +451,9 @@ async fn back_up(engine: Shared) {
     }
 }
 
-/// Tells of what other processes did to the same profile, such as the command line beside the open window.
-async fn watch_log(engine: Shared) {
-    loop {
-        match engine.store.last_mutation().await {
-            Ok(newest) => {
-                let seen = engine.last_seen.fetch_max(newest, Ordering::Relaxed);
-                // what was there before the start is no news
-                if seen != 0 && seen < newest {
-                    engine.announce(&Tag::ALL, Origin::Shell);
-                    engine.wake.notify_one();
-                }
-            }
-            Err(error) => tracing::warn!(%error, "the log could not be read"),
-        }
-        // the own profile keeps it for all
-        if engine.team.is_none()
-            && let Err(error) = engine.follow_pause(Origin::Shell).await
-        {
-            tracing::warn!(error.code = ?error.code, "whether publishing is paused could not be read");
-        }
-        engine.ports.clock.sleep(LOG_PATIENCE).await;
-    }
-}
-
 /// Publishes as soon as no other process does: the lock is the system's and ends with the process, however it ends.
 async fn publish(engine: Shared) {
-    let path = engine.folder.join("publisher.lock");
+    let path = engine.folder.join(locks::PUBLISHER);
     let Ok(file) = crate::files::private(&path) else {
         tracing::error!("the publisher's lock file cannot be made: nothing is published");
         return;

@@ -49,11 +49,7 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), ApiError> {
     if let Some(shelf) = path.parent() {
         std::fs::create_dir_all(shelf).map_err(|error| storage_io(&error))?;
     }
-    match crate::files::replace(path, bytes) {
-        // somebody stored the same at the same moment: the name is the hash
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound && path.exists() => Ok(()),
-        written => written.map_err(|error| storage_io(&error)),
-    }
+    crate::files::replace(path, bytes).map_err(|error| storage_io(&error))
 }
 
 /// Moves a file that is whole to its place.

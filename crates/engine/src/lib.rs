@@ -20,6 +20,7 @@ mod host;
 mod images;
 mod import;
 mod lines;
+mod locks;
 pub mod ports;
 mod publisher;
 mod recurrence;
@@ -35,4 +36,5 @@ mod vault;
 mod videos;
 mod zone;
 
+pub use dispatch::read as read_request;
 pub use host::{Host, Options, Repair, repair};

@@ -1,13 +1,18 @@
 //! Settings of a profile, checked before they are kept.
 
+use std::sync::PoisonError;
+
 use contract::posts::Filter;
 use contract::program::Settings;
-use contract::{ApiError, Code};
+use contract::{ApiError, Code, Origin, Tag};
 use domain::post::Draft;
 use domain::schedule::Schedule;
+use serde_json::Value;
 use store::Store;
 
+use crate::engine::Engine;
 use crate::errors::{internal, storage};
+use crate::locks::FileLock;
 use crate::ports::NetworkSettings;
 
 const NAME: &str = "settings";
@@ -26,6 +31,56 @@ pub(crate) async fn read(store: &Store) -> Result<Settings, ApiError> {
 pub(crate) async fn write(store: &Store, settings: &Settings) -> Result<(), ApiError> {
     let value = serde_json::to_value(settings).map_err(|error| internal(&error))?;
     store.put_setting(NAME, &value).await.map_err(|error| storage(&error))
+}
+
+/// Keeps other tasks and processes from changing the settings.
+pub(crate) async fn lock(engine: &Engine) -> Result<FileLock, ApiError> {
+    FileLock::take(&engine.folder.join("settings.lock")).await
+}
+
+/// Adds the stored value of every setting that a `change_settings` request leaves out. Hold [`lock`] until the result is stored.
+pub(crate) async fn complete(engine: &Engine, request: &mut Value) -> Result<(), ApiError> {
+    if request.get("replace") == Some(&Value::Bool(true)) {
+        return Ok(());
+    }
+    let stored = serde_json::to_value(read(&engine.store).await?).map_err(|error| internal(&error))?;
+    match request.get_mut("settings") {
+        // serde would read a list as the fields in their order, and reset the rest
+        Some(Value::Array(_)) => {
+            let error = ApiError::new(Code::BadRequest, "The request has an invalid value at `settings`.");
+            return Err(ApiError { path: Some("settings".to_owned()), ..error });
+        }
+        Some(given) => fill(given, stored),
+        None => {}
+    }
+    Ok(())
+}
+
+fn fill(given: &mut Value, stored: Value) {
+    let (Value::Object(given), Value::Object(stored)) = (given, stored) else { return };
+    for (name, stored) in stored {
+        match given.get_mut(&name) {
+            Some(given) => fill(given, stored),
+            None => drop(given.insert(name, stored)),
+        }
+    }
+}
+
+/// Takes over the settings if another process changed them.
+pub(crate) async fn follow(engine: &Engine) -> Result<(), ApiError> {
+    if read(&engine.store).await? == engine.settings() {
+        return Ok(());
+    }
+    // again under the lock: this process may be in the middle of a change itself
+    let _lock = lock(engine).await?;
+    let stored = read(&engine.store).await?;
+    if stored != engine.settings() {
+        let configured = engine.ports.networks.configure(&for_networks(&stored));
+        configured.map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
+        *engine.settings.write().unwrap_or_else(PoisonError::into_inner) = stored;
+        engine.announce(&[Tag::Program], Origin::Shell);
+    }
+    Ok(())
 }
 
 /// What can be judged without the networks.

@@ -105,7 +105,7 @@ pub fn use_frame_commands(actions: FrameActions) {
             let (toaster, text) = (toaster.clone(), t.frame.resumed_now);
             bound.push(Bound::new(Cmd::ResumePublishing, move || toaster.run(SetPublishing { paused: false }, text)));
         }
-        Publishing::Elsewhere | Publishing::Sample => {}
+        Publishing::Elsewhere | Publishing::NotRunning | Publishing::Sample => {}
     }
     if program.sample {
         let (toaster, go) = (toaster.clone(), go.clone());

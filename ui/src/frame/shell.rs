@@ -157,7 +157,7 @@ fn Frame(props: &FrameProps) -> Html {
                 show(route, *profile, sample, &toaster, &go);
             }
             Event::KeptRunning => toaster.say(t.frame.kept_running),
-            Event::Changed(_) | Event::Invited { .. } | Event::Quit => {}
+            Event::Changed(_) | Event::Delivery(_) | Event::Invited { .. } | Event::Quit => {}
         });
     }
     {

@@ -37,7 +37,7 @@ pub fn StateLine() -> Html {
             ("warn", t.frame.vault_closed.to_owned(), Some(button))
         }
         Publishing::Elsewhere => ("info", t.frame.elsewhere.to_owned(), None),
-        Publishing::Running => match &program.misplaced {
+        Publishing::Running | Publishing::NotRunning => match &program.misplaced {
             Some(misplaced) => {
                 let (toaster, why) = (toaster.clone(), t.settings.misplaced_why(misplaced));
                 let explain = Callback::from(move |_: MouseEvent| toaster.complain(why.clone()));

@@ -7,6 +7,10 @@ use serde::{Deserialize, Serialize};
 pub enum Sync {
     /// Nothing was exchanged since the program started.
     Starting,
+    /// No process syncs this profile: the window is closed and `sendoff serve` is not running. Only the command line sees this.
+    NotRunning,
+    /// The sign-in for the server is in the vault, which is locked.
+    VaultLocked,
     /// Everything of a large organisation comes for the first time: so many records, of so many. What was written last is here.
     Receiving { came: u64, of: u64 },
     /// Everything that is here is there, and the other way round, as of this moment.

@@ -79,7 +79,7 @@ impl Handle<GetTeam> for Call {
             roles,
             members,
             former,
-            sync: team.sync(),
+            sync: self.host.sync_state(engine, team).await,
             live: team.ear.is_open(),
             waiting,
             waiting_count,
@@ -160,9 +160,14 @@ impl Handle<SettleRefused> for Call {
 impl Handle<SyncNow> for Call {
     async fn handle(&self, _: SyncNow) -> Result<(), ApiError> {
         let team = self.engine.require_team()?;
-        team.nowhere.offer_again();
-        team.exchanged.notify_one();
-        team.wake.notify_one();
+        if !self.host.keeps_running() {
+            return self.host.sync_once(&self.engine).await;
+        }
+        // another process may be the one that syncs; on a full disk this one still does what it can
+        if let Err(error) = crate::teams::shared::ask(&self.engine).await {
+            tracing::warn!(error.code = ?error.code, "other processes were not asked to sync");
+        }
+        team.sync_soon();
         Ok(())
     }
 }

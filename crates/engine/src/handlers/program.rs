@@ -31,7 +31,7 @@ impl Handle<GetProgram> for Call {
             zone: engine.zone(),
             vault: if engine.sample { VaultState::Sample } else { engine.vault.state() },
             passphrase: engine.vault.has_passphrase(),
-            publishing: engine.publishing(),
+            publishing: self.host.publishing_state(engine),
             now: engine.now(),
             misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
         })

@@ -57,7 +57,7 @@ impl Call {
         };
         let roles = engine.organisation().await.map(|organisation| organisation.roles).unwrap_or_default();
         let own_role = roles.into_iter().find(|own| role == Role::Own(own.id)).map(|own| own.name);
-        let sync = engine.require_team()?.sync();
+        let sync = self.host.sync_state(&engine, engine.require_team()?).await;
         let waiting = engine.store.pending_count().await.map_err(|error| storage(&error))?;
         let refused = engine.store.attention().await.map_err(|error| storage(&error))?.len();
         let files = teams::refused_files(&engine, engine.require_team()?).await?.len();

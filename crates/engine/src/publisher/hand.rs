@@ -24,6 +24,7 @@ pub(super) async fn waiting(engine: &Shared, job: Job, now: Timestamp, paused: b
     let waits_for = match engine.try_mutate(&Mutation::HandOver { job: job.id }, Note::default()).await {
         Ok(Ok(done)) => {
             engine.announce(&[Tag::Jobs, Tag::Posts], Origin::Scheduler);
+            super::outcome::report(engine, &done).await;
             if let Some(handed) = done.job() {
                 notices::your_turn(engine, handed).await;
             }

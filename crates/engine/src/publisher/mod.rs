@@ -8,6 +8,8 @@ mod hand;
 mod locked;
 mod look_up;
 mod notices;
+mod once;
+mod outcome;
 pub(crate) mod sentences;
 mod skew;
 mod team;
@@ -19,7 +21,7 @@ use std::time::Duration;
 
 use contract::program::Publishing;
 use contract::{ApiError, Origin, Tag};
-use domain::id::{AccountId, JobId};
+use domain::id::{AccountId, JobId, PostId};
 use domain::job::{Job, JobState, Reason, plus};
 use domain::{Key, Mutation, Record};
 use jiff::Timestamp;
@@ -57,6 +59,8 @@ pub(crate) struct Running {
     /// Accounts whose late deliveries wait for their turn, and whose person was told so.
     told_late: HashSet<AccountId>,
     watch: Watch,
+    /// A single command publishes this post and leaves all others alone.
+    only: Option<PostId>,
 }
 
 impl Running {
@@ -169,7 +173,10 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     let mut jobs = open.map_err(|error| storage(&error))?;
     // told of at once: after a night's sleep there may be many
     let mut missed = Vec::new();
-    if let Some(accounts) = &accounts {
+    let only = lock(running).only;
+    if let Some(post) = only {
+        jobs = once::due_here(engine, post).await?;
+    } else if let Some(accounts) = &accounts {
         jobs.extend(team::signed_off_here(engine, accounts, until, now, &mut missed).await?);
     }
     // another computer of the team may be at work on what this process did not begin
@@ -356,6 +363,7 @@ async fn step_noting(engine: &Engine, mutation: Mutation, detail: String) -> Opt
     match engine.try_mutate(&mutation, Note { detail, ..Note::default() }).await {
         Ok(Ok(done)) => {
             engine.announce(&[Tag::Jobs, Tag::Posts], Origin::Scheduler);
+            outcome::report(engine, &done).await;
             done.job().cloned()
         }
         Ok(Err(reject)) => {

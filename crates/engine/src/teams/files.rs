@@ -24,6 +24,7 @@ use super::team::Team;
 use crate::engine::Engine;
 use crate::errors::{internal, storage, storage_io};
 use crate::images;
+use crate::locks::FileLock;
 
 /// Files of one round: what is left goes with the next.
 const ROUND: u32 = 20;
@@ -306,6 +307,19 @@ async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duratio
     if place.exists() {
         return Ok(Went::Whole);
     }
+    // two downloads at once would append to the same file
+    let lock_path = engine.folder.join(format!("download-{}.lock", media.id));
+    let lock = FileLock::take(&lock_path).await?;
+    let went = if place.exists() { Ok(Went::Whole) } else { download(engine, team, media, until).await };
+    drop(lock);
+    if place.exists() {
+        // nobody downloads a file that is here, so nobody needs its lock again
+        let _ = std::fs::remove_file(lock_path);
+    }
+    went
+}
+
+async fn download(engine: &Engine, team: &Team, media: &Media, until: Duration) -> Result<Went, ApiError> {
     let unfinished = engine.folder.join("media").join(format!("{}.coming", media.id));
     let went = load(engine, team, media, &unfinished, until).await?;
     if went != Went::Whole {

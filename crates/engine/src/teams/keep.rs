@@ -8,9 +8,9 @@ use contract::{Origin, Tag};
 use domain::Key;
 
 use super::approvals::Told;
-use super::exchange::NotExchanged;
-use super::notices;
+use super::exchange::{Exchanged, NotExchanged};
 use super::team::Team;
+use super::{notices, shared};
 use crate::engine::Shared;
 use crate::host::Host;
 
@@ -34,11 +34,12 @@ const KEPT_DAYS: i64 = 30;
 /// Exchanges until the program ends, or the membership.
 pub(crate) async fn keep(host: Host, engine: Shared) {
     let Some(team) = &engine.team else { return };
-    let Ok(file) = crate::files::private(&engine.folder.join("exchange.lock")) else {
+    let Ok(file) = crate::files::private(&engine.folder.join(crate::locks::SYNC)) else {
         tracing::error!("the lock file of an organisation cannot be made: nothing is exchanged");
         return;
     };
     let mut lock = fd_lock::RwLock::new(file);
+    let mut followed = None;
     loop {
         // the lock is the system's and ends with the process, however it ends
         if let Ok(_held) = lock.try_write() {
@@ -54,6 +55,7 @@ pub(crate) async fn keep(host: Host, engine: Shared) {
                 Ended::Membership => break,
             }
         }
+        shared::follow(&engine, team, &mut followed).await;
         engine.ports.clock.sleep(ELSEWHERE).await;
         if team.is_over() {
             return;
@@ -71,12 +73,15 @@ enum Ended {
 async fn exchange(engine: &Shared, team: &Team) -> Ended {
     let mut again = AGAIN;
     let mut told = Told::default();
+    let mut reporter = shared::Reporter::begin(engine).await;
     loop {
         if team.is_over() {
             return Ended::Profile;
         }
         let waited = engine.store.pending_count().await.unwrap_or(0);
+        let asked = shared::asked(engine).await;
         let done = engine.exchange(team).await;
+        reporter.report(engine, team, asked, done.as_ref().ok()).await;
         let waits = engine.store.pending_count().await.unwrap_or(0);
         if waits != waited || waits > 0 {
             engine.announce(&[Tag::Team], Origin::Shell);
@@ -86,14 +91,7 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
         let pause = match done {
             Ok(done) => {
                 again = AGAIN;
-                forget(engine, done.durable).await;
-                let of_people = |key: &Key| matches!(key, Key::Member(_) | Key::Organisation(_));
-                if done.taken.touched.iter().any(of_people) {
-                    engine.recount().await;
-                }
-                if let Err(error) = engine.look_after_sign_ins(team).await {
-                    tracing::info!(error.code = ?error.code, detail = error.detail.as_deref(), "sign-ins are handed over later");
-                }
+                follow_up(engine, team, &done).await;
                 told.look(engine, &done.taken.touched).await;
                 match (done.later, team.ear.is_open()) {
                     (true, _) => AGAIN,
@@ -104,6 +102,8 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
             Err(NotExchanged::Revoked) if team.is_over() => return Ended::Profile,
             Err(NotExchanged::Revoked) => return Ended::Membership,
             Err(NotExchanged::Later(Some(seconds))) => Duration::from_secs(u64::from(seconds)).clamp(AGAIN, AGAIN_MAX),
+            // asking costs nothing, and the vault may be unlocked at any moment
+            Err(_) if team.sync() == Sync::VaultLocked => AGAIN,
             Err(_) => {
                 let pause = again;
                 again = again.saturating_mul(2).min(AGAIN_MAX);
@@ -111,6 +111,18 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
             }
         };
         wait(engine, team, pause, heeds).await;
+    }
+}
+
+/// The local work that follows from a successful exchange.
+pub(super) async fn follow_up(engine: &Shared, team: &Team, done: &Exchanged) {
+    forget(engine, done.durable).await;
+    let of_people = |key: &Key| matches!(key, Key::Member(_) | Key::Organisation(_));
+    if done.taken.touched.iter().any(of_people) {
+        engine.recount().await;
+    }
+    if let Err(error) = engine.look_after_sign_ins(team).await {
+        tracing::info!(error.code = ?error.code, detail = error.detail.as_deref(), "sign-ins are handed over later");
     }
 }
 
@@ -125,7 +137,7 @@ async fn wait(engine: &Shared, team: &Team, pause: Duration, heeds: bool) {
             () = clock.sleep(pause.saturating_sub(passed())) => return,
             () = team.ear.told() => {}
             () = team.wake.notified() => {
-                if matches!(team.sync(), Sync::Offline { .. } | Sync::SignedOut | Sync::NotKnown) {
+                if matches!(team.sync(), Sync::Offline { .. } | Sync::VaultLocked | Sync::SignedOut | Sync::NotKnown) {
                     // many changes made offline are no reason to knock as often
                     engine.announce(&[Tag::Team], Origin::Shell);
                 }
@@ -181,7 +193,7 @@ async fn forget(engine: &Shared, durable: u64) {
 
 impl Host {
     /// The membership is over: the profile goes, and the person is told.
-    async fn end_membership(&self, engine: &Shared, team: &Team) {
+    pub(super) async fn end_membership(&self, engine: &Shared, team: &Team) {
         let name = super::name_of(engine).await;
         let refused = engine.store.attention().await.map_or(0, |refused| refused.len() as u64);
         let waited = engine.store.pending_count().await.unwrap_or(0).saturating_add(refused);

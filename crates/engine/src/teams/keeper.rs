@@ -22,6 +22,7 @@ use crate::connect::Flows;
 use crate::engine::{Engine, Shared};
 use crate::errors::{self, internal, storage};
 use crate::host::{PERSON, forget_removed};
+use crate::locks::FileLock;
 
 /// Settings of the own profile.
 const SERVERS: &str = "team_servers";
@@ -87,6 +88,12 @@ impl Teams {
         &self.own
     }
 
+    /// Keeps other tasks and other processes from changing the lists, and from opening or removing an organisation's profile.
+    async fn change(&self) -> Result<(FileLock, tokio::sync::MutexGuard<'_, ()>), ApiError> {
+        let task = self.changing.lock().await;
+        Ok((FileLock::take(&self.own.folder.join("teams.lock")).await?, task))
+    }
+
     async fn kept<T: DeserializeOwned + Default>(&self, name: &str) -> Result<T, ApiError> {
         let value = self.own.store.setting(name).await.map_err(|error| storage(&error))?;
         match value.map(serde_json::from_value) {
@@ -134,7 +141,7 @@ impl Teams {
     /// Keeps who signed in at a server. A computer is one person's there: the organisations of somebody else are not mixed with
     /// theirs.
     pub(crate) async fn remember(&self, signed_in: KnownServer) -> Result<Arc<Link>, ApiError> {
-        let _one = self.changing.lock().await;
+        let _one = self.change().await?;
         let mut servers = self.servers().await?;
         let at = servers.iter().position(|known| known.server == signed_in.server);
         if at.is_none() && servers.len() >= SERVERS_MAX {
@@ -160,7 +167,7 @@ impl Teams {
 
     /// Forgets a server that has no organisation here any more.
     pub(crate) async fn forget_server(&self, server: &str) -> Result<(), ApiError> {
-        let _one = self.changing.lock().await;
+        let _one = self.change().await?;
         if self.teams().await?.iter().any(|team| team.server == server) {
             return Ok(());
         }
@@ -173,7 +180,7 @@ impl Teams {
 
     /// Opens the profile of an organisation, made first if there is none, and keeps it in the list.
     pub(crate) async fn adopt(&self, known: &KnownServer, membership: &Membership) -> Result<Option<Shared>, ApiError> {
-        let _one = self.changing.lock().await;
+        let _one = self.change().await?;
         let mut teams = self.teams().await?;
         if self.engine(membership.id).is_some() {
             return Ok(None);
@@ -189,17 +196,22 @@ impl Teams {
             teams.push(team);
             self.keep(TEAMS, &teams).await?;
         }
+        self.opened(membership.id, Arc::clone(&engine), Vec::new());
         Ok(Some(engine))
     }
 
     /// Opens a profile that is in the list; `None` if it is open.
     pub(crate) async fn reopen(&self, team: &KnownTeam) -> Result<Option<Shared>, ApiError> {
-        let _one = self.changing.lock().await;
-        if self.engine(team.organisation).is_some() {
+        let _one = self.change().await?;
+        // it may have been left while this call waited for its turn
+        let is_listed = self.teams().await?.iter().any(|listed| listed.organisation == team.organisation);
+        if !is_listed || self.engine(team.organisation).is_some() {
             return Ok(None);
         }
         let known = self.server(&team.server).await?;
-        self.open_profile(&known, team).await.map(Some)
+        let engine = self.open_profile(&known, team).await?;
+        self.opened(team.organisation, Arc::clone(&engine), Vec::new());
+        Ok(Some(engine))
     }
 
     async fn open_profile(&self, known: &KnownServer, team: &KnownTeam) -> Result<Shared, ApiError> {
@@ -272,18 +284,19 @@ impl Teams {
         Ok(())
     }
 
-    /// Shows what was shown when the program ended, if it can be.
-    pub(crate) async fn show_as_before(&self) {
-        if let Ok(Some(organisation)) = self.kept::<Option<OrganisationId>>(SHOWN).await
-            && self.engine(organisation).is_some()
-        {
-            *self.shown.write().unwrap_or_else(PoisonError::into_inner) = Some(organisation);
-        }
+    /// The organisation that the user chose last, in any process.
+    pub(crate) async fn chosen(&self) -> Result<Option<OrganisationId>, ApiError> {
+        self.kept(SHOWN).await
+    }
+
+    /// Shows an organisation in this process, without storing the choice.
+    pub(crate) fn show_here(&self, organisation: OrganisationId) {
+        *self.shown.write().unwrap_or_else(PoisonError::into_inner) = Some(organisation);
     }
 
     /// Takes an organisation off this computer, with everything in its profile.
     pub(crate) async fn drop_team(&self, organisation: OrganisationId) -> Result<(), ApiError> {
-        let _one = self.changing.lock().await;
+        let _one = self.change().await?;
         let folder = team::folder(&self.own, organisation);
         team::mark_left(&folder)?;
         let mut teams = self.teams().await?;
@@ -308,7 +321,12 @@ impl Teams {
 
     /// Removes what is left of organisations that were left, where that was interrupted.
     pub(crate) async fn sweep(&self) -> Result<(), ApiError> {
-        team::sweep(&self.own.folder.join(super::FOLDER)).await
+        let folder = self.own.folder.join(super::FOLDER);
+        if !folder.exists() {
+            return Ok(());
+        }
+        let _one = self.change().await?;
+        team::sweep(&folder).await
     }
 }
 

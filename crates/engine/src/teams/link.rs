@@ -12,6 +12,7 @@ use tokio::sync::watch;
 use super::line::Width;
 use crate::engine::Shared;
 use crate::errors::{internal, storage, vault};
+use crate::locks::FileLock;
 use crate::vault::VaultError;
 
 /// An access token that ends within this time is not used any more.
@@ -121,6 +122,9 @@ impl Link {
     async fn renew(&self, access: &mut Option<Access>) -> Result<SecretString, NoAccess> {
         *access = None;
         let later = |error| NoAccess::Later(error);
+        // a refresh token that two processes both use ends the session
+        let _one_process =
+            FileLock::take(&self.own.folder.join(format!("session-{}.lock", self.sign_in))).await.map_err(later)?;
         let stored = self.own.store.credential(self.sign_in).await.map_err(|error| later(storage(&error)))?;
         let Some(stored) = stored else { return Err(self.over()) };
         let plain = match self.own.vault.open(self.sign_in, &stored.sealed) {

@@ -11,9 +11,11 @@ mod keeper;
 mod line;
 pub(crate) mod link;
 mod listen;
-mod notices;
+pub(crate) mod notices;
+mod once;
 mod presence;
 mod receive;
+pub(crate) mod shared;
 pub(crate) mod sign_in;
 mod team;
 #[cfg(test)]

@@ -30,6 +30,12 @@ pub(super) fn removed(own: &Engine, organisation: &str, unsent: u64) {
     show(own, (words.removed)(organisation), (words.removed_unsent)(unsent));
 }
 
+/// The organisation that was open last cannot be opened, so the window shows the personal workspace.
+pub(crate) fn not_opened(own: &Engine, organisation: &str) {
+    let words = sentences(own.settings().language);
+    show(own, (words.not_opened)(organisation), words.not_opened_what.to_owned());
+}
+
 /// What the server says happened in an organisation is not what it said before.
 pub(super) fn history_changed(engine: &Engine, organisation: &str) {
     let words = sentences(engine.settings().language);

@@ -22,6 +22,7 @@ use super::receive::Counted;
 use super::written::Told;
 use crate::engine::{Engine, Shared};
 use crate::errors::{internal, storage_io};
+use crate::locks::FileLock;
 
 /// What makes a profile one of an organisation.
 #[derive(Debug)]
@@ -86,6 +87,13 @@ impl Team {
         *self.sync.borrow()
     }
 
+    /// Starts an exchange without waiting for it, and offers refused files again.
+    pub(crate) fn sync_soon(&self) {
+        self.nowhere.offer_again();
+        self.exchanged.notify_one();
+        self.wake.notify_one();
+    }
+
     /// Waits until there is something to be seen of an organisation that was not open before, or trouble with its server.
     pub(crate) async fn begun(&self) {
         // it ends with the team, which whoever waits holds
@@ -112,6 +120,12 @@ impl Engine {
     }
 
     async fn exchange_in_turn(&self, team: &Team, _turn: &MutexGuard<'_, ()>) -> Result<Exchanged, NotExchanged> {
+        // the process that syncs, the one that publishes and a command may be three different ones
+        let Ok(_one_process) = FileLock::take(&self.folder.join("turn.lock")).await else {
+            let done = Err(NotExchanged::Later(None));
+            self.note(team, &done).await;
+            return done;
+        };
         let fresh = || self.fresh_id().map_err(|_| store::StoreError::Other { code: None });
         let device = Device { organisation: team.organisation, person: self.person, now: self.now(), fresh: &fresh };
         let line = Counted { line: team.line(), engine: self, team, goes_on: AtomicBool::new(false) };
@@ -139,6 +153,7 @@ impl Engine {
         let sync = match done {
             Ok(done) if done.server_is_older => Sync::ServerTooOld,
             Ok(done) if !done.later => Sync::UpToDate { at: now },
+            Err(NotExchanged::Later(None)) if self.vault.state().needs_opening() => Sync::VaultLocked,
             Ok(_) | Err(NotExchanged::Later(_)) => {
                 let since = if let Sync::Offline { since, .. } = before { since } else { now };
                 Sync::Offline { since, whole: self.has_everything().await }

@@ -26,6 +26,7 @@ pub use recovery::BadRecoveryKey;
 pub use seal::DoesNotOpen;
 use seal::Key;
 
+use crate::locks::FileLock;
 use crate::ports::{Entropy, Keyring, KeyringError, NoEntropy};
 
 /// OWASP ASVS 5.0 appendix C asks for at least 46 MiB with one pass, or 19 MiB with two.
@@ -155,7 +156,7 @@ impl Vault {
     /// # Errors
     /// There is one already, the keyring does not take the key, or the disk fails; then nothing was made.
     pub fn create(&self, protect: &Protect) -> Result<Zeroizing<String>, VaultError> {
-        let _one = self.change();
+        let _one = self.change()?;
         // also one whose recovery key is not confirmed yet may hold sign-ins
         if read_file(&self.path)?.is_some() {
             return Err(VaultError::Exists);
@@ -169,7 +170,7 @@ impl Vault {
     /// # Errors
     /// The vault is open or there is none, the keyring does not take the key, or the disk fails; then the old vault is as it was.
     pub fn replace(&self, protect: &Protect, now: Timestamp) -> Result<Zeroizing<String>, VaultError> {
-        let _one = self.change();
+        let _one = self.change()?;
         if self.require_open().is_ok() {
             return Err(VaultError::Exists);
         }
@@ -207,7 +208,7 @@ impl Vault {
     /// # Errors
     /// The vault is closed, or the disk fails; then nothing has changed.
     pub fn renew_recovery_key(&self) -> Result<Zeroizing<String>, VaultError> {
-        let _one = self.change();
+        let _one = self.change()?;
         let (key, mut file) = (self.key()?, self.file()?);
         if !opens(&key, &file) {
             return Err(VaultError::WrongKey);
@@ -229,7 +230,7 @@ impl Vault {
     /// # Errors
     /// The vault is closed, the keyring does not take the key, or the disk fails; then the old protection holds.
     pub fn protect_anew(&self, protect: &Protect) -> Result<bool, VaultError> {
-        let _one = self.change();
+        let _one = self.change()?;
         let (key, mut file) = (self.key()?, self.file()?);
         if !opens(&key, &file) {
             return Err(VaultError::WrongKey);
@@ -258,7 +259,7 @@ impl Vault {
     /// # Errors
     /// A slip, named; or it is the key of another vault.
     pub fn confirm(&self, typed: &str) -> Result<(), VaultError> {
-        let _one = self.change();
+        let _one = self.change()?;
         let mut file = self.file()?;
         // the one before it is no proof that this one was written down
         if let Some(next) = file.next_recovery.take() {
@@ -292,7 +293,7 @@ impl Vault {
             },
         };
         // the keyring took its time: by now another vault may lie here
-        let _one = self.change();
+        let _one = self.changing.lock().unwrap_or_else(PoisonError::into_inner);
         let file = self.file()?;
         if !opens(&key, &file) {
             return Err(self.closed(VaultState::WrongKey));
@@ -306,7 +307,7 @@ impl Vault {
     /// # Errors
     /// A slip, named; the key of another vault; or the keyring does not take the key.
     pub fn recover(&self, typed: &str, protect: &Protect) -> Result<(), VaultError> {
-        let _one = self.change();
+        let _one = self.change()?;
         let mut file = self.file()?;
         let mut opened = Self::key_of_recovery(&file, &file.recovery, typed);
         if let Some(next) = file.next_recovery.take()
@@ -427,8 +428,10 @@ impl Vault {
         VaultError::Closed(state)
     }
 
-    fn change(&self) -> MutexGuard<'_, ()> {
-        self.changing.lock().unwrap_or_else(PoisonError::into_inner)
+    /// Keeps other threads and other processes from changing the vault's file.
+    fn change(&self) -> Result<(FileLock, MutexGuard<'_, ()>), VaultError> {
+        let thread = self.changing.lock().unwrap_or_else(PoisonError::into_inner);
+        Ok((FileLock::take_blocking(&self.path.with_extension("lock"))?, thread))
     }
 
     fn lock(&self) -> MutexGuard<'_, Inner> {

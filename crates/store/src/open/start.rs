@@ -68,8 +68,10 @@ enum Work {
 
 /// What stands between the files and an open store. Writes nothing.
 fn work_to_do(dir: &Path, known: u32) -> Result<Work, OpenError> {
+    // in this order: another process that creates the profile puts the database in place before anything else
+    let had_profile = had_profile(dir);
     match peek(&dir.join(DATABASE))? {
-        Peek::Absent if had_profile(dir) => Err(OpenError::Missing),
+        Peek::Absent if had_profile => Err(OpenError::Missing),
         Peek::Absent => Ok(Work::Create),
         Peek::Database { schema } if schema > known => Err(OpenError::NewerSchema { found: schema, known }),
         Peek::Database { schema } if schema < known => Ok(Work::Upgrade { from: schema }),

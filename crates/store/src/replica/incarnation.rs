@@ -38,6 +38,8 @@ impl Store {
     /// opened, before the first exchange. `outside` is a file that belongs to this profile and lies outside of it, in a folder
     /// that is there; `fresh` is a name for the case that this is a copy, and a word that was never used.
     ///
+    /// The file and the database are read and then written, so processes must take turns: the caller holds a lock for that.
+    ///
     /// Whether this was a copy. It has the new name now, and sends again whatever could be missing.
     ///
     /// # Errors

@@ -27,7 +27,7 @@ pub fn PublishingSection(props: &PartProps) -> Html {
     let words = &t.settings;
     let PartProps { settings, change } = props;
     let (on, hint, fixed) = match program.publishing {
-        Publishing::Running => (true, words.publish_hint, false),
+        Publishing::Running | Publishing::NotRunning => (true, words.publish_hint, false),
         Publishing::Paused { .. } | Publishing::ClockJumped { .. } => (false, words.publish_hint, false),
         Publishing::Elsewhere => (true, words.elsewhere_hint, true),
         Publishing::Sample => (false, words.sample_hint, true),

@@ -20,13 +20,14 @@ pub fn standing(sync: Sync, waiting: u64, attention: u64, t: &Texts, clock: &Clo
         (Sync::Stuck, _) => ("bad", t.sync_stuck.to_owned()),
         (Sync::TooOld, _) => ("bad", t.sync_too_old.to_owned()),
         (Sync::ServerTooOld, waiting) => ("warn", (t.sync_server_too_old)(waiting)),
+        (Sync::VaultLocked, _) => ("warn", t.sync_vault_locked.to_owned()),
         (Sync::SignedOut, waiting) => ("warn", (t.sync_signed_out)(waiting)),
         (Sync::Offline { since, .. }, 0) => ("warn", (t.sync_offline)(&clock.moment(since))),
         (Sync::Offline { since, .. }, waiting) => ("warn", (t.sync_waits)(waiting, &clock.moment(since))),
         (Sync::Receiving { came, of }, _) => ("info", (t.sync_receiving)(came, of)),
-        (Sync::Starting, 0) => ("info", t.sync_starting.to_owned()),
+        (Sync::Starting | Sync::NotRunning, 0) => ("info", t.sync_starting.to_owned()),
         (Sync::UpToDate { .. }, 0) => ("good", t.sync_up_to_date.to_owned()),
-        (Sync::Starting | Sync::UpToDate { .. }, waiting) => ("info", (t.sync_sending)(waiting)),
+        (Sync::Starting | Sync::NotRunning | Sync::UpToDate { .. }, waiting) => ("info", (t.sync_sending)(waiting)),
     };
     // a colour that says that nothing is to be done would lie while something is
     let tone = if attention > 0 && tone != "bad" { "warn" } else { tone };
@@ -36,7 +37,8 @@ pub fn standing(sync: Sync, waiting: u64, attention: u64, t: &Texts, clock: &Clo
 /// Why, and what to do about it.
 pub fn explanation(sync: Sync, host: &str, t: &Texts, clock: &Clock) -> String {
     match sync {
-        Sync::Starting => t.explain_starting.to_owned(),
+        Sync::Starting | Sync::NotRunning => t.explain_starting.to_owned(),
+        Sync::VaultLocked => t.explain_vault_locked.to_owned(),
         Sync::Receiving { .. } => t.explain_receiving.to_owned(),
         Sync::UpToDate { at } => (t.explain_up_to_date)(&clock.relative(at.min(clock.now))),
         Sync::Offline { since, whole: true } => (t.explain_offline)(host, &clock.moment(since)),

@@ -54,6 +54,8 @@ pub(super) static SENTENCES: Sentences = Sentences {
     commented: "A guest commented",
     commented_count: |count| format!("Guests commented on {count} of your posts."),
     unapproved: "Due within the hour, and not approved yet",
+    not_opened: |organisation| format!("{organisation} couldn't be opened"),
+    not_opened_what: "You're in your personal workspace. Switch to the organisation to see what went wrong.",
     unapproved_count: |count| format!("{count} of your posts will not go out until they are approved."),
     stuck: "No approvers are left for this post",
     stuck_count: |count| format!("{count} posts have no available approver. Check your approval chains."),

@@ -72,6 +72,8 @@ pub(super) static SENTENCES: Sentences = Sentences {
             "{count} Beiträge warten auf Personen, die sie nicht genehmigen können. Sehen Sie die Genehmigungsketten an."
         )
     },
+    not_opened: |organisation| format!("{organisation} konnte nicht geöffnet werden"),
+    not_opened_what: "Sie sind in Ihrem persönlichen Bereich. Wechseln Sie zur Organisation, um den Grund zu sehen.",
     history_changed: |organisation| format!("Der Verlauf von {organisation} hat sich auf dem Server geändert"),
     history_changed_what: "Fragen Sie beim Betreiber des Servers nach, ob eine Sicherung eingespielt wurde.",
     removed: |organisation| format!("Sie sind kein Mitglied von {organisation} mehr"),

@@ -63,6 +63,8 @@ pub(crate) struct Sentences {
     /// Nobody is left who could agree.
     pub stuck: &'static str,
     pub stuck_count: fn(count: usize) -> String,
+    pub not_opened: fn(organisation: &str) -> String,
+    pub not_opened_what: &'static str,
     pub history_changed: fn(organisation: &str) -> String,
     pub history_changed_what: &'static str,
     pub removed: fn(organisation: &str) -> String,

@@ -245,6 +245,8 @@ pub const DE: Texts = Texts {
         _ => format!("Der Server muss aktualisiert werden: {} {}", changes(count), wait(count)),
     },
     sync_stuck: "Steckt fest",
+    sync_vault_locked: "Tresor gesperrt",
+    explain_vault_locked: "Ihre Anmeldung beim Server liegt im Tresor. Entsperren Sie ihn, um zu synchronisieren. Ihre Änderungen bleiben erhalten.",
     sync_not_known: "Dem Server unbekannt",
     sync_revoked: "Kein Mitglied mehr",
     explain_starting: "Seit dem Start von Sendoff wurde noch nichts ausgetauscht. Das beginnt von selbst.",

@@ -233,6 +233,8 @@ pub const EN: Texts = Texts {
         0 => "The server needs an update".to_owned(),
         _ => format!("The server needs an update: {} {}", changes(count), wait(count)),
     },
+    sync_vault_locked: "Unlock to sync",
+    explain_vault_locked: "Your login for the server is in the vault. Unlock it to sync. Your changes are kept until then.",
     sync_stuck: "Sync stopped",
     sync_not_known: "Not recognised by the server",
     sync_revoked: "No longer a member",

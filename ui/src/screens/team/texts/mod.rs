@@ -195,6 +195,8 @@ pub struct Texts {
     pub sync_server_too_old: fn(u64) -> String,
     pub sync_stuck: &'static str,
     pub sync_not_known: &'static str,
+    pub sync_vault_locked: &'static str,
+    pub explain_vault_locked: &'static str,
     pub sync_revoked: &'static str,
     pub explain_starting: &'static str,
     pub explain_receiving: &'static str,

@@ -1,0 +1,86 @@
+//! One complete sync, for a process that ends after its command.
+
+use std::collections::HashSet;
+use std::time::Duration;
+
+use contract::teams::Sync;
+use contract::{ApiError, Code};
+use remote::Failure;
+
+use super::exchange::NotExchanged;
+use super::team::Team;
+use super::{failure, files, keep, shared};
+use crate::engine::Shared;
+use crate::errors::{storage_io, vault};
+use crate::host::Host;
+use crate::locks::{self, FileLock};
+
+/// How long the process that syncs may take to answer.
+const ANSWER_WITHIN: Duration = Duration::from_secs(120);
+const POLL: Duration = Duration::from_millis(100);
+
+impl Host {
+    /// Syncs here, or waits for the process that syncs this organisation.
+    pub(crate) async fn sync_once(&self, engine: &Shared) -> Result<(), ApiError> {
+        let (team, clock) = (engine.require_team()?, &engine.ports.clock);
+        let (began, mut request) = (clock.uptime(), None);
+        loop {
+            let lock = FileLock::try_take(&engine.folder.join(locks::SYNC)).map_err(|error| storage_io(&error))?;
+            if let Some(_held) = lock {
+                return Box::pin(self.sync_here(engine, team)).await;
+            }
+            let number = match request {
+                Some(number) => number,
+                None => *request.insert(shared::ask(engine).await?),
+            };
+            if let Some(report) = shared::read(engine).await.filter(|report| report.answers >= number) {
+                return outcome(report.sync);
+            }
+            if clock.uptime().saturating_sub(began) > ANSWER_WITHIN {
+                let message =
+                    "Another Sendoff process syncs this organisation and hasn't finished yet. Your changes are kept.";
+                return Err(ApiError { retry: true, ..ApiError::new(Code::ProfileInUse, message) });
+            }
+            clock.sleep(POLL).await;
+        }
+    }
+
+    async fn sync_here(&self, engine: &Shared, team: &Team) -> Result<(), ApiError> {
+        engine.vault.require_open().map_err(vault)?;
+        let mut reporter = shared::Reporter::begin(engine).await;
+        let asked = shared::asked(engine).await;
+        let done = engine.exchange(team).await;
+        reporter.report(engine, team, asked, done.as_ref().ok()).await;
+        match done {
+            Ok(done) => keep::follow_up(engine, team, &done).await,
+            Err(NotExchanged::Revoked) => self.end_membership(engine, team).await,
+            Err(_) => {}
+        }
+        outcome(team.sync())?;
+        let mut had_turn = HashSet::new();
+        while files::exchange(engine, team, &mut had_turn).await? {}
+        Ok(())
+    }
+}
+
+/// The state after an exchange, as the result of a command.
+fn outcome(sync: Sync) -> Result<(), ApiError> {
+    let (code, message) = match sync {
+        Sync::UpToDate { .. } => return Ok(()),
+        Sync::SignedOut => return Err(failure(&Failure::SignedOut)),
+        Sync::Offline { .. } | Sync::Starting | Sync::Receiving { .. } | Sync::NotRunning => {
+            (Code::Unreachable, "The server can't be reached. Your changes are kept until the next sync.")
+        }
+        Sync::VaultLocked => {
+            (Code::VaultLocked, "The Sendoff process that syncs this organisation has a locked vault. Unlock it there.")
+        }
+        Sync::TooOld => (Code::BadAnswer, "The server needs a newer version of Sendoff. Your changes are kept."),
+        Sync::ServerTooOld => {
+            (Code::BadAnswer, "The server is too old for some changes. They're kept until it's updated.")
+        }
+        Sync::Stuck => (Code::Storage, "The sync failed. The log in the profile's folder says why."),
+        Sync::NotKnown => (Code::Forbidden, "The server doesn't know you as a member of this organisation."),
+        Sync::Revoked => (Code::Forbidden, "You're no longer a member of this organisation."),
+    };
+    Err(ApiError::new(code, message))
+}
