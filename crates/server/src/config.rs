@@ -443,7 +443,13 @@ fn smtp(url: Option<Url>, password_file: Option<&Path>, from: Option<&str>) -> R
         (_, None) => {
             return refused("the user in --smtp-url needs a password: pass its file with --smtp-password-file");
         }
-        (user, Some(file)) => Some((user.to_owned(), secret_of(file, "the password file")?)),
+        (user, Some(file)) => {
+            // a URL keeps the @ of an email address as %40, however it was typed
+            let Ok(user) = percent_encoding::percent_decode_str(user).decode_utf8() else {
+                return refused("the user in --smtp-url is not valid UTF-8");
+            };
+            Some((user.into_owned(), secret_of(file, "the password file")?))
+        }
     };
     let host = host.trim_start_matches('[').trim_end_matches(']').to_owned();
     Ok(Some(Smtp { host, port: url.port().unwrap_or(port), security, login, from }))

@@ -62,6 +62,8 @@ pub struct Metrics {
     requests: Family<Answered, Counter>,
     seconds: Family<RouteLabel, Histogram>,
     mails: Family<MailLabel, Counter>,
+    /// 1 while the last attempt to send an email failed because of the SMTP server or our login there.
+    pub(crate) smtp_failing: Gauge<i64, AtomicI64>,
     pub(crate) connections: Gauge<i64, AtomicI64>,
     pub(crate) connections_refused: Counter,
     /// Of clients that did not read.
@@ -85,11 +87,27 @@ impl Metrics {
         registry.register("http_requests", "Requests by route and status", requests.clone());
         registry.register("http_request_seconds", "Time to the answer", seconds.clone());
         registry.register("mails", "Mails by outcome", mails.clone());
+        let smtp_failing = Gauge::default();
+        registry.register(
+            "smtp_failing",
+            "1 while emails wait because of the SMTP server or the login",
+            smtp_failing.clone(),
+        );
         registry.register("http_connections", "Open connections", connections.clone());
         registry.register("http_connections_refused", "Connections beyond the bounds", connections_refused.clone());
         registry.register("http_connections_cut", "Connections of clients that did not read", connections_cut.clone());
         registry.register("live_streams", "Open streams that tell of changes", live_streams.clone());
-        Self { registry, requests, seconds, mails, connections, connections_refused, connections_cut, live_streams }
+        Self {
+            registry,
+            requests,
+            seconds,
+            mails,
+            smtp_failing,
+            connections,
+            connections_refused,
+            connections_cut,
+            live_streams,
+        }
     }
 
     pub(crate) fn mail(&self, outcome: &'static str) {

@@ -102,6 +102,9 @@ pub fn run<'a>(
     out: &'a mut dyn Write,
 ) -> LocalBoxFuture<'a, Result<(), PersonError>> {
     Box::pin(async move {
+        if matches!(command, PersonCommand::Add { .. }) {
+            server::set_up_if_new(&config, Arc::clone(&clock)).await?;
+        }
         let app = server::beside(config, clock).await?;
         let done = work(&app, command, out).await;
         app.database.close().await;

@@ -189,6 +189,35 @@ pub(crate) async fn open_to_read(config: &Config) -> Result<(Database, Ledger), 
     Ok((database, organisations::place::postgres(address, None).await?))
 }
 
+/// Creates the key and the databases as a first start would, unless a server has run here before.
+pub(crate) async fn set_up_if_new(config: &Config, clock: Arc<dyn Clock>) -> Result<(), StartError> {
+    let own_key = config.key_file.is_none().then(|| config.data.join(keys::FILE));
+    let is_new = match &config.database_url {
+        None => !config.data.join(crate::database::FILE).exists(),
+        Some(_) => own_key.as_ref().is_some_and(|key| !key.exists()),
+    };
+    if !is_new {
+        return Ok(());
+    }
+    let _folder = start::take_folder(&config.data)?;
+    let (database, ledger) = open(config, clock).await?;
+    let has_people = async {
+        let mut tx = database.read().await?;
+        let found: Option<i32> =
+            crate::on!(&mut tx, c => sqlx::query_scalar("SELECT 1 FROM person LIMIT 1").fetch_optional(c).await?);
+        Ok::<_, sqlx::Error>(found.is_some())
+    };
+    let has_people = has_people.await;
+    ledger.store().close().await;
+    database.close().await;
+    // a PostgreSQL database that is in use has its key somewhere else, and a second key would not fit it
+    if let (Some(key), false) = (own_key, has_people.map_err(DatabaseError::from)?) {
+        Keys::open(&key, true)?;
+        tracing::info!(data = %config.data.display(), "a new data folder was set up");
+    }
+    Ok(())
+}
+
 /// What handlers share, over the databases of a server that may run beside. That one hands over what is written down for the ledgers.
 pub(crate) async fn beside(config: Config, clock: Arc<dyn Clock>) -> Result<App, StartError> {
     let keys = Keys::open(config.key_file.as_ref().unwrap_or(&config.data.join(keys::FILE)), false)?;

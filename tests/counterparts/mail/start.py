@@ -17,7 +17,7 @@ numbers = itertools.count()
 
 def may_sign_in(server, session, envelope, mechanism, data):
     right = data.login == user.encode() and data.password == password.encode()
-    return AuthResult(success=right)
+    return AuthResult(success=right, handled=False)
 
 
 class Keep:

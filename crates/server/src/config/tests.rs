@@ -114,3 +114,14 @@ fn a_file_fills_what_the_command_line_leaves_open() {
         assert!(error.contains(what), "{error}");
     }
 }
+
+#[test]
+fn an_smtp_user_can_be_an_email_address() {
+    let folder = tempfile::tempdir().unwrap();
+    let password = file(&folder, "password", "a long password", 0o600);
+    for url in ["smtps://ada@example.org@mail.example", "smtps://ada%40example.org@mail.example"] {
+        let words = ["--smtp-url", url, "--mail-from", "ada@example.org", "--smtp-password-file", &password];
+        let smtp = settings(&words).check().unwrap().mail.unwrap();
+        assert_eq!((smtp.login.unwrap().0.as_str(), smtp.host.as_str()), ("ada@example.org", "mail.example"));
+    }
+}

@@ -15,8 +15,8 @@ const CODE_MS: i64 = 30 * 60 * 1000;
 const NOTICE_MS: i64 = 3 * 24 * 60 * 60 * 1000;
 /// While somebody works on a mail, others leave it alone; after a crash it is tried again.
 const CLAIM_MS: i64 = 2 * 60 * 1000;
-/// Mails of one round.
-const ROUND: i64 = 20;
+/// Mails of one round: few enough that their claim outlasts them even if each runs into the timeout.
+const ROUND: i64 = 5;
 
 #[derive(Serialize, Deserialize)]
 struct Content {
@@ -77,7 +77,7 @@ pub(crate) async fn put(tx: &mut Tx, app: &App, to: String, letter: Letter) -> R
 pub(super) async fn claim(app: &App) -> Result<Vec<Waiting>, sqlx::Error> {
     let now = app.clock.millis();
     let mut tx = app.database.write().await?;
-    on!(&mut tx, c => sqlx::query("DELETE FROM mail WHERE expires_at <= $1").bind(now).execute(c).await?.rows_affected());
+    let expired = on!(&mut tx, c => sqlx::query("DELETE FROM mail WHERE expires_at <= $1").bind(now).execute(c).await?.rows_affected());
     let due: Vec<Uuid> = on!(&mut tx, c => {
         sqlx::query_scalar("SELECT id FROM mail WHERE next_at <= $1 ORDER BY next_at LIMIT $2")
             .bind(now)
@@ -102,6 +102,10 @@ pub(super) async fn claim(app: &App) -> Result<Vec<Waiting>, sqlx::Error> {
         taken.extend(row);
     }
     tx.commit().await?;
+    if expired > 0 {
+        tracing::warn!(count = expired, "emails expired before they could be sent");
+        (0..expired).for_each(|_| app.metrics.mail("expired"));
+    }
     Ok(taken
         .into_iter()
         .map(|row| {

@@ -20,6 +20,7 @@ both!(a_mail_is_plain_and_simple_and_holds_nothing_that_was_typed, |store| {
         "Auto-Submitted: auto-generated",
         "MIME-Version: 1.0",
         "Date: ",
+        "Message-ID: <",
     ] {
         assert!(mail.lines().any(|line| line.starts_with(header)), "{header}: {mail}");
     }
@@ -80,6 +81,29 @@ both!(a_mail_that_is_not_taken_survives_a_restart_and_goes_out_once, |store| {
     until("an empty outbox", async || (stage.count("SELECT count(*) FROM mail").await == 0).then_some(())).await;
     assert_eq!(mailbox.all(&ada).len(), 1);
 });
+
+#[tokio::test]
+async fn a_wrong_smtp_password_keeps_the_email_until_it_is_fixed() {
+    let Some(mailbox) = Mailbox::try_new() else { return };
+    let with_password = |password: &'static str| {
+        move |config: &mut server::config::Config| {
+            config.mail.as_mut().unwrap().login = Some(("ada".into(), password.into()))
+        }
+    };
+    let stage = Stage::with(Store::Sqlite, with_password("wrong")).await;
+    let ada = address("ada");
+    let mut browser = stage.browser();
+    let begun = Device::new("Laptop").begin(&stage, &mut browser).await;
+    browser.register(&begun.flow, "Ada", &ada, PASSWORD).await;
+    put_off(&stage).await;
+    assert!(stage.app.metrics.text().contains("sendoff_smtp_failing 1"));
+    assert_eq!(stage.count("SELECT count(*) FROM mail").await, 1);
+
+    let stage = stage.restart(with_password("the password of the mail server")).await;
+    stage.clock.advance(Duration::from_secs(3 * 60));
+    mailbox.wait(&ada, 1).await;
+    assert!(stage.app.metrics.text().contains("sendoff_smtp_failing 0"));
+}
 
 both!(a_mail_whose_code_is_too_old_is_not_sent, |store| {
     let stage = Stage::new(store).await;

@@ -75,3 +75,24 @@ both!(the_operator_makes_accounts_and_shuts_people_out, |store| {
     })
     .await;
 });
+
+#[test]
+fn the_first_account_can_be_added_before_the_first_start() {
+    let folder = tempfile::tempdir().unwrap();
+    let data = folder.path().join("data");
+    let person = |words: &[&str]| {
+        Command::new(env!("CARGO_BIN_EXE_sendoff-server"))
+            .arg("--data")
+            .arg(&data)
+            .arg("person")
+            .args(words)
+            .output()
+            .unwrap()
+    };
+    assert!(!person(&["list"]).status.success() && !data.exists(), "only `add` sets a folder up");
+    let added = person(&["add", "ada@example.com", "--name", "Ada"]);
+    assert!(added.status.success(), "{}", String::from_utf8_lossy(&added.stderr));
+    let added: Value = serde_json::from_slice(&added.stdout).unwrap();
+    let listed: Value = serde_json::from_slice(&person(&["list"]).stdout).unwrap();
+    assert!(added["password"].is_string() && listed["id"] == added["id"], "{listed}");
+}
