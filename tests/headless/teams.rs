@@ -71,6 +71,11 @@ impl Laptop {
         serving
     }
 
+    /// The folder of its own profile.
+    pub fn profile(&self) -> std::path::PathBuf {
+        self.folder.path().join("profile")
+    }
+
     /// A copy of its whole disk, made while the program does not run.
     pub fn backup(&mut self) -> tempfile::TempDir {
         let backup = tempfile::tempdir().unwrap();

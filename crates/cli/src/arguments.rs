@@ -2,31 +2,38 @@ use std::path::PathBuf;
 
 use clap::{Parser, Subcommand};
 
+use crate::{media, post};
+
 const AFTER: &str = "\
 Exit codes:
-  0  done; the reply is on standard output, as JSON
-  1  the command answered an error; it is on standard error, as JSON: code, message, retry
-  2  the call itself was wrong: an unknown command, a request that is no JSON
-  3  the profile could not be opened; the reason is on standard error, as JSON
+  0  Success. The reply is JSON on standard output.
+  1  The command failed. The error is JSON on standard error: code, message, retry.
+  2  Usage error, such as an unknown command or a request that isn't JSON.
+  3  The profile couldn't be opened. The reason is JSON on standard error.
+  4  `post` saved the post, but it isn't published on every account yet. The reply says why.
 
 Environment:
-  SENDOFF_PASSPHRASE  opens a vault that is protected by a passphrase
-  SENDOFF_BROWSER     a program that is started with an address as its only argument, instead of the system's browser
-  SENDOFF_LOG         how much is written to the log in the profile's folder: error, warn, info (standard), debug, trace
+  SENDOFF_PASSPHRASE  The vault's passphrase, if it has one
+  SENDOFF_BROWSER     A program to open URLs with instead of the default browser
+  SENDOFF_LOG         Log level for the log in the profile's folder: error, warn, info (default), debug, trace
 
 Examples:
+  sendoff post \"Rye is back\" --to bluesky --at \"tomorrow 09:30\" --media rye.jpg
+  sendoff describe create_post
   sendoff call get_today
-  sendoff call import_image - < request.json
   sendoff --profile ~/work serve";
 
-/// Draft, schedule and publish social posts without a window.
+/// Draft, schedule and publish social media posts from the command line.
 #[derive(Debug, Parser)]
 #[command(name = "sendoff", version, after_help = AFTER)]
 pub struct Arguments {
-    /// Keep everything in this folder instead of the standard one
+    /// Use this profile folder instead of the default one
+    ///
+    /// Sendoff may create two more folders next to it: DIR-sample for the sample workspace, and DIR-replicas once you join an
+    /// organisation.
     #[arg(long, value_name = "DIR", global = true)]
     pub profile: Option<PathBuf>,
-    /// Ask at the terminal for the passphrase of the vault, if it needs one
+    /// Prompt for the vault's passphrase, if it has one
     #[arg(long, global = true)]
     pub ask_passphrase: bool,
     #[command(subcommand)]
@@ -35,21 +42,38 @@ pub struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub enum Task {
+    /// Publish a post now, or schedule it
+    Post(post::Arguments),
+    /// Manage the media library
+    #[command(subcommand)]
+    Media(media::Task),
     /// Run one command and print its reply as JSON
     Call {
-        /// Its name, as `sendoff commands` lists it
+        /// The command's name, as listed by `sendoff commands`
         command: String,
-        /// The request as JSON, `-` to read it from standard input (as anything secret should be); nothing means {}
+        /// The request as JSON, or `-` to read it from standard input (use this for secrets) [default: {}]
         request: Option<String>,
     },
-    /// Publish what is due, without a window, until interrupted; prints one line of JSON for each event
+    /// Publish scheduled posts and sync organisations until stopped
     ///
-    /// The first line says what is being served. While another program publishes this profile, this one stands by.
+    /// Prints one line of JSON for each event, including each post that is published or fails. If another Sendoff process already
+    /// publishes for this profile, this one waits and takes over when that one exits.
     Serve,
-    /// List every command with what it reads or changes, as JSON
+    /// List all commands and what they read or change, as JSON
     Commands,
-    /// Make the profile a sample, with so many posts in it; nothing of it is ever published
+    /// Print the JSON Schema of a command's request
+    Describe {
+        /// The command's name, as listed by `sendoff commands`
+        command: String,
+    },
+    /// Print a completion script for your shell
+    Completions {
+        /// The shell to write the script for
+        shell: clap_complete::Shell,
+    },
+    /// Fill an empty profile with sample posts, which are never published
     Demo {
+        /// How many posts to create
         #[arg(long, default_value_t = 400, value_name = "N")]
         posts: usize,
     },

@@ -1,13 +1,19 @@
 use std::io::Read;
 
 use contract::accounts::StartConnect;
-use contract::teams::StartTeamSignIn;
-use contract::{ApiError, Code, Command, TABLE};
+use contract::library::ReadMedia;
+use contract::posts::PublishNow;
+use contract::program::OpenSample;
+use contract::publishing::DecideJob;
+use contract::teams::{GetTeams, OpenTeam, StartTeamSignIn};
+use contract::videos::BeginVideo;
+use contract::{ApiError, Command, TABLE};
 use engine::ports::Place;
+use engine::{Host, read_request};
 use serde_json::{Value, json};
 
-use crate::outcome::Outcome;
-use crate::{session, sign_in, unlock};
+use crate::outcome::{Outcome, warn};
+use crate::{publish, session, sign_in, unlock};
 
 /// Bytes of a request: an image of 30 MB as Base64, and more than enough for anything else.
 const LARGEST: u64 = 64 * 1024 * 1024;
@@ -16,37 +22,57 @@ const CALLER: u64 = 0;
 
 /// Runs one command.
 pub async fn run(place: Place, ask: bool, command: &str, request: Option<&str>) -> Outcome {
-    let Some(row) = TABLE.iter().find(|row| row.name == command) else {
-        return Outcome::Usage(format!("There is no command {command}. `sendoff commands` lists them all."));
-    };
+    let Some(row) = TABLE.iter().find(|row| row.name == command) else { return no_such_command(command) };
     let body = match read(request) {
         Ok(body) => body,
         Err(sentence) => return Outcome::Usage(sentence),
     };
-    let host = match session::open(place, false).await {
+    // these are the way out of a workspace that does not open
+    let opened = match row.name {
+        GetTeams::NAME | OpenTeam::NAME => session::open_any(place, false).await,
+        _ => session::open(place, false).await,
+    };
+    let host = match opened {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };
-    // these open the vault themselves
-    let opens_it = ["unlock_vault", "recover_vault", "create_vault"].contains(&row.name);
-    let answer = match if opens_it { Ok(()) } else { unlock::vault(&host, ask).await } {
-        Ok(()) if row.name == StartConnect::NAME => match serde_json::from_value(body) {
-            Ok(request) => sign_in::run(&host, request).await,
-            Err(error) => {
-                Err(ApiError::new(Code::BadRequest, format!("The request does not fit start_connect: {error}.")))
-            }
-        },
-        Ok(()) if row.name == StartTeamSignIn::NAME => match serde_json::from_value(body) {
-            Ok(request) => sign_in::at_a_team(&host, request).await,
-            Err(error) => {
-                Err(ApiError::new(Code::BadRequest, format!("The request does not fit start_team_sign_in: {error}.")))
-            }
-        },
-        Ok(()) => host.call(row.name, body, CALLER).await,
-        Err(error) => Err(error),
-    };
+    let answer = answer(&host, ask, row.name, body).await;
     host.shutdown().await;
+    if let (Ok(_), Some(warning)) = (&answer, lost_at_exit(row.name)) {
+        warn(warning);
+    }
     answer.map_or_else(Outcome::Refused, Outcome::Reply)
+}
+
+async fn answer(host: &Host, ask: bool, name: &str, body: Value) -> Result<String, ApiError> {
+    // these open the vault themselves
+    if !["unlock_vault", "recover_vault", "create_vault"].contains(&name) {
+        unlock::vault(host, ask).await?;
+    }
+    match name {
+        StartConnect::NAME => sign_in::run(host, read_request(body)?).await,
+        StartTeamSignIn::NAME => sign_in::at_a_team(host, read_request(body)?).await,
+        PublishNow::NAME => publish::call_publish_now(host, read_request(body)?).await,
+        DecideJob::NAME => publish::call_decide_job(host, read_request(body)?).await,
+        _ => host.call(name, body, CALLER).await,
+    }
+}
+
+/// Some commands only change the memory of their process, which is of no use when the process exits right away.
+fn lost_at_exit(name: &str) -> Option<&'static str> {
+    match name {
+        ReadMedia::NAME | BeginVideo::NAME => {
+            Some("This upload ends with this process, so a later call can't continue it. Use `sendoff media add FILE`.")
+        }
+        OpenSample::NAME => Some(
+            "The sample is only open in this process, so later calls still use your own workspace. Use `sendoff --profile DIR demo`.",
+        ),
+        _ => None,
+    }
+}
+
+pub fn no_such_command(command: &str) -> Outcome {
+    Outcome::Usage(format!("There is no command {command}. Run `sendoff commands` to list them."))
 }
 
 /// Lists the table.
@@ -69,5 +95,5 @@ fn read(request: Option<&str>) -> Result<Value, String> {
         Some(text) => text.to_owned(),
     };
     // the error names a place and a form, never the contents
-    serde_json::from_str(&text).map_err(|error| format!("The request is no JSON: {error}"))
+    serde_json::from_str(&text).map_err(|error| format!("The request isn't valid JSON: {error}"))
 }

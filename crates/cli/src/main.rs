@@ -2,11 +2,17 @@
 
 mod arguments;
 mod call;
+mod completions;
 mod demo;
+mod describe;
+mod media;
 mod outcome;
+mod post;
+mod publish;
 mod serve;
 mod session;
 mod sign_in;
+mod time;
 mod unlock;
 
 use std::process::ExitCode;
@@ -21,7 +27,7 @@ fn main() -> ExitCode {
     adapters::protect_process();
     let runtime = match tokio::runtime::Runtime::new() {
         Ok(runtime) => runtime,
-        Err(error) => return Outcome::Unusable(format!("The program could not be set up: {error}")).report(),
+        Err(error) => return Outcome::Unusable(format!("Sendoff couldn't start: {error}")).report(),
     };
     let outcome = runtime.block_on(run(arguments));
     // a keyring that does not answer keeps its thread, which must not keep this process
@@ -36,7 +42,11 @@ async fn run(arguments: Arguments) -> Outcome {
         Err(error) => return Outcome::Usage(error.to_string()),
     };
     match task {
+        Task::Post(arguments) => post::run(place, ask_passphrase, arguments).await,
+        Task::Media(task) => media::run(place, task).await,
         Task::Commands => call::list(),
+        Task::Describe { command } => describe::run(&command),
+        Task::Completions { shell } => completions::run(shell),
         Task::Call { command, request } => call::run(place, ask_passphrase, &command, request.as_deref()).await,
         Task::Serve => serve::run(place, ask_passphrase).await,
         Task::Demo { posts } => demo::run(&place, posts).await,

@@ -9,6 +9,8 @@ pub enum Outcome {
     Done,
     /// JSON text.
     Reply(String),
+    /// JSON text about a post that was saved, but is not published on every account.
+    Unpublished(String),
     /// The command answered an error.
     Refused(ApiError),
     /// The call itself was wrong.
@@ -24,7 +26,8 @@ impl Outcome {
     pub fn report(self) -> ExitCode {
         let (code, said) = match self {
             Self::Done => return ExitCode::SUCCESS,
-            Self::Reply(reply) => return print(&reply),
+            Self::Reply(reply) => return print(&reply, 0),
+            Self::Unpublished(reply) => return print(&reply, 4),
             Self::Refused(error) => (1, json(&error)),
             Self::Usage(sentence) => (2, sentence),
             Self::NotOpened(error) => (3, json(&error)),
@@ -36,13 +39,18 @@ impl Outcome {
     }
 }
 
-fn print(reply: &str) -> ExitCode {
+/// Tells the user something that the reply alone would hide. It is one line of JSON on standard error.
+pub fn warn(message: &str) {
+    let _ = writeln!(std::io::stderr(), "{}", serde_json::json!({ "warning": message }));
+}
+
+fn print(reply: &str, code: u8) -> ExitCode {
     match writeln!(std::io::stdout(), "{reply}") {
-        Ok(()) => ExitCode::SUCCESS,
+        Ok(()) => ExitCode::from(code),
         // the command ran; whoever asked stopped reading
-        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
+        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => ExitCode::from(code),
         Err(error) => {
-            let _ = writeln!(std::io::stderr(), "The command ran, and its reply could not be written: {error}");
+            let _ = writeln!(std::io::stderr(), "The command ran, but its reply couldn't be written: {error}");
             ExitCode::FAILURE
         }
     }

@@ -14,7 +14,8 @@ use crate::{session, unlock};
 /// Publishes until the process is asked to end.
 pub async fn run(place: Place, ask: bool) -> Outcome {
     let profile = place.profile.display().to_string();
-    let host = match session::open(place, true).await {
+    // an organisation that does not open is reported and retried, and must not stop the others from publishing
+    let host = match session::open_any(place, true).await {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };
@@ -40,6 +41,9 @@ async fn serve(host: &Host, mut events: Receiver<Event>, profile: &str, ask: boo
             "publishing": program.publishing,
         })),
         Err(error) => return Outcome::Refused(error),
+    }
+    for (organisation, error) in host.unopened_organisations() {
+        say(&json!({ "event": "not_opened", "organisation": organisation, "error": error }));
     }
     loop {
         match events.recv().await {

@@ -10,23 +10,38 @@ use engine::{Host, Options};
 pub fn ports(place: &Place) -> Result<Ports, ApiError> {
     // a profile on a full or read-only disk still opens as far as it can; why it has no log is then its smallest trouble
     if let Err(error) = adapters::log::start(&place.profile.join("logs")) {
-        eprintln!("there will be no log: {error}");
+        eprintln!("The log couldn't be opened: {error}");
     }
     // a click has no window to open
     adapters::ports(SystemNotifier::default()).map_err(|error| {
-        ApiError::new(Code::Internal, "Connections cannot be made secure on this machine.")
-            .with_detail(error.to_string())
+        ApiError::new(Code::Internal, "TLS couldn't be set up on this computer.").with_detail(error.to_string())
     })
 }
 
-/// Opens the profile.
+/// Opens the profile in the workspace that the user chose last.
 ///
 /// # Errors
-/// Why it does not open.
+/// The profile or that workspace does not open.
 pub async fn open(place: Place, publish: bool) -> Result<Host, ApiError> {
+    let host = open_any(place, publish).await?;
+    if let Err(mut error) = host.require_chosen_workspace() {
+        host.shutdown().await;
+        error.message.push_str(
+            r#" To use your personal workspace instead, run: sendoff call open_team '{"organisation": null}'"#,
+        );
+        return Err(error);
+    }
+    Ok(host)
+}
+
+/// Opens the profile even if the chosen workspace fails to open. Only for work that does not depend on the workspace.
+///
+/// # Errors
+/// The profile does not open.
+pub async fn open_any(place: Place, publish: bool) -> Result<Host, ApiError> {
     let ports = ports(&place)?;
     adapters::own_folder(&place.profile).map_err(|error| {
-        ApiError::new(Code::Storage, "The folder of the profile cannot be made.").with_detail(error.to_string())
+        ApiError::new(Code::Storage, "The profile's folder couldn't be created.").with_detail(error.to_string())
     })?;
     let (version, computer) = (env!("CARGO_PKG_VERSION"), adapters::computer_name());
     Host::start(Options { place, publish, version, computer }, ports).await

@@ -40,7 +40,7 @@ fn passphrase(ask: bool) -> Result<Option<Zeroizing<String>>, ApiError> {
         return Ok(None);
     }
     let asked = if std::io::stdin().is_terminal() {
-        rpassword::prompt_password("Passphrase of the vault: ")
+        rpassword::prompt_password("Vault passphrase: ")
     } else {
         Err(std::io::Error::other("there is no terminal"))
     };

@@ -47,6 +47,7 @@ fn a_command_prints_its_reply_as_one_line_of_json() {
     assert_eq!(output.stdout.iter().filter(|byte| **byte == b'\n').count(), 1);
     let program = reply(&output);
     assert_eq!(program["vault"], "missing");
+    assert_eq!(program["publishing"]["state"], "not_running");
     assert_eq!(program["profile"], folder.path().to_str().unwrap());
     assert_eq!(program["version"], env!("CARGO_PKG_VERSION"));
     // no request is an empty one
@@ -175,10 +176,11 @@ fn serving_says_what_happens_and_ends_when_asked() {
     assert_eq!(first["profile"], folder.path().to_str().unwrap());
     // another process may work on the profile meanwhile
     assert_eq!(reply(&run(sendoff(folder.path()).args(["call", "get_program"])))["vault"], "missing");
+    assert_eq!(reply(&run(sendoff(folder.path()).args(["call", "get_program"])))["publishing"]["state"], "elsewhere");
     // and a second one stands by
     let mut second = sendoff(folder.path()).arg("serve").stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
     let mut said = BufReader::new(second.stdout.take().unwrap()).lines().map(Result::unwrap);
-    assert!(said.any(|line| line.contains(r#""event":"serving""#)));
+    assert!(said.any(|line| line.contains(r#""event":"serving""#) && line.contains("elsewhere")));
 
     for child in [&mut second, &mut serving] {
         let asked = Command::new("kill").args(["-TERM", &child.id().to_string()]).status().unwrap();
@@ -203,5 +205,91 @@ fn the_help_names_the_exit_codes_and_variables() {
     let text = String::from_utf8(output.stdout).unwrap();
     for part in ["Exit codes", "SENDOFF_PASSPHRASE", "SENDOFF_BROWSER", "SENDOFF_LOG"] {
         assert!(text.contains(part), "{part}");
+    }
+}
+
+fn call(profile: &Path, command: &str, request: &Value) -> Output {
+    run(sendoff(profile).args(["call", command, &request.to_string()]))
+}
+
+#[test]
+fn settings_that_a_request_leaves_out_stay() {
+    let folder = tempfile::tempdir().unwrap();
+    let change = |request: Value| call(folder.path(), "change_settings", &request);
+    let first = json!({ "private_servers": ["192.168.1.20/32:443"], "zone": "Asia/Tokyo", "calendar_filter": { "labels": ["rye"] } });
+    let mut expected = reply(&change(json!({ "settings": first })));
+    assert_eq!(expected["private_servers"], first["private_servers"]);
+    expected["theme"] = json!("dark");
+    expected["calendar_filter"]["statuses"] = json!(["draft"]);
+    let second = json!({ "theme": "dark", "calendar_filter": { "statuses": ["draft"] } });
+    assert_eq!(reply(&change(json!({ "settings": second }))), expected);
+    assert_eq!(refusal(&change(json!({ "settings": [] })), 1)["path"], "settings");
+    assert_eq!(reply(&call(folder.path(), "get_program", &json!({})))["settings"], expected);
+
+    // the window sends a whole `Settings` value, in which a cleared list of labels is not written at all
+    let whole = contract::program::ChangeSettings { settings: contract::program::Settings::default() };
+    assert_eq!(reply(&change(json!(whole))), json!(whole.settings));
+}
+
+#[test]
+fn an_error_names_the_path_of_the_wrong_field() {
+    let folder = tempfile::tempdir().unwrap();
+    let draft = |part: Value| {
+        let base = json!({ "parts": [part], "content_warning": "", "visibility": "public" });
+        json!({ "draft": { "title": "", "base": base, "targets": [] } })
+    };
+    for (command, request, path) in [
+        ("create_post", draft(json!({ "text": 7, "images": [] })), "draft.base.parts[0].text"),
+        ("create_post", draft(json!({ "text": "Rye" })), "draft.base.parts[0].images"),
+        ("create_post", draft(json!({ "text": "Rye", "images": [], "alt": "" })), "draft.base.parts[0].alt"),
+        ("create_post", json!({}), "draft"),
+        ("start_connect", json!({ "network": "myspace" }), "network"),
+    ] {
+        let error = refusal(&call(folder.path(), command, &request), 1);
+        assert_eq!((error["code"].as_str(), error["path"].as_str()), (Some("bad_request"), Some(path)));
+        assert!(error["message"].as_str().unwrap().contains(path), "{error}");
+    }
+}
+
+#[test]
+fn processes_that_start_at_once_share_one_profile_one_person_and_one_vault() {
+    let folder = tempfile::tempdir().unwrap();
+    let profile = folder.path().join("new");
+    let at_once = |command: &str, requests: Vec<Value>| -> Vec<Output> {
+        let profile = &profile;
+        std::thread::scope(|scope| {
+            let calls: Vec<_> =
+                requests.iter().map(|request| scope.spawn(move || call(profile, command, request))).collect();
+            calls.into_iter().map(|call| call.join().unwrap()).collect()
+        })
+    };
+    let draft = json!({ "draft": domain::post::Draft::default() });
+    let author = |created: &Output| {
+        let post = json!({ "post": reply(created)["post"] });
+        reply(&call(&profile, "get_post", &post))["post"]["author"].to_string()
+    };
+    let authors: std::collections::BTreeSet<String> =
+        at_once("create_post", vec![draft; 6]).iter().map(author).collect();
+    assert_eq!(authors.len(), 1);
+
+    let changes = [json!({ "theme": "dark" }), json!({ "zone": "Asia/Tokyo" }), json!({ "grace_s": 7 })];
+    at_once("change_settings", changes.map(|settings| json!({ "settings": settings })).to_vec());
+    let settings = reply(&call(&profile, "get_program", &json!({})))["settings"].take();
+    assert_eq!(json!([settings["theme"], settings["zone"], settings["grace_s"]]), json!(["dark", "Asia/Tokyo", 7]));
+
+    let create = json!({ "protection": { "protection": "passphrase", "passphrase": PASSPHRASE } });
+    let mut codes: Vec<i32> = at_once("create_vault", vec![create; 2]).iter().map(code).collect();
+    codes.sort_unstable();
+    assert_eq!(codes, [0, 1], "only one recovery key may be handed out");
+}
+
+#[test]
+fn completions_know_the_tasks_and_the_commands() {
+    for shell in ["bash", "zsh", "fish"] {
+        let output = run(Command::new(env!("CARGO_BIN_EXE_sendoff")).args(["completions", shell]));
+        let script = String::from_utf8(output.stdout).unwrap();
+        assert!(script.contains("describe") && script.contains("ask-passphrase"), "{shell}");
+        // fish's generator leaves the values of positional arguments out
+        assert!(shell == "fish" || script.contains("get_today"), "{shell}");
     }
 }

@@ -78,7 +78,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "sendoff-cli",
-        ours: &["contract", "engine", "adapters"],
+        ours: &["domain", "contract", "engine", "adapters"],
         never: &["sea-orm", "sqlx", "libsqlite3-sys", "reqwest", "keyring"],
         never_below: &["tauri"],
     },

@@ -1,0 +1,217 @@
+//! `sendoff post`: writes a post and publishes or schedules it, in one step.
+
+use std::io::Read;
+use std::path::PathBuf;
+
+use contract::accounts::ListAccounts;
+use contract::personas::ListPersonas;
+use contract::posts::{CreatePost, DeletePost, GetPost, PublishNow, SchedulePost, Written};
+use contract::program::{GetProgram, Publishing};
+use contract::queues::QueuePost;
+use contract::{ApiError, Code};
+use domain::account::Account;
+use domain::id::AccountId;
+use domain::job::JobState;
+use domain::people::Persona;
+use domain::post::{Content, Draft, Image, Part, Target};
+use engine::Host;
+use engine::ports::Place;
+use serde_json::json;
+
+use crate::outcome::{Outcome, warn};
+use crate::time::{self, At};
+use crate::{media, publish, session, unlock};
+
+/// Bytes of a text from standard input: more than any network takes.
+const TEXT_MAX: u64 = 1024 * 1024;
+
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// The post's text, or `-` to read it from standard input
+    text: String,
+    /// The account to post to: a handle, a network name, an ID or `all`. Repeat it for several accounts. Optional if you only have one
+    #[arg(long, value_name = "ACCOUNT")]
+    to: Vec<String>,
+    /// When to publish: "2036-03-04 09:30", "17:30", "tomorrow 9am", "in 2 hours", an ISO 8601 time with offset, or "queue" for the
+    /// next free slot [default: now]
+    #[arg(long, value_name = "TIME")]
+    at: Option<String>,
+    /// Attach an image or a video. Repeat it for several files
+    #[arg(long, value_name = "FILE")]
+    media: Vec<PathBuf>,
+    /// Alt text. Repeat it for several files, in their order
+    #[arg(long, value_name = "TEXT")]
+    alt: Vec<String>,
+    /// Post as this persona. Without --to, the post goes to all of its accounts
+    #[arg(long, value_name = "NAME")]
+    persona: Option<String>,
+    /// Save the post as a draft instead of publishing it
+    #[arg(long, conflicts_with = "at")]
+    draft: bool,
+}
+
+pub async fn run(place: Place, ask: bool, mut arguments: Arguments) -> Outcome {
+    if arguments.alt.len() > arguments.media.len() {
+        return Outcome::Usage("There are more --alt texts than --media files.".to_owned());
+    }
+    if arguments.text == "-" {
+        match read_text() {
+            Ok(text) => arguments.text = text,
+            Err(error) => return Outcome::Usage(format!("The text couldn't be read from standard input: {error}")),
+        }
+    }
+    let host = match session::open(place, false).await {
+        Ok(host) => host,
+        Err(error) => return Outcome::NotOpened(error),
+    };
+    let outcome = post(&host, ask, arguments).await.unwrap_or_else(Outcome::Refused);
+    host.shutdown().await;
+    outcome
+}
+
+fn read_text() -> std::io::Result<String> {
+    let mut text = String::new();
+    if std::io::stdin().take(TEXT_MAX + 1).read_to_string(&mut text)? as u64 > TEXT_MAX {
+        return Err(std::io::Error::other("it's larger than 1 MB"));
+    }
+    Ok(text.trim_end_matches(['\r', '\n']).to_owned())
+}
+
+async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, ApiError> {
+    unlock::vault(host, ask).await?;
+    let program = host.run(GetProgram {}).await?;
+    let at = match &arguments.at {
+        _ if arguments.draft => None,
+        Some(text) => Some(time::parse(text, program.now, &program.zone).map_err(bad_request)?),
+        None => Some(At::Now),
+    };
+    let persona = match &arguments.persona {
+        Some(name) => Some(find_persona(host, name).await?),
+        None => None,
+    };
+    let known: Vec<Account> = host.run(ListAccounts {}).await?.into_iter().map(|view| view.account).collect();
+    let accounts = match (&persona, arguments.to.as_slice()) {
+        (Some(persona), []) => persona.text.accounts.clone(),
+        (None, []) if arguments.draft && known.len() != 1 => Vec::new(),
+        (_, names) => find_accounts(&known, names)?,
+    };
+    if at == Some(At::Now) {
+        publish::require_publisher(host, &accounts).await?;
+    }
+    let mut alts = arguments.alt.into_iter();
+    let media = media::add(host, &arguments.media, String::new(), false).await?;
+    let images = media.into_iter().map(|media| Image { media: media.id, alt: alts.next().unwrap_or(media.alt) });
+    let part = Part { text: arguments.text, images: images.collect(), ..Part::default() };
+    let draft = Draft {
+        base: Content { parts: vec![part], ..Content::default() },
+        targets: accounts.into_iter().map(|account| Target { account, variant: None }).collect(),
+        persona: persona.as_ref().map(|persona| persona.id),
+        link_tags: persona.and_then(|persona| persona.text.link_tags),
+        ..Draft::default()
+    };
+    let created = host.run(CreatePost { draft }).await?;
+    let post = created.post;
+    if let Some(at) = &at
+        && let Err(error) = schedule(host, &created, at).await
+    {
+        // a script that tries again must not pile up drafts
+        host.run(DeletePost { post }).await?;
+        return Err(error);
+    }
+    let mut reply = json!({ "post": post });
+    if at == Some(At::Now) {
+        let attempt = publish::attempt(host, post).await?;
+        attempt.warning.as_deref().into_iter().for_each(warn);
+        let is_published = attempt.deliveries.iter().all(|delivery| delivery.state == JobState::Published);
+        publish::extend(&mut reply, json!(attempt));
+        let reply = reply.to_string();
+        return Ok(if is_published { Outcome::Reply(reply) } else { Outcome::Unpublished(reply) });
+    }
+    publish::sync(host).await?.as_deref().into_iter().for_each(warn);
+    let stored = host.run(GetPost { post }).await?.post;
+    let due = stored.schedule.map(|schedule| schedule.at);
+    match program.publishing {
+        _ if due.is_none() => {}
+        Publishing::NotRunning => {
+            warn("Sendoff isn't running. Scheduled posts only go out while the app or `sendoff serve` runs.")
+        }
+        Publishing::Paused { .. } => warn("Publishing is paused. Scheduled posts only go out after you resume it."),
+        _ => {}
+    }
+    publish::extend(&mut reply, json!({ "status": stored.status, "version": stored.version, "at": due }));
+    Ok(Outcome::Reply(reply.to_string()))
+}
+
+async fn schedule(host: &Host, created: &Written, at: &At) -> Result<(), ApiError> {
+    let (post, read) = (created.post, created.version);
+    match at {
+        At::Now => host.run(PublishNow { post, read }).await.map(drop),
+        At::Queue => host.run(QueuePost { post, read, queue: None }).await.map(drop),
+        At::Time(when) => host.run(SchedulePost { post, read, when: when.clone() }).await.map(drop),
+    }
+}
+
+async fn find_persona(host: &Host, name: &str) -> Result<Persona, ApiError> {
+    let all = host.run(ListPersonas {}).await?.into_iter().map(|view| view.persona);
+    let (mut found, others): (Vec<_>, Vec<_>) = all
+        .partition(|persona| persona.text.name.to_lowercase() == name.to_lowercase() || persona.id.to_string() == name);
+    match (found.pop(), found.is_empty()) {
+        (Some(persona), true) => Ok(persona),
+        (Some(_), false) => Err(bad_request(format!(
+            "Several personas are called \"{name}\". Use an ID from `sendoff call list_personas`."
+        ))),
+        (None, _) => {
+            let names: Vec<&str> = others.iter().map(|persona| persona.text.name.as_str()).collect();
+            let names = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
+            Err(ApiError::new(Code::NotFound, format!("There's no persona \"{name}\". Your personas: {names}.")))
+        }
+    }
+}
+
+/// The accounts that `--to` names. A name that fits several accounts is an error: a post cannot be taken back.
+fn find_accounts(known: &[Account], names: &[String]) -> Result<Vec<AccountId>, ApiError> {
+    let all: Vec<&Account> = known.iter().collect();
+    match (known, names) {
+        ([], _) => return Err(ApiError::new(Code::NotFound, "This workspace has no accounts yet. Connect one first.")),
+        ([only], []) => return Ok(vec![only.id]),
+        (_, []) => return Err(bad_request(format!("Choose accounts with --to: {}, or all.", list(&all)))),
+        _ => {}
+    }
+    let mut chosen = Vec::new();
+    for name in names {
+        let matching: Vec<&Account> = known.iter().filter(|account| is_called(account, name)).collect();
+        let found = match matching.len() {
+            0 if name == "all" => all.clone(),
+            0 => {
+                let message = format!("There's no account \"{name}\". Your accounts: {}.", list(&all));
+                return Err(ApiError::new(Code::NotFound, message));
+            }
+            1 => matching,
+            _ => return Err(bad_request(format!("\"{name}\" fits several accounts: {}.", list(&matching)))),
+        };
+        for account in found {
+            if !chosen.contains(&account.id) {
+                chosen.push(account.id);
+            }
+        }
+    }
+    Ok(chosen)
+}
+
+fn is_called(account: &Account, name: &str) -> bool {
+    let plain = |handle: &str| handle.trim_start_matches('@').to_lowercase();
+    let is_handle = |name: &str| [plain(&account.full_handle()), plain(&account.profile.handle)].contains(&plain(name));
+    let is_network = |name: &str| name.eq_ignore_ascii_case(account.network.wire());
+    let is_both = name.split_once(':').is_some_and(|(network, handle)| is_network(network) && is_handle(handle));
+    is_both || is_handle(name) || is_network(name) || account.id.to_string() == name
+}
+
+/// Names that `--to` accepts.
+fn list(accounts: &[&Account]) -> String {
+    let names = accounts.iter().map(|account| format!("{}:{}", account.network.wire(), account.full_handle()));
+    names.collect::<Vec<_>>().join(", ")
+}
+
+fn bad_request(message: String) -> ApiError {
+    ApiError::new(Code::BadRequest, message)
+}

@@ -1,0 +1,125 @@
+//! Publishing right now. The engine only schedules a post for this moment, so a command has to see that somebody sends it.
+
+use contract::accounts::ListAccounts;
+use contract::posts::{GetPost, PublishNow};
+use contract::program::{GetProgram, Publishing};
+use contract::publishing::{DecideJob, Delivery, GetJobLog};
+use contract::teams::{GetTeam, SyncNow};
+use contract::vault::VaultState;
+use contract::{ApiError, Code};
+use domain::id::{AccountId, PostId};
+use domain::job::{Decision, JobState};
+use domain::post::PostStatus;
+use engine::Host;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::outcome::warn;
+
+/// How a post stands after the attempt to publish it.
+#[derive(Debug, Serialize)]
+pub struct Attempt {
+    pub status: PostStatus,
+    pub version: u32,
+    pub deliveries: Vec<Delivery>,
+    /// Why the post is not published on every account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
+}
+
+/// `sendoff call publish_now`.
+pub async fn call_publish_now(host: &Host, request: PublishNow) -> Result<String, ApiError> {
+    let post = request.post;
+    let targets = host.run(GetPost { post }).await?.post.draft.targets;
+    require_publisher(host, &targets.iter().map(|target| target.account).collect::<Vec<_>>()).await?;
+    let reply = json!(host.run(request).await?);
+    finish_call(host, post, reply).await
+}
+
+/// `sendoff call decide_job`, which can decide to publish now.
+pub async fn call_decide_job(host: &Host, request: DecideJob) -> Result<String, ApiError> {
+    if !matches!(request.decision, Decision::PublishNow) {
+        return Ok(json!(host.run(request).await?).to_string());
+    }
+    let job = host.run(GetJobLog { job: request.job }).await?.job;
+    require_publisher(host, &[job.account]).await?;
+    let reply = json!(host.run(request).await?);
+    finish_call(host, job.post, reply).await
+}
+
+/// Publishes unless another process does, and adds the result to the command's own reply.
+async fn finish_call(host: &Host, post: PostId, mut reply: Value) -> Result<String, ApiError> {
+    if host.run(GetProgram {}).await?.publishing != Publishing::Elsewhere {
+        let attempt = attempt(host, post).await?;
+        if let Some(warning) = &attempt.warning {
+            warn(warning);
+        }
+        extend(&mut reply, json!(attempt));
+    }
+    Ok(reply.to_string())
+}
+
+/// Adds the fields of one JSON object to another.
+pub fn extend(reply: &mut Value, more: Value) {
+    if let (Some(reply), Value::Object(more)) = (reply.as_object_mut(), more) {
+        reply.extend(more);
+    }
+}
+
+/// Refuses, before anything has changed, if no process could publish to these accounts now.
+pub async fn require_publisher(host: &Host, accounts: &[AccountId]) -> Result<(), ApiError> {
+    let program = host.run(GetProgram {}).await?;
+    if program.publishing != Publishing::NotRunning
+        || matches!(program.vault, VaultState::Open | VaultState::Unconfirmed)
+    {
+        return Ok(());
+    }
+    let known = host.run(ListAccounts {}).await?;
+    let needs_login = known.iter().any(|view| accounts.contains(&view.account.id) && !view.account.is_by_hand());
+    if !needs_login && host.run(GetTeam {}).await?.is_none() {
+        return Ok(());
+    }
+    let message = "Nothing was published: the vault is locked, and no other Sendoff process is running. Set SENDOFF_PASSPHRASE, use \
+                   --ask-passphrase, or unlock your keyring.";
+    Err(ApiError::new(Code::VaultLocked, message))
+}
+
+/// Publishes a post that is due, or waits for the process that does.
+pub async fn attempt(host: &Host, post: PostId) -> Result<Attempt, ApiError> {
+    let deliveries = host.publish_post(post).await?;
+    let not_synced = sync(host).await?;
+    let (stored, publishing) = (host.run(GetPost { post }).await?.post, host.run(GetProgram {}).await?.publishing);
+    let is_pending =
+        |delivery: &&Delivery| !matches!(delivery.state, JobState::Published | JobState::Cancelled | JobState::Skipped);
+    let mut problems: Vec<String> = Vec::new();
+    for delivery in deliveries.iter().filter(is_pending) {
+        let why = why_not(delivery, stored.status, &publishing);
+        problems.push(format!("Not published on {}: {why}", delivery.handle));
+    }
+    problems.extend(not_synced);
+    let warning = (!problems.is_empty()).then(|| problems.join(" "));
+    Ok(Attempt { status: stored.status, version: stored.version, deliveries, warning })
+}
+
+fn why_not(delivery: &Delivery, status: PostStatus, publishing: &Publishing) -> String {
+    let next = match publishing {
+        _ if !delivery.state.is_open() => "",
+        _ if status.is_in_review() => "The post is waiting for approval.",
+        Publishing::Paused { .. } => "Publishing is paused.",
+        Publishing::ClockJumped { .. } => "This computer's clock seems to be wrong.",
+        Publishing::Sample => "Sample posts are never published.",
+        Publishing::Running | Publishing::Elsewhere => "It's still scheduled, and the running Sendoff keeps trying.",
+        Publishing::NotRunning => {
+            "It's still scheduled, and only goes out while the app or `sendoff serve` runs on the computer that publishes this account."
+        }
+    };
+    format!("{} {next}", delivery.message.as_deref().unwrap_or_default()).trim().to_owned()
+}
+
+/// In an organisation, sends this command's changes to the server. Returns a warning if that fails.
+pub async fn sync(host: &Host) -> Result<Option<String>, ApiError> {
+    if host.run(GetTeam {}).await?.is_none() {
+        return Ok(None);
+    }
+    Ok(host.run(SyncNow {}).await.err().map(|error| format!("Your team can't see this yet. {}", error.message)))
+}
