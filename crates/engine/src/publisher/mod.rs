@@ -175,7 +175,7 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     let mut missed = Vec::new();
     let only = lock(running).only;
     if let Some(post) = only {
-        jobs = once::due_here(engine, post).await?;
+        jobs = once::narrow(engine, post, jobs).await?;
     } else if let Some(accounts) = &accounts {
         jobs.extend(team::signed_off_here(engine, accounts, until, now, &mut missed).await?);
     }

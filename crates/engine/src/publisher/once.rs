@@ -6,7 +6,7 @@ use contract::ApiError;
 use contract::program::Publishing;
 use contract::publishing::Delivery;
 use domain::id::PostId;
-use domain::job::{Job, plus};
+use domain::job::{Job, JobState, plus};
 use domain::{Key, Record};
 use futures::future::BoxFuture;
 
@@ -79,8 +79,19 @@ async fn can_go_out(engine: &Shared, post: PostId) -> Result<bool, ApiError> {
     Ok(is_running && !stored.status.is_in_review() && !due_here(engine, post).await?.is_empty())
 }
 
+/// Narrows the open jobs to the post's own. Lost answers on its accounts stay: they are looked up before anything else is sent there.
+pub(super) async fn narrow(engine: &Shared, post: PostId, mut open: Vec<Job>) -> Result<Vec<Job>, ApiError> {
+    let due = due_here(engine, post).await?;
+    open.retain(|job| {
+        let is_lost = matches!(job.state, JobState::Sending | JobState::Reconciling);
+        is_lost && job.post != post && due.iter().any(|own| own.account == job.account)
+    });
+    open.extend(due);
+    Ok(open)
+}
+
 /// The post's unfinished deliveries that are due and that this computer makes.
-pub(super) async fn due_here(engine: &Shared, post: PostId) -> Result<Vec<Job>, ApiError> {
+async fn due_here(engine: &Shared, post: PostId) -> Result<Vec<Job>, ApiError> {
     let accounts = team::accounts(engine).await;
     let mut due = Vec::new();
     for job in engine.store.jobs_of_post(post).await.map_err(|error| storage(&error))? {
