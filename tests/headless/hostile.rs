@@ -93,6 +93,12 @@ impl Scene {
         let file = "00".repeat(32);
         let room = json!({ "bytes": 9, "duration_ms": 9, "long_side": 9, "pixels": 9, "rate": 9, "slow": 9 });
         vec![
+            ("list_networks", json!({})),
+            ("save_app_keys", json!({ "network": "x", "client_id": "id", "client_secret": "secret", "port": 1_024 })),
+            ("forget_app_keys", json!({ "network": "x" })),
+            ("paste_callback", json!({ "url": "http://127.0.0.1:9/callback?state=s&code=c" })),
+            ("get_post_cost", json!({ "post": self.post })),
+            ("list_costs", json!({ "month": "2030-01" })),
             ("get_teams", json!({})),
             ("start_team_sign_in", json!({ "server": "http://127.0.0.1:9", "come_back": "deep_link" })),
             ("team_sign_in_progress", json!({ "flow": 7 })),

@@ -165,6 +165,8 @@ impl Look<'_> {
         window.press(&[key::ESCAPE]);
         window.button("Connect an account").click();
         window.find("//*[@id='choose-x']").click();
+        self.at("connecting X");
+        window.find("//*[@id='connect-manually']").click();
         self.at("adding an account by hand");
         window.press(&[key::ESCAPE]);
         self.importing();

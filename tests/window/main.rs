@@ -46,4 +46,5 @@ mod tray;
 mod vault;
 mod versions;
 mod writing;
+mod x;
 mod zones;

@@ -8,6 +8,7 @@
 //! schemathesis-venv/            schemathesis, which asks the server for everything that its document names
 //! oidc/                         oidc-provider, an identity provider
 //! pouchdb/start.mjs             express-pouchdb, beside which the server is measured
+//! prism/                        Prism, which checks requests against a network's OpenAPI document
 //! axe/                          axe-core, which judges the pages of the window
 //! ```
 //!
@@ -34,6 +35,7 @@ pub fn install() -> Result<()> {
     let node = node()?;
     pds(&sources.join("atproto-pds"), &node)?;
     from_npm(&sources.join("axe"), &folder().join("axe"), &mut npm_for(&node), "axe-core")?;
+    from_npm(&sources.join("prism"), &folder().join("prism"), npm_for(&node).arg("--ignore-scripts"), "Prism")?;
     // both are started from the start files beside their lock files
     from_npm(&sources.join("oidc"), &folder().join("oidc"), &mut npm_for(&node), "identity provider")?;
     python(&sources.join("mail"), &folder().join("mail-venv"), "mail server")?;

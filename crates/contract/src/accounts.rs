@@ -85,12 +85,15 @@ pub enum ComeBack {
 #[serde(deny_unknown_fields)]
 pub struct StartConnect {
     pub network: Network,
-    /// Bluesky: may be empty. Mastodon: needed.
+    /// Bluesky: may be empty. Mastodon: needed. X: empty, because the settings name its address.
+    #[serde(default)]
     pub server: String,
-    /// Bluesky: needed. Mastodon: not used.
+    /// Bluesky: needed. Otherwise not used.
+    #[serde(default)]
     pub handle: String,
     /// `None`: what suits the network best.
     pub come_back: Option<ComeBack>,
+    /// The account that this sign-in renews, or the manual account that it connects.
     pub reconnect: Option<AccountId>,
 }
 

@@ -36,6 +36,14 @@ pub enum Code {
     /// The network refused.
     NetworkRefused,
     RateLimited,
+    /// The keys of the user's own app are missing, or the network refused them.
+    AppKeys,
+    /// The user's own app is out of credits or over its cap.
+    NoCredits,
+    /// Another program listens on the port of the app's callback URL.
+    PortInUse,
+    /// The sign-in can't take over the manual account: it has another name, or is already connected.
+    ManualMismatch,
     /// The sign-in was not finished in time, or was cancelled.
     SignInEnded,
     /// The sign-in at a server for teams is over: a person signs in again.

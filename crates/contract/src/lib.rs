@@ -23,6 +23,7 @@ pub mod import;
 pub mod language;
 pub mod library;
 pub mod many;
+pub mod network;
 pub mod people;
 pub mod personas;
 pub mod posts;

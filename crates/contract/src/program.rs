@@ -1,5 +1,8 @@
 //! The program itself: what it is, how it is set, and what any write answers.
 
+use std::collections::BTreeMap;
+
+use domain::network::Network;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -45,6 +48,8 @@ pub struct Settings {
     pub plc_directory: String,
     /// Where a Bluesky sign-in starts when only a handle is known.
     pub bluesky_server: String,
+    /// Base URLs that replace a network's own API for new sign-ins, such as `{"x": "https://gateway.example"}`.
+    pub api_addresses: BTreeMap<Network, String>,
     /// What the calendar is filtered by; without words that were looked for.
     pub calendar_filter: Filter,
 }
@@ -62,6 +67,7 @@ impl Default for Settings {
             private_servers: Vec::new(),
             plc_directory: "https://plc.directory".to_owned(),
             bluesky_server: "https://bsky.social".to_owned(),
+            api_addresses: BTreeMap::new(),
             calendar_filter: Filter::default(),
         }
     }

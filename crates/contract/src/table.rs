@@ -35,6 +35,13 @@ macro_rules! commands {
             accounts::CheckAccount => accounts::AccountView, "check_account", Writes[Accounts];
             accounts::SetGrace => program::Saved, "set_grace", Writes[Accounts];
             accounts::RemoveAccount => program::Saved, "remove_account", Writes[Accounts, Personas, Jobs];
+            // networks
+            network::ListNetworks => Vec<network::NetworkView>, "list_networks", Reads[Program, Vault, Accounts];
+            network::SaveAppKeys => (), "save_app_keys", Writes[Accounts];
+            network::ForgetAppKeys => (), "forget_app_keys", Writes[Accounts];
+            network::PasteCallback => (), "paste_callback", Writes[Accounts];
+            network::GetPostCost => Vec<network::PostCost>, "get_post_cost", Reads[Posts, Accounts];
+            network::ListCosts => Vec<network::MonthCost>, "list_costs", Reads[Program, Posts, Jobs, Accounts];
             // personas
             personas::ListPersonas => Vec<personas::PersonaView>, "list_personas", Reads[Personas, Accounts, Posts];
             personas::SavePersona => program::Saved, "save_persona", Writes[Personas];

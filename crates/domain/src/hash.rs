@@ -9,6 +9,7 @@ use sha2::{Digest, Sha256};
 
 use crate::id::{AccountId, BadId, MediaId, parse_hex};
 use crate::link_tags::LinkTags;
+use crate::network::options::OptionValue;
 use crate::post::{Card, Content, Draft, Target};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -131,7 +132,7 @@ impl Canonical {
 
     fn content(&mut self, content: &Content) {
         // taken apart by name, so that a new field cannot be forgotten here
-        let Content { parts, content_warning, visibility, language, first_comment } = content;
+        let Content { parts, content_warning, visibility, language, first_comment, options } = content;
         self.bytes(content_warning.as_bytes());
         self.bytes(visibility.wire().as_bytes());
         self.length(parts.len());
@@ -169,6 +170,19 @@ impl Canonical {
         if !first_comment.is_empty() {
             self.bytes(b"first comment");
             self.bytes(first_comment.as_bytes());
+        }
+        for (network, key, value) in options.iter() {
+            self.bytes(b"option");
+            self.bytes(network.wire().as_bytes());
+            self.bytes(key.as_bytes());
+            // a number is itself, and the other types are negative
+            self.number(match value {
+                OptionValue::Number(number) => i64::from(*number),
+                OptionValue::Text(_) => -1,
+                OptionValue::List(_) => -2,
+            });
+            self.length(value.texts().len());
+            value.texts().iter().for_each(|text| self.bytes(text.as_bytes()));
         }
     }
 

@@ -330,6 +330,9 @@ pub enum Mutation {
         sign_in: SignIn,
         profile: Profile,
         ends_at: Option<Timestamp>,
+        /// Set to connect a manual account, which keeps its posts.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        server: Option<String>,
     },
     SetGrace {
         account: AccountId,

@@ -1,5 +1,9 @@
 //! The networks whose rules this program knows. To some it publishes itself; to the others a person posts what was prepared.
 
+pub mod cost;
+pub mod descriptor;
+pub mod options;
+
 use serde::{Deserialize, Serialize};
 
 macro_rules! networks {
@@ -43,9 +47,6 @@ networks! {
 }
 
 impl Network {
-    /// The networks that the program publishes to itself.
-    pub const PUBLISHED: [Self; 2] = [Self::Bluesky, Self::Mastodon];
-
     /// Whether an account may be allowed more for money, which changes its limits.
     pub const fn has_premium(self) -> bool {
         matches!(self, Self::X | Self::Discord)
@@ -87,28 +88,14 @@ impl Network {
     /// For how many seconds after a ticket the network recognises a repeated key as the same post; `None` is for ever.
     ///
     /// This holds only for a server that honours keys at all ([`Account::honours_keys`](crate::account::Account::honours_keys)).
-    /// Mastodon: documented as "up to 1 hour" (docs.joinmastodon.org/methods/statuses, read 2026-11); we stop at 50 minutes.
-    /// Bluesky: the record key is the address of the record, so it never expires.
-    pub const fn key_lifetime_s(self) -> Option<i64> {
-        match self {
-            Self::Bluesky => None,
-            Self::Mastodon => Some(50 * 60),
-            // nothing is sent there by a program, so nothing is repeated
-            _ => Some(0),
-        }
+    pub fn key_lifetime_s(self) -> Option<i64> {
+        self.descriptor().map_or(Some(0), |descriptor| descriptor.key_lifetime_s)
     }
 
-    /// How many seconds after the end of a ticket the same request may be sent once more under its key.
-    ///
-    /// Mastodon looks a key up before it makes the post and notes it afterwards, without a lock (mastodon/mastodon
-    /// app/services/post_status_service.rb, read 2026-11): two requests at once are two posts. One whose connection is gone
-    /// may still wait in a proxy, so a repeat waits for longer than that: three minutes.
-    /// Bluesky: writing a record twice under one record key is writing it once, in whatever order.
-    pub const fn repeat_after_s(self) -> i64 {
-        match self {
-            Self::Mastodon => 180,
-            _ => 0,
-        }
+    /// For how many seconds after the end of a ticket the request may still be on its way. Until then it isn't repeated, and the
+    /// user isn't asked.
+    pub fn repeat_after_s(self) -> i64 {
+        self.descriptor().map_or(0, |descriptor| descriptor.settles_after_s)
     }
 }
 

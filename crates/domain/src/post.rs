@@ -12,6 +12,7 @@ use crate::hash::ContentHash;
 use crate::id::{AccountId, DocumentId, MediaId, PersonId, PersonaId, PostId};
 use crate::language::LanguageCode;
 use crate::link_tags::LinkTags;
+use crate::network::options::Options;
 use crate::schedule::Schedule;
 use crate::series::Place;
 use crate::text::heading::heading;
@@ -107,6 +108,9 @@ pub struct Content {
     /// last reply of the thread.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub first_comment: String,
+    /// Fields that only one network has. They apply to the first post of a thread.
+    #[serde(default, skip_serializing_if = "Options::is_empty")]
+    pub options: Options,
 }
 
 /// One thing that a network gets: the post, a reply, or the first comment.
@@ -131,6 +135,7 @@ impl Default for Content {
             visibility: Visibility::Public,
             language: None,
             first_comment: String::new(),
+            options: Options::default(),
         }
     }
 }
@@ -270,7 +275,7 @@ impl Draft {
     /// Whether it has a field that version 0.1.0 doesn't know. That version refuses to read such a draft.
     pub fn uses_newer_fields(&self) -> bool {
         let mut contents = std::iter::once(&self.base).chain(self.targets.iter().filter_map(|t| t.variant.as_ref()));
-        self.audience.is_some() || contents.any(|content| content.language.is_some())
+        self.audience.is_some() || contents.any(|content| content.language.is_some() || !content.options.is_empty())
     }
 
     /// The title, or the heading of the text; empty for an empty post.

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::id::AccountId;
 use crate::job::JobState;
+use crate::network::options::OptionViolation;
 use crate::schedule::ScheduleError;
 use crate::text::Violation;
 
@@ -99,6 +100,9 @@ pub enum Reject {
     /// What would be sent breaks rules of a network; nothing was scheduled.
     #[error("{}", .violations.first().map_or_else(|| "this does not meet a network's requirements".to_owned(), Violation::sentence))]
     BreaksRules { account: AccountId, part: u32, violations: Vec<Violation> },
+    /// A field that only this account's network has breaks its rules; nothing was scheduled.
+    #[error("{}", .violation.sentence())]
+    BadOption { account: AccountId, violation: OptionViolation },
     #[error("one of this post's images is missing")]
     MediaMissing,
     #[error(transparent)]

@@ -118,7 +118,13 @@ fn no_text_of_a_client_is_without_a_bound() {
         (Field::Profile, Mutation::RecordProfile { account: id, profile: profile(&long()), ends_at: None }),
         (
             Field::Profile,
-            Mutation::Reconnect { account: id, sign_in: SignIn::OAuth, profile: profile(&long()), ends_at: None },
+            Mutation::Reconnect {
+                account: id,
+                sign_in: SignIn::OAuth,
+                profile: profile(&long()),
+                ends_at: None,
+                server: None,
+            },
         ),
         (Field::Name, Mutation::AddMedia { media: media(|media| media.name = long()) }),
         (Field::AltText, Mutation::AddMedia { media: media(|media| media.alt = long()) }),

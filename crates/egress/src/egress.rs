@@ -243,7 +243,7 @@ impl Hop {
         let builder = client.request(self.method.clone(), self.url.clone()).headers(self.headers.clone());
         let builder = match &self.body {
             Body::Empty => builder,
-            Body::Bytes(bytes) => builder.body(bytes.clone()),
+            Body::Bytes(bytes) => builder.header(reqwest::header::CONTENT_LENGTH, bytes.len()).body(bytes.body()?),
             Body::Multipart(form) => builder.multipart(form.form()?),
         };
         Ok((builder, left))

@@ -23,6 +23,8 @@ mod resolve;
 mod response;
 mod target;
 mod tls;
+mod token;
+mod upload;
 
 #[cfg(test)]
 mod tests;
@@ -36,6 +38,8 @@ pub use policy::{Exception, ExceptionError, Policy};
 pub use request::{Body, DEFAULT_MAX_RESPONSE_BYTES, DEFAULT_TIMEOUT, MAX_REDIRECTS, MAX_TIMEOUT, Request};
 pub use resolve::{Resolver, SystemResolver};
 pub use response::Response;
+pub use token::{TokenCall, TokenError};
+pub use upload::Upload;
 
 pub use bytes::Bytes;
 pub use reqwest::Method;

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use bytes::Bytes;
 use reqwest::multipart::{Form, Part};
 
 use crate::error::EgressError;
+use crate::upload::Upload;
 
 /// A form whose parts are texts and files. Kept as data, so that it can be written again for a redirect.
 #[derive(Clone, Default)]
@@ -22,7 +22,7 @@ struct Field {
 #[derive(Clone)]
 enum Content {
     Text(String),
-    File { file_name: String, mime: String, bytes: Bytes },
+    File { file_name: String, mime: String, bytes: Upload },
 }
 
 impl Multipart {
@@ -44,7 +44,7 @@ impl Multipart {
         name: impl Into<String>,
         file_name: impl Into<String>,
         mime: impl Into<String>,
-        bytes: impl Into<Bytes>,
+        bytes: impl Into<Upload>,
     ) -> Multipart {
         let content = Content::File { file_name: file_name.into(), mime: mime.into(), bytes: bytes.into() };
         self.parts.push(Field { name: name.into(), content });
@@ -59,7 +59,7 @@ impl Multipart {
                 Content::Text(value) => form.text(name, value.clone()),
                 Content::File { file_name, mime, bytes } => {
                     let length = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-                    let part = Part::stream_with_length(bytes.clone(), length)
+                    let part = Part::stream_with_length(bytes.body()?, length)
                         .file_name(file_name.clone())
                         .mime_str(mime)
                         .map_err(|_| EgressError::BadRequest { reason: "a file part has no valid media type" })?;

@@ -3,7 +3,6 @@
 use std::fmt;
 use std::time::Duration;
 
-use bytes::Bytes;
 use reqwest::Method;
 use reqwest::header::{self, HeaderMap, HeaderName, HeaderValue};
 use serde::Serialize;
@@ -11,6 +10,7 @@ use url::{Url, form_urlencoded};
 
 use crate::error::EgressError;
 use crate::multipart::Multipart;
+use crate::upload::Upload;
 
 /// From the first lookup to the last byte of the answer, redirects included.
 pub const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -39,7 +39,7 @@ const RESERVED: &[HeaderName] = &[
 #[derive(Clone)]
 pub enum Body {
     Empty,
-    Bytes(Bytes),
+    Bytes(Upload),
     Multipart(Multipart),
 }
 
@@ -133,9 +133,9 @@ impl Request {
         self.header("authorization", format!("Bearer {token}"))
     }
 
-    /// A body of bytes, with its media type.
+    /// A body of bytes or a file, with its media type.
     #[must_use]
-    pub fn body(mut self, content_type: &str, bytes: impl Into<Bytes>) -> Request {
+    pub fn body(mut self, content_type: &str, bytes: impl Into<Upload>) -> Request {
         self.body = Body::Bytes(bytes.into());
         self.header("content-type", content_type)
     }

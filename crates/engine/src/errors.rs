@@ -142,6 +142,8 @@ pub(crate) fn connect(error: &ConnectError) -> ApiError {
             Code::WrongCredentials
         }
         ConnectError::BadHandle | ConnectError::ServerMissing | ConnectError::NotOffered => Code::BadRequest,
+        ConnectError::KeysMissing | ConnectError::KeysRefused { .. } => Code::AppKeys,
+        ConnectError::NoCredits { .. } => Code::NoCredits,
         ConnectError::Unreachable { .. } => Code::Unreachable,
         ConnectError::Blocked { .. } => Code::AddressNotAllowed,
         ConnectError::NotThisNetwork { .. } | ConnectError::Unsafe { .. } => Code::BadAnswer,

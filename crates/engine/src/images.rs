@@ -79,6 +79,13 @@ pub(crate) fn load(folder: &Path, id: MediaId, size: ImageSize) -> Result<Option
     }
 }
 
+/// A stored file that is streamed from disk when it is sent; `None` if it is gone or damaged.
+pub(crate) fn on_disk(folder: &Path, id: MediaId) -> Option<networks::Upload> {
+    let path = path(folder, id, ImageSize::Full);
+    let len = std::fs::metadata(&path).ok()?.len().try_into().ok()?;
+    (hash_of(&path).ok()? == id).then_some(networks::Upload::File { path, len })
+}
+
 /// Keeps a file that came from elsewhere and lies at `from`, under the name that its bytes have; false if it is another file.
 ///
 /// # Errors

@@ -21,6 +21,7 @@ mod images;
 mod import;
 mod lines;
 mod locks;
+mod network;
 pub mod ports;
 mod publisher;
 mod recurrence;

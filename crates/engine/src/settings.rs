@@ -5,6 +5,8 @@ use std::sync::PoisonError;
 use contract::posts::Filter;
 use contract::program::Settings;
 use contract::{ApiError, Code, Origin, Tag};
+use domain::network::Network;
+use domain::network::descriptor::Address;
 use domain::post::Draft;
 use domain::schedule::Schedule;
 use serde_json::Value;
@@ -101,7 +103,24 @@ pub(crate) fn check(settings: &Settings) -> Result<(), ApiError> {
     if settings.private_servers.len() > PRIVATE_SERVERS_MAX {
         return bad("You can allow up to 50 private servers.");
     }
+    for (network, address) in settings.api_addresses.iter().filter(|(_, address)| !address.trim().is_empty()) {
+        let name = network.name();
+        if api_address(settings, *network).is_none() {
+            return bad(&format!("{name} has no API address that can be changed."));
+        }
+        let has_path = url::Url::parse(address.trim()).is_ok_and(|url| url.has_host() && url.path() != "/");
+        if has_path || address.len() > 500 || networks::Server::parse(address).is_err() {
+            return bad(&format!("Enter the API address for {name} without a path, like https://api.example.com."));
+        }
+    }
     Ok(())
+}
+
+/// The base URL for new sign-ins. `None` for a network whose accounts each have their own server.
+pub(crate) fn api_address(settings: &Settings, network: Network) -> Option<String> {
+    let Address::Api(default) = network.descriptor()?.address else { return None };
+    let chosen = settings.api_addresses.get(&network).map(|address| address.trim());
+    Some(chosen.filter(|address| !address.is_empty()).unwrap_or(default).to_owned())
 }
 
 pub(crate) fn for_networks(settings: &Settings) -> NetworkSettings {

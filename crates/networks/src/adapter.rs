@@ -9,6 +9,7 @@ use domain::job::{Claims, Lookup, Outcome, Remote};
 use domain::language::LanguageCode;
 use domain::media::MediaType;
 use domain::network::Network;
+use domain::network::options::Options;
 use domain::post::Visibility;
 use jiff::Timestamp;
 use secrecy::SecretString;
@@ -30,11 +31,13 @@ pub trait Adapter: Send + Sync + fmt::Debug {
     /// [`ConnectError::NotOffered`] where the network has no such sign-in.
     async fn sign_in_password(
         &self,
-        server: Option<&Server>,
-        handle: &str,
-        password: &SecretString,
-        now: Timestamp,
-    ) -> Result<SignedIn, ConnectError>;
+        _server: Option<&Server>,
+        _handle: &str,
+        _password: &SecretString,
+        _now: Timestamp,
+    ) -> Result<SignedIn, ConnectError> {
+        Err(ConnectError::NotOffered)
+    }
 
     /// Finds the server, registers what is needed there, and says where the system browser must go.
     ///
@@ -129,12 +132,18 @@ pub trait Adapter: Send + Sync + fmt::Debug {
         Vec::new()
     }
 
-    /// People whose names begin like `typed`, as the account's server knows them; at most a handful.
+    /// People whose names begin like `typed`, as the account's server knows them; at most a handful. Nobody by default.
     ///
     /// # Errors
     /// See [`CallError`].
-    async fn find_people(&self, credential: &Credential, typed: &str, now: Timestamp)
-    -> Result<Vec<Person>, CallError>;
+    async fn find_people(
+        &self,
+        _credential: &Credential,
+        _typed: &str,
+        _now: Timestamp,
+    ) -> Result<Vec<Person>, CallError> {
+        Ok(Vec::new())
+    }
 
     /// Tells the network that this sign-in is no longer used. Best effort: the caller forgets the credential anyway.
     ///
@@ -172,11 +181,21 @@ pub struct Checked {
     pub ends_at: Option<Timestamp>,
 }
 
+/// The keys of the app that the user has registered with a network.
+#[derive(Debug, Clone)]
+pub struct AppKeys {
+    pub client_id: SecretString,
+    /// `None` for a public client.
+    pub client_secret: Option<SecretString>,
+}
+
 /// What starts a sign-in with the browser.
 #[derive(Clone)]
 pub struct OAuthStart {
     /// Needed on Mastodon; on Bluesky it may be left out when there is a handle.
     pub server: Option<Server>,
+    /// Set if the network's descriptor asks for the user's own app.
+    pub keys: Option<AppKeys>,
     /// May be empty. On Bluesky a handle or DID; elsewhere a hint.
     pub handle: String,
     /// `http://127.0.0.1:PORT/...`, or the program's own scheme where the network allows it.
@@ -250,6 +269,8 @@ pub struct PrepareInput<'a> {
     pub visibility: Visibility,
     /// `None` if it was neither chosen nor detected.
     pub language: Option<LanguageCode>,
+    /// The post's fields for single networks. An adapter reads those of its own descriptor.
+    pub options: &'a Options,
     pub images: &'a [ImageFile],
     /// Where a post brings the card of a link along; elsewhere the network reads the page itself.
     pub card: Option<CardFile<'a>>,
@@ -272,7 +293,8 @@ pub struct CardFile<'a> {
 /// An image as it will be published.
 #[derive(Clone)]
 pub struct ImageFile {
-    pub bytes: egress::Bytes,
+    /// A video is streamed from disk.
+    pub bytes: egress::Upload,
     pub kind: MediaType,
     /// Pixels.
     pub width: u32,

@@ -71,6 +71,14 @@ pub enum ConnectError {
     BadHandle,
     #[error("Enter the address of your server, for example mastodon.social.")]
     ServerMissing,
+    #[error("Save the keys of your own app for this network first.")]
+    KeysMissing,
+    #[error("The network didn't accept your app's keys. Check the client ID and the client secret.")]
+    KeysRefused { detail: Detail },
+    #[error(
+        "Your app is out of credits or has reached its usage cap. Fix that in the developer console, then sign in again."
+    )]
+    NoCredits { detail: Detail },
     #[error("No account named {handle} was found. Check the spelling.")]
     HandleNotFound { handle: String },
     #[error("The handle or the app password is wrong. An app password looks like abcd-efgh-ijkl-mnop.")]
@@ -197,6 +205,8 @@ impl ConnectError {
     pub fn detail(&self) -> Option<&Detail> {
         match self {
             Self::AccountNotActive { detail }
+            | Self::KeysRefused { detail }
+            | Self::NoCredits { detail }
             | Self::NotThisNetwork { detail, .. }
             | Self::Unreachable { detail, .. }
             | Self::Blocked { detail, .. }

@@ -16,16 +16,40 @@ mod oauth;
 pub mod page;
 mod server;
 mod wire;
+pub mod x;
 
 #[cfg(test)]
 mod testing;
 
 pub use adapter::{
-    Adapter, Callback, CardFile, Checked, ImageFile, OAuthPending, OAuthStart, Person, PrepareInput, Reply, SignedIn,
+    Adapter, AppKeys, Callback, CardFile, Checked, ImageFile, OAuthPending, OAuthStart, Person, PrepareInput, Reply,
+    SignedIn,
 };
 pub use bluesky::{Bluesky, BlueskyConfig};
 pub use credential::{Credential, Unreadable};
-pub use egress::Bytes;
+pub use egress::{Bytes, Upload};
 pub use error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
 pub use mastodon::Mastodon;
 pub use server::{Server, ServerError};
+pub use x::X;
+
+/// The registry: one adapter for each network that has a descriptor.
+pub fn adapters(egress: &egress::Egress, bluesky: BlueskyConfig) -> Vec<std::sync::Arc<dyn Adapter>> {
+    use std::sync::Arc;
+    vec![
+        Arc::new(Bluesky::new(egress.clone(), bluesky)),
+        Arc::new(Mastodon::new(egress.clone())),
+        Arc::new(X::new(egress.clone())),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn every_descriptor_has_an_adapter() {
+        let egress = egress::Egress::new(egress::Policy::default()).unwrap();
+        let adapters = super::adapters(&egress, super::BlueskyConfig::default());
+        let networks: Vec<_> = adapters.iter().map(|adapter| adapter.network()).collect();
+        assert_eq!(networks, domain::network::Network::PUBLISHED);
+    }
+}

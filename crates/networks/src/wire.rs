@@ -124,7 +124,7 @@ const USUAL_WAIT: SignedDuration = SignedDuration::from_mins(1);
 /// an ISO 8601 time); times are corrected by what the server's clock differs from ours.
 pub(crate) fn wait_until(response: &Response, now: Timestamp) -> Timestamp {
     let ahead = SignedDuration::from_secs(server_ahead_s(response, now).unwrap_or(0));
-    let named = ["retry-after", "ratelimit-reset", "x-ratelimit-reset"]
+    let named = ["retry-after", "ratelimit-reset", "x-ratelimit-reset", "x-rate-limit-reset"]
         .into_iter()
         .find_map(|name| moment(response.header(name)?.trim(), now, ahead));
     let wait = named.map(|until| until.duration_since(now)).filter(SignedDuration::is_positive).unwrap_or(USUAL_WAIT);

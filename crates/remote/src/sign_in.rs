@@ -5,10 +5,17 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::id::PersonId;
 use ed25519_dalek::{Signer, SigningKey};
-use egress::Request;
+use egress::{Request, TokenCall, TokenError};
+use oauth2::basic::{
+    BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType,
+};
+use oauth2::{
+    AuthUrl, AuthorizationCode, ClientId, CsrfToken, EndpointNotSet, EndpointSet, ExtraTokenFields, PkceCodeChallenge,
+    PkceCodeVerifier, RedirectUrl, RefreshToken, StandardRevocableToken, StandardTokenResponse, TokenResponse,
+    TokenUrl,
+};
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 use url::Url;
 use uuid::Uuid;
 use wire::proof::{Purpose, message};
@@ -28,8 +35,8 @@ impl PkceVerifier {
         Self(URL_SAFE_NO_PAD.encode(random).into())
     }
 
-    fn challenge(&self) -> String {
-        URL_SAFE_NO_PAD.encode(Sha256::digest(self.0.expose_secret()))
+    fn typed(&self) -> PkceCodeVerifier {
+        PkceCodeVerifier::new(self.0.expose_secret().to_owned())
     }
 }
 
@@ -103,14 +110,32 @@ pub struct Tokens {
     pub session: Session,
 }
 
-#[derive(Deserialize)]
-struct Given {
-    access_token: SecretString,
-    token_type: String,
-    expires_in: i64,
-    refresh_token: SecretString,
+/// What the server adds to a standard token response.
+#[derive(Debug, Serialize, Deserialize)]
+struct Whose {
     person_id: PersonId,
     device_id: Uuid,
+}
+
+impl ExtraTokenFields for Whose {}
+
+type Given = StandardTokenResponse<Whose, BasicTokenType>;
+
+type Client = oauth2::Client<
+    BasicErrorResponse,
+    Given,
+    BasicTokenIntrospectionResponse,
+    StandardRevocableToken,
+    BasicRevocationErrorResponse,
+    EndpointSet,
+    EndpointNotSet,
+    EndpointNotSet,
+    EndpointNotSet,
+    EndpointSet,
+>;
+
+fn bad_address(error: url::ParseError) -> Failure {
+    Failure::BadAnswer { detail: error.to_string() }
 }
 
 impl Server {
@@ -119,16 +144,16 @@ impl Server {
     /// # Errors
     /// The server's address is none.
     pub fn authorize_url(&self, redirect: &str, state: &str, verifier: &PkceVerifier) -> Result<Url, Failure> {
-        let parameters = [
-            ("response_type", "code"),
-            ("client_id", CLIENT_ID),
-            ("redirect_uri", redirect),
-            ("state", state),
-            ("code_challenge", &verifier.challenge()),
-            ("code_challenge_method", "S256"),
-        ];
-        Url::parse_with_params(&self.at("/authorize"), parameters)
-            .map_err(|error| Failure::BadAnswer { detail: error.to_string() })
+        let client =
+            self.client(CLIENT_ID)?.set_redirect_uri(RedirectUrl::new(redirect.to_owned()).map_err(bad_address)?);
+        let request = client.authorize_url(|| CsrfToken::new(state.to_owned()));
+        Ok(request.set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier.typed())).url().0)
+    }
+
+    fn client(&self, id: &str) -> Result<Client, Failure> {
+        Ok(oauth2::Client::new(ClientId::new(id.to_owned()))
+            .set_auth_uri(AuthUrl::new(self.at("/authorize")).map_err(bad_address)?)
+            .set_token_uri(TokenUrl::new(self.at("/v1/token")).map_err(bad_address)?))
     }
 
     /// Redeems the code that the browser brought back, for a session of this device under `name`.
@@ -144,18 +169,17 @@ impl Server {
         name: &str,
     ) -> Result<Tokens, Failure> {
         let proof = key.prove(Purpose::Enroll, self.origin(), code.expose_secret());
-        let form = [
-            ("grant_type", "authorization_code"),
-            ("code", code.expose_secret()),
-            ("redirect_uri", redirect),
-            ("client_id", CLIENT_ID),
-            ("code_verifier", verifier.0.expose_secret()),
-            ("device_public_key", &URL_SAFE_NO_PAD.encode(key.public())),
-            ("device_name", name),
-            ("device_proof", &proof),
-        ];
-        let given = self.given(&form).await?;
-        Ok(tokens(given, key))
+        let client =
+            self.client(CLIENT_ID)?.set_redirect_uri(RedirectUrl::new(redirect.to_owned()).map_err(bad_address)?);
+        let call = TokenCall::new(&self.egress, egress::DEFAULT_TIMEOUT);
+        let request = client
+            .exchange_code(AuthorizationCode::new(code.expose_secret().to_owned()))
+            .set_pkce_verifier(verifier.typed())
+            .add_extra_param("device_public_key", URL_SAFE_NO_PAD.encode(key.public()))
+            .add_extra_param("device_name", name)
+            .add_extra_param("device_proof", proof);
+        let given = request.request_async(&call).await;
+        self.tokens(call.finish(given), key)
     }
 
     /// Renews a session. If the answer gets lost, asking again with the same session gives the same answer, for half a minute.
@@ -165,25 +189,34 @@ impl Server {
     pub async fn renew(&self, session: Session) -> Result<Tokens, Failure> {
         let Session { key, refresh_token } = session;
         let proof = key.prove(Purpose::Refresh, self.origin(), refresh_token.expose_secret());
-        let form = [
-            ("grant_type", "refresh_token"),
-            ("refresh_token", refresh_token.expose_secret()),
-            ("device_proof", &proof),
-        ];
-        match self.given(&form).await {
-            Ok(given) => Ok(tokens(given, key)),
+        // servers refuse a `client_id` in this grant, and an empty one is not sent
+        let (client, token) = (self.client("")?, RefreshToken::new(refresh_token.expose_secret().to_owned()));
+        let call = TokenCall::new(&self.egress, egress::DEFAULT_TIMEOUT);
+        let given =
+            client.exchange_refresh_token(&token).add_extra_param("device_proof", proof).request_async(&call).await;
+        match self.tokens(call.finish(given), key) {
             Err(Failure::Refused { code, .. }) if code == "invalid_grant" => Err(Failure::SignedOut),
-            Err(failure) => Err(failure),
+            tokens => tokens,
         }
     }
 
-    async fn given(&self, form: &[(&str, &str)]) -> Result<Given, Failure> {
-        let response = self.send(Request::post(self.at("/v1/token")).form(form.iter().copied())).await?;
-        let given: Given = self.answer(response)?;
-        if !given.token_type.eq_ignore_ascii_case("bearer") {
+    fn tokens(&self, given: Result<Given, TokenError>, key: DeviceKey) -> Result<Tokens, Failure> {
+        let unusable = || Failure::BadAnswer { detail: "it gives no usable tokens".to_owned() };
+        let given = given.map_err(|error| match error {
+            TokenError::NoAnswer(error) => error.into(),
+            TokenError::Answer(response) => self.succeeded(&response).err().unwrap_or_else(unusable),
+        })?;
+        if *given.token_type() != BasicTokenType::Bearer {
             return Err(Failure::BadAnswer { detail: "it gives tokens of another kind".to_owned() });
         }
-        Ok(given)
+        let refresh_token = given.refresh_token().ok_or_else(unusable)?.secret().as_str().into();
+        Ok(Tokens {
+            access: given.access_token().secret().as_str().into(),
+            expires_in: given.expires_in().and_then(|time| time.as_secs().try_into().ok()).ok_or_else(unusable)?,
+            person: given.extra_fields().person_id,
+            device: given.extra_fields().device_id,
+            session: Session { key, refresh_token },
+        })
     }
 
     /// Ends the session that this access token is of.
@@ -193,16 +226,6 @@ impl Server {
     pub async fn sign_out(&self, access: &SecretString) -> Result<(), Failure> {
         let response = self.send_signed(Request::post(self.at("/v1/sign-out")), access).await?;
         self.done(&response)
-    }
-}
-
-fn tokens(given: Given, key: DeviceKey) -> Tokens {
-    Tokens {
-        access: given.access_token,
-        expires_in: given.expires_in,
-        person: given.person_id,
-        device: given.device_id,
-        session: Session { key, refresh_token: given.refresh_token },
     }
 }
 

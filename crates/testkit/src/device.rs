@@ -38,7 +38,7 @@ impl Failure {
 }
 
 /// Commands for which the vault is opened.
-const NEED_THE_VAULT: &[&str] = &["connect_with_password", "start_connect", "check_account"];
+const NEED_THE_VAULT: &[&str] = &["connect_with_password", "start_connect", "check_account", "save_app_keys"];
 
 /// A laptop. Its folder goes with it.
 #[derive(Debug)]

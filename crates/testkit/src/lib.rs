@@ -15,14 +15,17 @@ pub mod older;
 pub mod people;
 pub mod picture;
 pub mod postgres;
+pub mod prism;
 pub mod process;
 pub mod programs;
 pub mod proxy;
+pub mod scripted;
 pub mod servers;
 pub mod suite;
 pub mod teams;
 pub mod wait;
 pub mod window;
+pub mod x;
 
 pub use clock::HandClock;
 pub use device::{Device, Failure};

@@ -91,6 +91,16 @@ impl Process {
         self.child.try_wait().expect("a child can be asked")
     }
 
+    /// The most memory that it has had resident so far.
+    ///
+    /// # Panics
+    /// It has ended.
+    pub fn peak_memory_kb(&self) -> u64 {
+        let status = fs::read_to_string(format!("/proc/{}/status", self.child.id())).expect("it runs");
+        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).expect("a peak");
+        peak.trim_end_matches("kB").trim().parse().expect("a number")
+    }
+
     fn pid(&self) -> Pid {
         Pid::from_child(&self.child)
     }

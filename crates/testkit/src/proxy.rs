@@ -264,7 +264,7 @@ fn closing(request: &[u8]) -> Vec<u8> {
 }
 
 /// Where the body begins.
-fn head_end(bytes: &[u8]) -> Option<usize> {
+pub(crate) fn head_end(bytes: &[u8]) -> Option<usize> {
     bytes.windows(4).position(|window| window == b"\r\n\r\n").map(|at| at + 4)
 }
 
@@ -276,7 +276,7 @@ fn first_byte(client: &TcpStream) -> io::Result<SystemTime> {
 }
 
 /// One whole request: its head, and a body by length or in chunks.
-fn read_message(stream: &mut TcpStream) -> io::Result<Vec<u8>> {
+pub(crate) fn read_message(stream: &mut TcpStream) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let mut chunk = [0; 16 * 1024];
     loop {

@@ -92,7 +92,8 @@ pub fn version_of(mutation: &Mutation) -> u16 {
         Mutation::AddChain { text, .. } | Mutation::EditChain { text, .. } if asks_for_labels(text) => 2,
         Mutation::PutBackPosts { posts, .. } if posts.iter().any(|one| matches!(one.stood, Stood::Said { .. })) => 2,
         Mutation::Review { verdict: Verdict::Hold, .. } => 3,
-        Mutation::LookedUp { found: Lookup::MaybeDeleted, .. }
+        Mutation::LookedUp { found: Lookup::MaybeDeleted | Lookup::Unknowable { .. }, .. }
+        | Mutation::Reconnect { server: Some(_), .. }
         | Mutation::Decide { decision: Decision::TakenDown, .. }
         | Mutation::RestorePost { as_draft: true, .. } => 4,
         Mutation::WriteDocument(_) => 4,

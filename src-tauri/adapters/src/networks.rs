@@ -5,14 +5,13 @@ use domain::network::Network;
 use egress::{Egress, EgressError, Exception, Policy};
 use engine::ports::{Clock, NetworkSettings, Networks};
 use networks::page::{self, Page};
-use networks::{Adapter, Bluesky, BlueskyConfig, CallError, Mastodon, Server};
+use networks::{Adapter, BlueskyConfig, CallError, Server};
 
 /// The social networks, reached through the one guarded HTTP client.
 #[derive(Debug)]
 pub struct SystemNetworks {
     egress: Egress,
-    mastodon: Arc<Mastodon>,
-    bluesky: RwLock<Arc<Bluesky>>,
+    adapters: RwLock<Vec<Arc<dyn Adapter>>>,
     /// What is set now; also keeps two changes from mixing.
     settings: Mutex<Option<NetworkSettings>>,
 }
@@ -25,8 +24,7 @@ impl SystemNetworks {
     pub fn new() -> Result<Self, EgressError> {
         let egress = Egress::new(Policy::default())?;
         Ok(Self {
-            mastodon: Arc::new(Mastodon::new(egress.clone())),
-            bluesky: RwLock::new(Arc::new(Bluesky::new(egress.clone(), BlueskyConfig::default()))),
+            adapters: RwLock::new(networks::adapters(&egress, BlueskyConfig::default())),
             egress,
             settings: Mutex::default(),
         })
@@ -52,13 +50,8 @@ impl Networks for SystemNetworks {
     }
 
     fn adapter(&self, network: Network) -> Option<Arc<dyn Adapter>> {
-        Some(match network {
-            Network::Bluesky => {
-                Arc::clone(&self.bluesky.read().unwrap_or_else(PoisonError::into_inner)) as Arc<dyn Adapter>
-            }
-            Network::Mastodon => Arc::clone(&self.mastodon) as Arc<dyn Adapter>,
-            _ => return None,
-        })
+        let adapters = self.adapters.read().unwrap_or_else(PoisonError::into_inner);
+        adapters.iter().find(|adapter| adapter.network() == network).cloned()
     }
 
     fn configure(&self, settings: &NetworkSettings) -> Result<(), String> {
@@ -70,8 +63,8 @@ impl Networks for SystemNetworks {
         self.egress.set_policy(Policy::new(wanted.exceptions));
         // kept if it need not change, for it remembers what servers demand of the next request
         if now.as_ref().is_none_or(|now| !same_servers(now, settings)) {
-            let bluesky = Bluesky::new(self.egress.clone(), wanted.bluesky);
-            *self.bluesky.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(bluesky);
+            let adapters = networks::adapters(&self.egress, wanted.bluesky);
+            *self.adapters.write().unwrap_or_else(PoisonError::into_inner) = adapters;
         }
         *now = Some(settings.clone());
         Ok(())

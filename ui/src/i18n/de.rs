@@ -245,6 +245,7 @@ pub static DE: Texts = Texts {
     start_error: screens::start_error::texts::DE,
     compose: screens::compose::texts::DE,
     accounts: screens::accounts::texts::DE,
+    networks: screens::networks::texts::DE,
     personas: screens::personas::texts::DE,
     team: screens::team::texts::DE,
     approvals: screens::approvals::texts::DE,
@@ -342,6 +343,10 @@ fn error_title(code: Code) -> &'static str {
         Code::AddressNotAllowed => "Diese Adresse ist nicht erlaubt",
         Code::BadAnswer => "Unerwartete Antwort des Servers",
         Code::NetworkRefused => "Vom Netzwerk abgelehnt",
+        Code::AppKeys => "App-Schlüssel prüfen",
+        Code::NoCredits => "Kein Guthaben",
+        Code::PortInUse => "Port belegt",
+        Code::ManualMismatch => "Konto lässt sich nicht verbinden",
         Code::RateLimited => "Zu viele Anfragen",
         Code::SignInEnded => "Anmeldung nicht abgeschlossen",
         Code::SignedOut => "Sie sind abgemeldet",
@@ -393,6 +398,10 @@ fn error(error: &ApiError) -> String {
         }
         Code::BadAnswer => "Der Server hat eine unerwartete Antwort gegeben. Prüfen Sie die Adresse.",
         Code::NetworkRefused => "Das Netzwerk hat die Anfrage abgelehnt. Den Grund finden Sie unter „Details“.",
+        Code::AppKeys => "Die Schlüssel Ihrer App fehlen oder wurden abgelehnt. Prüfen Sie Client-ID und Client-Secret.",
+        Code::NoCredits => "Ihre App hat kein Guthaben mehr oder ihr Nutzungslimit erreicht. Ändern Sie das in der Entwicklerkonsole und melden Sie sich erneut an.",
+        Code::PortInUse => "Ein anderes Programm belegt den Port der Callback-URL. Beenden Sie es, oder speichern Sie Ihre Schlüssel mit einem anderen Port.",
+        Code::ManualMismatch => "Das angemeldete Konto heißt anders oder ist bereits verbunden. Geben Sie dem manuellen Konto denselben Namen, oder entfernen Sie zuerst das verbundene.",
         Code::RateLimited => "Das Netzwerk begrenzt gerade die Anfragen. Versuchen Sie es in einigen Minuten erneut.",
         Code::SignInEnded => "Die Anmeldung wurde abgebrochen oder hat zu lange gedauert. Starten Sie sie neu.",
         Code::SignedOut => "Ihre Anmeldung an diesem Server ist beendet. Melden Sie sich erneut an; was wartet, wird danach gesendet.",
@@ -427,6 +436,11 @@ fn reason(reason: &Reason, state: JobState, network: Network) -> String {
         _ => "",
     };
     let text = match reason {
+        Reason::RefusedByNetwork { status, detail }
+            if let Some(sentence) = domain::job::Refusal::of(*status, detail).german(name) =>
+        {
+            sentence
+        }
         Reason::RefusedByNetwork { .. } => {
             format!("{name} hat den Beitrag abgelehnt. Ändern Sie ihn und versuchen Sie es erneut.")
         }

@@ -237,6 +237,7 @@ pub static EN: Texts = Texts {
     start_error: screens::start_error::texts::EN,
     compose: screens::compose::texts::EN,
     accounts: screens::accounts::texts::EN,
+    networks: screens::networks::texts::EN,
     personas: screens::personas::texts::EN,
     team: screens::team::texts::EN,
     approvals: screens::approvals::texts::EN,
@@ -531,6 +532,10 @@ fn error_title(code: Code) -> &'static str {
         Code::AddressNotAllowed => "This address is not allowed",
         Code::BadAnswer => "Unexpected response from the server",
         Code::NetworkRefused => "The network rejected this",
+        Code::AppKeys => "Check your app keys",
+        Code::NoCredits => "Out of credits",
+        Code::PortInUse => "Port in use",
+        Code::ManualMismatch => "Can't connect this account",
         Code::RateLimited => "Too many requests",
         Code::SignInEnded => "Sign-in not completed",
         Code::SignedOut => "You’re signed out",
@@ -560,6 +565,11 @@ fn reason(reason: &Reason, state: JobState, network: Network) -> String {
         _ => "",
     };
     let text = match reason {
+        Reason::RefusedByNetwork { status, detail }
+            if let Some(sentence) = domain::job::Refusal::of(*status, detail).english(name) =>
+        {
+            sentence
+        }
         Reason::RefusedByNetwork { .. } => format!("{name} rejected the post. Edit it and try again."),
         Reason::ReconnectNeeded => {
             format!("Your {name} login has expired. Reconnect the account, then try again.")

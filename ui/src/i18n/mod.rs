@@ -64,6 +64,7 @@ pub struct Texts {
     pub start_error: screens::start_error::texts::Texts,
     pub compose: screens::compose::texts::Texts,
     pub accounts: screens::accounts::texts::Texts,
+    pub networks: screens::networks::texts::Texts,
     pub personas: screens::personas::texts::Texts,
     pub team: screens::team::texts::Texts,
     pub approvals: screens::approvals::texts::Texts,

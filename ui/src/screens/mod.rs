@@ -11,6 +11,7 @@ pub mod export;
 pub mod ideas;
 pub mod import;
 pub mod library;
+pub mod networks;
 pub mod personas;
 pub mod queues;
 pub mod series;

@@ -34,11 +34,17 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             let old = set.account(*account)?;
             Account { health: health.clone(), checked_at: context.now, ..old.clone() }
         }
-        Mutation::Reconnect { account, sign_in, profile, ends_at } => {
+        Mutation::Reconnect { account, sign_in, profile, ends_at, server } => {
             let old = set.account(*account)?;
             bounds(profile)?;
-            same_account(old, &profile.remote_id)?;
+            match server {
+                None => same_account(old, &profile.remote_id)?,
+                // with a server, this connects a manual account, which has no identity on the network yet
+                Some(server) if old.is_by_hand() => bounded(Field::Profile, server, Profile::TEXT_MAX)?,
+                Some(_) => return Err(Reject::OtherAccount.into()),
+            }
             Account {
+                server: server.as_ref().unwrap_or(&old.server).clone(),
                 sign_in: *sign_in,
                 profile: profile.clone(),
                 ends_at: *ends_at,

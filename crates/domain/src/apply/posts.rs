@@ -15,6 +15,7 @@ use crate::job::{Job, JobPart, JobState, Plan, plus};
 use crate::link_tags::LinkTags;
 use crate::merge::{self, MergedDraft};
 use crate::mutation::{ImportedPost, Mutation, PartKeys, Since, When};
+use crate::network::options;
 use crate::post::{Card, Content, Draft, Merge, Outgoing, Part, Post, PostStatus, SignOff};
 use crate::record::{Key, Record, WriteSet};
 use crate::reject::{Field, Reject};
@@ -260,7 +261,8 @@ fn bytes_of(content: &Content) -> usize {
         let images: usize = part.images.iter().map(|image| 64 + image.alt.len()).sum();
         part.text.len() + card + images
     };
-    content.content_warning.len() + content.first_comment.len() + content.parts.iter().map(of_part).sum::<usize>()
+    let parts: usize = content.parts.iter().map(of_part).sum();
+    content.content_warning.len() + content.first_comment.len() + content.options.bytes() + parts
 }
 
 pub(super) fn label_bounds(labels: &BTreeSet<String>, limit: usize) -> Result<(), Reject> {
@@ -283,6 +285,7 @@ fn content_bounds(content: &Content) -> Result<(), Reject> {
     bounded_count(Field::Parts, content.parts.len(), Content::PARTS_MAX)?;
     bounded(Field::ContentWarning, &content.content_warning, Content::WARNING_MAX)?;
     bounded(Field::Text, &content.first_comment, Content::TEXT_MAX)?;
+    content.options.bounds()?;
     content.parts.iter().try_for_each(|part| {
         if part.wait_s > Content::WAIT_MAX_S {
             let (measured, limit) = (part.wait_s.into(), Content::WAIT_MAX_S.into());
@@ -392,6 +395,9 @@ fn obeys_rules<'a>(set: View<'a>, account: &Account, content: &'a Content) -> Re
         if set.find(Key::Media(media))?.is_none() {
             return Err(Reject::MediaMissing.into());
         }
+    }
+    if let Some(violation) = options::violations(account.network, content).into_iter().next() {
+        return Err(Reject::BadOption { account: account.id, violation }.into());
     }
     let broken = content_violations(account, content, |image| {
         let media = set.media(image.media).ok()?;

@@ -227,7 +227,7 @@ fn texts(content: &Content) -> impl Iterator<Item = &str> {
         let alts = part.images.iter().map(|image| &image.alt);
         std::iter::once(&part.text).chain(alts).chain(card)
     });
-    parts.chain([&content.content_warning, &content.first_comment]).map(String::as_str)
+    parts.chain([&content.content_warning, &content.first_comment]).chain(content.options.texts()).map(String::as_str)
 }
 
 fn has_link(content: &Content) -> bool {

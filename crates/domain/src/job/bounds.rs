@@ -92,7 +92,7 @@ fn said(outcome: &mut Outcome) -> Option<Told<'_>> {
 fn looked(found: &mut Lookup) -> Option<Told<'_>> {
     match found {
         Lookup::Found { remote } => Some(Told::There(remote)),
-        Lookup::Unknown { detail } => Some(Told::Detail(detail)),
+        Lookup::Unknown { detail } | Lookup::Unknowable { detail } => Some(Told::Detail(detail)),
         Lookup::Absent | Lookup::MaybeDeleted => None,
     }
 }

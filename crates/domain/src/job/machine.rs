@@ -231,7 +231,7 @@ impl Job {
                 self.not_before = Some(plus(now, back_off_s(self.lookups)));
                 Ok(self)
             }
-            Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknown { .. } => {
+            Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknown { .. } | Lookup::Unknowable { .. } => {
                 let reason = self.reason.clone().unwrap_or(Reason::NotFoundAfterwards);
                 self.finish(JobState::Unsure, reason, now);
                 Ok(self)

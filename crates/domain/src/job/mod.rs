@@ -15,9 +15,11 @@ mod bounds;
 mod claims;
 mod machine;
 mod plan;
+mod refusal;
 
 pub(crate) use bounds::check;
 pub use claims::Claims;
+pub use refusal::Refusal;
 
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -256,6 +258,10 @@ pub enum Lookup {
     MaybeDeleted,
     /// The network could not be asked.
     Unknown {
+        detail: String,
+    },
+    /// Asking again won't help: the network doesn't let this account read its posts.
+    Unknowable {
         detail: String,
     },
 }

@@ -16,6 +16,7 @@ use crate::entry::EntryText;
 use crate::id::{AccountId, MediaId};
 use crate::idea::IdeaText;
 use crate::media::MediaText;
+use crate::network::options::Options;
 use crate::people::PersonaText;
 use crate::post::{Card, Content, Draft, Image, Part, Target};
 use crate::queue::QueueText;
@@ -207,6 +208,9 @@ impl Merge {
             visibility: self.one(&base.visibility, &mine.visibility, &theirs.visibility),
             language: self.one(&base.language, &mine.language, &theirs.language),
             first_comment: self.words(&base.first_comment, &mine.first_comment, &theirs.first_comment),
+            options: Options::merged([&base.options, &mine.options, &theirs.options], |[base, mine, theirs]| {
+                self.one(&base, &mine, &theirs)
+            }),
         }
     }
 

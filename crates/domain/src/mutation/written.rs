@@ -155,7 +155,8 @@ impl Mutation {
 fn texts(draft: &Draft) -> impl Iterator<Item = &String> {
     let variants = draft.targets.iter().filter_map(|target| target.variant.as_ref());
     let texts = std::iter::once(&draft.base).chain(variants).flat_map(|content| {
-        content.parts.iter().map(|part| &part.text).chain([&content.content_warning, &content.first_comment])
+        let parts = content.parts.iter().map(|part| &part.text);
+        parts.chain([&content.content_warning, &content.first_comment]).chain(content.options.texts())
     });
     std::iter::once(&draft.title).chain(texts)
 }

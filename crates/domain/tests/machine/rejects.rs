@@ -121,6 +121,14 @@ rejects! {
         assert!(matches!(&refused, Reject::BreaksRules { account: BLUESKY, part: 1, violations } if violations.len() == 1));
         refused
     };
+    an_option_that_the_network_does_not_have: BadOption <- |world| {
+        let mut with_poll = draft(&["ada"], &[BLUESKY]);
+        with_poll.base.options = serde_json::from_str(r#"{"bluesky": {"poll": ["Rye", "Spelt"]}}"#).unwrap();
+        let post = PostId::new(world.fresh());
+        world.does(&Mutation::CreatePost { post, draft: with_poll });
+        let plan = world.plan_in(post, 60);
+        world.refuses(&plan)
+    };
     an_image_that_is_gone: MediaMissing <- |world| {
         let mut with_image = draft(&["ada"], &[BLUESKY]);
         let media = MediaId::of(b"an image");
@@ -177,7 +185,7 @@ rejects! {
     a_sign_in_of_somebody_else: OtherAccount <- |world| {
         let mut profile = world.account(BLUESKY).profile.clone();
         profile.remote_id = "did:plc:ben".to_owned();
-        world.refuses(&Mutation::Reconnect { account: BLUESKY, sign_in: SignIn::OAuth, profile, ends_at: None })
+        world.refuses(&Mutation::Reconnect { account: BLUESKY, sign_in: SignIn::OAuth, profile, ends_at: None, server: None })
     };
     // no mutation leads there; a damaged profile may
     a_delivery_that_nobody_signed: NotSignedOff <- |world| {

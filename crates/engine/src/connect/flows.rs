@@ -123,10 +123,21 @@ impl<P, S: Stage> Flows<P, S> {
         }
     }
 
+    /// Cancels the sign-ins that still wait for the browser and that `which` selects.
+    pub(crate) fn cancel_waiting(&self, which: impl Fn(&P) -> bool) {
+        self.with(|flows| {
+            flows.extract_if(|_, flow| flow.pending.as_ref().is_some_and(&which)).for_each(|(_, flow)| flow.stop())
+        });
+    }
+
+    /// Records how a sign-in ended, and frees its port.
     pub(crate) fn settle(&self, flow: u64, state: S) {
         self.with(|flows| {
             if let Some(flow) = flows.get_mut(&flow) {
                 flow.state = state;
+                if let Some(listener) = flow.listener.take() {
+                    listener.abort();
+                }
             }
         });
     }

@@ -1,4 +1,4 @@
-//! The loopback listener: on 127.0.0.1, at a port of the system's choice, for one sign-in. It answers one exact path
+//! The loopback listener: on 127.0.0.1, at a fixed port or one of the system's choice, for one sign-in. It answers one exact path
 //! once, checks the host, and gives nothing else away.
 
 use std::io;
@@ -25,14 +25,15 @@ pub(super) struct Listener {
 }
 
 impl Listener {
-    pub(super) async fn bind() -> io::Result<Self> {
-        let socket = TcpListener::bind(("127.0.0.1", 0)).await?;
+    /// Port 0 lets the system choose.
+    pub(super) async fn bind(port: u16) -> io::Result<Self> {
+        let socket = TcpListener::bind(("127.0.0.1", port)).await?;
         let port = socket.local_addr()?.port();
         Ok(Self { socket, port })
     }
 
     pub(super) fn redirect(&self) -> String {
-        format!("http://127.0.0.1:{}{PATH}", self.port)
+        domain::network::descriptor::callback_url(self.port)
     }
 
     /// Waits for the first return that brings `secret`; everything else is answered with 404 and changes nothing, so that no

@@ -2,6 +2,7 @@
 
 mod flows;
 mod loopback;
+mod manual;
 mod way_back;
 
 use std::sync::Arc;
@@ -10,10 +11,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use contract::accounts::{ComeBack, ConnectFlow, ConnectState, StartConnect};
 use contract::{ApiError, Code, Origin, Tag};
-use domain::Mutation;
 use domain::account::Account;
 use domain::id::AccountId;
-use domain::network::Network;
+use domain::network::{Network, descriptor};
+use domain::{Key, Mutation, Record, Reject};
 use networks::{Adapter, Callback, OAuthPending, OAuthStart, Server, SignedIn};
 use url::Url;
 
@@ -22,6 +23,7 @@ pub(crate) use self::way_back::WayBack;
 use crate::deep_link::Return;
 use crate::engine::{Engine, Shared};
 use crate::errors::{connect, internal, storage};
+use crate::network::keys;
 
 /// The address that the deep link comes back to.
 const DEEP_LINK: &str = "sendoff://oauth/callback";
@@ -41,18 +43,26 @@ pub(crate) type AccountFlows = Flows<Pending, ConnectState>;
 pub(crate) async fn start(engine: &Shared, command: StartConnect) -> Result<ConnectFlow, ApiError> {
     engine.may_connect()?;
     let now = engine.now();
-    let server = parse_server(&command.server)?;
-    let adapter = engine.adapter(command.network)?;
-    let come_back = command.come_back.unwrap_or(match command.network {
-        // a public client without a page of its own may only come back to the loopback address
-        // (atproto.com/specs/oauth, "localhost client development", read 2026-11)
-        Network::Bluesky => ComeBack::Loopback,
-        _ => ComeBack::DeepLink,
+    let network = command.network;
+    let adapter = engine.adapter(network)?;
+    let server = server_for(engine, network, &command.server)?;
+    let keys = keys::read(engine, network).await?;
+    let come_back = command.come_back.unwrap_or(match network.descriptor().and_then(|known| known.ways_back.first()) {
+        Some(descriptor::WayBack::Loopback) => ComeBack::Loopback,
+        Some(descriptor::WayBack::DeepLink) | None => ComeBack::DeepLink,
     });
-    let mut way = WayBack::open(engine, come_back, DEEP_LINK).await?;
+    let mut way = match keys::port(engine, network).await? {
+        Some(_) if keys.is_none() => return Err(connect(&networks::ConnectError::KeysMissing)),
+        Some(port) if come_back == ComeBack::Loopback => {
+            // only one sign-in can listen there
+            engine.flows.cancel_waiting(|pending| pending.network == network);
+            WayBack::open_at(engine, port).await?
+        }
+        _ => WayBack::open(engine, come_back, DEEP_LINK).await?,
+    };
     let redirect = Url::parse(&way.redirect).map_err(|error| internal(&error))?;
     let state = way.secret.clone();
-    let start = OAuthStart { server, handle: command.handle.trim().to_owned(), redirect, state, now };
+    let start = OAuthStart { server, keys, handle: command.handle.trim().to_owned(), redirect, state, now };
     let oauth = adapter.begin_oauth(start).await.map_err(|error| connect(&error))?;
     let expires_at = oauth.expires_at.min(engine.sign_in_ends());
     let url = oauth.authorize_url.clone();
@@ -87,6 +97,19 @@ pub(crate) async fn finish(engine: &Shared, back: Return) {
     let state = finished.map_or_else(|error| ConnectState::Failed { error }, |account| ConnectState::Done { account });
     engine.flows.settle(number, state);
     engine.announce(&[Tag::Accounts, Tag::Personas], Origin::Shell);
+}
+
+/// The server that was typed or, for a network with one API, the address in the settings.
+fn server_for(engine: &Engine, network: Network, typed: &str) -> Result<Option<Server>, ApiError> {
+    let typed = parse_server(typed)?;
+    let Some(api) = crate::settings::api_address(&engine.settings(), network) else { return Ok(typed) };
+    let api = parse_server(&api)?;
+    if typed.is_some() && typed != api {
+        let sentence =
+            format!("Leave the server empty. The API address for {} is a setting (api_addresses).", network.name());
+        return Err(ApiError::new(Code::BadRequest, sentence));
+    }
+    Ok(api)
 }
 
 pub(crate) fn parse_server(typed: &str) -> Result<Option<Server>, ApiError> {
@@ -137,6 +160,13 @@ impl Engine {
         let server = signed_in.server.origin().to_owned();
         let remote_id = &signed_in.profile.remote_id;
         let known = self.store.account_by_remote(network, &server, remote_id).await.map_err(|error| storage(&error))?;
+        let connects_manual = match self.connects_manual(network, reconnect, &signed_in, known.as_ref()).await {
+            Ok(connects_manual) => connects_manual,
+            Err(error) => {
+                self.sign_out(network, signed_in.credential);
+                return Err(error);
+            }
+        };
         let known = known.map(|account| account.id);
         // whoever asked for one account and came back as another, known or not, is told so by the rule
         if let Some(account) = reconnect.or(known) {
@@ -145,6 +175,7 @@ impl Engine {
                 sign_in: signed_in.sign_in,
                 profile: signed_in.profile,
                 ends_at: signed_in.ends_at,
+                server: connects_manual.then_some(server),
             });
             if let Err(error) = renewed.await {
                 self.sign_out(network, signed_in.credential);
@@ -172,6 +203,24 @@ impl Engine {
         self.mutate(Mutation::ConnectAccount { account: Box::new(account) }).await?;
         self.keep_credential(id, &signed_in.credential).await?;
         Ok(id)
+    }
+
+    /// Whether `reconnect` names a manual account, which this sign-in may take over.
+    async fn connects_manual(
+        &self,
+        network: Network,
+        reconnect: Option<AccountId>,
+        signed_in: &SignedIn,
+        known: Option<&Account>,
+    ) -> Result<bool, ApiError> {
+        let Some(id) = reconnect else { return Ok(false) };
+        match self.record(Key::Account(id)).await? {
+            Record::Account(account) if account.network != network => Err(Reject::OtherAccount.into()),
+            Record::Account(account) if account.is_by_hand() => {
+                manual::check(&account, signed_in, known).map(|()| true)
+            }
+            _ => Ok(false),
+        }
     }
 
     /// 256 random bits as text.

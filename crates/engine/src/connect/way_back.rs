@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use contract::ApiError;
 use contract::accounts::ComeBack;
+use contract::{ApiError, Code};
 use domain::job::plus;
 use tokio::task::AbortHandle;
 
@@ -32,11 +32,31 @@ impl WayBack {
         let (redirect, listener) = match come_back {
             ComeBack::DeepLink => (scheme.to_owned(), None),
             ComeBack::Loopback => {
-                let listener = Listener::bind().await.map_err(|error| internal(&error))?;
+                let listener = Listener::bind(0).await.map_err(|error| internal(&error))?;
                 (listener.redirect(), Some(listener))
             }
         };
         Ok(Self { redirect, secret, listener })
+    }
+
+    /// A listener on the port that the user's own app is registered with.
+    pub(crate) async fn open_at(engine: &Engine, port: u16) -> Result<Self, ApiError> {
+        let mut bound = Listener::bind(port).await;
+        for _ in 0..10 {
+            if bound.is_ok() {
+                break;
+            }
+            // the listener of a sign-in that was just cancelled takes a moment to close
+            engine.ports.clock.sleep(Duration::from_millis(50)).await;
+            bound = Listener::bind(port).await;
+        }
+        let listener = bound.map_err(|error| {
+            let sentence = format!(
+                "Another program is using port {port}. Close it, or save your keys with another port and register that callback URL."
+            );
+            ApiError::new(Code::PortInUse, sentence).with_detail(error.to_string())
+        })?;
+        Ok(Self { redirect: listener.redirect(), secret: engine.random_text()?, listener: Some(listener) })
     }
 
     /// Listens, if this way needs it, and does `finish` with what comes back.

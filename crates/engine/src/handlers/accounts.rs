@@ -8,6 +8,7 @@ use contract::program::Saved;
 use contract::{ApiError, Code};
 use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::id::{AccountId, PublisherId};
+use domain::job::Refusal;
 use domain::team::Organisation;
 use domain::{Key, Mutation, Record, Reject};
 use networks::CallError;
@@ -151,7 +152,7 @@ impl Handle<AddByHand> for Call {
         };
         let (sign_in, ends_at) = (SignIn::ByHand, None);
         let mutation = match known {
-            Some(account) => Mutation::Reconnect { account: account.id, sign_in, profile, ends_at },
+            Some(account) => Mutation::Reconnect { account: account.id, sign_in, profile, ends_at, server: None },
             None => Mutation::ConnectAccount {
                 account: Box::new(Account {
                     id,
@@ -239,7 +240,10 @@ impl crate::engine::Engine {
                 Err(errors::call(&CallError::SignInRefused))
             }
             Err(error) => {
-                if let CallError::Refused { detail, .. } = &error {
+                // missing credits and a cap are the app's matter: a new sign-in wouldn't help
+                if let CallError::Refused { status, detail } = &error
+                    && Refusal::of(*status, detail.as_str()) == Refusal::Other
+                {
                     self.account_refused(account, detail.as_str()).await?;
                 }
                 if matches!(error, CallError::NoAnswer { .. }) && account.health == Health::Healthy {

@@ -6,7 +6,6 @@ use contract::posts::ImageSize;
 use contract::program::Publishing;
 use domain::account::Account;
 use domain::job::{Job, JobState, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
-use domain::network::Network;
 use domain::post::{Content, Image, Post};
 use domain::text::{ImageFacts, Violation};
 use domain::{Key, Mutation, Record, Reject};
@@ -238,7 +237,8 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
         }
     };
     // elsewhere the network reads the page itself; and a card without its picture is better than no post
-    let pictured = outgoing.card.filter(|_| account.network == Network::Bluesky).and_then(|card| card.picture);
+    let carries_cards = account.network.descriptor().is_some_and(|descriptor| descriptor.carries_cards);
+    let pictured = outgoing.card.filter(|_| carries_cards).and_then(|card| card.picture);
     let picture = match pictured {
         Some(media) => load_images(engine, account, &[Image { media, alt: String::new() }]).await.ok(),
         None => None,
@@ -259,6 +259,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
         content_warning: &content.content_warning,
         visibility: content.visibility,
         language: content.language.or_else(|| networks::language::detect(&content.words())),
+        options: &content.options,
         images: &images,
         card,
         reply,
@@ -336,12 +337,15 @@ async fn load_images(engine: &Engine, account: &Account, images: &[Image]) -> Re
         }
         let (folder, most) = (engine.folder.clone(), domain::text::fit::bytes_on_delivery(&media, account.rules()));
         let loaded = tokio::task::spawn_blocking(move || {
+            if media.kind.is_video() {
+                return images::on_disk(&folder, media.id).map(|file| (media, file));
+            }
             let bytes = images::load(&folder, media.id, ImageSize::Full).ok()??;
-            images::for_network(media, bytes, most).ok()
+            images::for_network(media, bytes, most).ok().map(|(media, bytes)| (media, networks::Upload::from(bytes)))
         });
         let Ok(Some((media, bytes))) = loaded.await else { return Err(Reason::MediaMissing) };
         files.push(ImageFile {
-            bytes: bytes.into(),
+            bytes,
             kind: media.kind,
             width: media.width,
             height: media.height,

@@ -30,7 +30,7 @@ pub(super) async fn look_up(engine: &Engine, job: Job, steady_for: impl Fn(Durat
     };
     fail_point!("publisher-looked-up");
     let detail = match &found {
-        Lookup::Unknown { detail } => detail.clone(),
+        Lookup::Unknown { detail } | Lookup::Unknowable { detail } => detail.clone(),
         _ => String::new(),
     };
     let Some(after) = step_noting(engine, Mutation::LookedUp { job: job.id, found }, detail).await else { return };

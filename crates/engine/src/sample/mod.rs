@@ -29,6 +29,7 @@ use domain::comment::Anchor;
 use domain::id::{CommentId, EntryId, PostId};
 use domain::job::plus;
 use domain::media::{Fit, MadeFrom, Media};
+use domain::network::options::{OptionValue, Options};
 use domain::post::{Content, Draft, Image, Part, Target};
 use domain::schedule::{Fold, Schedule};
 use domain::{Mutation, Record, Reject, Step};
@@ -353,7 +354,10 @@ impl Story {
                 image.alt.clear();
             }
         }
-        Content { parts, content_warning: warning.to_owned(), ..Content::default() }
+        let mut options = Options::default();
+        let poll = OptionValue::List(text.poll.iter().map(|choice| (*choice).to_owned()).collect());
+        options.set(domain::network::Network::X, "poll", (!text.poll.is_empty()).then_some(poll));
+        Content { parts, content_warning: warning.to_owned(), options, ..Content::default() }
     }
 
     fn image(&self, picture: Picture, item: &Item) -> Option<Image> {

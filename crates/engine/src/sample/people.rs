@@ -55,9 +55,13 @@ impl Voice {
         }
     }
 
-    /// Where the person behind the voice posts herself.
-    fn by_hand(self) -> &'static [Place] {
-        if self == Self::Ines { &[Place::InesLinkedIn] } else { &[] }
+    /// Accounts that get only a few posts.
+    fn occasional(self) -> &'static [Place] {
+        match self {
+            Self::Ines => &[Place::InesLinkedIn],
+            Self::Bakery => &[Place::BakeryX],
+            _ => &[],
+        }
     }
 
     pub(super) fn text(self) -> PersonaText {
@@ -99,7 +103,7 @@ impl Voice {
             color,
             voice: voice.to_owned(),
             audience: audience.to_owned(),
-            accounts: self.places().iter().chain(self.by_hand()).map(|place| place.account()).collect(),
+            accounts: self.places().iter().chain(self.occasional()).map(|place| place.account()).collect(),
             link_tags: self.link_tags(),
         }
     }
@@ -128,10 +132,11 @@ pub(super) enum Place {
     HamburgMastodon,
     MakhbazBluesky,
     InesLinkedIn,
+    BakeryX,
 }
 
 impl Place {
-    pub(super) const ALL: [Self; 10] = [
+    pub(super) const ALL: [Self; 11] = [
         Self::BakeryBluesky,
         Self::BakeryMastodon,
         Self::CareersBluesky,
@@ -142,6 +147,7 @@ impl Place {
         Self::HamburgMastodon,
         Self::MakhbazBluesky,
         Self::InesLinkedIn,
+        Self::BakeryX,
     ];
 
     pub(super) fn account(self) -> AccountId {
@@ -154,6 +160,7 @@ impl Place {
                 Network::Mastodon
             }
             Self::InesLinkedIn => Network::LinkedIn,
+            Self::BakeryX => Network::X,
             _ => Network::Bluesky,
         }
     }
@@ -170,12 +177,13 @@ impl Place {
             Self::HamburgMastodon => "hafen",
             Self::MakhbazBluesky => "makhbaz.harbour.example",
             Self::InesLinkedIn => "Ines Halvorsen",
+            Self::BakeryX => "harbour_example",
         }
     }
 
     const fn display_name(self) -> &'static str {
         match self {
-            Self::BakeryBluesky => "Harbour Bakery",
+            Self::BakeryBluesky | Self::BakeryX => "Harbour Bakery",
             Self::BakeryMastodon => "Harbour Bakery 🥐",
             Self::CareersBluesky | Self::CareersMastodon => "Harbour Careers",
             Self::InesBluesky | Self::InesLinkedIn => "Ines Halvorsen",
@@ -191,6 +199,7 @@ impl Place {
             Self::InesMastodon => "https://nordic.example",
             Self::HamburgMastodon => "https://hamburg.example",
             Self::InesLinkedIn => "",
+            Self::BakeryX => "https://api.x.com",
             _ => "https://bsky.social",
         }
     }
@@ -219,6 +228,7 @@ impl Place {
         let number = 109_000_000_000_000_000_u64 + 7_919_000_000 * (1 + self as u64);
         let (remote_id, url, limits) = match self.network() {
             Network::Bluesky => (did(handle), format!("https://bsky.app/profile/{handle}"), Limits::Bluesky),
+            Network::X => (number.to_string(), format!("https://x.com/{handle}"), Limits::Book { premium: false }),
             Network::LinkedIn => {
                 let url = "https://www.linkedin.com/in/ines-halvorsen-example".to_owned();
                 (number.to_string(), url, Limits::Book { premium: false })

@@ -157,6 +157,8 @@ impl Plan<'_> {
         }
         let handed = Fate::Sent(End::Handed, End::Handed);
         self.add(Voice::Ines, &ines::MANAGERS, &[P::InesLinkedIn], self.a_moment_ago(), handed);
+        self.add(Voice::Bakery, &bakery::ORDERS, &[P::BakeryX], on(self, -1, 10, 30), fine);
+        self.add(Voice::Bakery, &bakery::POLL, &[P::BakeryX], on(self, 2, 10, 30), Fate::Scheduled);
     }
 
     /// Between five and ten minutes ago, as people choose times.

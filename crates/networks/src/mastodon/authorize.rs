@@ -1,8 +1,9 @@
 //! Signing in with the browser: registration of this program on the server, PKCE, redeeming the code.
 
 use domain::account::SignIn;
-use egress::{Request, Response};
+use egress::{Request, Response, TokenError};
 use jiff::Timestamp;
+use oauth2::AuthType;
 use secrecy::ExposeSecret;
 use serde::Deserialize;
 use serde_json::json;
@@ -14,9 +15,10 @@ use crate::adapter::{Callback, OAuthPending, OAuthStart, SignedIn};
 use crate::credential::Secret;
 use crate::entropy::NoRandomness;
 use crate::error::{CallError, ConnectError, Detail, RefreshError};
+use crate::oauth::code::CodeClient;
 use crate::oauth::metadata::{AuthorizationServer, lists};
 use crate::oauth::pkce::Verifier;
-use crate::oauth::{FLOW_LIFETIME, TokenAnswer, accept, missing_scopes};
+use crate::oauth::{FLOW_LIFETIME, accept, missing_scopes};
 use crate::server::Server;
 use crate::wire::{self, Verdict};
 
@@ -56,24 +58,16 @@ impl Mastodon {
         let endpoints = self.endpoints(&server, now).await?;
         let verifier = Verifier::generate().map_err(|NoRandomness| ConnectError::NoRandomness)?;
         let (registered, scope) = self.register(&server, &endpoints, &start.redirect, now).await?;
-        let mut authorize_url = endpoints.authorization.clone();
-        authorize_url
-            .query_pairs_mut()
-            .append_pair("response_type", "code")
-            .append_pair("client_id", registered.client_id.expose())
-            .append_pair("redirect_uri", start.redirect.as_str())
-            .append_pair("scope", scope)
-            .append_pair("state", &start.state)
-            .append_pair("code_challenge", &verifier.challenge())
-            .append_pair("code_challenge_method", "S256")
-            // otherwise the browser answers for whoever it is signed in as (since Mastodon 2.6; others ignore it)
-            .append_pair("force_login", "true");
         let app = App {
             client_id: registered.client_id,
             client_secret: registered.client_secret,
             token_endpoint: endpoints.token,
             revocation_endpoint: endpoints.revocation,
         };
+        let mut authorize_url =
+            client(&app).authorize_url(endpoints.authorization, &start.redirect, scope, &start.state, &verifier);
+        // otherwise the browser answers for whoever it is signed in as (since Mastodon 2.6; others ignore it)
+        authorize_url.query_pairs_mut().append_pair("force_login", "true");
         let flow = Flow { verifier, app, server, redirect: start.redirect };
         Ok(OAuthPending {
             authorize_url,
@@ -169,27 +163,21 @@ impl Mastodon {
         let flow = pending.inner.downcast::<Flow>().map_err(|_| ConnectError::NotOurAnswer { reason: "network" })?;
         let Flow { verifier, app, server, redirect } = *flow;
         let secrets = [code.expose_secret(), verifier.expose(), app.client_secret.expose()];
-        let request = Request::post(&app.token_endpoint).form([
-            ("grant_type", "authorization_code"),
-            ("code", code.expose_secret()),
-            ("client_id", app.client_id.expose()),
-            ("client_secret", app.client_secret.expose()),
-            ("redirect_uri", redirect.as_str()),
-            ("code_verifier", verifier.expose()),
-        ]);
-        let request = request.fresh_connection();
-        let response = self.egress.send(request).await.map_err(|error| refused_by(&server, error.into()))?;
-        match wire::judge(&response, now, &secrets).call() {
-            Ok(()) => {}
-            Err(CallError::SignInRefused) => {
-                return Err(ConnectError::Refused { status: 401, detail: wire::detail(&response, &secrets) });
+        let unusable = || ConnectError::Refused { status: 200, detail: Detail::new("no usable tokens", &[]) };
+        let answer = match client(&app).redeem(&self.egress, code.expose_secret(), &redirect, &verifier).await {
+            Ok(answer) => answer,
+            Err(TokenError::NoAnswer(error)) => return Err(refused_by(&server, error.into())),
+            Err(TokenError::Answer(response)) => {
+                return Err(match wire::judge(&response, now, &secrets).call() {
+                    Ok(()) => unusable(),
+                    Err(CallError::SignInRefused) => {
+                        ConnectError::Refused { status: 401, detail: wire::detail(&response, &secrets) }
+                    }
+                    Err(CallError::Refused { status, detail }) => ConnectError::Refused { status, detail },
+                    Err(error) => refused_by(&server, error),
+                });
             }
-            Err(CallError::Refused { status, detail }) => return Err(ConnectError::Refused { status, detail }),
-            Err(error) => return Err(refused_by(&server, error)),
-        }
-        let unusable =
-            || ConnectError::Refused { status: response.status, detail: Detail::new("no usable tokens", &[]) };
-        let answer: TokenAnswer = response.json().map_err(|_| unusable())?;
+        };
         if !answer.token_type.eq_ignore_ascii_case("bearer") {
             return Err(unusable());
         }
@@ -227,23 +215,20 @@ impl Mastodon {
         let temporary = |detail| RefreshError::Temporary { detail };
         // a token that cannot be renewed either still works or has ended: then a call has said so
         let Some(refresh) = stored.refresh.clone() else { return Err(RefreshError::Ended) };
-        let request = Request::post(&stored.app.token_endpoint).form([
-            ("grant_type", "refresh_token"),
-            ("refresh_token", refresh.expose()),
-            ("client_id", stored.app.client_id.expose()),
-            ("client_secret", stored.app.client_secret.expose()),
-        ]);
-        let request = request.timeout(wire::SEND_TIMEOUT).fresh_connection();
-        let response = self.egress.send(request).await.map_err(|error| temporary(Detail::from(&error)))?;
-        let ended = wire::platform_error(&response).is_some_and(|error| error.code == "invalid_grant");
-        match wire::judge(&response, now, &stored.secrets()) {
-            Verdict::Success => {
-                let answer: TokenAnswer = response.json().map_err(|error| temporary(Detail::from(&error)))?;
+        let answer = client(&stored.app).refresh(&self.egress, &refresh).await;
+        let response = match answer {
+            Ok(answer) => {
                 stored.token = answer.access_token;
                 stored.expires_at = ends(answer.expires_in, now);
                 stored.refresh = Some(answer.refresh_token.unwrap_or(refresh));
-                Ok(stored)
+                return Ok(stored);
             }
+            Err(TokenError::NoAnswer(error)) => return Err(temporary(Detail::from(&error))),
+            Err(TokenError::Answer(response)) => response,
+        };
+        let ended = wire::platform_error(&response).is_some_and(|error| error.code == "invalid_grant");
+        match wire::judge(&response, now, &stored.secrets()) {
+            Verdict::Success => Err(temporary(Detail::new("no usable tokens", &[]))),
             Verdict::Refused { .. } | Verdict::SignInRefused if ended => Err(RefreshError::Ended),
             Verdict::SignInRefused => Err(temporary(wire::detail(&response, &stored.secrets()))),
             Verdict::RateLimited { until } => Err(RefreshError::RateLimited { until }),
@@ -260,6 +245,11 @@ impl Mastodon {
         let response = self.egress.send(request).await?;
         wire::judge(&response, now, &stored.secrets()).call()
     }
+}
+
+fn client(app: &App) -> CodeClient<'_> {
+    let (id, secret) = (&app.client_id, Some(&app.client_secret));
+    CodeClient { id, secret, auth: AuthType::RequestBody, token_url: app.token_endpoint.clone() }
 }
 
 fn usual(server: &Server) -> Result<Endpoints, ConnectError> {

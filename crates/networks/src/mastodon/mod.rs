@@ -18,7 +18,6 @@ use domain::job::{Claims, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
 use egress::{Egress, Request, Response};
 use jiff::Timestamp;
-use secrecy::SecretString;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -27,7 +26,6 @@ use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
-use crate::server::Server;
 use crate::wire::{self, Verdict};
 
 /// The name under which this program registers; servers show it below posts, and posts are recognised by it.
@@ -96,16 +94,6 @@ fn read<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
 impl Adapter for Mastodon {
     fn network(&self) -> Network {
         Network::Mastodon
-    }
-
-    async fn sign_in_password(
-        &self,
-        _server: Option<&Server>,
-        _handle: &str,
-        _password: &SecretString,
-        _now: Timestamp,
-    ) -> Result<SignedIn, ConnectError> {
-        Err(ConnectError::NotOffered)
     }
 
     async fn begin_oauth(&self, start: OAuthStart) -> Result<OAuthPending, ConnectError> {

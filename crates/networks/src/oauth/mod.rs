@@ -1,5 +1,6 @@
-//! What both networks' browser sign-ins share.
+//! What the networks' browser sign-ins share.
 
+pub(crate) mod code;
 pub(crate) mod dpop;
 pub(crate) mod metadata;
 pub(crate) mod pkce;

@@ -16,6 +16,7 @@ pub const REDIRECT: &str = "http://127.0.0.1:49152/oauth/callback";
 
 pub fn start(pds: Option<&Pds>, handle: &str, now: Timestamp) -> OAuthStart {
     OAuthStart {
+        keys: None,
         server: pds.map(|pds| server(&pds.url)),
         handle: handle.to_owned(),
         redirect: Url::parse(REDIRECT).unwrap(),

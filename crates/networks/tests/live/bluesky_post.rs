@@ -90,7 +90,7 @@ async fn a_post_with_everything_arrives_byte_for_byte() {
         let query = [("did", ada.did.as_str()), ("cid", embedded["image"]["ref"]["$link"].as_str().unwrap())];
         let url = format!("{}/xrpc/com.atproto.sync.getBlob", pds.url);
         let blob = other_client().get(url).query(&query).send().await.unwrap().bytes().await.unwrap();
-        assert_eq!(blob, image.bytes);
+        assert_eq!(blob, image.bytes.chunk(0, usize::MAX).await.unwrap());
     }
     assert_eq!(embedded.len(), images.len());
     assert!(!request.contains("eyJ"), "no token in what is stored");
@@ -115,7 +115,7 @@ async fn a_video_stands_alone_with_its_words_and_its_shape() {
     let query = [("did", ada.did.as_str()), ("cid", embed["video"]["ref"]["$link"].as_str().unwrap())];
     let url = format!("{}/xrpc/com.atproto.sync.getBlob", pds.url);
     let blob = other_client().get(url).query(&query).send().await.unwrap().bytes().await.unwrap();
-    assert_eq!(blob, films[0].bytes);
+    assert_eq!(blob, films[0].bytes.chunk(0, usize::MAX).await.unwrap());
     // frozen a second time it is the same blob, and sent a second time the same record
     let again = adapter.prepare(&credential, PrepareInput { images: &films, ..post(&key, "Fresh rye") }).await.unwrap();
     assert_eq!(serde_json::from_str::<Value>(&again).unwrap()["record"]["embed"], sent["record"]["embed"]);

@@ -14,6 +14,7 @@ use crate::servers;
 
 pub fn start(url: &str) -> OAuthStart {
     OAuthStart {
+        keys: None,
         server: Some(server(url)),
         handle: String::new(),
         redirect: Url::parse(REDIRECT).unwrap(),

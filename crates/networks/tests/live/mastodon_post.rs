@@ -60,7 +60,7 @@ async fn a_status_with_everything_arrives() {
     for (image, attached) in images.iter().zip(attached) {
         assert_eq!(attached["description"].as_str().unwrap_or_default(), image.alt);
         let bytes = other_client().get(attached["url"].as_str().unwrap()).send().await.unwrap().bytes().await.unwrap();
-        assert_eq!(bytes, image.bytes);
+        assert_eq!(bytes, image.bytes.chunk(0, usize::MAX).await.unwrap());
     }
     assert!(!request.contains(&token(&credential)), "no token in what is stored");
 }
@@ -79,7 +79,7 @@ async fn a_video_arrives_with_its_words() {
     let attached = &status["media_attachments"][0];
     assert_eq!((&attached["type"], &attached["description"]), (&json!("video"), &json!("Loaves rise in the oven")));
     let bytes = other_client().get(attached["url"].as_str().unwrap()).send().await.unwrap().bytes().await.unwrap();
-    assert_eq!(bytes, films[0].bytes);
+    assert_eq!(bytes, films[0].bytes.chunk(0, usize::MAX).await.unwrap());
     // and it is found again by what was frozen
     let found = adapter.look_up(credential, &request, &key, started, now()).await;
     assert_eq!(found, Lookup::Found { remote });

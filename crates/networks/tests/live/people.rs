@@ -104,6 +104,7 @@ pub fn post<'a>(key: &'a str, text: &'a str) -> PrepareInput<'a> {
         key,
         text,
         content_warning: "",
+        options: domain::network::options::Options::NONE,
         visibility: domain::post::Visibility::Public,
         language: None,
         images: &[],

@@ -159,6 +159,9 @@ fn version(accounts: &[&Account], content: &Content, shown: &Shown<'_>) -> Marku
                 Visibility::Private => p.hint { "Visible only to followers." }
             }
             @if let Some(language) = content.language { p.hint { "Language: " (language.as_str()) } }
+            @for network in accounts.iter().map(|account| account.network).collect::<std::collections::BTreeSet<_>>() {
+                @for (label, value) in content.options.described(network, "en") { p.hint { (label) " on " (network.name()) ": " (value) } }
+            }
             @for outgoing in content.outgoing() { (part(&outgoing, shown)) }
         }
     }
@@ -249,6 +252,7 @@ fn beside_the_words(old: &Draft, new: &Draft) -> Vec<&'static str> {
         (with_own(old) != with_own(new), "Different accounts have custom text."),
         (other_files, "The images or videos have changed. Please check them again."),
         (differs(|old, new| old.visibility != new.visibility), "Its visibility has changed."),
+        (differs(|old, new| old.options != new.options), "Its options, such as a poll, have changed."),
         (other_parts, "Its thread parts, or the delays between them, have changed."),
         (old.link_tags != new.link_tags, "Its link tracking has changed."),
         (old.persona != new.persona, "It uses a different persona."),

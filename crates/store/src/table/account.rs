@@ -95,6 +95,7 @@ impl Store {
             .filter(row::Column::Network.eq(network.wire()))
             .filter(row::Column::Server.eq(server))
             .filter(row::Column::RemoteId.eq(remote_id))
+            .order_by_asc(row::Column::Removed)
             .order_by_asc(row::Column::CreatedAt);
         rows.one(&self.readers).await?.map(|row| row.record()).transpose()
     }

@@ -27,6 +27,7 @@ pub fn reject(reject: &Reject) -> String {
             }
             None => "Der Beitrag verstößt gegen eine Regel eines Netzwerks.".into(),
         },
+        Reject::BadOption { violation, .. } => format!("{}.", (screens::networks::texts::DE.violation)(violation)),
         Reject::MediaMissing => "Ein Bild dieses Beitrags fehlt.".into(),
         Reject::Schedule { .. } => "Diese Zeit oder Zeitzone gibt es nicht.".into(),
         Reject::InThePast => "Diese Zeit ist vorbei.".into(),

@@ -3,6 +3,7 @@ use contract::program::OpenLink;
 use yew::prelude::*;
 
 use super::connect::minutes_left;
+use super::paste::Paste;
 use crate::components::{Button, Icon, Look};
 use crate::frame::context::use_frame;
 
@@ -17,6 +18,9 @@ pub struct BrowserProps {
     /// There is no other way back.
     #[prop_or_default]
     pub one_way: bool,
+    /// The sign-in can be finished by pasting the URL.
+    #[prop_or_default]
+    pub paste: bool,
     /// Signs in anew with the other way back.
     pub on_other: Callback<ComeBack>,
     pub on_cancel: Callback<()>,
@@ -47,11 +51,14 @@ pub fn Browser(props: &BrowserProps) -> Html {
                     <Button icon={Icon::Link} onclick={reopen}>{ t.browser_again }</Button>
                     <Button icon={Icon::Copy} onclick={toaster.copies(&props.flow.url)}>{ t.browser_copy }</Button>
                 </div>
-                if !props.one_way {
+                if !props.one_way || props.paste {
                     <details class="own-server">
                         <summary>{ t.browser_stuck }</summary>
-                        <p class="sm">{ t.browser_other }</p>
-                        <Button onclick={props.on_other.reform(move |_: MouseEvent| other)}>{ t.browser_other_go }</Button>
+                        if !props.one_way {
+                            <p class="sm">{ t.browser_other }</p>
+                            <Button onclick={props.on_other.reform(move |_: MouseEvent| other)}>{ t.browser_other_go }</Button>
+                        }
+                        if props.paste { <Paste /> }
                     </details>
                 }
             }

@@ -6,6 +6,7 @@ use contract::{ApiError, Code};
 use domain::account::{Account, Limits, SignIn};
 use domain::id::AccountId;
 use domain::network::Network;
+use domain::network::descriptor::Address;
 use jiff::Timestamp;
 
 use super::address::{self, Fault};
@@ -86,6 +87,8 @@ pub enum Action {
     Profile(String),
     Premium(bool),
     Submit,
+    /// Something that had to come before the sign-in failed.
+    Failed(ApiError),
     /// Signs in anew with the other way back from the browser.
     Other(ComeBack),
     Started {
@@ -149,6 +152,14 @@ impl Connect {
         connect
     }
 
+    /// Connects a manual account, which keeps its posts.
+    pub fn manual(account: &Account) -> Self {
+        let mut connect = Self::again(account);
+        connect.form.way = Way::Browser;
+        connect.form.remote_id = None;
+        connect
+    }
+
     pub const fn attempt(&self) -> u32 {
         self.attempt
     }
@@ -191,6 +202,7 @@ impl Connect {
             Action::Profile(text) => self.typed(Field::Profile, text),
             Action::Premium(premium) => self.form.premium = premium,
             Action::Submit => orders.extend(self.submit()),
+            Action::Failed(error) => self.fail(error),
             Action::Other(come_back) => {
                 if let Step::Browser { flow, .. } = &self.step {
                     orders.push(Order::CancelFlow { flow: flow.flow });
@@ -265,18 +277,19 @@ impl Connect {
             let request = AddByHand { network, handle, url, premium, account };
             return Ok(Order::AddByHand { attempt: self.attempt, request });
         }
-        let bluesky = form.network == Network::Bluesky;
+        let found = form.network.descriptor().map(|descriptor| descriptor.address);
         let handle = match &form.remote_id {
-            _ if !bluesky => String::new(),
+            _ if found != Some(Address::Handle) => String::new(),
             Some(did) => did.clone(),
             None => address::handle(&form.handle).map_err(|fault| (Field::Handle, fault))?,
         };
-        let server = match bluesky && form.server.trim().is_empty() {
-            true => String::new(),
-            false => address::server(&form.server).map_err(|fault| (Field::Server, fault))?,
+        let server = match found {
+            Some(Address::Api(_)) => String::new(),
+            Some(Address::Handle) if form.server.trim().is_empty() => String::new(),
+            _ => address::server(&form.server).map_err(|fault| (Field::Server, fault))?,
         };
         let (network, reconnect) = (form.network, form.reconnect);
-        if bluesky && form.way == Way::AppPassword {
+        if form.way == Way::AppPassword {
             if form.password.trim().is_empty() {
                 return Err((Field::Password, Fault::Empty));
             }
@@ -332,7 +345,7 @@ pub enum Remedy {
 
 pub const fn remedy(code: Code) -> Remedy {
     match code {
-        Code::WrongCredentials => Remedy::Retype,
+        Code::WrongCredentials | Code::AppKeys => Remedy::Retype,
         Code::AddressNotAllowed => Remedy::Allow,
         Code::VaultMissing | Code::VaultLocked | Code::KeyringUnavailable | Code::KeyringDenied | Code::WrongKey => {
             Remedy::OpenVault

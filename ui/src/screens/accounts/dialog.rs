@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use contract::accounts::{CancelConnect, ConnectProgress};
 use domain::id::AccountId;
-use domain::network::Network;
 use gloo_timers::callback::Interval;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -87,8 +86,8 @@ pub fn ConnectDialog(props: &Props) -> Html {
     let title = match (&now.step, now.form.reconnect) {
         (Step::ChooseNetwork, _) => t.connect.to_owned(),
         (_, Some(_)) if now.form.way == Way::ByHand => (t.change_at)(now.form.network.name()),
-        (_, Some(_)) => (t.reconnect_at)(now.form.network.name()),
-        (_, None) => (t.connect_at)(now.form.network.name()),
+        (_, Some(_)) if now.form.remote_id.is_some() => (t.reconnect_at)(now.form.network.name()),
+        _ => (t.connect_at)(now.form.network.name()),
     };
     let body = match &now.step {
         Step::ChooseNetwork => html! { <ChooseNetwork on_act={act} /> },
@@ -100,10 +99,9 @@ pub fn ConnectDialog(props: &Props) -> Html {
         },
         Step::Browser { flow, finishing } => {
             let what = (t.browser_open)(now.form.network.name());
-            // Bluesky lets a browser come back to this computer only, which is the way it takes anyway
-            let one_way = now.form.network == Network::Bluesky;
+            let one_way = now.form.network.descriptor().is_none_or(|descriptor| descriptor.ways_back.len() < 2);
             html! {
-                <Browser flow={flow.clone()} finishing={*finishing} {what} come_back={now.form.come_back} {one_way}
+                <Browser flow={flow.clone()} finishing={*finishing} {what} come_back={now.form.come_back} {one_way} paste=true
                     on_other={act.reform(Action::Other)} on_cancel={act.reform(|()| Action::Cancel)} />
             }
         }

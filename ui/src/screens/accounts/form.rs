@@ -3,6 +3,7 @@
 use contract::ApiError;
 use contract::program::OpenLink;
 use domain::network::Network;
+use domain::network::descriptor::{Address, DESCRIPTORS};
 use yew::prelude::*;
 
 use super::address::{Fault, is_app_password};
@@ -12,6 +13,7 @@ use super::texts::Texts;
 use crate::components::{Avatar, Button, Field, Look, Segmented, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;
+use crate::screens::networks::AppKeysForm;
 
 #[derive(Properties, PartialEq)]
 pub struct ChooseProps {
@@ -22,9 +24,10 @@ pub struct ChooseProps {
 pub fn ChooseNetwork(props: &ChooseProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.accounts;
-    let choices = Network::PUBLISHED.into_iter().map(|network| {
+    let choices = DESCRIPTORS.iter().map(|descriptor| {
+        let network = descriptor.network;
         let onclick = props.on_act.reform(move |_: MouseEvent| Action::Choose(network));
-        let what = if network == Network::Bluesky { t.bluesky_what } else { t.mastodon_what };
+        let what = descriptor.summary.get(texts.code);
         html! {
             <li><button type="button" class="network-choice" {onclick} id={format!("choose-{}", network.wire())}>
                 <Avatar name={network.name()} {network} large=true />
@@ -66,8 +69,9 @@ pub fn SignInForm(props: &FormProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.accounts;
     let form = &props.form;
-    let bluesky = form.network == Network::Bluesky;
-    let by_password = bluesky && form.way == Way::AppPassword;
+    let descriptor = form.network.descriptor();
+    let by_handle = descriptor.is_some_and(|descriptor| descriptor.address == Address::Handle);
+    let by_password = form.way == Way::AppPassword;
     let error = |at: At| {
         props.fault.filter(|(field, _)| *field == at).map(|(_, fault)| AttrValue::from(fault_words(fault, at, t)))
     };
@@ -101,18 +105,42 @@ pub fn SignInForm(props: &FormProps) -> Html {
     let on_way = props
         .on_act
         .reform(|key: AttrValue| Action::Way(if key == "password" { Way::AppPassword } else { Way::Browser }));
-    let again = form.reconnect.is_some();
+    let again = form.remote_id.is_some();
     let suspicious = by_password && !form.password.trim().is_empty() && !is_app_password(&form.password);
-    html! {
-        <form class="sign-in stack" novalidate=true {onsubmit}>
+    let notes = html! {
+        <>
             if let Some(failure) = &props.failure {
                 <Failed error={failure.clone()} busy={props.busy} on_again={props.on_act.reform(|()| Action::Submit)} on_leave={props.on_leave.clone()} />
             }
-            if bluesky {
+            if form.reconnect.is_some() && !again { <p class="sm">{ texts.networks.keeps_schedule }</p> }
+        </>
+    };
+    let others = html! {
+        <>
+            <Button look={Look::Quiet} onclick={props.on_act.reform(|_: MouseEvent| Action::Back)}>{ if props.busy { texts.frame.cancel } else { texts.frame.back } }</Button>
+            if form.reconnect.is_none() && !props.busy {
+                <Button id="connect-manually" look={Look::Quiet} onclick={props.on_act.reform(|_: MouseEvent| Action::Way(Way::ByHand))}>{ texts.networks.manual_instead }</Button>
+            }
+        </>
+    };
+    if descriptor.is_some_and(|descriptor| descriptor.app.is_some()) {
+        return html! {
+            <div class="stack">
+                { notes }
+                <AppKeysForm network={form.network} busy={props.busy} on_ready={enter} on_failed={props.on_act.reform(Action::Failed)}>{ others }</AppKeysForm>
+            </div>
+        };
+    }
+    html! {
+        <form class="sign-in stack" novalidate=true {onsubmit}>
+            { notes }
+            if by_handle {
                 <Field id="connect-handle" label={t.handle} hint={t.handle_hint} error={error(At::Handle)}>
                     <TextInput id="connect-handle" value={form.handle.clone()} oninput={props.on_act.reform(Action::Handle)} placeholder="ada.bsky.social" autofocus={!again}
                         readonly={props.busy || again} wrong={error(At::Handle).is_some()} onenter={enter.clone()} />
                 </Field>
+            }
+            if descriptor.is_some_and(|descriptor| descriptor.app_password) {
                 <div class="field">
                     <span class="label">{ t.way }</span>
                     <Segmented label={t.way} options={ways} value={if by_password { "password" } else { "browser" }} onchange={on_way} disabled={props.busy} />
@@ -127,7 +155,7 @@ pub fn SignInForm(props: &FormProps) -> Html {
                     <AppPasswordHelp {suspicious} />
                 </Field>
             }
-            if bluesky {
+            if by_handle {
                 <details class="own-server" open={!form.server.is_empty()}>
                     <summary>{ t.own_server }</summary>
                     <Field id="connect-server" label={t.server} hint={t.server_bluesky_hint} error={error(At::Server)} optional=true>
@@ -143,7 +171,7 @@ pub fn SignInForm(props: &FormProps) -> Html {
                 <p class="hint">{ t.way_browser_is }</p>
             }
             <div class="row form-foot">
-                <Button look={Look::Quiet} onclick={props.on_act.reform(|_: MouseEvent| Action::Back)}>{ if props.busy { texts.frame.cancel } else { texts.frame.back } }</Button>
+                { others }
                 <span class="grow" />
                 <Button id="connect-go" look={Look::Go} submit=true busy={props.busy}>{ if by_password { t.go_sign_in } else { t.go_browser } }</Button>
             </div>

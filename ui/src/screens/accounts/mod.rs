@@ -8,6 +8,7 @@ mod dialog;
 mod failed;
 mod form;
 mod limits;
+mod paste;
 mod row;
 pub mod texts;
 
@@ -81,6 +82,11 @@ pub fn AccountsScreen() -> Html {
         Callback::from(move |account: Account| connecting.set(Some(Connect::again(&account))))
     };
 
+    let connect_manual = {
+        let connecting = connecting.clone();
+        Callback::from(move |account: Account| connecting.set(Some(Connect::manual(&account))))
+    };
+
     let connected = use_state(|| None::<AccountId>);
     let living: Vec<&AccountView> =
         query.data.iter().flat_map(|list| list.iter()).filter(|view| !view.account.removed).collect();
@@ -142,7 +148,7 @@ pub fn AccountsScreen() -> Html {
         html! {
             <AccountRow key={id.to_string()} view={(*view).clone()} {shared} publishers={publishers.clone()} selected={*selected == Some(id)} {may} checking={checking.contains(&id)}
                 on_select={let selected = selected.clone(); Callback::from(move |id| selected.set(Some(id)))}
-                on_check={check.clone()} on_reconnect={again.clone()} on_remove={remove.clone()} />
+                on_check={check.clone()} on_reconnect={again.clone()} on_connect={connect_manual.clone()} on_remove={remove.clone()} />
         }
     });
     let list = view(&query, html! { <Skeleton rows=3 /> }, |_| {

@@ -7,6 +7,7 @@ use contract::program::OpenLink;
 use contract::teams::{EntrustAccount, PublisherView};
 use domain::account::{Account, Health, SignIn};
 use domain::id::AccountId;
+use domain::network::descriptor::Verified;
 use domain::text::rulebook;
 use yew::prelude::*;
 
@@ -14,6 +15,7 @@ use super::limits::{figures, grace_choices, megabytes};
 use crate::components::{Avatar, Button, Glyph, Icon, Look, Menu, MenuItem, Select};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::{Texts, grouped};
+use crate::screens::networks::MonthFact;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -29,6 +31,8 @@ pub struct Props {
     pub on_select: Callback<AccountId>,
     pub on_check: Callback<AccountId>,
     pub on_reconnect: Callback<Account>,
+    /// Connects a manual account.
+    pub on_connect: Callback<Account>,
     pub on_remove: Callback<Account>,
 }
 
@@ -53,6 +57,12 @@ pub fn AccountRow(props: &Props) -> Html {
         let account = account.clone();
         props.on_reconnect.reform(move |_: MouseEvent| account.clone())
     };
+    let connect = {
+        let account = account.clone();
+        props.on_connect.reform(move |_: MouseEvent| account.clone())
+    };
+    let descriptor = account.network.descriptor();
+    let unverified = !by_hand && descriptor.is_some_and(|descriptor| descriptor.verified == Verified::Specification);
     let here = match props.view.published_by {
         PublishedBy::Here => true,
         PublishedBy::Elsewhere => false,
@@ -96,6 +106,7 @@ pub fn AccountRow(props: &Props) -> Html {
                     if !props.may {
                         <></>
                     } else if by_hand {
+                        if descriptor.is_some() { <Button icon={Icon::Key} onclick={connect}>{ texts.networks.connect_manual }</Button> }
                         <Button icon={Icon::Compose} onclick={reconnect}>{ t.change }</Button>
                     } else if sick && props.view.refusal.is_none() {
                         <Button look={Look::Go} icon={Icon::Key} onclick={reconnect}>{ t.reconnect }</Button>
@@ -110,6 +121,7 @@ pub fn AccountRow(props: &Props) -> Html {
             if let Some(words) = &props.view.refusal {
                 <p class="sm account-says">{ (texts.delivery.account_refused)(account.host(), words) }</p>
             } else if let Some(sentence) = advice(account, texts, &clock) { <p class="sm account-says">{ sentence }</p> }
+            if unverified { <p class="sm muted account-says">{ (texts.networks.unverified)(account.network.name()) }</p> }
             { facts(props, texts, &clock, &toaster) }
         </li>
     }
@@ -196,6 +208,7 @@ fn facts(props: &Props, texts: &'static Texts, clock: &Clock, toaster: &crate::f
             if props.shared && !by_hand { { fact(t.published_by, html! { { (t.publishes)(&props.view.published_by) } }) } }
             if !by_hand { { fact(t.sign_in, html! { <>{ sign_in }{ ", " }{ ends }</> }) } }
             { fact(t.waiting, html! { { (t.waiting_are)(props.view.waiting) } }) }
+            <MonthFact account={account.clone()} />
             if by_hand {
                 { fact(t.sign_in, html! { { sign_in } }) }
             } else {

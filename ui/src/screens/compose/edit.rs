@@ -139,6 +139,12 @@ pub enum Change {
         image: usize,
         alt: String,
     },
+    /// Sets or removes a field that only one network has.
+    Option {
+        network: domain::network::Network,
+        key: String,
+        value: Option<domain::network::options::OptionValue>,
+    },
     /// The descriptions of all images of a part.
     Alts {
         part: usize,
@@ -476,6 +482,10 @@ pub(super) fn change(content: &mut Content, change: Change) -> Option<Change> {
         }
         Change::Language(language) => {
             content.language = language;
+            None
+        }
+        Change::Option { network, key, value } => {
+            content.options.set(network, &key, value);
             None
         }
         Change::Replace(whole) => {

@@ -55,6 +55,7 @@ use crate::components::{Button, Icon, Look, Notice};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::team::{use_reads_only, use_team};
 use crate::i18n::Texts;
+use crate::screens::networks::{CostBox, NetworkOptions, option_violations};
 use crate::state::comments::{Thread, passages, threads};
 use crate::state::keys::Cmd;
 
@@ -221,6 +222,15 @@ pub fn Editor(props: &Props) -> Html {
         (Some(coming), _) => Some((coming.layer, coming.part.min(parts.saturating_sub(1)))),
         (None, first) => first.map(|first| (first.layer, usize::try_from(first.part).unwrap_or(0))),
     };
+    let broken_options: Vec<_> = option_violations(&draft, &targets)
+        .into_iter()
+        .map(|(account, violation)| {
+            (if outline.has_own_text(account.id) { Layer::Account(account.id) } else { Layer::Base }, violation)
+        })
+        .collect();
+    let obstacle = obstacle.or(broken_options.first().map(|(layer, _)| (*layer, 0)));
+    let option_blocks =
+        broken_options.first().map(|(_, violation)| AttrValue::from((texts.networks.violation)(violation)));
     let on_blocked = use_callback((obstacle, hands.go.clone(), unread), |(), (obstacle, go, unread)| match obstacle {
         _ if *unread => crate::platform::click(&format!("#{}", merge_review::REVIEW)),
         Some(place) => go.emit(*place),
@@ -272,7 +282,7 @@ pub fn Editor(props: &Props) -> Html {
         <>
             <Header sheet={sheet.clone()} schedule={props.schedule.clone()} series={props.series.clone()} held={props.held} {status} {signed} {asks} {exists} {acting} name={draft.title.clone()} title={draft.shown_title()}
                 persona={persona.map(|persona| persona.text.name.clone()).unwrap_or_default()} belongs={Belongs { persona: draft.persona, audience: draft.audience, accounts: goes_to }} {awake}
-                blocked={blocked(props.merge.is_some(), &outline, &targets, &uploads, &found, t)} {on_blocked} {on_time} />
+                blocked={blocked(props.merge.is_some(), &outline, &targets, &uploads, &found, t).or(option_blocks)} {on_blocked} {on_time} />
             <div class="compose">
                 <div class="compose-main">
                     if let Some(merge) = props.merge.clone() { <div class="notices"><MergeReview sheet={sheet.clone()} {merge} {locked} /></div> }
@@ -297,13 +307,17 @@ pub fn Editor(props: &Props) -> Html {
                     </div>
                     <LanguageField text={words.clone()} chosen={content.language} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
                     <Options text={words} warning={content.content_warning.clone()} visibility={content.visibility} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
+                    <NetworkOptions networks={networks.clone()} options={content.options.clone()} {locked}
+                        violations={networks.iter().flat_map(|network| domain::network::options::violations(*network, content)).collect::<Vec<_>>()}
+                        on_set={hands.change.reform(|(network, key, value)| Change::Option { network, key, value })} />
                     if let Some(taken) = (*taken).clone() { <TakenBar sheet={sheet.clone()} {taken} fresh={*fresh} {on_over} /> }
                 </div>
                 <aside class="insp" aria-label={t.inspector}>
                     <Deliveries {status} jobs={props.jobs.clone()} accounts={props.accounts.clone()} draft={draft.clone()} />
                     <Preview color={persona.map(|persona| persona.text.color)} content={preview} accounts={targets.clone()} shown={previewed} {when} {on_show} />
                     if !locked {
-                        <Checklist {wording} {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />
+                        <CostBox draft={draft.clone()} accounts={targets.clone()} />
+                        <Checklist options={broken_options} {wording} {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />
                     }
                     if let Some(post) = post {
                         <CommentsBox {post} {threads} accounts={every.clone()} {layer} part={current_part.clone()} hands={hands.clone()} />

@@ -1,6 +1,7 @@
 use std::net::IpAddr;
 
 use contract::program::Settings;
+use domain::network::descriptor::{self, DESCRIPTORS};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -14,6 +15,20 @@ pub fn Servers(props: &PartProps) -> Html {
     let (t, ..) = use_frame();
     let words = &t.settings;
     let PartProps { settings, change } = props;
+    let apis = DESCRIPTORS.iter().filter_map(|known| {
+        let descriptor::Address::Api(usual) = known.address else { return None };
+        let network = known.network;
+        let value = settings.api_addresses.get(&network).map_or(usual, String::as_str).to_owned();
+        let set = Callback::from(move |(mut settings, value): (Settings, String)| {
+            settings.api_addresses.insert(network, value);
+            settings.api_addresses.retain(|of, address| *of != network || address != usual);
+            settings
+        });
+        Some(html! {
+            <Address id={format!("api-{}", network.wire())} label={(t.networks.api_address)(network.name())} hint={t.networks.api_address_hint}
+                {value} usual={usual.to_owned()} change={change.clone()} {set} />
+        })
+    });
     html! {
         <>
             <div class="setting">
@@ -59,6 +74,7 @@ pub fn Servers(props: &PartProps) -> Html {
                 change={change.clone()}
                 set={Callback::from(|(settings, value): (Settings, String)| Settings { bluesky_server: value, ..settings })}
             />
+            { for apis }
         </>
     }
 }
@@ -134,8 +150,8 @@ fn AddServer(props: &AddServerProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct AddressProps {
-    id: &'static str,
-    label: &'static str,
+    id: AttrValue,
+    label: AttrValue,
     hint: &'static str,
     value: String,
     usual: String,
@@ -204,9 +220,9 @@ fn Address(props: &AddressProps) -> Html {
     };
     html! {
         <div class="setting" onfocusout={commit.reform(|_: FocusEvent| ())}>
-            <Field id={props.id} label={props.label} hint={props.hint} error={(*failed).clone().map(AttrValue::from)}>
+            <Field id={props.id.clone()} label={props.label.clone()} hint={props.hint} error={(*failed).clone().map(AttrValue::from)}>
                 <span class="row">
-                    <TextInput id={props.id} kind="url" value={shown} {oninput} wrong={failed.is_some()} onenter={commit.clone()} />
+                    <TextInput id={props.id.clone()} kind="url" value={shown} {oninput} wrong={failed.is_some()} onenter={commit.clone()} />
                     if props.value != props.usual {
                         <Button look={Look::Quiet} onclick={usual}>{ words.usual }</Button>
                     }

@@ -117,7 +117,9 @@ fn report(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Published { .. } => "The network accepted the post and returned its link.".to_owned(),
         Outcome::NeverSent { .. } => "No connection, so nothing was sent.".to_owned(),
-        Outcome::Refused { status, .. } => format!("The network rejected the post (status {status})."),
+        Outcome::Refused { status, detail } => domain::job::Refusal::of(*status, detail)
+            .english("The network")
+            .unwrap_or_else(|| format!("The network rejected the post (status {status}).")),
         Outcome::SignInRefused => "The network did not accept the login. Nothing was posted.".to_owned(),
         Outcome::RateLimited { .. } => "The network is limiting requests. Nothing was posted.".to_owned(),
         Outcome::Ambiguous { .. } => "The response was lost after the post was sent. Checking the network.".to_owned(),
@@ -136,14 +138,19 @@ fn looked_up(found: &Lookup, state: JobState) -> String {
         }
         (Lookup::Absent, JobState::Unsure) => "Checked several times: the post cannot be found. You need to decide.",
         (Lookup::Absent, _) => "Checked the network: the post is not there yet. Sendoff will check again.",
-        (Lookup::Unknown { .. }, JobState::Unsure) => "The network could not be checked. You need to decide.",
-        (Lookup::Unknown { .. }, _) => "The network could not be checked. Sendoff will check again.",
+        (Lookup::Unknown { .. } | Lookup::Unknowable { .. }, JobState::Unsure) => "The network could not be checked. You need to decide.",
+        (Lookup::Unknown { .. } | Lookup::Unknowable { .. }, _) => "The network could not be checked. Sendoff will check again.",
     }
     .to_owned()
 }
 
 fn why(reason: &Reason) -> String {
     match reason {
+        Reason::RefusedByNetwork { status, detail }
+            if let Some(sentence) = domain::job::Refusal::of(*status, detail).english("The network") =>
+        {
+            sentence
+        }
         Reason::RefusedByNetwork { status, detail } => {
             quoting(format!("The network rejected the post (status {status})"), detail)
         }

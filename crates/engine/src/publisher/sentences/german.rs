@@ -138,7 +138,9 @@ fn report(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Published { .. } => "Das Netzwerk hat den Beitrag angenommen und seine Adresse genannt.".to_owned(),
         Outcome::NeverSent { .. } => "Keine Verbindung, es wurde nichts gesendet.".to_owned(),
-        Outcome::Refused { status, .. } => format!("Das Netzwerk hat den Beitrag abgelehnt (Status {status})."),
+        Outcome::Refused { status, detail } => domain::job::Refusal::of(*status, detail)
+            .german("Das Netzwerk")
+            .unwrap_or_else(|| format!("Das Netzwerk hat den Beitrag abgelehnt (Status {status}).")),
         Outcome::SignInRefused => {
             "Das Netzwerk hat die Anmeldung nicht akzeptiert. Es wurde nichts veröffentlicht.".to_owned()
         }
@@ -165,16 +167,21 @@ fn looked_up(found: &Lookup, state: JobState) -> String {
             "Mehrmals geprüft: Der Beitrag ist nicht zu finden. Sie müssen entscheiden."
         }
         (Lookup::Absent, _) => "Netzwerk geprüft: Der Beitrag ist noch nicht da. Sendoff prüft es erneut.",
-        (Lookup::Unknown { .. }, JobState::Unsure) => {
+        (Lookup::Unknown { .. } | Lookup::Unknowable { .. }, JobState::Unsure) => {
             "Das Netzwerk konnte nicht geprüft werden. Sie müssen entscheiden."
         }
-        (Lookup::Unknown { .. }, _) => "Das Netzwerk konnte nicht geprüft werden. Sendoff prüft es erneut.",
+        (Lookup::Unknown { .. } | Lookup::Unknowable { .. }, _) => "Das Netzwerk konnte nicht geprüft werden. Sendoff prüft es erneut.",
     }
     .to_owned()
 }
 
 fn why(reason: &Reason) -> String {
     match reason {
+        Reason::RefusedByNetwork { status, detail }
+            if let Some(sentence) = domain::job::Refusal::of(*status, detail).german("Das Netzwerk") =>
+        {
+            sentence
+        }
         Reason::RefusedByNetwork { status, detail } => {
             quoting(format!("Das Netzwerk hat den Beitrag abgelehnt (Status {status})"), detail)
         }

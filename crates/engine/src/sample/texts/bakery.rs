@@ -92,3 +92,8 @@ pub(in super::super) static LONG_TITLE: Text = text("The very long story of how 
     "Sunday at two, Kari tells the whole story next to the oven. Bring questions, and something to fan yourself with.",
 ])
 .with(&[Kitchen]);
+pub(in super::super) static POLL: Text =
+    text("Loaf of the month", &["Which loaf should we bake every day next month?"])
+        .asking(&["Dark rye", "Spelt", "Emmer"]);
+pub(in super::super) static ORDERS: Text =
+    text("Weekend orders", &["Weekend orders are open until Thursday night: https://example.com/orders"]);

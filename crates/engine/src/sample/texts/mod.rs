@@ -22,13 +22,19 @@ pub(super) struct Text {
     /// Only with words of its own.
     pub warning: &'static str,
     pub pictures: &'static [Picture],
+    /// The choices of a poll on X.
+    pub poll: &'static [&'static str],
 }
 
 pub(super) const fn text(title: &'static str, parts: &'static [&'static str]) -> Text {
-    Text { title, parts, mastodon: &[], warning: "", pictures: &[] }
+    Text { title, parts, mastodon: &[], warning: "", pictures: &[], poll: &[] }
 }
 
 impl Text {
+    pub(super) const fn asking(self, poll: &'static [&'static str]) -> Self {
+        Self { poll, ..self }
+    }
+
     pub(super) const fn mastodon(self, mastodon: &'static [&'static str]) -> Self {
         Self { mastodon, ..self }
     }

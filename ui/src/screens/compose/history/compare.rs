@@ -84,7 +84,7 @@ fn fields(draft: &Draft, names: &Names, t: &Texts) -> Vec<Field> {
 }
 
 fn content(content: &Content, t: &Texts) -> Vec<Field> {
-    let Content { parts, content_warning, visibility, language, first_comment } = content;
+    let Content { parts, content_warning, visibility, language, first_comment, options } = content;
     let (mut all, mut waits) = (Vec::new(), Vec::new());
     for (index, Part { text, images, wait_s, card }) in parts.iter().enumerate() {
         let place = if parts.len() == 1 { t.text_of_post.to_owned() } else { (t.part_label)(index + 1, parts.len()) };
@@ -119,6 +119,10 @@ fn content(content: &Content, t: &Texts) -> Vec<Field> {
         Field::text(t.visibility, visibility),
         Field::text(t.language, language.map_or("", |code| code.as_str())),
     ]);
+    for network in domain::network::Network::PUBLISHED {
+        let described = options.described(network, t.code).into_iter();
+        all.extend(described.map(|(label, text)| Field::text(format!("{} · {label}", network.name()), text)));
+    }
     all
 }
 

@@ -19,6 +19,8 @@ pub fn ByHandPost(props: &PostProps) -> Html {
     let parts = &props.content.parts;
     let thread = if account.network.has_threads() { parts.len() } else { 1 };
     let has_title = account.rules().row(Rule::TitleLength).is_some();
+    let own = props.content.options.iter().filter(|(network, _, _)| *network == account.network);
+    let choices: Vec<&str> = own.flat_map(|(_, _, value)| value.entries()).collect();
     let entries = parts.iter().take(thread).enumerate().map(|(index, part)| {
         let (title, text) =
             if has_title && index == 0 { rulebook::first_line(&part.text) } else { ("", part.text.as_str()) };
@@ -40,6 +42,9 @@ pub fn ByHandPost(props: &PostProps) -> Html {
                     if title.is_empty() || !text.is_empty() { { rich_text(account.network, &shown, t.preview_empty) } }
                     if above.is_some() {
                         <button type="button" class="pv-fold" onclick={toggle} aria-expanded={opened.to_string()}>{ if *opened { t.preview_less } else { t.preview_more } }</button>
+                    }
+                    if index == 0 && !choices.is_empty() {
+                        <ul class="pv-poll">{ for choices.iter().map(|choice| html! { <li dir="auto">{ *choice }</li> }) }</ul>
                     }
                 </div>
                 <div class="pv-media">{ if look.layout == Layout::Picture { carousel(&part.images) } else { images(&part.images, "ALT") } }</div>

@@ -8,6 +8,7 @@ use super::{Texts, by_count, listed, names};
 use crate::i18n::grouped;
 
 pub const DE: Texts = Texts {
+    code: "de",
     // the header
     new_post: "Neuer Beitrag",
     rename: "Beitrag benennen",

@@ -8,6 +8,7 @@ use super::{Texts, by_count, listed, names};
 use crate::i18n::grouped;
 
 pub const EN: Texts = Texts {
+    code: "en",
     // the header
     new_post: "New post",
     rename: "Name this post",

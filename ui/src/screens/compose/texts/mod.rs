@@ -12,6 +12,8 @@ pub use de::DE;
 pub use en::EN;
 
 pub struct Texts {
+    /// BCP 47, to pick the texts of network descriptors.
+    pub code: &'static str,
     // the header
     pub new_post: &'static str,
     pub rename: &'static str,

@@ -1,0 +1,150 @@
+//! The networks: what each one supports, the user's own app keys, and what posting costs.
+
+use domain::id::{AccountId, PostId};
+use domain::network::Network;
+use domain::network::cost::Cost;
+use domain::network::descriptor::{DeliveryClass, Verified, WayBack};
+use serde::{Deserialize, Serialize};
+
+use crate::vault::Secret;
+
+/// Lists all networks, including those that only support manual posting.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListNetworks {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NetworkView {
+    pub network: Network,
+    pub name: String,
+    /// Whether Sendoff can publish there itself.
+    pub publishes: bool,
+    /// Always includes `manual`.
+    pub sign_ins: Vec<SignInMethod>,
+    /// How the browser can return, the default first. Pasting the URL (`paste_callback`) works with each of them.
+    pub ways_back: Vec<WayBack>,
+    /// `None` for manual posting.
+    pub delivery: Option<DeliveryClass>,
+    /// Whether the adapter is tested against real server software, and not only against a specification.
+    pub verified: bool,
+    pub verified_against: Option<Verified>,
+    /// The API's base URL in effect, for a network that has only one.
+    pub api_address: Option<String>,
+    /// Set if the user needs their own app.
+    pub app: Option<AppView>,
+    /// The fields that a post can have under `options.<network>`.
+    pub options: Vec<OptionView>,
+    pub prices: Option<PricesView>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SignInMethod {
+    /// `start_connect`
+    Browser,
+    /// `connect_with_password`
+    AppPassword,
+    /// `add_by_hand`
+    Manual,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AppView {
+    /// Whether keys are saved on this computer. The keys themselves are never returned.
+    pub keys_saved: bool,
+    /// Where apps are registered.
+    pub console: String,
+    pub guide: Vec<String>,
+    /// Must be registered with the app, exactly like this.
+    pub callback_url: String,
+    pub port: u16,
+    pub secret_required: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OptionView {
+    pub key: String,
+    pub label: String,
+    pub accepts: Accepts,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum Accepts {
+    Choice { choices: Vec<String> },
+    List { least: u32, most: u32, length: u32 },
+    Minutes { least: u32, most: u32, default: u32 },
+}
+
+/// List prices in mills (thousandths of a US dollar).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PricesView {
+    pub as_of: String,
+    pub source: String,
+    pub post_mills: u32,
+    pub post_with_link_mills: u32,
+    pub alt_text_mills: u32,
+}
+
+/// Saves the keys of the user's own app in the vault, replacing earlier ones. Connected accounts keep the keys that they signed
+/// in with.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SaveAppKeys {
+    pub network: Network,
+    pub client_id: Secret,
+    /// Leave out or empty for a public client.
+    #[serde(default)]
+    pub client_secret: Option<Secret>,
+    /// The port of the app's callback URL, from 1024. Leave out for the network's default.
+    #[serde(default)]
+    pub port: Option<u16>,
+}
+
+/// Removes saved app keys. Connected accounts keep working.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ForgetAppKeys {
+    pub network: Network,
+}
+
+/// Finishes a sign-in with the URL that the browser ended up on, if the browser couldn't reach Sendoff.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PasteCallback {
+    pub url: Secret,
+}
+
+/// Estimates what a post costs on each of its accounts that charges.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetPostCost {
+    pub post: PostId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostCost {
+    pub account: AccountId,
+    pub cost: Cost,
+    /// The date of the price list.
+    pub prices_as_of: String,
+}
+
+/// Estimates a calendar month's cost for each account that charges.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListCosts {
+    /// `YYYY-MM` in the user's time zone. Leave out for the current month.
+    #[serde(default)]
+    pub month: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MonthCost {
+    pub account: AccountId,
+    pub month: String,
+    pub published: Cost,
+    /// What is still scheduled for that month.
+    pub scheduled: Cost,
+    pub prices_as_of: String,
+}

@@ -1,0 +1,163 @@
+//! What Sendoff knows about each network that it publishes to. Screens and the engine read this instead of matching on a
+//! network's name.
+
+use serde::{Deserialize, Serialize};
+
+use super::Network;
+use super::cost::Prices;
+use super::options::OptionSpec;
+
+mod bluesky;
+mod mastodon;
+mod x;
+
+/// One row for each network that has an adapter.
+pub const DESCRIPTORS: &[&Descriptor] = &[&bluesky::DESCRIPTOR, &mastodon::DESCRIPTOR, &x::DESCRIPTOR];
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Descriptor {
+    pub network: Network,
+    /// One line below the network's name in the list of networks.
+    pub summary: Words,
+    pub address: Address,
+    /// Whether an app password can be used instead of the browser.
+    pub app_password: bool,
+    /// How the browser can return to Sendoff. The first is the default.
+    pub ways_back: &'static [WayBack],
+    /// Set if the user has to register their own app with the network.
+    pub app: Option<AppGuide>,
+    pub delivery: DeliveryClass,
+    /// See [`Network::key_lifetime_s`]. `Some(0)` without an idempotency key.
+    pub key_lifetime_s: Option<i64>,
+    /// See [`Network::repeat_after_s`].
+    pub settles_after_s: i64,
+    pub verified: Verified,
+    /// The network's own fields in Compose.
+    pub options: &'static [OptionSpec],
+    /// Set if the network charges for posts.
+    pub prices: Option<Prices>,
+    /// A post carries its own link card. Other networks read the linked page themselves.
+    pub carries_cards: bool,
+}
+
+/// A text in each language of the interface.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Words {
+    pub en: &'static str,
+    pub de: &'static str,
+}
+
+impl Words {
+    /// `language` is a BCP 47 code. English is the fallback.
+    pub fn get(self, language: &str) -> &'static str {
+        if language.starts_with("de") { self.de } else { self.en }
+    }
+}
+
+/// How the server of an account is found.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Address {
+    /// From the handle, unless the user names a server.
+    Handle,
+    /// The user names it.
+    Server,
+    /// There is one API. This is its origin, unless the settings name another.
+    Api(&'static str),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum WayBack {
+    /// A `sendoff://` link.
+    DeepLink,
+    /// A listener on 127.0.0.1. Its port is fixed if the user registers their own app.
+    Loopback,
+}
+
+/// How a user gets their own app keys.
+#[derive(Debug, PartialEq, Eq)]
+pub struct AppGuide {
+    /// Where apps are registered.
+    pub console: &'static str,
+    pub steps: &'static [Words],
+    /// The default port of the callback URL, which the network compares exactly.
+    pub port: u16,
+    pub secret_required: bool,
+}
+
+/// The callback URL of a loopback listener on `port`.
+pub fn callback_url(port: u16) -> String {
+    format!("http://127.0.0.1:{port}/callback")
+}
+
+/// What keeps a post from going out twice after a lost answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DeliveryClass {
+    /// An idempotency key that never expires.
+    Key,
+    /// An idempotency key that expires.
+    ExpiringKey,
+    /// No key. The account's posts are read back, and the user is asked if that doesn't settle it.
+    ReadBack,
+}
+
+/// What the adapter is tested against.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verified {
+    /// The network's own server software.
+    RealServer,
+    /// A third party's implementation of the network's API.
+    CompatibleServer,
+    /// The official specification only.
+    Specification,
+}
+
+impl Network {
+    /// The networks that Sendoff publishes to itself.
+    #[expect(clippy::indexing_slicing, reason = "evaluated at compile time")]
+    pub const PUBLISHED: [Self; DESCRIPTORS.len()] = {
+        let (mut all, mut index) = ([Self::Bluesky; DESCRIPTORS.len()], 0);
+        while index < all.len() {
+            all[index] = DESCRIPTORS[index].network;
+            index += 1;
+        }
+        all
+    };
+
+    /// `None` for a network that only supports manual posting.
+    pub fn descriptor(self) -> Option<&'static Descriptor> {
+        DESCRIPTORS.iter().copied().find(|descriptor| descriptor.network == self)
+    }
+
+    /// The network's own fields in Compose.
+    pub fn options(self) -> &'static [OptionSpec] {
+        self.descriptor().map_or(&[], |descriptor| descriptor.options)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn descriptors_are_complete_and_unambiguous() {
+        let networks: BTreeSet<Network> = DESCRIPTORS.iter().map(|descriptor| descriptor.network).collect();
+        assert_eq!(networks.len(), DESCRIPTORS.len());
+        for descriptor in DESCRIPTORS {
+            assert!(!descriptor.ways_back.is_empty(), "{:?}", descriptor.network);
+            let keys: BTreeSet<&str> = descriptor.options.iter().map(|spec| spec.key).collect();
+            assert_eq!(keys.len(), descriptor.options.len());
+            assert!(descriptor.options.iter().filter_map(|spec| spec.only_with).all(|key| keys.contains(key)));
+            let class = match descriptor.network.key_lifetime_s() {
+                None => DeliveryClass::Key,
+                Some(0) => DeliveryClass::ReadBack,
+                Some(_) => DeliveryClass::ExpiringKey,
+            };
+            assert_eq!(descriptor.delivery, class, "{:?}", descriptor.network);
+        }
+    }
+}

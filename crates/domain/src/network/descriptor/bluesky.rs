@@ -1,0 +1,20 @@
+use super::{Address, DeliveryClass, Descriptor, Network, Verified, WayBack, Words};
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    network: Network::Bluesky,
+    summary: Words { en: "bsky.social or your own server", de: "bsky.social oder Ihr eigener Server" },
+    address: Address::Handle,
+    app_password: true,
+    // A public client without its own web page may only return to the loopback address
+    // (atproto.com/specs/oauth, "localhost client development", read 2026-11).
+    ways_back: &[WayBack::Loopback],
+    app: None,
+    delivery: DeliveryClass::Key,
+    // The record key is the record's address. Writing it twice, in any order, is writing it once.
+    key_lifetime_s: None,
+    settles_after_s: 0,
+    verified: Verified::RealServer,
+    options: &[],
+    prices: None,
+    carries_cards: true,
+};

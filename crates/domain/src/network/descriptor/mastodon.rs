@@ -1,0 +1,21 @@
+use super::{Address, DeliveryClass, Descriptor, Network, Verified, WayBack, Words};
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    network: Network::Mastodon,
+    summary: Words { en: "Any server with the Mastodon API", de: "Jeder Server mit der Mastodon-API" },
+    address: Address::Server,
+    app_password: false,
+    ways_back: &[WayBack::DeepLink, WayBack::Loopback],
+    app: None,
+    delivery: DeliveryClass::ExpiringKey,
+    // documented as "up to 1 hour" (docs.joinmastodon.org/methods/statuses, read 2026-11)
+    key_lifetime_s: Some(50 * 60),
+    // Mastodon checks a key before it creates the post and stores it afterwards, without a lock (mastodon/mastodon
+    // app/services/post_status_service.rb, read 2026-11), so two requests at once are two posts. A request whose connection is
+    // gone may still wait in a proxy.
+    settles_after_s: 180,
+    verified: Verified::CompatibleServer,
+    options: &[],
+    prices: None,
+    carries_cards: false,
+};

@@ -1,0 +1,77 @@
+//! Option limits are those of `POST /2/tweets` in X's OpenAPI document, version 2.167.
+
+use super::{Address, AppGuide, DeliveryClass, Descriptor, Network, Verified, WayBack, Words};
+use crate::network::cost::Prices;
+use crate::network::options::{OptionKind, OptionSpec};
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    network: Network::X,
+    summary: Words {
+        en: "With your own developer app. X charges for each post.",
+        de: "Mit Ihrer eigenen Entwickler-App. X berechnet jeden Beitrag.",
+    },
+    address: Address::Api("https://api.x.com"),
+    app_password: false,
+    ways_back: &[WayBack::Loopback],
+    app: Some(AppGuide { console: "https://console.x.com", steps: STEPS, port: 17_463, secret_required: false }),
+    delivery: DeliveryClass::ReadBack,
+    key_lifetime_s: Some(0),
+    settles_after_s: 90,
+    verified: Verified::Specification,
+    options: OPTIONS,
+    prices: Some(Prices {
+        as_of: "2026-08-13",
+        source: "https://docs.x.com/x-api/getting-started/pricing",
+        post: 15,
+        post_with_link: 200,
+        alt_text: 5,
+    }),
+    carries_cards: false,
+};
+
+const STEPS: &[Words] = &[
+    Words {
+        en: "Create an app in the X Developer Console and buy credits. There is no review.",
+        de: "Erstellen Sie in der X Developer Console eine App und kaufen Sie Guthaben. Eine Prüfung ist nicht nötig.",
+    },
+    Words {
+        en: "In the app's user authentication settings, choose \u{201c}Read and write\u{201d} and \u{201c}Native App\u{201d}, and enter the callback URL below.",
+        de: "Wählen Sie in den Anmeldeeinstellungen der App \u{201e}Read and write\u{201c} und \u{201e}Native App\u{201c} und tragen Sie die Callback-URL von unten ein.",
+    },
+    Words {
+        en: "Copy the app's OAuth 2.0 client ID here. A Native App doesn't need a client secret.",
+        de: "Kopieren Sie die OAuth-2.0-Client-ID der App hierher. Eine Native App braucht kein Client-Secret.",
+    },
+];
+
+const OPTIONS: &[OptionSpec] = &[
+    OptionSpec {
+        key: "reply_settings",
+        label: Words { en: "Who can reply", de: "Wer antworten darf" },
+        kind: OptionKind::Choice {
+            unset: Words { en: "Everyone", de: "Alle" },
+            choices: &[
+                ("following", Words { en: "Accounts you follow", de: "Konten, denen Sie folgen" }),
+                ("verified", Words { en: "Verified accounts", de: "Verifizierte Konten" }),
+                ("mentionedUsers", Words { en: "Only accounts you mention", de: "Nur erwähnte Konten" }),
+                ("subscribers", Words { en: "Your subscribers", de: "Ihre Abonnenten" }),
+            ],
+        },
+        only_with: None,
+        excludes_media: false,
+    },
+    OptionSpec {
+        key: "poll",
+        label: Words { en: "Poll", de: "Umfrage" },
+        kind: OptionKind::List { least: 2, most: 4, length: 25 },
+        only_with: None,
+        excludes_media: true,
+    },
+    OptionSpec {
+        key: "poll_minutes",
+        label: Words { en: "Poll length", de: "Dauer der Umfrage" },
+        kind: OptionKind::Minutes { least: 5, most: 10_080, default: 1_440 },
+        only_with: Some("poll"),
+        excludes_media: false,
+    },
+];

@@ -1,0 +1,26 @@
+//! Connecting a manual account. It keeps its id, so its scheduled posts, queues and personas stay as they are.
+
+use contract::{ApiError, Code};
+use domain::account::Account;
+use networks::SignedIn;
+
+/// Its posts were signed off for the account that its name stands for, so the sign-in must be that account's.
+pub(super) fn check(manual: &Account, signed_in: &SignedIn, known: Option<&Account>) -> Result<(), ApiError> {
+    let profile = &signed_in.profile;
+    let handle = &profile.handle;
+    if known.is_some_and(|known| !known.removed) {
+        let sentence = format!("@{handle} is already connected as a separate account. Remove that one first.");
+        return Err(ApiError::new(Code::ManualMismatch, sentence));
+    }
+    let plain = |name: &str| name.trim().trim_start_matches('@').trim_end_matches('/').to_lowercase();
+    let names = [handle, &format!("{handle}@{}", signed_in.server.host()), &profile.display_name];
+    let same_name = names.iter().any(|name| plain(name) == plain(&manual.profile.handle));
+    if same_name || (!profile.url.is_empty() && plain(&profile.url) == plain(&manual.profile.url)) {
+        return Ok(());
+    }
+    let sentence = format!(
+        "You signed in as @{handle}, but this account is called \u{201c}{}\u{201d}. If they are the same, rename it to {handle} and connect again.",
+        manual.profile.handle
+    );
+    Err(ApiError::new(Code::ManualMismatch, sentence))
+}

@@ -1,0 +1,94 @@
+//! Commands about networks: the list, the user's own app keys, and what posting costs.
+
+mod costs;
+pub(crate) mod keys;
+
+use contract::network::{
+    Accepts, AppView, ListNetworks, NetworkView, OptionView, PasteCallback, PricesView, SignInMethod,
+};
+use contract::{ApiError, Code};
+use domain::network::Network;
+use domain::network::descriptor::{AppGuide, Verified, callback_url};
+use domain::network::options::{OptionKind, OptionSpec};
+use url::Url;
+
+use crate::deep_link::parse_return;
+use crate::dispatch::{Call, Handle};
+use crate::engine::Engine;
+
+impl Handle<ListNetworks> for Call {
+    async fn handle(&self, _: ListNetworks) -> Result<Vec<NetworkView>, ApiError> {
+        let mut views = Vec::new();
+        for network in Network::ALL {
+            views.push(view(&self.engine, network).await?);
+        }
+        Ok(views)
+    }
+}
+
+async fn view(engine: &Engine, network: Network) -> Result<NetworkView, ApiError> {
+    let descriptor = network.descriptor();
+    let sign_ins = [
+        descriptor.map(|_| SignInMethod::Browser),
+        descriptor.filter(|descriptor| descriptor.app_password).map(|_| SignInMethod::AppPassword),
+        Some(SignInMethod::Manual),
+    ];
+    let app = match descriptor.and_then(|descriptor| descriptor.app.as_ref()) {
+        Some(guide) => Some(app(engine, network, guide).await?),
+        None => None,
+    };
+    Ok(NetworkView {
+        network,
+        name: network.name().to_owned(),
+        publishes: descriptor.is_some(),
+        sign_ins: sign_ins.into_iter().flatten().collect(),
+        ways_back: descriptor.map(|descriptor| descriptor.ways_back.to_vec()).unwrap_or_default(),
+        delivery: descriptor.map(|descriptor| descriptor.delivery),
+        verified: descriptor.is_some_and(|descriptor| descriptor.verified != Verified::Specification),
+        verified_against: descriptor.map(|descriptor| descriptor.verified),
+        api_address: crate::settings::api_address(&engine.settings(), network),
+        app,
+        options: network.options().iter().map(option).collect(),
+        prices: descriptor.and_then(|descriptor| descriptor.prices).map(|prices| PricesView {
+            as_of: prices.as_of.to_owned(),
+            source: prices.source.to_owned(),
+            post_mills: prices.post,
+            post_with_link_mills: prices.post_with_link,
+            alt_text_mills: prices.alt_text,
+        }),
+    })
+}
+
+async fn app(engine: &Engine, network: Network, guide: &AppGuide) -> Result<AppView, ApiError> {
+    let port = keys::port(engine, network).await?.unwrap_or(guide.port);
+    Ok(AppView {
+        keys_saved: keys::are_saved(engine, network).await?,
+        console: guide.console.to_owned(),
+        guide: guide.steps.iter().map(|step| step.en.to_owned()).collect(),
+        callback_url: callback_url(port),
+        port,
+        secret_required: guide.secret_required,
+    })
+}
+
+fn option(spec: &OptionSpec) -> OptionView {
+    let accepts = match spec.kind {
+        OptionKind::Choice { choices, .. } => {
+            Accepts::Choice { choices: choices.iter().map(|(key, _)| (*key).to_owned()).collect() }
+        }
+        OptionKind::List { least, most, length } => Accepts::List { least, most, length },
+        OptionKind::Minutes { least, most, default } => Accepts::Minutes { least, most, default },
+    };
+    OptionView { key: spec.key.to_owned(), label: spec.label.en.to_owned(), accepts }
+}
+
+impl Handle<PasteCallback> for Call {
+    async fn handle(&self, command: PasteCallback) -> Result<(), ApiError> {
+        let url = Some(command.url.0.trim()).filter(|url| url.len() <= 8_192).and_then(|url| Url::parse(url).ok());
+        let back = url.as_ref().and_then(parse_return).filter(|back| self.engine.flows.waits_for(back));
+        let sentence =
+            "This URL doesn't belong to a sign-in in progress. Copy the whole URL from the browser's address bar.";
+        crate::connect::finish(&self.engine, back.ok_or_else(|| ApiError::new(Code::BadRequest, sentence))?).await;
+        Ok(())
+    }
+}

@@ -1,0 +1,115 @@
+//! A minimal HTTP server on 127.0.0.1 for scripted networks: one request for each connection.
+
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::net::{TcpListener, TcpStream};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use jiff::fmt::rfc2822::DateTimePrinter;
+use serde_json::Value;
+
+use crate::proxy::{head_end, read_message};
+
+#[derive(Debug, Clone)]
+pub struct Request {
+    pub method: String,
+    /// Path and query.
+    pub target: String,
+    /// Names are in lower case.
+    pub headers: BTreeMap<String, String>,
+    pub body: Vec<u8>,
+}
+
+impl Request {
+    fn parse(bytes: &[u8]) -> Option<Self> {
+        let (head, body) = bytes.split_at(head_end(bytes)?);
+        let mut lines = std::str::from_utf8(head).ok()?.lines();
+        let mut first = lines.next()?.split(' ').map(str::to_owned);
+        let headers = lines.filter_map(|line| line.split_once(':'));
+        let headers = headers.map(|(name, value)| (name.to_lowercase(), value.trim().to_owned())).collect();
+        Some(Self { method: first.next()?, target: first.next()?, headers, body: body.to_vec() })
+    }
+
+    pub fn path(&self) -> &str {
+        self.target.split('?').next().unwrap_or_default()
+    }
+
+    pub fn header(&self, name: &str) -> &str {
+        self.headers.get(name).map_or("", String::as_str)
+    }
+
+    /// A parameter of the query or of a form body. Empty if there is none.
+    pub fn parameter(&self, name: &str) -> String {
+        let query = self.target.split_once('?').map_or("", |(_, query)| query);
+        let mut pairs = url::form_urlencoded::parse(query.as_bytes()).chain(url::form_urlencoded::parse(&self.body));
+        pairs.find(|(key, _)| key == name).map(|(_, value)| value.into_owned()).unwrap_or_default()
+    }
+
+    pub fn json(&self) -> Value {
+        serde_json::from_slice(&self.body).unwrap_or_default()
+    }
+
+    /// A part of a multipart body.
+    pub fn part(&self, name: &str) -> Option<&[u8]> {
+        let find = |bytes: &[u8], what: &str| bytes.windows(what.len()).position(|window| window == what.as_bytes());
+        let boundary = self.header("content-type").split_once("boundary=")?.1;
+        let part = &self.body[find(&self.body, &format!("; name=\"{name}\""))?..];
+        let content = &part[head_end(part)?..];
+        Some(&content[..find(content, &format!("\r\n--{boundary}"))?])
+    }
+}
+
+#[derive(Debug, Clone)]
+pub struct Response {
+    pub status: u16,
+    pub headers: Vec<(&'static str, String)>,
+    pub body: Value,
+}
+
+impl Response {
+    pub const fn new(status: u16, body: Value) -> Self {
+        Self { status, headers: Vec::new(), body }
+    }
+
+    #[must_use]
+    pub fn with(mut self, name: &'static str, value: String) -> Self {
+        self.headers.push((name, value));
+        self
+    }
+}
+
+/// The scripted servers' clock.
+#[expect(clippy::disallowed_methods, reason = "a server's own clock")]
+pub fn now() -> Timestamp {
+    Timestamp::now()
+}
+
+/// Serves until the test program ends. Returns the port.
+///
+/// # Panics
+/// There is no free port.
+pub fn serve(answer: impl Fn(&Request) -> Response + Send + Sync + 'static) -> u16 {
+    let socket = TcpListener::bind(("127.0.0.1", 0)).expect("a port");
+    let port = socket.local_addr().expect("an address").port();
+    let answer = Arc::new(answer);
+    std::thread::spawn(move || {
+        for stream in socket.incoming().flatten() {
+            let answer = Arc::clone(&answer);
+            std::thread::spawn(move || exchange(stream, &*answer));
+        }
+    });
+    port
+}
+
+fn exchange(mut stream: TcpStream, answer: &dyn Fn(&Request) -> Response) -> Option<()> {
+    let request = Request::parse(&read_message(&mut stream).ok()?)?;
+    let Response { status, headers, body } = answer(&request);
+    let body = if request.method == "HEAD" { String::new() } else { body.to_string() };
+    let date = DateTimePrinter::new().timestamp_to_rfc9110_string(&now()).ok()?;
+    let headers: String = headers.iter().map(|(name, value)| [name, ": ", value, "\r\n"].concat()).collect();
+    let head = format!(
+        "HTTP/1.1 {status} x\r\ndate: {date}\r\ncontent-type: application/json\r\nconnection: close\r\n{headers}"
+    );
+    stream.write_all(format!("{head}content-length: {}\r\n\r\n{body}", body.len()).as_bytes()).ok()
+}

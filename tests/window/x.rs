@@ -1,0 +1,112 @@
+//! Connecting X with one's own keys, and one thread with an image to X, Bluesky and Mastodon.
+
+use std::time::Duration;
+
+use base64::Engine as _;
+use serde_json::json;
+use testkit::people::unique;
+use testkit::window::{Window, key};
+use testkit::x::{CLIENT_ID, USERNAME, X};
+use testkit::{BlueskyPerson, picture, servers, until};
+
+use crate::desk::{Desk, PATIENCE, go, signed_up};
+
+fn by_id<'a>(window: &'a Window, id: &str) -> testkit::window::Element<'a> {
+    window.find(&format!("//*[@id='{id}']"))
+}
+
+fn account_row(window: &Window, handle: &str) -> String {
+    window.find(&format!("//li[contains(@class, 'account') and contains(., '{handle}')]")).read()
+}
+
+/// Keeps a picture of the window if `SENDOFF_PICTURES` names a folder.
+fn keep_picture(window: &Window, name: &str) {
+    if let Some(folder) = std::env::var_os("SENDOFF_PICTURES") {
+        window.settle();
+        std::fs::write(std::path::Path::new(&folder).join(format!("{name}.png")), window.picture()).unwrap();
+    }
+}
+
+#[test]
+fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
+    let (Some((pds, mastodon)), Some(mut desk)) = (servers::servers(), Desk::new()) else { return };
+    let (ada, x) = (BlueskyPerson::new(pds, "ada"), X::start());
+    desk.browser(&ada, "ada");
+    let window = desk.open();
+    window.resize(1280, 900);
+    signed_up(&window, pds, &ada);
+    let mut settings = window.call("get_program", &json!({}))["settings"].take();
+    settings["private_servers"] =
+        json!([pds.exceptions(), servers::exceptions(&mastodon.url), servers::exceptions(&x.proxy.url())].concat());
+    window.call("change_settings", &json!({ "settings": settings }));
+    window.call("start_connect", &json!({ "network": "mastodon", "server": mastodon.url, "come_back": "loopback" }));
+
+    go(&window, "Settings");
+    let address = by_id(&window, "api-x");
+    address.click();
+    window.press(&[key::CONTROL, "a"]);
+    address.write(&format!("{}{}", x.proxy.url(), key::ENTER));
+    until("the scripted server stands in for X", PATIENCE, || {
+        (window.call("get_program", &json!({}))["settings"]["api_addresses"]["x"] == x.proxy.url()).then_some(())
+    });
+
+    go(&window, "Accounts");
+    account_row(&window, "@ada@");
+    by_id(&window, "connect-account").click();
+    by_id(&window, "choose-x").click();
+    window.see("Native App");
+    by_id(&window, "connect-go").click();
+    window.see("Enter your app's client ID.");
+    by_id(&window, "app-client-id").write(CLIENT_ID);
+    window.find("//summary[.='Use a different port']").click();
+    window.set("app-port", &x.callback_port.to_string());
+    keep_picture(&window, "x-keys");
+    by_id(&window, "connect-go").click();
+    assert!(account_row(&window, USERNAME).contains("Not verified against the live network"));
+
+    let words = format!("Rye {}x{}x", std::process::id(), unique());
+    window.button("New post").click();
+    window.field("Text of part 1").write(&format!("{words} is back"));
+    for account in [ada.handle.as_str(), "@ada@", USERNAME] {
+        let chip = format!("//*[@id='compose-accounts']//button[contains(., '{account}')]");
+        if window.find(&chip).attribute("aria-pressed") != "true" {
+            window.find(&chip).click();
+        }
+        window.find(&format!("{chip}[@aria-pressed='true']"));
+    }
+    window.set("option-x-reply_settings", "following");
+    window.button("Add poll").click();
+    window.find("//input[@id='option-x-poll']").write("Rye");
+    window.see("Poll: X needs 2 to 4 choices");
+    by_id(&window, "option-x-poll-1").write("Spelt");
+    window.see("Poll length");
+    let choose_image = "const bytes = Uint8Array.from(atob(arguments[0]), c => c.charCodeAt(0)), data = new DataTransfer(); \
+        data.items.add(new File([bytes], 'loaf.png')); const field = document.querySelector('.compose input[type=file]'); \
+        field.files = data.files; field.dispatchEvent(new Event('change', { bubbles: true }))";
+    window.script(choose_image, &[json!(base64::engine::general_purpose::STANDARD.encode(picture::png(600, 400, 7)))]);
+    window.see("Poll: X doesn't allow this with images or video");
+    keep_picture(&window, "x-compose");
+    window.button("Remove poll").click();
+    window.find("//button[contains(., 'Add a part') or contains(., 'Add to thread')]").click();
+    window.field("Text of part 2").write(&format!("{words} orders https://example.com/rye"));
+    window.see("$0.215");
+    window.see("2 posts, 1 with a link");
+
+    window.command("Publish now");
+    by_id(&window, "confirm-publish").click();
+    let published = "(//*[@id='deliveries']//li[contains(., 'Published')])[3]";
+    until("all three are published", Duration::from_secs(90), || window.look_for(published).map(drop));
+    let on_x = x.posts_with(&words);
+    assert_eq!((on_x.len(), ada.posts_with(&words).len(), mastodon.statuses_with(&words).len()), (2, 2, 2));
+    assert_eq!(on_x[0].sent["media"]["media_ids"].as_array().map(Vec::len), Some(1));
+    assert_eq!((&on_x[0].sent["reply_settings"], &on_x[0].sent["poll"]), (&json!("following"), &json!(null)));
+    assert_eq!(on_x[1].sent["reply"]["in_reply_to_tweet_id"], on_x[0].id);
+    assert_eq!(ada.posts_with(&words)[0]["value"]["embed"]["$type"], "app.bsky.embed.images");
+    assert_eq!(mastodon.statuses_with(&words)[0]["media_attachments"].as_array().map(Vec::len), Some(1));
+
+    go(&window, "Accounts");
+    until("the account shows the month's cost", PATIENCE, || {
+        account_row(&window, USERNAME).contains("$0.215").then_some(())
+    });
+    keep_picture(&window, "x-account");
+}

@@ -1,0 +1,66 @@
+//! What a post will cost, and what an account has cost this month.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use contract::network::ListCosts;
+use domain::account::Account;
+use domain::network::cost::{self, Prices};
+use domain::post::Draft;
+use yew::prelude::*;
+
+use crate::backend::use_query_if;
+use crate::i18n::use_texts;
+
+#[derive(Properties, PartialEq)]
+pub struct BoxProps {
+    pub draft: Rc<Draft>,
+    /// The accounts that the post goes to.
+    pub accounts: Rc<Vec<Account>>,
+}
+
+#[component]
+pub fn CostBox(props: &BoxProps) -> Html {
+    let t = &use_texts().networks;
+    let priced = |account| Some((account, Prices::of(account)?, cost::of_draft(&props.draft, account)?));
+    let costs: Vec<_> = props.accounts.iter().filter_map(priced).collect();
+    if costs.is_empty() {
+        return Html::default();
+    }
+    let lists: BTreeMap<_, _> = costs.iter().map(|(account, prices, _)| (account.network, prices)).collect();
+    html! {
+        <section class="box" id="post-cost" aria-label={t.cost}>
+            <div class="box-head"><h2>{ t.cost }</h2></div>
+            <div class="card post-cost stack">
+                { for costs.iter().map(|(account, _, cost)| html! {
+                    <p>
+                        <b class="num">{ (t.money)(cost.mills) }</b>{ " · " }<bdi>{ account.full_handle() }</bdi>{ " · " }
+                        <span class="muted">{ (t.cost_parts)(cost) }</span>
+                    </p>
+                }) }
+                { for lists.iter().map(|(network, prices)| html! { <p class="hint">{ (t.prices)(network.name(), prices) }</p> }) }
+            </div>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct FactProps {
+    pub account: Account,
+}
+
+/// One entry of an account's list of facts. Nothing for an account that is free to post to.
+#[component]
+pub fn MonthFact(props: &FactProps) -> Html {
+    let t = &use_texts().networks;
+    let prices = Prices::of(&props.account);
+    let costs = use_query_if(prices.map(|_| ListCosts { month: None })).data;
+    let month = costs.iter().flat_map(|costs| costs.iter()).find(|month| month.account == props.account.id);
+    let Some((prices, month)) = prices.zip(month) else { return Html::default() };
+    html! {
+        <div>
+            <dt>{ t.this_month }</dt>
+            <dd class="num" title={(t.prices)(props.account.network.name(), &prices)}>{ (t.month_sum)(month.published.mills, month.scheduled.mills) }</dd>
+        </div>
+    }
+}

@@ -1,0 +1,10 @@
+//! The parts of other screens that a network's descriptor drives: app keys, options and costs.
+
+mod cost;
+mod keys;
+mod options;
+pub mod texts;
+
+pub use cost::{CostBox, MonthFact};
+pub use keys::AppKeysForm;
+pub use options::{NetworkOptions, option_id, option_violations};
