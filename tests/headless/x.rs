@@ -10,9 +10,11 @@ use testkit::browser::{Visitor, walk};
 use testkit::inside::{Ground, Inside};
 use testkit::scripted::{self, Response};
 use testkit::x::{USERNAME, X, problem};
-use testkit::{Fault, HandClock, film, picture, until};
+use testkit::{Fault, HandClock, TeamServer, film, picture, until};
 
 use crate::ada::{self, LONG, Program};
+use crate::entrusted::until_published_by;
+use crate::teams::{Laptop, bakery, joins};
 
 /// Points the program at the scripted server and saves the app's keys.
 pub fn set_up(program: &impl Program, x: &X) {
@@ -363,6 +365,39 @@ fn a_manual_account_keeps_its_schedule_when_it_is_connected() {
     assert_eq!(scene.connect(None).unwrap(), scene.account, "a later sign-in finds the same account");
     let twin = add(&scene, USERNAME);
     assert!(scene.connect(Some(&twin)).unwrap_err()["message"].as_str().unwrap().contains("already connected"));
+}
+
+#[test]
+fn a_teams_publisher_sends_a_poll_without_its_own_copy_of_the_keys() {
+    let Some(server) = TeamServer::start() else { return };
+    let ((mut owner, _ben), x) = (bakery(&server), X::start());
+    set_up(&owner, &x);
+    let account = ada::connect_in_browser(&owner, json!({ "network": "x" }), USERNAME, "").unwrap();
+    let office = Laptop::new("Office", &server);
+    office.registers(&server);
+    joins(&owner, &office, &server, "administrator");
+    let mut settings = office.ask("get_program", json!({}))["settings"].take();
+    x.point_at(&mut settings);
+    office.ask("change_settings", json!({ "settings": settings }));
+    office.ask("offer_publishing", json!({ "name": "Office computer" }));
+    office.settles();
+    owner.settles();
+    let publisher = owner.ask("list_publishers", json!({}))[0]["id"].clone();
+    owner.ask("entrust_account", json!({ "account": account, "publisher": publisher }));
+    until_published_by(&office, &account, &json!({ "by": "publisher", "name": "Office computer", "here": true }));
+    assert_eq!(office.ask("list_networks", json!({}))[2]["app"]["keys_saved"], false);
+
+    // the first token is refused, so the office has to renew the sign-in
+    x.state().refusals.push(("POST /2/tweets", problem(401, "Unauthorized", "Unauthorized", "about:blank")));
+    let post = ada::write(&owner, &with_options("Which one?", &json!({ "poll": ["Rye", "Spelt"] })), &[&account]);
+    ada::schedule(&owner, &post, 4).unwrap();
+    owner.settles();
+    owner.closes();
+    office.reads(&post, "Which one?");
+    ada::until_status(&office, &post, "published");
+    let state = x.state();
+    assert_eq!((state.posts.len(), state.issued.len(), state.replays), (1, 4, 0));
+    assert_eq!(state.posts[0].sent["poll"]["options"], json!(["Rye", "Spelt"]));
 }
 
 #[test]

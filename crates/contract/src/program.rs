@@ -48,7 +48,7 @@ pub struct Settings {
     pub plc_directory: String,
     /// Where a Bluesky sign-in starts when only a handle is known.
     pub bluesky_server: String,
-    /// Base URLs that replace a network's own API for new sign-ins, such as `{"x": "https://gateway.example"}`.
+    /// Base URLs that replace a network's own API for new sign-ins, such as `{"x": "https://gateway.example"}`. Empty: its own.
     pub api_addresses: BTreeMap<Network, String>,
     /// What the calendar is filtered by; without words that were looked for.
     pub calendar_filter: Filter,

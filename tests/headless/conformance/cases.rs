@@ -93,7 +93,8 @@ impl Scene {
         if asked {
             assert_eq!(self.subject.count(&post.words), 0);
             let decision = json!({ "job": job["id"], "decision": { "decision": "publish_now" } });
-            self.device.call("decide_job", decision).unwrap();
+            let decided = self.device.run(&["call", "decide_job", &decision.to_string()]);
+            assert!(decided.status.success(), "{decided:?}");
         }
         self.ends_published_once(post);
     }

@@ -18,10 +18,10 @@ pub fn Servers(props: &PartProps) -> Html {
     let apis = DESCRIPTORS.iter().filter_map(|known| {
         let descriptor::Address::Api(usual) = known.address else { return None };
         let network = known.network;
-        let value = settings.api_addresses.get(&network).map_or(usual, String::as_str).to_owned();
+        let value = settings.api_addresses.get(&network).filter(|address| !address.is_empty()).map_or(usual, String::as_str).to_owned();
         let set = Callback::from(move |(mut settings, value): (Settings, String)| {
-            settings.api_addresses.insert(network, value);
-            settings.api_addresses.retain(|of, address| *of != network || address != usual);
+            // empty means the network's own address
+            settings.api_addresses.insert(network, if value == usual { String::new() } else { value });
             settings
         });
         Some(html! {
