@@ -46,9 +46,10 @@ const RULES: &[Rule] = &[
         never_below: &["tauri", "sea-orm"],
     },
     Rule { package: "imaging", ours: &[], never: &[], never_below: PURE },
+    Rule { package: "tabular", ours: &[], never: &[], never_below: PURE },
     Rule {
         package: "engine",
-        ours: &["domain", "contract", "wire", "store", "imaging", "networks", "remote"],
+        ours: &["domain", "contract", "wire", "store", "imaging", "tabular", "networks", "remote"],
         never: &["axum", "keyring", "reqwest", "hyper", "sea-orm", "sqlx"],
         never_below: &["tauri"],
     },
