@@ -12,8 +12,8 @@ const LARGEST_IMAGE: usize = 48 * 1024 * 1024;
 /// Bytes of a request with a piece of a video in it: 4 MB as Base64, and its place.
 const LARGEST_PIECE: usize = 6 * 1024 * 1024;
 
-/// Bytes of a request with a table in it: 20 MB, and what its columns mean.
-const LARGEST_TABLE: usize = 21 * 1024 * 1024;
+/// Bytes of a request with a table in it: 20 MB as Base64, and what its columns mean.
+const LARGEST_TABLE: usize = 28 * 1024 * 1024;
 
 /// # Errors
 /// [`Code::BadRequest`] if the request is larger or deeper than any that the interface makes.
@@ -79,6 +79,8 @@ mod tests {
         assert_eq!(check("append_video", &image).unwrap_err().code, Code::BadRequest);
         let table = json!({ "table": "A".repeat(20 * 1024 * 1024), "columns": null });
         assert_eq!(check("preview_import", &table), Ok(()));
+        let file = json!({ "name": "plan.xlsx", "data": "A".repeat((20_usize << 20).div_ceil(3) * 4) });
+        assert_eq!(check("import_posts", &file), Ok(()));
         assert_eq!(check("import_posts", &image).unwrap_err().code, Code::BadRequest);
         let larger = json!({ "name": "a.png", "data": "A".repeat(LARGEST_IMAGE) });
         assert_eq!(check("import_image", &larger).unwrap_err().code, Code::BadRequest);

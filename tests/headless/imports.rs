@@ -2,15 +2,20 @@
 
 use std::fmt::Write as _;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use engine::ports::Clock as _;
+use base64::Engine as _;
+use engine::ports::{Clock as _, NetworkSettings, Networks};
 use jiff::ToSpan;
+use networks::CallError;
+use networks::page::Page;
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
-use testkit::{HandClock, picture};
+use testkit::{HandClock, TeamServer, picture};
 
 use crate::ada;
+use crate::teams::{Laptop, joins};
 
 struct Scene {
     laptop: Inside,
@@ -21,9 +26,13 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
+        Self::on(&Ground::default())
+    }
+
+    fn on(ground: &Ground) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-        let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let clock = Arc::new(HandClock::real());
+        let laptop = Inside::start(folder.path(), ground, &clock).unwrap();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
         let by_hand = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
         let account = laptop.call("add_by_hand", by_hand).unwrap()["account"].as_str().unwrap().to_owned();
@@ -201,5 +210,139 @@ fn a_table_reaches_into_no_private_network_and_the_other_rows_come_in() {
     let problem = json!({ "problem": "no_file", "found": "https://127.0.0.1:9/rye.png" });
     assert_eq!(imported["failed"][0]["problems"], json!([problem]));
     assert_eq!(scene.posts(), 1);
+    scene.laptop.end();
+}
+
+#[test]
+fn a_spreadsheet_is_imported_from_its_bytes() {
+    let scene = Scene::new();
+    let request = |name: &str, bytes: &[u8]| {
+        let data = base64::engine::general_purpose::STANDARD.encode(bytes);
+        json!({ "name": name, "data": data, "accounts": [scene.account], "zone": "Europe/Berlin" })
+    };
+    let plan = request("plan.xlsx", include_bytes!("../../crates/tabular/tests/files/plan.xlsx"));
+    let preview = scene.laptop.call("preview_import", plan.clone()).unwrap();
+    assert_eq!(preview["rows"][0]["text"], "Rye is back 🥖");
+    assert_eq!(preview["rows"][1]["when"]["local"], "2031-03-07T17:00:00");
+    let refused = scene.laptop.call("import_posts", request("loaf.csv", &picture::png(60, 40, 7))).unwrap_err();
+    assert!(refused.message.starts_with("“loaf.csv” isn't a spreadsheet"), "{}", refused.message);
+
+    // sending the preview's columns back answers nothing
+    let ambiguous = "04/03/2099 09:30,Oats\n";
+    let mut columns = scene.preview(ambiguous)["columns"].take();
+    assert_eq!(scene.import(ambiguous, &columns)["posts"], 0);
+    columns["order"] = json!("day_first");
+    assert_eq!(scene.import(ambiguous, &columns)["posts"], 1);
+    scene.laptop.end();
+}
+
+#[test]
+fn one_undo_removes_an_import_of_several_batches() {
+    let scene = Scene::new();
+    scene.import("Kept", &json!({ "text": 0 }));
+    let table = (0..2_100).map(|number| format!("Loaf {number}")).collect::<Vec<_>>().join("\n");
+    let imported = scene.import(&table, &Value::Null);
+    assert_eq!((&imported["posts"], scene.posts()), (&json!(2_100), 2_101));
+    let counts = || {
+        let changes = scene.laptop.call("list_changes", json!({})).unwrap();
+        let imports = changes["undo"].as_array().unwrap().iter().filter(|change| change["kind"] == "import_posts");
+        imports.map(|change| change["count"].as_u64().unwrap()).collect::<Vec<_>>()
+    };
+    assert_eq!(counts(), [2_100, 1]);
+    scene.laptop.call("undo", json!({ "undo": imported["undo"] })).unwrap();
+    assert_eq!((scene.posts(), counts()), (1, vec![1]));
+    scene.laptop.end();
+}
+
+#[test]
+fn a_team_gets_an_import_that_is_larger_than_one_change() {
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, ben) = (Laptop::new("Ada", &server), Laptop::new("Ben", &server));
+    ada.registers(&server);
+    ben.registers(&server);
+    ada.ask("found_team", json!({ "server": server.origin, "name": "Bakery" }));
+    joins(&ada, &ben, &server, "creator");
+    let bens_posts = || {
+        ada.settles();
+        ben.settles();
+        ben.ask("list_posts", json!({ "filter": {}, "limit": 1 }))["total"].take()
+    };
+    let table = (0..300).map(|number| format!("{number} {}", "rye ".repeat(1_000))).collect::<Vec<_>>().join("\n");
+    assert!(table.len() > 1_000_000);
+    let imported = ada.ask("import_posts", json!({ "table": table, "accounts": [], "zone": "UTC" }));
+    assert_eq!(bens_posts(), 300);
+    ada.ask("undo", json!({ "undo": imported["undo"] }));
+    assert_eq!(bens_posts(), 0);
+}
+
+#[test]
+fn a_link_card_is_never_fetched_from_a_private_network() {
+    let scene = Scene::new();
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    server.set_nonblocking(true).unwrap();
+    let port = server.local_addr().unwrap().port();
+    let mut settings = scene.laptop.call("get_program", json!({})).unwrap()["settings"].take();
+    settings["private_servers"] = json!([format!("127.0.0.1/32:{port}")]);
+    scene.laptop.call("change_settings", json!({ "settings": settings })).unwrap();
+    let table = format!("Text,Link\nRye,http://127.0.0.1:{port}/rye\nOats,\n");
+    assert_eq!(scene.preview(&table)["links"], 1);
+    let request = json!({ "table": table, "accounts": [], "zone": "UTC", "cards": true });
+    let imported = scene.laptop.call("import_posts", request).unwrap();
+    assert_eq!([&imported["posts"], &imported["cards"], &imported["cards_failed"]], [2, 0, 1]);
+    assert_eq!(server.accept().unwrap_err().kind(), std::io::ErrorKind::WouldBlock, "nobody connected");
+    scene.laptop.end();
+}
+
+/// A public web with one page.
+#[derive(Debug, Default)]
+struct Web(AtomicUsize);
+
+#[async_trait::async_trait]
+impl Networks for Web {
+    fn adapter(&self, _: domain::network::Network) -> Option<Arc<dyn networks::Adapter>> {
+        None
+    }
+    async fn read_page(&self, _: &str) -> Result<Page, CallError> {
+        panic!("an import reads public pages only")
+    }
+    async fn read_public_page(&self, url: &str) -> Result<Page, CallError> {
+        self.0.fetch_add(1, Ordering::Relaxed);
+        let page =
+            Page { title: "Our rye".to_owned(), description: String::new(), picture: Some(picture::png(60, 40, 7)) };
+        if url.ends_with("/rye") { Ok(page) } else { Err(CallError::NoAnswer { detail: networks::Detail::default() }) }
+    }
+    async fn read_file(&self, _: &str, _: usize) -> Result<Vec<u8>, CallError> {
+        panic!("no file is named")
+    }
+    async fn clock_ahead_s(&self, _: &str) -> Option<i64> {
+        None
+    }
+    fn team_server(&self, _: &str) -> remote::Server {
+        panic!("there is no team")
+    }
+    fn configure(&self, _: &NetworkSettings) -> Result<(), String> {
+        Ok(())
+    }
+}
+
+#[test]
+fn link_cards_are_fetched_on_request_and_each_link_once() {
+    let web = Arc::new(Web::default());
+    let scene = Scene::on(&Ground { networks: Some(Arc::clone(&web) as _), ..Ground::default() });
+    let table = "Text,Link,Date\nFresh,https://a.example/rye,2099-03-04\nWarm https://a.example/rye,,\nOats,https://a.example/gone,\n";
+    scene.import("Text\nSpelt https://a.example/rye\n", &Value::Null);
+    assert_eq!((&scene.preview(table)["links"], web.0.load(Ordering::Relaxed)), (&json!(3), 0));
+    let request = json!({ "table": table, "accounts": [scene.account], "zone": "UTC", "cards": true });
+    let imported = scene.laptop.call("import_posts", request).unwrap();
+    assert_eq!([&imported["posts"], &imported["cards"], &imported["cards_failed"]], [3, 2, 1]);
+    assert_eq!(web.0.load(Ordering::Relaxed), 2);
+    let page = scene.laptop.call("list_posts", json!({ "filter": { "text": "Fresh" }, "limit": 1 })).unwrap();
+    let post = scene.laptop.call("get_post", json!({ "post": page["lines"][0]["post"] })).unwrap();
+    let card = &post["post"]["draft"]["base"]["parts"][0]["card"];
+    assert_eq!(
+        [&card["url"], &card["title"], &post["post"]["status"]],
+        ["https://a.example/rye", "Our rye", "scheduled"]
+    );
+    assert!(card["picture"].is_string());
     scene.laptop.end();
 }

@@ -40,23 +40,23 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     window.call("add_by_hand", &x);
     window.show("#/", ".bar h1");
 
-    window.command("import");
+    window.command("excel");
     window.choose_file("import-file", "spring.csv", "");
     window.see("This file is empty.");
     window.choose_file("import-file", "spring.csv", &half_a_year());
-    window.see("a file for Buffer");
+    window.see("a Buffer template");
     // no account is named: where they go is asked for
-    window.see("choose one above");
+    window.see("Choose a default account above");
     window.find("//dialog[@open]//button[contains(., '@bakery')]").click();
-    window.see("497 of 500 posts come in");
+    window.see("497 of 500 rows ready to import");
     window.see("3 rows have problems");
-    for problem in ["“one day” is not a date", "There is no text.", "@bakery"] {
+    for problem in ["“one day”", "a valid date", "The text is missing.", "@bakery"] {
         window.find(&format!("//dialog[@open]//*[contains(@class, 'import-problems')]//li[contains(., '{problem}')]"));
     }
     assert_eq!(posts(&window), 0, "nothing is written before it is wanted");
     window.button("Import 497 posts").click();
-    window.see("497 posts came in");
-    window.see("3 rows were left out");
+    window.see("Imported 497 posts.");
+    window.see("Skipped 3 rows.");
     assert_eq!(posts(&window), 497);
     let rows = || {
         let folders = std::fs::read_dir(desk.profile().join("exports")).ok()?.flatten();
@@ -79,10 +79,23 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     // and from where it was brought in
     window.show("#/settings", ".bar h1");
     window.find("//*[@id='import']").click();
-    window.choose_file("import-file", "one.csv", "Text\nRye\n");
-    window.button("Import one post").click();
-    window.see("One post came in");
+    window.choose_file(
+        "import-file",
+        "one.csv",
+        "Idea,Wording,Date,Platform\nBread,Rye https://a.example,04/03/2099,X\n",
+    );
+    window.see("0 of 1 row ready to import");
+    window.see("Which column has the post text?");
+    window.button("Wording").click();
+    window.see("“04/03/2099” on line 2 is ambiguous");
+    window.button("Day first").click();
+    window.see("Fetch link previews for 1 post");
+    window.button("Import 1 post").click();
+    window.see("Imported 1 post.");
+    until("the focus is on Done", PATIENCE, || {
+        (window.script("return document.activeElement.id", &[]) == "import-done").then_some(())
+    });
     window.find("//*[@id='import-undo']").click();
-    window.see("The import was taken back");
+    window.see("Import undone");
     until("the post is gone", PATIENCE, || (posts(&window) == 0).then_some(()));
 }

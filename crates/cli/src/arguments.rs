@@ -47,6 +47,8 @@ pub enum Task {
     /// Manage the media library
     #[command(subcommand)]
     Media(media::Task),
+    /// Import posts from a CSV, Excel or ODS file
+    Import(crate::import::Import),
     /// Run one command and print its reply as JSON
     Call {
         /// The command's name, as listed by `sendoff commands`

@@ -5,6 +5,7 @@ mod call;
 mod completions;
 mod demo;
 mod describe;
+mod import;
 mod media;
 mod outcome;
 mod post;
@@ -48,6 +49,7 @@ async fn run(arguments: Arguments) -> Outcome {
         Task::Describe { command } => describe::run(&command),
         Task::Completions { shell } => completions::run(shell),
         Task::Call { command, request } => call::run(place, ask_passphrase, &command, request.as_deref()).await,
+        Task::Import(import) => import::run(place, ask_passphrase, import).await,
         Task::Serve => serve::run(place, ask_passphrase).await,
         Task::Demo { posts } => demo::run(&place, posts).await,
     }

@@ -31,18 +31,33 @@ pub enum BadInput {
     LeadsNowhere,
     #[error("{zone} is not a valid time zone.")]
     UnknownZone { zone: String },
-    #[error("This file is larger than 20 MB. Split it and import the parts.")]
+    #[error("This file is larger than 20 MB, as it is or unpacked. Split it and import the parts.")]
     LargeTable,
-    #[error("This file is neither a table nor an export of Sendoff. Choose a CSV or JSON file.")]
+    #[error("This file isn't a spreadsheet or a Sendoff export. Choose a CSV, Excel or ODS file.")]
     NoTable,
+    /// `kind`: the usual file extension of what it is instead.
+    #[error("“{name}” isn't a spreadsheet{}. Choose a CSV, XLSX, XLS or ODS file.", looks_like(.kind.as_deref()))]
+    NotASpreadsheet { name: String, kind: Option<String> },
+    #[error("“{name}” is damaged or has a password. Save a copy without a password and import that.")]
+    DamagedSpreadsheet { name: String },
+    #[error("A quotation mark on line {line} isn't closed. Close it, or double it if it's part of the text.")]
+    UnclosedQuote { line: u32 },
+    #[error("This file has no sheet named “{name}”.")]
+    UnknownSheet { name: String },
+    #[error("“{name}” isn't a known text encoding. Try utf-8, windows-1252 or shift_jis.")]
+    UnknownEncoding { name: String },
     #[error("This file is empty.")]
     EmptyTable,
-    #[error("This table has more than 100 columns. Remove those that are not needed.")]
+    #[error("This file has more than 256 columns. Remove the ones you don't need.")]
     ManyColumns,
-    #[error("This file has more than 1,000 posts. Split it and import the parts.")]
+    #[error("This file has more than 50,000 rows. Split it and import the parts.")]
     ManyPosts,
     #[error("This file names more than 1,000 images and videos. Split it and import the parts.")]
     ManyFiles,
     #[error("No queue for this post has an open slot. Add one, or pick a time.")]
     NoFreeTime,
+}
+
+fn looks_like(kind: Option<&str>) -> String {
+    kind.map(|kind| format!(" that Sendoff can read (it looks like a .{kind} file)")).unwrap_or_default()
 }

@@ -59,7 +59,7 @@ pub(crate) struct Done {
 pub(crate) struct Note {
     /// The network's literal words, for the job's log.
     pub detail: String,
-    /// The number of the mutation that this one takes back.
+    /// The number of the mutation that this one takes back. For a batch of an import: the batch that it continues.
     pub undoes: Option<u64>,
 }
 

@@ -94,6 +94,13 @@ pub trait Networks: Send + Sync + fmt::Debug {
     /// # Errors
     /// It cannot be read, or is no page.
     async fn read_page(&self, url: &str) -> Result<Page, CallError>;
+    /// As [`Networks::read_page`], from public servers only: for a link in an imported file.
+    ///
+    /// # Errors
+    /// As there. A port that cannot tell public servers from private ones reads nothing.
+    async fn read_public_page(&self, _url: &str) -> Result<Page, CallError> {
+        Err(CallError::NoAnswer { detail: networks::Detail::default() })
+    }
     /// A file at an address that somebody's table names, of at most so many bytes.
     ///
     /// # Errors

@@ -63,6 +63,7 @@ impl Transfers {
 impl Transfer {
     /// So many files are to come or to go.
     pub fn expect(&self, files: usize) {
+        self.done.store(0, Ordering::Relaxed);
         self.all.store(u32::try_from(files).unwrap_or(u32::MAX), Ordering::Relaxed);
     }
 

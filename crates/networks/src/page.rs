@@ -34,7 +34,19 @@ pub struct Page {
 /// # Errors
 /// It cannot be read, or is no page. A picture that cannot be read is left out.
 pub async fn read(egress: &Egress, url: &str) -> Result<Page, CallError> {
-    let ask = |url: &Url| Request::get(url).timeout(TIMEOUT).header("accept", "text/html,application/xhtml+xml;q=0.9");
+    read_with(egress, url, |url| Request::get(url).timeout(TIMEOUT)).await
+}
+
+/// As [`read`], for a link in an imported file: no exception for a private network applies.
+///
+/// # Errors
+/// As [`read`], or the server is not public.
+pub async fn read_public(egress: &Egress, url: &str) -> Result<Page, CallError> {
+    read_with(egress, url, |url| Request::get(url).timeout(TIMEOUT).public_only()).await
+}
+
+async fn read_with(egress: &Egress, url: &str, get: fn(&Url) -> Request) -> Result<Page, CallError> {
+    let ask = |url: &Url| get(url).header("accept", "text/html,application/xhtml+xml;q=0.9");
     let typed = Url::parse(url).map_err(|error| no_page(&error.to_string()))?;
     let mut response = egress.send(ask(&typed).max_response_bytes(PAGE_MAX)).await?;
     if let Some(next) = led_to(&response) {
@@ -50,7 +62,7 @@ pub async fn read(egress: &Egress, url: &str) -> Result<Page, CallError> {
     let said = Said::of(&charset::decode(head, &kind));
     let picture = match said.picture.as_deref().and_then(|picture| response.final_url.join(picture).ok()) {
         Some(picture) => {
-            let request = Request::get(&picture).timeout(TIMEOUT).max_response_bytes(PICTURE_MAX);
+            let request = get(&picture).max_response_bytes(PICTURE_MAX);
             let request = if is_same(&picture, &typed) { request } else { request.public_only().redirects(REDIRECTS) };
             egress.send(request).await.ok().filter(Response::is_success).map(|response| response.body)
         }

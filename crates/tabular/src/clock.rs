@@ -63,8 +63,10 @@ pub(crate) fn written(value: &str) -> Option<Clock> {
     if second.is_some() {
         rest = rest.strip_prefix(['.', ',']).map_or(rest, |fraction| digits(fraction).1);
     }
-    let marks = [("am", 0), ("a.m.", 0), ("a.m", 0), ("a. m.", 0), ("pm", 12), ("p.m.", 12), ("p.m", 12), ("p. m.", 12)];
-    let word = |mark: &str| rest.trim_start().strip_prefix(mark).filter(|after| !after.starts_with(char::is_alphabetic));
+    let marks =
+        [("am", 0), ("a.m.", 0), ("a.m", 0), ("a. m.", 0), ("pm", 12), ("p.m.", 12), ("p.m", 12), ("p. m.", 12)];
+    let word =
+        |mark: &str| rest.trim_start().strip_prefix(mark).filter(|after| !after.starts_with(char::is_alphabetic));
     let half = marks.into_iter().find_map(|(mark, half)| Some((word(mark)?, half)));
     let unit = ["uhr", "hrs", "h", "o'clock", "分", "時", "时"].into_iter().find_map(word);
     let hour: i8 = hour.parse().ok()?;
@@ -78,7 +80,8 @@ pub(crate) fn written(value: &str) -> Option<Clock> {
     let time = Time::new(hour, number(minute)?, number(second)?, 0).ok()?;
     // "9:00-10:00" is a range. An offset without seconds before it is taken only where it cannot be one.
     let rest = rest.trim();
-    if second.is_none() && rest.strip_prefix('-').and_then(|end| written(end.trim())).is_some_and(|end| end.time > time) {
+    if second.is_none() && rest.strip_prefix('-').and_then(|end| written(end.trim())).is_some_and(|end| end.time > time)
+    {
         return None;
     }
     Some(Clock { time, zone: if rest.is_empty() { None } else { Some(zone(rest)?) } })

@@ -54,7 +54,7 @@ const MONTHS: [&str; 12] = [
 ];
 const WEEKDAYS: [&str; 7] = [
     "monday montag lundi lunes",
-    "tuesday dienstag mardi martes",
+    "tuesday dienstag di mardi martes",
     "wednesday mittwoch mercredi miércoles",
     "thursday donnerstag jeudi jueves",
     "friday freitag vendredi viernes",
@@ -163,7 +163,9 @@ impl<'a> Written<'a> {
             let (word, after_word) = rest.split_at(rest.find(|c: char| !c.is_alphabetic()).unwrap_or(rest.len()));
             found.rest = if number.is_empty() { after_word } else { after_number };
             match number.len() {
-                8 if found.numbers.is_empty() => found.numbers = vec![number.get(..4)?, number.get(4..6)?, number.get(6..)?],
+                8 if found.numbers.is_empty() => {
+                    found.numbers = vec![number.get(..4)?, number.get(4..6)?, number.get(6..)?]
+                }
                 // "March 4 10:30" has no year
                 1 | 2 | 4 if !after_number.starts_with(':') => found.numbers.push(number),
                 0 if FILLERS.contains(&word) => {}
@@ -212,9 +214,12 @@ impl<'a> Written<'a> {
     }
 }
 
-/// The index of the only entry with a name that begins with `word`.
+/// The index of the entry that has the name `word`, or of the only one with a name that begins with it.
 fn named(table: &[&str], word: &str, shortest: usize) -> Option<i8> {
     let fits = |names: &str| word.chars().count() >= shortest && names.split(' ').any(|name| name.starts_with(word));
+    if let Some((index, _)) = (0..).zip(table).find(|(_, names)| names.split(' ').any(|name| name == word)) {
+        return Some(index);
+    }
     let mut found = (0..).zip(table).filter(|(_, names)| fits(names));
     let (index, _) = found.next()?;
     found.next().is_none().then_some(index)

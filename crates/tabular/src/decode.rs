@@ -1,9 +1,10 @@
 //! From bytes to text: finds the encoding, and refuses what is not text.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{Encoding, MACINTOSH, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
 use crate::Error;
 
@@ -32,9 +33,7 @@ pub(crate) fn decode<'a>(bytes: &'a [u8], label: Option<&str>) -> Result<(Cow<'a
     let encoding = known.unwrap_or_else(|| detect(bytes));
     let (text, _) = encoding.decode_with_bom_removal(bytes);
     refuse_other_formats(bytes, &text)?;
-    let doubtful = known.is_none()
-        && bytes.iter().filter(|byte| !byte.is_ascii()).nth(EVIDENCE_MIN - 1).is_none()
-        && WINDOWS_1252.decode_without_bom_handling(bytes).0 != text;
+    let doubtful = known.is_none() && is_doubtful(past_ascii(bytes), encoding);
     Ok((text, Charset { name: encoding.name(), detected: known.is_none(), doubtful }))
 }
 
@@ -61,7 +60,40 @@ fn detect(bytes: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     let sample = past_ascii(bytes);
     detector.feed(sample, sample.len() < SAMPLE);
-    detector.guess(None, Utf8Detection::Deny)
+    let guess = detector.guess(None, Utf8Detection::Deny);
+    if !guess.is_single_byte() {
+        return guess;
+    }
+    let pairs = || sample.iter().zip(sample.iter().skip(1));
+    // The detector does not know Mac Roman, which older Excel for Mac writes. Its small accented letters and closing quotes are
+    // capitals and rare signs on Windows, whose small accented letters begin at 0xE0.
+    let is_mac = |byte: &u8| matches!(byte, 0x87..=0x8A | 0x8D..=0x90 | 0x9A | 0x9D..=0x9F | 0xC9 | 0xD3 | 0xD5);
+    if pairs().any(|(before, byte)| before.is_ascii_lowercase() && is_mac(byte))
+        && sample.iter().all(|byte| *byte < 0xE0)
+    {
+        return MACINTOSH;
+    }
+    // and it takes the pound sign of a price for a Polish letter
+    let is_price = pairs().any(|(byte, after)| *byte == 0xA3 && after.is_ascii_digit());
+    if is_price && differences(sample, guess) == 1 { WINDOWS_1252 } else { guess }
+}
+
+/// How many different bytes of the sample read otherwise in a single-byte encoding than in Windows-1252.
+fn differences(sample: &[u8], encoding: &'static Encoding) -> usize {
+    let used: BTreeSet<[u8; 1]> = sample.iter().filter(|byte| !byte.is_ascii()).map(|byte| [*byte]).collect();
+    let differs = |byte: &&[u8; 1]| {
+        encoding.decode_without_bom_handling(*byte).0 != WINDOWS_1252.decode_without_bom_handling(*byte).0
+    };
+    used.iter().filter(differs).count()
+}
+
+fn is_doubtful(sample: &[u8], encoding: &'static Encoding) -> bool {
+    let is_short = sample.iter().filter(|byte| !byte.is_ascii()).count() < EVIDENCE_MIN;
+    match encoding.is_single_byte().then(|| differences(sample, encoding)) {
+        Some(0) => false,
+        Some(1 | 2) => true,
+        _ => is_short || encoding == MACINTOSH,
+    }
 }
 
 /// A sample that begins just before the first byte outside ASCII.
@@ -72,7 +104,8 @@ fn past_ascii(bytes: &[u8]) -> &[u8] {
 
 fn refuse_other_formats(bytes: &[u8], text: &str) -> Result<(), Error> {
     let start: String = text.trim_start().chars().take(16).collect::<String>().to_ascii_lowercase();
-    let documents = [("%pdf-", "pdf"), ("{\\rtf", "rtf"), ("<!doctype html", "html"), ("<html", "html"), ("<?xml", "xml")];
+    let documents =
+        [("%pdf-", "pdf"), ("{\\rtf", "rtf"), ("<!doctype html", "html"), ("<html", "html"), ("<?xml", "xml")];
     if let Some((_, kind)) = documents.into_iter().find(|(mark, _)| start.starts_with(mark)) {
         return Err(Error::NotASpreadsheet { kind: Some(kind) });
     }

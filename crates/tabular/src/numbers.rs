@@ -36,13 +36,12 @@ pub fn parse(value: &str, decimal: Option<Decimal>) -> Result<f64, NoNumber> {
 
 /// The decimal sign that the numbers of a column prove; `None` if they prove none, or contradict each other.
 pub fn decimal<'a>(values: impl Iterator<Item = &'a str>) -> Option<Decimal> {
-    let mut proofs = values.map(fold).filter_map(|value| {
-        match (read(&value, Decimal::Point), read(&value, Decimal::Comma)) {
+    let mut proofs =
+        values.map(fold).filter_map(|value| match (read(&value, Decimal::Point), read(&value, Decimal::Comma)) {
             (Some(_), None) => Some(Decimal::Point),
             (None, Some(_)) => Some(Decimal::Comma),
             _ => None,
-        }
-    });
+        });
     let first = proofs.next()?;
     proofs.all(|other| other == first).then_some(first)
 }
@@ -54,7 +53,8 @@ fn read(value: &str, decimal: Decimal) -> Option<f64> {
         .or_else(|| value.strip_prefix(['-', '\u{2212}']))
         .or_else(|| value.strip_suffix('-'));
     let value = bare(negative.unwrap_or_else(|| value.strip_prefix('+').unwrap_or(value)));
-    let scaled = [('%', -2), ('k', 3), ('m', 6)].into_iter().find_map(|(sign, power)| Some((value.strip_suffix(sign)?, power)));
+    let scaled =
+        [('%', -2), ('k', 3), ('m', 6)].into_iter().find_map(|(sign, power)| Some((value.strip_suffix(sign)?, power)));
     let (value, power) = match (scaled, value.split_once('e')) {
         (Some((value, power)), _) => (value.trim_end(), power),
         (None, Some((value, power))) => (value, power.parse::<i16>().ok()?),

@@ -36,7 +36,8 @@ pub(crate) fn read(bytes: &[u8]) -> Option<Result<Vec<Sheet>, Error>> {
 }
 
 fn visible(sheets: &[calamine::Sheet]) -> Vec<String> {
-    let shown = sheets.iter().filter(|sheet| sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet);
+    let shown =
+        sheets.iter().filter(|sheet| sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet);
     // each name once, so that a small file cannot have one sheet read again and again
     let mut seen = BTreeSet::new();
     shown.filter(|sheet| seen.insert(&sheet.name)).map(|sheet| sheet.name.clone()).collect()

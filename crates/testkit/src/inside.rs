@@ -138,6 +138,8 @@ pub struct Ground {
     pub programs: Arc<PaperPrograms>,
     pub keyring: Arc<PaperKeyring>,
     pub desktop: Arc<Desktop>,
+    /// In place of the real ones.
+    pub networks: Option<Arc<dyn engine::ports::Networks>>,
 }
 
 /// A running program.
@@ -159,7 +161,7 @@ impl Inside {
             clock: Arc::clone(clock) as _,
             entropy: Arc::new(SystemEntropy),
             keyring: Arc::clone(&ground.keyring) as _,
-            networks: Arc::new(SystemNetworks::new().expect("TLS")),
+            networks: ground.networks.clone().unwrap_or_else(|| Arc::new(SystemNetworks::new().expect("TLS"))),
             notifier: Arc::clone(&ground.desktop) as _,
             opener: Arc::new(NoBrowser),
             programs: Arc::clone(&ground.programs) as _,

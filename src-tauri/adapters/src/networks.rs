@@ -37,6 +37,10 @@ impl Networks for SystemNetworks {
         page::read(&self.egress, url).await
     }
 
+    async fn read_public_page(&self, url: &str) -> Result<Page, CallError> {
+        page::read_public(&self.egress, url).await
+    }
+
     async fn read_file(&self, url: &str, most: usize) -> Result<Vec<u8>, CallError> {
         page::read_file(&self.egress, url, most).await
     }

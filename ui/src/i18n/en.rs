@@ -388,7 +388,7 @@ fn command(cmd: Cmd) -> &'static str {
         Cmd::LanguageGerman => "Switch to German (Deutsch)",
         Cmd::OpenSample => "Open the sample workspace",
         Cmd::LeaveSample => "Leave the sample workspace",
-        Cmd::ImportPosts => "Import posts from a spreadsheet or CSV file",
+        Cmd::ImportPosts => "Import posts from CSV or Excel",
         Cmd::ExportPosts => "Export posts as CSV, JSON or a calendar",
         Cmd::ShowSeries => "Show all recurring posts",
         Cmd::ShowTrash => "Show deleted posts (trash)",

@@ -6,6 +6,7 @@ use domain::id::MediaId;
 use domain::media::{Fit, Media, MediaType, Size};
 use domain::post::Card;
 use domain::{Key, Mutation, Record};
+use networks::page::Page;
 
 use crate::dispatch::{Call, Handle};
 use crate::errors::{internal, storage};
@@ -30,6 +31,13 @@ impl Handle<ReadCard> for Call {
             let sentence = "The page could not be loaded. The link will go out without a preview.";
             ApiError { detail: Some(error.to_string()), ..ApiError::new(Code::Unreachable, sentence) }
         })?;
+        self.card(url, page).await
+    }
+}
+
+impl Call {
+    /// The card of a page that was read at `url`.
+    pub(super) async fn card(&self, url: String, page: Page) -> Result<Card, ApiError> {
         let picture = match page.picture {
             Some(bytes) => self.picture(bytes).await?,
             None => None,
@@ -43,9 +51,7 @@ impl Handle<ReadCard> for Call {
             url,
         })
     }
-}
 
-impl Call {
     /// Stores the picture of a page. It never stands in the library: nobody chose it, and only the post with the card uses it.
     async fn picture(&self, bytes: Vec<u8>) -> Result<Option<MediaId>, ApiError> {
         let (folder, now) = (self.engine.folder.clone(), self.engine.now());

@@ -37,13 +37,27 @@ impl Handle<ListChanges> for Call {
 
 impl Handle<Undo> for Call {
     async fn handle(&self, command: Undo) -> Result<(), ApiError> {
-        let engine = &self.engine;
-        let too_late = || ApiError::new(Code::NothingToUndo, "This can no longer be undone.");
-        if !self.stacks().await?.hold(command.undo) {
+        let stacks = self.stacks().await?;
+        if !stacks.hold(command.undo) {
             return Err(too_late());
         }
-        let entry =
-            engine.store.log_entry(command.undo).await.map_err(|error| storage(&error))?.ok_or_else(too_late)?;
+        // the last batch of an import comes last, so an undo that is interrupted can be repeated
+        let known = stacks.undo.iter().find(|known| known.change.undo == command.undo);
+        for batch in known.map(|known| known.earlier.clone()).unwrap_or_default() {
+            self.undo_entry(batch).await?;
+        }
+        self.undo_entry(command.undo).await
+    }
+}
+
+fn too_late() -> ApiError {
+    ApiError::new(Code::NothingToUndo, "This can no longer be undone.")
+}
+
+impl Call {
+    async fn undo_entry(&self, seq: u64) -> Result<(), ApiError> {
+        let engine = &self.engine;
+        let entry = engine.store.log_entry(seq).await.map_err(|error| storage(&error))?.ok_or_else(too_late)?;
         let inverse = entry.inverse.clone().ok_or_else(too_late)?;
         let mut inverse: Mutation = serde_json::from_value(inverse).map_err(|error| internal(&error))?;
         match &mut inverse {
@@ -78,9 +92,7 @@ impl Handle<Undo> for Call {
         engine.mutate_noting(inverse.with_keys(keys), note).await?;
         Ok(())
     }
-}
 
-impl Call {
     async fn stacks(&self) -> Result<Stacks, ApiError> {
         let engine = &self.engine;
         let now = engine.now();
@@ -129,7 +141,7 @@ impl Call {
     /// The newest first, with the names of what they are about.
     async fn shown(&self, changes: Vec<Known>, subjects: &mut BTreeMap<Key, String>) -> Vec<Change> {
         let mut shown = Vec::new();
-        for Known { mut change, about } in changes.into_iter().rev().take(LISTED_MAX) {
+        for Known { mut change, about, .. } in changes.into_iter().rev().take(LISTED_MAX) {
             if let Some(key) = about {
                 if let std::collections::btree_map::Entry::Vacant(unknown) = subjects.entry(key) {
                     unknown.insert(self.subject(key).await);
@@ -147,6 +159,8 @@ impl Call {
 struct Known {
     change: Change,
     about: Option<Key>,
+    /// The log entries of an import's earlier batches.
+    earlier: Vec<u64>,
 }
 
 /// What can be taken back and what can be done again, both the oldest first.
@@ -175,6 +189,17 @@ impl Stacks {
             self.undo.extend(known(entry).filter(|_| can_be_undone));
             return;
         };
+        // an import undoes nothing: it names the batch that it continues
+        if entry.name == "import_posts" {
+            let before = self.undo.iter().position(|known| known.change.undo == undone).map(|at| self.undo.remove(at));
+            let Some(mut batch) = known(entry).filter(|_| can_be_undone) else { return };
+            if let Some(before) = before {
+                batch.change.count += before.change.count;
+                batch.earlier = before.earlier.into_iter().chain([undone]).collect();
+            }
+            self.undo.push(batch);
+            return;
+        }
         let take = |from: &mut Vec<Known>| {
             let at = from.iter().position(|known| known.change.undo == undone)?;
             let mut known = from.remove(at);
@@ -263,7 +288,7 @@ fn known(entry: LoggedChange) -> Option<Known> {
         },
     };
     let change = Change { undo: entry.seq, kind, subject: String::new(), count: entry.count.max(1), at: entry.at };
-    Some(Known { change, about })
+    Some(Known { change, about, earlier: Vec::new() })
 }
 
 #[cfg(test)]

@@ -1,28 +1,33 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::time::Instant;
 
-use contract::import::{Columns, ImportPosts, ImportPreview, Imported, PreviewImport};
+use contract::changes::Undo;
+use contract::import::{ImportPosts, ImportPreview, Imported, PreviewImport};
 use contract::posts::ImageSize;
-use contract::{ApiError, Code};
+use contract::{ApiError, BadInput, Code};
 use domain::Mutation;
 use domain::id::{AccountId, MediaId, PostId};
 use domain::media::Media;
 use domain::mutation::ImportedPost;
+use futures::StreamExt as _;
 
 use crate::dispatch::{Call, Handle};
+use crate::engine::Note;
 use crate::errors::{internal, storage};
 use crate::images;
-use crate::import::{Came, Fetching, Files, Known, Plan, Planned, StagingFolder, keep_within, read};
+use crate::import::{
+    AT_ONCE, Came, Fetching, Files, Known, Plan, Planned, StagingFolder, Upload, WITHIN, batches, count, read,
+};
 use crate::lines::Accounts;
 use crate::transfers::Transfer;
 use crate::videos::ffmpeg;
 
 /// A file, and how it is meant.
-struct Asked<'a> {
-    table: &'a str,
-    columns: Option<Columns>,
-    accounts: &'a [AccountId],
-    zone: &'a str,
+struct Asked {
+    file: Upload,
+    accounts: Vec<AccountId>,
+    zone: String,
     repeats: bool,
 }
 
@@ -36,18 +41,21 @@ struct Judged {
 }
 
 impl Call {
-    async fn judged(&self, asked: Asked<'_>) -> Result<Judged, ApiError> {
+    async fn judged(&self, asked: Asked) -> Result<Judged, ApiError> {
         let engine = &self.engine;
         let accounts = engine.accounts().await?;
         let personas = engine.store.personas().await.map_err(|error| storage(&error))?;
-        let known = Known {
-            accounts: &accounts,
-            personas: &personas,
-            default: asked.accounts,
-            zone: asked.zone,
-            now: engine.now(),
-        };
-        let mut plan = read(asked.table, asked.columns, known)?;
+        let Asked { file, accounts: default, zone, repeats } = asked;
+        let (all, now) = (accounts.clone(), engine.now());
+        let reading = tokio::task::spawn_blocking(move || {
+            let plan = read(&file, Known { accounts: &all, personas: &personas, default: &default, zone: &zone, now })?;
+            // only times need a zone
+            match plan.columns.date.is_some() && jiff::tz::TimeZone::get(&zone).is_err() {
+                true => Err(ApiError::from(BadInput::UnknownZone { zone: zone.chars().take(64).collect() })),
+                false => Ok(plan),
+            }
+        });
+        let mut plan = reading.await.map_err(|error| internal(&error))??;
         let named: Vec<MediaId> = plan.files.keys().copied().collect();
         let media = engine.store.media(&named).await.map_err(|error| storage(&error))?;
         // in an organisation the server may have what is not here yet
@@ -56,10 +64,10 @@ impl Call {
             media.into_iter().filter(|media| is_here(media.id)).map(|media| (media.id, media)).collect();
         plan.files.retain(|id, _| !media.contains_key(id));
         plan.rows.iter_mut().for_each(|row| row.judge(&accounts, &media, &plan.files));
-        let repeats = self.mark_repeats(&mut plan.rows, asked.repeats).await?;
-        // an import is one change, and the server of a team takes only so long ones
+        let repeats = self.mark_repeats(&mut plan.rows, repeats).await?;
+        // the server of a team limits the size of a change
         if engine.team.is_some() {
-            keep_within(wire::push::BODIES_MAX, &mut plan.rows);
+            plan.rows.iter_mut().for_each(|row| row.keep_within(wire::push::BODIES_MAX));
         }
         Ok(Judged { plan, accounts, media, repeats })
     }
@@ -83,6 +91,78 @@ impl Call {
         };
         fetching.all(files, transfer).await
     }
+
+    /// Fetches the rows' link cards. Returns how many rows got one and how many did not; those are imported without.
+    async fn add_cards(&self, rows: &mut [Planned], transfer: &Transfer) -> Result<(u32, u32), ApiError> {
+        let links: Vec<Option<String>> = rows.iter().map(Planned::card_link).collect();
+        let distinct: BTreeSet<String> = links.iter().flatten().cloned().collect();
+        let wanted: Vec<String> = distinct.into_iter().take(Media::TOGETHER_MAX).collect();
+        transfer.expect(wanted.len());
+        let (begun, networks) = (Instant::now(), Arc::clone(&self.engine.ports.networks));
+        let reading = wanted.into_iter().map(move |link| {
+            let networks = Arc::clone(&networks);
+            async move {
+                let page = if begun.elapsed() < WITHIN { networks.read_public_page(&link).await.ok() } else { None };
+                (link, page)
+            }
+        });
+        let (mut pages, mut cards) =
+            (futures::stream::iter(reading).buffer_unordered(AT_ONCE).boxed(), BTreeMap::new());
+        loop {
+            let next = tokio::select! {
+                next = pages.next() => next,
+                stopped = transfer.stopped() => return Err(stopped),
+            };
+            let Some((link, page)) = next else { break };
+            if let Some(page) = page {
+                cards.insert(link.clone(), self.card(link, page).await?);
+            }
+            transfer.step();
+        }
+        let (mut got, mut failed) = (0, 0);
+        for (row, link) in rows.iter_mut().zip(links) {
+            if let (Some(part), Some(link)) = (row.draft.base.parts.first_mut(), link) {
+                part.card = cards.get(&link).cloned();
+                *(if part.card.is_some() { &mut got } else { &mut failed }) += 1;
+            }
+        }
+        Ok((got, failed))
+    }
+
+    /// Writes the posts in batches, so that the publisher gets its turn in between, and returns the number that undoes all of them.
+    /// If a batch fails or the user cancels, the earlier ones are undone.
+    async fn write_posts(&self, rows: Vec<Planned>, transfer: &Transfer) -> Result<Option<u64>, ApiError> {
+        let mut undo = None;
+        for batch in batches(wire::push::BODIES_MAX, rows) {
+            match self.write_batch(batch, undo, transfer).await {
+                Ok(last) => undo = last,
+                Err(error) => {
+                    if let Some(undo) = undo {
+                        Handle::<Undo>::handle(self, Undo { undo }).await?;
+                    }
+                    return Err(error);
+                }
+            }
+        }
+        Ok(undo)
+    }
+
+    async fn write_batch(
+        &self,
+        batch: Vec<Planned>,
+        before: Option<u64>,
+        transfer: &Transfer,
+    ) -> Result<Option<u64>, ApiError> {
+        transfer.wanted()?;
+        let engine = &self.engine;
+        let mut posts = Vec::new();
+        for planned in batch {
+            let post = PostId::new(engine.fresh_id()?);
+            posts.push(ImportedPost { post, draft: planned.draft, when: planned.row.when });
+        }
+        let (keys, note) = (engine.fresh_keys(posts.len())?, Note { undoes: before, ..Note::default() });
+        Ok(engine.mutate_noting(Mutation::ImportPosts { posts, keys }, note).await?.undo())
+    }
 }
 
 /// What the rows that come in need and is not here.
@@ -92,34 +172,38 @@ fn wanted(plan: &mut Plan) -> Files {
     named.into_iter().filter_map(|id| plan.files.remove_entry(&id)).collect()
 }
 
-fn count(many: usize) -> u32 {
-    u32::try_from(many).unwrap_or(u32::MAX)
-}
-
 impl Handle<PreviewImport> for Call {
     async fn handle(&self, command: PreviewImport) -> Result<ImportPreview, ApiError> {
-        let PreviewImport { table, columns, accounts, zone, repeats } = command;
-        let asked = Asked { table: &table, columns, accounts: &accounts, zone: &zone, repeats };
+        let PreviewImport { table, name, data, sheet, encoding, columns, accounts, zone, repeats } = command;
+        let file = Upload { name, sheet, encoding, columns, ..Upload::default() }.with_content(table, data)?;
+        let asked = Asked { file, accounts, zone, repeats };
         let Judged { mut plan, repeats, .. } = self.judged(asked).await?;
         let files = count(wanted(&mut plan).len());
-        let rows: Vec<_> = plan.rows.into_iter().map(|planned| planned.row).collect();
+        let links = count(plan.rows.iter().filter(|row| row.comes_in() && row.card_link().is_some()).count());
+        let Plan { layout, columns, names, rows, questions, notes, sheets, sheet, .. } = plan;
+        let rows: Vec<_> = rows.into_iter().map(|planned| planned.row).collect();
         let good = count(rows.iter().filter(|row| row.problems.is_empty()).count());
-        Ok(ImportPreview { layout: plan.layout, columns: plan.columns, names: plan.names, rows, good, repeats, files })
+        Ok(ImportPreview { layout, columns, names, rows, good, repeats, files, links, questions, notes, sheets, sheet })
     }
 }
 
 impl Handle<ImportPosts> for Call {
     async fn handle(&self, command: ImportPosts) -> Result<Imported, ApiError> {
-        let ImportPosts { table, columns, accounts, zone, repeats } = command;
+        let ImportPosts { table, name, data, sheet, encoding, columns, accounts, zone, repeats, cards } = command;
+        let file = Upload { name, sheet, encoding, columns, ..Upload::default() }.with_content(table, data)?;
         let engine = &self.engine;
+        if cards && engine.sample {
+            return Err(ApiError::new(Code::SampleOnly, "The sample workspace doesn't fetch link previews."));
+        }
         let running = engine.transfers.begin(self.caller);
-        let asked = Asked { table: &table, columns: Some(columns), accounts: &accounts, zone: &zone, repeats };
+        let asked = Asked { file, accounts, zone, repeats };
         let Judged { mut plan, accounts, mut media, .. } = self.judged(asked).await?;
         let all = plan.rows.len();
         let staging = Arc::new(StagingFolder::new(&engine.folder, engine.fresh_id()?, engine.now()));
         let came = self.fetch(wanted(&mut plan), &staging, &running.transfer).await?;
         media.extend(came.values().flatten().map(|media| (media.id, media.clone())));
         let mut rows: Vec<Planned> = plan.rows.into_iter().filter(Planned::comes_in).collect();
+        let (cards, cards_failed) = if cards { self.add_cards(&mut rows, &running.transfer).await? } else { (0, 0) };
         for planned in &mut rows {
             if planned.draft.images().iter().any(|image| came.contains_key(image)) {
                 planned.settle(&came);
@@ -144,17 +228,9 @@ impl Handle<ImportPosts> for Call {
         for media in shown {
             engine.mutate(Mutation::AddMedia { media }).await?;
         }
-        let mut posts = Vec::new();
-        for planned in coming {
-            let post = PostId::new(engine.fresh_id()?);
-            posts.push(ImportedPost { post, draft: planned.draft, when: planned.row.when });
-        }
-        let (good, left_out) = (count(posts.len()), count(all - posts.len()));
-        if posts.is_empty() {
-            return Ok(Imported { posts: 0, left_out, failed, undo: None });
-        }
-        let keys = engine.fresh_keys(posts.len())?;
-        let undo = engine.mutate(Mutation::ImportPosts { posts, keys }).await?.undo();
-        Ok(Imported { posts: good, left_out, failed, undo })
+        let (posts, left_out) = (count(coming.len()), count(all - coming.len()));
+        running.transfer.expect(0);
+        let undo = self.write_posts(coming, &running.transfer).await?;
+        Ok(Imported { posts, left_out, failed, undo, cards, cards_failed })
     }
 }

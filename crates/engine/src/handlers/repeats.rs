@@ -1,6 +1,7 @@
 //! The same text to the same account within a day.
 
 use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use contract::ApiError;
 use contract::import::RowProblem;
@@ -46,8 +47,16 @@ impl Handle<FindRepeats> for Call {
     }
 }
 
-/// What an account gets, and when.
-type Said<'a> = Vec<(Timestamp, &'a Content)>;
+/// What each account gets, by the [`words`] and the time, so that a row is compared only with what may repeat it.
+type Said<'a> = BTreeMap<(AccountId, u64, Timestamp), Vec<&'a Content>>;
+
+/// A hash that is equal for contents with the same words.
+fn words(content: &Content) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    let texts = content.parts.iter().map(|part| &part.text).chain([&content.first_comment]);
+    texts.flat_map(|text| text.split_whitespace()).for_each(|word| word.hash(&mut hasher));
+    hasher.finish()
+}
 
 impl Call {
     /// Deliveries to an account that are out, may be or will be, from a day before `from` to a day after `to`, and their posts.
@@ -79,10 +88,12 @@ impl Call {
         for (account, (from, to)) in times {
             known.push((account, self.going_out(account, from, to).await?));
         }
-        let mut said = BTreeMap::<AccountId, Said<'_>>::new();
+        let mut said = Said::new();
         for (account, (jobs, posts)) in &known {
             let content = |job: &Job| Some((job.due_at, posts.get(&job.post)?.draft.content_for(*account)?));
-            said.insert(*account, jobs.iter().filter_map(content).collect());
+            for (at, content) in jobs.iter().filter_map(content) {
+                said.entry((*account, words(content), at)).or_default().push(content);
+            }
         }
         let found: Vec<Option<RowProblem>> = rows.iter().map(|row| repeated(row, &mut said)).collect();
         let count = u32::try_from(found.iter().flatten().count()).unwrap_or(u32::MAX);
@@ -99,23 +110,21 @@ fn deliveries(row: &Planned) -> impl Iterator<Item = (AccountId, Timestamp)> {
 }
 
 /// What a row repeats; one that repeats nothing is said from now on.
-fn repeated<'a>(row: &'a Planned, said: &mut BTreeMap<AccountId, Said<'a>>) -> Option<RowProblem> {
+fn repeated<'a>(row: &'a Planned, said: &mut Said<'a>) -> Option<RowProblem> {
     if !row.comes_in() {
         return None;
     }
-    let content = move |account| row.draft.content_for(account);
-    for (account, at) in deliveries(row) {
-        let is_near = |other: Timestamp| other.duration_since(at).as_secs().abs() < NEAR_S;
-        let before = said.get(&account).into_iter().flatten();
-        let same = before.copied().find(|(other, theirs)| {
-            is_near(*other) && content(account).is_some_and(|content| is_repeat(content, theirs))
-        });
-        if let Some((at, _)) = same {
+    let sent = deliveries(row).filter_map(|(account, at)| Some((account, at, row.draft.content_for(account)?)));
+    let sent: Vec<_> = sent.map(|(account, at, content)| (account, words(content), at, content)).collect();
+    for &(account, words, at, content) in &sent {
+        let near = said.range((account, words, plus(at, 1 - NEAR_S))..=(account, words, plus(at, NEAR_S - 1)));
+        let mut same = near.filter(|(_, theirs)| theirs.iter().any(|theirs| is_repeat(content, theirs)));
+        if let Some((&(.., at), _)) = same.next() {
             return Some(RowProblem::Repeats { account, at });
         }
     }
-    for (account, at) in deliveries(row) {
-        said.entry(account).or_default().extend(content(account).map(|content| (at, content)));
+    for (account, words, at, content) in sent {
+        said.entry((account, words, at)).or_default().push(content);
     }
     None
 }

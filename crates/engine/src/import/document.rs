@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use contract::import::{Columns, Layout, RowProblem};
+use contract::import::{Layout, RowProblem};
 use contract::{ApiError, BadInput};
 use domain::account::Account;
 use domain::id::{AccountId, MediaId, PersonaId};
 use domain::media::{Media, MediaType};
-use domain::mutation::{ImportedPost, When};
+use domain::mutation::When;
 use domain::people::Persona;
 use domain::post::{Draft, Post, PostStatus, Target};
 use serde::Deserialize;
@@ -40,7 +40,7 @@ pub(super) fn read(text: &str, known: Known<'_>) -> Result<Plan, ApiError> {
     let media: BTreeMap<MediaId, Media> = document.media.into_iter().map(|media| (media.id, media)).collect();
     let is_out = |post: &Post| matches!(post.status, PostStatus::Publishing | PostStatus::Published);
     let posts: Vec<Post> = document.posts.into_iter().filter(|post| !is_out(post) && !post.deleted).collect();
-    if posts.len() > ImportedPost::POSTS_MAX {
+    if posts.len() > tabular::ROWS_MAX {
         return Err(BadInput::ManyPosts.into());
     }
     let (mut files, mut rows) = (Files::new(), Vec::new());
@@ -69,7 +69,7 @@ pub(super) fn read(text: &str, known: Known<'_>) -> Result<Plan, ApiError> {
         let when = schedule.map(|schedule| When { local: schedule.local, zone: schedule.zone, fold: schedule.fold });
         rows.push(Planned::new(0, Draft { targets, persona, ..draft }, when, problems, known.now));
     }
-    Ok(Plan { layout: Layout::Sendoff, columns: Columns::default(), names: Vec::new(), rows, files })
+    Ok(Plan { rows, files, ..Plan::empty(Layout::Sendoff) })
 }
 
 /// The same account of this profile, or the one that is called the same; else what it is called.

@@ -28,9 +28,9 @@ use crate::transfers::Transfer;
 use crate::videos::{self, Staged};
 
 /// Files that come at once.
-const AT_ONCE: usize = 4;
+pub(crate) const AT_ONCE: usize = 4;
 /// All of them come within this, or those that are left stay out.
-const WITHIN: Duration = Duration::from_secs(30 * 60);
+pub(crate) const WITHIN: Duration = Duration::from_secs(30 * 60);
 /// Folders that are looked through for what was exported.
 const FOLDERS_MAX: usize = 1_000;
 
@@ -69,7 +69,13 @@ pub(super) fn named(names: &str, alts: &str, files: &mut Files, problems: &mut V
 /// An address may have commas itself: a piece that begins none belongs to the one before it.
 fn split(names: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
-    for piece in names.split(',').filter(|piece| !piece.trim().is_empty()) {
+    // people also put each URL on its own line, or a space, semicolon or pipe between them
+    let names = ["\n", " ", ";", "|"]
+        .iter()
+        .fold(names.to_owned(), |names, sign| names.replace(&format!("{sign}http"), ",http"));
+    for piece in
+        names.split(',').map(|piece| piece.trim_end_matches([' ', ';', '|'])).filter(|piece| !piece.trim().is_empty())
+    {
         let begins = ["http", FILES].iter().any(|start| piece.trim_start().starts_with(start));
         match found.last_mut() {
             Some(last) if !begins => *last = format!("{last},{piece}"),

@@ -1,35 +1,36 @@
 //! Posts from a file that somebody's program wrote: what its columns mean, what its rows say, and what is wrong with them.
 
+mod accounts;
 mod columns;
 mod dates;
 mod document;
 mod files;
+mod names;
 mod planned;
+mod rows;
 mod staging;
+mod table;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use contract::import::{Columns, Layout, PartColumns, RowProblem};
-use contract::{ApiError, BadInput};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use contract::import::{Columns, ImportNote, Layout, Question};
+use contract::{ApiError, BadInput, Code};
 use domain::account::Account;
 use domain::id::AccountId;
-use domain::media::{Media, tidy_tags};
-use domain::mutation::{ImportedPost, When};
+use domain::media::Media;
 use domain::people::Persona;
-use domain::post::{Content, Draft, Part, PostStatus, Target};
-use domain::schedule::Fold;
+use domain::post::PostStatus;
 use jiff::Timestamp;
 
-pub(crate) use self::files::{Came, Fetching, Files};
-pub(crate) use self::planned::{Planned, keep_within};
+pub(crate) use self::files::{AT_ONCE, Came, Fetching, Files, WITHIN};
+pub(crate) use self::planned::{Planned, batches};
 pub(crate) use self::staging::StagingFolder;
-use crate::export::original;
+use self::table::Table;
 
-/// Bytes of a file.
-const FILE_MAX: usize = 20 * 1024 * 1024;
-const COLUMNS_MAX: usize = 100;
 /// Characters of what is shown of a value that cannot be used.
 const SHOWN: usize = 60;
 
@@ -54,159 +55,85 @@ pub(crate) struct Plan {
     pub rows: Vec<Planned>,
     /// What the images of the rows stand for until they are here.
     pub files: Files,
+    pub questions: Vec<Question>,
+    pub notes: Vec<ImportNote>,
+    pub sheets: Vec<String>,
+    pub sheet: Option<String>,
 }
 
-/// Reads a file; what its columns mean is found out unless it is said.
-pub(crate) fn read(text: &str, columns: Option<Columns>, known: Known<'_>) -> Result<Plan, ApiError> {
-    if text.len() > FILE_MAX {
+impl Plan {
+    fn empty(layout: Layout) -> Self {
+        Self {
+            layout,
+            columns: Columns::default(),
+            names: Vec::new(),
+            rows: Vec::new(),
+            files: Files::new(),
+            questions: Vec::new(),
+            notes: Vec::new(),
+            sheets: Vec::new(),
+            sheet: None,
+        }
+    }
+}
+
+/// A file, and what the caller says about how to read it.
+#[derive(Debug, Default)]
+pub(crate) struct Upload {
+    pub name: String,
+    pub bytes: Vec<u8>,
+    pub sheet: Option<String>,
+    pub encoding: Option<String>,
+    pub columns: Option<Columns>,
+}
+
+impl Upload {
+    /// Takes the content from a request's `table` or its `data`.
+    pub fn with_content(self, table: String, data: Option<String>) -> Result<Self, ApiError> {
+        let refused = |sentence: &str| ApiError::new(Code::BadRequest, sentence);
+        match data {
+            None => Ok(Self { bytes: table.into_bytes(), encoding: Some("utf-8".to_owned()), ..self }),
+            Some(_) if !table.is_empty() => Err(refused("Send the file as `table` or as `data`, not both.")),
+            Some(data) if data.len() > tabular::BYTES_MAX.div_ceil(3) * 4 => Err(BadInput::LargeTable.into()),
+            Some(data) => {
+                let bytes = STANDARD.decode(data).map_err(|_| refused("`data` isn't valid Base64."))?;
+                Ok(Self { bytes, ..self })
+            }
+        }
+    }
+
+    fn refusal(&self, error: tabular::Error) -> ApiError {
+        let name = if self.name.is_empty() { "file".to_owned() } else { shortened(&self.name) };
+        match error {
+            tabular::Error::Empty => BadInput::EmptyTable,
+            tabular::Error::TooLarge => BadInput::LargeTable,
+            tabular::Error::TooManyRows => BadInput::ManyPosts,
+            tabular::Error::TooManyColumns => BadInput::ManyColumns,
+            tabular::Error::UnclosedQuote { line } => BadInput::UnclosedQuote { line },
+            tabular::Error::UnknownEncoding(name) => BadInput::UnknownEncoding { name: shortened(&name) },
+            tabular::Error::NotASpreadsheet { kind } => {
+                BadInput::NotASpreadsheet { name, kind: kind.map(str::to_owned) }
+            }
+            tabular::Error::Damaged(detail) => {
+                return ApiError::from(BadInput::DamagedSpreadsheet { name }).with_detail(shortened(&detail));
+            }
+        }
+        .into()
+    }
+}
+
+/// Reads a file and plans its posts. Blocks.
+pub(crate) fn read(file: &Upload, known: Known<'_>) -> Result<Plan, ApiError> {
+    if file.bytes.len() > tabular::BYTES_MAX {
         return Err(BadInput::LargeTable.into());
     }
-    let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
-    let plan = match text.trim_start().starts_with('{') {
-        true => document::read(text, known)?,
-        false => Table::read(text, columns)?.plan(known),
+    let text = std::str::from_utf8(&file.bytes).map(|text| text.trim_start_matches('\u{FEFF}').trim_start());
+    let is_list = |text: &str| text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'));
+    let plan = match text {
+        Ok(text) if text.starts_with('{') || is_list(text) => document::read(text, known)?,
+        _ => Table::read(file)?.plan(known),
     };
     if plan.files.len() > Media::TOGETHER_MAX { Err(BadInput::ManyFiles.into()) } else { Ok(plan) }
-}
-
-/// A table as it was read.
-#[derive(Debug)]
-struct Table {
-    layout: Layout,
-    columns: Columns,
-    names: Vec<String>,
-    /// The column in which this program writes what had become of a post.
-    state: Option<u32>,
-    /// Each with its line in the file, from 1.
-    rows: Vec<(u32, Vec<String>)>,
-}
-
-impl Table {
-    fn read(text: &str, columns: Option<Columns>) -> Result<Self, ApiError> {
-        let mut reader = csv::ReaderBuilder::new();
-        reader.has_headers(false).flexible(true).trim(csv::Trim::All).delimiter(delimiter(text));
-        let mut rows: Vec<(u32, Vec<String>)> = Vec::new();
-        for record in reader.from_reader(text.as_bytes()).records() {
-            let record = record.map_err(|error| ApiError::from(BadInput::NoTable).with_detail(error.to_string()))?;
-            if record.len() > COLUMNS_MAX {
-                return Err(BadInput::ManyColumns.into());
-            }
-            let line = record.position().map_or(0, csv::Position::line);
-            if record.iter().any(|value| !value.is_empty()) {
-                let values = record.iter().map(|value| original(value).to_owned()).collect();
-                rows.push((u32::try_from(line).unwrap_or(u32::MAX), values));
-            }
-            if rows.len() > ImportedPost::POSTS_MAX + 1 {
-                return Err(BadInput::ManyPosts.into());
-            }
-        }
-        let first = rows.first().map(|(_, values)| values.clone()).ok_or(BadInput::EmptyTable)?;
-        let (layout, found) = columns::recognise(&first);
-        let mut columns = columns.unwrap_or(found);
-        let state = if columns.header { columns::state(&first) } else { None };
-        if columns.header {
-            rows.remove(0);
-        }
-        if columns.order.is_none()
-            && let Some(date) = columns.date
-        {
-            columns.order = dates::order(rows.iter().map(|(_, values)| value(values, Some(date))));
-        }
-        let names = (0..rows.iter().map(|(_, values)| values.len()).chain([first.len()]).max().unwrap_or(0))
-            .map(|column| {
-                first.get(column).filter(|name| !name.is_empty()).cloned().unwrap_or_else(|| (column + 1).to_string())
-            })
-            .collect();
-        Ok(Self { layout, columns, names, state, rows })
-    }
-
-    /// Every row as a post.
-    fn plan(self, known: Known<'_>) -> Plan {
-        let mut files = Files::new();
-        let rows = self.rows.iter().map(|(line, values)| self.row(*line, values, known, &mut files)).collect();
-        Plan { layout: self.layout, columns: self.columns, names: self.names, rows, files }
-    }
-
-    fn row(&self, line: u32, values: &[String], known: Known<'_>, files: &mut Files) -> Planned {
-        let columns = &self.columns;
-        let mut problems = Vec::new();
-        let persona = match one_of(known.personas, value(values, columns.persona)) {
-            Ok(persona) => persona,
-            Err(found) => {
-                problems.push(RowProblem::UnknownPersona { found });
-                None
-            }
-        };
-        let named = match named(value(values, columns.accounts), known.accounts) {
-            Ok(named) => named,
-            Err(found) => {
-                problems.push(RowProblem::UnknownAccount { found });
-                Vec::new()
-            }
-        };
-        // what the row says, else what was chosen for all, else what its persona speaks through
-        let own = persona.map(|persona| persona.text.accounts.as_slice()).unwrap_or_default();
-        let targets = [named.as_slice(), known.default, own].into_iter().find(|accounts| !accounts.is_empty());
-        let usable = |id: &&AccountId| known.accounts.get(*id).is_some_and(|account| !account.removed);
-        let targets = targets.unwrap_or_default().iter().filter(usable);
-        let comments = value(values, columns.comment).split("||").map(str::trim).filter(|text| !text.is_empty());
-        let base = Content {
-            parts: self.parts(values, files, &mut problems),
-            content_warning: value(values, columns.warning).to_owned(),
-            first_comment: comments.collect::<Vec<_>>().join("\n\n"),
-            ..Content::default()
-        };
-        let draft = Draft {
-            title: value(values, columns.title).to_owned(),
-            persona: persona.map(|persona| persona.id),
-            base,
-            targets: targets.map(|account| Target { account: *account, variant: None }).collect(),
-            link_tags: persona.and_then(|persona| persona.text.link_tags.clone()),
-            labels: tidy_tags(value(values, columns.labels).split([',', ';'])).into_iter().collect::<BTreeSet<_>>(),
-            audience: None,
-        };
-        let when = self.when(values, known.zone, &mut problems);
-        Planned::new(line, draft, when, problems, known.now)
-    }
-
-    /// The text with its link, and the rest of a thread.
-    fn parts(&self, values: &[String], files: &mut Files, problems: &mut Vec<RowProblem>) -> Vec<Part> {
-        let Columns { text, media, alt, link, parts, .. } = &self.columns;
-        let first = PartColumns { text: *text, media: *media, alt: *alt };
-        let mut parts: Vec<Part> = std::iter::once(&first)
-            .chain(parts.iter().take(Content::PARTS_MAX - 1))
-            .map(|part| Part {
-                text: value(values, part.text).to_owned(),
-                images: files::named(value(values, part.media), value(values, part.alt), files, problems),
-                ..Part::default()
-            })
-            .collect();
-        // shorter threads leave the last columns empty
-        while parts.len() > 1 && parts.last().is_some_and(|part| *part == Part::default()) {
-            parts.pop();
-        }
-        let link = value(values, *link);
-        if let Some(Part { text, .. }) = parts.first_mut()
-            && !text.contains(link)
-        {
-            *text = if text.is_empty() { link.to_owned() } else { format!("{text}\n\n{link}") };
-        }
-        parts
-    }
-
-    fn when(&self, values: &[String], zone: &str, problems: &mut Vec<RowProblem>) -> Option<When> {
-        let (date, time) = (value(values, self.columns.date), value(values, self.columns.time));
-        let state = value(values, self.state);
-        let state = PostStatus::ALL.into_iter().find(|known| known.wire().eq_ignore_ascii_case(state));
-        if date.is_empty() || state.is_some_and(comes_as_draft) {
-            return None;
-        }
-        let Some(local) = dates::read(date, time, self.columns.order) else {
-            problems.push(RowProblem::NoDate { found: shortened(format!("{date} {time}").trim()) });
-            return None;
-        };
-        Some(When { local, zone: zone.to_owned(), fold: Fold::First })
-    }
 }
 
 /// What was held back, sent back or never agreed to loses its time, so that somebody signs it off anew. What is out keeps it: a time that
@@ -215,8 +142,8 @@ const fn comes_as_draft(status: PostStatus) -> bool {
     matches!(status, PostStatus::Draft | PostStatus::Held) || status.is_in_review()
 }
 
-fn value(values: &[String], column: Option<u32>) -> &str {
-    column.and_then(|column| values.get(usize::try_from(column).ok()?)).map_or("", String::as_str)
+pub(crate) fn count(many: usize) -> u32 {
+    u32::try_from(many).unwrap_or(u32::MAX)
 }
 
 fn shortened(text: &str) -> String {
@@ -227,21 +154,6 @@ fn shortened(text: &str) -> String {
     short
 }
 
-/// What separates the values of the first line, outside of quotes.
-fn delimiter(text: &str) -> u8 {
-    let mut quoted = false;
-    let mut counts = [(b',', 0), (b';', 0), (b'\t', 0)];
-    for byte in text.bytes() {
-        match byte {
-            b'"' => quoted = !quoted,
-            b'\n' if !quoted => break,
-            _ if !quoted => counts.iter_mut().filter(|(sign, _)| *sign == byte).for_each(|(_, count)| *count += 1),
-            _ => {}
-        }
-    }
-    counts.into_iter().rev().max_by_key(|(_, count)| *count).map_or(b',', |(sign, _)| sign)
-}
-
 /// The persona of this name, if there is a name; the name if there is no such persona.
 fn one_of<'a>(personas: &'a [Persona], name: &str) -> Result<Option<&'a Persona>, String> {
     let is = |persona: &&Persona| !persona.deleted && persona.text.name.trim().to_lowercase() == name.to_lowercase();
@@ -250,25 +162,4 @@ fn one_of<'a>(personas: &'a [Persona], name: &str) -> Result<Option<&'a Persona>
         Some(persona) => Ok(Some(persona)),
         None => Err(shortened(name)),
     }
-}
-
-/// The accounts that a value names: by handle, by name, or all of a network. The first that is unknown otherwise.
-fn named(value: &str, accounts: &BTreeMap<AccountId, Account>) -> Result<Vec<AccountId>, String> {
-    let mut found = Vec::new();
-    for name in value.split([',', ';', '|']).map(str::trim).filter(|name| !name.is_empty()) {
-        let wanted = name.trim_start_matches('@').to_lowercase();
-        let is = |text: &str| text.trim_start_matches('@').to_lowercase() == wanted;
-        let fits = |account: &&Account| {
-            let profile = &account.profile;
-            is(&account.full_handle()) || is(&profile.handle) || is(&profile.display_name) || is(account.network.name())
-        };
-        let before = found.len();
-        found.extend(accounts.values().filter(|account| !account.removed).filter(fits).map(|account| account.id));
-        if found.len() == before {
-            return Err(shortened(name));
-        }
-    }
-    found.sort_unstable();
-    found.dedup();
-    Ok(found)
 }

@@ -6,9 +6,10 @@ use contract::import::{ImportRow, RowProblem};
 use domain::account::Account;
 use domain::id::{AccountId, MediaId};
 use domain::media::Media;
-use domain::mutation::When;
-use domain::post::{Draft, Image};
+use domain::mutation::{ImportedPost, When};
+use domain::post::{Card, Draft, Image};
 use domain::schedule::Schedule;
+use domain::text::bluesky::{Feature, facets};
 use domain::text::{ImageFacts, Rule};
 use jiff::Timestamp;
 
@@ -30,16 +31,24 @@ pub(crate) struct Planned {
 /// Bytes around a post in the change that brings all of them in: the names of its fields, and its id.
 const AROUND: usize = 100;
 
-/// Keeps an import within the `most` bytes of one change: the rows that fit no more, and all below them, stay out.
-pub(crate) fn keep_within(most: usize, planned: &mut [Planned]) {
-    let mut room = Some(most);
-    for Planned { row, draft, .. } in planned.iter_mut().filter(|planned| planned.comes_in()) {
-        let bytes = serde_json::to_vec(&(&*draft, &row.when)).map_or(0, |json| json.len());
-        room = room.and_then(|room| room.checked_sub(bytes.saturating_add(AROUND)));
-        if room.is_none() {
-            row.problems.push(RowProblem::TooMuch);
+/// Characters of a row's text in the preview.
+const TEXT_SHOWN: usize = 300;
+
+/// Splits an import into changes of at most [`ImportedPost::POSTS_MAX`] posts and `most` bytes each.
+pub(crate) fn batches(most: usize, planned: Vec<Planned>) -> Vec<Vec<Planned>> {
+    let (mut batches, mut room) = (Vec::<Vec<Planned>>::new(), 0);
+    for one in planned {
+        let bytes = one.bytes();
+        match batches.last_mut().filter(|batch| batch.len() < ImportedPost::POSTS_MAX && bytes <= room) {
+            Some(batch) => batch.push(one),
+            None => {
+                batches.push(vec![one]);
+                room = most;
+            }
         }
+        room = room.saturating_sub(bytes);
     }
+    batches
 }
 
 impl Planned {
@@ -77,7 +86,30 @@ impl Planned {
             problems.push(RowProblem::NoAccount);
         }
         let title = shortened(&draft.shown_title());
-        Self { row: ImportRow { line, title, accounts, when, problems }, draft, at }
+        let text = draft.base.parts.iter().take(1).flat_map(|part| part.text.chars()).take(TEXT_SHOWN).collect();
+        Self { row: ImportRow { line, title, text, accounts, when, problems }, draft, at }
+    }
+
+    /// Its size in a change.
+    fn bytes(&self) -> usize {
+        serde_json::to_vec(&(&self.draft, &self.row.when)).map_or(0, |json| json.len()).saturating_add(AROUND)
+    }
+
+    /// Notes whether it is too large for a change of `most` bytes even on its own.
+    pub fn keep_within(&mut self, most: usize) {
+        if self.comes_in() && self.bytes() > most {
+            self.row.problems.push(RowProblem::TooMuch);
+        }
+    }
+
+    /// The link that a card would be made of, as in the composer: the first one of a first part without media or a card.
+    pub fn card_link(&self) -> Option<String> {
+        let part = self.draft.base.parts.first().filter(|part| part.images.is_empty() && part.card.is_none())?;
+        let link = facets(&part.text).into_iter().find_map(|facet| match facet.feature {
+            Feature::Link { uri } => Some(uri),
+            _ => None,
+        });
+        link.filter(|link| link.chars().count() <= Card::URL_MAX)
     }
 
     pub fn comes_in(&self) -> bool {

@@ -1,11 +1,15 @@
+mod questions;
+mod templates;
+
 use std::sync::Arc;
 
 use contract::Code;
-use contract::import::ImportRow;
+use contract::import::{ImportRow, RowProblem};
 use contract::posts::ImageSize;
 use domain::account::{Health, Limits, Profile, SignIn};
 use domain::id::{MediaId, PersonaId};
 use domain::media::MediaType;
+use domain::mutation::ImportedPost;
 use domain::network::Network;
 use domain::people::PersonaText;
 use domain::text::Rule;
@@ -19,8 +23,12 @@ use crate::images;
 use crate::ports::{NetworkSettings, Networks};
 use crate::transfers::Transfers;
 
+fn upload(bytes: impl AsRef<[u8]>) -> Upload {
+    Upload { name: "plan.csv".to_owned(), bytes: bytes.as_ref().to_vec(), ..Upload::default() }
+}
+
 fn table(text: &str) -> Table {
-    Table::read(text, None).unwrap()
+    Table::read(&upload(text)).unwrap()
 }
 
 fn now() -> Timestamp {
@@ -182,20 +190,22 @@ fn everything_that_publer_and_buffer_name_comes_along() {
 }
 
 #[test]
-fn what_comes_in_at_once_fits_into_one_change() {
+fn every_batch_fits_into_one_change() {
     let long = "Rye ".repeat(500);
-    let table = table(&format!("Text\n{}Oats\n", format!("{long}\n").repeat(600)));
+    let table = table(&format!("Text\n{}{}", format!("{long}\n").repeat(600), "Oats\n".repeat(2_000)));
     let mut planned = table.plan(known(&BTreeMap::new(), &[])).rows;
-    keep_within(wire::push::BODIES_MAX, &mut planned);
-    let (come, stay): (Vec<&Planned>, Vec<&Planned>) = planned.iter().partition(|planned| planned.comes_in());
-    let last = come.last().unwrap().row.line;
-    assert!(come.len() > 300 && stay.iter().all(|planned| planned.row.line > last), "{last}");
-    assert_eq!(stay.last().unwrap().row.problems, [RowProblem::TooMuch], "short, and below what fits no more");
-    let post = domain::id::PostId::new(Uuid::max());
-    let posts = come.iter().map(|one| ImportedPost { post, draft: one.draft.clone(), when: one.row.when.clone() });
-    let keys = domain::mutation::PartKeys { micros: u64::MAX, clock_id: u16::MAX };
-    let change = domain::Mutation::ImportPosts { posts: posts.collect(), keys };
-    assert!(serde_json::to_string(&change).unwrap().len() <= wire::push::BODIES_MAX);
+    planned[0].keep_within(1_000);
+    assert_eq!(planned[0].row.problems, [RowProblem::TooMuch], "too large on its own");
+    let batches = batches(wire::push::BODIES_MAX, planned);
+    assert!(batches.iter().flatten().map(|planned| planned.row.line).eq(2..=2_601));
+    for batch in &batches {
+        assert!((100..=ImportedPost::POSTS_MAX).contains(&batch.len()), "{}", batch.len());
+        let post = domain::id::PostId::new(Uuid::max());
+        let posts = batch.iter().map(|one| ImportedPost { post, draft: one.draft.clone(), when: one.row.when.clone() });
+        let keys = domain::mutation::PartKeys { micros: u64::MAX, clock_id: u16::MAX };
+        let change = domain::Mutation::ImportPosts { posts: posts.collect(), keys };
+        assert!(serde_json::to_string(&change).unwrap().len() <= wire::push::BODIES_MAX);
+    }
 }
 
 #[test]
@@ -208,17 +218,18 @@ fn what_is_no_table_is_said() {
         ("\n\n", BadInput::EmptyTable),
         ("\u{FEFF}", BadInput::EmptyTable),
         ("{}", BadInput::NoTable),
-        ("x,".repeat(200).as_str(), BadInput::ManyColumns),
-        ("x\n".repeat(1_002).as_str(), BadInput::ManyPosts),
+        ("x,".repeat(257).as_str(), BadInput::ManyColumns),
+        ("x\n".repeat(50_001).as_str(), BadInput::ManyPosts),
         (many_files.as_str(), BadInput::ManyFiles),
-        ("x".repeat(FILE_MAX + 1).as_str(), BadInput::LargeTable),
+        ("x".repeat(tabular::BYTES_MAX + 1).as_str(), BadInput::LargeTable),
+        ("Text\n\"Rye\nOats\n", BadInput::UnclosedQuote { line: 2 }),
+        ("%PDF-1.7", BadInput::NotASpreadsheet { name: "plan.csv".to_owned(), kind: Some("pdf".to_owned()) }),
+        ("PK\u{3}\u{4}", BadInput::DamagedSpreadsheet { name: "plan.csv".to_owned() }),
     ] {
-        let refused = read(text, None, known(&accounts, &personas)).unwrap_err();
+        let refused = read(&upload(text), known(&accounts, &personas)).unwrap_err();
         assert_eq!(refused.input, Some(Box::new(why)), "{}", text.len());
     }
     assert_eq!(table(&"Rye\n".repeat(1_001)).rows.len(), 1_001);
-    // quotes that never end take the rest of the file, and nothing else happens
-    assert_eq!(table("Text\n\"Rye\nOats\n").rows.len(), 1);
 }
 
 /// A web with three files in it.
@@ -285,7 +296,7 @@ async fn files_come_in_as_the_library_takes_them_and_each_says_why_it_does_not()
 
     let names = ["loaf.png", "oven.mp4", "page", "gone"].map(|name| format!("https://a.example/{name}"));
     let table = format!("Text,Images\nRye,\"{}, images/{old}.png\"\n", names.join(", "));
-    let mut plan = read(&table, None, known(&BTreeMap::new(), &[])).unwrap();
+    let mut plan = read(&upload(table), known(&BTreeMap::new(), &[])).unwrap();
     let (transfers, files) = (Transfers::default(), std::mem::take(&mut plan.files));
     let running = transfers.begin(1);
     let fetching = fetching(folder.path());
@@ -321,7 +332,7 @@ async fn files_come_in_as_the_library_takes_them_and_each_says_why_it_does_not()
 async fn what_does_not_come_is_waited_for_only_as_long_as_somebody_wants_it() {
     let folder = tempfile::tempdir().unwrap();
     let table = "Text,Image\nRye,\"https://a.example/loaf.png, https://a.example/never\"\n";
-    let plan = read(table, None, known(&BTreeMap::new(), &[])).unwrap();
+    let plan = read(&upload(table), known(&BTreeMap::new(), &[])).unwrap();
     let transfers = Transfers::default();
     let running = transfers.begin(1);
     let fetching = fetching(folder.path()).all(plan.files, &running.transfer);

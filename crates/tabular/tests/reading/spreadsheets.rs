@@ -51,7 +51,8 @@ fn the_limits_hold_after_unpacking() {
     assert_eq!(xlsx(&" ".repeat(tabular::BYTES_MAX)), Err(Error::TooLarge));
     assert_eq!(xlsx(&"<row><c><v>1</v></c></row>".repeat(51_000)), Err(Error::TooManyRows));
     assert_eq!(xlsx("<row r=\"1\"><c r=\"XFD1\"><v>1</v></c></row>"), Err(Error::TooManyColumns));
-    let far = xlsx("<row r=\"1\"><c r=\"A1\"><v>1</v></c></row><row r=\"1048576\"><c r=\"IV1048576\"><v>2</v></c></row>");
+    let far =
+        xlsx("<row r=\"1\"><c r=\"A1\"><v>1</v></c></row><row r=\"1048576\"><c r=\"IV1048576\"><v>2</v></c></row>");
     assert_eq!(lines(&far.unwrap().sheets[0]), [1, 1_048_576]);
 
     for (rows, columns, letters, error) in [

@@ -1,4 +1,4 @@
-use encoding_rs::{BIG5, EUC_KR, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
+use encoding_rs::{BIG5, EUC_KR, GBK, MACINTOSH, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
 use proptest::prelude::*;
 use tabular::{Error, read};
 
@@ -48,6 +48,7 @@ fn usual_encodings_are_detected() {
         (EUC_KR, "내일은 아침 일곱 시부터 영업합니다"),
         (WINDOWS_1251, "Завтра мы открываемся в семь утра"),
         (WINDOWS_1250, "Świeży chleb żytni już jutro, przyjdź wcześnie i weź bułkę"),
+        (WINDOWS_1252, "It’s £5 – really"),
         (WINDOWS_1252, "Frische Brötchen für 2 € – süß"),
     ] {
         let file = format!("Text;Date\r\n{text};2031-03-04\r\n");
@@ -71,6 +72,8 @@ fn a_doubtful_encoding_is_reported_and_can_be_chosen() {
     let chosen = read(&file, Some("cp1250")).unwrap();
     assert_eq!((chosen.sheets[0].rows[1].get(0), chosen.charset.unwrap().doubtful), ("Świeży chleb", false));
     assert_eq!(read(&file, Some("morse")), Err(Error::UnknownEncoding("morse".to_owned())));
+    let mac = read(&MACINTOSH.encode("Größe für Bäcker").0, None).unwrap();
+    assert_eq!((mac.sheets[0].rows[0].get(0), mac.charset.unwrap().doubtful), ("Größe für Bäcker", true));
     // one broken byte does not turn the rest of a UTF-8 file into another encoding
     let broken = sheet(["Brötchen für alle\n".as_bytes(), b"Caf\xE9\n"].concat());
     assert_eq!(cells(&broken), [["Brötchen für alle"], ["Caf\u{FFFD}"]]);

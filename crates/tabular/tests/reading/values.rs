@@ -98,10 +98,13 @@ fn times_are_read_as_people_write_them() {
 
 #[test]
 fn numbers_are_read_as_people_write_them() {
-    for value in ["1234.5", "1,234.5", "1.234,5", "1\u{A0}234,5", "1'234.50", "1.2345E+3", "€1,234.50", "１２３４.５"] {
+    for value in ["1234.5", "1,234.5", "1.234,5", "1\u{A0}234,5", "1'234.50", "1.2345E+3", "€1,234.50", "１２３４.５"]
+    {
         assert_eq!(numbers::parse(value, None), Ok(1_234.5), "{value}");
     }
-    for (value, number) in [("(12)", -12.0), ("12-", -12.0), ("\u{2212}12", -12.0), ("12,5 %", 0.125), ("1.2K", 1_200.0)] {
+    for (value, number) in
+        [("(12)", -12.0), ("12-", -12.0), ("\u{2212}12", -12.0), ("12,5 %", 0.125), ("1.2K", 1_200.0)]
+    {
         assert_eq!(numbers::parse(value, None), Ok(number), "{value}");
     }
     for value in ["", "-", "n/a", "NaN", "inf", "1e999", "about 12", "#DIV/0!", "1,23,4"] {
@@ -115,7 +118,8 @@ fn numbers_are_read_as_people_write_them() {
 
 #[test]
 fn column_names_are_compared_by_their_words() {
-    for name in ["Posting Time", "POSTING_TIME ", "postingTime (UTC)", "Posting time（UTC）", "Posting Time - optional"] {
+    for name in ["Posting Time", "POSTING_TIME ", "postingTime (UTC)", "Posting time（UTC）", "Posting Time - optional"]
+    {
         assert_eq!(text::column_key(name), "postingtime");
     }
 }

@@ -72,7 +72,7 @@ pub fn command(cmd: Cmd) -> &'static str {
         Cmd::LanguageGerman => "Auf Deutsch umstellen",
         Cmd::OpenSample => "Beispielprofil öffnen",
         Cmd::LeaveSample => "Beispielprofil verlassen",
-        Cmd::ImportPosts => "Beiträge aus einer Tabelle importieren",
+        Cmd::ImportPosts => "Beiträge aus CSV oder Excel importieren",
         Cmd::ExportPosts => "Beiträge als Tabelle, JSON oder Kalender exportieren",
         Cmd::ShowTrash => "Gelöschte Beiträge zeigen (Papierkorb)",
         Cmd::ShowSeries => "Alle Serien zeigen",

@@ -24,15 +24,29 @@ pub fn input(input: &BadInput) -> String {
         BadInput::LeadsNowhere => "Dieser Rhythmus führt zu keinem einzigen Tag. Wählen Sie einen anderen.".into(),
         BadInput::UnknownZone { zone } => format!("{zone} ist keine Zeitzone."),
         BadInput::LargeTable => {
-            "Diese Datei ist größer als 20 MB. Teilen Sie sie auf und importieren Sie die Teile.".into()
+            "Diese Datei ist größer als 20 MB, gepackt oder entpackt. Teilen Sie sie auf und importieren Sie die Teile.".into()
         }
         BadInput::NoTable => {
-            "Diese Datei ist weder eine Tabelle noch ein Export von Sendoff. Wählen Sie eine CSV- oder JSON-Datei.".into()
+            "Diese Datei ist weder eine Tabelle noch ein Export von Sendoff. Wählen Sie eine CSV-, Excel- oder ODS-Datei.".into()
+        }
+        BadInput::NotASpreadsheet { name, kind } => {
+            let kind = kind.as_ref().map(|kind| format!(", sondern wohl eine .{kind}-Datei")).unwrap_or_default();
+            format!("„{name}“ ist keine lesbare Tabelle{kind}. Wählen Sie eine CSV-, XLSX-, XLS- oder ODS-Datei.")
+        }
+        BadInput::DamagedSpreadsheet { name } => {
+            format!("„{name}“ ist beschädigt oder hat ein Passwort. Importieren Sie eine Kopie ohne Passwort.")
+        }
+        BadInput::UnclosedQuote { line } => format!(
+            "In Zeile {line} wird ein Anführungszeichen nicht geschlossen. Schließen Sie es, oder verdoppeln Sie es, wenn es zum Text gehört."
+        ),
+        BadInput::UnknownSheet { name } => format!("Diese Datei hat kein Blatt „{name}“."),
+        BadInput::UnknownEncoding { name } => {
+            format!("„{name}“ ist keine bekannte Zeichenkodierung. Versuchen Sie utf-8, windows-1252 oder shift_jis.")
         }
         BadInput::EmptyTable => "Diese Datei ist leer.".into(),
-        BadInput::ManyColumns => "Diese Tabelle hat mehr als 100 Spalten. Entfernen Sie, was nicht gebraucht wird.".into(),
+        BadInput::ManyColumns => "Diese Tabelle hat mehr als 256 Spalten. Entfernen Sie, was nicht gebraucht wird.".into(),
         BadInput::ManyPosts => {
-            "Diese Datei hat mehr als 1.000 Beiträge. Teilen Sie sie auf und importieren Sie die Teile.".into()
+            "Diese Datei hat mehr als 50.000 Zeilen. Teilen Sie sie auf und importieren Sie die Teile.".into()
         }
         BadInput::ManyFiles => {
             "Diese Datei nennt mehr als 1.000 Bilder und Videos. Teilen Sie sie auf und importieren Sie die Teile.".into()

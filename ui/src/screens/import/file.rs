@@ -4,19 +4,20 @@ use std::rc::Rc;
 
 use contract::BadInput;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{File, HtmlInputElement, TextDecoder};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::components::{Button, Icon, Look};
-use crate::files::files_of;
+use crate::files::{files_of, read_whole};
 use crate::frame::context::use_frame;
 
 /// A table, and what its file is called.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Table {
     pub name: String,
-    pub text: Rc<str>,
+    /// Its bytes in Base64.
+    pub data: Rc<str>,
 }
 
 /// Larger files are not read at all. The program says the same of them.
@@ -45,8 +46,8 @@ pub fn Choose(props: &Props) -> Html {
             }
             let (on_table, toaster) = (on_table.clone(), toaster.clone());
             spawn_local(async move {
-                match read(&file).await {
-                    Some(text) => on_table.emit(Table { name: file.name(), text: text.into() }),
+                match read_whole(&file, Callback::noop()).await {
+                    Some(data) => on_table.emit(Table { name: file.name(), data: data.into() }),
                     None => toaster.complain(t.unreadable),
                 }
             });
@@ -82,7 +83,7 @@ pub fn Choose(props: &Props) -> Html {
         })
     };
     let field = html! {
-        <input ref={input} type="file" class="hidden" id="import-file" accept=".csv,.tsv,.txt,.json,text/csv,application/json" tabindex="-1" aria-hidden="true" {onchange} />
+        <input ref={input} type="file" class="hidden" id="import-file" accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.json,text/csv,application/json" tabindex="-1" aria-hidden="true" {onchange} />
     };
     if props.again {
         return html! { <>{ field }<Button look={Look::Quiet} icon={Icon::Folder} onclick={open}>{ t.other_file }</Button></> };
@@ -94,15 +95,5 @@ pub fn Choose(props: &Props) -> Html {
             <p class="sm muted">{ t.known }</p>
             <Button id="import-choose" look={Look::Go} icon={Icon::Folder} onclick={open}>{ t.choose }</Button>
         </div>
-    }
-}
-
-/// The text of a file: UTF-8, or what spreadsheets on Windows write.
-async fn read(file: &File) -> Option<String> {
-    let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
-    let bytes = js_sys::Uint8Array::new(&buffer).to_vec();
-    match String::from_utf8(bytes) {
-        Ok(text) => Some(text),
-        Err(other) => TextDecoder::new_with_label("windows-1252").ok()?.decode_with_u8_array(&other.into_bytes()).ok(),
     }
 }

@@ -1,6 +1,7 @@
 //! Bringing posts in from a file: choose the file, see what its columns mean and what each row would become, then bring it in.
 
 mod file;
+mod questions;
 mod rows;
 pub mod texts;
 
@@ -15,13 +16,15 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use self::file::{Choose, Table};
+use self::questions::Questions;
 use self::rows::{Failed, Rows};
 use self::texts::Texts;
 use crate::backend::{call, use_query};
 use crate::components::{
     AccountChip, Button, Dialog, Icon, Look, Notice, NoticeTone, Segmented, Select, Skeleton, Switch, ZonePicker,
 };
-use crate::frame::context::{use_clock, use_frame};
+use crate::frame::context::{use_clock, use_frame, use_program};
+use crate::platform;
 use crate::screens::export::progress::{Progress, stop};
 
 #[derive(Properties, PartialEq)]
@@ -31,8 +34,10 @@ pub struct Props {
 }
 
 /// What is asked of the table.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 struct Wish {
+    sheet: Option<String>,
+    encoding: Option<String>,
     columns: Option<Columns>,
     accounts: Vec<AccountId>,
     zone: String,
@@ -56,24 +61,26 @@ fn Open(props: &OpenProps) -> Html {
     let clock = use_clock();
     let table = use_state(|| None::<Table>);
     let zone = clock.zone_name.clone();
-    let wish =
-        use_state_eq(move || Wish { columns: None, accounts: Vec::new(), zone: zone.to_string(), repeats: false });
+    let wish = use_state_eq(move || Wish { zone: zone.to_string(), ..Wish::default() });
+    let cards = use_state_eq(|| false);
+    // the sample never goes online
+    let offers_cards = !use_program().sample;
     let preview = use_state(|| None::<Result<Rc<ImportPreview>, ApiError>>);
     let busy = use_state_eq(|| false);
     let done = use_state(|| None::<Imported>);
     {
         // an answer to an earlier question is not shown
         let (preview, turn) = (preview.setter(), use_mut_ref(|| 0_u32));
-        let text = table.as_ref().map(|table| table.text.clone());
-        use_effect_with((text, (*wish).clone()), move |(text, wish)| {
+        use_effect_with(((*table).clone(), (*wish).clone()), move |(table, wish)| {
             let mine = {
                 let mut turn = turn.borrow_mut();
                 *turn += 1;
                 *turn
             };
-            if let Some(text) = text {
-                let Wish { columns, accounts, zone, repeats } = wish.clone();
-                let request = PreviewImport { table: text.to_string(), columns, accounts, zone, repeats };
+            if let Some(table) = table {
+                let Wish { sheet, encoding, columns, accounts, zone, repeats } = wish.clone();
+                let (table, name, data) = (String::new(), table.name.clone(), Some(table.data.to_string()));
+                let request = PreviewImport { table, name, data, sheet, encoding, columns, accounts, zone, repeats };
                 spawn_local(async move {
                     let answer = call(request).await.map(Rc::new);
                     if *turn.borrow() == mine {
@@ -85,26 +92,26 @@ fn Open(props: &OpenProps) -> Html {
             }
         });
     }
-    let on_table = use_callback((table.setter(), wish.clone()), |chosen: Table, (table, wish)| {
-        // another file has other columns, and nothing of it was looked at
-        wish.set(Wish { columns: None, repeats: false, ..(**wish).clone() });
-        table.set(Some(chosen));
-    });
+    let on_table =
+        use_callback((table.clone(), wish.clone(), preview.setter()), |chosen: Table, (table, wish, preview)| {
+            if table.as_ref() != Some(&chosen) {
+                preview.set(None);
+            }
+            // another file has other columns, and nothing of it was looked at
+            wish.set(Wish { accounts: wish.accounts.clone(), zone: wish.zone.clone(), ..Wish::default() });
+            table.set(Some(chosen));
+        });
     let on_wish = use_callback(wish.setter(), |next: Wish, wish| wish.set(next));
     let shown = preview.as_ref().and_then(|answer| answer.as_ref().ok()).cloned();
     let good = shown.as_ref().map_or(0, |preview| preview.good);
     let import = {
-        let (table, wish, shown) = (table.clone(), (*wish).clone(), shown.clone());
+        let (table, wish, cards) = (table.clone(), (*wish).clone(), *cards && offers_cards);
         let (busy, done, toaster) = (busy.clone(), done.setter(), toaster.clone());
         Callback::from(move |_: MouseEvent| {
-            let (Some(table), Some(preview)) = (table.as_ref(), &shown) else { return };
-            let request = ImportPosts {
-                table: table.text.to_string(),
-                columns: preview.columns.clone(),
-                accounts: wish.accounts.clone(),
-                zone: wish.zone.clone(),
-                repeats: wish.repeats,
-            };
+            let Some(table) = table.as_ref() else { return };
+            let Wish { sheet, encoding, columns, accounts, zone, repeats } = wish.clone();
+            let (table, name, data) = (String::new(), table.name.clone(), Some(table.data.to_string()));
+            let request = ImportPosts { table, name, data, sheet, encoding, columns, accounts, zone, repeats, cards };
             busy.set(true);
             let (busy, done, toaster) = (busy.clone(), done.clone(), toaster.clone());
             spawn_local(async move {
@@ -146,7 +153,13 @@ fn Open(props: &OpenProps) -> Html {
                         <>
                             <p class="sm muted">{ (t.layout)(preview.layout) }</p>
                             if preview.layout != Layout::Sendoff {
+                                <Questions preview={preview.clone()} wish={(*wish).clone()} on_wish={on_wish.clone()} />
                                 <Meaning preview={preview.clone()} wish={(*wish).clone()} on_wish={on_wish.clone()} />
+                            }
+                            { for preview.notes.iter().map(|note| html! { <p class="sm muted">{ (t.note)(note) }</p> }) }
+                            if preview.links > 0 && offers_cards {
+                                <Switch id="import-cards" label={(t.cards)(preview.links)} hint={t.cards_hint} on={*cards}
+                                    onchange={let cards = cards.setter(); Callback::from(move |on| cards.set(on))} />
                             }
                             if preview.files > 0 { <p class="sm muted">{ (t.files)(preview.files) }</p> }
                             if preview.repeats > 0 {
@@ -242,7 +255,8 @@ fn Meaning(props: &MeaningProps) -> Html {
         .collect();
     let order = match columns.order {
         Some(DateOrder::DayFirst) => "day",
-        _ => "month",
+        Some(DateOrder::MonthFirst) => "month",
+        _ => "",
     };
     html! {
         <>
@@ -260,13 +274,14 @@ fn Meaning(props: &MeaningProps) -> Html {
                 { column("import-persona", t.persona, columns.persona, |columns, at| columns.persona = at) }
                 { column("import-comment", t.comment, columns.comment, |columns, at| columns.comment = at) }
                 { column("import-warning", t.warning, columns.warning, |columns, at| columns.warning = at) }
+                { column("import-status", t.status, columns.status.first().copied(), choose_status) }
             </div>
             if !unused.is_empty() {
                 <p class="sm muted"><bdi>{ (t.unused)(&unused.join(", ")) }</bdi></p>
             }
             if columns.date.is_some() {
                 <div class="row wrap">
-                    if columns.order != Some(DateOrder::YearFirst) {
+                    if !order.is_empty() {
                         <Segmented label={t.order} options={vec![("day".into(), t.day_first.into()), ("month".into(), t.month_first.into())]} value={order} onchange={on_order} />
                     }
                     <label class="label" for="import-zone">{ t.zone }</label>
@@ -286,6 +301,12 @@ fn choose_date(columns: &mut Columns, at: Option<u32>) {
     (columns.date, columns.order) = (at, None);
 }
 
+/// A status column that is left out is recognised again, unless it is ignored.
+fn choose_status(columns: &mut Columns, at: Option<u32>) {
+    columns.ignored.append(&mut columns.status);
+    columns.status.extend(at);
+}
+
 #[derive(Properties, PartialEq)]
 struct DoneProps {
     imported: Imported,
@@ -298,6 +319,11 @@ fn Done(props: &DoneProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.import;
     let busy = use_state_eq(|| false);
+    // Enter closes the dialog; it must not undo the import
+    use_effect_with((), |()| {
+        platform::focus_id("import-done");
+        platform::focus_when_drawn("import-done");
+    });
     let undo = props.imported.undo.map(|undo| {
         let (busy, toaster, onclose) = (busy.clone(), toaster.clone(), props.onclose.clone());
         Callback::from(move |_: MouseEvent| {
@@ -320,12 +346,13 @@ fn Done(props: &DoneProps) -> Html {
     let footer = html! {
         <>
             if let Some(undo) = undo { <Button id="import-undo" icon={Icon::Undo} busy={*busy} onclick={undo}>{ t.undo }</Button> }
-            <Button look={Look::Go} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.done }</Button>
+            <Button id="import-done" look={Look::Go} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.done }</Button>
         </>
     };
     html! {
         <Dialog open=true title={t.title} onclose={props.onclose.clone()} {footer}>
             <p>{ said_done(&props.imported, t) }</p>
+            if props.imported.cards_failed > 0 { <p>{ (t.cards_failed)(props.imported.cards_failed) }</p> }
             if !props.imported.failed.is_empty() { <Failed rows={props.imported.failed.clone()} /> }
             <p class="sm muted">{ t.undo_hint }</p>
         </Dialog>

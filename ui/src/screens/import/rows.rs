@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
-use contract::import::{ImportPreview, ImportRow};
+use contract::import::{ImportPreview, ImportRow, RowProblem};
 use domain::account::Account;
 use yew::prelude::*;
 
@@ -79,11 +79,16 @@ fn line(row: &ImportRow, accounts: &[Account], clock: &Clock) -> Html {
     let t = &clock.texts.import;
     let when = row.when.as_ref().map_or_else(|| t.draft.to_owned(), |when| clock.texts.time.full(when.local));
     let title = if row.title.is_empty() { t.untitled } else { &row.title };
+    // a title from its own column would hide the text that gets published
+    let text = Some(&row.text).filter(|text| !text.is_empty() && !text.starts_with(title.trim_end_matches('…')));
+    let to = accounts.iter().filter(|account| row.accounts.contains(&account.id)).map(Account::full_handle);
+    let to = to.collect::<Vec<_>>().join(", ");
     html! {
         <li>
             if row.line > 0 { <span class="xs muted num">{ (t.line)(row.line) }</span> }
-            <span class="grow cut"><bdi>{ title }</bdi></span>
-            if row.problems.is_empty() {
+            <span class="grow cut"><bdi>{ title }</bdi>if let Some(text) = text { <span class="muted">{ " · " }<bdi>{ text }</bdi></span> }</span>
+            if row.problems.iter().all(|problem| *problem == RowProblem::Unanswered) {
+                if !to.is_empty() { <span class="sm muted"><bdi>{ to }</bdi></span> }
                 <span class="sm muted num">{ when }</span>
             }
             if !row.problems.is_empty() {

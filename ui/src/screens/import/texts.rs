@@ -1,6 +1,6 @@
 //! The words of the import.
 
-use contract::import::{Layout, RowProblem};
+use contract::import::{DateOrder, ImportNote, Layout, Question, RowProblem};
 use domain::account::Account;
 use domain::id::AccountId;
 use domain::text::Violation;
@@ -32,6 +32,16 @@ pub struct Texts {
     pub persona: &'static str,
     pub comment: &'static str,
     pub warning: &'static str,
+    pub status: &'static str,
+    pub sheet: &'static str,
+    pub encoding: &'static str,
+    pub question: fn(&Question) -> String,
+    pub none_of_these: &'static str,
+    pub looks_right: &'static str,
+    pub note: fn(&ImportNote) -> String,
+    pub cards: fn(u32) -> String,
+    pub cards_hint: &'static str,
+    pub cards_failed: fn(u32) -> String,
     pub files: fn(u32) -> String,
     pub repeats: fn(u32) -> String,
     pub repeats_hint: &'static str,
@@ -64,6 +74,9 @@ fn name(layout: Layout) -> Option<&'static str> {
         Layout::Buffer => Some("Buffer"),
         Layout::Hootsuite => Some("Hootsuite"),
         Layout::Publer => Some("Publer"),
+        Layout::Metricool => Some("Metricool"),
+        Layout::SocialBee => Some("SocialBee"),
+        Layout::VistaSocial => Some("Vista Social"),
         Layout::Sendoff | Layout::Other => None,
     }
 }
@@ -77,105 +90,140 @@ fn broken(violation: &Violation, clock: &Clock) -> String {
     (clock.texts.compose.rule)(violation.rule, violation.network, violation.measured, violation.limit)
 }
 
+fn posts(count: u32) -> String {
+    match count {
+        1 => "1 post".to_owned(),
+        _ => format!("{} posts", grouped(count.into())),
+    }
+}
+
+fn rows(count: u64) -> String {
+    if count == 1 { "1 row".to_owned() } else { format!("{} rows", grouped(count)) }
+}
+
 pub const EN: Texts = Texts {
     title: "Import posts",
-    what: "Choose a table with one post per row, or drop it here: CSV, with commas, semicolons or tabs. JSON that Sendoff exported comes back too.",
-    known: "Files for Buffer, Hootsuite and Publer are recognised. Nothing is written before you have seen every row.",
+    what: "Choose a CSV, Excel or ODS file with one post per row, or drop it here. You can also import a JSON export from Sendoff.",
+    known: "Templates from Buffer, Hootsuite, Publer, Metricool, SocialBee and Vista Social work as they are. You'll see a preview before anything is saved.",
     choose: "Choose a file",
-    other_file: "Another file",
-    unreadable: "This file cannot be read.",
+    other_file: "Change file",
+    unreadable: "Couldn't read this file.",
     layout: |layout| match name(layout) {
-        Some(name) => format!("This is a file for {name}. Check what the columns mean."),
-        None if layout == Layout::Sendoff => {
-            "Sendoff exported this file. What was published already stays out.".to_owned()
-        }
-        None => "Check what the columns mean.".to_owned(),
+        Some(name) => format!("This looks like a {name} template. Check the columns below."),
+        None if layout == Layout::Sendoff => "This is a Sendoff export. Published posts are skipped.".to_owned(),
+        None => "Check the columns below.".to_owned(),
     },
-    header: "The first row names the columns",
-    unused: |names| format!("Not brought in: {names}."),
-    no_column: "none",
+    header: "The file has a header row",
+    unused: |names| format!("Ignored columns: {names}."),
+    no_column: "None",
     text: "Text",
     date: "Date",
     time: "Time",
     link: "Link",
-    name: "Name",
+    name: "Title",
     accounts: "Accounts",
     media: "Images and videos",
-    alt: "Image descriptions",
+    alt: "Alt text",
     labels: "Labels",
     persona: "Persona",
     comment: "First comment",
     warning: "Content warning",
+    status: "Status",
+    sheet: "Sheet",
+    encoding: "Encoding",
+    question: |question| match question {
+        Question::Sheet { .. } => "Which sheet do you want to import?".to_owned(),
+        Question::Encoding { example, .. } => {
+            format!("Does “{example}” look right? If not, choose another encoding below.")
+        }
+        Question::TextColumn { .. } => "Which column has the post text?".to_owned(),
+        Question::DateColumn { .. } => {
+            "Which column has the publish date? Without one, posts are imported as drafts.".to_owned()
+        }
+        Question::TimeColumn { .. } => "Which column has the publish time?".to_owned(),
+        Question::DateOrder { line, example, suggested } => {
+            let first = if *suggested == DateOrder::MonthFirst { "month" } else { "day" };
+            format!(
+                "“{example}” on line {line} is ambiguous. Does the day or the month come first? The preview puts the {first} first, as is usual in your region."
+            )
+        }
+    },
+    none_of_these: "None of these",
+    looks_right: "Looks right",
+    note: |note| match note {
+        ImportNote::Encoding { name } => format!("This file was read as {name}. Check that the text looks right."),
+        ImportNote::TitleRows { rows: count } => format!("Skipped {} above the header.", rows((*count).into())),
+        ImportNote::DefaultTime { rows } => format!("No time is given for {}, so Sendoff uses 9:00 am.", posts(*rows)),
+        ImportNote::KeptAsDrafts { rows: 1 } => "1 post stays a draft because of its status.".to_owned(),
+        ImportNote::KeptAsDrafts { rows } => format!("{} stay drafts because of their status.", posts(*rows)),
+        ImportNote::Converted { rows } => format!("Converted {} from the file's time zone.", posts(*rows)),
+    },
+    cards: |count| format!("Fetch link previews for {}", posts(count)),
+    cards_hint: "Sendoff visits each link to get its title and image. Public websites only.",
+    cards_failed: |count| {
+        format!("Couldn't fetch a link preview for {}. The links are still in the text.", posts(count))
+    },
     files: |count| match count {
-        1 => "One image or video is loaded from its address when you import.".to_owned(),
-        _ => format!("{} images and videos are loaded from their addresses when you import.", grouped(count.into())),
+        1 => "1 image or video will be downloaded when you import.".to_owned(),
+        _ => format!("{} images and videos will be downloaded when you import.", grouped(count.into())),
     },
-    repeats: |count| {
-        let posts = counted(count.into(), "post", "posts");
-        format!("Also import {posts} whose text an account gets within 24 hours anyway")
-    },
-    repeats_hint: "The text is planned or was published already, or stands in the file twice.",
-    order: "Order of dates",
+    repeats: |count| format!("Also import {}", counted(count.into(), "duplicate", "duplicates")),
+    repeats_hint: "A duplicate has the same text as another post for the same account within 24 hours.",
+    order: "Date order",
     day_first: "Day first",
     month_first: "Month first",
-    zone: "Times are in",
-    go_to: "Posts that name no account go to",
-    summary: |good, all| format!("{} of {} posts come in", grouped(good as u64), grouped(all as u64)),
-    bad: |count| if count == 1 { "One row has a problem".to_owned() } else { format!("{count} rows have problems") },
-    good: "These come in",
-    more: |count| format!("and {count} more"),
+    zone: "Time zone",
+    go_to: "Default accounts",
+    summary: |good, all| format!("{} of {} ready to import", grouped(good as u64), rows(all as u64)),
+    bad: |count| {
+        if count == 1 { "One row has a problem".to_owned() } else { format!("{} have problems", rows(count as u64)) }
+    },
+    good: "Ready to import",
+    more: |count| format!("and {} more", grouped(count as u64)),
     line: |line| format!("Line {line}"),
-    draft: "draft",
+    draft: "Draft",
     untitled: "Untitled",
     problem: |problem, accounts, clock| match problem {
-        RowProblem::NoText => "There is no text.".to_owned(),
-        RowProblem::NoDate { found } => format!("“{found}” is not a date that can be read."),
-        RowProblem::InThePast => "This time has passed.".to_owned(),
-        RowProblem::UnknownAccount { found } => format!("There is no account “{found}”."),
-        RowProblem::UnknownPersona { found } => format!("There is no persona “{found}”."),
-        RowProblem::NoAccount => "It has a time and no account: choose one above.".to_owned(),
-        RowProblem::TooLong => {
-            "This is more than a post can hold. Shorten its text, its name or its labels.".to_owned()
-        }
+        RowProblem::NoText => "The text is missing.".to_owned(),
+        RowProblem::NoDate { found } => format!("“{found}” isn't a valid date. Use a format like 2031-03-04 09:30."),
+        RowProblem::InThePast => "This time is in the past.".to_owned(),
+        RowProblem::UnknownAccount { found } => format!("No account matches “{found}”."),
+        RowProblem::UnknownPersona { found } => format!("No persona matches “{found}”."),
+        RowProblem::NoAccount => "This post has no account. Choose a default account above.".to_owned(),
+        RowProblem::TooLong => "This post is too long. Shorten its text, title or labels.".to_owned(),
         RowProblem::Repeats { account, at } => {
-            format!("{} gets the same text at this time: {}.", handle(accounts, *account), clock.full(*at))
+            format!("Duplicate: {} already has this post on {}.", handle(accounts, *account), clock.full(*at))
         }
-        RowProblem::NoAddress { found } => {
-            format!("“{found}” is not the address of an image. An address begins with https://.")
-        }
+        RowProblem::NoAddress { found } => format!("“{found}” isn't a media URL. It should start with https://."),
         RowProblem::NoFile { found } => format!(
-            "“{found}” could not be loaded. It must lie on a public server or in a folder that Sendoff exported, and have at most 30 MB."
+            "Couldn't download “{found}”. It must be on a public server or in a Sendoff export folder, and 30 MB or less."
         ),
         RowProblem::BadFile { found, file } => format!("{found}: {file}"),
-        RowProblem::TooMuch => "A team takes no more at once. Import this row with another file.".to_owned(),
+        RowProblem::TooMuch => "This post is too large to sync with your team.".to_owned(),
+        RowProblem::Unanswered => "Answer the question above to import this row.".to_owned(),
+        RowProblem::ExtraCells => {
+            "This row has more cells than the header. Put text that contains a comma in quotes.".to_owned()
+        }
+        RowProblem::Unreadable { found } => format!("“{found}” has a formula error or unreadable characters."),
+        RowProblem::NoLink { found } => format!("“{found}” is in the link column but isn't a link."),
         RowProblem::BreaksRule { account, violation } => {
             format!("{}: {}", handle(accounts, *account), broken(violation, clock))
         }
     },
-    go: |count| match count {
-        0 => "Import".to_owned(),
-        1 => "Import one post".to_owned(),
-        _ => format!("Import {} posts", grouped(count.into())),
-    },
-    came: |count| match count {
-        1 => "One post came in.".to_owned(),
-        _ => format!("{} posts came in.", grouped(count.into())),
-    },
-    left_out: |count| match count {
-        1 => "One row was left out.".to_owned(),
-        _ => format!("{} rows were left out.", grouped(count.into())),
-    },
-    undo: "Undo the import",
-    undo_hint: "Undo takes back all posts that have not gone out yet. Images stay in the library.",
-    undone: "The import was taken back",
-    setting_hint: "Posts from a table, such as one made for Buffer, Hootsuite or Publer.",
+    go: |count| if count == 0 { "Import".to_owned() } else { format!("Import {}", posts(count)) },
+    came: |count| format!("Imported {}.", posts(count)),
+    left_out: |count| format!("Skipped {}.", rows(count.into())),
+    undo: "Undo import",
+    undo_hint: "Undo removes the imported posts that haven't been published yet. Images stay in your library.",
+    undone: "Import undone",
+    setting_hint: "Import a CSV or Excel file, including templates from Buffer, Hootsuite and other tools.",
     setting: "Import posts",
 };
 
 pub const DE: Texts = Texts {
     title: "Beiträge importieren",
-    what: "Wählen Sie eine Tabelle mit einem Beitrag pro Zeile oder legen Sie sie hier ab: CSV mit Kommas, Strichpunkten oder Tabulatoren. Auch JSON, das Sendoff exportiert hat, kommt zurück.",
-    known: "Dateien für Buffer, Hootsuite und Publer werden erkannt. Nichts wird geschrieben, bevor Sie jede Zeile gesehen haben.",
+    what: "Wählen Sie eine Tabelle mit einem Beitrag pro Zeile oder legen Sie sie hier ab: CSV, Excel oder ODS. Auch einen JSON-Export von Sendoff können Sie importieren.",
+    known: "Dateien für Buffer, Hootsuite, Publer, Metricool, SocialBee und Vista Social werden erkannt. Nichts wird geschrieben, bevor Sie jede Zeile gesehen haben.",
     choose: "Datei wählen",
     other_file: "Andere Datei",
     unreadable: "Diese Datei kann nicht gelesen werden.",
@@ -186,7 +234,7 @@ pub const DE: Texts = Texts {
         }
         None => "Prüfen Sie, was die Spalten bedeuten.".to_owned(),
     },
-    header: "Die erste Zeile benennt die Spalten",
+    header: "Die Datei hat eine Kopfzeile",
     unused: |names| format!("Nicht übernommen: {names}."),
     no_column: "keine",
     text: "Text",
@@ -201,6 +249,43 @@ pub const DE: Texts = Texts {
     persona: "Persona",
     comment: "Erster Kommentar",
     warning: "Inhaltswarnung",
+    status: "Status",
+    sheet: "Tabellenblatt",
+    encoding: "Zeichenkodierung",
+    question: |question| match question {
+        Question::Sheet { .. } => "Welches Tabellenblatt möchten Sie importieren?".to_owned(),
+        Question::Encoding { example, .. } => {
+            format!("Sieht „{example}“ richtig aus? Wenn nicht, wählen Sie unten eine andere Zeichenkodierung.")
+        }
+        Question::TextColumn { .. } => "Welche Spalte enthält den Text der Beiträge?".to_owned(),
+        Question::DateColumn { .. } => {
+            "Welche Spalte enthält das Veröffentlichungsdatum? Ohne Datum werden Entwürfe importiert.".to_owned()
+        }
+        Question::TimeColumn { .. } => "Welche Spalte enthält die Uhrzeit?".to_owned(),
+        Question::DateOrder { line, example, suggested } => {
+            let first = if *suggested == DateOrder::MonthFirst { "Monat" } else { "Tag" };
+            format!(
+                "„{example}“ in Zeile {line} ist mehrdeutig. Steht der Tag oder der Monat vorn? Die Vorschau liest den {first} zuerst, wie in Ihrer Region üblich."
+            )
+        }
+    },
+    none_of_these: "Keine davon",
+    looks_right: "Sieht richtig aus",
+    note: |note| match note {
+        ImportNote::Encoding { name } => format!("Die Datei wurde als {name} gelesen. Prüfen Sie den Text."),
+        ImportNote::TitleRows { rows } => format!("Übersprungene Zeilen über der Kopfzeile: {rows}."),
+        ImportNote::DefaultTime { rows } => format!("Beiträge ohne Uhrzeit, die für 9:00 Uhr geplant werden: {rows}."),
+        ImportNote::KeptAsDrafts { rows } => format!("Beiträge, die wegen ihres Status Entwürfe bleiben: {rows}."),
+        ImportNote::Converted { rows } => format!("Beiträge, deren Zeitzone umgerechnet wurde: {rows}."),
+    },
+    cards: |count| match count {
+        1 => "Linkvorschau für einen Beitrag laden".to_owned(),
+        _ => format!("Linkvorschau für {count} Beiträge laden"),
+    },
+    cards_hint: "Sendoff ruft jeden Link auf, um Titel und Bild zu laden. Nur öffentliche Websites.",
+    cards_failed: |count| {
+        format!("Beiträge, deren Linkvorschau sich nicht laden ließ: {count}. Die Links stehen im Text.")
+    },
     files: |count| match count {
         1 => "Ein Bild oder Video wird beim Import von seiner Adresse geladen.".to_owned(),
         _ => format!("{} Bilder und Videos werden beim Import von ihren Adressen geladen.", grouped(count.into())),
@@ -245,9 +330,13 @@ pub const DE: Texts = Texts {
             "„{found}“ ließ sich nicht laden. Die Datei muss auf einem öffentlichen Server oder in einem Ordner liegen, den Sendoff exportiert hat, und höchstens 30 MB haben."
         ),
         RowProblem::BadFile { found, file } => format!("{found}: {}", refusals::german(*file)),
-        RowProblem::TooMuch => {
-            "Mehr nimmt ein Team nicht auf einmal an. Importieren Sie diese Zeile mit einer anderen Datei.".to_owned()
+        RowProblem::TooMuch => "Dieser Beitrag ist zu groß für den Abgleich mit dem Team.".to_owned(),
+        RowProblem::Unanswered => "Beantworten Sie die Frage oben, um diese Zeile zu importieren.".to_owned(),
+        RowProblem::ExtraCells => {
+            "Diese Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie Text mit Kommas in Anführungszeichen.".to_owned()
         }
+        RowProblem::Unreadable { found } => format!("„{found}“ enthält einen Formelfehler oder unlesbare Zeichen."),
+        RowProblem::NoLink { found } => format!("„{found}“ steht in der Link-Spalte, ist aber kein Link."),
         RowProblem::BreaksRule { account, violation } => {
             format!("{}: {}", handle(accounts, *account), broken(violation, clock))
         }
