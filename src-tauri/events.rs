@@ -95,7 +95,7 @@ impl State {
             self.kept.iter().skip(before).cloned()
         };
         let events = match known {
-            None => since(self.known).filter(asks_for_a_window).collect(),
+            None => since(self.known).filter(|event| asks_for_a_window(event) || *event == Event::Quit).collect(),
             Some(number) if number >= oldest && number <= self.newest => since(number).collect(),
             // it slept through some, or they are those of another run
             Some(_) => vec![everything_changed()],

@@ -34,7 +34,7 @@ fn started_again(app: &AppHandle, arguments: Vec<String>) {
     match Arguments::parse(arguments) {
         Ok(arguments) => {
             if let Some(link) = arguments.link {
-                pass_on(app, link);
+                crate::links::receive(app, link);
             }
             if !arguments.hidden {
                 crate::window::open(app);
@@ -42,17 +42,6 @@ fn started_again(app: &AppHandle, arguments: Vec<String>) {
         }
         Err(_) => tracing::warn!("another start had arguments that are none of this program's"),
     }
-}
-
-/// Gives a link to the engine, which knows the few it follows. No window ever sees one.
-pub fn pass_on(app: &AppHandle, link: String) {
-    use tauri::Manager;
-    let program = std::sync::Arc::clone(&app.state::<crate::shell::Shell>().program);
-    tauri::async_runtime::spawn(async move {
-        if let Ok(host) = program.host().await {
-            host.deep_link(&link).await;
-        }
-    });
 }
 
 #[cfg(test)]

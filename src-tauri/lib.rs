@@ -5,14 +5,19 @@
 
 mod ahead;
 mod arguments;
+mod autostart;
 mod bounds;
 mod commands;
 mod events;
 mod instance;
 mod ipc;
+mod links;
 mod navigation;
+mod notifications;
 mod program;
 mod shell;
+#[cfg(all(unix, not(target_os = "macos")))]
+mod spelling;
 mod start;
 mod stop;
 mod tray;

@@ -2,12 +2,12 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use adapters::SystemNotifier;
 use contract::program::Language;
 use engine::ports::Clock;
 use tokio::sync::Notify;
 
 use crate::events::Happened;
+use crate::notifications::WindowNotifier;
 use crate::program::Program;
 use crate::tray::Tray;
 
@@ -15,7 +15,7 @@ use crate::tray::Tray;
 pub struct Shell {
     pub program: Arc<Program>,
     pub happened: Happened,
-    pub notifier: SystemNotifier,
+    pub notifier: WindowNotifier,
     pub clock: Arc<dyn Clock>,
     /// Where the window keeps what it remembers: size and place, the web view's own files, and that it said it keeps running.
     pub folder: PathBuf,
@@ -30,7 +30,7 @@ pub struct Shell {
 }
 
 impl Shell {
-    pub fn new(program: Arc<Program>, notifier: SystemNotifier, clock: Arc<dyn Clock>, folder: PathBuf) -> Self {
+    pub fn new(program: Arc<Program>, notifier: WindowNotifier, clock: Arc<dyn Clock>, folder: PathBuf) -> Self {
         Self {
             program,
             happened: Happened::default(),

@@ -4,16 +4,16 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::time::Duration;
 
-use adapters::SystemNotifier;
-use adapters::links::Handler;
 use engine::ports::{Opens, Place};
 use tauri::plugin::TauriPlugin;
 use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
 
 use crate::arguments::Arguments;
+use crate::links::{self, Pending};
+use crate::notifications::WindowNotifier;
 use crate::program::Program;
 use crate::shell::Shell;
-use crate::{ahead, events, instance, ipc, stop, tray, window};
+use crate::{ahead, autostart, events, instance, ipc, stop, tray, window};
 
 /// The tray's library and the system's tools for links take the processors that the first screen needs.
 const AFTER_THE_FIRST_SCREEN: Duration = Duration::from_secs(2);
@@ -40,21 +40,32 @@ pub fn start(arguments: Arguments, place: Place) -> Result<(), Box<dyn std::erro
         .with_filename(folder.join("place.json").to_string_lossy())
         .with_state_flags(window::remembered())
         .build();
+    let link = arguments.link.clone();
     // the window system is reached for in here, and not reaching it is a panic
     let built = catch_unwind(AssertUnwindSafe(|| build(context, state, arguments, place)));
     let app = built.map_err(|_| "could not connect to the desktop session")??;
+    links::listen(app.handle());
+    if let Some(link) = link {
+        links::receive(app.handle(), link);
+    }
     app.run(happened);
     Ok(())
 }
 
 fn build(context: Context, state: TauriPlugin<Wry>, arguments: Arguments, place: Place) -> tauri::Result<App> {
-    let builder = tauri::Builder::default();
+    let (inbox, pending) = links::channel();
+    let named = arguments.profile.is_some().then_some(place.profile.as_path());
+    let at_login = autostart::plugin(&context.config().identifier, named);
+    let builder = tauri::Builder::default().manage(inbox);
     #[cfg(target_os = "macos")]
     let builder = builder.on_web_content_process_terminate(|page| window::load_again(page.app_handle()));
     builder
         // before all others: a second start ends here
         .plugin(instance::plugin())
         .plugin(state)
+        .plugin(tauri_plugin_deep_link::init())
+        .plugin(tauri_plugin_notification::init())
+        .plugin(at_login)
         .invoke_handler(ipc::handle)
         .on_window_event(|window, event| {
             if let WindowEvent::CloseRequested { api, .. } = event {
@@ -63,7 +74,7 @@ fn build(context: Context, state: TauriPlugin<Wry>, arguments: Arguments, place:
             }
         })
         .setup(move |app| {
-            if let Err(error) = set_up(app, arguments, place) {
+            if let Err(error) = set_up(app, arguments, place, pending) {
                 // passed on, it would be a panic that names a line of the library
                 eprintln!("Sendoff could not start: {error}");
                 std::process::exit(1);
@@ -73,10 +84,14 @@ fn build(context: Context, state: TauriPlugin<Wry>, arguments: Arguments, place:
         .build(context)
 }
 
-fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<dyn std::error::Error>> {
+fn set_up(
+    app: &mut App,
+    arguments: Arguments,
+    place: Place,
+    pending: Pending,
+) -> Result<(), Box<dyn std::error::Error>> {
     let handle = app.handle().clone();
-    let clicked = handle.clone();
-    let notifier = SystemNotifier::new(Arc::new(move |opens| open(&clicked, opens)));
+    let notifier = WindowNotifier::new(&handle, open)?;
     let ports = adapters::ports(notifier.clone())?;
     let (folder, clock) = (place.profile.join("window"), Arc::clone(&ports.clock));
     let named = arguments.profile.is_some().then(|| place.profile.clone());
@@ -88,14 +103,12 @@ fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<d
     tauri::async_runtime::spawn(async move {
         if let Ok(host) = program.start().await {
             events::forward(&starting, &host);
-            // only now somebody hears what it leads to
-            if let Some(link) = arguments.link {
-                instance::pass_on(&starting, link);
-            }
             if !arguments.hidden {
-                ahead::answer(&starting).await;
+                tauri::async_runtime::spawn(async move { ahead::answer(&starting).await });
             }
         }
+        // only now somebody hears what a link leads to
+        pending.follow(&program).await;
     });
     if !arguments.hidden {
         window::make(&handle)?;
@@ -106,9 +119,7 @@ fn set_up(app: &mut App, arguments: Arguments, place: Place) -> Result<(), Box<d
         let app = handle.clone();
         // the program is ending if this fails
         let _ = handle.run_on_main_thread(move || tray::put_up(&app));
-        if let Err(error) = Handler::this_program(named).and_then(|handler| handler.register()) {
-            tracing::warn!(error.message = %error, "sendoff:// links do not open this program");
-        }
+        links::register(&handle, named);
     })?;
     Ok(())
 }
@@ -129,8 +140,6 @@ fn happened(app: &AppHandle, event: RunEvent) {
         // the last window went away, which is no reason to stop publishing
         RunEvent::ExitRequested { code: None, api, .. } => api.prevent_exit(),
         RunEvent::Exit => stop::finish(app),
-        #[cfg(target_os = "macos")]
-        RunEvent::Opened { urls } => urls.into_iter().for_each(|url| instance::pass_on(app, url.into())),
         #[cfg(target_os = "macos")]
         RunEvent::Reopen { .. } => window::open(app),
         _ => {}

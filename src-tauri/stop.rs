@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contract::Event;
+use contract::upcoming::GetUpcoming;
 use tauri::{AppHandle, Manager};
 use tokio::sync::Notify;
 
@@ -14,6 +15,8 @@ use crate::window;
 const PATIENCE: Duration = Duration::from_secs(10);
 /// A page that does not answer by then is not waited for.
 const ANSWER: Duration = Duration::from_secs(5);
+/// The same for a page that has to load first.
+const FIRST_ANSWER: Duration = Duration::from_secs(30);
 
 /// Ends the program in order when the system asks it to.
 pub fn on_signals(app: &AppHandle) {
@@ -37,17 +40,22 @@ pub fn on_signals(app: &AppHandle) {
     let _ = app;
 }
 
-/// Ends the program for whoever is not at the window: first the page stores what was typed in it.
+/// Quits from the tray. The page first saves what was typed, and asks if posts are still scheduled.
 pub fn once_stored(app: &AppHandle) {
-    let has_page = app.get_webview_window(window::MAIN).is_some();
     // where no profile is open nobody has typed anything
-    if !has_page || app.state::<Shell>().program.running().is_none() {
-        return app.exit(0);
-    }
+    let Some(host) = app.state::<Shell>().program.running() else { return app.exit(0) };
     let app = app.clone();
     tauri::async_runtime::spawn(async move {
+        let mut patience = ANSWER;
+        if app.get_webview_window(window::MAIN).is_none() {
+            if !host.run(GetUpcoming {}).await.is_ok_and(|upcoming| upcoming.posts > 0) {
+                return app.exit(0);
+            }
+            window::open(&app);
+            patience = FIRST_ANSWER;
+        }
         let shell = app.state::<Shell>();
-        if ends(&shell.stays, || shell.happened.add(Event::Quit), shell.clock.sleep(ANSWER)).await {
+        if ends(&shell.stays, || shell.happened.add(Event::Quit), shell.clock.sleep(patience)).await {
             app.exit(0);
         }
     });

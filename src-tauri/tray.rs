@@ -90,6 +90,10 @@ pub fn refresh(app: &AppHandle) {
             && let Ok(program) = host.run(GetProgram {}).await
         {
             shell.speak(program.settings.language);
+            // the sample has settings of its own
+            if !program.sample {
+                crate::autostart::follow(&app, program.settings.start_at_login);
+            }
         }
         let Some(tray) = shell.tray.get() else { return };
         // the icon is of the program and not of the profile that is shown

@@ -29,6 +29,10 @@ pub fn remembered() -> StateFlags {
 
 /// Brings the window to the front, making it if there is none yet. For any thread.
 pub fn open(app: &AppHandle) {
+    // a second start or a click in the Dock can come before `setup`, which opens the window anyway
+    if app.try_state::<Shell>().is_none() {
+        return;
+    }
     if let Some(window) = app.get_webview_window(MAIN) {
         return reveal(&window);
     }
@@ -80,6 +84,7 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
         let app = app.clone();
         window.with_webview(move |view| {
             crate::ahead::compile(&app, &view.inner());
+            crate::spelling::switch_on(&view.inner());
             webkit2gtk::WebViewExt::connect_web_process_terminated(&view.inner(), move |_, _| load_again(&app));
         })?;
     }

@@ -5,6 +5,7 @@ use contract::program::Language;
 /// What the tray and the notifications of the shell say.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Words {
+    pub login_failed: &'static str,
     pub open: &'static str,
     pub pause: &'static str,
     pub resume: &'static str,
@@ -21,6 +22,7 @@ pub struct Words {
 }
 
 const ENGLISH: Words = Words {
+    login_failed: "Start at login couldn’t be changed",
     open: "Open Sendoff",
     pause: "Pause publishing",
     resume: "Resume publishing",
@@ -37,6 +39,7 @@ const ENGLISH: Words = Words {
 };
 
 const GERMAN: Words = Words {
+    login_failed: "Der Start bei der Anmeldung ließ sich nicht ändern",
     open: "Sendoff öffnen",
     pause: "Veröffentlichung pausieren",
     resume: "Veröffentlichung fortsetzen",

@@ -115,7 +115,9 @@ fn what_cannot_be_handed_over_within_the_grace_time_is_missed_and_ada_is_told() 
         ada::until_status(laptop, post, "missed");
         assert_eq!(scene.job(post)["reason"]["reason"], reason);
     }
-    let told = || scene.ground.desktop.titles();
+    // she was warned before; what counts here is the end
+    let told =
+        || scene.ground.desktop.titles().into_iter().filter(|title| !title.contains("go out")).collect::<Vec<_>>();
     until("she is told of both", ada::LONG, || (told().len() == 2).then_some(()));
     assert_eq!(told(), ["A post was not sent"; 2]);
     let now = json!({ "job": scene.job(&changed)["id"], "decision": { "decision": "publish_now" } });

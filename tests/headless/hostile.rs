@@ -169,6 +169,7 @@ impl Scene {
             ("delete_role", json!({ "role": NOBODY })),
             ("list_labels", json!({ "posts": [NOBODY] })),
             ("count_posts", json!({})),
+            ("get_upcoming", json!({})),
             ("end_publishing", json!({ "publisher": NOBODY })),
             ("entrust_account", json!({ "account": NOBODY, "publisher": NOBODY })),
             ("open_account", json!({ "server": "https://127.0.0.1:1" })),

@@ -7,6 +7,7 @@ mod ada;
 mod apart;
 mod approvals;
 mod audiences;
+mod blocked;
 mod bring;
 mod by_hand;
 mod cards;

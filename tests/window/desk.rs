@@ -56,6 +56,30 @@ impl Desk {
         self.environment.push((adapters::log::VARIABLE.to_owned(), "trace".to_owned()));
     }
 
+    /// The user's home folder is one of this desk, so that what the program puts there can be looked at.
+    pub fn own_home(&mut self) -> PathBuf {
+        let home = self.folder.path().join("home");
+        for (name, folder) in [("HOME", ""), ("XDG_DATA_HOME", ".local/share"), ("XDG_CONFIG_HOME", ".config")] {
+            fs::create_dir_all(home.join(folder)).unwrap();
+            self.environment.push((name.to_owned(), home.join(folder).display().to_string()));
+        }
+        home
+    }
+
+    /// Opens the window of the standard profile, which lies in [`Desk::own_home`].
+    pub fn open_standard(&self) -> Window {
+        let script = self.folder.path().join("standard");
+        executable(&script, &format!("#!/bin/sh\nexec '{}'\n", self.program.display()));
+        Window::open(&script, &self.profile(), &self.environment)
+    }
+
+    /// Follows a link as a browser does, through the desktop's handler of its scheme.
+    pub fn click_link(&self, link: &str) -> bool {
+        let mut gio = Command::new("gio");
+        gio.args(["open", link]).envs(self.environment.iter().map(|(name, value)| (name, value)));
+        gio.stdout(Stdio::null()).stderr(Stdio::null()).status().unwrap().success()
+    }
+
     /// The system is asked for less motion.
     pub fn without_motion(&mut self) {
         let config = self.folder.path().join("config");

@@ -238,7 +238,7 @@ fn post_shown(window: &Window) -> String {
     hash.as_str().and_then(|hash| hash.strip_prefix("#/compose/")).expect("the post has its address").to_owned()
 }
 
-/// The desktop says that the post is live, and never what is in it.
+/// The desktop says that the post is live, and names it.
 fn is_told(desk: &Desk, ada: &BlueskyPerson) {
     let told = until("the desktop tells of both", A_WHILE, || {
         let live: Vec<_> = desk.told().into_iter().filter(|told| told.title == "Your post is live").collect();
@@ -246,7 +246,7 @@ fn is_told(desk: &Desk, ada: &BlueskyPerson) {
     });
     let says = |words: &str| told.iter().any(|told| told.body.contains(words));
     assert!(says(&ada.handle) && says("On Bluesky") && says("On Mastodon"), "{told:?}");
-    assert!(!says("Grüße"), "{told:?}");
+    assert!(says("Grüße"), "{told:?}");
 }
 
 /// The post says that it is published, and its buttons lead to it; answers where.

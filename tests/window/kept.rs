@@ -82,7 +82,7 @@ fn servers_one_after_the_other(window: &Window) {
     assert_eq!(field.read(), "");
     field.write("10.20.0.4");
     window.press(&[key::ENTER]);
-    window.see("Enter an address with network size");
+    window.see("Enter an IP address and port");
     assert_eq!(field.read(), "10.20.0.4");
 }
 

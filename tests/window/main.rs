@@ -35,6 +35,7 @@ mod languages;
 mod library;
 mod picked;
 mod queues;
+mod scheduling;
 mod series;
 mod shut_in;
 mod snippets;

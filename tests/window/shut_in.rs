@@ -157,6 +157,9 @@ fn goes_nowhere(window: &Window, outside: &Outside) {
 fn may_do_nothing_else(window: &Window) {
     let forbidden = [
         ("plugin:event|listen", json!({ "event": "deep-link://new-url", "target": { "kind": "Any" }, "handler": 1 })),
+        ("plugin:deep-link|register", json!({ "protocol": "sendoff" })),
+        ("plugin:notification|notify", json!({ "options": { "title": "x" } })),
+        ("plugin:autostart|is_enabled", json!({})),
         ("plugin:event|emit", json!({ "event": "x", "payload": null })),
         ("plugin:webview|create_webview_window", json!({ "options": { "label": "x", "url": "https://example.org" } })),
         ("plugin:window|create", json!({ "options": { "label": "x" } })),

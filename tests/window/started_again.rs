@@ -42,6 +42,32 @@ fn a_link_that_starts_the_program_is_followed() {
 }
 
 #[test]
+fn the_standard_profile_gets_its_links_through_the_plugin_and_the_page_hears_none() {
+    let Some(mut desk) = Desk::new() else { return };
+    let home = desk.own_home();
+    let window = desk.open_standard();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    let chosen = || std::fs::read_to_string(home.join(".config/mimeapps.list")).ok();
+    let chosen = || chosen().filter(|list| list.contains("x-scheme-handler/sendoff=sendoff-desktop-handler.desktop"));
+    until("the plugin has registered the scheme", Duration::from_secs(30), chosen);
+
+    // the page asks for links in every way that the plugin offers
+    let ask = "const done = arguments[0], { invoke, transformCallback } = window.__TAURI_INTERNALS__; \
+        window.heard ??= []; \
+        const handler = transformCallback((event) => window.heard.push(event)); \
+        Promise.allSettled([ \
+            invoke('plugin:event|listen', { event: 'deep-link://new-url', target: { kind: 'Any' }, handler }), \
+            invoke('plugin:deep-link|get_current'), \
+        ]).then((all) => done(all.map((one) => one.status)))";
+    assert_eq!(window.script_until_done(ask, &[]), json!(["rejected", "rejected"]));
+    assert!(desk.click_link("sendoff://join?server=https%3A%2F%2Fteam.example.org&code=0123456789abcdef"));
+    window.see("team.example.org");
+    assert_eq!(window.script_until_done(ask, &[]), json!(["rejected", "rejected"]));
+    assert_eq!(window.script("return window.heard", &[]), json!([]));
+}
+
+#[test]
 fn a_page_whose_process_ended_comes_back_where_it_was() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();

@@ -16,14 +16,17 @@ use crate::i18n::{Texts, texts};
 use crate::later::{Later, Part};
 use crate::platform;
 use crate::screens::start_error::StartErrorProps;
-use crate::state::time;
+use crate::state::{time, time_format};
 
 /// How often times such as "in 3 min" are written anew, in milliseconds.
 const TICK_MS: u32 = 20_000;
 
 #[component]
 pub fn App() -> Html {
-    use_effect_with((), |()| platform::keep_links_inside());
+    use_effect_with((), |()| {
+        platform::keep_links_inside();
+        platform::limit_context_menu();
+    });
     html! { <HashRouter><Gate /></HashRouter> }
 }
 
@@ -33,6 +36,7 @@ fn Gate() -> Html {
     let program = use_query(GetProgram {});
     let settings = program.data.as_ref().map(|program| program.settings.clone()).unwrap_or_default();
     let t = texts(settings.language);
+    time_format::follow(&settings);
     // not in an effect: the first frame would be painted without them, and all of it once more
     use_memo((settings.theme, t), |(theme, t)| {
         platform::show_theme(*theme);

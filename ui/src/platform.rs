@@ -308,6 +308,41 @@ pub fn keep_links_inside() {
     }
 }
 
+/// The web view's own menu has Back and Reload. It appears only where it helps: in a text field and on selected text.
+pub fn limit_context_menu() {
+    let Some(window) = window() else { return };
+    let limit = |event: &Event| {
+        let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
+        let is_in = |selector| target.closest(selector).is_ok_and(|found| found.is_some());
+        let is_field = types_text(event.target()) && !is_in("select");
+        let is_selected_text = !is_in("a, button, img") && is_selected(&target);
+        if !is_field && !is_selected_text {
+            event.prevent_default();
+        }
+    };
+    EventListener::new_with_options(&window, "contextmenu", EventListenerOptions::enable_prevent_default(), limit)
+        .forget();
+}
+
+#[wasm_bindgen::prelude::wasm_bindgen]
+extern "C" {
+    type TextSelection;
+
+    #[wasm_bindgen(js_name = getSelection)]
+    fn text_selection() -> Option<TextSelection>;
+
+    #[wasm_bindgen(method, getter, js_name = isCollapsed)]
+    fn is_collapsed(this: &TextSelection) -> bool;
+
+    #[wasm_bindgen(method, js_name = containsNode)]
+    fn contains_node(this: &TextSelection, node: &Element, partly: bool) -> bool;
+}
+
+/// Whether selected text lies in this element.
+fn is_selected(element: &Element) -> bool {
+    text_selection().is_some_and(|selection| !selection.is_collapsed() && selection.contains_node(element, true))
+}
+
 fn origin() -> Option<String> {
     window()?.location().origin().ok()
 }

@@ -11,6 +11,9 @@ pub use crate::screens::Route;
 pub fn use_go() -> Callback<Route> {
     let navigator = use_navigator();
     Callback::from(move |route: Route| {
+        if route == Route::Compose {
+            crate::frame::type_ahead::expect_editor();
+        }
         if let Some(navigator) = &navigator {
             navigator.push(&route);
         }

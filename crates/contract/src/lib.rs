@@ -37,6 +37,7 @@ mod table;
 pub mod teams;
 pub mod transfers;
 pub mod trash;
+pub mod upcoming;
 pub mod vault;
 pub mod videos;
 pub mod zones;

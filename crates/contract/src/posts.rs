@@ -99,6 +99,9 @@ pub struct Today {
     /// Past their time and still waiting to be sent, the oldest first. The decision `publish_now` sends one at once.
     #[serde(default)]
     pub late: Vec<Trouble>,
+    /// Scheduled posts that won't go out unless somebody acts, earliest first.
+    #[serde(default)]
+    pub blocked: Vec<crate::upcoming::Blocked>,
     /// What goes out, or went out, between this local midnight and the next, by time.
     pub going_out: Vec<PostLine>,
     /// The next one after today, if today has none left.

@@ -27,6 +27,38 @@ pub enum Language {
     German,
 }
 
+/// How times of day are shown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum TimeFormat {
+    /// "17:30"
+    #[default]
+    #[serde(rename = "24h")]
+    Hours24,
+    /// "5:30pm"
+    #[serde(rename = "12h")]
+    Hours12,
+}
+
+impl TimeFormat {
+    pub fn show(self, time: jiff::civil::Time) -> String {
+        let (hour, minute) = (time.hour(), time.minute());
+        match self {
+            Self::Hours24 => format!("{hour:02}:{minute:02}"),
+            Self::Hours12 => format!("{}:{minute:02}{}", (hour + 11) % 12 + 1, if hour < 12 { "am" } else { "pm" }),
+        }
+    }
+}
+
+/// The first day of the week in the calendar.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum WeekStart {
+    #[default]
+    Monday,
+    Saturday,
+    Sunday,
+}
+
 /// What a person set. Every field has a sensible default.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -35,6 +67,12 @@ pub struct Settings {
     pub language: Language,
     /// IANA zone in which times are shown and chosen; empty: the computer's own.
     pub zone: String,
+    pub time_format: TimeFormat,
+    pub week_start: WeekStart,
+    /// The desktop app starts in the tray when the user logs in.
+    pub start_at_login: bool,
+    /// Notifications name the post by its title or first line.
+    pub notify_titles: bool,
     /// Desktop notifications.
     pub notify_published: bool,
     pub notify_trouble: bool,
@@ -60,6 +98,10 @@ impl Default for Settings {
             theme: Theme::System,
             language: Language::English,
             zone: String::new(),
+            time_format: TimeFormat::Hours24,
+            week_start: WeekStart::Monday,
+            start_at_login: false,
+            notify_titles: true,
             notify_published: true,
             notify_trouble: true,
             notify_words: false,

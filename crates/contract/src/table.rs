@@ -53,7 +53,8 @@ macro_rules! commands {
             audiences::GetVoice => domain::document::voice::Voice, "get_voice", Reads[Documents];
             audiences::SaveVoice => program::Saved, "save_voice", Writes[Documents];
             // posts
-            posts::GetToday => posts::Today, "get_today", Reads[Program, Posts, Jobs, Accounts, Personas, Comments];
+            posts::GetToday => posts::Today, "get_today", Reads[Program, Vault, Posts, Jobs, Accounts, Personas, Comments];
+            upcoming::GetUpcoming => upcoming::Upcoming, "get_upcoming", Reads[Program, Posts, Jobs, Accounts];
             posts::ListPosts => posts::Page, "list_posts", Reads[Posts, Jobs, Comments];
             posts::FindPosts => Vec<posts::Hit>, "find_posts", Reads[Posts, Jobs, Comments];
             calendar::GetCalendar => calendar::Calendar, "get_calendar", Reads[Program, Posts, Jobs, Queues, Comments, Entries];

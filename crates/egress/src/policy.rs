@@ -26,7 +26,7 @@ pub struct Policy {
 }
 
 /// One network and one port that may be reached although the rules say no; plain HTTP is allowed there too. Written
-/// `127.0.0.1/32:2583` or `[::1]/128:2583`.
+/// `127.0.0.1/32:2583` or `[::1]/128:2583`; a single host needs no prefix length.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Exception {
@@ -108,7 +108,11 @@ impl FromStr for Exception {
 
     fn from_str(text: &str) -> Result<Exception, ExceptionError> {
         let (net, port) = text.trim().rsplit_once(':').ok_or(ExceptionError::Form)?;
-        let (address, prefix) = net.split_once('/').ok_or(ExceptionError::Form)?;
+        let Some((address, prefix)) = net.split_once('/') else {
+            // a single host; the brackets tell an IPv6 address from its port
+            let host: std::net::SocketAddr = format!("{net}:1").parse().map_err(|_| ExceptionError::Form)?;
+            return Exception::host(host.ip(), port.parse().map_err(|_| ExceptionError::Port)?);
+        };
         let address: IpAddr = match address.strip_prefix('[') {
             Some(rest) => {
                 let inside = rest.strip_suffix(']').ok_or(ExceptionError::Form)?;

@@ -1,31 +1,40 @@
-//! The program that opens `sendoff://` links.
+//! The handler of `sendoff://` links for a named profile, so that a sign-in in the browser comes back to the profile that is open.
 //!
-//! Registered anew when the program or the profile moved, so that a sign-in in the browser comes back to the profile that is open.
-//! Nothing here receives a link: they arrive as an argument of a new process (on macOS as an event), and the engine's strict parser
-//! decides what they are.
+//! The standard profile is registered by the shell's deep-link plugin. Nothing here receives a link.
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// How a link is opened.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Handler {
     pub program: PathBuf,
-    /// `None`: the standard profile.
-    pub profile: Option<PathBuf>,
+    pub profile: PathBuf,
+}
+
+/// This very program. An AppImage is named by its file, not by the folder it is mounted in.
+///
+/// # Errors
+/// The system does not tell where the program is.
+pub fn this_program() -> io::Result<PathBuf> {
+    match std::env::var_os("APPIMAGE").filter(|name| !name.is_empty()) {
+        Some(image) if cfg!(target_os = "linux") => Ok(PathBuf::from(image)),
+        _ => std::env::current_exe(),
+    }
+}
+
+/// `path` as one argument in the system's list of programs that start at login. The autostart plugin quotes nothing itself.
+pub fn login_argument(path: &Path) -> String {
+    crate::os::links::quoted(path)
 }
 
 impl Handler {
-    /// This very program. An AppImage is named by its file, not by the folder it is mounted in.
+    /// This program with that profile.
     ///
     /// # Errors
-    /// The system does not tell where the program is.
-    pub fn this_program(profile: Option<PathBuf>) -> io::Result<Self> {
-        let program = match std::env::var_os("APPIMAGE").filter(|name| !name.is_empty()) {
-            Some(image) if cfg!(target_os = "linux") => PathBuf::from(image),
-            _ => std::env::current_exe()?,
-        };
-        Ok(Self { program, profile })
+    /// As [`this_program`].
+    pub fn of(profile: PathBuf) -> io::Result<Self> {
+        Ok(Self { program: this_program()?, profile })
     }
 
     /// Makes this the handler of `sendoff://` for the user. Starts small programs on Linux: not for a thread that others need.

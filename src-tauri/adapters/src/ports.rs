@@ -1,15 +1,15 @@
 use std::sync::Arc;
 
 use egress::EgressError;
-use engine::ports::Ports;
+use engine::ports::{Notifier, Ports};
 
-use crate::{SystemClock, SystemEntropy, SystemKeyring, SystemNetworks, SystemNotifier, SystemOpener, SystemPrograms};
+use crate::{SystemClock, SystemEntropy, SystemKeyring, SystemNetworks, SystemOpener, SystemPrograms};
 
 /// The ports of a program on this machine.
 ///
 /// # Errors
 /// See [`NoPorts`].
-pub fn ports(notifier: SystemNotifier) -> Result<Ports, NoPorts> {
+pub fn ports(notifier: impl Notifier + 'static) -> Result<Ports, NoPorts> {
     Ok(Ports {
         clock: Arc::new(SystemClock),
         entropy: Arc::new(SystemEntropy),

@@ -9,7 +9,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::context::{Bound, Toaster, use_commands, use_program, use_toaster};
-use super::team::{leave_for, open_team, put_down, use_has_chains, use_team, use_teams};
+pub use super::quit::quit;
+use super::team::{leave_for, open_team, use_has_chains, use_team, use_teams};
 use super::{switcher, writing};
 use crate::backend;
 use crate::i18n::use_texts;
@@ -162,20 +163,7 @@ pub fn leave_sample(toaster: &Toaster, go: &Callback<Route>, delete: bool) {
     leave_for(LeaveSample { delete }, "", toaster, go);
 }
 
-/// Ends the program, once everything that was typed is stored.
-pub fn quit(toaster: &Toaster) {
-    let toaster = toaster.clone();
-    spawn_local(async move {
-        if !put_down().await {
-            return toaster.complain(toaster.texts.frame.not_quit);
-        }
-        if let Err(error) = backend::quit().await {
-            toaster.fail(&error);
-        }
-    });
-}
-
-/// The same for whoever asked the tray. The page may be hidden, where its timers stand almost still: it waits only if it is seen.
+/// Quits for whoever asked the tray. The page may be hidden, where its timers stand almost still: it waits only if it is seen.
 pub fn quit_from_tray(toaster: &Toaster) {
     writing::store();
     let toaster = toaster.clone();

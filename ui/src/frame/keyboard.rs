@@ -8,12 +8,17 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use super::context::{Bound, Offers};
-use crate::state::keys::{Cmd, Keyboard, Meaning, Press};
+use super::type_ahead;
+use crate::state::keys::{Cmd, Keyboard, Meaning, Press, Scope};
 use crate::{later, platform};
 
 /// Runs the offered commands by their keys.
 #[hook]
 pub fn use_keyboard(offers: Offers) {
+    use_effect_with((), |()| {
+        let listeners = type_ahead::listen();
+        move || drop(listeners)
+    });
     use_effect_with(offers, |offers| {
         let offers = offers.clone();
         let keyboard = RefCell::new(Keyboard::default());
@@ -41,8 +46,15 @@ pub fn use_keyboard(offers: Offers) {
                 match meaning {
                     // whoever holds the key of an approval has read one post
                     Meaning::Run(cmd) if event.repeat() && !cmd.repeats() => event.prevent_default(),
+                    // nor has anybody read it who typed ahead of the screen
+                    Meaning::Run(cmd) if !event.is_trusted() && cmd.scope() == Scope::Approvals => {
+                        event.prevent_default()
+                    }
                     Meaning::Run(cmd) => {
                         event.prevent_default();
+                        if cmd == Cmd::Palette {
+                            type_ahead::expect_palette();
+                        }
                         if let Some(offer) = bound.iter().find(|offer| offer.cmd == cmd) {
                             offer.run.emit(());
                         }

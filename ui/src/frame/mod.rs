@@ -10,6 +10,7 @@ mod kept;
 mod keyboard;
 pub mod many;
 mod palette;
+mod quit;
 pub mod review;
 mod routes;
 mod shell;
@@ -20,6 +21,7 @@ mod switcher;
 mod sync_chip;
 pub mod team;
 mod toasts;
+pub mod type_ahead;
 pub mod writing;
 
 pub use dialogs::{Dialogs, DialogsProps};

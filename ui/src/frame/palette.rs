@@ -92,7 +92,8 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         })
         .collect();
     bounds.sort_by_key(|(bound, _)| bound.cmd.is_step());
-    let ranked = fuzzy::rank(&typed, bounds.iter().map(|(_, title)| title.as_str()), COMMANDS_MAX);
+    let ranked =
+        fuzzy::rank(&typed, bounds.iter().map(|(bound, title)| searched_in(bound.cmd, title, &typed)), COMMANDS_MAX);
     let commands: Vec<(Bound, AttrValue)> = ranked.into_iter().filter_map(|index| bounds.get(index).cloned()).collect();
     // what belongs to this screen comes first; while searching, the best comes first whatever it belongs to
     let (here, everywhere): (Vec<_>, Vec<_>) =
@@ -126,8 +127,13 @@ fn PaletteList(props: &PaletteListProps) -> Html {
             match line {
                 Line::Command(bound, _) => {
                     // the command may move the focus
-                    let run = bound.run;
-                    after_dialog(move || run.emit(()));
+                    let (run, ran) = (bound.run, std::rc::Rc::new(std::cell::Cell::new(false)));
+                    let has_run = ran.clone();
+                    super::type_ahead::hold(move || has_run.get());
+                    after_dialog(move || {
+                        run.emit(());
+                        ran.set(true);
+                    });
                 }
                 Line::Post(hit) => go.emit(Route::Post { post: hit.line.post }),
             }
@@ -273,7 +279,19 @@ fn PaletteList(props: &PaletteListProps) -> Html {
 
 /// Whether the words that were typed stand in the title of a command, and do not only lead to one by their letters.
 fn commands_named(here: &[(Bound, AttrValue)], everywhere: &[(Bound, AttrValue)], typed: &str) -> bool {
-    here.iter().chain(everywhere).any(|(_, title)| fuzzy::names(typed, title))
+    here.iter().chain(everywhere).any(|(bound, title)| fuzzy::names(typed, searched_in(bound.cmd, title, typed)))
+}
+
+/// The part of a command's title that is searched. "Undo: scheduled “Rye week”" and "Skip: Rye week" are found by their verb only:
+/// whoever types "rye" wants the post, and Enter must not undo or skip it. Words after the verb may narrow it down.
+fn searched_in<'a>(cmd: Cmd, title: &'a str, typed: &str) -> &'a str {
+    let names_a_post = matches!(cmd, Cmd::UndoLast | Cmd::RedoLast)
+        || matches!(cmd.scope(), Scope::Today | Scope::Calendar | Scope::Ideas);
+    let first_word = typed.split_whitespace().next().unwrap_or_default();
+    match title.split_once(':') {
+        Some((verb, _)) if names_a_post && !fuzzy::names(first_word, verb) => verb,
+        _ => title,
+    }
 }
 
 /// A piece of a post's text; the words that were looked for stand out.
@@ -282,5 +300,29 @@ fn piece(part: &SnippetPart) -> Html {
         html! { <mark>{ &part.text }</mark> }
     } else {
         html! { { &part.text } }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::{DE, EN};
+
+    #[test]
+    fn commands_about_a_post_are_not_found_by_its_title() {
+        for t in [&EN, &DE] {
+            let undo = (t.frame.undo_that)("scheduled “Rye week”");
+            let redo = (t.frame.redo_that)("scheduled “Rye week”");
+            for (cmd, title) in
+                [(Cmd::UndoLast, &*undo), (Cmd::RedoLast, &redo), (Cmd::TodaySkip, "Skip: Rye week (X)")]
+            {
+                for word in ["rye", "scheduled"] {
+                    assert_eq!(fuzzy::score(word, searched_in(cmd, title, word)), None, "{title}");
+                }
+            }
+        }
+        for typed in ["undo", "undo rye"] {
+            assert!(fuzzy::names(typed, searched_in(Cmd::UndoLast, "Undo: scheduled “Rye”", typed)));
+        }
     }
 }

@@ -72,6 +72,7 @@ pub fn Shell(props: &ShellProps) -> Html {
             } else {
                 <Later part={Part::Welcome} />
             }
+            <super::quit::QuitDialog />
             <ToastsView {toasts} {toaster} />
         </ContextProvider<Offers>>
         </ContextProvider<Toaster>>

@@ -175,6 +175,20 @@ pub static DE: Texts = Texts {
         open_on_network: "Öffnen",
         paused_now: "Veröffentlichung pausiert",
         resumed_now: "Veröffentlichung fortgesetzt",
+        quit_title: "Sendoff beenden?",
+        quit_scheduled: |posts| {
+            format!(
+                "Solange Sendoff beendet ist, {} nicht.",
+                if posts == 1 {
+                    "erscheint 1 geplanter Beitrag".to_owned()
+                } else {
+                    format!("erscheinen {posts} geplante Beiträge")
+                }
+            )
+        },
+        quit_next: |when| format!("Als Nächstes fällig: {when}."),
+        quit_instead: "Schließen Sie nur das Fenster, um weiter zu veröffentlichen.",
+        quit_anyway: "Trotzdem beenden",
         not_quit: "Etwas, das Sie geschrieben haben, ist noch nicht gespeichert. Speichern oder verwerfen Sie es vor dem Beenden.",
         rescued: "Der Beitrag, an dem Sie schrieben, wurde inzwischen gelöscht oder gesendet. Ihr Text liegt als neuer Entwurf bereit.",
     },

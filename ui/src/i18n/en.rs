@@ -166,6 +166,13 @@ pub static EN: Texts = Texts {
         open_on_network: "Open",
         paused_now: "Publishing paused",
         resumed_now: "Publishing resumed",
+        quit_title: "Quit Sendoff?",
+        quit_scheduled: |posts| {
+            format!("{} won’t go out while Sendoff is closed.", counted(posts, "scheduled post", "scheduled posts"))
+        },
+        quit_next: |when| format!("Next due: {when}."),
+        quit_instead: "To keep publishing, close the window instead.",
+        quit_anyway: "Quit anyway",
         not_quit: "You have unsaved changes. Save or discard them before you quit.",
         rescued: "The post you were editing has been deleted or published. Your text was saved as a new draft.",
     },

@@ -93,6 +93,11 @@ pub struct Frame {
     pub open_on_network: &'static str,
     pub paused_now: &'static str,
     pub resumed_now: &'static str,
+    pub quit_title: &'static str,
+    pub quit_scheduled: fn(posts: u64) -> String,
+    pub quit_next: fn(when: &str) -> String,
+    pub quit_instead: &'static str,
+    pub quit_anyway: &'static str,
     pub not_quit: &'static str,
     pub rescued: &'static str,
 }

@@ -141,8 +141,8 @@ impl CalendarState {
     pub fn range(&self, today: Date) -> (Date, Date) {
         let day = self.day(today);
         match self.view {
-            View::Month => (month::monday_of(day.first_of_month()), month::sunday_of(day.last_of_month())),
-            View::Week => (month::monday_of(day), month::sunday_of(day)),
+            View::Month => (month::week_start(day.first_of_month()), month::week_end(day.last_of_month())),
+            View::Week => (month::week_start(day), month::week_end(day)),
             View::List | View::Drafts => {
                 (day.first_of_month(), month::moved_months(day.first_of_month(), LIST_MONTHS - 1).last_of_month())
             }
@@ -243,7 +243,7 @@ impl CalendarState {
         let day = self.day(today);
         self.day = Some(match self.view {
             View::Month | View::List | View::Drafts => month::moved_months(day.first_of_month(), by),
-            View::Week => month::moved(month::monday_of(day), 7 * by),
+            View::Week => month::moved(month::week_start(day), 7 * by),
         });
         self.selected = None;
     }

@@ -274,7 +274,7 @@ impl Form {
             last.people = [*client].into();
         }
         let next_key = steps.len().try_into().unwrap_or(u32::MAX);
-        let text = ChainText { name: names.chain.to_owned(), ..ChainText::default() };
+        let text = ChainText { name: names.chain.to_owned(), time_counts: true, ..ChainText::default() };
         Self { chain: None, read: 0, steps, next_key, ..Self::of_text(&text) }
     }
 
@@ -372,6 +372,13 @@ mod tests {
         assert!(text.steps.iter().all(|step| step.id.uuid().is_nil()), "the program gives ids");
         let several = Form::blank(Template::ClientSignOff, NAMES, &[person(7), person(8)]);
         assert_eq!(several.faults(), [Fault::Approvers(1)]);
+    }
+
+    #[test]
+    fn a_new_chain_counts_the_time_and_a_stored_one_stays_as_it_is() {
+        let text = form().sketch();
+        assert!(text.time_counts);
+        assert!(!Form::of_text(&ChainText { time_counts: false, ..text }).time_counts);
     }
 
     #[test]

@@ -18,4 +18,5 @@ pub mod slots;
 pub mod snippets;
 pub mod storing;
 pub mod time;
+pub mod time_format;
 pub mod toasts;

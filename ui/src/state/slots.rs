@@ -108,7 +108,8 @@ pub fn day_name(day: Day, words: &TimeWords) -> &'static str {
 
 /// "Mon–Fri 09:00, Sat 11:00"
 pub fn spoken(slots: &[Slot], every_day: &str, words: &TimeWords) -> String {
-    let one = |slot: &Slot| format!("{} {}", spoken_days(&slot.days, every_day, words), shown(slot.time));
+    let one =
+        |slot: &Slot| format!("{} {}", spoken_days(&slot.days, every_day, words), super::time_format::show(slot.time));
     slots.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 

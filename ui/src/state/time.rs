@@ -154,9 +154,9 @@ impl TimeWords {
     }
 }
 
-/// "09:05"
+/// "09:05" or "9:05am"
 pub fn time(at: DateTime) -> String {
-    format!("{:02}:{:02}", at.hour(), at.minute())
+    super::time_format::show(at.time())
 }
 
 pub fn days_between(from: Date, to: Date) -> i32 {

@@ -228,7 +228,12 @@ pub fn without_link(text: &str) -> Option<(String, String)> {
 }
 
 /// Cuts greedily; `written` is how a piece stands in the post, given its place from 1.
-fn cut(text: &str, room: Room<'_>, most: usize, written: impl Fn(usize, &str) -> String) -> Option<Vec<String>> {
+pub(super) fn cut(
+    text: &str,
+    room: Room<'_>,
+    most: usize,
+    written: impl Fn(usize, &str) -> String,
+) -> Option<Vec<String>> {
     let mut parts = Vec::new();
     let mut rest = text.trim();
     while !rest.is_empty() {

@@ -15,6 +15,7 @@ pub mod heading;
 pub mod link;
 pub mod mastodon;
 pub mod mention;
+pub mod numbering;
 pub mod phrases;
 pub mod rule;
 pub mod rulebook;

@@ -14,6 +14,8 @@ fn the_text_form_goes_there_and_back() {
         assert_eq!(exception(text).to_string(), text);
     }
     assert_eq!(exception("::1/128:2583").to_string(), "[::1]/128:2583");
+    assert_eq!(exception("127.0.0.1:4320").to_string(), "127.0.0.1/32:4320");
+    assert_eq!(exception("[::1]:4320").to_string(), "[::1]/128:4320");
     assert_eq!(exception("10.1.2.3/8:80").to_string(), "10.0.0.0/8:80");
 }
 
@@ -33,7 +35,8 @@ fn what_is_no_exception_is_said_so() {
     let cases = [
         ("", ExceptionError::Form),
         ("127.0.0.1", ExceptionError::Form),
-        ("127.0.0.1:80", ExceptionError::Form),
+        ("::1:80", ExceptionError::Form),
+        ("127.0.0.1:0", ExceptionError::Port),
         ("localhost/32:80", ExceptionError::Form),
         ("127.0.0.1/33:80", ExceptionError::Form),
         ("127.0.0.1/x:80", ExceptionError::Form),

@@ -29,6 +29,7 @@ mod series;
 mod snippets;
 mod teams;
 mod trash;
+mod upcoming;
 mod vault;
 pub(crate) mod versions;
 mod videos;

@@ -158,6 +158,7 @@ impl Handle<GetToday> for Call {
             trouble: self.trouble(&accounts).await?,
             late: self.late(&accounts).await?,
             next: next.map(|row| line(row, &beside)),
+            blocked: self.blocked(&accounts).await?,
             going_out: lines(going_out),
             waiting: lines(waiting),
             held: lines(held),

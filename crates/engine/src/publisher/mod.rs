@@ -3,16 +3,18 @@
 //! One process publishes for a profile, held by a file lock; the fence in every job protects the database should that
 //! lock ever lie. Nothing here decides what may be sent: each step is a mutation, and the rulebook says yes or no.
 
+pub(crate) mod blocked;
 mod deliver;
 mod hand;
 mod locked;
 mod look_up;
+pub(crate) mod naming;
 mod notices;
 mod once;
 mod outcome;
 pub(crate) mod sentences;
 mod skew;
-mod team;
+pub(crate) mod team;
 mod watch;
 
 use std::collections::{HashMap, HashSet};

@@ -1,4 +1,4 @@
-//! What the desktop is told. A notice never fails what it tells of, and never carries a text of a post.
+//! What the desktop is told. A notice never fails what it tells of, and says no more of a post than its name.
 
 use domain::job::{Job, JobState};
 use domain::{Key, Record};
@@ -69,7 +69,7 @@ pub(super) fn vault_locked(engine: &Engine, due: &Zoned) {
         engine.ports.notifier.show(Notice {
             kind: NoticeKind::Paused,
             title: words.vault_locked.to_owned(),
-            body: (words.vault_awaited)(&due.strftime("%H:%M").to_string()),
+            body: (words.vault_awaited)(&engine.settings().time_format.show(due.time())),
             opens: Opens::Vault,
             offer: None,
         });
@@ -88,6 +88,10 @@ async fn show(engine: &Engine, job: &Job, kind: NoticeKind, title: fn(&Sentences
     let body = match kind {
         NoticeKind::Published => (words.live_as)(account.network.name(), &account.full_handle()),
         _ => (words.trouble)(job, &account),
+    };
+    let body = match engine.record(Key::Post(job.post)).await {
+        Ok(Record::Post(post)) => super::naming::named(engine, &post, body),
+        _ => body,
     };
     engine.ports.notifier.show(Notice {
         kind,

@@ -21,7 +21,7 @@ const UNREACHED: &str = "the team server could not be reached";
 
 /// The accounts of the organisation whose deliveries this computer makes: those that were entrusted to it, and those whose credential
 /// it holds and that were entrusted to nobody. `None`, in the profile of a person alone: all.
-pub(super) async fn accounts(engine: &Engine) -> Option<BTreeSet<AccountId>> {
+pub(crate) async fn accounts(engine: &Engine) -> Option<BTreeSet<AccountId>> {
     engine.team.as_ref()?;
     let Some(organisation) = engine.organisation().await else { return Some(BTreeSet::new()) };
     Some(engine.publishes_to(&organisation).await.unwrap_or_default())

@@ -162,7 +162,7 @@ async fn opening(engine: &Engine, post: &Post, title: &str, offer: Option<Offer>
         let voice = voice(engine, post).await;
         let body = match told(engine, post) {
             Some(words) => format!("{voice}{}: {words}", time(post)),
-            None => voice,
+            None => crate::publisher::naming::named(engine, post, voice),
         };
         let title = title.to_owned();
         let opens = Opens::Post { post: post.id, job: None, seen: Some(post.seen()) };

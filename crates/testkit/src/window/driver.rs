@@ -271,6 +271,20 @@ impl Window {
         }
     }
 
+    /// Presses `chord` and types `text` in a single request, faster than any screen can be drawn.
+    ///
+    /// # Panics
+    /// The driver does not.
+    pub fn type_at_once(&self, chord: &[&str], text: &str) {
+        let step = |kind: &str, key: &str| json!({ "type": kind, "value": key });
+        let down = chord.iter().map(|key| step("keyDown", key));
+        let up = chord.iter().rev().map(|key| step("keyUp", key));
+        let letters = text.chars().flat_map(|letter| ["keyDown", "keyUp"].map(|kind| step(kind, &letter.to_string())));
+        let actions: Vec<Value> = down.chain(up).chain(letters).collect();
+        self.post("/actions", &json!({ "actions": [{ "type": "key", "id": "keyboard", "actions": actions }] }))
+            .expect("keys are pressed");
+    }
+
     /// Makes the page this large.
     ///
     /// # Panics

@@ -12,10 +12,6 @@ const TYPE: &str = "x-scheme-handler/sendoff";
 pub(crate) fn register(handler: &Handler) -> io::Result<()> {
     let folder = applications()?;
     let file = folder.join(FILE);
-    // the package of an installed program declares the scheme itself; only what an earlier run wrote must be kept right
-    if handler.profile.is_none() && handler.program.starts_with("/usr") && !file.exists() {
-        return Ok(());
-    }
     std::fs::create_dir_all(&folder)?;
     let wanted = desktop_file(handler);
     let written = std::fs::read_to_string(&file).is_ok_and(|there| there == wanted);
@@ -47,11 +43,7 @@ fn run(command: &mut Command) -> io::Result<()> {
 }
 
 fn desktop_file(handler: &Handler) -> String {
-    let mut exec = quoted(&handler.program);
-    if let Some(profile) = &handler.profile {
-        exec.push_str(" --profile ");
-        exec.push_str(&quoted(profile));
-    }
+    let exec = format!("{} --profile {}", quoted(&handler.program), quoted(&handler.profile));
     format!(
         "[Desktop Entry]\nType=Application\nName=Sendoff\nExec={exec} %u\nTerminal=false\nNoDisplay=true\nMimeType={TYPE};\n"
     )
@@ -59,7 +51,7 @@ fn desktop_file(handler: &Handler) -> String {
 
 /// One argument of an `Exec` line: quoted as a shell would, its backslashes doubled as every value's are, `%` as itself.
 /// Source: Desktop Entry Specification 1.5, "The Exec key", read 2026-11-22.
-fn quoted(argument: &Path) -> String {
+pub(crate) fn quoted(argument: &Path) -> String {
     let mut out = String::from("\"");
     for letter in argument.to_string_lossy().chars() {
         match letter {
@@ -81,7 +73,7 @@ mod tests {
     #[test]
     fn a_link_opens_the_profile_that_registered_it() {
         let handler =
-            Handler { program: "/opt/So $1/sendoff-desktop".into(), profile: Some("/home/ada/50% \"best\"".into()) };
+            Handler { program: "/opt/So $1/sendoff-desktop".into(), profile: "/home/ada/50% \"best\"".into() };
         let file = desktop_file(&handler);
         let exec = r#"Exec="/opt/So \\$1/sendoff-desktop" --profile "/home/ada/50%% \\"best\\"" %u"#;
         assert!(file.lines().any(|line| line == exec), "{file}");

@@ -6,13 +6,14 @@ use notify_rust::{Hint, Notification, Urgency};
 pub(crate) fn prepare(notification: &mut Notification, insistent: bool) {
     notification.urgency(if insistent { Urgency::Critical } else { Urgency::Normal });
     notification.icon("sendoff-desktop").hint(Hint::DesktopEntry("Sendoff".to_owned()));
-    // the action named `default` is the click on the notification itself
-    notification.action("default", "Open");
-    if takes_markup() {
-        let body = notification.body.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-        notification.body(&body);
-    }
 }
+
+pub(crate) fn plain(text: &str) -> String {
+    if takes_markup() { text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;") } else { text.to_owned() }
+}
+
+/// Any program may send notifications here.
+pub(crate) fn introduce(_identifier: &str) {}
 
 /// Whether the server would read a `<` in a name as markup.
 fn takes_markup() -> bool {

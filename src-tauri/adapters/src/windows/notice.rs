@@ -14,3 +14,18 @@ pub(crate) fn prepare(notification: &mut Notification, insistent: bool) {
         notification.app_id(SERVICE);
     }
 }
+
+pub(crate) fn plain(text: &str) -> String {
+    text.to_owned()
+}
+
+/// Windows drops a toast whose application id it doesn't know. The installer registers only that of the standard profile.
+pub(crate) fn introduce(identifier: &str) {
+    if identifier == SERVICE {
+        return;
+    }
+    let key = windows_registry::CURRENT_USER.create(format!("Software\\Classes\\AppUserModelId\\{identifier}"));
+    if let Err(error) = key.and_then(|key| key.set_string("DisplayName", "Sendoff")) {
+        tracing::warn!(error.message = %error, "notifications of this profile may not be shown");
+    }
+}

@@ -100,8 +100,9 @@ pub fn CalendarScreen() -> Html {
     use_neighbours(&state, today);
     let personas = crate::backend::use_query(ListPersonas {}).data;
     let drafts = use_state_eq(drafts::Written::default);
-    let calendar_order =
-        use_memo((calendar.data.clone(), clock.now), |(data, now)| Rc::new(order_of(data.as_deref(), *now)));
+    let calendar_order = use_memo((calendar.data.clone(), clock.now, state.view), |(data, now, view)| {
+        Rc::new(order_of(data.as_deref(), *now, *view))
+    });
     let shown = match (in_drafts, calendar.previous || calendar.data.is_none()) {
         (true, _) => drafts.filter.as_ref().filter(|asked| **asked == filter).map(|asked| Shown {
             question: Some((View::Drafts, from, to, asked.clone())),
@@ -332,12 +333,15 @@ const EXTENDS: [(Cmd, Way); 4] = [
 ];
 
 /// The posts of all days; the next one is the first that is due after `now`.
-fn order_of(calendar: Option<&Calendar>, now: jiff::Timestamp) -> Order {
+fn order_of(calendar: Option<&Calendar>, now: jiff::Timestamp, view: View) -> Order {
     let lines = || {
-        calendar
-            .into_iter()
-            .flat_map(|calendar| &calendar.days)
-            .flat_map(|day| day.lines.iter().map(|line| (day.day, line)))
+        calendar.into_iter().flat_map(|calendar| &calendar.days).flat_map(|day| {
+            let lines = match view {
+                View::Month => crate::state::month::problems_first(&day.lines),
+                _ => day.lines.iter().collect(),
+            };
+            lines.into_iter().map(|line| (day.day, line))
+        })
     };
     let places: Vec<Place> = lines().map(|(day, line)| Place { post: line.post, day: Some(day) }).collect();
     let next = lines().position(|(_, line)| line.due_at.is_some_and(|due| due >= now)).unwrap_or(places.len());

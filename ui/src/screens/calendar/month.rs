@@ -16,7 +16,7 @@ use crate::components::{use_overflow, use_rem, use_size};
 use crate::i18n::use_texts;
 use crate::state::current::{Place, Seen, seen};
 use crate::state::keys::{Cmd, caps};
-use crate::state::month::{days, monday_of, moved};
+use crate::state::month::{days, moved, problems_first, week_start};
 
 /// In `rem`: one event with the gap below it, the day's number with its padding, and the names of the weekdays.
 const EVENT: f64 = 1.625;
@@ -61,11 +61,11 @@ pub fn Month(props: &MonthProps) -> Html {
     let weeks = days_shown.len().div_ceil(7).max(1);
     let room = fits(height / rem, weeks);
     let month = grid.day.month();
-    let monday = monday_of(grid.today);
+    let first = week_start(grid.today);
     html! {
         <div class={classes!("month", scrolls.then_some("scrolls"))} ref={node} role="group" aria-label={t.time.month_title(grid.day)}>
             <div class="month-names" aria-hidden="true">
-                { for days(monday, moved(monday, 6)).into_iter().map(|day| html! {
+                { for days(first, moved(first, 6)).into_iter().map(|day| html! {
                     <span key={day.weekday().to_monday_zero_offset()}>{ t.time.weekday_short(day) }</span>
                 }) }
             </div>
@@ -144,7 +144,7 @@ fn DayCell(props: &DayCellProps) -> Html {
     let before = use_mut_ref(|| 0);
     let acts = &props.acts;
     let Some(content) = props.of.content() else { return Html::default() };
-    let (day, lines) = (content.day, &content.lines);
+    let (day, lines) = (content.day, problems_first(&content.lines));
     let entries: Vec<_> = props.of.entries().collect();
     let strips = entries.len().min(STRIPS_MAX);
     let beside = entries.len() - strips;
@@ -181,7 +181,7 @@ fn DayCell(props: &DayCellProps) -> Html {
             { for entries.into_iter().take(strips).map(|entry| html! {
                 <Strip key={format!("entry {}", entry.id)} entry={Rc::new(entry.clone())} {day} pressed={acts.pressed.clone()} />
             }) }
-            { for lines.iter().skip(skipped).take(shown).map(|line| html! {
+            { for lines.iter().copied().skip(skipped).take(shown).map(|line| html! {
                 <Event
                     line={line.clone()}
                     place={Place { post: line.post, day: Some(day) }}

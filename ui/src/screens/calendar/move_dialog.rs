@@ -4,9 +4,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::many::{DAYS, Many};
-use crate::components::{Button, Dialog, Look, ZonePicker};
+use crate::components::{Button, Dialog, Look, TimeField, ZonePicker};
 use crate::frame::context::use_frame;
-use crate::screens::compose::{Choice, Reading, explain};
+use crate::screens::compose::{Choice, Reading, StayOn, explain};
 use crate::state::keys::Cmd;
 
 #[derive(Properties, PartialEq)]
@@ -44,6 +44,10 @@ pub fn MoveDialog(props: &MoveDialogProps) -> Html {
             change(&mut next, event.target_unchecked_into::<HtmlInputElement>().value());
             choice.set(Some(next));
         })
+    };
+    let on_time = {
+        let (choice, chosen) = (choice.setter(), chosen.clone());
+        Callback::from(move |time: String| choice.set(Some(Choice { time, ..chosen.clone() })))
     };
     let on_zone = {
         let (choice, chosen) = (choice.setter(), chosen.clone());
@@ -95,12 +99,13 @@ pub fn MoveDialog(props: &MoveDialogProps) -> Html {
         <Dialog open=true {title} onclose={props.onclose.clone()} {footer}>
             <div class="move-dialog" {onkeydown}>
                 <div class="fields">
-                    <label>{ c.date }<input type="date" id="move-date" value={chosen.date.clone()} oninput={set(|choice, text| choice.date = text)} /></label>
-                    <label>{ c.time }<input type="time" id="move-time" value={chosen.time.clone()} oninput={set(|choice, text| choice.time = text)} /></label>
+                    <label>{ c.date }<input type="date" class="input" id="move-date" value={chosen.date.clone()} oninput={set(|choice, text| choice.date = text)} /></label>
+                    <label>{ c.time }<TimeField id="move-time" value={chosen.time.clone()} onchange={on_time} /></label>
                 </div>
                 <label for="move-zone">{ c.zone }</label>
                 <ZonePicker id="move-zone" value={chosen.zone.clone()} onchange={on_zone} own={Some(clock.zone_name.clone())} />
                 <div class="reading" aria-live="polite">{ explain(&reading, &chosen, &clock, t, clock.today(), &on_fold) }</div>
+                <StayOn in_team="" />
                 if props.many.are_planned() {
                     <p class="sm muted">{ t.calendar.or_by_days }</p>
                     <div class="row wrap">{ for by_days }</div>

@@ -48,8 +48,12 @@ pub fn AccountsRow(props: &RowProps) -> Html {
         let note: Option<AttrValue> = match account.health {
             _ if account.removed => Some(t.note_removed.into()),
             Health::ReconnectNeeded { .. } => Some(t.note_reconnect.into()),
-            _ if props.outline.has_own_text(id) => Some(own(&props.outline, id, t).into()),
-            _ => None,
+            _ => {
+                let manual = account.is_by_hand().then_some(t.manual);
+                let own = props.outline.has_own_text(id).then(|| own(&props.outline, id, t));
+                let notes: Vec<&str> = manual.into_iter().chain(own).collect();
+                (!notes.is_empty()).then(|| notes.join(" · ").into())
+            }
         };
         let onclick = (!props.locked).then(|| props.on_edit.reform(move |_: MouseEvent| Edit::Toggle(id)));
         html! { <AccountChip key={id.to_string()} account={(*account).clone()} on={chosen(account)} note={note} {onclick} /> }

@@ -21,6 +21,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::edit::{self, Edit};
+use super::leaving::{Leaving, Report};
 use super::save::{Act, Event, Order, Pipeline, SaveState};
 use super::uploads::{self, Uploads};
 use crate::backend::call;
@@ -58,6 +59,7 @@ pub struct Sheet {
     saved_at: Cell<Option<Timestamp>>,
     /// The time that it was begun for.
     wished: RefCell<Option<When>>,
+    leaving: RefCell<Leaving>,
 }
 
 impl std::fmt::Debug for Sheet {
@@ -119,6 +121,7 @@ impl Sheet {
             uploads: RefCell::default(),
             saved_at: Cell::new(None),
             wished: RefCell::default(),
+            leaving: RefCell::default(),
         });
         DESK.with_borrow_mut(|desk| desk.push(sheet.clone()));
         sheet
@@ -234,6 +237,7 @@ impl Sheet {
 
     fn write(self: &Rc<Self>, draft: Draft) {
         if draft != *self.pipeline.borrow().draft() {
+            self.leaving.borrow_mut().edited |= !draft.sends_the_same(self.pipeline.borrow().draft());
             self.tell(Event::Edited(Box::new(draft)));
         }
     }
@@ -249,8 +253,29 @@ impl Sheet {
         self.spread();
     }
 
+    /// An editor shows it. With a `report`, leaving confirms what was changed of a scheduled post.
+    pub fn enter(self: &Rc<Self>, report: Option<Report>) {
+        let mut leaving = self.leaving.borrow_mut();
+        (leaving.report, leaving.left) = (report, false);
+        drop(leaving);
+        self.spread();
+    }
+
+    pub fn leave(self: &Rc<Self>) {
+        self.leaving.borrow_mut().left = true;
+        self.spread();
+    }
+
+    pub fn confirms_on_leave(&self) -> bool {
+        self.leaving.borrow().will_confirm(self.pipeline.borrow().status())
+    }
+
     /// Tells everybody who looks at it that something changed.
     fn spread(self: &Rc<Self>) {
+        let status = self.pipeline.borrow().status();
+        if self.is_idle() && self.leaving.borrow_mut().confirms_now(status) {
+            return self.tell(Event::Asked(Act::SignOff));
+        }
         let listeners: Vec<Callback<()>> =
             self.listeners.borrow().iter().map(|(_, listener)| listener.clone()).collect();
         for listener in listeners {
@@ -311,7 +336,8 @@ impl Sheet {
         }
         // why a file did not come in is read when its post is opened again
         let unread = self.post().is_some() && !self.uploads.borrow().0.is_empty();
-        if self.is_idle() && !unread {
+        // an editor that is just closing still confirms its changes
+        if self.is_idle() && !unread && !self.confirms_on_leave() {
             if self.pipeline.borrow().left().is_some() {
                 self.arrive();
                 writing::rescued();
@@ -336,7 +362,12 @@ impl Sheet {
                 Order::Fetch { post } => Event::Fetched(call(GetPost { post }).await.map(Box::new)),
                 Order::Act { post, read, act } => {
                     let answer = perform(post, read, act).await;
-                    if let Ok(done) = &answer {
+                    let confirmed_by_leaving = std::mem::take(&mut sheet.leaving.borrow_mut().confirming);
+                    let report = sheet.leaving.borrow().report.clone().filter(|_| confirmed_by_leaving);
+                    if let Some(report) = report {
+                        let title = sheet.pipeline().draft().shown_title();
+                        report.emit((title, answer.clone().map(|done| done.written)));
+                    } else if let Ok(done) = &answer {
                         sheet.done.borrow_mut().push(done.clone());
                     }
                     Event::Acted(answer.map(|done| done.written))
@@ -382,11 +413,12 @@ fn standing() -> Writing {
     })
 }
 
-/// The window goes out of sight: everything is offered again at once.
+/// The window goes out of sight, or the profile is closed: everything is offered again at once, and every editor counts as left.
 pub fn flush() {
     let sheets: Vec<Rc<Sheet>> = DESK.with_borrow(Clone::clone);
     for sheet in sheets {
         sheet.tell(Event::RetryNow);
+        sheet.leave();
     }
 }
 

@@ -87,6 +87,8 @@ pub enum Change {
         part: usize,
         at: Option<usize>,
     },
+    /// As `Rewrite`, for every part: the numbered pieces of each.
+    Number(Vec<Vec<String>>),
     /// Puts these texts in the place of a part's text: the first keeps its images, the others become parts below it.
     Rewrite {
         part: usize,
@@ -369,6 +371,13 @@ pub(super) fn change(content: &mut Content, change: Change) -> Option<Change> {
             None
         }
         Change::Rewrite { part, texts } => rewrite(content, part, texts),
+        Change::Number(thread) => {
+            let before = content.clone();
+            for (part, texts) in thread.into_iter().enumerate().rev() {
+                rewrite(content, part, texts);
+            }
+            Some(Change::Replace(before))
+        }
         Change::Mend { part, text, .. } if part == content.parts.len() => {
             let before = content.clone();
             content.first_comment = text;

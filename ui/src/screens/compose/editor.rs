@@ -39,6 +39,7 @@ use super::inserts::Inserts;
 use super::jobs::Deliveries;
 use super::labels::LabelsBox;
 use super::language::LanguageField;
+use super::leaving::use_confirm_on_leave;
 use super::merge_review::{self, MergeReview};
 use super::notices::Notices;
 use super::options::Options;
@@ -159,6 +160,7 @@ pub fn Editor(props: &Props) -> Html {
     let approval = use_query_if(post.filter(|_| in_team).map(|post| GetApproval { post })).data;
     let asked: Option<Rc<ApprovalView>> = approval.as_deref().cloned().flatten().map(Rc::new);
     let signed = asked.as_ref().is_some_and(|view| view.approval != Approval::NotSubmitted);
+    use_confirm_on_leave(sheet, !reads_only && (!in_team || approval.as_deref().is_some_and(Option::is_none)));
     let asks = asked.as_ref().is_some_and(|view| !view.approval.lets_go());
     let kept = asked.as_ref().map(|view| view.kept_labels.clone()).unwrap_or_default();
     let threads: Rc<Vec<Thread>> = use_memo((comments, draft.clone()), |(comments, draft)| {
@@ -261,12 +263,17 @@ pub fn Editor(props: &Props) -> Html {
         })
     };
     use_commands(comment_command(locked, &on_comment));
+    let manual = !targets.is_empty() && audience(&draft, layer, &every).iter().all(|account| account.is_by_hand());
     let readers = audience(&draft, layer, &every).into_iter().map(|account| account.id).collect::<Vec<_>>();
     let readers = use_memo(readers, Clone::clone);
     let wording = use_wording(&draft);
     let waits = targets.iter().any(|account| !account.is_by_hand());
-    let awake = if in_team && !is_locked(status) { awake(&props.accounts, &goes_to, t) } else { String::new() };
     let words = AttrValue::from(content.words());
+    let awake = if (in_team || status.is_ahead()) && !is_locked(status) {
+        awake(&props.accounts, &goes_to, t)
+    } else {
+        String::new()
+    };
     let fields = fields.borrow();
     let wish = (*focus).clone().filter(|focus| fields.is_meant(focus));
     let entries = content.parts.iter().enumerate().map(|(index, part)| {
@@ -275,7 +282,7 @@ pub fn Editor(props: &Props) -> Html {
             <PartEditor key={fields.number(index)} files={part.images.iter().map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} networks={networks.clone()}
                  {index} count={parts} part={Rc::new(part.clone())} checks={checks.get(index).cloned().unwrap_or_default()} {alts} {network}
                 fitting={spots.iter().find(|spot| (spot.layer, spot.part) == (layer, index)).map(|spot| spot.fitting.clone()).unwrap_or_default()} {layer}
-                {locked} {waits} readers={readers.clone()} {inherited} passages={passages(&threads, &draft, whose, index)} uploads={uploads.of(layer, index, parts)} focus={wish.clone().filter(|focus| focus.part == index)} hands={hands.clone()} />
+                {locked} {waits} {manual} readers={readers.clone()} {inherited} passages={passages(&threads, &draft, whose, index)} uploads={uploads.of(layer, index, parts)} focus={wish.clone().filter(|focus| focus.part == index)} hands={hands.clone()} />
         }
     });
     html! {
@@ -293,7 +300,7 @@ pub fn Editor(props: &Props) -> Html {
                     <Layers accounts={targets.clone()} outline={outline.clone()} {layer} {locked} on_layer={hands.layer.clone()} on_edit={hands.edit.clone()} />
                     { for entries }
                     if has_comment {
-                        <FirstComment text={content.first_comment.clone()} place={parts} passages={passages(&threads, &draft, whose, parts)} checks={checks.get(parts).cloned().unwrap_or_default()} {locked}
+                        <FirstComment {manual} text={content.first_comment.clone()} place={parts} passages={passages(&threads, &draft, whose, parts)} checks={checks.get(parts).cloned().unwrap_or_default()} {locked}
                             focus={wish.clone().filter(|focus| focus.part == parts)} hands={hands.clone()} on_remove={off_comment} />
                     }
                     <div class="row wrap">

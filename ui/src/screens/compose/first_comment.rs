@@ -25,6 +25,8 @@ pub struct Props {
     pub passages: Vec<Range<usize>>,
     pub checks: PartChecks,
     pub locked: bool,
+    /// The user posts it manually.
+    pub manual: bool,
     /// It asks for the focus.
     pub focus: Option<Focus>,
     pub hands: Hands,
@@ -101,7 +103,7 @@ pub fn FirstComment(props: &Props) -> Html {
             <div class="tools">
                 <div class="gauges" id="first-comment-says">{ for props.checks.gauges.iter().map(|gauge| html! { <Counter gauge={gauge.clone()} /> }) }</div>
                 <span class="grow" />
-                <span class="xs muted">{ t.first_comment_when }</span>
+                <span class="xs muted">{ if props.manual { t.manual } else { t.first_comment_when } }</span>
             </div>
         </section>
     }

@@ -4,6 +4,7 @@ use domain::account::Account;
 use domain::post::{Content, Draft, Outgoing};
 use domain::text::NetworkRules;
 use domain::text::fix::{Fix, Room, shorten, shorten_alt, shorten_title, thread, untag_part, without_link};
+use domain::text::numbering::numbered_thread;
 
 use super::checks::{MediaById, PartChecks, audience, kept, known};
 use super::edit::{Change, Edit, Layer};
@@ -60,7 +61,12 @@ pub fn repair(
     let most = Content::PARTS_MAX.saturating_sub(content.parts.len().saturating_sub(1));
     let change = match fix {
         Fix::Thread => Change::Rewrite { part, texts: thread(text, room, false, most)? },
-        Fix::NumberedThread => Change::Rewrite { part, texts: thread(text, room, true, most)? },
+        Fix::NumberedThread => {
+            let parts: Vec<_> =
+                content.outgoing().filter(|one| !one.is_comment).map(|one| (one, known(one, media))).collect();
+            let rooms = parts.iter().map(|(one, images)| (one.text, Room { images, is_reply: one.is_reply, ..room }));
+            Change::Number(numbered_thread(&rooms.collect::<Vec<_>>(), Content::PARTS_MAX)?)
+        }
         Fix::Shorten => Change::Mend { part, text: shorten(text, room)?, fix },
         Fix::ShortenTitle => Change::Mend { part, text: shorten_title(text, room)?, fix },
         Fix::Untag => Change::Mend { part, text: untag_part(text, room.rules, is_reply), fix },
@@ -140,7 +146,9 @@ mod tests {
             let checks = part_checks(&draft, Layer::Base, &accounts, &MediaById::new());
             assert!(checks.iter().all(|part| part.problems.is_empty()), "{checks:?}");
             assert_eq!(draft.base.parts[0].images, before.base.parts[0].images);
-            assert_eq!(draft.base.parts.last().unwrap().text, "The end");
+            let all = draft.base.parts.len();
+            let end = if fix == Fix::NumberedThread { format!("The end {all}/{all}") } else { "The end".to_owned() };
+            assert_eq!(draft.base.parts.last().unwrap().text, end);
             edit(&mut draft, undo);
             assert_eq!(draft, before);
         }

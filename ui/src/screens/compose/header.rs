@@ -356,7 +356,7 @@ pub fn Header(props: &Props) -> Html {
             if let (true, Some(chosen)) = (*open, (*choice).clone()) {
                 <div class="picker-anchor">
                     <div class="menu-veil" onclick={forget.reform(|_: MouseEvent| ())} />
-                    <Picker belongs={(props.status != PostStatus::YourTurn).then(|| props.belongs.clone())} choice={chosen} rhythm={(*rhythm).clone()} series={props.series.clone()} scheduled={waiting} signs={props.status.is_in_review() && !props.signed} can_clear={!waiting || exists}
+                    <Picker belongs={(props.status != PostStatus::YourTurn).then(|| props.belongs.clone())} choice={chosen} rhythm={(*rhythm).clone()} series={props.series.clone()} scheduled={waiting} signs={props.status.is_in_review() && !props.signed} can_clear={!waiting || exists} awake={props.awake.clone()}
                         on_change={let choice = choice.clone(); Callback::from(move |next| choice.set(Some(next)))}
                         on_rhythm={let rhythm = rhythm.setter(); Callback::from(move |next| rhythm.set(next))}
                         on_schedule={schedule_now}

@@ -134,6 +134,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
                 if let Some(status) = props.waits { <Status {status} /> } else { <JobStatus state={job.state} /> }
             </div>
             if let Some(when) = when { <div class="xs muted num">{ when }</div> }
+            if by_hand && matches!(job.state, JobState::Scheduled | JobState::Held) { <p class="sm">{ c.manual_delivery }</p> }
             if job.parts.len() > 1 && done > 0 && job.state != JobState::Published {
                 <div class="xs muted">{ (c.parts_out)(done, job.parts.len()) }</div>
             }

@@ -34,6 +34,7 @@ struct Seen {
     refused: Option<ApiError>,
     status: PostStatus,
     title: String,
+    confirms_on_leave: bool,
 }
 
 fn look(sheet: &Sheet) -> Seen {
@@ -45,6 +46,7 @@ fn look(sheet: &Sheet) -> Seen {
         refused: pipeline.refused().cloned(),
         status: pipeline.status(),
         title: pipeline.draft().shown_title(),
+        confirms_on_leave: sheet.confirms_on_leave(),
     }
 }
 
@@ -83,7 +85,7 @@ pub fn Notices(props: &Props) -> Html {
             Some(_) => html! { <Button id="sign-all" look={Look::Plain} icon={Icon::Repeat} onclick={all}>{ texts.series.sign_all }</Button> },
             None => Html::default(),
         };
-        html! { <Notice tone={NoticeTone::Warn} {actions}>{ t.in_review }</Notice> }
+        html! { <Notice tone={NoticeTone::Warn} {actions}>{ t.in_review }if seen.confirms_on_leave { { " " }{ t.leaving_confirms } }</Notice> }
     });
     let held = props.held.then(|| {
         let resume = holding(&props.sheet, true, &seen.title, &toaster);

@@ -1,4 +1,4 @@
-//! Choosing when: date and time as the platform offers them, a zone, and what the calendar makes of it.
+//! Choosing when: a date, a time, a zone, and what the calendar makes of it.
 
 use contract::queues::NextSlots;
 use contract::series::SeriesView;
@@ -11,13 +11,15 @@ use super::audience::AudienceTime;
 use super::choice::{Choice, Quick, Reading, quick};
 use super::header::Belongs;
 use super::repeat::Repeat;
+use super::stay_on::StayOn;
 use crate::backend::use_query_if;
-use crate::components::{Button, Choices, Glyph, Icon, Look, Notice, NoticeTone, ZonePicker};
+use crate::components::{Button, Choices, Glyph, Icon, Look, Notice, NoticeTone, TimeField, ZonePicker};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::Texts;
 use crate::state::keys::Cmd;
 use crate::state::rhythm::Rhythm;
 use crate::state::time;
+use crate::state::time_format::canonical;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -32,6 +34,8 @@ pub struct Props {
     /// It says something that nobody has signed off yet: whoever plans it does.
     pub signs: bool,
     pub can_clear: bool,
+    /// In a team: which computers have to be on.
+    pub awake: AttrValue,
     pub on_change: Callback<Choice>,
     pub on_rhythm: Callback<Rhythm>,
     pub on_schedule: Callback<()>,
@@ -62,11 +66,19 @@ pub fn Picker(props: &Props) -> Html {
         let value = |field: &NodeRef, known: &str| {
             field.cast::<HtmlInputElement>().map_or_else(|| known.to_owned(), |field| field.value())
         };
-        move || Choice { date: value(&date, &choice.date), time: value(&time, &choice.time), ..choice.clone() }
+        move || Choice {
+            date: value(&date, &choice.date),
+            time: canonical(&value(&time, &choice.time)),
+            ..choice.clone()
+        }
     };
     let oninput = {
         let (on_change, typed) = (props.on_change.clone(), typed.clone());
         Callback::from(move |_: InputEvent| on_change.emit(typed()))
+    };
+    let on_time = {
+        let (on_change, typed) = (props.on_change.clone(), typed.clone());
+        Callback::from(move |time: String| on_change.emit(Choice { time, ..typed() }))
     };
     let on_zone = {
         let (on_change, typed) = (props.on_change.clone(), typed.clone());
@@ -128,8 +140,8 @@ pub fn Picker(props: &Props) -> Html {
         <div class="picker card" role="dialog" aria-label={t.when} {onkeydown}>
             <div class="quicks">{ for quicks }{ for free }</div>
             <div class="fields">
-                <label>{ t.date }<input ref={date} type="date" id="schedule-date" value={choice.date.clone()} oninput={oninput.clone()} /></label>
-                <label>{ t.time }<input ref={time} type="time" id="schedule-time" value={choice.time.clone()} {oninput} /></label>
+                <label>{ t.date }<input ref={date} type="date" id="schedule-date" value={choice.date.clone()} {oninput} /></label>
+                <label>{ t.time }<TimeField node={time} id="schedule-time" value={choice.time.clone()} onchange={on_time} /></label>
             </div>
             <label for="schedule-zone">{ t.zone }</label>
             <ZonePicker id="schedule-zone" value={choice.zone.clone()} onchange={on_zone} own={Some(clock.zone_name.clone())} />
@@ -138,6 +150,7 @@ pub fn Picker(props: &Props) -> Html {
                 <AudienceTime persona={belongs.persona} audience={belongs.audience} at={moment.schedule.at} />
             }
             <Repeat rhythm={props.rhythm.clone()} {when} series={props.series.clone()} on_change={props.on_rhythm.clone()} />
+            <StayOn in_team={props.awake.clone()} />
             <div class="row wrap">
                 if props.can_clear {
                     <Button look={Look::Quiet} onclick={props.on_clear.reform(|_: MouseEvent| ())}>{ if props.scheduled { t.unschedule } else { t.no_time } }</Button>
@@ -174,6 +187,7 @@ pub fn explain(
         Reading::Ready(moment) => moment,
     };
     let city = time::city(&choice.zone);
+    let chosen = choice.local().map(time::time).unwrap_or_default();
     let local = |at: DateTime| texts.time.full(at);
     html! {
         <>
@@ -182,10 +196,10 @@ pub fn explain(
                 <p class="sm muted num">{ (t.your_time)(&format!("{}, {}", texts.time.near_day(viewer.date(), today), time::time(viewer))) }</p>
             }
             if moment.mark == ClockMark::Gap {
-                <Notice tone={NoticeTone::Warn}>{ (t.gap)(&choice.time, &time::time(moment.shown)) }</Notice>
+                <Notice tone={NoticeTone::Warn}>{ (t.gap)(&chosen, &time::time(moment.shown)) }</Notice>
             }
             if moment.mark == ClockMark::Fold {
-                <Choices class="fold" label={(t.fold)(&choice.time)}>
+                <Choices class="fold" label={(t.fold)(&chosen)}>
                     <label><input type="radio" name="fold" checked={choice.fold == Fold::First} onchange={on_fold(Fold::First)} />{ t.fold_first }</label>
                     <label><input type="radio" name="fold" checked={choice.fold == Fold::Second} onchange={on_fold(Fold::Second)} />{ t.fold_second }</label>
                 </Choices>

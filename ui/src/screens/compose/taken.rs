@@ -67,6 +67,7 @@ impl TakenAway {
             Edit::In { change: Change::Mend { fix: Fix::Untag, .. }, .. } => Some(Self::Untagged),
             Edit::In { change: Change::Alts { .. } | Change::Mend { .. }, .. } => Some(Self::Shortened),
             Edit::Keep { .. } => Some(Self::Fewer),
+            Edit::In { change: Change::Number(thread), .. } => Some(Self::Divided(thread.iter().map(Vec::len).sum())),
             Edit::In { change: Change::Rewrite { texts, .. }, .. } => Some(match texts.len() {
                 0 | 1 => Self::Shortened,
                 parts => Self::Divided(parts),

@@ -139,6 +139,7 @@ pub(super) fn moved(part: usize, change: &Change) -> usize {
     match change {
         Change::Split { part: at, .. } if part > *at => part + 1,
         Change::Rewrite { part: at, texts } if part > *at => part + texts.len().saturating_sub(1),
+        Change::Number(thread) => thread.iter().take(part).map(Vec::len).sum(),
         Change::InsertPart { at, .. } if part >= *at => part + 1,
         Change::RemovePart { part: at } | Change::Join { part: at } if part >= *at => part.saturating_sub(1),
         Change::MovePart { part: from, to } if part == *from => *to,

@@ -6,16 +6,16 @@ use contract::queues::SaveQueue;
 use domain::id::{AccountId, PersonaId};
 use domain::people::Persona;
 use domain::queue::{Day, Queue};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::gone;
 use crate::backend::use_query;
 use crate::components::{
-    AccountChip, Button, Dialog, Field, Icon, IconButton, Look, Select, TextInput, ZonePicker, pick_chip,
+    AccountChip, Button, Dialog, Field, Icon, IconButton, Look, Select, TextInput, TimeField, ZonePicker, pick_chip,
 };
 use crate::frame::context::use_frame;
 use crate::state::slots::{Fault, Form, day_name};
+use crate::state::time_format;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -116,15 +116,16 @@ pub fn QueueForm(props: &Props) -> Html {
     let rows = form.rows.iter().enumerate().map(|(at, row)| {
         let on_time = {
             let form = form.clone();
-            Callback::from(move |event: InputEvent| {
+            Callback::from(move |time: String| {
                 let mut next = (*form).clone();
                 if let Some(row) = next.rows.get_mut(at) {
-                    row.time = event.target_unchecked_into::<HtmlInputElement>().value();
+                    row.time = time;
                 }
                 form.set(next);
             })
         };
-        let days = Day::ALL.into_iter().map(|day| {
+        let first = usize::try_from(time_format::first_weekday().to_monday_zero_offset()).unwrap_or(0);
+        let days = Day::ALL.into_iter().cycle().skip(first).take(Day::ALL.len()).map(|day| {
             let on = row.days.contains(&day);
             let toggle = change(Box::new(move |form| form.rows.get_mut(at).into_iter().for_each(|row| row.toggle(day))));
             html! {
@@ -142,7 +143,7 @@ pub fn QueueForm(props: &Props) -> Html {
         html! {
             <li key={at}>
                 <div class="row wrap">
-                    <input type="time" class="input slot-time" id={format!("slot-{at}")} aria-label={t.time} value={row.time.clone()} oninput={on_time} />
+                    <TimeField class="slot-time" id={format!("slot-{at}")} label={t.time} value={row.time.clone()} onchange={on_time} />
                     <span class="row day-chips" role="group" aria-label={row.time.clone()}>{ for days }</span>
                     if form.rows.len() > 1 {
                         <IconButton icon={Icon::Cross} label={(t.remove_time)(&row.time)} onclick={remove.reform(|_: MouseEvent| ())} />

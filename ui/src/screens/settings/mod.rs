@@ -3,6 +3,7 @@
 mod change;
 mod choices;
 mod data;
+mod formats;
 mod person;
 mod publishing;
 mod servers;
@@ -14,6 +15,7 @@ use domain::people::Persona;
 use yew::prelude::*;
 
 use self::data::{About, Data, Sample};
+use self::formats::Formats;
 use self::person::PersonName;
 use self::publishing::PublishingSection;
 use self::servers::Servers;
@@ -133,6 +135,7 @@ fn You(props: &PartProps) -> Html {
                 <ZoneChoice id="settings-zone" value={settings.zone.clone()} onchange={on_zone} />
                 <p class="hint">{ t.settings.zone_hint }</p>
             </div>
+            <Formats settings={settings.clone()} change={change.clone()} />
         </>
     }
 }
@@ -149,6 +152,10 @@ fn Notifications(props: &PartProps) -> Html {
         let change = change.clone();
         Callback::from(move |on| change.set(move |settings| settings.notify_trouble = on))
     };
+    let titles = {
+        let change = change.clone();
+        Callback::from(move |on| change.set(move |settings| settings.notify_titles = on))
+    };
     let words = {
         let change = change.clone();
         Callback::from(move |on| change.set(move |settings| settings.notify_words = on))
@@ -157,6 +164,7 @@ fn Notifications(props: &PartProps) -> Html {
         <>
             <div class="setting"><Switch id="notify-published" label={t.settings.notify_published} hint={t.settings.notify_published_hint} on={settings.notify_published} onchange={published} /></div>
             <div class="setting"><Switch id="notify-trouble" label={t.settings.notify_trouble} hint={t.settings.notify_trouble_hint} on={settings.notify_trouble} onchange={trouble} /></div>
+            <div class="setting"><Switch id="notify-titles" label={t.settings.notify_titles} hint={t.settings.notify_titles_hint} on={settings.notify_titles} onchange={titles} /></div>
             <div class="setting"><Switch id="notify-words" label={t.settings.notify_words} hint={t.settings.notify_words_hint} on={settings.notify_words} onchange={words} /></div>
         </>
     }

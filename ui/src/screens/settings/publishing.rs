@@ -51,9 +51,14 @@ pub fn PublishingSection(props: &PartProps) -> Html {
             }
         })
     };
+    let on_login = {
+        let change = change.clone();
+        Callback::from(move |on| change.set(move |settings| settings.start_at_login = on))
+    };
     html! {
         <>
             <div class="setting"><Switch id="publishing" label={words.publish} {hint} {on} onchange={switch} disabled={fixed} /></div>
+            <div class="setting"><Switch id="start-at-login" label={words.start_at_login} hint={words.start_at_login_hint} on={settings.start_at_login} onchange={on_login} disabled={program.sample} /></div>
             <div class="setting across">
                 <div class="grow">
                     <label for="grace" class="label">{ words.grace }</label>

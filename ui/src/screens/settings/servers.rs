@@ -1,4 +1,4 @@
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 
 use contract::program::Settings;
 use domain::network::descriptor::{self, DESCRIPTORS};
@@ -79,8 +79,11 @@ pub fn Servers(props: &PartProps) -> Html {
     }
 }
 
-/// `address/size:port`, as the program reads it; it decides, this only helps while typing.
+/// `address:port` or `address/size:port`, as the program reads it; it decides, this only helps while typing.
 fn looks_right(text: &str) -> bool {
+    if let Ok(host) = text.parse::<SocketAddr>() {
+        return host.port() > 0;
+    }
     let Some((network, port)) = text.rsplit_once(':') else { return false };
     let Some((address, size)) = network.split_once('/') else { return false };
     let address = address.trim_start_matches('[').trim_end_matches(']');
@@ -141,7 +144,7 @@ fn AddServer(props: &AddServerProps) -> Html {
     html! {
         <Field id="server-new" label={words.server_new} hint={words.server_new_hint} error={(*failed).clone().map(AttrValue::from)}>
             <span class="row">
-                <TextInput id="server-new" class="mono" value={(*typed).clone()} oninput={write} wrong={failed.is_some()} placeholder="192.168.1.20/32:443" onenter={add.clone()} />
+                <TextInput id="server-new" class="mono" value={(*typed).clone()} oninput={write} wrong={failed.is_some()} placeholder="192.168.1.20:443" onenter={add.clone()} />
                 <Button icon={Icon::Plus} disabled={typed.trim().is_empty()} onclick={add.reform(|_| ())}>{ words.server_add }</Button>
             </span>
         </Field>
@@ -237,14 +240,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_has_a_size_and_a_port() {
-        for right in ["192.168.1.20/32:443", "10.0.0.0/8:3000", "fd00::/8:443", "[fd00::1]/128:443"] {
+    fn an_address_has_a_port_and_may_have_a_size() {
+        for right in [
+            "127.0.0.1:4320",
+            "[::1]:4320",
+            "192.168.1.20/32:443",
+            "10.0.0.0/8:3000",
+            "fd00::/8:443",
+            "[fd00::1]/128:443",
+        ] {
             assert!(looks_right(right), "{right}");
         }
         for wrong in [
             "",
             "192.168.1.20",
-            "192.168.1.20:443",
+            "192.168.1.20:0",
             "192.168.1.20/33:443",
             "example.org/32:443",
             "10.0.0.0/8:0",

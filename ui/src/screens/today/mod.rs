@@ -1,6 +1,7 @@
 //! Today: what needs a person, what goes out, what waits.
 
 mod accounts;
+mod blocked;
 mod chart;
 mod held;
 mod late;
@@ -11,8 +12,7 @@ mod trouble;
 use std::rc::Rc;
 
 use contract::personas::{ListPersonas, PersonaView};
-use contract::posts::{GetToday, PostLine, SignOff, Today};
-use domain::id::PostId;
+use contract::posts::{GetToday, PostLine, Today};
 use domain::post::PostStatus;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -87,11 +87,11 @@ fn Content(props: &ContentProps) -> Html {
     // not in an effect: those may run after the frame that shows it
     use_memo((), |()| platform::mark("today"));
     let today = &props.today;
+    let problems = today.trouble.len() + today.blocked.len();
     // what lies below the edge of the window is drawn after what is seen
-    let seen = *use_memo((), |()| rows_seen(platform::window_height(), today.trouble.len()));
+    let seen = *use_memo((), |()| rows_seen(platform::window_height(), problems));
     let cut = use_first_frame(today.going_out.len() > seen).then_some(seen);
-    let fresh =
-        today.going_out.is_empty() && today.next.is_none() && today.draft_count == 0 && today.trouble.is_empty();
+    let fresh = today.going_out.is_empty() && today.next.is_none() && today.draft_count == 0 && problems == 0;
     html! {
         <>
             <div class="today-main">
@@ -100,8 +100,8 @@ fn Content(props: &ContentProps) -> Html {
                 }
                 <Later part={Part::ZoneChanges} wanted=false />
                 <Later part={Part::Attention} wanted=false />
-                if !today.trouble.is_empty() {
-                    <Troubles list={today.trouble.clone()} />
+                if problems > 0 {
+                    <Troubles list={today.trouble.clone()} blocked={today.blocked.clone()} />
                 }
                 if !today.late.is_empty() {
                     <Late today={today.clone()} personas={personas.clone()} />
@@ -119,7 +119,7 @@ fn Content(props: &ContentProps) -> Html {
                         <OnHold today={today.clone()} personas={personas.clone()} />
                     }
                     <ToApprove personas={personas.clone()} />
-                    <Waiting lines={today.waiting.clone()} personas={personas.clone()} />
+                    <SentBack lines={today.waiting.clone()} personas={personas.clone()} />
                     <Section title={t.today.drafts} note={html! { <DraftsNote today={today.clone()} /> }}>
                         if today.drafts.is_empty() {
                             <p class="card quiet-card">{ t.today.no_drafts }</p>
@@ -244,52 +244,21 @@ fn are_out(mut states: impl Iterator<Item = PostStatus>) -> bool {
 }
 
 #[derive(Properties, PartialEq)]
-struct WaitingProps {
+struct SentBackProps {
     lines: Vec<PostLine>,
     personas: Personas,
 }
 
-/// Changed after the sign-off: one press signs off what stands there now. And what those sent back who have to agree.
+/// What approvers sent back.
 #[component]
-fn Waiting(props: &WaitingProps) -> Html {
-    let (t, _, toaster) = use_frame();
-    let focused = use_state_eq(|| None::<PostId>);
-    // what waits for others is theirs to settle
-    let unsigned =
-        || props.lines.iter().filter(|line| line.status == PostStatus::InReview && line.waits_for.is_empty());
+fn SentBack(props: &SentBackProps) -> Html {
+    let (t, ..) = use_frame();
     let sent_back = props.lines.iter().filter(|line| line.status != PostStatus::InReview);
-    let sign = |line: &PostLine| {
-        let (toaster, command) = (toaster.clone(), SignOff { post: line.post, read: line.version });
-        let said = (t.today.signed_off)(&line.title);
-        Callback::from(move |()| toaster.run(command.clone(), said.clone()))
-    };
-    let current = unsigned().find(|line| Some(line.post) == *focused).or(unsigned().next());
-    let bound = current.map(|line| Bound {
-        cmd: Cmd::TodaySignOff,
-        run: sign(line),
-        title: Some(format!("{}: {}", t.today.sign_off, line.title).into()),
-    });
-    use_commands(bound.into_iter().collect());
-    let unsigned = unsigned().map(|line| {
-        let (post, focused) = (line.post, focused.setter());
-        let onfocusin = Callback::from(move |_: FocusEvent| focused.set(Some(post)));
-        html! {
-            <PostRow key={post.to_string()} line={line.clone()} personas={props.personas.clone()} {onfocusin}>
-                <Button icon={Icon::Signed} onclick={sign(line).reform(|_: MouseEvent| ())}>{ t.today.sign_off }</Button>
-            </PostRow>
-        }
-    });
-    let sent_back = sent_back.map(|line| row(line, &props.personas));
-    let (unsigned, sent_back): (Vec<Html>, Vec<Html>) = (unsigned.collect(), sent_back.collect());
+    let rows: Vec<Html> = sent_back.map(|line| row(line, &props.personas)).collect();
     html! {
-        <>
-            if !unsigned.is_empty() {
-                <Section title={t.today.waiting} note={(t.today.waiting_note)(unsigned.len())}><ul class="card list">{ unsigned }</ul></Section>
-            }
-            if !sent_back.is_empty() {
-                <Section title={t.approvals.sent_back} note={sent_back.len()}><ul class="card list">{ sent_back }</ul></Section>
-            }
-        </>
+        if !rows.is_empty() {
+            <Section title={t.approvals.sent_back} note={rows.len()}><ul class="card list">{ rows }</ul></Section>
+        }
     }
 }
 

@@ -3,12 +3,14 @@
 use contract::posts::Trouble;
 use contract::program::OpenLink;
 use contract::publishing::DecideJob;
-use domain::id::JobId;
+use contract::upcoming::{Blocked, BlockedBy};
+use domain::id::{JobId, PostId};
 use domain::job::{Decision, JobState, Reason};
 use domain::network::Network;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use super::blocked::BlockedCard;
 use crate::components::{
     Button, Dialog, Field, Icon, JobLogDialog, JobStatus, Look, Section, SendAgain, TextInput, To,
 };
@@ -25,6 +27,7 @@ pub(super) const SHOWN_MAX: usize = 4;
 #[derive(Properties, PartialEq)]
 pub struct TroublesProps {
     pub list: Vec<Trouble>,
+    pub blocked: Vec<Blocked>,
 }
 
 /// What needs a person now.
@@ -34,10 +37,16 @@ pub fn Troubles(props: &TroublesProps) -> Html {
     let all = use_state_eq(|| false);
     let log = use_state_eq(|| None::<JobId>);
     let focused = use_state_eq(|| None::<JobId>);
-    let shown = if *all { props.list.len() } else { SHOWN_MAX };
+    let count = props.list.len() + props.blocked.len();
+    let shown = if *all { count } else { SHOWN_MAX };
+    // old failures must not hide the post that can still be saved
+    let blocked = || props.blocked.iter().take(shown.saturating_sub(props.list.len()).max(1));
+    let focused_post = use_state_eq(|| None::<PostId>);
+    let edited = || blocked().filter(|one| one.by == BlockedBy::Edit).map(|one| one.line.post);
+    let current_post = edited().find(|post| Some(*post) == *focused_post).or(edited().next());
     let jobs = || props.list.iter().take(shown).map(|trouble| trouble.job.id);
     let current = jobs().find(|job| Some(*job) == *focused).or(jobs().next());
-    let hidden = props.list.len().saturating_sub(shown);
+    let hidden = count - jobs().count() - blocked().count();
     use_next_when_done(&props.list);
     let open_log = {
         let log = log.setter();
@@ -52,7 +61,7 @@ pub fn Troubles(props: &TroublesProps) -> Html {
         move |_: MouseEvent| all.set(true)
     };
     html! {
-        <Section title={t.today.trouble} note={props.list.len()} class="troubles">
+        <Section title={t.today.trouble} note={count} class="troubles">
             <ul class="stack" id={PLACE} tabindex="-1">
                 { for props.list.iter().take(shown).map(|trouble| {
                     let (job, focused) = (trouble.job.id, focused.setter());
@@ -61,6 +70,13 @@ pub fn Troubles(props: &TroublesProps) -> Html {
                         <li key={job.to_string()} {onfocusin}>
                             <TroubleCard trouble={trouble.clone()} log={open_log.clone()} current={current == Some(job)} />
                         </li>
+                    }
+                }) }
+                { for blocked().map(|one| {
+                    let (post, focused) = (one.line.post, focused_post.setter());
+                    let onfocusin = move |_: FocusEvent| focused.set(Some(post));
+                    html! {
+                        <li key={post.to_string()} {onfocusin}><BlockedCard blocked={one.clone()} current={current_post == Some(post)} /></li>
                     }
                 }) }
             </ul>

@@ -25,6 +25,11 @@ pub enum Step {
 impl Step {
     const ALL: [Self; 3] = [Self::You, Self::Vault, Self::Begin];
 
+    /// Whether a step that lies behind was completed: the vault can be skipped.
+    fn is_done(self, vault: VaultState) -> bool {
+        self != Self::Vault || matches!(vault, VaultState::Open | VaultState::Sample)
+    }
+
     /// Where someone goes on who stopped in between.
     fn first_open(program: &Program) -> Self {
         if program.person.trim().is_empty() {
@@ -61,10 +66,11 @@ pub fn WelcomeScreen() -> Html {
                     <span class="welcome-mark"><Glyph icon={Icon::Send} /></span>
                     <ol class="welcome-steps" aria-label={(t.welcome.step_of)(at + 1, Step::ALL.len())}>
                         { for t.welcome.steps.iter().enumerate().map(|(index, name)| {
-                            let class = if index < at { "done" } else if index == at { "now" } else { "" };
+                            let done = index < at && Step::ALL.get(index).is_some_and(|step| step.is_done(program.vault));
+                            let class = if done { "done" } else if index == at { "now" } else { "" };
                             html! {
                                 <li {class} key={*name} aria-current={(index == at).then_some("step")}>
-                                    <i aria-hidden="true">if index < at { <Glyph icon={Icon::Check} /> } else { { index + 1 } }</i>{ *name }
+                                    <i aria-hidden="true">if done { <Glyph icon={Icon::Check} /> } else { { index + 1 } }</i>{ *name }
                                 </li>
                             }
                         }) }

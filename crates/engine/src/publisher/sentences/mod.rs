@@ -1,5 +1,6 @@
 //! What the program says outside of its window: in the log of a delivery, about one that needs a person, and to the desktop.
 
+pub(crate) mod blocked;
 mod english;
 mod german;
 

@@ -77,6 +77,8 @@ pub struct Props {
     pub locked: bool,
     /// It can wait for the part above it: some account is served by the program.
     pub waits: bool,
+    /// The user posts this text manually, for every account that gets it.
+    pub manual: bool,
     /// The account shows the base here.
     pub inherited: bool,
     /// What comments are about, in characters.
@@ -155,7 +157,7 @@ pub fn PartEditor(props: &Props) -> Html {
         <section class={classes!("card", "part", broken.then_some("broken"), zone.over.class(), props.inherited.then_some("inherited"))}
             ref={section.clone()} aria-label={(t.part_label)(index + 1, props.count)} ondragenter={zone.ondragenter} ondragover={zone.ondragover}
             ondragleave={zone.ondragleave} ondrop={zone.ondrop}>
-            <Paper {index} field={field.clone()} text={props.part.text.clone()} passages={props.passages.clone()} network={props.network} locked={props.locked} readers={props.readers.clone()}
+            <Paper {index} manual={props.manual} field={field.clone()} text={props.part.text.clone()} passages={props.passages.clone()} network={props.network} locked={props.locked} readers={props.readers.clone()}
                 described_by={format!("{described} part-{index}-problems")} hands={props.hands.clone()} />
             <Images part={index} images={props.part.images.clone()} alts={props.alts.clone()} locked={props.locked} files={props.files.clone()} networks={props.networks.clone()} on_change={props.hands.change.clone()} on_cropped={props.hands.cropped.clone()} />
             <LinkCard part={index} text={props.part.text.clone()} card={props.part.card.clone()} wanted={props.networks.contains(&Network::Bluesky) && props.part.images.is_empty() && !props.inherited}
@@ -177,7 +179,7 @@ pub fn PartEditor(props: &Props) -> Html {
                     if index > 0 && props.waits {
                         { wait(props, t) }
                     }
-                    <span class="xs muted place">{ (t.part_place)(index + 1, props.count) }</span>
+                    <span class="xs muted place">{ (if props.manual { t.part_manual } else { t.part_place })(index + 1, props.count) }</span>
                 }
                 if !props.locked {
                     if props.count > 1 {

@@ -31,6 +31,7 @@ pub struct Props {
     pub passages: Vec<Range<usize>>,
     pub network: Network,
     pub locked: bool,
+    pub manual: bool,
     pub described_by: String,
     /// The accounts that get this text.
     pub readers: Rc<Vec<AccountId>>,
@@ -116,7 +117,13 @@ pub fn Paper(props: &Props) -> Html {
     };
     let onclick = oncaret.reform(|event: MouseEvent| event.into());
     let onblur = mentions.close().reform(|_: FocusEvent| ());
-    let placeholder = if index == 0 { t.write_here } else { t.write_reply };
+    let placeholder = if index == 0 {
+        t.write_here
+    } else if props.manual {
+        t.write_manual
+    } else {
+        t.write_reply
+    };
     let pieces = overlay(marked(props.network, &props.text), &props.passages);
     let pieces = pieces.into_iter().map(|(kind, in_passage, text)| match (kind, in_passage) {
         (Kind::Plain, false) => html! { { text } },

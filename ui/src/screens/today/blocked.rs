@@ -1,0 +1,56 @@
+//! Scheduled posts that won't go out unless somebody acts, each with the action that helps.
+
+use contract::posts::SignOff;
+use contract::publishing::SetPublishing;
+use contract::upcoming::{Blocked, BlockedBy};
+use yew::prelude::*;
+
+use crate::components::{Button, Glyph, Icon, Look, To};
+use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::route::Route;
+use crate::state::keys::Cmd;
+
+#[derive(Properties, PartialEq)]
+pub struct BlockedCardProps {
+    pub blocked: Blocked,
+    /// The palette acts on it.
+    pub current: bool,
+}
+
+#[component]
+pub fn BlockedCard(props: &BlockedCardProps) -> Html {
+    let (t, clock, toaster) = use_frame();
+    let Blocked { line, by, sentence } = &props.blocked;
+    let confirm = {
+        let (toaster, command) = (toaster.clone(), SignOff { post: line.post, read: line.version });
+        let said = (t.today.signed_off)(&line.title);
+        Callback::from(move |()| toaster.run(command.clone(), said.clone()))
+    };
+    let title = Some(format!("{}: {}", t.today.sign_off, line.title).into());
+    let offered = props.current && *by == BlockedBy::Edit;
+    use_commands(offered.then(|| Bound { cmd: Cmd::TodaySignOff, run: confirm.clone(), title }).into_iter().collect());
+    let resume = move |_: MouseEvent| toaster.run(SetPublishing { paused: false }, t.frame.resumed_now);
+    let post = Route::Post { post: line.post };
+    let action = match by {
+        BlockedBy::Edit => html! {
+            <Button look={Look::Go} icon={Icon::Signed} onclick={confirm.reform(|_: MouseEvent| ())}>{ t.today.sign_off }</Button>
+        },
+        BlockedBy::Account => html! { <To route={Route::Accounts} class="btn go">{ t.today.reconnect }</To> },
+        BlockedBy::Vault => html! { <To route={Route::Vault} class="btn go">{ t.settings.vault_go }</To> },
+        BlockedBy::Pause => html! { <Button look={Look::Go} onclick={resume}>{ t.frame.resume }</Button> },
+        BlockedBy::Merge | BlockedBy::Approval => Html::default(),
+    };
+    html! {
+        <article class="card attn blocked in_review">
+            <header class="attn-head">
+                <span class="st in_review"><Glyph icon={Icon::Never} />{ t.today.blocked }</span>
+                <To route={post} class="attn-title"><bdi>{ &line.title }</bdi></To>
+                if let Some(due) = line.due_at {
+                    <time class="attn-where muted sm" title={clock.full(due)}>{ (t.today.trouble_due)(&clock.both(due)) }</time>
+                }
+            </header>
+            <p class="attn-said sm">{ sentence.clone() }</p>
+            <div class="attn-actions">{ action }<To route={post} class="btn">{ t.today.open_post }</To></div>
+        </article>
+    }
+}
