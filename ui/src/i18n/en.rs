@@ -167,9 +167,7 @@ pub static EN: Texts = Texts {
         paused_now: "Publishing paused",
         resumed_now: "Publishing resumed",
         quit_title: "Quit Sendoff?",
-        quit_scheduled: |posts| {
-            format!("{} won’t go out while Sendoff is closed.", counted(posts, "scheduled post", "scheduled posts"))
-        },
+        quit_scheduled: |n| format!("{} won’t go out if you quit.", counted(n, "scheduled post", "scheduled posts")),
         quit_next: |when| format!("Next due: {when}."),
         quit_instead: "To keep publishing, close the window instead.",
         quit_anyway: "Quit anyway",
