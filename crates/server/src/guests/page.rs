@@ -84,7 +84,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
     let stands = said.filter(|vote| !shown.asked || vote.verdict == Verdict::Hold);
     let body = html! {
         p {
-            strong { (organisation.unwrap_or("Someone")) } " is asking for your approval" (due(post)) "."
+            strong { (organisation.unwrap_or("Someone")) } " is asking for your approval to publish this" (due(post)) "."
             @if let Some(deadline) = shown.deadline { " Please respond by " (local(post, deadline)) "." }
         }
         (wrong(shown.wrong))
