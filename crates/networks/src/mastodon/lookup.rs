@@ -169,7 +169,11 @@ fn may_show_as(sent: &str, shown: &str) -> bool {
 
 /// Whether all that was sent beside the text is there unchanged, as far as the server shows it.
 fn same_settings(status: &Status, sent: &NewStatus) -> bool {
+    // servers drop or respell the region of a language
+    let primary = |tag: &str| tag.split('-').next().map(str::to_ascii_lowercase);
+    let languages = status.language.as_deref().zip(sent.language.as_deref());
     status.visibility.as_ref().is_none_or(|shown| *shown == sent.visibility)
+        && languages.is_none_or(|(shown, sent)| primary(shown) == primary(sent))
         && (!sent.sensitive || status.sensitive != Some(false))
 }
 

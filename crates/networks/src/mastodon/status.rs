@@ -51,6 +51,8 @@ pub(super) struct Status {
     #[serde(default)]
     pub sensitive: Option<bool>,
     #[serde(default)]
+    pub language: Option<String>,
+    #[serde(default)]
     pub poll: Option<serde_json::Value>,
     #[serde(default)]
     pub in_reply_to_id: Option<String>,

@@ -52,7 +52,7 @@ async fn akkoma_says_with_403_that_a_token_was_revoked() {
 /// Looks for a public, sensitive "Rye" on a server that lists one status: the equal one, but for `differs`.
 async fn look_for_rye(differs: Value, claims: &Claims) -> Lookup {
     let mut status = json!({ "id": "1", "created_at": now().to_string(), "content": "<p>Rye</p>",
-        "visibility": "public", "sensitive": true, "spoiler_text": "Bread" });
+        "visibility": "public", "sensitive": true, "spoiler_text": "Bread", "language": "en" });
     status.as_object_mut().unwrap().extend(differs.as_object().unwrap().clone());
     let fake = Fake::start(move |asked: &Asked| match asked.path.as_str() {
         path if path.contains("max_id") => Answer::json(200, &json!([])),
@@ -63,7 +63,8 @@ async fn look_for_rye(differs: Value, claims: &Claims) -> Lookup {
     mastodon(&fake.url).look_up_among(&mastodon_credential(&fake.url), RYE, KEY, claims, now(), now()).await
 }
 
-const RYE: &str = r#"{"status":"Rye","visibility":"public","sensitive":true,"spoiler_text":"Bread"}"#;
+const RYE: &str =
+    r#"{"status":"Rye","visibility":"public","sensitive":true,"spoiler_text":"Bread","language":"en-GB"}"#;
 
 #[tokio::test]
 async fn a_status_is_ours_only_if_all_that_was_sent_is_equal_and_nobody_else_claims_it() {
@@ -75,6 +76,7 @@ async fn a_status_is_ours_only_if_all_that_was_sent_is_equal_and_nobody_else_cla
     for doubtful in [
         json!({ "visibility": "unlisted" }),
         json!({ "sensitive": false }),
+        json!({ "language": "de" }),
         json!({ "spoiler_text": "" }),
         json!({ "created_at": plus(now(), -24).to_string() }),
     ] {
