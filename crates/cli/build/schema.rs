@@ -98,12 +98,24 @@ impl Writer<'_> {
         let read_as = attributes.get("from").or(attributes.get("try_from"));
         let schema = match (read_as.and_then(|ty| syn::parse_str::<Type>(ty).ok()), item) {
             (Some(ty), _) => self.inline(module, &ty),
-            _ if !attributes.derives_deserialize => primitive(&ident.to_string()),
+            _ if !attributes.derives_deserialize => self.hand_written(module, &ident.to_string(), &attributes),
             (_, Item::Struct(item)) => self.fields(module, &item.fields, &attributes, attributes.get("rename_all")),
             (_, Item::Enum(item)) => self.variants(module, item, &attributes),
             _ => unknown(&ident.to_string()),
         };
         described(schema, &attributes)
+    }
+
+    /// A type with its own `Deserialize`. If that parses a string, "such as `x`" in the doc comment gives the example.
+    fn hand_written(&self, module: &[String], name: &str, attributes: &Attributes) -> Value {
+        let known = primitive(name);
+        if known.get("x-unknown").is_none() || !self.source.reads_string(module, name) {
+            return known;
+        }
+        match attributes.description.split_once("such as `").and_then(|(_, rest)| rest.split_once('`')) {
+            Some((example, _)) => json!({ "type": "string", "examples": [example] }),
+            None => json!({ "type": "string" }),
+        }
     }
 
     /// A type's own schema instead of a reference to it.

@@ -75,12 +75,14 @@ impl Source {
                 {
                     return Some(Found::Type(module.to_vec(), Box::new(item.clone())));
                 }
-                Item::Mod(child) if child.ident == name => {
-                    return Some(Found::Module([module, &[name.to_owned()]].concat()));
-                }
                 Item::Use(import) => flatten(&import.tree, Vec::new(), &mut imports),
                 _ => {}
             }
+        }
+        // by its file, because a macro may declare it
+        let child = [module, &[name.to_owned()]].concat();
+        if name.starts_with(char::is_lowercase) && self.items(&child).is_some() {
+            return Some(Found::Module(child));
         }
         if let Some((_, path)) = imports.iter().find(|(imported, _)| imported == name) {
             return self.resolve(module, path, depth + 1);
@@ -96,15 +98,26 @@ impl Source {
         })
     }
 
+    /// Whether a type's hand-written `Deserialize` reads a string.
+    pub fn reads_string(&self, module: &[String], name: &str) -> bool {
+        let text = self.text(module).unwrap_or_default();
+        let start = format!("Deserialize<'de> for {name} {{");
+        let body = text.split_once(start.as_str()).and_then(|(_, rest)| rest.split("\n}").next());
+        body.is_some_and(|body| body.contains("String::deserialize"))
+    }
+
+    fn text(&self, module: &[String]) -> Option<String> {
+        let (name, below) = module.split_first()?;
+        let path = below.iter().fold(self.crates.join(name).join("src"), |path, name| path.join(name));
+        let files = [path.join("lib.rs"), path.with_extension("rs"), path.join("mod.rs")];
+        files.iter().find_map(|file| read(file))
+    }
+
     fn items(&mut self, module: &[String]) -> Option<Rc<Vec<Item>>> {
         if let Some(known) = self.modules.get(module) {
             return known.clone();
         }
-        let (name, below) = module.split_first()?;
-        let path = below.iter().fold(self.crates.join(name).join("src"), |path, name| path.join(name));
-        let files = [path.join("lib.rs"), path.with_extension("rs"), path.join("mod.rs")];
-        let text = files.iter().find_map(|file| read(file));
-        let items = text.and_then(|text| syn::parse_file(&text).ok()).map(|file| Rc::new(file.items));
+        let items = self.text(module).and_then(|text| syn::parse_file(&text).ok()).map(|file| Rc::new(file.items));
         self.modules.insert(module.to_vec(), items.clone());
         items
     }
