@@ -219,9 +219,7 @@ fn gifs_and_videos_are_uploaded_in_chunks_and_waited_for() {
     }
     let media = scene.call("finish_video", json!({ "upload": upload }))["media"].clone();
     scene.call("add_media", json!({ "media": [media["id"]] }));
-    let mut gif = std::io::Cursor::new(Vec::new());
-    image::RgbaImage::new(40, 40).write_to(&mut gif, image::ImageFormat::Gif).unwrap();
-    let gif = ada::import(&scene.laptop, "rise.gif", gif.get_ref()).unwrap();
+    let gif = ada::import(&scene.laptop, "rise.gif", include_bytes!("inputs/moving.gif")).unwrap();
 
     let mut content = ada::content(&["The oven", "The dough"]);
     content["parts"][0]["images"] = json!([{ "media": media["id"], "alt": "Loaves rise" }]);

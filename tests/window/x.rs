@@ -15,8 +15,9 @@ fn by_id<'a>(window: &'a Window, id: &str) -> testkit::window::Element<'a> {
     window.find(&format!("//*[@id='{id}']"))
 }
 
-fn account_row(window: &Window, handle: &str) -> String {
-    window.find(&format!("//li[contains(@class, 'account') and contains(., '{handle}')]")).read()
+/// Waits until the card of this account says these words.
+fn account_says(window: &Window, handle: &str, words: &str) {
+    window.find(&format!("//li[contains(@class, 'account') and contains(., '{handle}') and contains(., '{words}')]"));
 }
 
 /// Keeps a picture of the window if `SENDOFF_PICTURES` names a folder.
@@ -51,7 +52,7 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     });
 
     go(&window, "Accounts");
-    account_row(&window, "@ada@");
+    account_says(&window, "@ada@", "Mastodon");
     by_id(&window, "connect-account").click();
     by_id(&window, "choose-x").click();
     window.see("Native App");
@@ -62,7 +63,8 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     window.set("app-port", &x.callback_port.to_string());
     keep_picture(&window, "x-keys");
     by_id(&window, "connect-go").click();
-    assert!(account_row(&window, USERNAME).contains("Not verified against the live network"));
+    account_says(&window, USERNAME, "Not verified against the live network");
+    until("the dialog closes", PATIENCE, || window.look_for("//dialog[@open]").is_none().then_some(()));
 
     let words = format!("Rye {}x{}x", std::process::id(), unique());
     window.button("New post").click();
@@ -105,8 +107,6 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     assert_eq!(mastodon.statuses_with(&words)[0]["media_attachments"].as_array().map(Vec::len), Some(1));
 
     go(&window, "Accounts");
-    until("the account shows the month's cost", PATIENCE, || {
-        account_row(&window, USERNAME).contains("$0.215").then_some(())
-    });
+    account_says(&window, USERNAME, "$0.215");
     keep_picture(&window, "x-account");
 }

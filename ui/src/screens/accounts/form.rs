@@ -115,19 +115,22 @@ pub fn SignInForm(props: &FormProps) -> Html {
             if form.reconnect.is_some() && !again { <p class="sm">{ texts.networks.keeps_schedule }</p> }
         </>
     };
-    let others = html! {
-        <>
+    let manually = html! {
+        if form.reconnect.is_none() {
+            <p class="hint">
+                <button type="button" class="link" id="connect-manually" disabled={props.busy} onclick={props.on_act.reform(|_: MouseEvent| Action::Way(Way::ByHand))}>{ texts.networks.manual_instead }</button>
+            </p>
+        }
+    };
+    let back = html! {
             <Button look={Look::Quiet} onclick={props.on_act.reform(|_: MouseEvent| Action::Back)}>{ if props.busy { texts.frame.cancel } else { texts.frame.back } }</Button>
-            if form.reconnect.is_none() && !props.busy {
-                <Button id="connect-manually" look={Look::Quiet} onclick={props.on_act.reform(|_: MouseEvent| Action::Way(Way::ByHand))}>{ texts.networks.manual_instead }</Button>
-            }
-        </>
     };
     if descriptor.is_some_and(|descriptor| descriptor.app.is_some()) {
         return html! {
             <div class="stack">
                 { notes }
-                <AppKeysForm network={form.network} busy={props.busy} on_ready={enter} on_failed={props.on_act.reform(Action::Failed)}>{ others }</AppKeysForm>
+                <AppKeysForm network={form.network} busy={props.busy} on_ready={enter} on_failed={props.on_act.reform(Action::Failed)}>{ back }</AppKeysForm>
+                { manually }
             </div>
         };
     }
@@ -171,10 +174,11 @@ pub fn SignInForm(props: &FormProps) -> Html {
                 <p class="hint">{ t.way_browser_is }</p>
             }
             <div class="row form-foot">
-                { others }
+                { back }
                 <span class="grow" />
                 <Button id="connect-go" look={Look::Go} submit=true busy={props.busy}>{ if by_password { t.go_sign_in } else { t.go_browser } }</Button>
             </div>
+            { manually }
         </form>
     }
 }
