@@ -1,11 +1,12 @@
 //! Taking a post down from its networks, deleting it only here, and the trash.
 
 use serde_json::{Value, json};
-use testkit::{BlueskyPerson, Device, Fault};
+use testkit::{BlueskyPerson, Device, Fault, until};
 
 use crate::ada;
 use crate::duplicates::Scene;
-use crate::servers_or_skip;
+use crate::teams::{bakery, connects};
+use crate::{server_or_skip, servers_or_skip};
 
 #[test]
 fn a_thread_is_taken_down_from_both_networks_also_from_the_trash() {
@@ -56,4 +57,31 @@ fn a_scheduled_post_comes_back_from_the_trash_as_a_draft() {
     assert_eq!(laptop.call("restore_post", json!({ "post": post })).unwrap()["status"], "draft");
     assert_eq!(found(""), 0);
     assert_eq!(laptop.call("restore_post", json!({ "post": post })).unwrap_err().code, "rejected");
+}
+
+#[test]
+fn in_a_team_the_computer_with_the_login_takes_a_post_down_and_everybody_sees_it() {
+    let (pds, mastodon) = servers_or_skip!();
+    let server = server_or_skip!();
+    let (ada, ben) = bakery(&server);
+    let (person, account) = connects(&ada, &server, pds, &mastodon.url);
+    let post = ada::write(&ada, &ada::content(&["Rye is back"]), &[&account]);
+    ada::schedule(&ada, &post, 2).unwrap();
+    ben.reads(&post, "Rye is back");
+    ada::until_status(&ben, &post, "published");
+    let refused = ada::Program::call(&ben, "take_down_post", json!({ "post": post })).unwrap_err();
+    assert_eq!((refused.code.as_str(), person.posts().len()), ("wrong_credentials", 1), "{refused:?}");
+
+    ada.ask("take_down_post", json!({ "post": post }));
+    ada.ask("delete_post", json!({ "post": post }));
+    until("Ben sees it in the trash, taken down", ada::LONG, || {
+        ben.ask("sync_now", json!({}));
+        (ben.ask("list_trash", json!({}))["posts"][0]["still_live"] == json!([])).then_some(())
+    });
+    assert_eq!(person.posts().len(), 0);
+    ben.ask("restore_post", json!({ "post": post }));
+    until("Ada has it back", ada::LONG, || {
+        ada.ask("sync_now", json!({}));
+        (ada.ask("list_trash", json!({}))["total"] == 0).then_some(())
+    });
 }

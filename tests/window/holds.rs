@@ -70,5 +70,7 @@ fn ada_holds_a_post_back_and_resumes_it() {
     };
     // by hand, so at its time it is Ada's turn
     stands(&["scheduled", "your_turn"]);
-    assert_eq!(window.script("return !!document.querySelector('#on-hold')", &[]), false);
+    until("Today shows no hold", PATIENCE, || {
+        (window.script("return !!document.querySelector('#on-hold')", &[]) == false).then_some(())
+    });
 }
