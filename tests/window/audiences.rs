@@ -48,8 +48,8 @@ fn compose_warns_about_wording_and_shows_the_audiences_time() {
     window.find("//textarea").write("Artisanal rye: a foolproof recipe.");
     window.see("“artisanal” is a banned phrase for this persona.");
     window.see("Avoid “foolproof” for Home bakers.");
-    window.find("//*[@id='post-audience']/option[.='Home bakers']").click();
     let audience = window.call("list_audiences", &json!({}))[0]["id"].take();
+    window.set("post-audience", audience.as_str().unwrap());
     let for_them = json!({ "filter": { "audiences": [audience] }, "after": null, "limit": 9 });
     let post = until("the post is saved with its audience", PATIENCE, || {
         window.call("list_posts", &for_them)["lines"][0]["post"].as_str().map(str::to_owned)
