@@ -33,8 +33,7 @@ impl Scene {
     }
 
     fn import(&self, name: &str, file: &[u8]) -> Value {
-        self.laptop.call("import_image", json!({ "name": name, "data": STANDARD.encode(file) })).unwrap()["media"]
-            .take()
+        self.laptop.call("import_image", json!({ "name": name, "data": STANDARD.encode(file) })).unwrap()
     }
 
     fn with_media(&self, media: &[Value]) -> Value {

@@ -24,7 +24,7 @@ fn ada_changes_the_detected_language_and_turns_a_gif_into_a_video() {
         json!({ "account": view["account"]["id"], "variant": null })
     });
     let data = base64::engine::general_purpose::STANDARD.encode(include_bytes!("../headless/inputs/moving.gif"));
-    let gif = window.call("import_image", &json!({ "name": "moving.gif", "data": data }))["media"]["id"].take();
+    let gif = window.call("import_image", &json!({ "name": "moving.gif", "data": data }))["id"].take();
     let text = "Heute gibt es wieder frisches Brot: https://example.org/brot—kommt vorbei!";
     let parts = json!([{ "text": text, "images": [{ "media": gif, "alt": "Brot" }] }]);
     let base = json!({ "parts": parts, "content_warning": "", "visibility": "public" });
