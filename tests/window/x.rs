@@ -81,9 +81,11 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     window.find("//input[@id='option-x-poll']").write("Rye");
     window.see("Poll: X needs 2 to 4 choices");
     by_id(&window, "option-x-poll-1").write("Spelt");
+    window.find("//input[@id='option-x-poll-2']");
+    assert_eq!(by_id(&window, "option-x-poll-1").read(), "Spelt", "a new row takes no keys");
     window.see("Poll length");
     let choose_image = "const bytes = Uint8Array.from(atob(arguments[0]), c => c.charCodeAt(0)), data = new DataTransfer(); \
-        data.items.add(new File([bytes], 'loaf.png')); const field = document.querySelector('.compose input[type=file]'); \
+        data.items.add(new File([bytes], 'loaf.png', { type: 'image/png' })); const field = document.querySelector('.compose input[type=file]'); \
         field.files = data.files; field.dispatchEvent(new Event('change', { bubbles: true }))";
     window.script(choose_image, &[json!(base64::engine::general_purpose::STANDARD.encode(picture::png(600, 400, 7)))]);
     window.see("Poll: X doesn't allow this with images or video");

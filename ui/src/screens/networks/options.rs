@@ -115,11 +115,12 @@ fn field(props: &Props, network: Network, spec: &'static OptionSpec, texts: &'st
                     Some(OptionValue::List(entries.iter().enumerate().map(typed).collect()))
                 });
                 let (id, name) = (if index == 0 { id.clone() } else { format!("{id}-{index}") }, (t.choice)(index + 1));
-                html! { <TextInput {id} value={entry.clone()} {oninput} label={name.clone()} placeholder={name} {disabled} autofocus={index == 0 && filled == 0} /> }
+                html! { <TextInput key={index} {id} value={entry.clone()} {oninput} label={name.clone()} placeholder={name} {disabled} autofocus={index == 0 && filled == 0} /> }
             });
             html! {
                 <div class="option-list">
-                    { for rows }
+                    // a list of their own, matched by key: the focus stays in its row when another one is added
+                    <>{ for rows }</>
                     if !disabled { <Button look={Look::Quiet} icon={Icon::Trash} onclick={set.reform(|_: MouseEvent| None)}>{ (t.remove)(label) }</Button> }
                 </div>
             }
