@@ -15,7 +15,8 @@ const LETTERS_MIN: usize = 10;
 const FREQUENT: [(Lang, &str); 14] = [
     (
         Lang::Eng,
-        "the and is are you your our we with for this that of to from it at on have has will new what now be a in i my",
+        "the and is are you your our we with for this that of to from it at on have has will new what now be a in i my \
+        how why more can about today thanks here out not they their by",
     ),
     (
         Lang::Deu,
@@ -83,6 +84,10 @@ fn by_frequent_words(prose: &str, guess: Lang) -> Option<Lang> {
     let hits = FREQUENT.map(|(language, list)| (list.split(' ').filter(|word| words.contains(word)).count(), language));
     let most = hits.iter().map(|(count, _)| *count).max().filter(|most| *most > 0)?;
     let leaders: Vec<Lang> = hits.iter().filter(|(count, _)| *count == most).map(|(_, language)| *language).collect();
+    // Words that languages share decide nothing: English headlines with "for" look Danish to the letter statistics.
+    if leaders.len() > 1 && guess != Lang::Eng && (most == 1 || leaders.contains(&Lang::Eng)) {
+        return None;
+    }
     if leaders.contains(&guess) {
         return Some(guess);
     }
@@ -150,6 +155,13 @@ mod tests {
             .map(|(_, text)| (text, found(text)))
             .collect();
         assert_eq!(wrong, []);
+    }
+
+    #[test]
+    fn a_shared_word_does_not_make_english_scandinavian() {
+        for text in ["Thanks for following!", "Vaccine gap for world's children", "Good news for bread lovers"] {
+            assert!(detect(text).is_none_or(|code| code.as_str() == "en"), "{text}");
+        }
     }
 
     #[test]
