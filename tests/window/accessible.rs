@@ -95,6 +95,8 @@ impl Look<'_> {
         self.at("the recovery key typed wrong");
         window.button("Later").click();
         window.see("How would you like to start?");
+        let ticked = "return [...document.querySelectorAll('.welcome-steps li')].map((step) => step.className)";
+        assert_eq!(window.script(ticked, &[]), json!(["done", "", "now"]), "a skipped vault has no tick");
         self.at("how to begin");
         self.connecting();
         window.button("Start with an empty calendar").click();

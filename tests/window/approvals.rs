@@ -384,7 +384,7 @@ fn overrides_and_goes_away(ada: &Person<'_>, ben: &Ben, post: &str, judge: &Judg
     let window = ada.window;
     shows(ada, "The oven is mended.");
     window.find("//*[@id='approve']");
-    window.command("Override this post");
+    window.command("Override the selected post");
     window.find("//*[@id='decide-note']").write("Nobody else is in.");
     judge.at(window, "overriding a chain");
     window.find("//*[@id='decide-go']").click();

@@ -116,11 +116,11 @@ struct Words {
 }
 
 /// How Bluesky shows the link, which its facet has whole.
-const SHORT: &str = "example.org/b%C3%B8ker?n...";
+const SHORT: &str = "example.org/bøker?utgave...";
 
 impl Words {
     fn new() -> Self {
-        let link = format!("https://example.org/bøker?n={}&x=1", testkit::people::unique());
+        let link = format!("https://example.org/bøker?utgave=ny&n={}", testkit::people::unique());
         Self { text: format!("Grüße aus Oslo 🇳🇴 👩‍👩‍👧 – mehr: {link} #Bücher"), link }
     }
 
@@ -196,7 +196,7 @@ fn type_in(window: &Window, field: &Element<'_>, text: &str) {
 /// A link counts as Bluesky shows it, and as 23 letters on Mastodon, whatever its length.
 fn counts(window: &Window, words: &Words) {
     let without = words.letters() - words.link.chars().count();
-    window.see(&format!("{} / 300", without + SHORT.len()));
+    window.see(&format!("{} / 300", without + SHORT.chars().count()));
     window.see(&format!("{} / 500", without + 23));
 }
 
