@@ -1,12 +1,12 @@
 //! Taking a post down from its networks, deleting it only here, and the trash.
 
 use serde_json::{Value, json};
-use testkit::{BlueskyPerson, Device, Fault, until};
+use testkit::{BlueskyPerson, Device, Fault, TeamServer, until};
 
 use crate::ada;
 use crate::duplicates::Scene;
+use crate::servers_or_skip;
 use crate::teams::{bakery, connects};
-use crate::{server_or_skip, servers_or_skip};
 
 #[test]
 fn a_thread_is_taken_down_from_both_networks_also_from_the_trash() {
@@ -62,7 +62,7 @@ fn a_scheduled_post_comes_back_from_the_trash_as_a_draft() {
 #[test]
 fn in_a_team_the_computer_with_the_login_takes_a_post_down_and_everybody_sees_it() {
     let (pds, mastodon) = servers_or_skip!();
-    let server = server_or_skip!();
+    let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
     let (person, account) = connects(&ada, &server, pds, &mastodon.url);
     let post = ada::write(&ada, &ada::content(&["Rye is back"]), &[&account]);
