@@ -106,7 +106,7 @@ fn ahead_of_its_server(mut server: TeamServer, from: &'static str, to: &'static 
 }
 
 on_both!(a_desktop_of_a_newer_version_waits_for_its_server, |server| {
-    ahead_of_its_server(server, TODAY, "\"v\":4,\"at\":");
+    ahead_of_its_server(server, TODAY, "\"v\":9,\"at\":");
 });
 
 on_both!(a_desktop_with_a_newer_kind_of_change_waits_for_its_server, |server| {
