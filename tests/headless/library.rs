@@ -318,7 +318,7 @@ fn what_is_being_made_can_be_cancelled_and_leaves_nothing() {
             percent().is_some_and(|percent| percent > 0).then_some(())
         });
         let again = ada.laptop.call("encode_video", json!({ "media": media, "room": room })).unwrap_err();
-        assert!(again.message.contains("already"), "{again:?}");
+        assert!(again.message.contains("Another video is being re-encoded"), "{again:?}");
         ada.call("cancel_encode", json!({ "media": media }));
         assert_eq!(encode.join().unwrap().unwrap_err().code, "stopped");
     });
