@@ -23,12 +23,12 @@ struct Words {
 }
 
 /// How Bluesky shows the link, which its facet has whole.
-const SHORT: &str = "example.org/b%C3%B8ker?n...";
+const SHORT: &str = "example.org/bøker?utgave...";
 
 impl Words {
     fn new(ben: BlueskyPerson) -> Self {
         let mark = testkit::people::unique();
-        let link = format!("https://example.org/bøker?n={mark}&x=1");
+        let link = format!("https://example.org/bøker?utgave=ny&n={mark}");
         Self {
             first: format!("Grüße aus Oslo 🇳🇴 👩‍👩‍👧 an @{} – mehr: {link} #Bücher", ben.handle),
             second: format!("Zweiter Teil {mark} e\u{301}\nmit Zeile ✍️"),

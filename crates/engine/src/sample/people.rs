@@ -228,7 +228,7 @@ impl Place {
         let number = 109_000_000_000_000_000_u64 + 7_919_000_000 * (1 + self as u64);
         let (remote_id, url, limits) = match self.network() {
             Network::Bluesky => (did(handle), format!("https://bsky.app/profile/{handle}"), Limits::Bluesky),
-            Network::X => (number.to_string(), format!("https://x.com/{handle}"), Limits::Book { premium: false }),
+            Network::X => (number.to_string(), format!("https://x.example/{handle}"), Limits::Book { premium: false }),
             Network::LinkedIn => {
                 let url = "https://www.linkedin.com/in/ines-halvorsen-example".to_owned();
                 (number.to_string(), url, Limits::Book { premium: false })

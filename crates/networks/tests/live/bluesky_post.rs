@@ -57,7 +57,7 @@ async fn a_post_with_everything_arrives_byte_for_byte() {
     assert_eq!((&found["uri"], &found["cid"]), (&json!(remote.id), &json!(remote.cid)));
     let sent: Value = serde_json::from_str(&request).unwrap();
     assert_eq!(found["value"], sent["record"], "what was frozen is what is there");
-    let shown = text.replace("https://example.com/ä?q=1", "example.com/%C3%A4?q=1");
+    let shown = text.replace("https://example.com/ä?q=1", "example.com/ä?q=1");
     assert_eq!(found["value"]["text"].as_str().unwrap().as_bytes(), shown.as_bytes());
 
     let facets: Vec<(String, Value)> = found["value"]["facets"]
@@ -76,7 +76,7 @@ async fn a_post_with_everything_arrives_byte_for_byte() {
     };
     let expected = [
         (format!("@{}", ben.handle), feature("mention", "did", &ben.did)),
-        ("example.com/%C3%A4?q=1".to_owned(), feature("link", "uri", "https://example.com/ä?q=1")),
+        ("example.com/ä?q=1".to_owned(), feature("link", "uri", "https://example.com/ä?q=1")),
         ("example.org".to_owned(), feature("link", "uri", "https://example.org")),
         ("#Rüst".to_owned(), feature("tag", "tag", "Rüst")),
         ("$ACME".to_owned(), feature("tag", "tag", "$ACME")),

@@ -210,7 +210,7 @@ mod tests {
         assert_eq!(found.orders, []);
         let narrow = Unfit::Narrow { network: Network::Instagram, width: 200, needed: 320 };
         let moves = |network| Unfit::Moves { network };
-        assert_eq!(found.unfit, [narrow, moves(Network::Instagram), moves(Network::Threads)]);
+        assert_eq!(found.unfit, [narrow, moves(Network::Bluesky), moves(Network::Instagram), moves(Network::Threads)]);
     }
 
     #[test]
