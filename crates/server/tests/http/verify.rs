@@ -221,6 +221,6 @@ async fn what_is_looked_at_stays_as_it_is() {
     assert!(files() == before, "a backup was changed");
     let refused = asks(&nowhere, &["audit", "verify"]);
     assert!(!refused.status.success());
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("there is no"));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("server.db not found"));
     assert!(!nowhere.exists());
 }
