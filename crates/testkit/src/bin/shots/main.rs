@@ -106,7 +106,6 @@ const ROUTES: [(&str, &str); 9] = [
 ];
 
 const SCREENS: &[Screen] = &[
-    Screen { name: "audiences", route: "#/audiences", ready: ".audience", then: |_| {} },
     Screen { name: "today", route: "#/", ready: ".bar h1", then: |_| {} },
     Screen { name: "compose-new", route: "#/compose", ready: "textarea", then: |_| {} },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },
@@ -120,6 +119,14 @@ const SCREENS: &[Screen] = &[
     Screen { name: "accounts", route: "#/accounts", ready: ".bar h1", then: |_| {} },
     Screen { name: "accounts-connect", route: "#/accounts", ready: ".bar h1", then: connect },
     Screen { name: "personas", route: "#/personas", ready: ".bar h1", then: |_| {} },
+    Screen { name: "voice", route: "#/personas", ready: "#edit-voice", then: |window| click(window, "#edit-voice") },
+    Screen { name: "audiences", route: "#/audiences", ready: ".audience", then: |_| {} },
+    Screen {
+        name: "audience",
+        route: "#/audiences",
+        ready: ".audience",
+        then: |window| click(window, ".audience .btn"),
+    },
     Screen { name: "settings", route: "#/settings", ready: ".bar h1", then: |_| {} },
     Screen { name: "palette", route: "#/", ready: ".bar h1", then: |window| window.press(&[key::CONTROL, "k"]) },
     Screen { name: "palette-posts", route: "#/", ready: ".bar h1", then: look_for_ovens },
@@ -444,6 +451,10 @@ impl Shots {
             }
         }
     }
+}
+
+fn click(window: &Window, selector: &str) {
+    window.script("document.querySelector(arguments[0]).click()", &[json!(selector)]);
 }
 
 fn save(path: &Path, picture: &[u8]) {
