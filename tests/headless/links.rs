@@ -106,11 +106,11 @@ fn a_transparent_photo_is_stored_whole_and_scaled_only_for_bluesky() {
     let photo = ada.import("cutout.png", &picture::cutout(1_800, 1_200));
     assert_eq!((&photo["kind"], &photo["width"], &photo["height"]), (&json!("png"), &json!(1_800), &json!(1_200)));
     assert!(photo["bytes"].as_u64().unwrap() > 2_000_000);
-    let sent = ada.publish(&ada.with_media(&[photo]), &[&ada.social])["embed"]["images"][0].take();
+    let sent = ada.publish(&ada.with_media(std::slice::from_ref(&photo)), &[&ada.social])["embed"]["images"][0].take();
     assert_eq!(sent["image"]["mimeType"], "image/png");
     assert!(sent["image"]["size"].as_u64().unwrap() <= 2_000_000 && sent["aspectRatio"]["width"] != 1_800, "{sent}");
     let status = mastodon.statuses_with(&ada.mark).remove(0);
-    assert_eq!(status["media_attachments"][0]["meta"]["original"]["width"], 1_800);
+    assert_eq!(photo["bytes"], mastodon.attachment(&status).len(), "Mastodon gets the stored file");
     ada.laptop.end();
 }
 

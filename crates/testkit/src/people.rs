@@ -126,6 +126,15 @@ impl Mastodon {
         found
     }
 
+    /// The file of a status's first attachment.
+    ///
+    /// # Panics
+    /// The server does not have it.
+    pub fn attachment(&self, status: &Value) -> Vec<u8> {
+        let url = status.pointer("/media_attachments/0/url").and_then(Value::as_str).expect("an attachment");
+        bytes(client().get(url))
+    }
+
     /// `{text, spoiler_text}` as they were sent.
     ///
     /// # Panics
