@@ -151,7 +151,8 @@ fn a_text_that_is_too_long_becomes_a_thread(window: &Window) {
 
     window.button("Split and number").click();
     let thread = parts("the thread has numbers");
-    assert!(thread.get(1).unwrap().ends_with(". 1/2") && thread.get(2).unwrap().ends_with(". 2/2"), "{thread:?}");
+    assert_eq!(thread.first().unwrap(), "Now at noon 1/3");
+    assert!(thread.get(1).unwrap().ends_with(". 2/3") && thread.get(2).unwrap().ends_with(". 3/3"), "{thread:?}");
     back();
 
     window.button("Shorten").click();
