@@ -146,6 +146,7 @@ pub struct Ground {
 #[derive(Debug)]
 pub struct Inside {
     host: Host,
+    ended: bool,
 }
 
 impl Inside {
@@ -173,7 +174,7 @@ impl Inside {
         };
         let options = Options { place, publish: true, version: "test", computer: "Laptop".to_owned() };
         let host = block_on(Host::start(options, ports));
-        host.map(|host| Self { host }).map_err(|error| Failure::of(&error))
+        host.map(|host| Self { host, ended: false }).map_err(|error| Failure::of(&error))
     }
 
     /// Runs one command.
@@ -207,7 +208,19 @@ impl Inside {
     }
 
     /// Ends it in order.
-    pub fn end(self) {
+    pub fn end(mut self) {
         block_on(self.host.shutdown());
+        self.ended = true;
+    }
+}
+
+/// All tests share one runtime, where a program that is left running would keep polling and slow down every later test.
+impl Drop for Inside {
+    fn drop(&mut self) {
+        if !self.ended {
+            // on its own thread: a shutdown waits for deliveries, which the test may have left hanging
+            let host = self.host.clone();
+            std::thread::spawn(move || block_on(host.shutdown()));
+        }
     }
 }
