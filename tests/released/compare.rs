@@ -40,15 +40,28 @@ fn by_name(mut calendar: Value) -> Value {
     calendar
 }
 
+/// The networks as an object, so that a new network counts as a new field.
+fn by_network(networks: &Value) -> Value {
+    networks.as_array().unwrap().iter().map(|row| (row["network"].as_str().unwrap(), row.clone())).collect()
+}
+
 /// Repeats the requests that are recorded in the file `answers`, and lists what is lost from their replies.
 pub fn differences(release: &Release, profile: &str, answers: &str) -> Vec<String> {
+    differences_by(release, answers, |one| {
+        release.try_call(profile, one["passphrase"].as_str(), one["command"].as_str().unwrap(), &one["request"])
+    })
+}
+
+/// The same, where `ask` repeats one recorded request.
+pub fn differences_by(release: &Release, answers: &str, ask: impl Fn(&Value) -> Result<Value, String>) -> Vec<String> {
     let Value::Array(recorded) = release.json(answers) else { panic!("{answers} is not a list") };
     assert!(!recorded.is_empty(), "{answers} is empty");
     let mut wrong = Vec::new();
     for mut one in recorded {
         let (old, command, request) = (one["reply"].take(), one["command"].as_str().unwrap(), &one["request"]);
         let at = format!("{command} {:.60}: reply", request.to_string());
-        match release.try_call(profile, None, command, request) {
+        match ask(&one) {
+            Ok(new) if command == "list_networks" => wrong.extend(lost(&by_network(&old), &by_network(&new), &at)),
             Ok(new) if command == "get_calendar" => wrong.extend(lost(&by_name(old), &by_name(new), &at)),
             Ok(new) => wrong.extend(lost(&old, &new, &at)),
             Err(error) => wrong.push(format!("{at} is an error: {error}")),

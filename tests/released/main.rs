@@ -6,8 +6,10 @@
 
 mod commands;
 mod compare;
+mod mcp;
 mod mutations;
 mod openapi;
 mod profile;
 mod release;
+mod rest;
 mod team;

@@ -15,7 +15,7 @@ use testkit::wait::Backoff;
 use testkit::{programs, until};
 
 /// The folders of all releases, oldest first.
-pub const RELEASES: &[&str] = &["77d8672b"];
+pub const RELEASES: &[&str] = &["77d8672b", "3f03c9ee"];
 pub const PATIENCE: Duration = Duration::from_secs(60);
 /// How long another run on this machine may keep the fixtures' port.
 const PORT_PATIENCE: Duration = Duration::from_secs(180);

@@ -107,9 +107,13 @@ fn the_audit_log_verifies_against_its_recorded_head() {
     for release in release::all() {
         let _server = release.serve(free_port());
         let mut verify = release.program("sendoff-server");
-        verify.arg("--data").arg(release.path("server")).args(["audit", "verify", "--heads"]);
-        let head: Value = serde_json::from_str(&output(verify.arg(release.path("heads.jsonl"))).unwrap()).unwrap();
-        let recorded = release.json("heads.jsonl");
-        assert_eq!((&head["seq"], &head["chain"]), (&recorded["seq"], &recorded["chain"]));
+        verify.arg("--data").arg(release.path("server")).args(["audit", "verify"]);
+        // the rules of 0.1.0 aren't kept
+        verify.args((release.name != "77d8672b").then_some("--judge")).arg("--heads");
+        let heads = |lines: String| -> Vec<Value> {
+            let heads = lines.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
+            heads.map(|head| json!([head["organisation"], head["seq"], head["chain"]])).collect()
+        };
+        assert_eq!(heads(output(verify.arg(release.path("heads.jsonl"))).unwrap()), heads(release.text("heads.jsonl")));
     }
 }
