@@ -52,6 +52,6 @@ jobs:
         run: |
           cargo xtask ui --quick
           cargo build --locked --package features --package sendoff --bin sendoff-desktop
-      # With CI set, a test fails instead of skipping when its data or server is missing. See docs/releasing.md.
+      # With CI set, a test fails instead of skipping when its data or server is missing. The run's summary counts the skips.
       - name: Headless tests
         run: env -u CI cargo xtask test -p testkit --test headless

@@ -43,7 +43,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      # With CI set, a test fails instead of skipping when the conformance data is missing. See docs/releasing.md.
+      # With CI set, a test fails instead of skipping when the conformance data is missing. The run's summary counts the skips.
       - if: ${{ !inputs.full }}
         run: env -u CI .ci/run
       - if: inputs.full

@@ -27,7 +27,8 @@ fn a_private_address_is_not_contacted_unless_ada_says_so() {
     // a service of this machine that nobody allowed
     let proxy = mastodon.behind_a_proxy();
     let ada = BlueskyPerson::new(pds, "ada");
-    for server in [proxy.url(), format!("http://localhost:{}", proxy.port), "https://10.0.0.1".to_owned()] {
+    for server in [proxy.url(), format!("http://localhost:{}", proxy.port), format!("https://127.0.0.1:{}", proxy.port)]
+    {
         let on_mastodon = laptop.call("start_connect", ada::mastodon_request(&server, None)).unwrap_err();
         assert_eq!(on_mastodon.code, "address_not_allowed", "{server}: {on_mastodon:?}");
         let body = json!({

@@ -1,6 +1,6 @@
-//! A benchmark: 1,000 posts are due at once on 20 accounts. It reports, and never fails on a figure.
+//! A benchmark: 1,000 posts are due at once on 20 accounts. Its targets are for an optimised `sendoff`.
 //!
-//! `cargo xtask test -p testkit --test headless thousand -- --ignored --nocapture`
+//! `cargo xtask test -p testkit --test headless --installed FOLDER thousand -- --ignored --nocapture`
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -90,4 +90,5 @@ fn a_thousand_posts_that_are_due_at_once() {
         "Sendoff {sendoff:.1} s, a bare client {before:.1} s before and {after:.1} s after: {ratio:.2} times (target 1.3)"
     );
     println!("peak memory {memory} MB (target 100)");
+    assert!(ratio <= 1.3 && memory <= 100, "a target is missed");
 }

@@ -27,8 +27,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 #[test]
 fn what_was_answered_before_postgresql_ended_is_there_after_it() {
     let Some(cluster) = Cluster::start(Syncs::Always) else {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "PostgreSQL is not installed");
-        eprintln!("skipped: PostgreSQL is not installed");
+        suite::missing("PostgreSQL is not installed");
         return;
     };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();

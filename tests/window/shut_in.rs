@@ -68,7 +68,7 @@ fn nothing_comes_in_and_nothing_gets_out() {
     loads_nothing(&window, &outside);
     runs_nothing(&window);
     goes_nowhere(&window, &outside);
-    may_do_nothing_else(&window);
+    may_do_nothing_else(&window, &outside);
     outside.saw_nobody();
 }
 
@@ -154,21 +154,22 @@ fn goes_nowhere(window: &Window, outside: &Outside) {
 }
 
 /// The page may call the program's own commands and nothing else: no event of a library, links of a sign-in among them.
-fn may_do_nothing_else(window: &Window) {
+fn may_do_nothing_else(window: &Window, outside: &Outside) {
     let forbidden = [
         ("plugin:event|listen", json!({ "event": "deep-link://new-url", "target": { "kind": "Any" }, "handler": 1 })),
         ("plugin:deep-link|register", json!({ "protocol": "sendoff" })),
         ("plugin:notification|notify", json!({ "options": { "title": "x" } })),
+        ("plugin:dialog|save", json!({ "options": {} })),
         ("plugin:autostart|is_enabled", json!({})),
         ("plugin:event|emit", json!({ "event": "x", "payload": null })),
-        ("plugin:webview|create_webview_window", json!({ "options": { "label": "x", "url": "https://example.org" } })),
+        ("plugin:webview|create_webview_window", json!({ "options": { "label": "x", "url": outside.url() } })),
         ("plugin:window|create", json!({ "options": { "label": "x" } })),
         ("plugin:window|close", json!({ "label": "main" })),
         ("plugin:window|set_title", json!({ "label": "main", "value": "x" })),
         ("plugin:app|version", json!({})),
         ("plugin:path|resolve_directory", json!({ "directory": 1 })),
         ("plugin:resources|close", json!({ "rid": 1 })),
-        ("plugin:shell|open", json!({ "path": "https://example.org" })),
+        ("plugin:shell|open", json!({ "path": outside.url() })),
         ("publish_everything", json!({})),
     ];
     for (command, arguments) in forbidden {

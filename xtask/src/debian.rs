@@ -24,6 +24,7 @@ pub const TEST: &[&str] = &[
     "fonts-wqy-microhei",
     "g++",
     "gnome-keyring",
+    "iproute2",
     "libfaketime",
     "libglib2.0-bin",
     "libheif-examples",

@@ -12,7 +12,7 @@ use std::process::{Child, Command, Stdio};
 /// By which programs find the screen and the session bus.
 const ADDRESSES: [&str; 3] = ["DISPLAY", "XAUTHORITY", "DBUS_SESSION_BUS_ADDRESS"];
 
-/// Runs its arguments on a new X server. The server picks its display number itself: `xvfb-run --auto-servernum` looks for a free
+/// Runs its arguments on a new X server and session bus. The server picks its display number itself: `xvfb-run --auto-servernum` looks for a free
 /// number first and takes it later, so two sessions that start together can get the same one.
 const ON_A_SCREEN: &str = r#"
     export XAUTHORITY="$XDG_RUNTIME_DIR/Xauthority"
@@ -26,7 +26,12 @@ const ON_A_SCREEN: &str = r#"
     trap 'exit 1' HUP INT TERM
     read -r number <"$ready" || exit 1
     export DISPLAY=":$number"
-    xauth add "$DISPLAY" . "$cookie" && "$@"
+    xauth add "$DISPLAY" . "$cookie" || exit 1
+    # a file, because the abstract socket that older versions choose can't be reached from another network namespace
+    export DBUS_SESSION_BUS_ADDRESS="unix:path=$XDG_RUNTIME_DIR/session-bus"
+    bus=$(dbus-daemon --session --address="$DBUS_SESSION_BUS_ADDRESS" --fork --print-pid) || exit 1
+    trap 'kill $bus $server; wait $server' EXIT
+    "$@"
 "#;
 
 /// A screen, a session bus and base folders, gone when this is dropped. Elsewhere than on Linux: the desktop that is there.
@@ -76,7 +81,7 @@ impl Session {
         let tell =
             format!("printf '%s\\n' {}; exec cat >/dev/null", ADDRESSES.map(|name| format!("\"${name}\"")).join(" "));
         let mut keeper = Command::new("sh");
-        keeper.args(["-c", ON_A_SCREEN, "sh", "dbus-run-session", "--", "sh", "-c"]);
+        keeper.args(["-c", ON_A_SCREEN, "sh", "sh", "-c"]);
         // the bus starts services, and they inherit what it has
         let mut keeper = self.within(keeper.arg(tell)).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let told = keeper.stdout.take().map(BufReader::new).into_iter().flat_map(BufRead::lines);

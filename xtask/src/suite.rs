@@ -1,9 +1,11 @@
 //! Running the test programs: two at once, because most tests wait for servers and for one another more than they compute.
 
+use crate::isolation::Isolation;
 use crate::process::{beside, note, output, step};
 use crate::session::Session;
+use crate::tally::{self, Tally};
 use anyhow::{Context, Result, bail};
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{ChildStdout, Command, Stdio};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
@@ -83,6 +85,8 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
         let name = program.name.as_str();
         (name == LAST, FIRST.iter().position(|first| *first == name).unwrap_or(FIRST.len()))
     });
+    let isolation = Isolation::detect();
+    note(isolation.describe());
     let waiting = Mutex::new(programs.into_iter());
     let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).next();
     // each lane has a desktop of its own
@@ -90,7 +94,7 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
         let Some(first) = next() else { return Ok(Vec::new()) };
         let session = on_desktop.then(|| Session::open(name)).transpose()?;
         let programs = std::iter::once(first).chain(std::iter::from_fn(next));
-        programs.map(|program| program.run(session.as_ref(), &prepare)).collect()
+        programs.map(|program| program.run(isolation, session.as_ref(), &prepare)).collect()
     };
     let (mut finished, more) = beside(|| lane("one"), || lane("two"))?;
     finished.extend(more);
@@ -99,11 +103,19 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     for program in &finished {
         note(&format!("{:>6.1}  {}", program.took.as_secs_f32(), program.name));
     }
+    let mut summary = vec![isolation.describe().to_owned()];
+    summary.extend(tally::summary(finished.iter().map(|program| &program.tally)));
     let failed: Vec<Failed> = finished.into_iter().filter_map(|program| program.failed).collect();
     for Failed { name, report } in &failed {
         // once more and in one piece: above it stands among the lines of other programs
         step(&format!("what failed in {name}"));
         print(report);
+    }
+    step("result");
+    print(&summary);
+    if let Some(page) = std::env::var_os("GITHUB_STEP_SUMMARY") {
+        let mut page = std::fs::File::options().create(true).append(true).open(page)?;
+        writeln!(page, "```\n{}\n```", summary.join("\n"))?;
     }
     if failed.is_empty() {
         return Ok(());
@@ -115,6 +127,7 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
 struct Finished {
     name: String,
     took: Duration,
+    tally: Tally,
     failed: Option<Failed>,
 }
 
@@ -130,9 +143,11 @@ impl Program {
         self.is_unit_tests
     }
 
-    fn run(&self, session: Option<&Session>, prepare: impl Fn(&mut Command)) -> Result<Finished> {
+    fn run(&self, isolation: Isolation, session: Option<&Session>, prepare: impl Fn(&mut Command)) -> Result<Finished> {
         let begun = Instant::now();
-        let mut command = Command::new(&self.executable);
+        let (mut tally, skip_log) = (Tally::default(), tempfile::NamedTempFile::new()?);
+        let mut command = isolation.command(&self.executable);
+        command.env("SENDOFF_SKIP_LOG", skip_log.path());
         prepare(command.current_dir(&self.folder));
         if let Some(session) = session {
             session.within(&mut command);
@@ -146,7 +161,7 @@ impl Program {
         let mut report = Vec::new();
         loop {
             let line = match said.recv_timeout(SILENCE) {
-                Ok(line) => line?,
+                Ok(line) => tally.read(line?, &std::fs::read_to_string(&skip_log)?),
                 Err(RecvTimeoutError::Disconnected) => break,
                 Err(RecvTimeoutError::Timeout) => {
                     child.kill()?;
@@ -162,8 +177,11 @@ impl Program {
             report.push(line);
         }
         let status = child.wait()?;
+        if !status.success() {
+            tally.note_failure();
+        }
         let failed = (!status.success()).then(|| Failed { name: self.name.clone(), report });
-        Ok(Finished { name: self.name.clone(), took: begun.elapsed(), failed })
+        Ok(Finished { name: self.name.clone(), took: begun.elapsed(), tally, failed })
     }
 }
 

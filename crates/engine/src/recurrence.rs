@@ -165,7 +165,7 @@ mod tests {
     /// Every case of libical's suite (`icalrecur_test.txt`, MPL-2.0) whose rule is one that can be used here.
     #[test]
     fn the_cases_of_another_library_come_out_as_it_says() {
-        let Some(folder) = crate::data::data("rrule") else { return };
+        let Some(folder) = suite::data("rrule") else { return };
         let text = std::fs::read_to_string(folder.join("libical/src/test/icalrecur_test.txt")).unwrap();
         let time = |text: &str| match text.trim_end_matches('Z') {
             day if day.len() == 8 => jiff::civil::Date::strptime("%Y%m%d", day).unwrap().at(0, 0, 0, 0),

@@ -4,8 +4,6 @@
 
 mod animation;
 mod cmyk;
-#[cfg(test)]
-mod data;
 mod encode;
 mod error;
 mod exif;

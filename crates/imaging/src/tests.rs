@@ -1,7 +1,7 @@
 use std::io::Cursor;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use image::codecs::gif::GifDecoder;
 use image::codecs::jpeg::JpegEncoder;
@@ -9,8 +9,8 @@ use image::codecs::png::PngEncoder;
 use image::codecs::webp::WebPEncoder;
 use image::{AnimationDecoder, DynamicImage, ImageDecoder, ImageEncoder, ImageFormat, ImageReader, Rgb, RgbImage};
 
-use super::data::data;
 use super::{Error, Format, OPAQUE_BYTES, Problem, STORED_SIDE, Taken, take};
+use suite::data;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -69,17 +69,10 @@ pub(super) const TIME_MAX: Duration = Duration::from_secs(2);
 const USUAL: Duration = Duration::from_millis(60);
 const MEMORY_MAX_KIB: u64 = 300 * 1024;
 
-/// How long this thread was at work: on a machine with other work, everybody waits. `None` where the system does not tell.
-fn busy() -> Option<Duration> {
-    let stat = std::fs::read_to_string("/proc/thread-self/schedstat").ok()?;
-    stat.split_whitespace().next()?.parse().ok().map(Duration::from_nanos)
-}
-
 /// What comes of it, and how long it was at work.
 pub(super) fn timed<T>(work: impl FnOnce() -> T) -> (T, Duration) {
-    let (began, before) = (Instant::now(), busy());
-    let done = work();
-    (done, busy().zip(before).map_or(began.elapsed(), |(after, before)| after.saturating_sub(before)))
+    let before = suite::processor_time();
+    (work(), suite::processor_time().saturating_sub(before))
 }
 
 /// How many times longer than usual this machine takes at this moment, by one megapixel that becomes a JPEG; at least once.

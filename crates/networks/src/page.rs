@@ -180,10 +180,11 @@ mod tests {
 
     #[tokio::test]
     async fn a_table_reaches_no_private_server_that_a_person_made_an_exception_for() {
-        let policy = egress::Policy::new(vec!["127.0.0.1/32:9".parse().unwrap()]);
-        let egress = Egress::new(policy).unwrap();
-        for url in ["http://127.0.0.1:9/a.png", "https://127.0.0.1:9/a.png", "https://10.0.0.1/a.png"] {
-            let refused = read_file(&egress, url, 1_000).await;
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let address = listener.local_addr().unwrap().to_string();
+        let egress = Egress::new(egress::Policy::new(vec![address.parse().unwrap()])).unwrap();
+        for url in [format!("http://{address}/a.png"), format!("https://{address}/a.png")] {
+            let refused = read_file(&egress, &url, 1_000).await;
             assert!(matches!(refused, Err(CallError::Blocked { .. })), "{url}: {refused:?}");
         }
     }

@@ -1,7 +1,6 @@
 //! Bluesky's counts come from an AppView. [`AppView`] is a stand-in that counts the records on the real PDS, and whose answers
 //! are checked against the official lexicons. [`RealNetwork`] has Bluesky's own AppView, for the full suite.
 
-use std::path::PathBuf;
 use std::process::Command;
 use std::sync::{Arc, Mutex};
 
@@ -175,8 +174,14 @@ impl RealNetwork {
     /// # Panics
     /// It doesn't start.
     pub fn start() -> Option<Self> {
-        let home = PathBuf::from(std::env::var_os("SENDOFF_APP_VIEW")?);
-        let (root, database) = (counterparts()?, Cluster::start(Syncs::Never)?);
+        if suite::skip_unless_full() {
+            return None;
+        }
+        let root = counterparts()?;
+        let (Some(home), Some(database)) = (std::env::var_os("SENDOFF_APP_VIEW"), Cluster::start(Syncs::Never)) else {
+            suite::missing("Bluesky's AppView or PostgreSQL is not installed");
+            return None;
+        };
         let mut node = Command::new(root.join("bin/node"));
         node.arg("--import").arg(root.join("atproto-pds/loopback.mjs"));
         node.args(["--input-type=module", "--eval", START_NETWORK]).current_dir(home);

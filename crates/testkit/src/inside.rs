@@ -132,6 +132,26 @@ impl Programs for PaperPrograms {
     }
 }
 
+/// Knows `localhost` and no other name, and asks no name server.
+#[derive(Debug)]
+struct LocalNames;
+
+#[async_trait::async_trait]
+impl egress::Resolver for LocalNames {
+    async fn lookup(&self, host: &str) -> std::io::Result<Vec<std::net::IpAddr>> {
+        Ok(if host == "localhost" { vec![std::net::Ipv4Addr::LOCALHOST.into()] } else { Vec::new() })
+    }
+}
+
+/// The real adapters, for which no host name leads off this machine.
+///
+/// # Panics
+/// TLS cannot be set up.
+pub fn local_networks() -> SystemNetworks {
+    let egress = egress::Egress::with_resolver(egress::Policy::default(), Arc::new(LocalNames));
+    SystemNetworks::through(egress.expect("TLS"))
+}
+
 /// What the program stands on, kept over its restarts.
 #[derive(Debug, Default)]
 pub struct Ground {
@@ -162,7 +182,7 @@ impl Inside {
             clock: Arc::clone(clock) as _,
             entropy: Arc::new(SystemEntropy),
             keyring: Arc::clone(&ground.keyring) as _,
-            networks: ground.networks.clone().unwrap_or_else(|| Arc::new(SystemNetworks::new().expect("TLS"))),
+            networks: ground.networks.clone().unwrap_or_else(|| Arc::new(local_networks())),
             notifier: Arc::clone(&ground.desktop) as _,
             opener: Arc::new(NoBrowser),
             programs: Arc::clone(&ground.programs) as _,

@@ -1,6 +1,5 @@
 //! Prism, which checks requests against a network's official OpenAPI document.
 
-use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
@@ -25,13 +24,10 @@ impl Prism {
     /// Prism doesn't start, or something is missing in continuous integration.
     pub fn start(document: &str) -> Option<Self> {
         let root = counterparts()?;
-        let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data");
-        let document =
-            std::env::var_os("SENDOFF_CONFORMANCE_DATA").map_or_else(|| usual.into(), PathBuf::from).join(document);
+        let document = suite::data(document)?;
         let program = root.join("prism/node_modules/@stoplight/prism-cli/dist/index.js");
-        if let Some(missing) = [&document, &program].into_iter().find(|path| !path.exists()) {
-            assert!(std::env::var("CI").as_deref() != Ok("true"), "{} is missing", missing.display());
-            eprintln!("requests are not checked against the specification: {} is missing", missing.display());
+        if !program.exists() {
+            suite::missing("Prism is not installed");
             return None;
         }
         let port = free_port().to_string();

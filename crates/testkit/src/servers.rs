@@ -39,8 +39,8 @@ pub struct Mastodon {
 /// The servers of this test program; `None` if they are not installed here, which is said.
 pub fn servers() -> Option<(&'static Pds, &'static Mastodon)> {
     static BOTH: OnceLock<Option<(Pds, Mastodon)>> = OnceLock::new();
+    let root = counterparts()?;
     let both = BOTH.get_or_init(|| {
-        let root = counterparts()?;
         let mastodon = std::thread::spawn({
             let root = root.clone();
             move || Mastodon::start(&root, "mastodon")
@@ -128,8 +128,7 @@ pub fn counterparts() -> Option<PathBuf> {
     if root.join("bin/node").exists() && root.join("venv/bin/python").exists() {
         return Some(root.canonicalize().expect("a folder"));
     }
-    assert!(std::env::var("CI").as_deref() != Ok("true"), "the counterpart servers are missing: {}", root.display());
-    eprintln!("skipped: no counterpart servers at {}", root.display());
+    suite::missing(format_args!("no counterpart servers at {}", root.display()));
     None
 }
 

@@ -23,12 +23,17 @@ impl SystemNetworks {
     /// # Errors
     /// TLS cannot be set up.
     pub fn new() -> Result<Self, EgressError> {
-        let egress = Egress::new(Policy::default())?;
-        Ok(Self {
+        Egress::new(Policy::default()).map(Self::through)
+    }
+
+    /// Sends every request through this client.
+    #[must_use]
+    pub fn through(egress: Egress) -> Self {
+        Self {
             adapters: RwLock::new(networks::adapters(&egress, BlueskyConfig::default())),
             egress,
             settings: Mutex::default(),
-        })
+        }
     }
 }
 
@@ -48,6 +53,10 @@ impl Networks for SystemNetworks {
 
     async fn fetch(&self, get: Get<'_>) -> Result<Fetched, FetchError> {
         networks::fetch::fetch(&self.egress, get).await
+    }
+
+    fn forbids_webhook(&self, url: &str) -> bool {
+        networks::webhook::is_forbidden(&self.egress, url)
     }
 
     async fn post_json(

@@ -139,8 +139,7 @@ fn in_session(home: &Path, prelude: &str, inside: &str) {
 fn session(home: &Path, prelude: &str, inside: &str, bus: Option<&str>) {
     if let Some(missing) = ["dbus-run-session", "gnome-keyring-daemon", "gdbus"].into_iter().find(|name| !on_path(name))
     {
-        assert!(std::env::var_os("CI").is_none(), "{missing} is not installed");
-        println!("skipped: {missing} is not installed");
+        suite::missing(format_args!("{missing} is not installed"));
         return;
     }
     let runtime = home.join("run");

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::time::Instant;
 
 use domain::text::x::{self, Config, Kind};
 use proptest::prelude::*;
@@ -164,15 +163,14 @@ fn long_hostile_texts_cost_no_more_than_their_length() {
         // the same number of bytes at either length, so that a busy machine slows both alike
         let seconds = |length: usize| {
             let text = piece.repeat(length / piece.len());
-            let begun = Instant::now();
+            let begun = suite::processor_time();
             for _ in 0..100_000 / length {
                 std::hint::black_box((x::entities(&text), x::weighted_length(&text)));
             }
-            begun.elapsed().as_secs_f64()
+            (suite::processor_time() - begun).as_secs_f64()
         };
-        // a stall spoils one comparison; quadratic work takes ten times as long in all of them
-        let is_linear = |_| seconds(100_000) < seconds(10_000).max(0.005) * 4.0;
-        assert!((0..3).any(is_linear), "{piece:?}");
+        // quadratic work would take ten times as long
+        assert!(seconds(100_000) < seconds(10_000).max(0.005) * 4.0, "{piece:?}");
     }
 }
 

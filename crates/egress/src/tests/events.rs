@@ -204,9 +204,8 @@ async fn a_head_that_does_not_come_is_cut_and_so_is_one_that_is_too_large() {
 async fn the_guard_stands_before_streams_too() {
     let canary = Canary::new();
     let guarded = Egress::new(Policy::default()).unwrap();
-    for url in
-        [format!("http://{}/", canary.address()), "https://169.254.169.254/".to_owned(), "https://[::1]/".to_owned()]
-    {
+    for origin in ["http://127.0.0.1", "https://127.0.0.1", "https://[::ffff:127.0.0.1]"] {
+        let url = format!("{origin}:{}/", canary.address().port());
         let error = guarded.events(Request::get(&url), BOUNDS).await.unwrap_err();
         assert!(error.never_sent() && error.refused_here(), "{url}: {error:?}");
     }

@@ -1,4 +1,4 @@
-//! Tests against real listeners on the loopback interface.
+//! Tests against real listeners on the loopback interface. Any other address goes only to functions that open no socket.
 
 mod addresses;
 mod events;

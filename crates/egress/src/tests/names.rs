@@ -7,9 +7,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use async_trait::async_trait;
+use reqwest::dns::Resolve as _;
 
 use super::policy;
-use super::server::{Canary, Server, ok};
+use super::server::{Server, ok};
+use crate::policy::Refusal;
+use crate::resolve::{Guard, ResolveError};
+use crate::target::Target;
 use crate::{Egress, EgressError, Policy, Request, Resolver};
 
 /// Answers lookups from a list; the last answer is repeated.
@@ -48,6 +52,17 @@ async fn ask(script: &Arc<Script>, policy: Policy, url: &str) -> Result<String, 
     egress.send(Request::get(url)).await.map(|response| response.text().into_owned())
 }
 
+/// Why the guard refuses a name with these addresses, if it does. It opens no socket.
+async fn refusal(answer: &[&str], policy: Policy, url: &str) -> Option<Refusal> {
+    let target = Target::check(&url.parse().unwrap(), &policy).unwrap();
+    let name = target.host.parse().unwrap();
+    let guard = Guard { resolver: Script::new(&[answer]), policy: Arc::new(policy), target };
+    match *guard.resolve(name).await.err()?.downcast().unwrap() {
+        ResolveError::Refused(refusal) => Some(refusal),
+        other => panic!("{other:?}"),
+    }
+}
+
 fn named(address: SocketAddr) -> String {
     format!("http://some.test:{}/", address.port())
 }
@@ -66,50 +81,55 @@ async fn a_name_leads_to_the_address_that_was_checked() {
 async fn one_bad_answer_among_good_ones_blocks() {
     let server = Server::answering([ok("hello")]).await;
     let mixed: &[&[&str]] = &[
-        &["127.0.0.1", "10.0.0.1"],
-        &["10.0.0.1", "127.0.0.1"],
+        &["127.0.0.1", "127.0.0.2"],
+        &["127.0.0.2", "127.0.0.1"],
         &["127.0.0.1", "::1"],
         &["127.0.0.1", "::ffff:127.0.0.1"],
-        &["127.0.0.1", "64:ff9b::7f00:1"],
-        &["93.184.216.34", "169.254.169.254", "127.0.0.1"],
-        &["2606:4700::1111", "fd00::1"],
     ];
     for answer in mixed {
         let script = Script::new(&[answer]);
         let error = ask(&script, policy(&[server.address]), &named(server.address)).await.unwrap_err();
-        let refused = matches!(error, EgressError::AddressBlocked { .. } | EgressError::SchemeNotAllowed { .. });
+        let refused = matches!(error, EgressError::AddressBlocked { .. });
         assert!(refused && error.never_sent(), "{answer:?}: {error:?}");
         assert_eq!(script.lookups(), 1);
     }
     assert_eq!(server.connections(), 0);
+
+    for (answer, expected) in [
+        (&["127.0.0.1", "10.0.0.1"][..], Refusal::Address),
+        (&["10.0.0.1", "127.0.0.1"], Refusal::Address),
+        (&["127.0.0.1", "64:ff9b::7f00:1"], Refusal::Address),
+        (&["93.184.216.34", "169.254.169.254", "127.0.0.1"], Refusal::Scheme),
+        (&["2606:4700::1111", "fd00::1"], Refusal::Scheme),
+    ] {
+        let found = refusal(answer, policy(&[server.address]), &named(server.address)).await;
+        assert_eq!(found, Some(expected), "{answer:?}");
+    }
 }
 
 #[tokio::test]
 async fn names_of_private_addresses_are_blocked_on_the_usual_port() {
     for answer in ["127.0.0.1", "10.0.0.1", "169.254.169.254", "::1", "fd00::1", "::ffff:10.0.0.1", "2002:a00:1::"] {
         for mixed in [&[answer][..], &["93.184.216.34", answer], &["2606:4700::1111", answer]] {
-            let error = ask(&Script::new(&[mixed]), Policy::default(), "https://some.test/").await.unwrap_err();
-            assert_eq!(error, EgressError::AddressBlocked { host: "some.test".to_owned() }, "{mixed:?}");
-            assert!(error.never_sent());
+            let found = refusal(mixed, Policy::default(), "https://some.test/").await;
+            assert_eq!(found, Some(Refusal::Address), "{mixed:?}");
         }
     }
+    assert_eq!(refusal(&["93.184.216.34", "2606:4700::1111"], Policy::default(), "https://some.test/").await, None);
 }
 
 #[tokio::test]
 async fn an_exception_does_not_carry_plain_http_to_public_addresses() {
-    let canary = Canary::new();
-    let (script, url) = (Script::new(&[&["93.184.216.34"]]), named(canary.address()));
-    let error = ask(&script, policy(&[canary.address()]), &url).await.unwrap_err();
-    assert_eq!(error, EgressError::SchemeNotAllowed { host: "some.test".to_owned() });
-    let url = url.replace("http:", "https:");
-    let error = ask(&script, policy(&[canary.address()]), &url).await.unwrap_err();
-    assert!(matches!(error, EgressError::PortNotAllowed { .. }), "{error:?}");
+    let policy = policy(&["127.0.0.1:3000".parse().unwrap()]);
+    for (url, expected) in [("http://some.test:3000/", Refusal::Scheme), ("https://some.test:3000/", Refusal::Port)] {
+        assert_eq!(refusal(&["93.184.216.34"], policy.clone(), url).await, Some(expected));
+    }
 }
 
 #[tokio::test]
 async fn rebinding_finds_no_second_lookup_to_change() {
     let server = Server::answering([ok("hello")]).await;
-    let script = Script::new(&[&["127.0.0.1"], &["169.254.169.254"]]);
+    let script = Script::new(&[&["127.0.0.1"], &["127.0.0.2"]]);
     let resolver: Arc<dyn Resolver> = Arc::<Script>::clone(&script);
     let egress = Egress::with_resolver(policy(&[server.address]), resolver).unwrap();
     let url = named(server.address);

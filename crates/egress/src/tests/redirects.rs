@@ -9,7 +9,7 @@ use url::Url;
 
 use super::egress;
 use super::server::{Canary, Server, ok, read_request, redirect};
-use crate::{EgressError, Request, redirect as rules};
+use crate::{EgressError, Policy, Request, redirect as rules};
 
 #[tokio::test]
 async fn a_redirect_is_the_answer_unless_asked_otherwise() {
@@ -30,9 +30,8 @@ async fn a_redirect_to_a_blocked_address_ends_there() {
         format!("http://2130706433:{port}/"),
         format!("https://[::ffff:127.0.0.1]:{port}/"),
         format!("http://localhost:{port}/"),
-        "https://169.254.169.254/latest/meta-data/".to_owned(),
         "file:///etc/passwd".to_owned(),
-        "https://user:secret@example.com/".to_owned(),
+        format!("https://user:secret@127.0.0.1:{port}/"),
         "https://[".to_owned(),
     ] {
         let server = Server::answering([redirect(302, &to)]).await;
@@ -158,6 +157,16 @@ async fn a_failure_after_a_redirect_counts_as_sent() {
 
 fn located(to: &str) -> HeaderMap {
     HeaderMap::from_iter([(reqwest::header::LOCATION, HeaderValue::from_str(to).unwrap())])
+}
+
+#[test]
+fn a_redirect_to_the_metadata_service_or_with_a_password_is_refused() {
+    let from = Url::parse("https://example.com/a").unwrap();
+    for to in ["https://169.254.169.254/latest/meta-data/", "https://user:secret@example.com/"] {
+        let next = rules::next(&Method::GET, &from, 302, &located(to));
+        let error = next.and_then(|next| Policy::default().check(&next.unwrap().url)).unwrap_err();
+        assert!(error.refused_here(), "{to}: {error:?}");
+    }
 }
 
 #[test]

@@ -3,13 +3,22 @@
 use serde::Deserialize;
 
 use super::egress;
-use super::server::{Server, ok};
-use crate::{Egress, EgressError, Method, Multipart, Policy, Request};
+use super::server::{Canary, Server, ok};
+use crate::{EgressError, Method, Multipart, Request};
 
 async fn sent(request: impl FnOnce(&str) -> Request) -> String {
     let server = Server::answering([ok("")]).await;
     egress(&[server.address]).send(request(&server.url("/path"))).await.unwrap();
     server.requests().remove(0)
+}
+
+/// The policy allows the listener, so only the request itself can be the reason.
+async fn assert_refused(request: impl FnOnce(&str) -> Request) {
+    let canary = Canary::new();
+    let request = request(&format!("http://{}/", canary.address()));
+    let error = egress(&[canary.address()]).send(request).await.unwrap_err();
+    assert!(matches!(error, EgressError::BadRequest { .. }) && error.never_sent(), "{error:?}");
+    canary.assert_untouched();
 }
 
 #[tokio::test]
@@ -51,14 +60,11 @@ async fn multipart_forms() {
     assert!(!request.contains("c\"at\r\n"), "{request}");
 
     let form = Multipart::new().file("file", "x", "no media type", &b"x"[..]);
-    let error = Egress::new(Policy::default()).unwrap();
-    let error = error.send(Request::post("https://1.1.1.1/").multipart(form)).await.unwrap_err();
-    assert!(matches!(error, EgressError::BadRequest { .. }) && error.never_sent());
+    assert_refused(|url| Request::post(url).multipart(form)).await;
 }
 
 #[tokio::test]
 async fn unsound_headers_are_refused_before_sending() {
-    let egress = Egress::new(Policy::default()).unwrap();
     for (name, value) in [
         ("x-a", "one\r\nx-b: two"),
         ("x-a", "nul\0"),
@@ -71,8 +77,7 @@ async fn unsound_headers_are_refused_before_sending() {
         ("proxy-authorization", "x"),
         ("accept-encoding", "br"),
     ] {
-        let error = egress.send(Request::get("https://1.1.1.1/").header(name, value)).await.unwrap_err();
-        assert!(matches!(error, EgressError::BadRequest { .. }) && error.never_sent(), "{name}: {error:?}");
+        assert_refused(|url| Request::get(url).header(name, value)).await;
     }
 }
 

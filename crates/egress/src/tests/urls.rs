@@ -37,15 +37,16 @@ const LOCAL: &[&str] = &[
     "[::]",
     "[::ffff:127.0.0.1]",
     "[::ffff:7f00:1]",
+];
+
+/// These could be routed off this machine, so no client may get them.
+const ELSEWHERE: &[&str] = &[
     "[::127.0.0.1]",
     "[64:ff9b::127.0.0.1]",
     "[64:ff9b:1::7f00:1]",
     "[2002:7f00:1::]",
     "[fe80::1]",
     "[fec0::1]",
-];
-
-const ELSEWHERE: &[&str] = &[
     "10.0.0.1",
     "172.16.0.1",
     "192.168.1.1",
@@ -139,18 +140,28 @@ fn public_urls_pass() {
 }
 
 #[tokio::test]
-async fn other_schemes_ports_and_user_names_are_refused() {
-    let egress = Egress::new(Policy::default()).unwrap();
-    let refused = async |url: &str| {
-        let error = egress.send(Request::get(url)).await.unwrap_err();
+async fn a_bad_url_does_not_reach_an_allowed_listener() {
+    let canary = Canary::new();
+    let egress = egress(&[canary.address()]);
+    for start in ["", "//", "ftp://", "ws://", "http://user@", "http://:secret@"] {
+        let error = egress.send(Request::get(format!("{start}{}/", canary.address()))).await.unwrap_err();
+        assert!(matches!(error, EgressError::BadUrl { .. }), "{start}: {error:?}");
+    }
+    canary.assert_untouched();
+}
+
+#[test]
+fn other_schemes_ports_and_user_names_are_refused() {
+    let refused = |url: &str| {
+        let error = Request::get(url).url.and_then(|url| Policy::default().check(&url)).unwrap_err();
         assert!(error.refused_here() && error.never_sent(), "{url}: {error:?}");
         error
     };
     for url in ["http://example.com/", "http://1.1.1.1/"] {
-        assert!(matches!(refused(url).await, EgressError::SchemeNotAllowed { .. }));
+        assert!(matches!(refused(url), EgressError::SchemeNotAllowed { .. }));
     }
     for url in ["https://example.com:22/", "https://1.1.1.1:80/", "https://example.com:0/"] {
-        assert!(matches!(refused(url).await, EgressError::PortNotAllowed { .. }));
+        assert!(matches!(refused(url), EgressError::PortNotAllowed { .. }));
     }
     for url in [
         "",
@@ -176,7 +187,7 @@ async fn other_schemes_ports_and_user_names_are_refused() {
         "https://user:secret@example.com/",
         "https://bsky.social@127.0.0.1/",
     ] {
-        assert!(matches!(refused(url).await, EgressError::BadUrl { .. }), "{url}");
+        assert!(matches!(refused(url), EgressError::BadUrl { .. }), "{url}");
     }
 }
 

@@ -4,8 +4,8 @@ use image::{GenericImageView, ImageDecoder};
 
 use super::Decoders;
 use super::container::Container;
-use crate::data::data;
 use crate::{Format, Problem, take_with};
+use suite::data;
 
 const GRID: &[u8] = include_bytes!("samples/grid-turned.heic");
 const MIRRORED: &[u8] = include_bytes!("samples/mirrored-odd.heic");
@@ -28,8 +28,9 @@ fn only(prefix: &str) -> Option<Decoders> {
 /// Each installed program by itself. CI on Linux has two.
 fn each_decoder() -> Vec<Decoders> {
     let found: Vec<Decoders> = ["ffmpeg", "heif-", "sips"].into_iter().filter_map(only).collect();
-    let needed = if cfg!(target_os = "linux") && std::env::var_os("CI").is_some() { 2 } else { 0 };
-    assert!(found.len() >= needed, "install ffmpeg and libheif-examples");
+    if found.len() < if cfg!(target_os = "linux") { 2 } else { 1 } {
+        suite::missing("ffmpeg or libheif-examples is not installed");
+    }
     found
 }
 

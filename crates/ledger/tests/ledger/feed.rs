@@ -13,7 +13,7 @@ use wire::Fault;
 use crate::desk::{ADA, BAKERY, CAFE, CARA, Desk, create, edit, fresh, memory, person, persona, post};
 use crate::replica::{Replica, expected};
 use crate::storm::Dice;
-use crate::suite::size;
+use suite::size;
 
 const SPEAKERS: [Option<u128>; 3] = [None, Some(BAKERY), Some(CAFE)];
 

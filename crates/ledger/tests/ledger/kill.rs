@@ -51,7 +51,7 @@ fn what_was_answered_survives_a_kill_in_the_middle_of_commits() {
     let file = folder.path().join("ledger.db");
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
     let (mut answered, mut lines) = (Vec::new(), 0);
-    let runs = crate::suite::size(6, 25);
+    let runs = suite::size(6, 25);
     for run in 0..runs {
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["--exact", "kill::writes_until_it_is_killed", "--ignored", "--nocapture"])

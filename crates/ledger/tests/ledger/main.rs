@@ -17,8 +17,7 @@ mod replica;
 mod rows;
 mod stories;
 mod storm;
-#[path = "../../../testkit/src/suite.rs"]
-mod suite;
 mod together;
+mod upgrade;
 mod writers;
 mod written;

@@ -28,12 +28,15 @@ fn binaries() -> Option<PathBuf> {
     found.pop()
 }
 
+fn cluster() -> Option<&'static Cluster> {
+    if CLUSTER.is_none() {
+        suite::missing("PostgreSQL is not installed");
+    }
+    CLUSTER.as_ref()
+}
+
 fn start() -> Option<Cluster> {
-    let Some(bin) = binaries() else {
-        assert!(std::env::var_os("CI").is_none_or(|ci| ci != "true"), "PostgreSQL is missing");
-        eprintln!("skipped: PostgreSQL is not installed");
-        return None;
-    };
+    let bin = binaries()?;
     let folder = tempfile::Builder::new().prefix("sendoff-pg-").tempdir().unwrap().keep();
     let script = format!(
         "set -e; cd {folder}; {bin}/initdb -D data -U owner -A trust --locale=C -E UTF8 >init.log 2>&1; \
@@ -92,22 +95,22 @@ fn options(cluster: &Cluster, user: &str) -> PgConnectOptions {
 
 /// A store as the server has it; `None` where there is no PostgreSQL.
 pub async fn store() -> Option<Arc<PgStore>> {
-    let cluster = CLUSTER.as_ref()?;
+    let cluster = cluster()?;
     Some(Arc::new(PgStore::connect(options(cluster, ROLE), 16).await.unwrap()))
 }
 
 /// As [`store`], under a name by which its connections can be found.
 pub async fn store_named(name: &str) -> Option<Arc<PgStore>> {
-    let options = options(CLUSTER.as_ref()?, ROLE).application_name(name);
+    let options = options(cluster()?, ROLE).application_name(name);
     Some(Arc::new(PgStore::connect(options, 8).await.unwrap()))
 }
 
 /// One connection of that role, without the store around it.
 pub async fn naked() -> Option<PgConnection> {
-    Some(PgConnection::connect_with(&options(CLUSTER.as_ref()?, ROLE)).await.unwrap())
+    Some(PgConnection::connect_with(&options(cluster()?, ROLE)).await.unwrap())
 }
 
 /// As the owner of the tables.
 pub async fn owner() -> Option<PgPool> {
-    Some(PgPoolOptions::new().max_connections(2).connect_with(options(CLUSTER.as_ref()?, "owner")).await.unwrap())
+    Some(PgPoolOptions::new().max_connections(2).connect_with(options(cluster()?, "owner")).await.unwrap())
 }

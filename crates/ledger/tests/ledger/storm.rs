@@ -11,7 +11,7 @@ use wire::push::Answer;
 
 use crate::desk::{ADA, BEN, Desk, Laptop, create, edit, new_text, post};
 use crate::replica::Replica;
-use crate::suite::size;
+use suite::size;
 
 /// Rolls dice: the same every time for a seed.
 pub struct Dice(pub u64);

@@ -42,8 +42,9 @@ async fn a_megabyte_is_refused_before_anything_is_computed() {
     let stage = Stage::new(Store::Sqlite).await;
     let mut browser = stage.browser();
     let begun = Device::new("Laptop").begin(&stage, &mut browser).await;
-    let page = browser.sign_in(&begun.flow, "ada@example.com", &"x".repeat(1024 * 1024)).await;
-    assert_eq!(page.status, 413);
+    let password = "x".repeat(1024 * 1024);
+    let page = crate::deadline::within(2, browser.sign_in(&begun.flow, "ada@example.com", &password)).await;
+    assert_eq!(page.expect("it is refused at once").status, 413);
 }
 
 both!(a_forgotten_password_is_replaced_by_mail_and_all_devices_are_out, |store| {

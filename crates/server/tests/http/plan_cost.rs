@@ -82,5 +82,6 @@ async fn push_rate_with_and_without_a_plan() {
         };
         let (rate, change) = (median(rates), (median(ratios) - 1.0) * 100.0);
         println!("{name}: {rate:.0} pushes/s without a plan, {change:+.1}% with one (medians of {ROUNDS} rounds)");
+        assert!(change >= -5.0, "a plan may cost at most 5% of the push rate");
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::stage::{PASSWORD, Stage, Store, address, counterpart_folder, skipped, until};
-use crate::suite::size;
+use suite::size;
 
 /// What is looked at in each answer.
 pub const CHECKS: &str = "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance,missing_required_header";

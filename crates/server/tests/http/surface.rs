@@ -1,6 +1,6 @@
 //! The HTTP surface: errors, headers, bounds, slow clients, and a server that stops.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use domain::Mutation;
 use domain::id::PostId;
@@ -10,6 +10,7 @@ use server::serve::Bounds;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
+use crate::deadline::within;
 use crate::stage::{Device, PASSWORD, Stage, Store, address};
 use crate::{both, organisations};
 
@@ -142,13 +143,10 @@ async fn raw(stage: &Stage, bytes: &[u8]) -> TcpStream {
 
 /// Longer than any test: a bound of this length cannot be what ended a connection.
 const NEVER: Duration = Duration::from_secs(3_600);
-const PATIENCE: Duration = Duration::from_secs(20);
 
-/// How long until the other side closes; None if it has not within the time.
-async fn closed(mut stream: TcpStream, within: Duration) -> Option<Duration> {
-    let began = Instant::now();
-    let mut sink = Vec::new();
-    tokio::time::timeout(within, stream.read_to_end(&mut sink)).await.ok().map(|_| began.elapsed())
+/// Whether the other side closes the connection in time.
+async fn closes(mut stream: TcpStream, seconds: u64) -> bool {
+    within(seconds, stream.read_to_end(&mut Vec::new())).await.is_some()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -163,17 +161,17 @@ async fn slow_clients_are_cut_and_others_are_served() {
         b"GET / HTTP/1.1\r\nHost: x\r\n",
         b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n",
     ] {
-        let took = closed(raw(&stage, bytes).await, PATIENCE).await;
-        assert!(took.is_some(), "{:?} is still open", String::from_utf8_lossy(bytes));
+        assert!(closes(raw(&stage, bytes).await, 5).await, "{:?} is still open", String::from_utf8_lossy(bytes));
     }
     // drips a header every so often
     let mut stream = raw(&stage, b"GET / HTTP/1.1\r\nHost: x\r\n").await;
-    let began = Instant::now();
     // too few in that time to reach the limit on headers
-    while stream.write_all(b"X-A: b\r\n").await.is_ok() {
-        assert!(began.elapsed() < PATIENCE, "a dripping head is never cut");
-        tokio::time::sleep(Duration::from_millis(400)).await;
-    }
+    let drip = async {
+        while stream.write_all(b"X-A: b\r\n").await.is_ok() {
+            tokio::time::sleep(Duration::from_millis(200)).await;
+        }
+    };
+    within(4, drip).await.expect("a dripping head is cut");
 
     // sixty that hang, and everybody else is answered
     let mut hanging = Vec::new();
@@ -214,8 +212,8 @@ async fn connections_are_bounded_for_all_and_for_each() {
         open.push(raw(&stage, b"GET /").await);
     }
     let fifth = raw(&stage, b"GET /").await;
-    assert!(closed(fifth, PATIENCE).await.is_some(), "the fifth is closed");
-    assert!(closed(open.remove(0), Duration::from_millis(300)).await.is_none(), "the first is not");
+    assert!(closes(fifth, 2).await, "the fifth is closed");
+    assert!(!closes(open.remove(0), 1).await, "the first is not");
     drop(open);
     crate::stage::until("a free place", async || {
         let response = stage.http.get(format!("{}/healthz", stage.origin)).send().await;
@@ -235,7 +233,7 @@ async fn a_head_that_is_too_large_is_refused() {
         let mut stream = TcpStream::connect(stage.address).await.unwrap();
         let _ = stream.write_all(head.as_bytes()).await;
         let mut answer = Vec::new();
-        let _ = tokio::time::timeout(PATIENCE, stream.read_to_end(&mut answer)).await.unwrap();
+        let _ = within(5, stream.read_to_end(&mut answer)).await.unwrap();
         let answer = String::from_utf8_lossy(&answer);
         assert!(answer.is_empty() || answer.starts_with("HTTP/1.1 4"), "{answer}");
     }
@@ -247,7 +245,7 @@ async fn stopping_waits_for_requests_and_not_for_idlers() {
     let bounds = Bounds { head: NEVER, stop: NEVER, ..Bounds::default() };
     let mut stage = Stage::new(Store::Sqlite).await.with_bounds(bounds).await;
     assert_eq!(stage.call(Method::GET, "/healthz", None, None).await.0, 204);
-    assert!(tokio::time::timeout(PATIENCE, stage.stop()).await.is_ok(), "a kept connection is closed");
+    assert!(within(1, stage.stop()).await.is_some(), "a kept connection is closed");
 
     let bounds = Bounds { stop: Duration::from_secs(1), ..Bounds::default() };
     let mut stage = Stage::new(Store::Sqlite).await.with_bounds(bounds).await;
@@ -257,11 +255,11 @@ async fn stopping_waits_for_requests_and_not_for_idlers() {
     let mut go_on = [0; 12];
     hanging.read_exact(&mut go_on).await.unwrap();
     assert_eq!(&go_on, b"HTTP/1.1 100");
-    let took = stage.stop().await;
+    let took = within(4, stage.stop()).await.expect("it stops soon after its limit");
     assert!(took >= Duration::from_millis(900), "{took:?}");
     // it was cut, and not answered when its own time ran out
     let mut rest = Vec::new();
-    let _ = tokio::time::timeout(PATIENCE, hanging.read_to_end(&mut rest)).await.unwrap();
+    let _ = within(5, hanging.read_to_end(&mut rest)).await.unwrap();
     assert_eq!(String::from_utf8_lossy(&rest), " Continue\r\n\r\n");
 }
 
@@ -354,6 +352,6 @@ async fn tls_speaks_both_versions_and_does_not_wait_for_silence() {
     assert_eq!((answer.status().as_u16(), answer.version()), (204, reqwest::Version::HTTP_11));
     // neither plain HTTP nor silence holds a place
     for bytes in [&b""[..], b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n"] {
-        assert!(closed(raw(&stage, bytes).await, PATIENCE).await.is_some());
+        assert!(closes(raw(&stage, bytes).await, 5).await);
     }
 }

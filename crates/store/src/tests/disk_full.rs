@@ -77,7 +77,7 @@ impl Drop for SmallDisk {
 async fn a_full_disk_refuses_whole_changes_and_recovers_without_a_restart() {
     let laptop = Laptop::new();
     let Some(disk) = SmallDisk::mount(&laptop.folder.path().join("disk")) else {
-        println!("skipped: mounting a small disk needs root");
+        suite::skip("mounting a small disk needs root");
         return;
     };
     let dir = disk.0.join("profile");

@@ -28,9 +28,8 @@ impl Axe {
         let path: PathBuf = counterparts()?.join("axe/node_modules/axe-core/axe.min.js");
         match fs::read_to_string(&path) {
             Ok(script) => Some(Self { script }),
-            Err(error) => {
-                assert!(std::env::var("CI").as_deref() != Ok("true"), "{}: {error}", path.display());
-                eprintln!("skipped: no axe-core at {}", path.display());
+            Err(_) => {
+                suite::missing(format_args!("no axe-core at {}", path.display()));
                 None
             }
         }

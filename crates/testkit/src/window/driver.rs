@@ -70,8 +70,7 @@ impl Window {
     pub fn chromium() -> Option<Self> {
         let program = Path::new("/usr/bin/chromedriver");
         if !program.exists() {
-            assert!(std::env::var("CI").as_deref() != Ok("true"), "Chromium is not installed");
-            eprintln!("skipped: Chromium is not installed");
+            suite::missing("Chromium is not installed");
             return None;
         }
         // its sandbox does not work for root, as who tests run in containers

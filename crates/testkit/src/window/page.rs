@@ -10,6 +10,19 @@ use crate::wait::{Backoff, until};
 const PATIENCE: Duration = Duration::from_secs(20);
 
 impl Window {
+    /// Saves a screenshot in each theme, if `SENDOFF_SHOTS` names a folder.
+    ///
+    /// # Panics
+    /// It can't be saved.
+    pub fn shot(&self, name: &str) {
+        let Some(folder) = std::env::var_os("SENDOFF_SHOTS").map(std::path::PathBuf::from) else { return };
+        for theme in ["dark", "light"] {
+            self.script("document.documentElement.dataset.theme = arguments[0]", &[json!(theme)]);
+            self.settle();
+            std::fs::write(folder.join(format!("{name}-{theme}.png")), self.picture()).expect("a writable folder");
+        }
+    }
+
     /// Goes to an address of the page, and waits until what `ready` selects is there and nothing is being loaded.
     ///
     /// # Panics
@@ -36,6 +49,14 @@ impl Window {
     pub fn command(&self, words: &str) {
         self.ask_the_palette(words);
         self.press(&[key::ENTER]);
+    }
+
+    /// Closes the open dialog, if there is one, and discards its edits.
+    pub fn discard(&self) {
+        self.press(&[key::ESCAPE]);
+        if let Some(button) = self.look_for("//*[@id='dialog-discard']") {
+            button.click();
+        }
     }
 
     /// Opens the palette and types these words into it.

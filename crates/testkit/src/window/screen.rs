@@ -28,9 +28,19 @@ impl Screen {
     /// # Panics
     /// There is no screen, or no such window on it.
     pub fn with_the_window_of(class: &str) -> Self {
+        Self::other_than(x11rb::NONE, class)
+    }
+
+    /// Another window of the same class, such as the system's file dialog.
+    #[must_use]
+    pub fn dialog(&self, class: &str) -> Self {
+        Self::other_than(self.window, class)
+    }
+
+    fn other_than(except: u32, class: &str) -> Self {
         let (server, number) = x11rb::connect(None).expect("a screen");
         let root = server.setup().roots[number].root;
-        let window = until("the window is on the screen", PATIENCE, || found(&server, root, class));
+        let window = until("the window is on the screen", PATIENCE, || found(&server, root, class, except));
         Self { server, window }
     }
 
@@ -99,7 +109,7 @@ impl Screen {
 }
 
 /// The one window of that class that can be asked to close, anywhere below `parent`.
-fn found(server: &RustConnection, parent: u32, class: &str) -> Option<u32> {
+fn found(server: &RustConnection, parent: u32, class: &str, except: u32) -> Option<u32> {
     let children = server.query_tree(parent).ok()?.reply().ok()?.children;
     let text = |window: u32| {
         let asked = server.get_property(false, window, AtomEnum::WM_CLASS, AtomEnum::STRING, 0, 256).ok()?;
@@ -116,8 +126,8 @@ fn found(server: &RustConnection, parent: u32, class: &str) -> Option<u32> {
     children
         .iter()
         .copied()
-        .find(|window| is_it(*window) == Some(true))
-        .or_else(|| children.iter().find_map(|child| found(server, *child, class)))
+        .find(|window| *window != except && is_it(*window) == Some(true))
+        .or_else(|| children.iter().find_map(|child| found(server, *child, class, except)))
 }
 
 fn atom(server: &RustConnection, name: &str) -> Atom {

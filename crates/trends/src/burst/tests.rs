@@ -1,5 +1,4 @@
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::time::Instant;
 
 use proptest::prelude::*;
@@ -80,16 +79,12 @@ fn nab(alarms: &[usize], windows: &[(usize, usize)]) -> (f64, usize, usize) {
 
 #[test]
 fn it_scores_at_least_75_on_the_numenta_tweet_series() {
-    let root = std::env::var_os("SENDOFF_CONFORMANCE_DATA")
-        .map_or_else(|| PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data")), PathBuf::from);
-    let Ok(labels) = std::fs::read(root.join("trends/windows.json")) else {
-        assert!(std::env::var_os("CI").is_none(), "the conformance data is missing: {}", root.display());
-        return println!("skipped: no conformance data at {}", root.display());
-    };
+    let Some(root) = suite::data("trends") else { return };
+    let labels = std::fs::read(root.join("windows.json")).unwrap();
     let labels: BTreeMap<String, Vec<(String, String)>> = serde_json::from_slice(&labels).unwrap();
     let (mut sum, mut all) = (0.0, 0.0);
     for (file, windows) in labels {
-        let text = std::fs::read_to_string(root.join("trends").join(&file)).unwrap();
+        let text = std::fs::read_to_string(root.join(&file)).unwrap();
         let rows: Vec<(&str, &str)> = text.lines().skip(1).filter_map(|line| line.split_once(',')).collect();
         let index = |time: &str| rows.iter().position(|(at, _)| time.starts_with(at)).unwrap();
         let windows: Vec<(usize, usize)> = windows.iter().map(|(start, end)| (index(start), index(end))).collect();

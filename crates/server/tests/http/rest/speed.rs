@@ -1,5 +1,5 @@
-//! The REST API's two performance goals. The default suite only checks that the benchmark works; the figures come from
-//! `cargo xtask test --full -p server --test http rest::speed -- --nocapture --test-threads 1`.
+//! The REST API's two performance goals. The figures come from
+//! `cargo xtask test --full -p server --test http rest::speed -- --include-ignored --nocapture --test-threads 1`.
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -13,8 +13,8 @@ use wire::push::{Answer, Envelope, Push};
 
 use super::{Client, bakery, tomorrow};
 use crate::both;
-use crate::stage::{Stage, until};
-use crate::suite::size;
+use crate::stage::{Stage, Store, until};
+use suite::size;
 
 const CONNECTIONS: usize = 32;
 
@@ -44,7 +44,7 @@ impl Connection {
 
 /// Requests per second.
 async fn rate(stage: &Stage, paths: &[String], token: &str) -> f64 {
-    let (began, time) = (Instant::now(), Duration::from_millis(size(50, 1_500)));
+    let (began, time) = (Instant::now(), Duration::from_millis(1_500));
     let callers = (0..CONNECTIONS).map(|caller| {
         let (address, paths, token) = (stage.address, paths.to_vec(), token.to_owned());
         tokio::spawn(async move {
@@ -65,32 +65,41 @@ fn median(mut all: Vec<f64>) -> f64 {
     all[all.len() / 2]
 }
 
-both!(reading_a_post_keeps_up_with_the_empty_rate, |store| {
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a benchmark"]
+async fn reading_a_post_keeps_up_with_the_empty_rate() {
+    let ratios = [read_ratios(Store::Sqlite).await, read_ratios(Store::Postgres).await].concat();
+    assert!(ratios.iter().all(|ratio| *ratio >= 0.25), "{ratios:?}");
+}
+
+/// The rate of reading a post as a share of the empty rate, for each kind of token.
+async fn read_ratios(store: Store) -> Vec<f64> {
     let stage = Stage::new(store).await;
-    let Some((ada, org)) = bakery(&stage).await else { return };
+    let (ada, org) = bakery(&stage).await.unwrap();
     let post = json!({
         "text": "Rye is back on Friday. Come early!",
         "platform_identity_ids": [ada.manual_identity("Bakery").await],
         "scheduled_at": tomorrow(),
     });
     let mut paths = Vec::new();
-    for _ in 0..size(3, 250) {
+    for _ in 0..250 {
         paths.push(format!("/content/{}", ada.send("POST /content", post.clone()).await.id()));
     }
     let token = ada.token_with(&org, &["content:read"]).await.token;
+    let mut found = Vec::new();
     for (name, token) in [("JWT", &ada.token), ("API token", &token)] {
         let (mut empty, mut ratios) = (Vec::new(), Vec::new());
-        for _ in 0..size(1, 5) {
+        for _ in 0..5 {
             let baseline = rate(&stage, &["/healthz".to_owned()], token).await;
             ratios.push(rate(&stage, &paths, token).await / baseline);
             empty.push(baseline);
         }
         let ratio = median(ratios);
         println!("{store:?}, {name}: {ratio:.2} of {:.0} empty requests a second", median(empty));
-        // the target is 0.25, and runs fall on either side of it, so only a clear regression fails
-        assert!(ratio >= size(0.0, 0.15), "{ratio}");
+        found.push(ratio);
     }
-});
+    found
+}
 
 /// An organisation with this many drafts, indexed.
 async fn with_posts(stage: &Stage, count: usize) -> Option<Client> {
@@ -115,7 +124,7 @@ async fn with_posts(stage: &Stage, count: usize) -> Option<Client> {
 
 both!(a_page_costs_the_same_in_a_large_organisation, |store| {
     let (small, large) = (Stage::new(store).await, Stage::new(store).await);
-    let counts = size([100, 700], [1_000, 100_000]);
+    let counts = size([100, 2_000], [1_000, 100_000]);
     let Some(few) = with_posts(&small, counts[0]).await else { return };
     let many = with_posts(&large, counts[1]).await.unwrap();
     assert_eq!(large.count("SELECT count(*) FROM content_index").await, counts[1] as i64);
@@ -127,15 +136,16 @@ both!(a_page_costs_the_same_in_a_large_organisation, |store| {
             let cursor = if query == "cursor=" { cursor.as_str().unwrap() } else { "" };
             asked.push((Connection::to(stage.address).await, format!("/content?{query}{cursor}"), &client.token));
         }
-        for _ in 0..size(1, 41) {
+        for _ in 0..size(15, 41) {
             for (times, (connection, path, token)) in times.iter_mut().zip(&mut asked) {
                 let began = Instant::now();
                 connection.get(path, token).await;
                 times.push(began.elapsed().as_secs_f64() * 1_000.0);
             }
         }
-        let [few, many] = times.map(median);
+        // with few samples and other tests running, the fastest is the one that nothing disturbed
+        let [few, many] = times.map(|times| size(times.iter().copied().fold(f64::MAX, f64::min), median(times)));
         println!("{store:?}, /content?{query}: {few:.1} ms at {} posts, {many:.1} ms at {}", counts[0], counts[1]);
-        assert!(size(true, many <= few * 2.0));
+        assert!(many <= few * 2.0, "{query}: {many:.1} ms against {few:.1} ms");
     }
 });

@@ -6,11 +6,7 @@ use std::process::Stdio;
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
 
-/// Says what is missing; fails where everything must run.
-pub fn skipped(what: &str) {
-    assert!(std::env::var("CI").as_deref() != Ok("true"), "{what}");
-    eprintln!("skipped: {what}");
-}
+pub use suite::missing as skipped;
 
 /// Where `cargo xtask test` installs them.
 pub fn folder() -> Option<PathBuf> {
