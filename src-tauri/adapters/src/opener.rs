@@ -1,4 +1,4 @@
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::process::{Command, Stdio};
 use std::thread;
 
@@ -29,8 +29,8 @@ impl Opener for SystemOpener {
             return Err("Only web links can be opened in the browser.".to_owned());
         }
         let opened = match &self.program {
-            Some(program) => start(Command::new(program).arg(url)),
-            None => open::that_detached(url),
+            Some(program) => start(subprocess::command(program).arg(url)),
+            None => open_with_default(url.as_ref()),
         };
         opened.map_err(|error| {
             tracing::warn!(error.message = %error.kind(), "the browser did not start");
@@ -40,8 +40,27 @@ impl Opener for SystemOpener {
     }
 
     fn open_file(&self, path: &std::path::Path) -> Result<(), String> {
-        open::that_detached(path).map_err(|error| error.to_string())
+        open_with_default(path.as_ref()).map_err(|error| error.to_string())
     }
+}
+
+#[cfg(target_os = "linux")]
+fn open_with_default(target: &OsStr) -> std::io::Result<()> {
+    use std::os::unix::process::CommandExt as _;
+
+    // Only an AppImage's environment needs cleaning. A group of its own lets the browser outlive Ctrl+C in Sendoff's terminal.
+    if std::env::var_os("APPDIR").is_none() {
+        return open::that_detached(target);
+    }
+    let launch = |opener: &Command| {
+        start(subprocess::command(opener.get_program()).args(opener.get_args()).process_group(0)).ok()
+    };
+    open::commands(target).iter().find_map(launch).ok_or_else(|| std::io::ErrorKind::NotFound.into())
+}
+
+#[cfg(not(target_os = "linux"))]
+fn open_with_default(target: &OsStr) -> std::io::Result<()> {
+    open::that_detached(target)
 }
 
 fn start(command: &mut Command) -> std::io::Result<()> {

@@ -103,7 +103,7 @@ fn file(path: &Path) -> OsString {
 
 /// The command up to its input: what it may do, and of which type the file is, so that nothing is guessed.
 fn command(program: &Path, kind: MediaType, from: &Path, seek: Option<String>) -> Command {
-    let mut command = Command::new(program);
+    let mut command = subprocess::command(program);
     command.args(["-nostdin", "-hide_banner", "-loglevel", "error", "-y", "-protocol_whitelist", "file,pipe"]);
     match kind {
         MediaType::WebM | MediaType::Mkv => command.args(["-f", "matroska"]),

@@ -2,7 +2,6 @@
 
 use std::io::Cursor;
 use std::path::PathBuf;
-use std::process::Command;
 
 use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader};
 
@@ -44,7 +43,7 @@ impl Converter {
             Self::Sips(program) => (program, vec!["-s", "format", "png", input, "--out", OUTPUT]),
             Self::Libheif(program) => (program, vec![input, OUTPUT]),
         };
-        if !run(Command::new(program).args(arguments), folder.path(), &NO_DECODER)? {
+        if !run(subprocess::command(program).args(arguments), folder.path(), &NO_DECODER)? {
             return Ok(None);
         }
         // libheif numbers the images of a file that has several, and doesn't say which is the primary one

@@ -4,7 +4,6 @@
 use std::fs::File;
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
-use std::process::Command;
 
 use image::{DynamicImage, RgbImage};
 
@@ -78,7 +77,7 @@ fn layer(
     // the stream may declare another size than the container
     let pixels = u64::from(tiles.size.0 + PADDING) * u64::from(tiles.size.1 + PADDING);
     for option in FRAME_TIMING {
-        let mut command = Command::new(program);
+        let mut command = subprocess::command(program);
         command.args([
             "-nostdin",
             "-hide_banner",

@@ -18,13 +18,13 @@ pub(crate) fn register(handler: &Handler) -> io::Result<()> {
     if !written {
         std::fs::write(&file, wanted)?;
         // a cache for some desktops; the others do without it
-        let _ = run(Command::new("update-desktop-database").arg(&folder));
+        let _ = run(subprocess::command("update-desktop-database").arg(&folder));
     }
     if written && chosen() {
         return Ok(());
     }
-    run(Command::new("xdg-mime").args(["default", FILE, TYPE]))
-        .or_else(|_| run(Command::new("gio").args(["mime", TYPE, FILE])))
+    run(subprocess::command("xdg-mime").args(["default", FILE, TYPE]))
+        .or_else(|_| run(subprocess::command("gio").args(["mime", TYPE, FILE])))
 }
 
 fn applications() -> io::Result<PathBuf> {
@@ -33,7 +33,7 @@ fn applications() -> io::Result<PathBuf> {
 }
 
 fn chosen() -> bool {
-    let answer = Command::new("xdg-mime").args(["query", "default", TYPE]).stderr(Stdio::null()).output();
+    let answer = subprocess::command("xdg-mime").args(["query", "default", TYPE]).stderr(Stdio::null()).output();
     answer.is_ok_and(|answer| String::from_utf8_lossy(&answer.stdout).lines().next().map(str::trim) == Some(FILE))
 }
 
