@@ -108,12 +108,15 @@ fn answer(request: &Request, now: i64) -> Response {
             Response::new(422, json!({ "error": "This method requires an authenticated user" }))
         }
         "/xrpc/app.bsky.unspecced.getTrends" => ok(json!({ "trends": [
-            { "topic": "1", "displayName": "Bake Off", "link": "/profile/trending.bsky.app/feed/1", "postCount": 12_400, "status": "hot" },
+            { "topic": "1", "displayName": "Bake Off", "link": "/profile/trending.bsky.app/feed/1", "postCount": 12_400, "status": "trending" },
         ] })),
         "/api/v1/search_by_date" => {
             let story = |n: i64| json!({ "objectID": n.to_string(), "created_at_i": now - 60 * n, "author": format!("user{n}"), "title": "Smart ovens" });
             ok(json!({ "hits": (0..9).map(story).collect::<Vec<_>>() }))
         }
+        "/w/api.php" => ok(json!({ "query": {
+            "redirects": [{ "from": "Secale cereale", "to": "Roggen" }], "pages": [{ "ns": 0, "title": "Roggen" }],
+        } })),
         path if path.contains("/per-article/de.wikipedia/all-access/user/Roggen/daily/") => {
             let day = |back: i64| json!({ "timestamp": time(now - back * DAY_S).strftime("%Y%m%d00").to_string(), "views": if back == 1 { 1_500 } else { 500 } });
             ok(json!({ "items": (1..20).map(day).collect::<Vec<_>>() }))
@@ -139,9 +142,13 @@ fn every_kind_of_source_is_read_and_ranked_by_fit() {
     allow(laptop, &world.url);
     let audience = json!({ "name": "Bakers", "topics": ["rye"], "avoid": ["fire"] });
     app.ask("save_audience", json!({ "text": audience }));
-    for (kind, query) in
-        [("mastodon", ""), ("hashtag", "#coffee"), ("bluesky", ""), ("hacker_news", "oven"), ("wikipedia", "roggen")]
-    {
+    for (kind, query) in [
+        ("mastodon", ""),
+        ("hashtag", "#coffee"),
+        ("bluesky", ""),
+        ("hacker_news", "oven"),
+        ("wikipedia", "secale cereale"),
+    ] {
         add(
             laptop,
             json!({ "kind": kind, "url": world.url, "query": query, "language": "de", "contact": "ada@bakery.example" }),
@@ -159,7 +166,7 @@ fn every_kind_of_source_is_read_and_ranked_by_fit() {
     assert_eq!(of("Rye mill on fire")["audiences"][0]["avoided"], json!(["fire"]));
     assert_eq!(of("Bake Off")["evidence"], "Trending on Bluesky: 12,400 posts.");
     assert_eq!(of("oven")["evidence"], "9 submitters in 24 hours, usually next to none.");
-    assert_eq!(of("roggen")["evidence"], "Three times the usual: 1,500 views on the last full day, usually 500.");
+    assert_eq!(of("Roggen")["evidence"], "Three times the usual: 1,500 views on the last full day, usually 500.");
     assert_eq!((&of("#Coffee")["rising"], of("#Coffee")["sources"].as_array().unwrap().len()), (&json!(false), 2));
     assert!(world.requests("per-article")[0].header("user-agent").ends_with(" (ada@bakery.example)"));
     assert!(!world.requests("getTrends")[0].header("user-agent").contains("ada"));

@@ -138,7 +138,8 @@ fn bluesky(answer: &Value, now: i64) -> Result<Reading, SourceError> {
             about: text(trend, "description", ABOUT_MAX).or_else(|| text(trend, "category", 40)).unwrap_or_default(),
             examples: link.iter().map(|url| Example { title: title.clone(), url: url.clone() }).collect(),
             counts: BTreeMap::from([(now - now.rem_euclid(HOUR_S), number(trend, "postCount")?)]),
-            hot: string(trend, "status") == Some("hot"),
+            // the lexicon lists only `hot`; the service sends `trending`, then `saturating`, `cooling` and `stale`
+            hot: matches!(string(trend, "status"), Some("hot" | "trending")),
             title,
             link,
         })
@@ -194,6 +195,20 @@ fn wikipedia(source: &TrendSource, answer: &Value, now: i64) -> Result<Reading, 
         title,
         ..Topic::default()
     }]))
+}
+
+/// Asks Wikipedia whether the source's title is a redirect, whose views are counted apart from the article's.
+pub fn redirect_request(source: &TrendSource) -> String {
+    let wiki = format!("https://{}.wikipedia.org", edition(source));
+    let base = if source.kind.default_url() == Some(source.base()) { &wiki } else { &source.url };
+    format!("{base}/w/api.php?action=query&format=json&formatversion=2&redirects=1&titles={}", article(source))
+}
+
+/// The article's title in an answer to [`redirect_request`]. `None` if the title was no redirect.
+pub fn redirect_target(answer: &[u8]) -> Option<String> {
+    let answer: Value = serde_json::from_slice(answer).ok()?;
+    answer.pointer("/query/redirects/0")?;
+    string(answer.pointer("/query/pages/0")?, "title").map(|title| one_line(title, 255))
 }
 
 fn edition(source: &TrendSource) -> &str {

@@ -165,6 +165,7 @@ pub(crate) async fn record(
 async fn read(engine: &Engine, source: &TrendSource, stored: &Stored) -> Result<(Reading, Validators), FeedFailure> {
     let (known, known_until, now) =
         (&stored.state.validators, stored.history.observed_until(), engine.now().as_second());
+    let source = &follow_redirect(engine, source).await?;
     let requests = source::requests(source, known_until, now);
     if source.kind == SourceKind::Feed {
         return match engine.read_feed(&requests.main, known).await? {
@@ -181,6 +182,20 @@ async fn read(engine: &Engine, source: &TrendSource, stored: &Stored) -> Result<
         None => None,
     };
     Ok((source::read(source, &main, extra.as_deref(), known_until, now).map_err(unusable)?, Validators::default()))
+}
+
+/// The source with the title that its Wikipedia article has now. Asked at every check, because articles get renamed.
+async fn follow_redirect(engine: &Engine, source: &TrendSource) -> Result<TrendSource, FeedFailure> {
+    if source.kind != SourceKind::Wikipedia {
+        return Ok(source.clone());
+    }
+    let target = match read_json(engine, source, &source::redirect_request(source)).await {
+        Ok(answer) => source::redirect_target(&answer),
+        Err(failure) if source.url.is_empty() || failure.retry_after_s.is_some() => return Err(failure),
+        // a mirror may serve only the page views
+        Err(_) => None,
+    };
+    Ok(TrendSource { query: target.unwrap_or_else(|| source.query.clone()), ..source.clone() })
 }
 
 async fn read_json(engine: &Engine, source: &TrendSource, url: &str) -> Result<Vec<u8>, FeedFailure> {

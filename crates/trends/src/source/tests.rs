@@ -67,6 +67,23 @@ fn bluesky_and_wikipedia_are_read() {
 }
 
 #[test]
+fn only_a_growing_bluesky_topic_rises() {
+    for (status, rises) in [("trending", true), ("saturating", false), ("cooling", false), ("stale", false)] {
+        let answer = json!({ "trends": [{ "topic": "Rye", "postCount": 900, "status": status }] });
+        assert_eq!(topics(SourceKind::Bluesky, &answer, &Value::Null)[0].hot, rises, "{status}");
+    }
+}
+
+#[test]
+fn a_wikipedia_title_changes_only_if_it_is_a_redirect() {
+    let request = redirect_request(&TrendSource { url: String::new(), ..source(SourceKind::Wikipedia, "r&b") });
+    assert!(request.starts_with("https://en.wikipedia.org/w/api.php?") && request.ends_with("&titles=R%26b"));
+    for answer in ["", "[]", r#"{"query":{"pages":[{"title":"Rye"}]}}"#, r#"{"query":{"redirects":[{}]}}"#] {
+        assert_eq!(redirect_target(answer.as_bytes()), None, "{answer}");
+    }
+}
+
+#[test]
 fn a_full_page_of_stories_covers_only_the_time_since_its_oldest() {
     let story = |n: i64| json!({ "objectID": n.to_string(), "created_at_i": NOW - n, "title": if n == 0 { "Rust 2" } else { "We must" } });
     for (hits, expected) in [(3, NOW - 28 * DAY_S), (200, NOW - 199)] {
