@@ -58,8 +58,7 @@ impl Stripe {
         let python =
             installed.map_or_else(|| root.join("target/counterparts"), PathBuf::from).join("stripe-venv/bin/python");
         if !python.exists() {
-            assert!(std::env::var("CI").as_deref() != Ok("true"), "localstripe is not installed");
-            eprintln!("skipped: localstripe is not installed");
+            suite::missing("localstripe is not installed");
             return None;
         }
         let mut command = Command::new(python);

@@ -1,13 +1,14 @@
 """localstripe on 127.0.0.1. Prints READY and its port, and ends with its standard input.
 
 localstripe keeps the customers, cards, subscriptions and invoices, and signs and sends the webhooks. This file adds
-what it lacks: prices, Checkout and the customer portal. It also refuses any request that doesn't fit the request types
-in Stripe's own library, which are generated from Stripe's OpenAPI specification.
+what it lacks: prices, Checkout, the customer portal and pending updates. It also refuses any request that doesn't fit
+the request types in Stripe's own library, which are generated from Stripe's OpenAPI specification.
 
 Tests act as the customer or as Stripe through these routes:
 
     POST /_config/checkout/SESSION     card=NUMBER
-    POST /_config/portal/CUSTOMER      action=renew (with card=NUMBER), cancel or end
+    POST /_config/portal/CUSTOMER      action=renew (with card=NUMBER), cancel, cancel_classic, require_3ds or end
+    POST /_config/invoice/SUBSCRIPTION confirms the payment of a pending update
     GET  /_config/events?secret=S&t=T  every event so far, signed by Stripe's library
 """
 
@@ -41,6 +42,8 @@ REQUESTS = [
 PRICES = [("price_paid_month", 1200, "month"), ("price_paid_year", 12000, "year")]
 
 sessions: dict[str, Json] = {}
+pending_updates: dict[str, Json] = {}
+customers_with_3ds: set[str] = set()
 
 
 def fits(value: object, hint: object) -> bool:
@@ -76,19 +79,42 @@ async def by_the_specification(request: web.Request, handler: typing.Callable[..
     if not fits(data, getattr(importlib.import_module(f"stripe.params.{module}"), name)):
         raise UserError(400, f"{data} is no {name}")
     if name == "SubscriptionUpdateParams":
-        return server.json_response(update(request.match_info["id"], data))
+        return request_update(request, data)
     return await handler(request)
+
+
+def request_update(request: web.Request, data: Json) -> web.Response:
+    subscription = resources.Subscription._api_retrieve(request.match_info["id"])
+    behavior, cancellation = data.get("payment_behavior"), {"cancel_at", "cancel_at_period_end"}
+    if cancellation <= data.keys():
+        raise UserError(400, "Pass only one of cancel_at and cancel_at_period_end")
+    if behavior == "pending_if_incomplete" and data.keys() & {"metadata", *cancellation}:
+        raise UserError(400, "Not supported in a pending update")
+    if behavior is None or subscription.customer not in customers_with_3ds:
+        return server.json_response(update(subscription.id, data))
+    if behavior == "error_if_incomplete":
+        raise UserError(402, "Needs confirmation", {"code": "subscription_payment_intent_requires_action"})
+    pending_updates[subscription.id] = data
+    reply = subscription._export() | {"pending_update": {"subscription_items": data["items"]}}
+    if "latest_invoice" in data.get("expand", []):
+        reply["latest_invoice"] = {"hosted_invoice_url": f"http://{request.host}/_config/invoice/{subscription.id}"}
+    return server.json_response(reply)
+
+
+async def confirm_invoice(request: web.Request) -> web.Response:
+    return server.json_response(update(request.match_info["id"], pending_updates.pop(request.match_info["id"])))
 
 
 def update(subscription_id: str, data: Json) -> Json:
     subscription = resources.Subscription._api_retrieve(subscription_id)
-    (item,) = data["items"]
-    if item["id"] != subscription.items._list[0].id:
-        raise UserError(400, "No such subscription item")
-    subscription._update(
-        items=[{"plan": item.get("price"), "quantity": item["quantity"]}],
-        cancel_at_period_end=data.get("cancel_at_period_end"),
-    )
+    for item in data.get("items", []):
+        if item["id"] != subscription.items._list[0].id:
+            raise UserError(400, "No such subscription item")
+        subscription._update(items=[{"plan": item.get("price"), "quantity": item["quantity"]}])
+    # each field withdraws only its own kind of cancellation
+    classic = subscription.cancel_at_period_end
+    if data.get("cancel_at_period_end") == "false" if classic else data.get("cancel_at") == "":
+        subscription.cancel_at, subscription.cancel_at_period_end = None, False
     subscription.metadata.update(data.get("metadata", {}))
     schedule_webhook(resources.Event("customer.subscription.updated", subscription))
     return typing.cast(Json, subscription._export())
@@ -139,8 +165,11 @@ async def act_in_portal(request: web.Request) -> web.Response:
     if data["action"] == "renew":
         use_card(customer, data["card"])
         subscription._create_invoice()
-    elif data["action"] == "cancel":
-        subscription._update(cancel_at_period_end=True)
+    elif data["action"] == "require_3ds":
+        customers_with_3ds.add(customer)
+    elif data["action"] in ("cancel", "cancel_classic"):
+        subscription.cancel_at = subscription.items._list[0].current_period_end
+        subscription.cancel_at_period_end = data["action"] == "cancel_classic"
         schedule_webhook(resources.Event("customer.subscription.updated", subscription))
     else:
         resources.Subscription._api_delete(subscription.id)
@@ -172,6 +201,7 @@ async def main() -> None:
             web.post("/v1/billing_portal/sessions", create_portal),
             web.post("/_config/checkout/{id}", pay),
             web.post("/_config/portal/{id}", act_in_portal),
+            web.post("/_config/invoice/{id}", confirm_invoice),
             web.get("/_config/events", events),
         ]
     )

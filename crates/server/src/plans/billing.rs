@@ -5,8 +5,8 @@ use domain::plan::{Counted, Interval, Limit, Payment, Status};
 use jiff::{SignedDuration, Timestamp};
 
 use super::catalogue::{Catalogue, Entry};
-use super::stripe::{self, Order, PLAN_KEY, Stripe};
-use super::subscription::{self, Account, Checkout, Held, Paid, State, update};
+use super::stripe::{self, Change, Order, PLAN_KEY, Stripe};
+use super::subscription::{self, Account, Checkout, Held, Paid, PendingChange, State, update};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::{Code, Error};
@@ -14,7 +14,7 @@ use crate::organisations::refused;
 
 /// How long a plan continues after a payment has failed.
 const GRACE_DAYS: u16 = 14;
-/// Stripe expires a Checkout session after a day.
+/// Stripe expires a Checkout session or a pending update within a day.
 const CHECKOUT_DAYS: u16 = 1;
 
 pub(super) fn days_after(at: Timestamp, days: u16) -> Timestamp {
@@ -37,7 +37,7 @@ async fn members(app: &App, org: OrganisationId) -> Result<u64, Error> {
     Ok(usage.get(Counted::new(Limit::Members, now)))
 }
 
-/// An owner chooses a plan. Returns the URL of Checkout if they have to pay first.
+/// An owner chooses a plan. Returns the URL of Checkout or of an invoice if they have to pay first.
 pub(super) async fn choose(
     app: &App,
     org: OrganisationId,
@@ -56,8 +56,8 @@ pub(super) async fn choose(
             return checkout(app, org, &account, order, billing.trial_days(&plan)).await.map(Some);
         }
         (Payment::Prorated, Some(paid)) => {
-            stripe(app)?.change(paid, order).await?;
-            return refresh(app, org, Some(owner)).await.map(|()| None);
+            let invoice = change(app, org, paid, order).await?;
+            return refresh(app, org, Some(owner)).await.map(|()| invoice);
         }
         (Payment::Cancel, Some(paid)) => {
             stripe(app)?.cancel(&paid.subscription).await?;
@@ -75,6 +75,20 @@ pub(super) async fn choose(
         }
     };
     hold(app, org, Some(owner), held).await.map(|()| None)
+}
+
+/// Returns the invoice's page if the customer has to confirm the payment there.
+async fn change(app: &App, org: OrganisationId, paid: &Paid, order: Order<'_>) -> Result<Option<String>, Error> {
+    let needs_confirmation = stripe(app)?.change(paid, order).await? == Change::NeedsConfirmation;
+    let pending = needs_confirmation.then(|| PendingChange {
+        plan: order.plan.to_owned(),
+        price: order.price.to_owned(),
+        quantity: order.quantity,
+        was_cancelled: paid.renews_at.is_none(),
+        opened_at: app.clock.now(),
+    });
+    update(app, org, None, |account| account.state.pending = pending).await?;
+    if needs_confirmation { stripe(app)?.change_when_paid(paid, order).await } else { Ok(None) }
 }
 
 /// Sets a plan that Stripe doesn't pay for.
@@ -126,9 +140,17 @@ pub(super) async fn portal(app: &App, org: OrganisationId) -> Result<String, Err
 /// Reads the customer's subscriptions from Stripe and sets the plan by them. The result doesn't depend on why it is called or how
 /// often, which is what makes repeated and reordered webhooks harmless.
 pub(super) async fn refresh(app: &App, org: OrganisationId, by: Option<PersonId>) -> Result<(), Error> {
-    let Some(stripe) = &app.stripe else { return Ok(()) };
+    if read_from_stripe(app, org, by).await? {
+        read_from_stripe(app, org, by).await?;
+    }
+    Ok(())
+}
+
+/// Returns whether it finished a pending change, which makes what it read out of date.
+async fn read_from_stripe(app: &App, org: OrganisationId, by: Option<PersonId>) -> Result<bool, Error> {
+    let Some(stripe) = &app.stripe else { return Ok(false) };
     let (Account { customer: Some(customer), .. }, catalogue) = subscription::read(app, org).await? else {
-        return Ok(());
+        return Ok(false);
     };
     let number = update(app, org, None, |Account { state, .. }| {
         state.asked = state.asked.saturating_add(1);
@@ -137,13 +159,27 @@ pub(super) async fn refresh(app: &App, org: OrganisationId, by: Option<PersonId>
     let number = number.await?;
     let found = stripe.subscriptions(&customer).await?;
     let now = app.clock.now();
+    let is_applied = |change: &PendingChange| {
+        let mut items = found.iter().flat_map(|one| &one.items.data);
+        items.any(|item| item.price.id == change.price && item.quantity == Some(change.quantity))
+    };
     let settled = update(app, org, by, |Account { state, .. }| {
         if state.answered < number {
             state.answered = number;
             settle(state, &found, &catalogue, now);
         }
+        let is_over = state.paid.is_none();
+        state
+            .pending
+            .take_if(|change| is_over || !is_applied(change) && days_after(change.opened_at, CHECKOUT_DAYS) <= now);
+        state.paid.clone().zip(state.pending.clone().filter(is_applied))
     });
-    settled.await
+    if let Some((paid, change)) = settled.await? {
+        stripe.finish_change(&paid, &change).await?;
+        update(app, org, None, |account| account.state.pending.take_if(|pending| *pending == change)).await?;
+        return Ok(true);
+    }
+    Ok(false)
 }
 
 fn settle(state: &mut State, found: &[stripe::Subscription], catalogue: &Catalogue, now: Timestamp) {
@@ -177,6 +213,7 @@ fn settle(state: &mut State, found: &[stripe::Subscription], catalogue: &Catalog
         interval: item.price.interval(),
         quantity: item.quantity.unwrap_or(1),
         renews_at: time(item.current_period_end).filter(|_| cancelled.is_none()),
+        cancelled_by_date: one.cancel_at.is_some() && !one.cancel_at_period_end,
     });
     (state.trial_used, state.checkout) = (true, None);
 }
@@ -203,7 +240,10 @@ async fn reconcile_one(app: &App, org: OrganisationId, account: &Account, catalo
     if !account.is_published() {
         subscription::publish(app, org).await?;
     }
-    if let (Some(paid), Some(held), Some(stripe)) = (&state.paid, &state.held, &app.stripe) {
+    if state.pending.is_some() {
+        // seats can wait: another update would interfere with the pending one
+        refresh(app, org, None).await?;
+    } else if let (Some(paid), Some(held), Some(stripe)) = (&state.paid, &state.held, &app.stripe) {
         let members = members(app, org).await?;
         let seats = catalogue.get(&held.plan).map_or(paid.quantity, |entry| entry.quantity(members));
         if seats != paid.quantity || held.status != Status::Active || paid.renews_at.is_some_and(|at| at <= now) {

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use domain::id::OrganisationId;
 use domain::plan::Interval;
-use egress::{Egress, EgressError, Policy, Request};
+use egress::{Egress, EgressError, Policy, Request, Response};
 use secrecy::ExposeSecret;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-use super::subscription::Paid;
+use super::subscription::{Paid, PendingChange};
 use crate::config;
 use crate::error::{Code, Error, one_line};
 
@@ -20,6 +20,14 @@ const TIMEOUT: Duration = Duration::from_secs(8);
 const REPLY_MAX: usize = 4 * 1024 * 1024;
 /// The key in a subscription's metadata. It still names the plan after the operator has replaced that plan's price.
 pub(super) const PLAN_KEY: &str = "sendoff_plan";
+
+/// The error codes of a payment that the bank wants the customer to confirm.
+const NEEDS_CONFIRMATION: [&str; 4] = [
+    "subscription_payment_intent_requires_action",
+    "invoice_payment_intent_requires_action",
+    "payment_intent_action_required",
+    "authentication_required",
+];
 
 #[derive(Debug)]
 pub(crate) struct Stripe {
@@ -96,6 +104,24 @@ struct Customer {
     id: String,
 }
 
+#[derive(Debug, Deserialize)]
+struct Updated {
+    pending_update: Option<IgnoredAny>,
+    latest_invoice: Option<Invoice>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Invoice {
+    hosted_invoice_url: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Change {
+    Applied,
+    /// Nothing has changed, because the bank asks for 3-D Secure.
+    NeedsConfirmation,
+}
+
 /// What an owner buys.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Order<'a> {
@@ -156,17 +182,31 @@ impl Stripe {
     }
 
     /// Charges or credits the difference now, and changes nothing if that payment fails. Also withdraws a cancellation.
-    pub(super) async fn change(&self, paid: &Paid, order: Order<'_>) -> Result<(), Error> {
+    pub(super) async fn change(&self, paid: &Paid, order: Order<'_>) -> Result<Change, Error> {
         let quantity = order.quantity.to_string();
-        let form = vec![
-            ("items[0][id]", paid.item.as_str()),
-            ("items[0][price]", order.price),
-            ("items[0][quantity]", quantity.as_str()),
-            ("metadata[sendoff_plan]", order.plan),
-            ("cancel_at_period_end", "false"),
-            ("proration_behavior", "always_invoice"),
-            ("payment_behavior", "error_if_incomplete"),
-        ];
+        let mut form = new_price(paid, order.price, &quantity, "error_if_incomplete");
+        form.extend([("metadata[sendoff_plan]", order.plan), withdraw_cancellation(paid)]);
+        let request = Request::post(self.at(&format!("subscriptions/{}", paid.subscription))).form(form);
+        let response = self.exchange(request).await?;
+        if error_field(&response, "code").is_some_and(|code| NEEDS_CONFIRMATION.contains(&code.as_str())) {
+            return Ok(Change::NeedsConfirmation);
+        }
+        read::<IgnoredAny>(&response).map(|_| Change::Applied)
+    }
+
+    /// Has Stripe apply the change once its invoice is paid. Returns the invoice's page, unless it was paid at once.
+    pub(super) async fn change_when_paid(&self, paid: &Paid, order: Order<'_>) -> Result<Option<String>, Error> {
+        let quantity = order.quantity.to_string();
+        let mut form = new_price(paid, order.price, &quantity, "pending_if_incomplete");
+        form.push(("expand[]", "latest_invoice"));
+        let updated: Updated = self.post(&format!("subscriptions/{}", paid.subscription), form).await?;
+        Ok(updated.pending_update.and(updated.latest_invoice).and_then(|invoice| invoice.hosted_invoice_url))
+    }
+
+    /// Does the rest of [`Self::change`], which Stripe doesn't accept in a pending update.
+    pub(super) async fn finish_change(&self, paid: &Paid, change: &PendingChange) -> Result<(), Error> {
+        let mut form = vec![("metadata[sendoff_plan]", change.plan.as_str())];
+        form.extend(change.was_cancelled.then(|| withdraw_cancellation(paid)));
         self.post::<IgnoredAny>(&format!("subscriptions/{}", paid.subscription), form).await.map(drop)
     }
 
@@ -197,33 +237,58 @@ impl Stripe {
     }
 
     async fn send<T: DeserializeOwned>(&self, request: Request) -> Result<T, Error> {
+        read(&self.exchange(request).await?)
+    }
+
+    async fn exchange(&self, request: Request) -> Result<Response, Error> {
         let request = request.bearer(self.config.key.expose_secret()).header("stripe-version", VERSION);
         let request = request.timeout(TIMEOUT).redirects(0).max_response_bytes(REPLY_MAX);
-        let unreachable = || Error::with(Code::Busy, "Stripe can't be reached. Try again in a moment.");
-        let response = self.egress.send(request).await.map_err(|error| {
+        self.egress.send(request).await.map_err(|error| {
             tracing::warn!(reason = %one_line(&error.to_string()), "Stripe can't be reached");
             unreachable()
-        })?;
-        if response.is_success() {
-            return serde_json::from_slice(&response.body).map_err(|error| Error::internal("stripe", &error));
-        }
-        // the message isn't logged, because it may quote the key
-        let body: serde_json::Value = serde_json::from_slice(&response.body).unwrap_or_default();
-        let part = |pointer| body.pointer(pointer).and_then(serde_json::Value::as_str).map(one_line);
-        let (code, param) = (part("/error/code"), part("/error/param"));
-        tracing::warn!(
-            stripe.status = response.status,
-            stripe.code = code,
-            stripe.param = param,
-            "Stripe refused a request"
-        );
-        Err(match response.status {
-            402 => Error::with(Code::Conflict, "The payment failed. Update your payment method under Manage billing."),
-            429 | 500.. => unreachable(),
-            _ => Error::with(
-                Code::Conflict,
-                "Stripe refused this. Ask the server's operator to check its key and prices.",
-            ),
         })
     }
+}
+
+fn new_price<'a>(paid: &'a Paid, price: &'a str, quantity: &'a str, payment_behavior: &'a str) -> Form<'a> {
+    vec![
+        ("items[0][id]", paid.item.as_str()),
+        ("items[0][price]", price),
+        ("items[0][quantity]", quantity),
+        ("proration_behavior", "always_invoice"),
+        ("payment_behavior", payment_behavior),
+    ]
+}
+
+/// Stripe refuses a request that has both fields.
+fn withdraw_cancellation(paid: &Paid) -> (&'static str, &'static str) {
+    if paid.cancelled_by_date { ("cancel_at", "") } else { ("cancel_at_period_end", "false") }
+}
+
+fn unreachable() -> Error {
+    Error::with(Code::Busy, "Stripe can't be reached. Try again in a moment.")
+}
+
+fn error_field(response: &Response, name: &str) -> Option<String> {
+    let body: serde_json::Value = serde_json::from_slice(&response.body).ok()?;
+    body.get("error")?.get(name)?.as_str().map(one_line)
+}
+
+fn read<T: DeserializeOwned>(response: &Response) -> Result<T, Error> {
+    if response.is_success() {
+        return serde_json::from_slice(&response.body).map_err(|error| Error::internal("stripe", &error));
+    }
+    // the message isn't logged, because it may quote the key
+    let (code, param) = (error_field(response, "code"), error_field(response, "param"));
+    tracing::warn!(
+        stripe.status = response.status,
+        stripe.code = code,
+        stripe.param = param,
+        "Stripe refused a request"
+    );
+    Err(match response.status {
+        402 => Error::with(Code::Conflict, "The payment failed. Update your payment method under Manage billing."),
+        429 | 500.. => unreachable(),
+        _ => Error::with(Code::Conflict, "Stripe refused this. Ask the server's operator to check its key and prices."),
+    })
 }

@@ -40,6 +40,20 @@ pub(super) struct Paid {
     pub interval: Interval,
     pub quantity: u64,
     pub renews_at: Option<Timestamp>,
+    /// With flexible billing, the portal cancels by `cancel_at` and leaves `cancel_at_period_end` false.
+    #[serde(default)]
+    pub cancelled_by_date: bool,
+}
+
+/// A change of plan that waits for the customer to confirm its payment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct PendingChange {
+    pub plan: String,
+    pub price: String,
+    pub quantity: u64,
+    /// A cancellation that is made after the change stays.
+    pub was_cancelled: bool,
+    pub opened_at: Timestamp,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,6 +70,7 @@ pub(super) struct State {
     pub trial_used: bool,
     pub paid: Option<Paid>,
     pub checkout: Option<Checkout>,
+    pub pending: Option<PendingChange>,
     /// Reads from Stripe are numbered, so that a slow one can't overwrite a later one.
     pub asked: u64,
     pub answered: u64,

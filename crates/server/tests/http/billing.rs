@@ -157,11 +157,13 @@ async fn an_owner_pays_once_for_the_right_seats_switches_to_yearly_and_cancels()
     let [one] = &shop.subscriptions().await[..] else { panic!("not one subscription") };
     assert_eq!((one["quantity"].as_u64(), one["plan"]["id"].as_str()), (Some(2), Some("price_paid_year")));
 
-    shop.in_portal(json!({ "action": "cancel" })).await;
-    shop.deliver_all().await;
-    assert_eq!(shop.plan().await, "paid cancelled");
-    choose(stage, ada, json!({ "plan_id": "paid", "interval": "year" })).await;
-    assert_eq!(shop.plan().await, "paid active");
+    for action in ["cancel", "cancel_classic"] {
+        shop.in_portal(json!({ "action": action })).await;
+        shop.deliver_all().await;
+        assert_eq!(shop.plan().await, "paid cancelled");
+        choose(stage, ada, json!({ "plan_id": "paid", "interval": "year" })).await;
+        assert_eq!(shop.plan().await, "paid active");
+    }
 
     assert_eq!(choose(stage, ada, json!({ "plan_id": "free" })).await.0, 200);
     assert_eq!((shop.plan().await.as_str(), shop.subscriptions().await.len()), ("free active", 0));
@@ -183,4 +185,25 @@ async fn a_declined_card_grants_nothing_and_a_lost_webhook_is_made_up_for() {
     drop(stripe);
     assert_eq!(choose(&stage, &ada, json!({ "plan_id": "free" })).await.0, 503);
     assert_eq!(enforced(&stage).await, "paid", "nothing changes while Stripe can't be reached");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_change_that_needs_3d_secure_applies_once_its_invoice_is_confirmed() {
+    let Some(shop) = Shop::open(Store::Sqlite, PLANS).await else { return };
+    assert!(shop.pay(&shop.checkout().await, GOOD_CARD).await);
+    shop.in_portal(json!({ "action": "require_3ds" })).await;
+    shop.in_portal(json!({ "action": "cancel" })).await;
+    let (status, reply) = choose(&shop.stage, &shop.ada, json!({ "plan_id": "paid", "interval": "year" })).await;
+    assert_eq!((status, reply["interval"].as_str()), (200, Some("month")), "{reply}");
+    shop.deliver_all().await;
+    assert_eq!(shop.plan().await, "paid cancelled", "nothing changes before the payment");
+
+    assert!(shop.pay(reply["checkout_url"].as_str().unwrap(), GOOD_CARD).await);
+    server::plans::reconcile(&shop.stage.app).await.unwrap();
+    assert_eq!(shop.plan().await, "paid active");
+    assert_eq!(get(&shop.stage, &shop.ada, "plan").await["interval"], "year");
+
+    shop.in_portal(json!({ "action": "cancel" })).await;
+    shop.deliver_all().await;
+    assert_eq!(shop.plan().await, "paid cancelled", "a later cancellation stays");
 }

@@ -35,7 +35,10 @@ pub fn ChangeDialog(props: &Props) -> Html {
             onclose.emit(());
         })
     };
-    let subscribed = use_query(GetPlan {}).data.is_some_and(|known| known.billing.interval.is_some());
+    let subscribed = use_query(GetPlan {}).data.is_some_and(|known| {
+        let is_chosen = known.billing.plan.as_ref().is_some_and(|plan| plan.terms.id == preview.plan.terms.id);
+        is_chosen && known.billing.interval == Some(preview.interval)
+    });
     use_effect_with(subscribed && checkout.is_some(), {
         let finish = finish.clone();
         move |paid| {
