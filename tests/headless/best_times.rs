@@ -1,4 +1,4 @@
-//! `get_best_times` and `get_audience`, without figures and on the sample.
+//! `get_best_times` and `get_audience`: without figures, on the sample and on imports.
 
 use std::sync::Arc;
 
@@ -57,4 +57,48 @@ fn the_samples_best_time_and_audience_agree_with_its_figures() {
     assert!(audience["responses"]["posts"].as_u64() > Some(0), "{audience}");
     assert!(!list(&audience["hashtags"]).is_empty() && !list(&audience["topics"]).is_empty(), "{audience}");
     assert!(list(&audience["accounts"]).iter().any(|account| account["demographics"].is_object()), "{audience}");
+}
+
+/// Imports X's export into a new account. A row has the days before today, the hour in UTC, the text and the likes.
+fn import(laptop: &Inside, handle: &str, rows: impl Iterator<Item = (i64, i64, String, i64)>) {
+    let manual = json!({ "network": "x", "handle": handle, "url": "", "premium": false, "account": null });
+    let account = laptop.call("add_by_hand", manual).unwrap()["account"].take();
+    let today = testkit::scripted::now().as_second() / 86_400;
+    let lines = rows.map(|(days_ago, hour, text, likes)| {
+        let at = jiff::Timestamp::from_second((today - days_ago) * 86_400 + hour * 3_600).unwrap();
+        format!("{},{at},{text},{likes}", at.as_second())
+    });
+    let table = format!("Post id,Date,Post text,Likes\n{}", lines.collect::<Vec<_>>().join("\n"));
+    laptop.call("import_metrics", json!({ "account": account, "table": table, "zone": "UTC" })).unwrap();
+}
+
+#[test]
+fn imported_copies_add_no_evidence() {
+    let folder = tempfile::tempdir().unwrap();
+    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let mut widths = Vec::new();
+    // the original, an adapted text at the same moment, and the same text two hours later
+    for (handle, words, delay) in [("ada", "Loaf", 0), ("ben", "Today we bake", 0), ("cleo", "Loaf", 2)] {
+        let row = |n: i64| (n + 5, 8 + n % 4 * 4 + delay, format!("{words} {n}"), 20 + n * n * 37 % 101);
+        import(&laptop, handle, (0..100).map(row));
+        let times = laptop.call("get_best_times", json!({ "zone": "UTC" })).unwrap();
+        let [low, high] = ["low", "high"].map(|end| times["by_time"][0][end].as_f64().unwrap());
+        widths.push(high - low);
+        assert_eq!(json!([times["posts"], times["distinct_posts"]]), json!([100 * widths.len(), 100]));
+    }
+    assert!(widths.iter().all(|width| *width >= 0.99 * widths[0]), "{widths:?}");
+}
+
+#[test]
+fn a_new_hour_gets_no_credit_for_a_new_audience() {
+    let folder = tempfile::tempdir().unwrap();
+    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let row = |n: i64| {
+        let (hour, audience) = if n < 40 { (18, 5) } else { (9, 1) };
+        (n + 5, hour, format!("Loaf {n}"), audience * (60 + n * n * 37 % 31))
+    };
+    import(&laptop, "ada", (0..100).map(row));
+    let times = laptop.call("get_best_times", json!({ "zone": "UTC" })).unwrap();
+    assert_eq!(times["finding"], "unclear", "{times}");
+    assert!(times["by_time"][1]["low"].as_f64().unwrap() < 0.0, "{times}");
 }

@@ -3,7 +3,6 @@
 //! `cargo xtask test -p analytics --lib backtest -- --nocapture` prints the figures in `docs/analytics.md`.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 
 use domain::metrics::Format;
 use domain::queue::Day;
@@ -31,13 +30,7 @@ type Row = BTreeMap<String, String>;
 
 /// Each account's posts, oldest first. `None` on a machine without the data, unless it is CI.
 fn histories(file: &str, post: impl Fn(&Row) -> (String, Post)) -> Option<Vec<Vec<Post>>> {
-    let beside = || PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data"));
-    let path = std::env::var_os("SENDOFF_CONFORMANCE_DATA").map_or_else(beside, PathBuf::from).join(file);
-    let Ok(bytes) = std::fs::read(&path) else {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "{} is missing", path.display());
-        println!("skipped: {} is missing", path.display());
-        return None;
-    };
+    let bytes = std::fs::read(suite::data(file)?).unwrap();
     let text = String::from_utf8_lossy(&bytes);
     let mut accounts: BTreeMap<String, Vec<Post>> = BTreeMap::new();
     for row in csv::Reader::from_reader(text.as_bytes()).deserialize::<Row>() {
@@ -75,8 +68,9 @@ fn data_sets() -> Option<[DataSet; 2]> {
 }
 
 fn observe(posts: &[Post], engagements: &[u64]) -> Vec<Observation> {
-    let observation = |(post, result): (&Post, f64)| Observation { result, features: post.features.clone() };
-    posts.iter().zip(relative_results(engagements)).map(observation).collect()
+    let observation =
+        |(post, count): (&Post, &u64)| Observation { result: (*count as f64).ln_1p(), features: post.features.clone() };
+    posts.iter().zip(engagements).map(observation).collect()
 }
 
 fn engagements(posts: &[Post]) -> Vec<u64> {
@@ -97,17 +91,19 @@ fn predicting_each_post_from_the_hundred_before_beats_no_advice() {
         let (mut errors, mut predicted) = ([0.0; 4], 0);
         for posts in &accounts {
             let observed = observe(posts, &engagements(posts));
+            let relative = relative_results(&engagements(posts));
             for index in WINDOW..posts.len() {
                 let (before, next, at) = (index - WINDOW..index, &observed[index], posts[index].at);
-                let study = Study::of(&observed[before.clone()]);
+                let usual = mean(relative[before.clone()].iter().copied());
+                let study = Study { mean: usual, ..Study::of(&observed[before.clone()]) };
                 let same_cell =
                     |other: &usize| (posts[*other].at.weekday(), posts[*other].at.hour()) == (at.weekday(), at.hour());
-                let cell: Vec<f64> = before.filter(same_cell).map(|other| observed[other].result).collect();
+                let cell: Vec<f64> = before.filter(same_cell).map(|other| relative[other]).collect();
                 let heat_map = if cell.is_empty() { study.mean } else { mean(cell.into_iter()) };
                 let guesses =
                     [study.mean, study.predict(&next.features), study.predict(&[Feature::block(at)]), heat_map];
                 for (error, guess) in errors.iter_mut().zip(guesses) {
-                    *error += (next.result - guess).powi(2);
+                    *error += (relative[index] - guess).powi(2);
                 }
                 predicted += 1;
             }

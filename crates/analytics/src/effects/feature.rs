@@ -7,7 +7,6 @@ use domain::queue::Day;
 use domain::text::{graphemes, x};
 use jiff::civil::DateTime;
 
-/// Factors are estimated in this order: content before time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Factor {
     Format,

@@ -1,36 +1,59 @@
-//! What works: how posts with a feature did against the account's usual post (ADR 88).
+//! What works: how posts with a feature did against the account's usual post (ADR 88 and 115).
 //!
 //! Results are compared on a log scale, so an effect of 0.69 means twice the engagements. Every estimate is shrunk
 //! towards "no difference", and a difference is reported only if its interval excludes zero.
 
 #[cfg(test)]
 mod backtest;
+mod copies;
 mod feature;
 mod normal;
+mod regression;
 mod relative;
+#[cfg(test)]
+mod simulation;
 mod times;
+mod uncertainty;
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::ops::Range;
 
+pub use self::copies::{Published, originals};
 pub use self::feature::{Factor, Feature, Length, hashtags};
+use self::regression::{Regression, dot};
 pub use self::relative::relative_results;
 pub use self::times::{next_occurrence, typical_time};
+use self::uncertainty::Noise;
 
-/// A difference is reported only with this many posts that have the feature, and as many that don't.
+/// A difference is reported only with this many posts that have the feature, and as many that don't. Copies count once.
 pub const POSTS_MIN: usize = 8;
 /// The chance of reporting any difference at all where there is none.
 const FALSE_CLAIMS: f64 = 0.05;
-/// The half width of a 90% interval, in standard errors.
-const Z_90: f64 = 1.645;
-/// How often each factor is estimated after removing the others' effects.
-const ROUNDS: usize = 2;
+/// A habit must have changed this often. A single change can't be told from a jump in the audience at that time.
+const CHANGES_MIN: usize = 8;
+/// The half width of the interval of a feature with too few posts, in standard errors.
+const Z_FEW_POSTS: f64 = 2.0;
+/// Shrinking moves an estimate by at most this many standard errors, so it stays inside its interval.
+const SHRINK_MAX: f64 = 1.5;
+/// The standard error of a difference about which the posts say nothing.
+const UNKNOWN_ERROR: f64 = 0.5;
 
-/// One post.
+/// One post on one account.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Observation {
-    /// From [`relative_results`].
+    /// ln(1 + engagements).
     pub result: f64,
     pub features: Vec<Feature>,
+}
+
+/// What an observation shares with others. The numbers only identify things.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Origin {
+    pub account: usize,
+    /// The same for all copies of a post: see [`originals`].
+    pub original: usize,
+    /// When the first copy went out. Later days have greater numbers.
+    pub day: i64,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,9 +68,11 @@ pub enum Finding {
 pub struct Effect {
     pub feature: Feature,
     pub posts: usize,
-    /// On the log scale.
+    /// On the log scale, shrunk towards zero.
     pub estimate: f64,
-    /// Half the width of the interval around the estimate.
+    /// The estimate before shrinking.
+    pub measured: f64,
+    /// Half the width of the interval around `measured`.
     pub margin: f64,
     pub finding: Finding,
 }
@@ -61,23 +86,43 @@ pub struct Study {
 }
 
 impl Study {
-    /// Estimates each factor after removing the effects of the others, so that videos posted in the evening don't make
-    /// the evening look good.
+    /// For one account's posts, oldest first, each from another day.
     pub fn of(posts: &[Observation]) -> Self {
-        let mean = mean(posts.iter().map(|post| post.result));
-        let mut residuals: Vec<f64> = posts.iter().map(|post| post.result - mean).collect();
-        let mut fits = fits(posts);
-        for _ in 0..ROUNDS {
-            for fit in &mut fits {
-                fit.update(&mut residuals);
-            }
-        }
-        // Bonferroni: the more is compared, the wider the intervals
-        let levels = fits.iter().flat_map(|fit| &fit.levels);
-        let compared = levels.filter(|level| is_comparable(level.posts.len(), posts.len())).count().max(1);
-        let z = normal::upper_quantile(FALSE_CLAIMS / 2.0 / compared as f64);
-        let effects = fits.iter().flat_map(|fit| fit.levels.iter().map(move |level| fit.effect(level, z)));
-        Self { mean, effects: effects.collect() }
+        let origins = (0..posts.len()).zip(0..).map(|(original, day)| Origin { account: 0, original, day });
+        Self::of_accounts(posts, &origins.collect::<Vec<_>>())
+    }
+
+    /// Estimates all factors together, so that videos posted in the evening don't make the evening look good.
+    /// `posts` are sorted by account and then by time, and `origins` has one entry for each.
+    pub fn of_accounts(posts: &[Observation], origins: &[Origin]) -> Self {
+        let mut features = BTreeSet::new();
+        features.extend(posts.iter().flat_map(|post| &post.features));
+        let features: Vec<&Feature> = features.into_iter().collect();
+        let rows: Vec<Vec<usize>> = posts.iter().map(|post| numbers(&post.features, &features)).collect();
+        let results: Vec<f64> = posts.iter().map(|post| post.result).collect();
+        let accounts = runs(origins, |origin| origin.account);
+        let regression = Regression::new(&rows, &accounts, features.len(), &results);
+        let noise = Noise::new(regression.residuals(&results), origins, regression.rank());
+
+        let usages: Vec<Usage> =
+            (0..features.len()).map(|number| Usage::of(number, &rows, origins, &accounts)).collect();
+        let compared = features.iter().zip(&usages).filter(|(_, usage)| usage.has_enough_posts);
+        let compared: Vec<Factor> = compared.map(|(feature, _)| feature.factor()).collect();
+        let factors = runs(&features, |feature| feature.factor());
+        let contrasts =
+            factors.iter().flat_map(|factor| factor.clone().map(|number| regression.contrast(number, factor)));
+        let effects = features.iter().zip(&usages).zip(contrasts).map(|((feature, usage), contrast)| {
+            let (difference, uncertainty) = (dot(&contrast.weights, &results), noise.uncertainty(&contrast.weights));
+            let unknown = contrast.confounded * UNKNOWN_ERROR.max(difference.abs());
+            let error = uncertainty.standard_error().hypot(unknown);
+            let z = threshold(feature.factor(), &compared);
+            let (margin, finding) = usage.judge(difference, error, uncertainty.margin(z).hypot(z * unknown));
+            // the usual post includes those with the feature
+            let [measured, error, margin] = [difference, error, margin].map(|value| value * (1.0 - usage.share));
+            let estimate = shrink(measured, error, noise.variance / feature.factor().prior_posts());
+            Effect { feature: (*feature).clone(), posts: usage.posts, estimate, measured, margin, finding }
+        });
+        Self { mean: mean(results.iter().copied()), effects: effects.collect() }
     }
 
     /// The expected result of a post with these features.
@@ -92,96 +137,88 @@ impl Study {
     }
 }
 
-/// The posts that have one feature.
+/// How a feature was used.
 #[derive(Debug)]
-struct Level<'a> {
-    feature: &'a Feature,
-    posts: Vec<usize>,
-    estimate: f64,
+struct Usage {
+    posts: usize,
+    /// Of the posts of the accounts that used it.
+    share: f64,
+    has_enough_posts: bool,
+    /// Posts with and without it took turns often enough.
+    alternates: bool,
 }
 
-/// The current estimates of one factor.
-#[derive(Debug)]
-struct Fit<'a> {
-    prior_posts: f64,
-    levels: Vec<Level<'a>>,
-    /// For each post, how many of these levels it has. A post with several labels gets the mean of their effects.
-    memberships: Vec<u32>,
-    /// The standard deviation of the results, after removing the other factors.
-    deviation: f64,
-}
-
-fn fits(posts: &[Observation]) -> Vec<Fit<'_>> {
-    let mut members: BTreeMap<&Feature, Vec<usize>> = BTreeMap::new();
-    for (index, post) in posts.iter().enumerate() {
-        for feature in &post.features {
-            let members = members.entry(feature).or_default();
-            if members.last() != Some(&index) {
-                members.push(index);
-            }
-        }
-    }
-    let mut fits: BTreeMap<Factor, Fit> = BTreeMap::new();
-    for (feature, members) in members {
-        let fit = fits.entry(feature.factor()).or_insert_with(|| Fit {
-            prior_posts: feature.factor().prior_posts(),
-            levels: Vec::new(),
-            memberships: vec![0; posts.len()],
-            deviation: 0.0,
-        });
-        for index in &members {
-            if let Some(count) = fit.memberships.get_mut(*index) {
-                *count += 1;
-            }
-        }
-        fit.levels.push(Level { feature, posts: members, estimate: 0.0 });
-    }
-    fits.into_values().collect()
-}
-
-impl Fit<'_> {
-    /// One step of backfitting. `residuals` are the results less the effects of all factors, before and after.
-    fn update(&mut self, residuals: &mut [f64]) {
-        self.add_effects(residuals, 1.0);
-        let centre = mean(residuals.iter().copied());
-        let squares: f64 = residuals.iter().map(|residual| (residual - centre).powi(2)).sum();
-        self.deviation = (squares / residuals.len().saturating_sub(1).max(1) as f64).sqrt();
-        for level in &mut self.levels {
-            let sum: f64 = level.posts.iter().filter_map(|index| residuals.get(*index)).map(|own| own - centre).sum();
-            level.estimate = sum / (level.posts.len() as f64 + self.prior_posts);
-        }
-        self.add_effects(residuals, -1.0);
-    }
-
-    fn add_effects(&self, residuals: &mut [f64], sign: f64) {
-        for level in &self.levels {
-            for index in &level.posts {
-                if let (Some(residual), Some(count)) = (residuals.get_mut(*index), self.memberships.get(*index)) {
-                    *residual += sign * level.estimate / f64::from(*count);
+impl Usage {
+    fn of(feature: usize, rows: &[Vec<usize>], origins: &[Origin], accounts: &[Range<usize>]) -> Self {
+        let (mut with, mut without, mut changes) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let (mut posts, mut all) = (0, 0);
+        for account in accounts {
+            let (earlier, mut previous) = (posts, None);
+            for (row, origin) in rows.iter().zip(origins).take(account.end).skip(account.start) {
+                let has = row.contains(&feature);
+                posts += usize::from(has);
+                let side = if has { &mut with } else { &mut without };
+                if side.len() < POSTS_MIN {
+                    side.insert(origin.original);
+                }
+                if changes.len() < CHANGES_MIN && previous.replace(has) == Some(!has) {
+                    changes.insert(origin.day);
                 }
             }
+            all += if posts > earlier { account.len() } else { 0 };
+        }
+        Self {
+            posts,
+            share: posts as f64 / all.max(1) as f64,
+            has_enough_posts: with.len().min(without.len()) == POSTS_MIN,
+            alternates: changes.len() == CHANGES_MIN,
         }
     }
 
-    /// The interval is the 90% interval of the estimate, or the range that chance alone would produce if that is wider.
-    fn effect(&self, level: &Level, z: f64) -> Effect {
-        let (posts, all) = (level.posts.len(), self.memberships.len());
-        let (n, weight) = (posts as f64, posts as f64 + self.prior_posts);
-        let by_chance = z * (n * (1.0 - n / all as f64)).sqrt() / weight;
-        let margin = self.deviation * by_chance.max(Z_90 / weight.sqrt());
-        let finding = match level.estimate {
-            _ if !is_comparable(posts, all) => Finding::TooFewPosts,
+    /// The margin to show and the finding. `margin` is the one that a claim must exceed.
+    fn judge(&self, difference: f64, error: f64, margin: f64) -> (f64, Finding) {
+        match difference {
+            _ if !self.has_enough_posts => (Z_FEW_POSTS * error, Finding::TooFewPosts),
+            // all of the difference may be the audience's
+            _ if !self.alternates => (difference.abs() + Z_FEW_POSTS * error, Finding::Unclear),
             // with identical results, both sides are rounding errors
-            estimate if estimate.abs() <= margin.max(1e-9) => Finding::Unclear,
-            0.0.. => Finding::Better,
-            _ => Finding::Worse,
-        };
-        Effect { feature: level.feature.clone(), posts, estimate: level.estimate, margin, finding }
+            _ if difference.abs() <= margin.max(1e-6) => (margin, Finding::Unclear),
+            0.0.. => (margin, Finding::Better),
+            _ => (margin, Finding::Worse),
+        }
     }
 }
 
-const fn is_comparable(posts: usize, all: usize) -> bool {
-    posts >= POSTS_MIN && posts + POSTS_MIN <= all
+/// The standard errors that a claim needs, by weighted Bonferroni: the more is compared, the more. Times of day decide
+/// when posts are scheduled, so each has a greater share of the false claims.
+fn threshold(factor: Factor, compared: &[Factor]) -> f64 {
+    let weight = |factor: &Factor| if *factor == Factor::Block { 3.0 } else { 1.0 };
+    let share = weight(&factor) / compared.iter().map(weight).sum::<f64>().max(weight(&factor));
+    normal::upper_quantile(FALSE_CLAIMS / 2.0 * share)
+}
+
+/// The posterior mean under a normal prior around zero, with limited translation.
+fn shrink(measured: f64, error: f64, prior_variance: f64) -> f64 {
+    let pull = error.powi(2) / (error.powi(2) + prior_variance).max(f64::MIN_POSITIVE);
+    measured - (measured.abs() * pull).min(SHRINK_MAX * error).copysign(measured)
+}
+
+/// The positions of `own` in the sorted `all`, each once.
+fn numbers(own: &[Feature], all: &[&Feature]) -> Vec<usize> {
+    let mut numbers: Vec<usize> = own.iter().filter_map(|feature| all.binary_search(&feature).ok()).collect();
+    numbers.sort_unstable();
+    numbers.dedup();
+    numbers
+}
+
+/// The ranges of consecutive items with the same key.
+fn runs<T, K: PartialEq>(items: &[T], key: impl Fn(&T) -> K) -> Vec<Range<usize>> {
+    let mut end = 0;
+    let range = |run: &[T]| {
+        end += run.len();
+        end - run.len()..end
+    };
+    items.chunk_by(|one, next| key(one) == key(next)).map(range).collect()
 }
 
 fn mean(values: impl ExactSizeIterator<Item = f64>) -> f64 {
@@ -219,8 +256,16 @@ mod tests {
         assert_eq!(better(&study), [&Feature::Block(2)]);
         let morning = &study.effects[2];
         assert_eq!(morning.posts, 20);
-        // five sixths above the mean, halved by 20 posts of prior
-        assert!((morning.estimate - 0.42).abs() < 0.05, "{morning:?}");
+        // five sixths above the mean
+        assert!((morning.measured - 5.0 / 6.0).abs() < 0.05, "{morning:?}");
+        assert!((morning.measured - morning.margin..morning.measured).contains(&morning.estimate), "{morning:?}");
+    }
+
+    #[test]
+    fn features_that_always_occur_together_get_no_credit() {
+        let features = |index| vec![Feature::Link(index % 3 == 0), Feature::Block(u8::from(index % 3 == 0))];
+        let study = Study::of(&posts(200, |index| (3.0 * f64::from(index % 3 == 0), features(index))));
+        assert!(study.effects.iter().all(|effect| effect.finding == Finding::Unclear), "{study:?}");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Makes posts comparable across accounts and over time.
+//! Results against a baseline that uses only the past, as a prediction must. The back-test predicts these.
 
 /// A post is compared with this many posts before it.
 const BASELINE_POSTS: usize = 30;

@@ -50,7 +50,7 @@ impl Handle<GetAudience> for Call {
         let growth = engine.follower_growth(&accounts, &overview).await?;
         let responses = engine.responses_by_hour(&posts, &zone).await?;
         let topics = engine.audience_topics(&filter).await?;
-        let history = History::of(&posts);
+        let history = History::of(&posts, &zone);
         Ok(AudienceInsights {
             period,
             zone: zone_name,

@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use analytics::effects::{self, Effect, Feature, Observation, Study, relative_results};
+use analytics::effects::{self, Effect, Feature, Observation, Origin, Published, Study, originals};
 use contract::analytics::PostResult;
 use contract::insights::{Estimate, Finding};
 use domain::id::AccountId;
 use domain::network::Network;
 use jiff::SignedDuration;
+use jiff::tz::TimeZone;
 
 /// The newest posts that are compared.
 pub(super) const POSTS_MAX: u32 = 1_000;
@@ -16,35 +17,58 @@ pub(super) const POSTS_MAX: u32 = 1_000;
 const AGE_MIN: SignedDuration = SignedDuration::from_hours(48);
 /// Labels, hashtags or topics that are compared.
 const NAMES_MAX: usize = 12;
+/// Keeps the ratios of absurd figures finite, as JSON needs.
+const LOG_MAX: f64 = 50.0;
 
-/// The posts that can be compared, each with its result relative to its account.
-pub(super) struct History<'a>(Vec<(&'a PostResult, f64)>);
+/// The posts that can be compared, by account and then by time.
+pub(super) struct History<'a> {
+    posts: Vec<&'a PostResult>,
+    origins: Vec<Origin>,
+    /// The number of posts if copies count once.
+    pub distinct: usize,
+}
 
 impl<'a> History<'a> {
     /// `posts` is newest first.
-    pub fn of(posts: &'a [PostResult]) -> Self {
-        let mut accounts: BTreeMap<AccountId, (Vec<&PostResult>, Vec<u64>)> = BTreeMap::new();
-        for post in combinable(posts, |post| post.network).into_iter().rev() {
+    pub fn of(posts: &'a [PostResult], zone: &TimeZone) -> Self {
+        let mut posts = combinable(posts, |post| post.network);
+        posts.retain(|post| {
             let age = post.measured.read_at.duration_since(post.measured.published_at);
-            if let Some(engagements) = post.engagements.filter(|_| age >= AGE_MIN) {
-                let account = accounts.entry(post.measured.account).or_default();
-                account.0.push(post);
-                account.1.push(engagements);
-            }
-        }
-        let related =
-            accounts.into_values().flat_map(|(posts, counts)| posts.into_iter().zip(relative_results(&counts)));
-        Self(related.collect())
+            post.engagements.is_some()
+                && age >= AGE_MIN
+                && !analytics::matching::is_imported_reply(&post.measured, post.network)
+        });
+        posts.reverse();
+        let mut accounts: BTreeMap<AccountId, usize> = BTreeMap::new();
+        let published = posts.iter().map(|PostResult { measured, .. }| {
+            let next = accounts.len();
+            let account = *accounts.entry(measured.account).or_insert(next);
+            Published { account, post: measured.post, at: measured.published_at.as_second(), text: &measured.text }
+        });
+        let published: Vec<Published> = published.collect();
+        let originals = originals(&published);
+        let distinct = originals.iter().enumerate().filter(|(position, original)| position == *original).count();
+        let rows = posts.iter().zip(&published).zip(originals).map(|((post, own), original)| {
+            let first = posts.get(original).unwrap_or(post).measured.published_at;
+            let day = (first.as_second() + i64::from(zone.to_offset(first).seconds())).div_euclid(24 * 60 * 60);
+            (*post, Origin { account: own.account, original, day })
+        });
+        let mut rows: Vec<(&PostResult, Origin)> = rows.collect();
+        rows.sort_by_key(|(_, origin)| origin.account);
+        let (posts, origins) = rows.into_iter().unzip();
+        Self { posts, origins, distinct }
     }
 
     pub fn posts(&self) -> impl Iterator<Item = &'a PostResult> {
-        self.0.iter().map(|(post, _)| *post)
+        self.posts.iter().copied()
     }
 
     pub fn study(&self, mut features: impl FnMut(&PostResult) -> Vec<Feature>) -> Study {
-        let observations =
-            self.0.iter().map(|(post, result)| Observation { result: *result, features: features(post) });
-        Study::of(&observations.collect::<Vec<_>>())
+        let observations = self.posts().map(|post| Observation {
+            result: (post.engagements.unwrap_or(0) as f64).ln_1p(),
+            features: features(post),
+        });
+        Study::of_accounts(&observations.collect::<Vec<_>>(), &self.origins)
     }
 }
 
@@ -69,14 +93,43 @@ pub(super) fn estimate<K>(key: K, effect: &Effect) -> Estimate<K> {
     Estimate {
         key,
         posts: u32::try_from(effect.posts).unwrap_or(u32::MAX),
-        change: effect.estimate.exp_m1(),
-        low: (effect.estimate - effect.margin).exp_m1(),
-        high: (effect.estimate + effect.margin).exp_m1(),
+        change: effect.estimate.min(LOG_MAX).exp_m1(),
+        low: (effect.measured - effect.margin).exp_m1(),
+        high: (effect.measured + effect.margin).min(LOG_MAX).exp_m1(),
         finding: match effect.finding {
             effects::Finding::Better => Finding::Better,
             effects::Finding::Worse => Finding::Worse,
             effects::Finding::Unclear => Finding::Unclear,
             effects::Finding::TooFewPosts => Finding::TooFewPosts,
         },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn replies_that_an_earlier_import_stored_are_left_out() {
+        let id = "01234567-89ab-7def-8123-456789abcdef";
+        let posts = [
+            ("x", "import", "@kari thanks!"),
+            ("x", "import", "Thanks, @kari!"),
+            ("x", "api", "@mill has new flour"),
+            ("instagram", "import", "@mill came by"),
+        ];
+        let posts: [PostResult; 4] = posts.map(|(network, source, text)| {
+            let post = json!({
+                "id": id, "account": id, "network": network, "handle": "ada", "source": source, "text": text,
+                "remote_id": "", "url": "", "published_at": "2026-03-01T09:00:00Z", "read_at": "2026-04-01T09:00:00Z",
+                "has_time": true, "format": "text", "has_link": false, "figures": {}, "labels": [], "engagements": 3,
+            });
+            serde_json::from_value(post).unwrap()
+        });
+        let history = History::of(&posts, &TimeZone::UTC);
+        let texts: Vec<&str> = history.posts().map(|post| post.measured.text.as_str()).collect();
+        assert_eq!(texts, ["@mill came by", "@mill has new flour", "Thanks, @kari!"]);
     }
 }

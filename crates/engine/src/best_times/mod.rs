@@ -44,13 +44,14 @@ impl Engine {
         let (zone_name, zone) = self.audience_zone(&request.filter, request.zone.as_deref()).await?;
         let (_, since, until) = self.metric_period(None, None, Some(request.days.unwrap_or(DAYS)))?;
         let posts = self.post_results(&request.filter, Some(since), Some(until), POSTS_MAX).await?;
-        let history = History::of(&posts);
+        let history = History::of(&posts, &zone);
         let labels = most_used(history.posts().flat_map(|post| post.labels.iter().cloned()));
         let study = history.study(|post| features(post, &labels, &zone));
 
         let mut times = BestTimes {
             zone: zone_name,
             posts: u32::try_from(history.posts().count()).unwrap_or(u32::MAX),
+            distinct_posts: u32::try_from(history.distinct).unwrap_or(u32::MAX),
             finding: Finding::TooFewPosts,
             summary: String::new(),
             best: Vec::new(),
@@ -159,6 +160,12 @@ fn summary(times: &BestTimes, settings: &Settings) -> String {
             (Finding::Unclear, Language::German) => {
                 format!("Noch kein klarer Unterschied: Bei {all} Beiträgen lief keine Tageszeit eindeutig besser.")
             }
+            (_, Language::English) if times.distinct_posts < all => format!(
+                "No clear difference yet: a comparison needs {POSTS_MIN} posts at one time of day and {POSTS_MIN} at others. A post on several accounts counts once."
+            ),
+            (_, Language::German) if times.distinct_posts < all => format!(
+                "Noch kein klarer Unterschied: Ein Vergleich braucht {POSTS_MIN} Beiträge zu einer Tageszeit und {POSTS_MIN} zu anderen. Ein Beitrag auf mehreren Konten zählt einmal."
+            ),
             (_, Language::English) => format!(
                 "No clear difference yet: a comparison needs {POSTS_MIN} posts at one time of day and {POSTS_MIN} at others."
             ),

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use analytics::matching::is_imported_reply;
 use contract::ApiError;
 use contract::analytics::{Filter, PostResult};
 use contract::recommendations::{Recommendation, Subject};
@@ -42,7 +43,8 @@ impl Hit<'_> {
 /// Old posts to post again, and recent ones to follow up; the best first.
 pub(super) async fn good_posts(engine: &Engine) -> Result<(Vec<Recommendation>, Vec<Recommendation>), ApiError> {
     let (language, now, accounts) = (engine.settings().language, engine.now(), engine.accounts().await?);
-    let results = engine.post_results(&Filter::default(), Some(plus(now, -LOOK_BACK_S)), None, POSTS_MAX).await?;
+    let mut results = engine.post_results(&Filter::default(), Some(plus(now, -LOOK_BACK_S)), None, POSTS_MAX).await?;
+    results.retain(|result| !is_imported_reply(&result.measured, result.network));
     let mut by_account: BTreeMap<AccountId, Vec<&PostResult>> = BTreeMap::new();
     for result in results.iter().filter(|it| accounts.get(&it.measured.account).is_some_and(|account| !account.removed))
     {
@@ -54,9 +56,9 @@ pub(super) async fn good_posts(engine: &Engine) -> Result<(Vec<Recommendation>, 
     let (mut again, mut more, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
     for hit in hits {
         let (measured, persona) = (&hit.result.measured, hit.result.persona);
-        // one post on several accounts is one recommendation
+        // one post on several accounts is one recommendation, also if it was made elsewhere
         let id = measured.post.map_or_else(|| measured.id.to_string(), |post| post.to_string());
-        if !seen.insert(id.clone()) {
+        if !seen.insert(id.clone()) || (measured.post.is_none() && !seen.insert(words::key(&measured.text))) {
             continue;
         }
         let (account, post, text) = (measured.account, measured.post, measured.text.clone());
