@@ -29,17 +29,12 @@ fn open_bakery(desk: &Desk, model: &ScriptedModel) -> (Window, Value) {
     (window, persona)
 }
 
-/// Runs axe, and saves a picture in both themes if `SENDOFF_PICTURES` names a folder.
+/// Runs axe, and saves a picture in both themes if `SENDOFF_SHOTS` names a folder.
 fn inspect(window: &Window, name: &str) {
     if let Some(axe) = Axe::installed() {
         assert_eq!(axe.violations(window), Vec::<String>::new(), "{name}");
     }
-    let Some(folder) = std::env::var_os("SENDOFF_PICTURES") else { return };
-    for theme in ["dark", "light"] {
-        window.wear(theme);
-        window.settle();
-        std::fs::write(Path::new(&folder).join(format!("{name}-{theme}.png")), window.picture()).unwrap();
-    }
+    window.shot(name);
 }
 
 fn text(window: &Window) -> String {
@@ -62,6 +57,35 @@ fn a_model_is_set_up_and_its_suggestions_are_reviewed_by_keyboard() {
     choose_in_settings(&window, &model);
     review_suggestions(&window, &model);
     plan_a_week(&window, &model, &persona);
+}
+
+#[test]
+fn the_assistant_can_be_tried_in_the_sample() {
+    let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
+    let (window, _) = open_bakery(&desk, &model);
+    window.command("Open the sample workspace");
+    until("the sample opens", SLOW_MODEL, || window.look_for("//nav[not(.//*[.='Bakery'])]").map(drop));
+    window.see("nothing here is real");
+    window.show("#/compose", ".compose textarea");
+    window.press(&[key::ALT, "j"]);
+    window.find("//*[@id='try-assistant']");
+    inspect(&window, "assistant-sample");
+    window.find("//*[@id='try-assistant']").click();
+    window.find("//*[@id='set-up-model']").click();
+    // the search must stay on the test's own port
+    assert_eq!(window.call("get_assistant", &json!({}))["ports"], json!([model.port]));
+    window.find("//*[@id='find-models']").click();
+    window.see("Now using tiny.");
+    window.find("//*[@id='model-ports']").write(", 70000");
+    window.see("Enter up to 10 port numbers");
+    window.script("document.getElementById('settings-ai').scrollIntoView()", &[]);
+    inspect(&window, "assistant-sample-settings");
+
+    window.show("#/compose", ".compose textarea");
+    window.find("//textarea").write(POST);
+    model.will_say(&["Our bakery is open again, with fresh bread for everyone."]);
+    window.command("Assistant: Shorten");
+    window.see("Passed all checks");
 }
 
 fn stream_cancel_accept_and_undo(window: &Window, program: &Path, file: &Path) {
@@ -111,10 +135,17 @@ fn choose_in_settings(window: &Window, model: &ScriptedModel) {
     inspect(window, "assistant-settings");
 
     window.find("//*[@id='connect-provider']").click();
+    // never a preset's address
+    assert_eq!(window.find("//*[@id='provider-url']").read(), model.url());
     window.find("//*[@id='load-models']").click();
     window.find("//select[@id='provider-model']/option[.='relayed']/..");
     inspect(window, "assistant-provider");
     window.set("provider-model", "relayed");
+    model.will([Reply::error(400, "Your credit balance is too low."), Reply::text("ready")]);
+    window.find("//*[@id='save-provider']").click();
+    window.see("Add credit or raise the limit");
+    window.find("//*[@id='save-untested']");
+    inspect(window, "assistant-provider-refused");
     window.find("//*[@id='save-provider']").click();
     window.see("Prompts leave this computer");
     window.find("//li[contains(., 'tiny')]/button[not(@disabled)]").click();
@@ -190,7 +221,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 
 #[test]
 fn the_first_word_shows_at_once_and_typing_keeps_its_speed() {
-    if !suite::is_full() {
+    if suite::skip_unless_full() {
         return;
     }
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };

@@ -6,6 +6,7 @@ use domain::text::{Room, fix};
 
 use crate::facts::is_hashtag;
 use crate::prompt::FENCE;
+use crate::thinking::without_thinking;
 use crate::words::visible;
 use crate::{Brief, Target};
 
@@ -13,8 +14,7 @@ const HASHTAGS_MAX: usize = 3;
 
 /// Removes what models wrap around an answer: thinking, a preface, our label and fence, code fences and quotation marks.
 pub(crate) fn unwrapped(raw: &str) -> String {
-    let raw = raw.rsplit_once("</think>").map_or(raw, |(_, answer)| answer);
-    let mut text = visible(raw.split_once("<think>").map_or(raw, |(before, _)| before)).replace("**", "");
+    let mut text = visible(without_thinking(raw)).replace("**", "");
     if let Some((first, rest)) = text.trim().split_once('\n') {
         let first = first.trim().to_lowercase();
         let opens = ["here is", "here's", "here’s", "here are", "sure", "certainly"]

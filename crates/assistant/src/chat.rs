@@ -5,6 +5,8 @@ use std::time::Duration;
 use egress::{EventBounds, EventStream, Opened, Request};
 use serde_json::{Map, Value, json};
 
+use crate::servers::Kind;
+use crate::thinking::without_thinking;
 use crate::{Endpoint, Error};
 
 /// Bytes of one answer. A model that goes on is cut off.
@@ -12,7 +14,7 @@ const ANSWER_MAX: usize = 64 * 1024;
 const EVENT_MAX: usize = 256 * 1024;
 /// Ends a stream that keeps sending events without finishing.
 const TOTAL_TIMEOUT: Duration = Duration::from_secs(15 * 60);
-/// Hosted reasoning models count their thinking towards the token limit.
+/// Reasoning models count their thinking towards the token limit.
 const THINKING_TOKENS: u32 = 4_000;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,10 +65,26 @@ pub struct Answer {
     pub cut_off: bool,
     /// Prompt and answer together, if the server reported them.
     pub tokens: Option<u64>,
+    /// The provider's content filter ended it.
+    pub filtered: bool,
     finished: bool,
+    /// The server sent thinking beside the text.
+    thought: bool,
 }
 
 impl Answer {
+    /// It has no text besides thinking.
+    pub fn is_empty(&self) -> bool {
+        without_thinking(&self.text).trim().is_empty()
+    }
+
+    /// Thinking took tokens that the answer needed. Some servers hide the thinking, and others the cut.
+    pub fn needs_room_to_think(&self) -> bool {
+        let has_tags = without_thinking(&self.text).len() < self.text.len();
+        let thought = self.thought || has_tags;
+        !self.filtered && if self.is_empty() { thought || self.cut_off } else { thought && self.cut_off }
+    }
+
     /// Takes in one chunk of a stream, or a whole completion. Returns whether it had the form of one.
     fn add(&mut self, chunk: &Value) -> bool {
         let count = |name: &str| chunk.get("usage")?.get(name)?.as_u64();
@@ -79,8 +97,13 @@ impl Answer {
             Some(Value::Array(items)) => self.text.extend(items.iter().filter_map(|item| item.get("text")?.as_str())),
             _ => {}
         }
+        let message = choice.get("delta").or_else(|| choice.get("message"));
+        let mut thoughts =
+            ["reasoning", "reasoning_content"].into_iter().filter_map(|name| message?.get(name)?.as_str());
+        self.thought |= thoughts.any(|thought| !thought.trim().is_empty());
         if let Some(reason) = choice.get("finish_reason").and_then(Value::as_str).filter(|reason| !reason.is_empty()) {
             self.finished = true;
+            self.filtered = reason == "content_filter";
             self.cut_off = matches!(reason, "length" | "model_length" | "content_filter" | "error");
         }
         true
@@ -101,7 +124,9 @@ impl Endpoint {
         timeout: Duration,
         on_text: impl FnMut(&str) + Send,
     ) -> Result<Answer, Error> {
-        let mut opened = self.open(model, messages, self.options(max_tokens), timeout).await?;
+        let is_self_hosted = self.is_loopback() || self.kind != Kind::Other;
+        let options = options(self.host(), is_self_hosted, model, max_tokens);
+        let mut opened = self.open(model, messages, options, timeout).await?;
         // servers differ in the optional fields that they accept, and all accept a request without any
         if let Opened::Answer(response) = &opened
             && matches!(response.status, 400 | 422)
@@ -123,25 +148,6 @@ impl Endpoint {
             }
             Opened::Answer(response) => Err(self.refusal(response.status, &response.text())),
         }
-    }
-
-    fn options(&self, max_tokens: u32) -> Map<String, Value> {
-        let (usage, hosted_max) = (json!({ "include_usage": true }), max_tokens.saturating_add(THINKING_TOKENS));
-        let options = match self.host() {
-            _ if self.is_loopback() => json!({
-                "max_tokens": max_tokens,
-                "temperature": 0.7,
-                "stream_options": usage,
-                // no thinking: Ollama's switch and llama-server's
-                "reasoning_effort": "none",
-                "chat_template_kwargs": { "enable_thinking": false },
-            }),
-            "api.openai.com" => json!({ "max_completion_tokens": hosted_max, "stream_options": usage }),
-            // refuses fields that it doesn't know
-            "api.mistral.ai" => json!({ "max_tokens": hosted_max }),
-            _ => json!({ "max_tokens": hosted_max, "stream_options": usage }),
-        };
-        options.as_object().cloned().unwrap_or_default()
     }
 
     async fn open(
@@ -187,8 +193,100 @@ impl Endpoint {
                 return Ok(Answer { cut_off: true, ..answer });
             }
             if answer.text.len() > before {
-                on_text(&answer.text);
+                on_text(without_thinking(&answer.text));
             }
+        }
+    }
+}
+
+fn options(host: &str, is_self_hosted: bool, model: &str, max_tokens: u32) -> Map<String, Value> {
+    let (usage, with_thinking) = (json!({ "include_usage": true }), max_tokens.saturating_add(THINKING_TOKENS));
+    let options = match host {
+        // its thinking can be shortened, but not turned off
+        _ if is_self_hosted && model.to_lowercase().contains("gpt-oss") => json!({
+            "max_tokens": with_thinking,
+            "stream_options": usage,
+            "reasoning_effort": "low",
+            "chat_template_kwargs": { "reasoning_effort": "low" },
+        }),
+        _ if is_self_hosted => json!({
+            "max_tokens": max_tokens,
+            "temperature": 0.7,
+            "stream_options": usage,
+            // no thinking: Ollama's switch and llama-server's
+            "reasoning_effort": "none",
+            "chat_template_kwargs": { "enable_thinking": false },
+        }),
+        "api.openai.com" => json!({ "max_completion_tokens": with_thinking, "stream_options": usage }),
+        // refuses fields that it doesn't know
+        "api.mistral.ai" => json!({ "max_tokens": with_thinking }),
+        _ => json!({ "max_tokens": with_thinking, "stream_options": usage }),
+    };
+    options.as_object().cloned().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::{IpAddr, Ipv4Addr};
+    use std::pin::Pin;
+    use std::sync::Arc;
+
+    use egress::{Egress, Exception, Policy, Resolver};
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+    use tokio::net::TcpListener;
+
+    use super::*;
+    use crate::Connections;
+
+    /// Gives a listener of the test the name of another computer.
+    #[derive(Debug)]
+    struct ToLoopback;
+
+    impl Resolver for ToLoopback {
+        fn lookup<'a: 'c, 'b: 'c, 'c>(
+            &'a self,
+            _: &'b str,
+        ) -> Pin<Box<dyn Future<Output = std::io::Result<Vec<IpAddr>>> + Send + 'c>> {
+            Box::pin(async { Ok(vec![Ipv4Addr::LOCALHOST.into()]) })
+        }
+    }
+
+    /// Lists one model of this owner, and answers a chat with the request's own body.
+    async fn echo(listener: TcpListener, owner: &str) {
+        while let Ok((mut stream, _)) = listener.accept().await {
+            let mut request = String::new();
+            let body = loop {
+                request.push(stream.read_u8().await.unwrap().into());
+                match request.split_once("\r\n\r\n") {
+                    Some(_) if request.starts_with("GET") => {
+                        break json!({ "data": [{ "id": "m", "owned_by": owner }] });
+                    }
+                    Some((_, sent)) if serde_json::from_str::<Value>(sent).is_ok() => {
+                        break json!({ "choices": [{ "message": { "content": sent } }] });
+                    }
+                    _ => {}
+                }
+            };
+            stream.write_all(format!("HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n{body}").as_bytes()).await.unwrap();
+        }
+    }
+
+    #[tokio::test]
+    async fn thinking_is_turned_off_on_the_users_other_computer_but_not_at_a_provider() {
+        let off = json!(["none", 100]);
+        for (owner, expected) in [("library", &off), ("llamacpp", &off), ("a-provider", &json!([null, 4_100]))] {
+            let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
+            let (address, connections) = (listener.local_addr().unwrap(), Connections::default());
+            tokio::spawn(echo(listener, owner));
+            let mut endpoint = connections.endpoint(&format!("http://{address}"), &[]).unwrap();
+            let policy = Policy::only(vec![Exception::host(address.ip(), address.port()).unwrap()]);
+            endpoint.egress = Egress::with_resolver(policy, Arc::new(ToLoopback)).unwrap();
+            endpoint.base.set_host(Some("studio.test")).unwrap();
+            let endpoint = connections.identify(endpoint).await;
+            let answer = endpoint.chat("m", &[], 100, Duration::from_secs(30), |_| ()).await.unwrap();
+            let sent: Value = serde_json::from_str(&answer.text).unwrap();
+            assert_eq!(&json!([sent["reasoning_effort"], sent["max_tokens"]]), expected, "{owner}");
+            assert!(!endpoint.is_local("m").await.unwrap());
         }
     }
 }

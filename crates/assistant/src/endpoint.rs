@@ -3,10 +3,12 @@
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
 
 use egress::{Egress, Exception, Policy, Request, Url};
 
 use crate::Error;
+use crate::servers::Kind;
 
 /// Providers with an OpenAI-compatible endpoint, and their base URLs.
 pub const PRESETS: [(&str, &str); 5] = [
@@ -18,12 +20,15 @@ pub const PRESETS: [(&str, &str); 5] = [
 ];
 
 const URL_MAX: usize = 500;
+const IDENTIFY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The assistant's own HTTP clients. Only they may reach a model on this computer, so that a feed or a link preview never can.
 #[derive(Debug, Default)]
 pub struct Connections {
     /// The last one is kept for its open connections and loaded certificates.
     last: Mutex<Option<Egress>>,
+    /// The last server that was identified, and what it was.
+    identified: Mutex<Option<(Url, Kind)>>,
 }
 
 impl Connections {
@@ -36,7 +41,26 @@ impl Connections {
         let port = base.port_or_known_default().ok_or(Error::BadUrl)?;
         let own = loopback(&base).into_iter().filter_map(|address| Exception::host(address, port).ok());
         let egress = self.egress(own, private_servers)?;
-        Ok(Endpoint { egress, base, key: String::new() })
+        Ok(Endpoint { egress, base, key: String::new(), kind: Kind::Other })
+    }
+
+    /// Asks a server on another computer what it is, once, because Ollama and its like need other options than a provider.
+    pub async fn identify(&self, endpoint: Endpoint) -> Endpoint {
+        if endpoint.is_loopback() || endpoint.is_preset() {
+            return endpoint;
+        }
+        let identified = || self.identified.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = identified().clone().filter(|(url, _)| *url == endpoint.base);
+        let kind = match known {
+            Some((_, kind)) => kind,
+            None => match tokio::time::timeout(IDENTIFY_TIMEOUT, endpoint.list()).await {
+                Ok(Ok(listing)) => listing.kind,
+                // the request itself will say what is wrong
+                _ => return endpoint,
+            },
+        };
+        *identified() = Some((endpoint.base.clone(), kind));
+        Endpoint { kind, ..endpoint }
     }
 
     /// A client for downloads. It has no exception for this computer.
@@ -84,6 +108,7 @@ pub struct Endpoint {
     pub(crate) egress: Egress,
     pub(crate) base: Url,
     key: String,
+    pub(crate) kind: Kind,
 }
 
 impl Endpoint {
@@ -103,6 +128,10 @@ impl Endpoint {
     /// The server is on this computer. Its models may still run elsewhere: see [`Endpoint::is_local`].
     pub fn is_loopback(&self) -> bool {
         !loopback(&self.base).is_empty()
+    }
+
+    pub(crate) fn is_preset(&self) -> bool {
+        PRESETS.iter().any(|(_, url)| *url == self.url())
     }
 
     pub(crate) fn at(&self, path: &str) -> String {
@@ -133,15 +162,25 @@ impl Endpoint {
         let (lower, detail) = (body.to_lowercase(), format!("HTTP {status}: {body}"));
         let says = |phrases: &[&str]| phrases.iter().any(|phrase| lower.contains(phrase));
         match status {
-            401 | 403 => Error::BadKey(detail),
+            _ if says(&["anthropic-workspace-id"]) => Error::WorkspaceKey(detail),
+            401 => Error::BadKey(detail),
             402 | 429 | 529 => Error::RateLimited(detail),
+            _ if says(&["not support chat", "not a chat model", "v1/responses"]) => Error::NotChat(detail),
+            404 if !says(&["image input", "vision", "multimodal", "data policy"]) => Error::UnknownModel(detail),
+            // before other phrases, because this error quotes the user's text
+            _ if says(&["moderation", "flagged", "content_filter", "content_policy"]) => Error::Blocked(detail),
+            _ if says(&["credit", "usage limit", "key limit", "budget limit", "insufficient_quota"]) => {
+                Error::NoCredit(detail)
+            }
+            _ if says(&["data policy", "location is not supported", "must be verified"]) => Error::Forbidden(detail),
+            _ if says(&["guardrail", "request blocked"]) => Error::Blocked(detail),
+            403 if says(&["permission to", "access to"]) || !says(&["api key", "api_key"]) => Error::Forbidden(detail),
             _ if says(&["api key", "api_key"]) => Error::BadKey(detail),
             _ if says(&["context_length", "context length", "context size", "context window", "too long"]) => {
                 Error::ContextFull(detail)
             }
             413 => Error::ContextFull(detail),
             _ if says(&["image", "vision", "multimodal"]) => Error::NoVision(detail),
-            404 => Error::UnknownModel(detail),
             300..=399 => Error::BadAnswer(detail),
             _ => Error::Refused(detail),
         }

@@ -15,6 +15,16 @@ pub enum Error {
     BadKey(String),
     #[error("{0}")]
     RateLimited(String),
+    #[error("{0}")]
+    WorkspaceKey(String),
+    #[error("{0}")]
+    NoCredit(String),
+    #[error("{0}")]
+    Blocked(String),
+    #[error("{0}")]
+    Forbidden(String),
+    #[error("{0}")]
+    NotChat(String),
     #[error("the stream ended before the answer did")]
     Interrupted,
     #[error("{0}")]

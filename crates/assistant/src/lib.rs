@@ -12,10 +12,12 @@ pub mod download;
 mod endpoint;
 mod error;
 mod facts;
+pub mod listing;
 pub mod llama;
 pub mod page;
 pub mod prompt;
 pub mod servers;
+mod thinking;
 pub mod voice;
 mod words;
 

@@ -103,7 +103,7 @@ fn last_lines(log: &Path) -> String {
 /// gigabytes of memory stays behind. The program and its arguments are passed as parameters and never parsed by the shell.
 #[cfg(unix)]
 fn command(program: &Path) -> Command {
-    let mut command = Command::new("/bin/sh");
+    let mut command = Command::from(subprocess::command("/bin/sh"));
     command.args(["-c", r#"exec 3<&0; (read -r _ <&3; kill -9 $$) & exec "$@" </dev/null 3<&-"#, "sh"]).arg(program);
     command
 }

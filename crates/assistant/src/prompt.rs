@@ -45,6 +45,7 @@ pub fn messages(brief: &Brief, target: &Target<'_>) -> Vec<Message> {
 pub fn correction(answer: &str, problems: &[Problem]) -> [Message; 2] {
     let faults: Vec<String> = problems.iter().take(6).map(fault).collect();
     let request = format!("That answer can't be used. {} Write it again.", faults.join(" "));
+    let answer = crate::thinking::without_thinking(answer);
     // some servers refuse an empty message
     let answer = if answer.trim().is_empty() { "…".to_owned() } else { cut(answer, 1_500) };
     [Message::new(Role::Assistant, answer), Message::new(Role::User, request)]

@@ -1,20 +1,21 @@
 //! What a server offers: its models, and on Ollama pulling another one.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use egress::Request;
 use serde_json::{Value, json};
 
+use crate::listing::chat_models;
 use crate::{Endpoint, Error};
 
 /// The default ports of Ollama, LM Studio and llama-server.
 pub const USUAL_PORTS: [u16; 3] = [11_434, 1_234, 8_080];
+/// llama-server has announced this as its next default port.
+pub const NEXT_LLAMA_PORT: u16 = 9_931;
 const LOCAL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Ollama is silent while it verifies a large file.
 const PULL_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const LIST_MAX: usize = 16 * 1024 * 1024;
-const MODELS_MAX: usize = 2_000;
 const LINE_MAX: usize = 64 * 1024;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -28,7 +29,7 @@ pub enum Kind {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Listing {
     pub kind: Kind,
-    /// By name, each with whether it runs on this computer.
+    /// Those that can chat, the most suitable first, each with whether it runs on this computer.
     pub models: Vec<(String, bool)>,
 }
 
@@ -47,16 +48,16 @@ impl Endpoint {
         let data = listed.get("data").ok_or_else(|| Error::BadAnswer("the list has no `data`".to_owned()))?;
         let entries = data.as_array().map(Vec::as_slice).unwrap_or_default();
         let owner = entries.first().and_then(|entry| entry.get("owned_by")?.as_str());
-        let relayed = self.relayed().await.unwrap_or_default();
+        let tags = self.tags().await.unwrap_or_default();
         let kind = match owner {
             Some("llamacpp") => Kind::LlamaServer,
             Some("organization_owner") => Kind::LmStudio,
-            _ if relayed.is_some() => Kind::Ollama,
+            Some("library") => Kind::Ollama,
+            _ if tags.is_some() => Kind::Ollama,
             _ => Kind::Other,
         };
-        let names = entries.iter().filter_map(|entry| entry.get("id")?.as_str());
-        let names: BTreeSet<&str> = names.filter(|name| !name.contains("embed")).take(MODELS_MAX).collect();
-        let models = names.into_iter().map(|name| (name.to_owned(), self.runs_here(name, relayed.as_ref())));
+        let tags = tags.unwrap_or_default();
+        let models = chat_models(entries, &tags).into_iter().map(|name| (name.to_owned(), self.runs_here(name, &tags)));
         Ok(Listing { kind, models: models.collect() })
     }
 
@@ -65,34 +66,29 @@ impl Endpoint {
     /// # Errors
     /// The server is on this computer and doesn't answer.
     pub async fn is_local(&self, model: &str) -> Result<bool, Error> {
-        Ok(self.runs_here(model, self.relayed().await?.as_ref()))
+        Ok(self.is_loopback() && self.runs_here(model, &self.tags().await?.unwrap_or_default()))
     }
 
-    fn runs_here(&self, model: &str, relayed: Option<&BTreeSet<String>>) -> bool {
+    /// Ollama passes some models on to its cloud.
+    fn runs_here(&self, model: &str, tags: &[Value]) -> bool {
         let model = model.to_lowercase();
-        let is_listed = |names: &BTreeSet<String>| names.contains(&model) || names.contains(&format!("{model}:latest"));
-        self.is_loopback()
-            && !model.ends_with("-cloud")
-            && !model.ends_with(":cloud")
-            && !relayed.is_some_and(is_listed)
+        let is_relayed = |tag: &Value| {
+            let text = |name: &str| tag.get(name).and_then(Value::as_str).unwrap_or_default().to_lowercase();
+            !text("remote_host").is_empty() && (text("name") == model || text("name") == format!("{model}:latest"))
+        };
+        self.is_loopback() && !model.ends_with("-cloud") && !model.ends_with(":cloud") && !tags.iter().any(is_relayed)
     }
 
-    /// The models that Ollama passes on to its cloud. `None` if this isn't an Ollama on this computer.
-    async fn relayed(&self) -> Result<Option<BTreeSet<String>>, Error> {
-        if !self.is_loopback() {
+    /// Ollama's own list of models. `None` from another server.
+    async fn tags(&self) -> Result<Option<Vec<Value>>, Error> {
+        if self.is_preset() {
             return Ok(None);
         }
         let request = Request::get(self.at_root("api/tags")).timeout(LOCAL_TIMEOUT).fresh_connection();
-        let tags: Value = self.egress.send(self.signed(request)).await?.json().unwrap_or_default();
-        Ok(tags.get("models").and_then(Value::as_array).map(|models| {
-            let is_remote =
-                |model: &&Value| model.get("remote_host").and_then(Value::as_str).is_some_and(|host| !host.is_empty());
-            models
-                .iter()
-                .filter(is_remote)
-                .filter_map(|model| Some(model.get("name")?.as_str()?.to_lowercase()))
-                .collect()
-        }))
+        // on another computer, this path may belong to someone other than the key's URL
+        let request = if self.is_loopback() { self.signed(request) } else { request };
+        let tags: Value = self.egress.send(request).await?.json().unwrap_or_default();
+        Ok(tags.get("models").and_then(Value::as_array).cloned())
     }
 
     /// Lets Ollama download a model. `on_progress` gets the bytes that are done and the total of the current file.

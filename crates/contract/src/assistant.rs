@@ -161,6 +161,8 @@ pub struct CheckVoice {
     /// `None`: the posts without a persona.
     pub persona: Option<PersonaId>,
     pub text: String,
+    /// Leaves out `closest`, for which the posts of every persona are read.
+    pub hints_only: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -28,6 +28,12 @@ pub struct Assistant {
     pub llama_server: Option<String>,
     /// Sendoff's own `llama-server` is running now.
     pub running: bool,
+    /// The user entered the path in `llama_server`.
+    #[serde(default)]
+    pub llama_server_chosen: bool,
+    /// This is the sample, and `change_assistant` hasn't turned the assistant on in it.
+    #[serde(default)]
+    pub off_in_sample: bool,
     pub installing: bool,
     pub presets: Vec<Preset>,
     /// The recommended one first.
@@ -52,6 +58,9 @@ pub struct ModelView {
 pub struct Preset {
     pub name: String,
     pub url: String,
+    /// The model to start with.
+    #[serde(default)]
+    pub model: String,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,7 +75,8 @@ pub struct CatalogueModel {
     pub vision: bool,
 }
 
-/// The models that an OpenAI-compatible endpoint offers. Without `url`, those of the chosen one; none if nothing is chosen.
+/// The chat models that an OpenAI-compatible endpoint offers, the most suitable first.
+/// Without `url`, those of the chosen one; none if nothing is chosen.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ListModels {
@@ -84,6 +94,8 @@ pub struct Models {
 pub struct ListedModel {
     pub name: String,
     pub local: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub recommended: bool,
 }
 
 /// Looks for Ollama, LM Studio and llama-server on this computer's configured ports.
@@ -111,6 +123,10 @@ pub struct ChooseModel {
     pub key: Option<Secret>,
     /// An absolute path.
     pub file: String,
+    /// Sends the endpoint one short request first, and changes nothing if that fails.
+    pub test: bool,
+    /// A number by which that request can be cancelled.
+    pub job: Option<u32>,
 }
 
 /// Turns the assistant off and deletes the key.
@@ -163,6 +179,8 @@ pub struct ChangeAssistant {
     pub ports: Option<Vec<u16>>,
     /// The absolute path of `llama-server`; empty to look for it on the search path.
     pub llama_server: Option<String>,
+    /// In the sample: whether it may use and change this computer's model.
+    pub in_sample: Option<bool>,
 }
 
 /// Limits a persona, or without one the whole workspace, to models on the member's own computer. A team shares this.
@@ -198,7 +216,7 @@ pub struct ClearSentPrompts {}
 pub enum ModelFault {
     #[error("No AI model is set up. Choose one in Settings, under AI.")]
     NotChosen,
-    #[error("The sample workspace never contacts a model. Leave it to use the assistant.")]
+    #[error("The assistant is off in the sample workspace. Turn it on in Settings, under AI.")]
     Sample,
     #[error("This persona or workspace allows only models on this computer. Nothing was sent.")]
     LocalOnly,
@@ -212,7 +230,9 @@ pub enum ModelFault {
     Slow,
     #[error("The provider refused the API key. Enter it again in Settings, under AI.")]
     BadKey,
-    #[error("The provider is limiting requests, or your credit is used up. Try again later.")]
+    #[error(
+        "The provider is limiting requests, or your credit is used up. Check your balance there, or try again later."
+    )]
     RateLimited,
     #[error("The connection to the model dropped in the middle of its answer. Try again.")]
     Interrupted,
@@ -230,7 +250,9 @@ pub enum ModelFault {
     Cancelled,
     #[error("Running a model file needs llama-server. Install llama.cpp, or enter its location in Settings, under AI.")]
     NoRuntime,
-    #[error("llama-server couldn’t load the model. Check that there’s enough memory and that llama.cpp is up to date.")]
+    #[error(
+        "llama-server couldn’t load the model. Check that there’s enough memory, or install a current llama.cpp and enter the path of its llama-server in Settings, under AI."
+    )]
     DidNotStart,
     #[error("This isn’t a GGUF model file. Enter the full path of a .gguf file.")]
     NotGguf,
@@ -248,6 +270,28 @@ pub enum ModelFault {
     NoText,
     #[error("The assistant takes up to 8,000 characters of text and 2,000 of instructions.")]
     LongText,
+    #[error(
+        "This Anthropic key isn’t tied to a workspace. In Anthropic’s console, create a key for a single workspace and use that."
+    )]
+    WorkspaceKey,
+    #[error("Your credit or spending limit at the provider is used up. Add credit or raise the limit there.")]
+    NoCredit,
+    #[error("The provider’s moderation or a guardrail blocked this request. Change the text, or choose another model.")]
+    Blocked,
+    #[error(
+        "The provider doesn’t allow this for your account or region. Check your permissions there, or choose another model."
+    )]
+    Forbidden,
+    #[error("This isn’t a chat model, so it can’t write posts. Choose another model.")]
+    NotChat,
+    #[error(
+        "The model used all its tokens for thinking and gave no answer. Turn thinking off or raise the context length on its server, or choose another model."
+    )]
+    OnlyThinking,
+    #[error(
+        "An API key needs your vault. Set it up or unlock it in your own workspace, or use a model on this computer."
+    )]
+    SampleVault,
 }
 
 impl From<ModelFault> for ApiError {
@@ -255,13 +299,14 @@ impl From<ModelFault> for ApiError {
         use ModelFault as F;
         let code = match fault {
             F::NotChosen => Code::ModelMissing,
-            F::Sample => Code::SampleOnly,
+            F::Sample | F::SampleVault => Code::SampleOnly,
             F::LocalOnly | F::MonthlyLimit | F::Installing => Code::Rejected,
             F::Unreachable | F::Slow | F::Interrupted | F::DownloadFailed | F::PageUnreadable => Code::Unreachable,
             F::NotAllowed => Code::AddressNotAllowed,
-            F::BadKey => Code::WrongCredentials,
-            F::RateLimited => Code::RateLimited,
+            F::BadKey | F::WorkspaceKey | F::Forbidden => Code::WrongCredentials,
+            F::RateLimited | F::NoCredit => Code::RateLimited,
             F::ContextFull | F::UnknownModel | F::NoVision | F::Refused | F::DidNotStart => Code::ModelFailed,
+            F::Blocked | F::NotChat | F::OnlyThinking => Code::ModelFailed,
             F::BadAnswer | F::Checksum => Code::BadAnswer,
             F::Cancelled => Code::Stopped,
             F::NoRuntime => Code::ProgramMissing,

@@ -26,8 +26,7 @@ pub fn real() -> Option<(PathBuf, PathBuf)> {
     if program.exists() && model.exists() {
         return Some((program, model));
     }
-    assert!(std::env::var("CI").as_deref() != Ok("true"), "llama-server is missing: install micromamba");
-    eprintln!("skipped: llama-server isn't installed. `cargo xtask test` installs it if micromamba is on the path");
+    suite::missing("llama-server isn't installed. `cargo xtask test` installs it if micromamba is on the path");
     None
 }
 

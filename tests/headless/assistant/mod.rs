@@ -1,8 +1,10 @@
 //! The assistant: against a scripted server for faults and exact answers, and against a real model.
 
 mod models;
+mod providers;
 mod real;
 mod suggestions;
+mod voice;
 
 use std::sync::Arc;
 

@@ -269,7 +269,7 @@ fn one_call_from_the_command_line_returns_the_checked_result() {
 /// An answer of 100 words at 50 a second, in turns with a client that only reads the stream. The quickest of each counts.
 #[test]
 fn a_whole_answer_takes_at_most_five_percent_longer_than_with_a_bare_client() {
-    if !suite::is_full() {
+    if suite::skip_unless_full() {
         return;
     }
     let scene = Scene::new();

@@ -35,12 +35,8 @@ fn posts(file: PathBuf) -> Vec<String> {
 /// Five windows, spread over each outlet's history: 30 posts to learn from, and the next 100 to attribute.
 #[test]
 fn thirty_posts_identify_the_outlet_of_at_least_half_of_later_posts() {
-    let beside = || PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data"));
-    let folder = std::env::var_os("SENDOFF_CONFORMANCE_DATA").map_or_else(beside, PathBuf::from).join("voice");
-    let Ok(files) = std::fs::read_dir(&folder) else {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "{} is missing", folder.display());
-        return println!("skipped: no data at {}", folder.display());
-    };
+    let Some(folder) = suite::data("voice") else { return };
+    let files = std::fs::read_dir(folder).unwrap();
     let outlets: Vec<Vec<String>> = files.map(|file| posts(file.unwrap().path())).collect();
     assert_eq!(outlets.len(), 8);
     let shares: Vec<usize> = (0..5)

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use assistant::listing::{SUGGESTED, is_recommended};
 use assistant::servers::{Kind, Listing};
 use assistant::{PRESETS, llama};
 use contract::ApiError;
@@ -15,6 +16,7 @@ use domain::document::model_policy::ModelPolicy;
 use domain::post::Draft;
 
 use super::config::{self, Choice};
+use super::model::Model;
 use super::{bad_request, brief, failure, install, usage};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
@@ -25,8 +27,8 @@ const PORTS_MAX: usize = 10;
 impl Handle<GetAssistant> for Call {
     async fn handle(&self, _: GetAssistant) -> Result<Assistant, ApiError> {
         let engine = &*self.engine;
-        let (config, state) = (config::read(engine).await?, &engine.keeper().ai);
-        let model = match &config.choice {
+        let (config, state) = (config::read(engine).await?, &engine.model_owner().ai);
+        let model = match config.choice.as_ref().filter(|_| !engine.is_assistant_off()) {
             Some(choice) => Some(view(engine, choice).await?),
             None => None,
         };
@@ -39,10 +41,20 @@ impl Handle<GetAssistant> for Call {
             monthly_tokens: config.monthly_tokens,
             timeout_s: config.timeout_s,
             llama_server: config::llama_server(engine, &config).map(|path| path.display().to_string()),
+            llama_server_chosen: config.llama_server.is_some_and(|path| path.is_file()),
+            off_in_sample: engine.is_assistant_off(),
             ports: config.ports,
             running: state.runtime.is_running(),
             installing: state.jobs.is_running(INSTALL_JOB),
-            presets: PRESETS.map(|(name, url)| Preset { name: name.to_owned(), url: url.to_owned() }).to_vec(),
+            presets: PRESETS
+                .into_iter()
+                .zip(SUGGESTED)
+                .map(|((name, url), model)| Preset {
+                    name: name.to_owned(),
+                    url: url.to_owned(),
+                    model: model.to_owned(),
+                })
+                .collect(),
             catalogue: install::catalogue(engine),
             local_only: limited.contains(&None),
             local_only_personas: limited.into_iter().flatten().collect(),
@@ -78,7 +90,11 @@ fn typed_key(key: Option<&Secret>) -> Result<Option<&str>, ApiError> {
 }
 
 fn listed(listing: Listing) -> Vec<ListedModel> {
-    listing.models.into_iter().map(|(name, local)| ListedModel { name, local }).collect()
+    listing
+        .models
+        .into_iter()
+        .map(|(name, local)| ListedModel { recommended: is_recommended(&name), name, local })
+        .collect()
 }
 
 impl Handle<ListModels> for Call {
@@ -87,7 +103,9 @@ impl Handle<ListModels> for Call {
         let url = match config::read(engine).await?.choice {
             _ if !command.url.trim().is_empty() => command.url,
             Some(Choice::Endpoint { url, .. }) => url,
-            Some(Choice::File { name, .. }) => return Ok(Models { models: vec![ListedModel { name, local: true }] }),
+            Some(Choice::File { name, .. }) => {
+                return Ok(Models { models: vec![ListedModel { name, local: true, recommended: false }] });
+            }
             None => return Ok(Models::default()),
         };
         let endpoint = config::endpoint(engine, &url)?;
@@ -102,7 +120,7 @@ impl Handle<ListModels> for Call {
 impl Handle<FindModelServers> for Call {
     async fn handle(&self, _: FindModelServers) -> Result<Vec<ModelServer>, ApiError> {
         let engine = &*self.engine;
-        config::not_sample(engine)?;
+        config::require_on(engine)?;
         let ports = config::read(engine).await?.ports;
         let found = futures::future::join_all(ports.into_iter().map(|port| server_at(engine, port))).await;
         Ok(found.into_iter().flatten().collect())
@@ -129,7 +147,7 @@ async fn server_at(engine: &Engine, port: u16) -> Option<ModelServer> {
 impl Handle<ChooseModel> for Call {
     async fn handle(&self, command: ChooseModel) -> Result<ModelView, ApiError> {
         let engine = &*self.engine;
-        config::not_sample(engine)?;
+        config::require_on(engine)?;
         if !command.file.trim().is_empty() {
             let weights = PathBuf::from(command.file.trim());
             let name = weights.file_stem().filter(|_| llama::is_gguf(&weights)).ok_or(ModelFault::NotGguf)?;
@@ -140,12 +158,20 @@ impl Handle<ChooseModel> for Call {
         if model.is_empty() || model.chars().count() > Draft::MODEL_MAX || model.contains(char::is_control) {
             return Err(bad_request("Enter the model’s name, with at most 200 characters."));
         }
-        if let Some(key) = typed_key(command.key.as_ref())? {
-            config::save_key(engine, endpoint.url(), key).await?;
-        }
-        let endpoint = config::with_stored_key(engine, endpoint).await?;
+        let key = typed_key(command.key.as_ref())?;
+        let endpoint = match key {
+            Some(key) => config::require_vault(engine).map(|()| endpoint.with_key(key))?,
+            None => config::with_stored_key(engine, endpoint).await?,
+        };
+        let job = engine.model_owner().ai.jobs.begin(command.job)?;
         // a server that isn't running yet is asked again before each request that has to stay local
         let local = endpoint.is_local(&model).await.unwrap_or(endpoint.is_loopback());
+        if command.test {
+            Box::pin(Model::try_out(engine, endpoint.clone(), &model, local, &job)).await?;
+        }
+        if let Some(key) = key {
+            config::save_key(engine, endpoint.url(), key).await?;
+        }
         choose(engine, Choice::Endpoint { url: endpoint.url().to_owned(), model, local }).await
     }
 }
@@ -158,7 +184,7 @@ impl Handle<ForgetModel> for Call {
 
 impl Handle<ChangeAssistant> for Call {
     async fn handle(&self, command: ChangeAssistant) -> Result<(), ApiError> {
-        let ChangeAssistant { monthly_tokens, timeout_s, ports, llama_server } = command;
+        let ChangeAssistant { monthly_tokens, timeout_s, ports, llama_server, in_sample } = command;
         if timeout_s.is_some_and(|seconds| !(1..=900).contains(&seconds)) {
             return Err(bad_request("The timeout must be from 1 to 900 seconds."));
         }
@@ -173,11 +199,14 @@ impl Handle<ChangeAssistant> for Call {
         if program.iter().flatten().any(|path| !is_llama(path)) {
             return Err(bad_request("Enter the full path of a program named llama-server."));
         }
+        if let Some(is_on) = in_sample {
+            self.engine.set_sample_assistant(is_on).await?;
+        }
         config::change(&self.engine, |config| {
             config.monthly_tokens = monthly_tokens.unwrap_or(config.monthly_tokens);
             config.timeout_s = timeout_s.unwrap_or(config.timeout_s);
             if let Some(ports) = ports {
-                config.ports = ports;
+                (config.ports, config.ports_chosen) = (ports, true);
             }
             if let Some(program) = program {
                 config.llama_server = program;

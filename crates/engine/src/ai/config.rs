@@ -27,13 +27,16 @@ pub(super) struct Config {
     pub monthly_tokens: u64,
     pub timeout_s: u32,
     pub ports: Vec<u16>,
+    /// The user entered `ports`. Otherwise they follow the defaults.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub ports_chosen: bool,
     pub llama_server: Option<PathBuf>,
 }
 
 impl Default for Config {
     fn default() -> Self {
         let ports = servers::USUAL_PORTS.to_vec();
-        Self { choice: None, monthly_tokens: 2_000_000, timeout_s: 180, ports, llama_server: None }
+        Self { choice: None, monthly_tokens: 2_000_000, timeout_s: 180, ports, ports_chosen: false, llama_server: None }
     }
 }
 
@@ -50,14 +53,18 @@ impl Choice {
     }
 }
 
-/// The sample has settings of its own, in which no model is ever chosen.
 pub(super) async fn read(engine: &Engine) -> Result<Config, ApiError> {
-    let stored = engine.keeper().store.setting(SETTING).await.map_err(|error| storage(&error))?;
-    Ok(stored.and_then(|value| serde_json::from_value(value).ok()).unwrap_or_default())
+    let stored = engine.model_owner().store.setting(SETTING).await.map_err(|error| storage(&error))?;
+    let mut config: Config = stored.and_then(|value| serde_json::from_value(value).ok()).unwrap_or_default();
+    // 0.2.0 stored its default ports with every other setting
+    if !config.ports_chosen && config.ports == servers::USUAL_PORTS {
+        config.ports.push(servers::NEXT_LLAMA_PORT);
+    }
+    Ok(config)
 }
 
 pub(super) async fn change(engine: &Engine, edit: impl FnOnce(&mut Config) + Send) -> Result<(), ApiError> {
-    let keeper = engine.keeper();
+    let keeper = engine.model_owner();
     let _lock = FileLock::take(&keeper.folder.join("assistant.lock")).await?;
     let mut config = read(engine).await?;
     edit(&mut config);
@@ -65,12 +72,12 @@ pub(super) async fn change(engine: &Engine, edit: impl FnOnce(&mut Config) + Sen
     keeper.store.put_setting(SETTING, &value).await.map_err(|error| storage(&error))
 }
 
-pub(super) fn not_sample(engine: &Engine) -> Result<(), ApiError> {
-    if engine.sample { Err(ModelFault::Sample.into()) } else { Ok(()) }
+pub(super) fn require_on(engine: &Engine) -> Result<(), ApiError> {
+    if engine.is_assistant_off() { Err(ModelFault::Sample.into()) } else { Ok(()) }
 }
 
 pub(super) fn models_folder(engine: &Engine) -> PathBuf {
-    engine.keeper().folder.join("models")
+    engine.model_owner().folder.join("models")
 }
 
 pub(super) fn llama_server(engine: &Engine, config: &Config) -> Option<PathBuf> {
@@ -79,8 +86,8 @@ pub(super) fn llama_server(engine: &Engine, config: &Config) -> Option<PathBuf> 
 
 /// Without a key.
 pub(super) fn endpoint(engine: &Engine, url: &str) -> Result<Endpoint, ApiError> {
-    not_sample(engine)?;
-    engine.keeper().ai.connections.endpoint(url, &engine.settings().private_servers).map_err(failure)
+    require_on(engine)?;
+    engine.model_owner().ai.connections.endpoint(url, &engine.model_owner().settings().private_servers).map_err(failure)
 }
 
 /// The row of the credential table for an endpoint's key. It follows from the URL, so no key is ever sent to another one.
@@ -90,15 +97,16 @@ fn slot(url: &str) -> AccountId {
 }
 
 pub(super) async fn has_key(engine: &Engine, url: &str) -> Result<bool, ApiError> {
-    Ok(engine.keeper().store.credential(slot(url)).await.map_err(|error| storage(&error))?.is_some())
+    Ok(engine.model_owner().store.credential(slot(url)).await.map_err(|error| storage(&error))?.is_some())
 }
 
 /// Adds the stored key, if there is one. An endpoint without a key needs no vault.
 pub(super) async fn with_stored_key(engine: &Engine, endpoint: Endpoint) -> Result<Endpoint, ApiError> {
-    let keeper = engine.keeper();
+    let keeper = engine.model_owner();
     let Some(row) = keeper.store.credential(slot(endpoint.url())).await.map_err(|error| storage(&error))? else {
         return Ok(endpoint);
     };
+    require_vault(engine)?;
     match keeper.vault.open(row.account, &row.sealed) {
         // the vault was replaced since
         Err(VaultError::DoesNotOpen(_)) => Ok(endpoint),
@@ -106,9 +114,17 @@ pub(super) async fn with_stored_key(engine: &Engine, endpoint: Endpoint) -> Resu
     }
 }
 
+/// The sample can't create or unlock the vault.
+pub(super) fn require_vault(engine: &Engine) -> Result<(), ApiError> {
+    engine
+        .model_owner()
+        .may_connect()
+        .map_err(|error| if engine.sample { ModelFault::SampleVault.into() } else { error })
+}
+
 pub(super) async fn save_key(engine: &Engine, url: &str, key: &str) -> Result<(), ApiError> {
-    engine.may_connect()?;
-    let (keeper, account) = (engine.keeper(), slot(url));
+    require_vault(engine)?;
+    let (keeper, account) = (engine.model_owner(), slot(url));
     let sealed = keeper.vault.seal(account, Zeroizing::new(key.to_owned()).as_bytes()).map_err(vault)?;
     let row = store::Credential { account, sealed, key_version: 1, updated_at: keeper.now() };
     keeper.store.put_credential(&row).await.map_err(|error| storage(&error))
@@ -116,7 +132,7 @@ pub(super) async fn save_key(engine: &Engine, url: &str, key: &str) -> Result<()
 
 /// Stores the choice, and removes what the one before left: its key and its process.
 pub(super) async fn choose(engine: &Engine, choice: Option<Choice>) -> Result<(), ApiError> {
-    let (mut before, keeper) = (choice.clone(), engine.keeper());
+    let (mut before, keeper) = (choice.clone(), engine.model_owner());
     change(engine, |config| std::mem::swap(&mut config.choice, &mut before)).await?;
     match (before, &choice) {
         (Some(Choice::Endpoint { url: old, .. }), Some(Choice::Endpoint { url, .. })) if old == *url => {}

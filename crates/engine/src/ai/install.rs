@@ -36,16 +36,17 @@ fn listed(id: &str) -> Result<&'static catalogue::Model, ApiError> {
 
 /// Also keeps a second process from appending to the same file.
 fn exclusive(engine: &Engine) -> Result<FileLock, ApiError> {
-    let lock = FileLock::try_take(&engine.keeper().folder.join("models.lock")).map_err(|error| storage_io(&error))?;
+    let lock =
+        FileLock::try_take(&engine.model_owner().folder.join("models.lock")).map_err(|error| storage_io(&error))?;
     Ok(lock.ok_or(ModelFault::Installing)?)
 }
 
 impl Handle<InstallModel> for Call {
     async fn handle(&self, command: InstallModel) -> Result<ModelView, ApiError> {
         let engine = &*self.engine;
-        config::not_sample(engine)?;
+        config::require_on(engine)?;
         let lock = exclusive(engine)?;
-        let job = engine.keeper().ai.jobs.begin(Some(INSTALL_JOB))?;
+        let job = engine.model_owner().ai.jobs.begin(Some(INSTALL_JOB))?;
         engine.announce(&[Tag::Assistant], Origin::Shell);
         let installed = job.run(Box::pin(install(engine, &command, &job))).await;
         drop((job, lock));
@@ -87,7 +88,12 @@ async fn install(engine: &Engine, command: &InstallModel, job: &Job<'_>) -> Resu
 
 /// `before` and `total` are the bytes of the model's earlier files, and of all of them.
 async fn fetch(engine: &Engine, file: &File, (before, total): (u64, u64), job: &Job<'_>) -> Result<PathBuf, ApiError> {
-    let client = engine.keeper().ai.connections.for_downloads(&engine.settings().private_servers).map_err(failure)?;
+    let client = engine
+        .model_owner()
+        .ai
+        .connections
+        .for_downloads(&engine.model_owner().settings().private_servers)
+        .map_err(failure)?;
     let folder = std::path::absolute(config::models_folder(engine)).map_err(|error| storage_io(&error))?;
     let on_progress = |done: u64, size: u64| {
         job.report(|progress| (progress.done, progress.total) = (before + done, total.max(size)))

@@ -97,7 +97,7 @@ impl Drop for Job<'_> {
 
 impl Handle<WatchModelJob> for Call {
     async fn handle(&self, command: WatchModelJob) -> Result<Option<Progress>, ApiError> {
-        let watched = self.engine.keeper().ai.jobs.numbered().get(&command.job).map(|slot| slot.progress.clone());
+        let watched = self.engine.model_owner().ai.jobs.numbered().get(&command.job).map(|slot| slot.progress.clone());
         let Some(mut watched) = watched else { return Ok(None) };
         let newer = watched.wait_for(|progress| progress.revision > command.after).await;
         Ok(newer.ok().map(|progress| progress.clone()))
@@ -106,7 +106,7 @@ impl Handle<WatchModelJob> for Call {
 
 impl Handle<CancelModelJob> for Call {
     async fn handle(&self, command: CancelModelJob) -> Result<(), ApiError> {
-        if let Some(slot) = self.engine.keeper().ai.jobs.numbered().get(&command.job) {
+        if let Some(slot) = self.engine.model_owner().ai.jobs.numbered().get(&command.job) {
             slot.cancelled.send_replace(true);
         }
         Ok(())

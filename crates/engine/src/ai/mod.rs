@@ -9,6 +9,7 @@ mod jobs;
 mod model;
 mod plan;
 mod runtime;
+mod sample;
 mod suggest;
 mod topics;
 mod usage;
@@ -25,6 +26,7 @@ pub(crate) struct State {
     connections: Connections,
     jobs: jobs::Jobs,
     runtime: runtime::Runtime,
+    sample: sample::Access,
 }
 
 impl State {
@@ -44,6 +46,11 @@ fn failure(error: Error) -> ApiError {
         Error::Slow => ModelFault::Slow,
         Error::BadKey(_) => ModelFault::BadKey,
         Error::RateLimited(_) => ModelFault::RateLimited,
+        Error::WorkspaceKey(_) => ModelFault::WorkspaceKey,
+        Error::NoCredit(_) => ModelFault::NoCredit,
+        Error::Blocked(_) => ModelFault::Blocked,
+        Error::Forbidden(_) => ModelFault::Forbidden,
+        Error::NotChat(_) => ModelFault::NotChat,
         Error::Interrupted => ModelFault::Interrupted,
         Error::ContextFull(_) => ModelFault::ContextFull,
         Error::UnknownModel(_) => ModelFault::UnknownModel,

@@ -1,19 +1,25 @@
 //! The chosen model, ready for requests. Every request passes the local-only rule and the monthly limit here.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use assistant::llama::{self, Launch, Server};
-use assistant::{Answer, Endpoint, Message, prompt};
+use assistant::{Answer, Endpoint, Message, Role, prompt};
 use contract::ApiError;
 use contract::models::ModelFault;
 use domain::document::model_policy::ModelPolicy;
 use domain::id::PersonaId;
 
-use super::config::{self, Choice};
+use super::config::{self, Choice, Config};
 use super::jobs::Job;
 use super::{failure, usage};
 use crate::engine::Engine;
+
+/// Further tokens for a model that thinks although it was asked not to, or for longer than usual.
+const ROOM_TO_THINK: u32 = 8_000;
+const TRIAL_PROMPT: &str = "Answer with one word: ready";
+const TRIAL_TOKENS: u32 = 20;
 
 #[derive(Debug)]
 pub(super) struct Model {
@@ -22,6 +28,8 @@ pub(super) struct Model {
     pub local: bool,
     timeout: Duration,
     monthly_tokens: u64,
+    /// 0 until an answer has needed it.
+    room_to_think: AtomicU32,
     _process: Option<Arc<Server>>,
 }
 
@@ -38,7 +46,7 @@ async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Result<bo
 }
 
 pub(super) async fn allowed_choice(engine: &Engine, persona: Option<PersonaId>) -> Result<Choice, ApiError> {
-    config::not_sample(engine)?;
+    config::require_on(engine)?;
     let choice = config::read(engine).await?.choice.ok_or(ModelFault::NotChosen)?;
     if !choice.is_local() && is_local_only(engine, persona).await? {
         return Err(ModelFault::LocalOnly.into());
@@ -60,22 +68,65 @@ impl Model {
                 if is_local_only(engine, persona).await? && !endpoint.is_local(&model).await.map_err(failure)? {
                     return Err(ModelFault::LocalOnly.into());
                 }
-                (model, endpoint, None)
+                (model, Box::pin(engine.model_owner().ai.connections.identify(endpoint)).await, None)
             }
             Choice::File { weights, .. } if !llama::is_gguf(&weights) => return Err(ModelFault::NotGguf.into()),
             Choice::File { name, weights, projector } => {
                 let program = config::llama_server(engine, &config).ok_or(ModelFault::NoRuntime)?;
-                let server = engine.keeper().ai.runtime.acquire(engine, Launch { program, weights, projector }).await?;
+                let server =
+                    engine.model_owner().ai.runtime.acquire(engine, Launch { program, weights, projector }).await?;
                 (name, server.endpoint.clone(), Some(server))
             }
         };
         engine.use_ai_request().await?;
-        let (timeout, monthly_tokens) = (Duration::from_secs(config.timeout_s.into()), config.monthly_tokens);
-        Ok(Self { name, endpoint, local, timeout, monthly_tokens, _process: process })
+        Ok(Self { _process: process, ..Self::new(name, endpoint, local, &config) })
     }
 
-    /// One request. Its answer streams into `job`. Returns the answer and the tokens that were counted.
+    fn new(name: String, endpoint: Endpoint, local: bool, config: &Config) -> Self {
+        let (timeout, monthly_tokens) = (Duration::from_secs(config.timeout_s.into()), config.monthly_tokens);
+        Self { name, endpoint, local, timeout, monthly_tokens, room_to_think: AtomicU32::new(0), _process: None }
+    }
+
+    /// Checks that a model answers before it is chosen. The request holds nothing of the user's.
+    pub(super) async fn try_out(
+        engine: &Engine,
+        endpoint: Endpoint,
+        name: &str,
+        local: bool,
+        job: &Job<'_>,
+    ) -> Result<(), ApiError> {
+        if !local && is_local_only(engine, None).await? {
+            return Err(ModelFault::LocalOnly.into());
+        }
+        let endpoint = Box::pin(engine.model_owner().ai.connections.identify(endpoint)).await;
+        let config = config::read(engine).await?;
+        let model = Self::new(name.to_owned(), endpoint, local, &config);
+        model.ask(engine, &[Message::new(Role::User, TRIAL_PROMPT.to_owned())], TRIAL_TOKENS, job).await.map(drop)
+    }
+
+    /// Gets one answer, which streams into `job`, and the tokens that were counted. Asks again if thinking used them up.
     pub(super) async fn ask(
+        &self,
+        engine: &Engine,
+        messages: &[Message],
+        max_tokens: u32,
+        job: &Job<'_>,
+    ) -> Result<(Answer, u64), ApiError> {
+        let mut counted = 0_u64;
+        loop {
+            let room = self.room_to_think.load(Ordering::Relaxed);
+            let (answer, tokens) = self.request(engine, messages, max_tokens.saturating_add(room), job).await?;
+            counted = counted.saturating_add(tokens);
+            match (answer.needs_room_to_think(), answer.is_empty()) {
+                (true, _) if room == 0 => self.room_to_think.store(ROOM_TO_THINK, Ordering::Relaxed),
+                (true, true) => return Err(ModelFault::OnlyThinking.into()),
+                (false, true) if answer.filtered => return Err(ModelFault::Blocked.into()),
+                _ => return Ok((answer, counted)),
+            }
+        }
+    }
+
+    async fn request(
         &self,
         engine: &Engine,
         messages: &[Message],

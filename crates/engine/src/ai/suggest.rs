@@ -21,7 +21,7 @@ impl Engine {
     /// Runs a task with the chosen model and changes no post. A suggestion that failed a check is returned too, with `ok` false.
     /// It never opens `source.link`, which may come from a feed.
     pub(crate) async fn suggest(&self, request: SuggestText) -> Result<Suggestions, ApiError> {
-        let job = self.keeper().ai.jobs.begin(request.job)?;
+        let job = self.model_owner().ai.jobs.begin(request.job)?;
         allowed_choice(self, request.persona).await?;
         brief::check(&request)?;
         Box::pin(run_request(self, request, &job)).await
@@ -32,7 +32,7 @@ impl Handle<SuggestText> for Call {
     async fn handle(&self, mut request: SuggestText) -> Result<Suggestions, ApiError> {
         let Some(link) = page_to_read(&request) else { return self.engine.suggest(request).await };
         let engine = &*self.engine;
-        let job = engine.keeper().ai.jobs.begin(request.job)?;
+        let job = engine.model_owner().ai.jobs.begin(request.job)?;
         allowed_choice(engine, request.persona).await?;
         brief::check(&request)?;
         request.source = Some(job.run(Box::pin(topics::read_page(engine, &link))).await?);
@@ -58,7 +58,7 @@ impl Handle<PreviewPrompt> for Call {
 impl Handle<TestModel> for Call {
     async fn handle(&self, command: TestModel) -> Result<ModelTested, ApiError> {
         let engine = &*self.engine;
-        let (job, begun) = (engine.keeper().ai.jobs.begin(command.job)?, engine.ports.clock.uptime());
+        let (job, begun) = (engine.model_owner().ai.jobs.begin(command.job)?, engine.ports.clock.uptime());
         let brief = Brief::new(Task::Shorten, TEST_POST, networks::language::detect);
         let prepared = Prepared { brief, accounts: Vec::new(), networks: vec![Network::Bluesky] };
         let model = job.run(Box::pin(Model::open(engine, None))).await?;

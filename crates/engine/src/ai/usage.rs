@@ -32,7 +32,7 @@ pub(super) async fn tokens_this_month(engine: &Engine) -> Result<u64, ApiError> 
     let first = TimeZone::UTC.to_datetime(engine.now()).date().first_of_month();
     let since = first.to_zoned(TimeZone::UTC).map_or(0, |start| start.timestamp().as_millisecond());
     let sql = "SELECT ifnull(sum(tokens), 0) FROM bulk_model_usage WHERE at >= ?";
-    let rows = engine.keeper().store.bulk_query(sql, vec![since.into()]).await.map_err(|error| storage(&error))?;
+    let rows = engine.model_owner().store.bulk_query(sql, vec![since.into()]).await.map_err(|error| storage(&error))?;
     let sum = rows.first().map_or(Ok(0), |row| row.get::<i64>(0)).map_err(|error| storage(&error))?;
     Ok(u64::try_from(sum).unwrap_or(0))
 }
@@ -55,7 +55,7 @@ impl Entry {
         let written = async {
             engine.store.bulk_put(&SENT, &[row]).await?;
             engine.store.bulk_delete(&SENT, BEYOND_NEWEST, Vec::new()).await?;
-            engine.keeper().store.bulk_delete(&USAGE, "at < ?", vec![(self.at_ms - USAGE_KEPT_MS).into()]).await
+            engine.model_owner().store.bulk_delete(&USAGE, "at < ?", vec![(self.at_ms - USAGE_KEPT_MS).into()]).await
         };
         written.await.map_err(|error| storage(&error))?;
         self.count(engine, tokens).await
@@ -65,7 +65,7 @@ impl Entry {
     pub(super) async fn count(&self, engine: &Engine, tokens: u64) -> Result<(), ApiError> {
         let tokens = i64::try_from(tokens.min(TOKENS_MAX)).unwrap_or(0);
         let row = [self.id.as_str().into(), self.at_ms.into(), tokens.into()];
-        engine.keeper().store.bulk_put(&USAGE, &[row]).await.map_err(|error| storage(&error))?;
+        engine.model_owner().store.bulk_put(&USAGE, &[row]).await.map_err(|error| storage(&error))?;
         engine.announce(&[Tag::Assistant], Origin::Shell);
         Ok(())
     }

@@ -1,7 +1,5 @@
 //! A persona's own posts, and `check_voice`.
 
-use std::collections::BTreeMap;
-
 use assistant::voice::{Habits, closest};
 use contract::ApiError;
 use contract::assistant::{CheckVoice, Hint, VoiceCheck};
@@ -9,31 +7,20 @@ use domain::document::voice::Voice;
 use domain::id::{PersonaId, PostId};
 use domain::post::Content;
 use domain::text::phrases::Words;
-use store::bulk::Cell;
 
 use super::{bad_request, brief};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-/// The newest posts that went out or are going to, with the start of their first text.
-macro_rules! own_posts {
-    ($condition:literal, $limit:literal) => {
-        concat!(
-            "SELECT id, persona, status = 'published', json_extract(data, '$.draft.assisted_by') IS NOT NULL, ",
-            "substr(ifnull(json_extract(data, '$.draft.base.parts[0].text'), ''), 1, 3000) FROM post INDEXED BY post_by_change ",
-            "WHERE deleted = 0 AND status IN ('published', 'scheduled') AND ",
-            $condition,
-            " ORDER BY updated_at DESC LIMIT ",
-            $limit
-        )
-    };
-}
+/// A persona's newest posts that went out or are going to, with the start of their first text.
+const OWN_POSTS: &str = "SELECT id, status = 'published', json_extract(data, '$.draft.assisted_by') IS NOT NULL, \
+    substr(ifnull(json_extract(data, '$.draft.base.parts[0].text'), ''), 1, 3000) FROM post INDEXED BY post_by_change \
+    WHERE deleted = 0 AND status IN ('published', 'scheduled') AND persona IS ? ORDER BY updated_at DESC LIMIT 100";
 
 #[derive(Debug)]
 pub(super) struct OwnPost {
     pub id: PostId,
-    persona: Option<PersonaId>,
     pub published: bool,
     /// A model helped, so it says little about the persona's own habits.
     pub assisted: bool,
@@ -41,18 +28,14 @@ pub(super) struct OwnPost {
 }
 
 pub(super) async fn posts_of(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<OwnPost>, ApiError> {
-    read(engine, own_posts!("persona IS ?", 100), vec![persona.map(|id| id.to_string()).into()]).await
-}
-
-async fn read(engine: &Engine, sql: &'static str, values: Vec<Cell>) -> Result<Vec<OwnPost>, ApiError> {
-    let rows = engine.store.bulk_query(sql, values).await.map_err(|error| storage(&error))?;
+    let values = vec![persona.map(|id| id.to_string()).into()];
+    let rows = engine.store.bulk_query(OWN_POSTS, values).await.map_err(|error| storage(&error))?;
     let posts = rows.iter().filter_map(|row| {
         Some(OwnPost {
             id: row.get::<String>(0).ok()?.parse().ok()?,
-            persona: row.get::<Option<String>>(1).ok()?.and_then(|id| id.parse().ok()),
-            published: row.get::<i64>(2).ok()? != 0,
-            assisted: row.get::<i64>(3).ok()? != 0,
-            text: row.get::<String>(4).ok().filter(|text| !text.trim().is_empty())?,
+            published: row.get::<i64>(1).ok()? != 0,
+            assisted: row.get::<i64>(2).ok()? != 0,
+            text: row.get::<String>(3).ok().filter(|text| !text.trim().is_empty())?,
         })
     });
     Ok(posts.collect())
@@ -68,7 +51,7 @@ fn own_words<'a>(posts: impl Iterator<Item = &'a OwnPost>, examples: &'a [String
 }
 
 impl Handle<CheckVoice> for Call {
-    async fn handle(&self, CheckVoice { persona, text }: CheckVoice) -> Result<VoiceCheck, ApiError> {
+    async fn handle(&self, CheckVoice { persona, text, hints_only }: CheckVoice) -> Result<VoiceCheck, ApiError> {
         let engine = &*self.engine;
         if text.chars().nth(Content::TEXT_MAX).is_some() {
             return Err(bad_request("The text is longer than 65,000 characters."));
@@ -90,7 +73,7 @@ impl Handle<CheckVoice> for Call {
         let banned = voice.banned.iter().filter(|phrase| words.contains(phrase));
         let banned = banned.map(|phrase| Hint::Banned { phrase: phrase.clone() });
         let hints = banned.chain(habits.iter().flat_map(|habits| habits.hints(&text))).collect();
-        let mut authors = other_personas(engine, persona).await?;
+        let mut authors = if hints_only { Vec::new() } else { other_personas(engine, persona).await? };
         authors.extend(persona.zip(habits));
         let closest = closest(&text, &authors).copied().filter(|_| authors.len() > 1);
         Ok(VoiceCheck { posts: count, hints, closest })
@@ -98,15 +81,12 @@ impl Handle<CheckVoice> for Call {
 }
 
 async fn other_personas(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<(PersonaId, Habits)>, ApiError> {
-    let sql = own_posts!("persona IN (SELECT id FROM persona WHERE deleted = 0) AND persona IS NOT ?", 500);
-    let posts = read(engine, sql, vec![persona.map(|id| id.to_string()).into()]).await?;
-    let mut grouped: BTreeMap<PersonaId, Vec<&OwnPost>> = BTreeMap::new();
-    for post in &posts {
-        if let Some(persona) = post.persona {
-            grouped.entry(persona).or_default().push(post);
+    let mut learned = Vec::new();
+    for other in engine.store.personas().await.map_err(|error| storage(&error))? {
+        if !other.deleted && Some(other.id) != persona {
+            let (posts, voice) = (posts_of(engine, Some(other.id)).await?, engine.voice(other.id).await?);
+            learned.extend(Habits::learn(own_words(posts.iter(), &voice.examples)).map(|habits| (other.id, habits)));
         }
     }
-    let learned =
-        grouped.into_iter().filter_map(|(id, posts)| Some((id, Habits::learn(own_words(posts.into_iter(), &[]))?)));
-    Ok(learned.collect())
+    Ok(learned)
 }

@@ -111,9 +111,7 @@ const fn habit_name(habit: Habit) -> (&'static str, &'static str) {
 pub const fn german(fault: ModelFault) -> &'static str {
     match fault {
         ModelFault::NotChosen => "Es ist kein KI-Modell eingerichtet. Wählen Sie eines in den Einstellungen unter KI.",
-        ModelFault::Sample => {
-            "Das Beispielprofil fragt nie ein Modell. Verlassen Sie es, um den Assistenten zu nutzen."
-        }
+        ModelFault::Sample => "Im Beispiel ist der Assistent aus. Schalten Sie ihn in den Einstellungen unter KI ein.",
         ModelFault::LocalOnly => {
             "Diese Persona oder dieses Profil erlaubt nur Modelle auf diesem Computer. Es wurde nichts gesendet."
         }
@@ -131,7 +129,7 @@ pub const fn german(fault: ModelFault) -> &'static str {
             "Der Anbieter hat den API-Schlüssel abgelehnt. Geben Sie ihn in den Einstellungen unter KI neu ein."
         }
         ModelFault::RateLimited => {
-            "Der Anbieter begrenzt die Anfragen, oder Ihr Guthaben ist aufgebraucht. Versuchen Sie es später erneut."
+            "Der Anbieter begrenzt die Anfragen, oder Ihr Guthaben ist aufgebraucht. Prüfen Sie es dort, oder versuchen Sie es später erneut."
         }
         ModelFault::Interrupted => {
             "Die Verbindung zum Modell ist mitten in der Antwort abgebrochen. Versuchen Sie es erneut."
@@ -152,7 +150,7 @@ pub const fn german(fault: ModelFault) -> &'static str {
             "Eine Modelldatei braucht llama-server. Installieren Sie llama.cpp, oder geben Sie den Pfad in den Einstellungen unter KI ein."
         }
         ModelFault::DidNotStart => {
-            "llama-server konnte das Modell nicht laden. Prüfen Sie, ob der Arbeitsspeicher reicht und llama.cpp aktuell ist."
+            "llama-server konnte das Modell nicht laden. Prüfen Sie, ob der Arbeitsspeicher reicht, oder installieren Sie ein aktuelles llama.cpp und geben Sie den Pfad von dessen llama-server in den Einstellungen unter KI ein."
         }
         ModelFault::NotGguf => {
             "Das ist keine GGUF-Modelldatei. Geben Sie den vollständigen Pfad einer .gguf-Datei ein."
@@ -164,6 +162,27 @@ pub const fn german(fault: ModelFault) -> &'static str {
         ModelFault::Installing => "Ein anderes Modell wird gerade geladen. Warten Sie darauf, oder brechen Sie es ab.",
         ModelFault::PageUnreadable => "Die Seite konnte nicht gelesen werden. Fügen Sie stattdessen ihren Text ein.",
         ModelFault::BadUrl => "Geben Sie die Basis-URL des Endpunkts ein, etwa https://api.example.com/v1.",
+        ModelFault::WorkspaceKey => {
+            "Dieser Anthropic-Schlüssel gehört zu keinem Workspace. Erstellen Sie in der Konsole von Anthropic einen Schlüssel für einen einzelnen Workspace."
+        }
+        ModelFault::NoCredit => {
+            "Ihr Guthaben oder Ausgabenlimit beim Anbieter ist aufgebraucht. Laden Sie dort Guthaben auf, oder erhöhen Sie das Limit."
+        }
+        ModelFault::Blocked => {
+            "Die Moderation oder eine Schutzregel des Anbieters hat die Anfrage blockiert. Ändern Sie den Text, oder wählen Sie ein anderes Modell."
+        }
+        ModelFault::Forbidden => {
+            "Der Anbieter erlaubt das für Ihr Konto oder Ihre Region nicht. Prüfen Sie dort Ihre Berechtigungen, oder wählen Sie ein anderes Modell."
+        }
+        ModelFault::NotChat => {
+            "Das ist kein Chat-Modell, es kann also keine Beiträge schreiben. Wählen Sie ein anderes Modell."
+        }
+        ModelFault::OnlyThinking => {
+            "Das Modell hat alle Tokens zum Nachdenken verbraucht und nicht geantwortet. Schalten Sie das auf seinem Server ab, erhöhen Sie dort die Kontextlänge, oder wählen Sie ein anderes Modell."
+        }
+        ModelFault::SampleVault => {
+            "Ein API-Schlüssel braucht Ihren Tresor. Richten Sie ihn außerhalb des Beispiels ein oder entsperren Sie ihn dort, oder nutzen Sie ein Modell auf diesem Computer."
+        }
         ModelFault::NoText => "Schreiben Sie zuerst einen Text oder eine Vorgabe.",
         ModelFault::LongText => "Der Assistent nimmt bis zu 8.000 Zeichen Text und 2.000 Zeichen Anweisungen.",
     }

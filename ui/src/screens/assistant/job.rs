@@ -41,6 +41,10 @@ pub(super) async fn follow(job: u32, is_running: Rc<Cell<bool>>, on_progress: im
     }
 }
 
+pub(super) fn fresh_number() -> u32 {
+    1 + (js_sys::Math::random() * f64::from(u32::MAX - 1)) as u32
+}
+
 pub(super) fn cancel(job: u32) {
     // a job that is already over needs nothing
     spawn_local(async move { drop(call(CancelModelJob { job }).await) });
@@ -62,7 +66,7 @@ pub fn Streaming(props: &Props) -> Html {
     {
         let progress = progress.setter();
         use_effect_with(props.request.clone(), move |request| {
-            let job = 1 + (js_sys::Math::random() * f64::from(u32::MAX - 1)) as u32;
+            let job = fresh_number();
             let request = SuggestText { job: Some(job), ..SuggestText::clone(request) };
             let (is_running, is_wanted) = (Rc::new(Cell::new(true)), Rc::new(Cell::new(true)));
             let (running, wanted) = (is_running.clone(), is_wanted.clone());

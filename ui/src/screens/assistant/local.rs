@@ -69,11 +69,11 @@ pub fn LocalServers(props: &Props) -> Html {
             spawn_local(async move {
                 match call(FindModelServers {}).await {
                     Ok(servers) => {
-                        let first = servers.iter().find_map(|server| {
-                            Some(at_server(server, &server.models.iter().find(|model| model.local)?.name))
-                        });
-                        if let Some(first) = first.filter(|_| !has_model) {
-                            choose(&toaster, texts, first);
+                        let models =
+                            servers.iter().flat_map(|server| server.models.iter().map(move |model| (server, model)));
+                        let best = models.filter(|(_, model)| model.local).min_by_key(|(_, model)| !model.recommended);
+                        if let Some((server, model)) = best.filter(|_| !has_model) {
+                            choose(&toaster, texts, at_server(server, &model.name));
                         }
                         found.set(Some(servers));
                     }
@@ -90,7 +90,7 @@ pub fn LocalServers(props: &Props) -> Html {
             html! {
                 <li class="row">
                     <span class="grow cut" title={model.name.clone()}><bdi>{ &model.name }</bdi></span>
-                    <span class="sm muted">{ &server.name }if !model.local { { " · " }{ t.in_cloud } }</span>
+                    <span class="sm muted">if model.recommended { { t.recommended }{ " · " } }{ &server.name }if !model.local { { " · " }{ t.in_cloud } }</span>
                     <Button disabled={is_chosen} onclick={move |_: MouseEvent| choose(&toaster, texts, command.clone())}>{ if is_chosen { t.in_use } else { t.use_it } }</Button>
                 </li>
             }
@@ -117,7 +117,34 @@ pub fn LocalServers(props: &Props) -> Html {
             if let Some(rows) = rows {
                 if rows.is_empty() { <p class="sm" role="status">{ t.none_found }</p> } else { <ul class="assistant-models">{ for rows }</ul> }
             }
+            <Ports assistant={props.assistant.clone()} />
         </div>
+    }
+}
+
+#[component]
+fn Ports(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = TEXTS.get(texts);
+    let stored = &props.assistant.ports;
+    let typed = use_state_eq(|| stored.iter().map(u16::to_string).collect::<Vec<_>>().join(", "));
+    let ports = typed.split([',', ' ']).filter(|port| !port.is_empty()).map(|port| port.parse::<u16>().ok());
+    let ports = ports.collect::<Option<Vec<u16>>>().filter(|ports| ports.len() <= 10 && !ports.contains(&0));
+    let (wrong, is_changed) = (ports.is_none(), ports.as_ref().is_some_and(|ports| ports != stored));
+    let save = Callback::from(move |()| {
+        if is_changed {
+            toaster.run(ChangeAssistant { ports: ports.clone(), ..ChangeAssistant::default() }, t.saved);
+        }
+    });
+    let value = (*typed).clone();
+    let oninput = Callback::from(move |text: String| typed.set(text));
+    html! {
+        <Field id="model-ports" label={t.ports} error={wrong.then(|| AttrValue::from(t.ports_invalid))}>
+            <div class="row">
+                <TextInput id="model-ports" class="grow" {value} {oninput} onenter={save.clone()} {wrong} />
+                <Button id="save-model-ports" disabled={!is_changed} onclick={save.reform(|_: MouseEvent| ())}>{ t.save }</Button>
+            </div>
+        </Field>
     }
 }
 
@@ -126,7 +153,10 @@ pub fn Downloads(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = TEXTS.get(texts);
     let assistant = &props.assistant;
-    let (file, program) = (use_state_eq(String::new), use_state_eq(String::new));
+    let in_use = assistant.llama_server.clone().unwrap_or_default();
+    let (entered, found) =
+        if assistant.llama_server_chosen { (in_use, String::new()) } else { (String::new(), in_use) };
+    let (file, program) = (use_state_eq(String::new), use_state_eq(|| entered.clone()));
     let typing = |state: &UseStateHandle<String>| {
         let state = state.setter();
         Callback::from(move |text| state.set(text))
@@ -185,13 +215,13 @@ pub fn Downloads(props: &Props) -> Html {
             </Field>
             if assistant.llama_server.is_none() {
                 <Notice tone={if needs_program { NoticeTone::Warn } else { NoticeTone::Info }}>{ t.no_runtime }</Notice>
-                <Field id="llama-server" label={t.runtime}>
-                    <div class="row">
-                        <TextInput id="llama-server" class="grow" value={(*program).clone()} oninput={typing(&program)} onenter={use_program.clone()} />
-                        <Button id="use-llama-server" disabled={program.trim().is_empty()} onclick={use_program.reform(|_: MouseEvent| ())}>{ t.save }</Button>
-                    </div>
-                </Field>
             }
+            <Field id="llama-server" label={t.runtime} hint={t.runtime_hint}>
+                <div class="row">
+                    <TextInput id="llama-server" class="grow" value={(*program).clone()} oninput={typing(&program)} onenter={use_program.clone()} placeholder={found} />
+                    <Button id="use-llama-server" disabled={program.trim() == entered} onclick={use_program.reform(|_: MouseEvent| ())}>{ t.save }</Button>
+                </div>
+            </Field>
         </div>
     }
 }

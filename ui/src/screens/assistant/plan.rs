@@ -54,15 +54,17 @@ fn PlanDialog(props: &DialogProps) -> Html {
     let options: Vec<(AttrValue, AttrValue)> =
         options.map(|view| (view.persona.id.to_string().into(), view.persona.text.name.clone().into())).collect();
     let onchange = Callback::from(move |id: AttrValue| chosen.set(id.parse().ok()));
+    let unsaved = use_state_eq(|| false);
+    let onunsaved = use_callback(unsaved.setter(), |has_drafts: bool, unsaved| unsaved.set(has_drafts));
     let footer = html! { <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.close }</Button> };
     html! {
-        <Dialog open=true wide=true sticky=true title={*PLAN_WEEK.title.get(texts)} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true wide=true sticky={*unsaved} title={*PLAN_WEEK.title.get(texts)} onclose={props.onclose.clone()} {footer}>
             <div class="stack">
                 if let Some(persona) = persona {
                     <Field id="plan-persona" label={t.persona} hint={t.plan_hint}>
                         <Select id="plan-persona" {options} value={persona.to_string()} {onchange} />
                     </Field>
-                    <Week key={persona.to_string()} {persona} />
+                    <Week key={persona.to_string()} {persona} {onunsaved} />
                 } else if personas.is_some() {
                     <Notice>{ t.no_persona }</Notice>
                 }
@@ -73,6 +75,8 @@ fn PlanDialog(props: &DialogProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct WeekProps {
+    /// Whether there are drafts that closing would lose.
+    onunsaved: Callback<bool>,
     persona: PersonaId,
 }
 
@@ -85,6 +89,9 @@ fn Week(props: &WeekProps) -> Html {
     // the post that is being written; those before it are done
     let turn = use_state_eq(|| 0_usize);
     let writing = use_state_eq(|| false);
+    let saved = use_state_eq(|| 0_usize);
+    use_effect_with((*turn > *saved, props.onunsaved.clone()), |(has_drafts, report)| report.emit(*has_drafts));
+    let onsaved = Callback::from(move |()| saved.set(*saved + 1));
     {
         let plan = plan.setter();
         use_effect_with(props.persona, move |persona| {
@@ -105,7 +112,7 @@ fn Week(props: &WeekProps) -> Html {
         Callback::from(move |answered: bool| if answered { turn.set(*turn + 1) } else { writing.set(false) })
     };
     let posts = plan.posts.iter().enumerate().map(|(place, post)| {
-        html! { <Planned post={Rc::new(post.clone())} persona={plan.persona} is_writing={*writing && place == *turn} onwritten={onwritten.clone()} /> }
+        html! { <Planned post={Rc::new(post.clone())} persona={plan.persona} is_writing={*writing && place == *turn} onwritten={onwritten.clone()} onsaved={onsaved.clone()} /> }
     });
     let toggle = {
         let writing = writing.clone();
@@ -135,6 +142,7 @@ struct PlannedProps {
     is_writing: bool,
     /// False if the model failed, which pauses the plan.
     onwritten: Callback<bool>,
+    onsaved: Callback<()>,
 }
 
 #[component]
@@ -165,8 +173,10 @@ fn Planned(props: &PlannedProps) -> Html {
         let command =
             AcceptPlannedPost { persona: props.persona, text, model, accounts: Vec::new(), idea: post.idea, when };
         let (saving, outcome, error) = (saving.setter(), outcome.setter(), error.setter());
+        let onsaved = props.onsaved.clone();
         Callback::from(move |_: MouseEvent| {
             let (command, saving, outcome, error) = (command.clone(), saving.clone(), outcome.clone(), error.clone());
+            let onsaved = onsaved.clone();
             saving.set(true);
             spawn_local(async move {
                 match call(command).await {
@@ -177,6 +187,7 @@ fn Planned(props: &PlannedProps) -> Html {
                         } else {
                             t.saved_as_draft
                         }));
+                        onsaved.emit(());
                         error.set(accepted.not_scheduled);
                     }
                     Err(refused) => error.set(Some(refused)),

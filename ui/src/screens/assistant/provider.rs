@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use contract::ApiError;
-use contract::models::{Assistant, ChooseModel, ListModels};
+use contract::models::{Assistant, ChooseModel, ListModels, ModelFault};
 use contract::vault::Secret;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::job;
 use super::suggestion::failure;
 use super::texts::TEXTS;
 use crate::backend::call;
@@ -29,21 +30,31 @@ pub fn ProviderDialog(props: &Props) -> Html {
     let url = use_state_eq(|| {
         current.map(|model| &model.url).or(presets.first().map(|preset| &preset.url)).cloned().unwrap_or_default()
     });
-    let model = use_state_eq(|| current.map(|model| model.name.clone()).unwrap_or_default());
+    let model = use_state_eq(|| {
+        current.map(|model| &model.name).or(presets.first().map(|preset| &preset.model)).cloned().unwrap_or_default()
+    });
     let key = use_state_eq(String::new);
     let offered = use_state_eq(Vec::<String>::new);
     let loading = use_state_eq(|| false);
     let error = use_state_eq(|| None::<ApiError>);
+    let saving = use_state_eq(|| false);
+    let test_failed = use_state_eq(|| false);
+    let job = *use_state(job::fresh_number);
+    // closing the dialog ends its test, and nothing is saved
+    use_effect_with((), move |()| move || job::cancel(job));
     let typing = |state: &UseStateHandle<String>| {
         let state = state.setter();
         Callback::from(move |text| state.set(text))
     };
     let on_preset = {
         let (url, model, key, offered) = (url.setter(), model.setter(), key.setter(), offered.setter());
+        let (presets, error) = (presets.clone(), error.setter());
         // one provider's key must not go to another
         Callback::from(move |chosen: AttrValue| {
             url.set(chosen.to_string());
-            model.set(String::new());
+            let preset = presets.iter().find(|preset| preset.url == chosen.as_str());
+            model.set(preset.map(|preset| preset.model.clone()).unwrap_or_default());
+            error.set(None);
             key.set(String::new());
             offered.set(Vec::new());
         })
@@ -52,24 +63,55 @@ pub fn ProviderDialog(props: &Props) -> Html {
     let load = {
         let command = ListModels { url: (*url).clone(), key: secret.clone() };
         let (offered, loading, error) = (offered.setter(), loading.setter(), error.setter());
+        let model = model.clone();
         move |_: MouseEvent| {
+            let model = model.clone();
             let (command, offered, loading, error) = (command.clone(), offered.clone(), loading.clone(), error.clone());
             loading.set(true);
             spawn_local(async move {
                 let listed = call(command).await;
                 error.set(listed.as_ref().err().cloned());
-                offered.set(listed.unwrap_or_default().models.into_iter().map(|model| model.name).collect());
+                let mut names: Vec<String> =
+                    listed.unwrap_or_default().models.into_iter().map(|model| model.name).collect();
+                // Gemini lists its models with a prefix
+                let same =
+                    names.iter().find(|name| **name == *model || name.strip_prefix("models/") == Some(model.as_str()));
+                match same.or(names.first().filter(|_| model.is_empty())).cloned() {
+                    Some(name) => model.set(name),
+                    // an alias may work without being listed
+                    None if !names.is_empty() => names.push((*model).clone()),
+                    None => {}
+                }
+                offered.set(names);
                 loading.set(false);
             });
         }
     };
-    let onsave = {
-        let command = ChooseModel { url: (*url).clone(), model: (*model).clone(), key: secret, file: String::new() };
-        let (error, onclose) = (error.setter(), props.onclose.clone());
-        Callback::from(move |()| {
-            let (command, error, onclose, toaster) = (command.clone(), error.clone(), onclose.clone(), toaster.clone());
+    let save = {
+        let command = ChooseModel {
+            url: (*url).clone(),
+            model: (*model).clone(),
+            key: secret,
+            job: Some(job),
+            ..ChooseModel::default()
+        };
+        let (error, onclose, saving, test_failed) =
+            (error.setter(), props.onclose.clone(), saving.clone(), test_failed.setter());
+        Callback::from(move |test: bool| {
+            if *saving {
+                return;
+            }
+            let (error, onclose, toaster) = (error.clone(), onclose.clone(), toaster.clone());
+            let (command, saving, test_failed) =
+                (ChooseModel { test, ..command.clone() }, saving.setter(), test_failed.clone());
+            saving.set(true);
+            error.set(None);
             spawn_local(async move {
-                match call(command).await {
+                let saved = call(command).await;
+                saving.set(false);
+                let fault = saved.as_ref().err().and_then(|error| error.model);
+                test_failed.set(!matches!(fault, None | Some(ModelFault::BadUrl | ModelFault::SampleVault)));
+                match saved {
                     Ok(chosen) => {
                         toaster.say((t.chosen)(&chosen.name));
                         onclose.emit(());
@@ -86,6 +128,9 @@ pub fn ProviderDialog(props: &Props) -> Html {
     let names: Vec<(AttrValue, AttrValue)> = std::iter::once(("".into(), t.choose_model.into())).chain(names).collect();
     let key_hint =
         if current.is_some_and(|model| model.has_key && model.url == *url) { t.key_kept } else { t.key_hint };
+    let key_hint =
+        if preset.contains("anthropic") { format!("{} {key_hint}", t.key_of_workspace) } else { key_hint.to_owned() };
+    let onsave = save.reform(|()| true);
     html! {
         <FormDialog title={t.connect} save_id="save-provider" changed={!key.is_empty()} {onsave} onclose={props.onclose.clone()}>
             <Field id="provider" label={t.provider_name}><Select id="provider" options={providers} value={preset} onchange={on_preset} /></Field>
@@ -95,7 +140,7 @@ pub fn ProviderDialog(props: &Props) -> Html {
             <Field id="provider-key" label={t.key} hint={key_hint}>
                 <TextInput id="provider-key" kind="password" value={(*key).clone()} oninput={typing(&key)} />
             </Field>
-            <Field id="provider-model" label={t.model}>
+            <Field id="provider-model" label={t.model} hint={t.tested_on_save}>
                 <div class="row">
                     if offered.is_empty() {
                         <TextInput id="provider-model" class="grow" value={(*model).clone()} oninput={typing(&model)} />
@@ -106,7 +151,11 @@ pub fn ProviderDialog(props: &Props) -> Html {
                 </div>
             </Field>
             <p class="hint">{ t.what_is_sent }</p>
-            if let Some(error) = &*error { { failure(error, texts) } }
+            if *saving { <p class="sm" role="status">{ t.testing }</p> }
+            if let Some(error) = &*error {
+                { failure(error, texts) }
+                if *test_failed { <div><Button id="save-untested" onclick={save.reform(|_: MouseEvent| false)}>{ t.save_untested }</Button></div> }
+            }
         </FormDialog>
     }
 }

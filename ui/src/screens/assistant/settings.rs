@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::local::{Downloads, LocalServers};
 use super::privacy::Privacy;
 use super::provider::ProviderDialog;
-use super::suggestion::{destination, failure, verdict};
+use super::suggestion::{SetUpNotice, destination, failure, verdict};
 use super::texts::TEXTS;
 use crate::backend::{call, use_query};
 use crate::components::{Button, Field, Icon, Look, Notice, Skeleton, TextInput, view};
@@ -23,7 +23,7 @@ pub struct Props {
 
 #[component]
 pub fn AiSettings() -> Html {
-    let (texts, ..) = use_frame();
+    let (texts, _, toaster) = use_frame();
     let t = TEXTS.get(texts);
     let query = use_query(GetAssistant {});
     let connecting = use_state_eq(|| false);
@@ -32,13 +32,21 @@ pub fn AiSettings() -> Html {
         let connecting = connecting.setter();
         Callback::from(move |()| connecting.set(open))
     };
+    let stop = Callback::from(move |_: MouseEvent| {
+        toaster.run(ChangeAssistant { in_sample: Some(false), ..ChangeAssistant::default() }, t.turned_off)
+    });
     view(&query, html! { <div class="setting"><Skeleton /></div> }, |assistant| {
         let assistant = Rc::new(assistant.clone());
         html! {
             <>
-                if is_sample {
-                    <div class="setting"><Notice>{ t.sample }</Notice></div>
+                if assistant.off_in_sample {
+                    <div class="setting"><SetUpNotice /></div>
                 } else {
+                    if is_sample {
+                        <div class="setting">
+                            <Notice actions={html! { <Button onclick={stop.clone()}>{ t.stop_in_sample }</Button> }}>{ t.shared_with_sample }</Notice>
+                        </div>
+                    }
                     if let Some(model) = assistant.model.clone() {
                         <Chosen key={format!("{} {}", model.url, model.name)} model={model.clone()} />
                     } else {

@@ -2,13 +2,14 @@
 
 use contract::ApiError;
 use contract::assistant::{Problem, Suggestion};
-use contract::models::ModelView;
+use contract::models::{ChangeAssistant, GetAssistant, ModelView};
 use yew::prelude::*;
 
 use super::faults;
 use super::texts::TEXTS;
+use crate::backend::use_query;
 use crate::components::{Button, Glyph, Icon, Notice, NoticeTone};
-use crate::frame::context::use_program;
+use crate::frame::context::use_frame;
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::route::{Route, use_go};
@@ -54,9 +55,15 @@ pub fn destination(model: &ModelView, texts: &'static Texts) -> String {
 /// For a place that needs a model while none is chosen.
 #[component]
 pub fn SetUpNotice() -> Html {
-    let (t, go) = (TEXTS.get(use_texts()), use_go());
-    if use_program().sample {
-        return html! { <Notice>{ t.sample }</Notice> };
+    let ((texts, _, toaster), go) = (use_frame(), use_go());
+    let t = TEXTS.get(texts);
+    let assistant = use_query(GetAssistant {}).data;
+    let Some(assistant) = assistant else { return Html::default() };
+    if assistant.off_in_sample {
+        let onclick = move |_: MouseEvent| {
+            toaster.run(ChangeAssistant { in_sample: Some(true), ..ChangeAssistant::default() }, t.on_in_sample)
+        };
+        return html! { <Notice actions={html! { <Button id="try-assistant" {onclick}>{ t.try_in_sample }</Button> }}>{ t.sample }</Notice> };
     }
     let onclick = move |_: MouseEvent| {
         go.emit(Route::Settings);

@@ -20,8 +20,13 @@ texts! {
     section = "AI", "KI";
     off = "No model is set up", "Kein Modell eingerichtet";
     off_hint = "Nothing is sent anywhere until you choose one.", "Solange Sie keines wählen, wird nichts gesendet.";
-    sample = "The sample workspace never contacts a model. Leave it to use the assistant.",
-        "Das Beispielprofil fragt nie ein Modell. Verlassen Sie es, um den Assistenten zu nutzen.";
+    sample = "You can try the assistant here with a real model: the one you’ve set up, or a free one on this computer.",
+        "Sie können den Assistenten hier mit einem echten Modell ausprobieren: mit Ihrem eingerichteten oder einem kostenlosen auf diesem Computer.";
+    try_in_sample = "Try the assistant", "Assistent ausprobieren";
+    on_in_sample = "The assistant is on in the sample.", "Der Assistent ist im Beispiel eingeschaltet.";
+    shared_with_sample = "The model and its token use are real. What you set up here stays when you leave the sample.",
+        "Das Modell und sein Token-Verbrauch sind echt. Was Sie hier einrichten, bleibt auch außerhalb des Beispiels bestehen.";
+    stop_in_sample = "Turn off in the sample", "Im Beispiel ausschalten";
     stays_here = "Runs on this computer.", "Läuft auf diesem Computer.";
     goes_to: fn(&str) -> String = |host| format!("Prompts leave this computer through {host}."), |host| format!("Anfragen verlassen diesen Computer über {host}.");
     chosen: fn(&str) -> String = |name| format!("Now using {name}."), |name| format!("{name} wird jetzt verwendet.");
@@ -35,6 +40,8 @@ texts! {
     find = "Find local models", "Lokale Modelle suchen";
     none_found = "No running server offers a model. Start one and search again, or download a model below.",
         "Kein laufender Server bietet ein Modell an. Starten Sie einen, oder laden Sie unten ein Modell herunter.";
+    ports = "Ports to search", "Durchsuchte Ports";
+    ports_invalid = "Enter up to 10 port numbers, separated by commas.", "Geben Sie bis zu 10 Portnummern ein, durch Kommas getrennt.";
     in_cloud = "runs in the cloud", "läuft in der Cloud";
     use_it = "Use", "Verwenden";
     in_use = "In use", "In Verwendung";
@@ -54,6 +61,8 @@ texts! {
     no_runtime = "A downloaded model or a file needs llama-server, which wasn’t found. Install llama.cpp with Homebrew, winget or your package manager.",
         "Ein heruntergeladenes Modell oder eine Datei braucht llama-server, das nicht gefunden wurde. Installieren Sie llama.cpp mit Homebrew, winget oder Ihrer Paketverwaltung.";
     runtime = "Path of llama-server", "Pfad von llama-server";
+    runtime_hint = "Leave this empty to use the one that Sendoff finds. If a model doesn’t load, enter another build.",
+        "Bleibt das Feld leer, sucht Sendoff selbst danach. Lädt ein Modell nicht, geben Sie eine andere Version an.";
     provider = "A provider with your API key", "Ein Anbieter mit Ihrem API-Schlüssel";
     provider_hint = "OpenAI, Anthropic, Gemini, Mistral, OpenRouter or any OpenAI-compatible endpoint.", "OpenAI, Anthropic, Gemini, Mistral, OpenRouter oder jeder OpenAI-kompatible Endpunkt.";
     connect = "Connect a provider", "Anbieter verbinden";
@@ -63,6 +72,10 @@ texts! {
     key = "API key", "API-Schlüssel";
     key_hint = "Stored encrypted in your vault, and sent only to this URL.", "Wird verschlüsselt im Tresor gespeichert und nur an diese URL gesendet.";
     key_kept = "Your key is saved. Leave this empty to keep it.", "Ihr Schlüssel ist gespeichert. Lassen Sie das Feld leer, um ihn zu behalten.";
+    key_of_workspace = "Create the key for a single workspace.", "Erstellen Sie den Schlüssel für einen einzelnen Workspace.";
+    tested_on_save = "Saving sends one short test request.", "Beim Speichern wird eine kurze Testanfrage gesendet.";
+    testing = "Testing the model…", "Das Modell wird getestet …";
+    save_untested = "Save without testing", "Ohne Test speichern";
     model = "Model", "Modell";
     choose_model = "Choose a model", "Modell wählen";
     load_models = "List models", "Modelle abrufen";

@@ -30,7 +30,7 @@ pub fn VoiceHints(props: &Props) -> Html {
             let timer = Timeout::new(DEBOUNCE_MS, move || {
                 spawn_local(async move {
                     // the checklist already warns about banned phrases, and a failed hint is not worth a message
-                    let found = call(CheckVoice { persona, text: text.to_string() })
+                    let found = call(CheckVoice { persona, text: text.to_string(), hints_only: true })
                         .await
                         .map(|check| check.hints)
                         .unwrap_or_default();
