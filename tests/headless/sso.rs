@@ -62,4 +62,19 @@ fn two_organisations_sign_in_their_own_people_and_one_requires_it() {
     visits(&ben, &provider);
     ben.settles();
     ada.reads(post.as_str().unwrap(), "Rye is back.");
+
+    // Cleo has no password, so Ada can't leave the organisation to her
+    let members = ada.team()["members"].take();
+    let cleo =
+        members.as_array().unwrap().iter().find(|member| member["name"].as_str().unwrap().contains("cleo")).unwrap();
+    ada.ask("change_member", json!({ "person": cleo["person"], "role": "owner", "personas": "all", "view_only": [] }));
+    let refused = ada.call("leave_team", json!({ "only_here": false })).unwrap_err();
+    assert!(format!("{refused:?}").contains("with a password"), "{refused:?}");
+    assert_eq!(ada.team()["role"], "owner");
+
+    for (audiences, stored) in [(json!([" 42 "]), json!(["42"])), (json!([]), Value::Null)] {
+        let mut request = of_bakery.to_add("Bakery ID");
+        (request["provider"], request["settings"]["trusted_audiences"]) = (provider.clone(), audiences);
+        assert_eq!(ada.ask("save_identity_provider", request)["trusted_audiences"], stored);
+    }
 }

@@ -48,7 +48,7 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     window.set("provider-preset", "4");
     window.see("In Keycloak");
     window.find("//*[@id='provider-issuer']").write(&provider.issuer);
-    window.find("//*[@id='provider-secret']").write(IdentityProvider::SECRET);
+    window.find("//*[@id='provider-secret']").write("mistyped");
     click(&window, "provider-role_mappings");
     window.find("//*[@id='mapping-value-0']").write("marketing-leads");
     look(&window, &judge, "sso-form");
@@ -56,8 +56,21 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     window.see("Not tested yet");
     window.button("Test").click();
     window.see("Continue in your browser");
+    IdentityProvider::signs_in(&desk.opened(), &ada.email);
+    window.see("The provider rejected the client ID or the client secret");
+    window.shot("sso-test-failed");
+    window.find("//button[@aria-label='Edit: Keycloak']").click();
+    window.find("//*[@id='provider-secret']").write(IdentityProvider::SECRET);
+    window.shot("sso-form");
+    click(&window, "save-provider");
+    window.see("Not tested yet");
+    window.button("Test").click();
     let page = IdentityProvider::signs_in(&desk.opened(), &ada.email);
     assert!(page.contains("Your account is linked"), "{page}");
+    for shown in ["A new member with these claims joins as", "email_verified", "Not sent"] {
+        window.see(shown);
+    }
+    window.shot("sso-test-claims");
     click(&window, "require-sso");
     window.see("Single sign-on is now required.");
     window.find("//*[@id='new-domain']").write("bakery.example");
@@ -66,6 +79,25 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     window.button("Verify").click();
     window.see("--dns-resolver");
     look(&window, &judge, "sso");
+
+    // somebody joins whose provider has no name for them
+    let query =
+        "response_type=code&client_id=sendoff-desktop&redirect_uri=sendoff://sign-in&code_challenge_method=S256";
+    let (random, organisation) = ("A".repeat(43), organisation.as_str().unwrap());
+    let url = format!(
+        "{}/authorize?{query}&state={random}&code_challenge={random}&organisation={organisation}",
+        server.origin
+    );
+    let back = IdentityProvider::signs_in(&url, "nameless@example.com");
+    assert!(back.starts_with("sendoff://"), "{back}");
+    window.button("Back to Team").click();
+    window.find("//input[starts-with(@id, 'member-name-')]").write("Ben Baker");
+    window.shot("sso-unnamed");
+    window.press(&[key::ENTER]);
+    window.see("Saved Ben Baker.");
+    let ben = ada.call("get_team", json!({}))["members"][1].take();
+    assert_eq!(ben["name"], "Ben Baker");
+    ada.call("remove_member", json!({ "person": ben["person"] }));
 
     window.show("#/privacy", "#keep-posts");
     window.set("keep-posts", "365");

@@ -1,6 +1,7 @@
-//! Single sign-on for the open organisation. All of these commands need the team server.
+//! Single sign-on for the open organisation. All of these commands except `name_member` need the team server.
 
-use domain::sso::ProviderSettings;
+use domain::id::PersonId;
+use domain::sso::{ProviderSettings, TestReport};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -57,6 +58,9 @@ pub struct IdentityProvider {
     pub settings: ProviderSettings,
     /// When an owner last signed in with it successfully.
     pub tested_at: Option<Timestamp>,
+    /// The latest test of these settings, passed or failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_test: Option<TestReport>,
 }
 
 /// Adds or changes an identity provider. For owners; asks for the second factor.
@@ -119,4 +123,12 @@ pub struct VerifyEmailDomain {
 #[serde(deny_unknown_fields)]
 pub struct RemoveEmailDomain {
     pub id: Uuid,
+}
+
+/// Names a member who is shown as "New member" because their provider sent no name. For that member and those who manage them.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NameMember {
+    pub person: PersonId,
+    pub name: String,
 }

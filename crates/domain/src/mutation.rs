@@ -91,6 +91,11 @@ pub enum Mutation {
     },
     /// Ends that now.
     ComeBack,
+    /// Names a member whose identity provider sent no name. They may do it, and so may those who manage them.
+    NameMember {
+        person: PersonId,
+        name: String,
+    },
     /// The actor's computer publishes for the organisation from now on, under this name.
     OfferPublishing {
         publisher: PublisherId,

@@ -1,9 +1,16 @@
 //! The settings of an organisation's identity provider. The window and the team server check them with the same function.
 
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::id::OrganisationId;
+use crate::id::{OrganisationId, PersonId};
 use crate::team::Role;
+use crate::{Mutation, Reject};
+
+/// The name of a member whose provider sent none.
+pub const UNNAMED: &str = "New member";
 
 /// The kind of identity provider. All except GitHub speak OpenID Connect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -89,6 +96,9 @@ pub struct ProviderSettings {
     pub role_claim: String,
     /// The first match wins.
     pub role_mappings: Vec<RoleMapping>,
+    /// Audiences that an ID token may name besides the client ID, such as Zitadel's project ID.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub trusted_audiences: Vec<String>,
 }
 
 impl Default for ProviderSettings {
@@ -103,8 +113,28 @@ impl Default for ProviderSettings {
             default_role: Some(Role::Creator),
             role_claim: String::new(),
             role_mappings: Vec::new(),
+            trusted_audiences: Vec::new(),
         }
     }
+}
+
+/// What an owner's test of a provider found.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TestReport {
+    pub at: Timestamp,
+    /// From the ID token and UserInfo. Empty if the ID token was rejected.
+    pub claims: Vec<Claim>,
+    /// What a newcomer with these claims would join as.
+    pub role: Option<Role>,
+    /// Why the sign-in failed, or why a newcomer with these claims couldn't join.
+    pub problem: Option<String>,
+}
+
+/// A claim's name as the role claim would name it, and its values as a mapping would.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Claim {
+    pub name: String,
+    pub values: Vec<String>,
 }
 
 /// The setting that is not valid.
@@ -124,6 +154,8 @@ pub enum BadSetting {
     RoleClaim,
     #[error("Add up to 50 role mappings, each with a value and a role other than owner or guest.")]
     RoleMappings,
+    #[error("List up to 50 trusted audiences, each one line of up to 300 characters.")]
+    TrustedAudiences,
 }
 
 impl BadSetting {
@@ -136,6 +168,7 @@ impl BadSetting {
             Self::DefaultRole => "default_role",
             Self::RoleClaim => "role_claim",
             Self::RoleMappings => "role_mappings",
+            Self::TrustedAudiences => "trusted_audiences",
         }
     }
 }
@@ -144,10 +177,28 @@ const NAME_MAX: usize = 80;
 const TEXT_MAX: usize = 300;
 const TENANTS_MAX: usize = 20;
 const MAPPINGS_MAX: usize = 50;
+const AUDIENCES_MAX: usize = 50;
 
 /// Whether a provider may give this role. Owners are appointed by people, and guests have no account.
 pub const fn is_assignable(role: Role) -> bool {
     !matches!(role, Role::Owner | Role::Guest)
+}
+
+/// Whether this mutation adds its own actor with a role that a provider may give: how single sign-on admits a newcomer.
+pub fn joins_uninvited(actor: PersonId, mutation: &Mutation) -> bool {
+    matches!(mutation, Mutation::AddMember { person, role, .. } if *person == actor && is_assignable(*role))
+}
+
+/// Checks a change of owners. `dependent` are the people who couldn't sign in if the organisation's providers failed.
+///
+/// # Errors
+/// The change takes away the last owner who could.
+pub fn keep_fallback_owner(
+    before: &BTreeSet<PersonId>,
+    after: &BTreeSet<PersonId>,
+    dependent: &BTreeSet<PersonId>,
+) -> Result<(), Reject> {
+    if after.is_subset(dependent) && !before.is_subset(dependent) { Err(Reject::LastPasswordOwner) } else { Ok(()) }
 }
 
 fn line(text: &str, default: &str, most: usize) -> Option<String> {
@@ -203,12 +254,21 @@ impl ProviderSettings {
         };
         let role_mappings: Option<Vec<RoleMapping>> = self.role_mappings.iter().map(mapping).collect();
         let role_mappings = role_mappings.filter(|all| all.len() <= MAPPINGS_MAX).ok_or(BadSetting::RoleMappings)?;
-        Ok(Self { name, issuer, client_id, tenants, role_claim, role_mappings, ..self })
+        let audiences = self.trusted_audiences.iter().filter(|audience| !audience.trim().is_empty());
+        let audiences: Option<Vec<String>> = audiences.map(|audience| line(audience, "", TEXT_MAX)).collect();
+        let trusted_audiences =
+            audiences.filter(|all| all.len() <= AUDIENCES_MAX).ok_or(BadSetting::TrustedAudiences)?;
+        Ok(Self { name, issuer, client_id, tenants, role_claim, role_mappings, trusted_audiences, ..self })
     }
 
     /// The role of a new member whose role claim has these values. `None`: they can't join.
     pub fn role_for(&self, values: &[String]) -> Option<Role> {
-        let mapped = self.role_mappings.iter().find(|mapping| values.contains(&mapping.value));
+        let mapped = self.role_mappings.iter().find(|RoleMapping { value: wanted, .. }| {
+            // elsewhere, two groups may differ only by case
+            let any_case =
+                wanted.contains('@') || uuid::Uuid::try_parse(wanted).is_ok() || self.preset == Preset::Github;
+            values.iter().any(|value| value == wanted || any_case && value.eq_ignore_ascii_case(wanted))
+        });
         mapped.map(|mapping| mapping.role).or(self.default_role)
     }
 }

@@ -234,7 +234,7 @@ impl Mutation {
             Self::Plan(crate::plan::Change::CountAiRequest) => Right::Leave,
             Self::ChangeRole { .. } | Self::GrantPersonas { .. } | Self::RemoveMember { .. } => Right::Members,
             Self::PutRole { .. } | Self::DeleteRole { .. } => Right::Members,
-            Self::Leave | Self::GoAway { .. } | Self::ComeBack => Right::Leave,
+            Self::Leave | Self::GoAway { .. } | Self::ComeBack | Self::NameMember { .. } => Right::Leave,
             Self::AddChain { .. } | Self::EditChain { .. } | Self::DeleteChain { .. } => Right::Chains,
             Self::Review { verdict: Verdict::Override, .. } => Right::Override,
             // what it writes follows from what stands there: nobody gains anything by it

@@ -438,6 +438,31 @@ fn nobody_outside_finds_anything_and_an_organisation_is_founded_once() {
 }
 
 #[test]
+fn only_the_server_admits_a_newcomer_uninvited_and_they_are_named_once() {
+    let mut office = Office::open();
+    let join = |role| Mutation::AddMember {
+        person: person(77),
+        name: domain::sso::UNNAMED.into(),
+        role,
+        personas: Personas::All,
+    };
+    assert_eq!(office.ask(77, &join(Role::Viewer)), Err(Reject::NotMember));
+    assert_eq!(office.invited(77, &join(Role::Owner)), Err(Reject::NotMember));
+    let writes = office.invited(77, &join(Role::Viewer)).unwrap();
+    office.0.overlay(&writes);
+
+    let name = Mutation::NameMember { person: person(77), name: " Eve ".into() };
+    assert_eq!(office.ask(CARA, &name), Err(Reject::NotPermitted));
+    assert!(office.ask(BEN, &name).is_ok());
+    office.done(77, &name);
+    assert_eq!(office.member(77).name, "Eve");
+    assert_eq!(office.ask(77, &name), Err(Reject::NotPermitted));
+
+    office.done(BEN, &Mutation::RemoveMember { person: person(77) });
+    assert_eq!(office.invited(77, &join(Role::Viewer)), Err(Reject::NotMember));
+}
+
+#[test]
 fn nobody_becomes_a_member_by_a_change_of_somebody_else() {
     let mut office = Office::open();
     let add = |number, role| {

@@ -1,7 +1,7 @@
 //! Single sign-on for the open organisation. The team server stores and checks everything.
 
 use contract::sso::{
-    AddEmailDomain, EmailDomain, GetSingleSignOn, IdentityProvider, ListIdentityProviders, ProviderOpened,
+    AddEmailDomain, EmailDomain, GetSingleSignOn, IdentityProvider, ListIdentityProviders, NameMember, ProviderOpened,
     RemoveEmailDomain, RemoveIdentityProvider, RequireSingleSignOn, SaveIdentityProvider, SingleSignOn,
     UseIdentityProvider, VerifyEmailDomain,
 };
@@ -52,9 +52,20 @@ impl Handle<ListIdentityProviders> for Call {
 impl Handle<SaveIdentityProvider> for Call {
     async fn handle(&self, command: SaveIdentityProvider) -> Result<IdentityProvider, ApiError> {
         let settings = command.settings.checked().map_err(|bad| ApiError::new(Code::BadRequest, bad.to_string()))?;
+        // the server keeps audiences that a request leaves out, and an older server rejects the field
+        let clears_audiences = command.provider.is_some()
+            && settings.trusted_audiences.is_empty()
+            && self
+                .handle(ListIdentityProviders {})
+                .await?
+                .iter()
+                .any(|old| !old.settings.trusted_audiences.is_empty());
         let mut body = serde_json::to_value(settings).map_err(|error| internal(&error))?;
         if let (Some(fields), Some(secret)) = (body.as_object_mut(), &command.client_secret) {
             fields.insert("client_secret".to_owned(), json!(secret.0));
+        }
+        if let Some(fields) = body.as_object_mut().filter(|_| clears_audiences) {
+            fields.insert("trusted_audiences".to_owned(), json!([]));
         }
         let (method, path) = match command.provider {
             Some(id) => ("PUT", format!("/identity-providers/{id}")),
@@ -109,5 +120,12 @@ impl Handle<VerifyEmailDomain> for Call {
 impl Handle<RemoveEmailDomain> for Call {
     async fn handle(&self, command: RemoveEmailDomain) -> Result<(), ApiError> {
         self.engine.organisation_request("DELETE", &format!("/domains/{}", command.id), None).await
+    }
+}
+
+impl Handle<NameMember> for Call {
+    async fn handle(&self, command: NameMember) -> Result<(), ApiError> {
+        self.engine.require_organisation()?;
+        self.engine.mutate(domain::Mutation::NameMember { person: command.person, name: command.name }).await.map(drop)
     }
 }

@@ -16,7 +16,7 @@ const provider = new Provider(`http://127.0.0.1:${port}`, {
   claims: { openid: ['sub'], email: ['email', 'email_verified'], profile: ['name'] },
   findAccount: (_, id) => ({
     accountId: id,
-    claims: () => ({ sub: id, email: id, email_verified: true, name: `Name of ${id.split('.')[0]}` }),
+    claims: () => ({ sub: id, email: id, email_verified: true, name: id.startsWith('nameless') ? undefined : `Name of ${id.split('.')[0]}` }),
   }),
   features: { devInteractions: { enabled: true } },
   cookies: { keys: ['for tests alone'] },

@@ -9,6 +9,7 @@ use crate::id::{AccountId, PersonId};
 use crate::mutation::Mutation;
 use crate::record::{Key, Record, WriteSet};
 use crate::reject::{Field, Reject};
+use crate::sso;
 use crate::team::{Away, Member, Membership, Organisation, OwnRole, Permission, Personas, Publisher, Right, Role};
 
 pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
@@ -37,6 +38,14 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Some(Record::Organisation(organisation)) => organisation,
         _ => return Err(Reject::NotFound.into()),
     };
+    if let Mutation::AddMember { name, role, personas, .. } = mutation
+        && sso::joins_uninvited(context.actor, mutation)
+    {
+        set.absent(Key::Member(context.actor))?;
+        there(organisation, *role)?;
+        let new = Member { role: *role, ..joining(context, context.actor, name, personas)? };
+        return written(context, set, organisation, new);
+    }
     let actor = set.member(context.actor)?;
     match mutation {
         Mutation::RenameOrganisation { name } => {
@@ -110,6 +119,15 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             let old = active(set, *person)?;
             over(actor, old.role)?;
             written(context, set, organisation, Member { membership: Membership::Removed, ..old.clone() })
+        }
+        Mutation::NameMember { person, name } => {
+            let (old, name) = (active(set, *person)?, named(name)?);
+            let may = *person == context.actor || actor.role.may_manage_members() && actor.role.may_change(old.role);
+            // erasure removes a member's name from all posts, so a name can't be changed at will
+            if !may || old.name != sso::UNNAMED || name == crate::privacy::ERASED_NAME {
+                return Err(Reject::NotPermitted.into());
+            }
+            Ok(vec![Record::Member(Member { name, updated_at: context.now, ..old.clone() })])
         }
         Mutation::Leave => {
             written(context, set, organisation, Member { membership: Membership::Removed, ..actor.clone() })

@@ -78,6 +78,7 @@ impl Mutation {
             | Self::Leave
             | Self::GoAway { .. }
             | Self::ComeBack
+            | Self::NameMember { .. }
             | Self::Plan(_)
             | Self::OfferPublishing { .. }
             | Self::EndPublishing { .. }

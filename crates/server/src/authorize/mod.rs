@@ -6,6 +6,7 @@
 pub(crate) mod challenge;
 pub(crate) mod cookie;
 pub(crate) mod flow;
+pub(crate) mod id_token;
 pub(crate) mod oidc;
 pub(crate) mod pages;
 pub mod provider;

@@ -1,45 +1,51 @@
 //! The OpenID Connect client, for the operator's providers and for those of organisations.
 
-use std::pin::Pin;
+use std::fmt;
 use std::time::Duration;
 
-use egress::{Egress, EgressError};
-use openidconnect::core::{
-    CoreAuthenticationFlow, CoreClient, CoreClientAuthMethod, CoreJsonWebKeySet, CoreJwsSigningAlgorithm,
-    CoreProviderMetadata, CoreTokenResponse,
-};
-use openidconnect::{
-    AccessTokenHash, AsyncHttpClient, AuthType, AuthorizationCode, ClaimsVerificationError, ClientId, ClientSecret,
-    CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, HttpRequest, HttpResponse, IssuerUrl, Nonce,
-    OAuth2TokenResponse, PkceCodeChallenge, PkceCodeVerifier, RedirectUrl, RequestTokenError, Scope, TokenResponse,
-};
+use base64::Engine as _;
+use egress::{Egress, EgressError, Request, Response};
+use openidconnect::core::{CoreJsonWebKey, CoreJsonWebKeySet};
+use openidconnect::{Nonce, PkceCodeChallenge};
 use secrecy::{ExposeSecret, SecretString};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use url::Url;
 
-use crate::random::from_base64url;
+use super::id_token;
+use crate::error::one_line;
 
 const TIMEOUT: Duration = Duration::from_secs(8);
 const ANSWER_MAX: usize = 256 * 1024;
 /// Stands for the tenant in the issuer that Microsoft Entra's multi-tenant endpoints publish.
-const TENANT: &str = "{tenantid}";
+pub(super) const TENANT: &str = "{tenantid}";
 
-type Client =
-    CoreClient<EndpointSet, EndpointNotSet, EndpointNotSet, EndpointNotSet, EndpointMaybeSet, EndpointMaybeSet>;
+const KEYS_MAX: usize = 100;
 
 /// Why a provider didn't confirm a sign-in, and which setting to look at. It never repeats a secret or a code.
-#[derive(Debug, thiserror::Error)]
-#[error("{sentence}")]
+#[derive(Debug, Clone)]
 pub(crate) struct Problem {
     pub field: &'static str,
     pub sentence: String,
+    /// The provider's own words. They are shown but not logged, because they may name the person.
+    quote: Option<String>,
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.sentence)?;
+        self.quote.iter().try_for_each(|quote| write!(f, " The provider says: “{quote}”"))
+    }
 }
 
 impl Problem {
     pub(crate) fn new(field: &'static str, sentence: impl Into<String>) -> Self {
-        Self { field, sentence: sentence.into() }
+        Self { field, sentence: sentence.into(), quote: None }
+    }
+
+    pub(crate) fn quoting(self, quote: Option<&str>) -> Self {
+        Self { quote: quote.map(one_line), ..self }
     }
 
     pub(crate) fn unreachable(error: &EgressError) -> Self {
@@ -63,6 +69,7 @@ pub(crate) struct Registration {
     pub client_id: String,
     pub client_secret: SecretString,
     pub redirect_uri: String,
+    pub trusted_audiences: Vec<String>,
 }
 
 /// What is needed when the browser comes back. It is stored encrypted.
@@ -70,6 +77,10 @@ pub(crate) struct Registration {
 pub(crate) struct Kept {
     pub nonce: String,
     pub verifier: String,
+    /// The scope that was requested for the role claim.
+    pub role_scope: Option<String>,
+    /// The same, if the provider rejected it and this is the second try.
+    pub denied_scope: Option<String>,
 }
 
 /// The claims of an ID token that passed every check.
@@ -77,67 +88,83 @@ pub(crate) struct Verified {
     pub issuer: String,
     pub subject: String,
     pub claims: Map<String, Value>,
+    /// Why further claims couldn't be fetched.
+    pub unread: Option<String>,
+    /// The scope for the role claim, if the provider didn't grant it.
+    pub denied_scope: Option<String>,
 }
 
 impl Verified {
+    /// AD FS makes a list of any claim that two rules issue; its first value counts.
     pub(crate) fn text(&self, claim: &str) -> Option<&str> {
-        self.claims.get(claim)?.as_str()
+        let value = self.claims.get(claim)?;
+        value.get(0).unwrap_or(value).as_str()
     }
 }
 
-/// Sends the library's requests through `egress`.
-struct Guarded(Egress);
-
-#[derive(Debug, thiserror::Error)]
-enum CallError {
-    #[error(transparent)]
-    Egress(#[from] EgressError),
-    #[error("the response is not valid HTTP")]
-    Answer,
+/// What Sendoff uses of a provider's discovery document. The rest may have any form.
+#[derive(Debug, Deserialize)]
+pub(crate) struct Metadata {
+    pub issuer: String,
+    authorization_endpoint: Url,
+    token_endpoint: String,
+    jwks_uri: String,
+    userinfo_endpoint: Option<String>,
+    scopes_supported: Option<Vec<String>>,
+    token_endpoint_auth_methods_supported: Option<Vec<String>>,
+    #[serde(skip)]
+    pub keys: Vec<CoreJsonWebKey>,
 }
 
-impl<'c> AsyncHttpClient<'c> for Guarded {
-    type Error = CallError;
-    type Future = Pin<Box<dyn Future<Output = Result<HttpResponse, CallError>> + Send + 'c>>;
+impl Metadata {
+    pub(crate) fn is_multi_tenant(&self) -> bool {
+        self.issuer.contains(TENANT)
+    }
 
-    fn call(&'c self, request: HttpRequest) -> Self::Future {
-        Box::pin(self.send(request))
+    pub(crate) fn offers(&self, scope: &str) -> bool {
+        self.scopes_supported.iter().flatten().any(|offered| offered == scope)
     }
 }
 
-impl Guarded {
-    async fn send(&self, request: HttpRequest) -> Result<HttpResponse, CallError> {
-        let (parts, body) = request.into_parts();
-        let kind =
-            parts.headers.get(http::header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
-        let mut outgoing = bounded(egress::Request::new(parts.method, parts.uri.to_string()));
-        if !body.is_empty() {
-            outgoing = outgoing.body(kind, body);
-        }
-        for (name, value) in &parts.headers {
-            let value = value.to_str().map_err(|_| CallError::Answer)?;
-            outgoing = outgoing.header(name.as_str(), value);
-        }
-        let answer = self.0.send(outgoing).await?;
-        let mut response = http::Response::builder().status(answer.status);
-        if let Some(headers) = response.headers_mut() {
-            *headers = answer.headers;
-        }
-        response.body(answer.body).map_err(|_| CallError::Answer)
+/// What Sendoff uses of a token response. The rest may have any form, such as Entra's `expires_in` as a string.
+pub(crate) struct Tokens {
+    pub id: String,
+    pub access: String,
+    scope: Option<String>,
+}
+
+impl Tokens {
+    /// A response names its scopes if they differ from the requested ones (RFC 6749, section 5.1).
+    pub(crate) fn lacks(&self, scope: &str) -> bool {
+        self.scope.as_ref().is_some_and(|granted| !granted.split([' ', ',']).any(|one| one == scope))
     }
 }
 
-pub(crate) fn bounded(request: egress::Request) -> egress::Request {
+pub(crate) fn is_blank(claim: &Value) -> bool {
+    claim.is_null()
+        || *claim == ""
+        || claim.as_array().is_some_and(Vec::is_empty)
+        || claim.as_object().is_some_and(Map::is_empty)
+}
+
+pub(crate) fn bounded(request: Request) -> Request {
     request.timeout(TIMEOUT).max_response_bytes(ANSWER_MAX)
 }
 
-/// `None` if the provider answers with an error or with something else than `T`.
-pub(crate) async fn fetch<T: DeserializeOwned>(
-    egress: &Egress,
-    request: egress::Request,
-) -> Result<Option<T>, Problem> {
+async fn send(egress: &Egress, request: Request) -> Result<Response, Problem> {
     let response = egress.send(bounded(request).header("accept", "application/json")).await;
     let response = response.map_err(|error| Problem::unreachable(&error))?;
+    match response.status {
+        status @ (429 | 500..) => {
+            Err(Problem::new("issuer", format!("The provider answered with HTTP {status}. Try again later.")))
+        }
+        _ => Ok(response),
+    }
+}
+
+/// `None` if the provider refuses, or answers with something else than `T`.
+pub(crate) async fn fetch<T: DeserializeOwned>(egress: &Egress, request: Request) -> Result<Option<T>, Problem> {
+    let response = send(egress, request).await?;
     Ok(response.json().ok().filter(|_| response.is_success()))
 }
 
@@ -157,158 +184,153 @@ pub(crate) fn may_answer(configured: &str, issuer: &str) -> bool {
         || ["/common/", "/organizations/", "/consumers/"].into_iter().any(|shared| of_a_tenant(shared).is_some())
 }
 
-pub(crate) fn is_multi_tenant(metadata: &CoreProviderMetadata) -> bool {
-    metadata.issuer().as_str().contains(TENANT)
-}
-
 /// Reads a provider's configuration and keys. Tokens are later checked against the exact issuer that it names.
-pub(crate) async fn discover(egress: &Egress, issuer: &str) -> Result<CoreProviderMetadata, Problem> {
+pub(crate) async fn discover(egress: &Egress, issuer: &str) -> Result<Metadata, Problem> {
     let url = format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
-    let metadata: Option<CoreProviderMetadata> = fetch(egress, egress::Request::get(&url)).await?;
+    let metadata: Option<Metadata> = fetch(egress, Request::get(&url)).await?;
     let metadata = metadata.ok_or_else(|| {
         Problem::new("issuer", format!("There is no OpenID Connect configuration at {url}. Check the issuer URL."))
     })?;
-    if !may_answer(issuer, metadata.issuer().as_str()) {
-        let named = crate::error::one_line(metadata.issuer().as_str());
+    if !may_answer(issuer, &metadata.issuer) {
+        let named = one_line(&metadata.issuer);
         return Err(Problem::new("issuer", format!("The provider calls itself {named}. Use that as the issuer URL.")));
     }
-    if !matches!(metadata.authorization_endpoint().url().scheme(), "https" | "http") {
+    if !matches!(metadata.authorization_endpoint.scheme(), "https" | "http") {
         return Err(Problem::new("issuer", "The provider's sign-in page is not a web page. Check the issuer URL."));
     }
-    let keys: Option<CoreJsonWebKeySet> = fetch(egress, egress::Request::get(metadata.jwks_uri().as_str())).await?;
-    let keys =
-        keys.ok_or_else(|| Problem::new("issuer", "The provider's signing keys can't be read. Check the issuer URL."))?;
-    Ok(metadata.set_jwks(keys))
-}
-
-fn client(metadata: CoreProviderMetadata, registration: &Registration) -> Result<Client, Problem> {
-    let back = RedirectUrl::new(registration.redirect_uri.clone());
-    let back = back.map_err(|_| Problem::new("redirect_uri", "The server's public URL is not valid."))?;
-    let in_body = metadata.token_endpoint_auth_methods_supported().is_some_and(|methods| {
-        methods.contains(&CoreClientAuthMethod::ClientSecretPost)
-            && !methods.contains(&CoreClientAuthMethod::ClientSecretBasic)
-    });
-    let id = ClientId::new(registration.client_id.clone());
-    let secret = ClientSecret::new(registration.client_secret.expose_secret().to_owned());
-    let client = CoreClient::from_provider_metadata(metadata, id, Some(secret)).set_redirect_uri(back);
-    Ok(if in_body { client.set_auth_type(AuthType::RequestBody) } else { client })
+    let keys: Option<CoreJsonWebKeySet> = fetch(egress, Request::get(&metadata.jwks_uri)).await?;
+    let keys: Vec<_> = keys.iter().flat_map(CoreJsonWebKeySet::keys).take(KEYS_MAX).cloned().collect();
+    if keys.is_empty() {
+        let sentence =
+            "The provider publishes no signing keys. Choose an RSA or EC signing key for this application there.";
+        return Err(Problem::new("issuer", sentence));
+    }
+    Ok(Metadata { keys, ..metadata })
 }
 
 /// Where to send the browser, with a nonce and PKCE.
 pub(crate) fn begin(
-    metadata: &CoreProviderMetadata,
+    metadata: &Metadata,
     registration: &Registration,
     state: &str,
-    scopes: &[&str],
-) -> Result<(Url, Kept), Problem> {
-    let (challenge, verifier) = PkceCodeChallenge::new_random_sha256();
-    let state = state.to_owned();
-    let client = client(metadata.clone(), registration)?;
-    let (url, _, nonce) = client
-        .authorize_url(CoreAuthenticationFlow::AuthorizationCode, move || CsrfToken::new(state), Nonce::new_random)
-        .add_scopes(scopes.iter().map(|scope| Scope::new((*scope).to_owned())))
-        .set_pkce_challenge(challenge)
-        .url();
-    Ok((url, Kept { nonce: nonce.secret().clone(), verifier: verifier.secret().clone() }))
+    scopes: &str,
+    role_scope: Option<&str>,
+) -> (Url, Kept) {
+    let ((challenge, verifier), nonce) = (PkceCodeChallenge::new_random_sha256(), Nonce::new_random().secret().clone());
+    let scopes = role_scope.map_or_else(|| scopes.to_owned(), |more| format!("{scopes} {more}"));
+    let mut url = metadata.authorization_endpoint.clone();
+    url.query_pairs_mut().extend_pairs([
+        ("response_type", "code"),
+        ("client_id", registration.client_id.as_str()),
+        ("redirect_uri", registration.redirect_uri.as_str()),
+        ("scope", scopes.as_str()),
+        ("state", state),
+        ("nonce", nonce.as_str()),
+        ("code_challenge", challenge.as_str()),
+        ("code_challenge_method", "S256"),
+    ]);
+    (
+        url,
+        Kept {
+            nonce,
+            verifier: verifier.secret().clone(),
+            role_scope: role_scope.map(str::to_owned),
+            denied_scope: None,
+        },
+    )
 }
 
 pub(crate) async fn exchange(
     egress: &Egress,
-    metadata: &CoreProviderMetadata,
+    metadata: &Metadata,
     registration: &Registration,
-    code: String,
+    code: &str,
     kept: &Kept,
-) -> Result<CoreTokenResponse, Problem> {
-    let unreadable = || Problem::new("issuer", "The provider's token endpoint doesn't work. Check the issuer URL.");
-    let (client, guarded) = (client(metadata.clone(), registration)?, Guarded(egress.clone()));
-    let request = client.exchange_code(AuthorizationCode::new(code)).map_err(|_| unreadable())?;
-    let tokens = request.set_pkce_verifier(PkceCodeVerifier::new(kept.verifier.clone())).request_async(&guarded).await;
-    tokens.map_err(|error| match error {
-        RequestTokenError::ServerResponse(answer) => match answer.error().as_ref() {
-            "invalid_client" | "unauthorized_client" | "access_denied" => Problem::wrong_client(),
-            _ => Problem::new(
-                "redirect_uri",
-                "The provider rejected the sign-in. Check the redirect URI that is registered there, and try again.",
-            ),
-        },
-        RequestTokenError::Request(CallError::Egress(error)) => Problem::unreachable(&error),
-        _ => unreadable(),
-    })
-}
-
-/// Checks the ID token: signature, issuer, audience, nonce, times, and the access token's hash.
-pub(crate) fn verify(
-    metadata: &CoreProviderMetadata,
-    registration: &Registration,
-    tokens: &CoreTokenResponse,
-    kept: &Kept,
-) -> Result<Verified, Problem> {
-    let invalid = || Problem::new("issuer", "The provider's ID token is not valid. Check the issuer URL.");
-    let other_client = || Problem::new("client_id", "The ID token is for another application. Check the client ID.");
-    let token = tokens.id_token().ok_or_else(invalid)?;
-    let payload = token.to_string().split('.').nth(1).and_then(from_base64url).ok_or_else(invalid)?;
-    let claims: Map<String, Value> = serde_json::from_slice(&payload).map_err(|_| invalid())?;
-
-    let mut metadata = metadata.clone();
-    if is_multi_tenant(&metadata) {
-        // not trusted yet: the check below ties the tenant to the signed issuer
-        let tenant = claims.get("tid").and_then(Value::as_str).ok_or_else(invalid)?;
-        let issuer = IssuerUrl::new(metadata.issuer().as_str().replace(TENANT, tenant)).map_err(|_| invalid())?;
-        metadata = metadata.set_issuer(issuer);
+) -> Result<Tokens, Problem> {
+    let (id, secret) = (registration.client_id.as_str(), registration.client_secret.expose_secret());
+    let mut request = Request::post(&metadata.token_endpoint);
+    let mut form = vec![
+        ("grant_type", "authorization_code"),
+        ("code", code),
+        ("code_verifier", kept.verifier.as_str()),
+        ("redirect_uri", registration.redirect_uri.as_str()),
+    ];
+    let takes = |method: &str| metadata.token_endpoint_auth_methods_supported.iter().flatten().any(|one| one == method);
+    if takes("client_secret_post") && !takes("client_secret_basic") {
+        form.extend([("client_id", id), ("client_secret", secret)]);
+    } else {
+        // RFC 6749, section 2.3.1
+        let pair = [id, secret]
+            .map(|part| url::form_urlencoded::byte_serialize(part.as_bytes()).collect::<String>())
+            .join(":");
+        request = request
+            .header("authorization", format!("Basic {}", base64::engine::general_purpose::STANDARD.encode(pair)));
     }
-    let client = client(metadata, registration)?;
-    let verifier = client.id_token_verifier().set_allowed_algs([
-        CoreJwsSigningAlgorithm::RsaSsaPkcs1V15Sha256,
-        CoreJwsSigningAlgorithm::RsaSsaPssSha256,
-        CoreJwsSigningAlgorithm::EcdsaP256Sha256,
-        CoreJwsSigningAlgorithm::EcdsaP384Sha384,
-        CoreJwsSigningAlgorithm::EdDsa,
-    ]);
-    let checked = token.claims(&verifier, &Nonce::new(kept.nonce.clone())).map_err(|error| match error {
-        ClaimsVerificationError::InvalidAudience(_) => other_client(),
-        ClaimsVerificationError::Expired(_) => {
-            Problem::new("issuer", "The ID token has expired. Check the clocks of the provider and the server.")
+    let response = send(egress, request.form(form)).await?;
+    let body: Value = response.json().unwrap_or_default();
+    let text = |name: &str| body.get(name).and_then(Value::as_str).map(str::to_owned);
+    let problem = match (text("error").as_deref(), text("id_token"), response.status) {
+        (None, Some(id), 200..300) => {
+            return Ok(Tokens { id, access: text("access_token").unwrap_or_default(), scope: text("scope") });
         }
-        ClaimsVerificationError::SignatureVerification(_) => Problem::new(
-            "issuer",
-            "The ID token's signature is not valid. Check the issuer URL, and that the provider signs with RS256 or ES256.",
+        (Some("invalid_client" | "unauthorized_client" | "access_denied"), ..) | (None, _, 401) => {
+            Problem::wrong_client()
+        }
+        (Some(_), ..) => Problem::new(
+            "redirect_uri",
+            "The provider rejected the sign-in. Check the redirect URI that is registered there, and try again.",
         ),
-        _ => invalid(),
-    })?;
-    // the library leaves this one to us (OpenID Connect Core 1.0, section 3.1.3.7, rules 4 and 5)
-    if checked.authorized_party().is_some_and(|party| party.as_str() != registration.client_id) {
-        return Err(other_client());
-    }
-    if let Some(expected) = checked.access_token_hash() {
-        let algorithm = token.signing_alg().map_err(|_| invalid())?;
-        let key = token.signing_key(&verifier).map_err(|_| invalid())?;
-        if AccessTokenHash::from_token(tokens.access_token(), algorithm, key).map_err(|_| invalid())? != *expected {
-            return Err(invalid());
+        (None, _, 200..300) if body.is_object() => {
+            Problem::new("client_id", "The provider sent no ID token. Allow the scope openid for this client ID.")
         }
-    }
-    Ok(Verified {
-        issuer: checked.issuer().as_str().to_owned(),
-        subject: checked.subject().as_str().to_owned(),
-        claims,
-    })
+        (None, _, status) => {
+            Problem::new("issuer", format!("The provider's token endpoint answered with HTTP {status} and no tokens."))
+        }
+    };
+    let quote = text("error_description").or_else(|| text("error"));
+    Err(problem.quoting(quote.map(|quote| quote.replace(secret, "…").replace(code, "…")).as_deref()))
 }
 
 /// Adds the claims that a provider serves only from its UserInfo endpoint. Those of the ID token win.
 pub(crate) async fn add_user_info(
     egress: &Egress,
-    metadata: &CoreProviderMetadata,
-    tokens: &CoreTokenResponse,
+    metadata: &Metadata,
+    registration: &Registration,
+    tokens: &Tokens,
     verified: &mut Verified,
-) {
-    let Some(endpoint) = metadata.userinfo_endpoint() else { return };
-    let request = egress::Request::get(endpoint.as_str()).bearer(tokens.access_token().secret());
-    if let Ok(Some(more)) = fetch::<Map<String, Value>>(egress, request).await
-        && more.get("sub").and_then(Value::as_str) == Some(verified.subject.as_str())
-    {
-        for (claim, value) in more {
-            verified.claims.entry(claim).or_insert(value);
+) -> Result<(), Problem> {
+    // AD FS never returns more than the subject there
+    let is_useful = |url: &&String| !url.is_empty() && !url.ends_with("/adfs/userinfo");
+    let Some(endpoint) = metadata.userinfo_endpoint.as_ref().filter(is_useful) else { return Ok(()) };
+    let failed = |why: &str| Problem::new("issuer", format!("The UserInfo request failed. {why}"));
+    let response = send(egress, Request::get(endpoint).bearer(&tokens.access)).await;
+    let response = response.map_err(|problem| failed(&problem.sentence))?;
+    if !response.is_success() {
+        return Err(failed(&format!("The provider answered with HTTP {}.", response.status)));
+    }
+    let mut more: Map<String, Value> = match response.json() {
+        Ok(more) => more,
+        Err(_) => id_token::user_info(metadata, registration, &verified.issuer, &response.text())?,
+    };
+    if more.get("sub").and_then(Value::as_str) != Some(verified.subject.as_str()) {
+        return Err(failed("It describes another subject than the ID token."));
+    }
+    // a verification counts only for the address that it came with
+    let address = more.get("email").and_then(Value::as_str);
+    match (verified.text("email").filter(|own| !own.is_empty()), address) {
+        (Some(own), Some(other)) if !own.eq_ignore_ascii_case(other) => {
+            more.retain(|claim, _| claim != "email_verified" && claim != "xms_edov")
+        }
+        (None, Some(_)) if more.contains_key("email_verified") => drop(verified.claims.remove("email_verified")),
+        _ => {}
+    }
+    for (claim, value) in more {
+        // only the ID token selects an account
+        if verified.claims.get(&claim).is_none_or(is_blank) && !["oid", "sid"].contains(&claim.as_str()) {
+            verified.claims.insert(claim, value);
         }
     }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -243,9 +243,10 @@ pub(crate) fn last_code(flow: &Flow, typed: &SecretString, codes: &[SecretString
 }
 
 /// After a provider said who it is: a person has to want it, or a program could sign in without anybody seeing it.
-pub(crate) fn confirm(app: &App, flow: &Flow, provider: &str, name: &str) -> Page {
+pub(crate) fn confirm(app: &App, flow: &Flow, provider: &str, name: &str, notice: Option<&str>) -> Page {
     let body = html! {
         p { (provider) " identified you as " strong { (name) } "." }
+        @if let Some(notice) = notice { p.said { (notice) } }
         p { "Sendoff on this computer wants to sign in to " strong { (app.origin()) } " as you." }
         form method="post" action="/authorize/provider" {
             (flow_field(flow))

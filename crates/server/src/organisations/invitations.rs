@@ -90,15 +90,15 @@ pub struct Joined {
 
 /// What is kept of who is invited as what.
 #[derive(Debug, Serialize, Deserialize)]
-struct Offer {
-    role: Role,
+pub(crate) struct Offer {
+    pub role: Role,
     personas: Option<Vec<Uuid>>,
     #[serde(default)]
-    anyone_with_link: bool,
+    pub anyone_with_link: bool,
 }
 
 impl Offer {
-    fn personas(&self) -> Personas {
+    pub(crate) fn personas(&self) -> Personas {
         match &self.personas {
             None => Personas::All,
             Some(these) => Personas::Only(these.iter().copied().map(PersonaId::new).collect()),
@@ -143,7 +143,7 @@ pub(crate) async fn invite(
     Path(org): Path<OrganisationId>,
     Json(asked): Json<Invite>,
 ) -> Result<axum::Json<Invitation>, Error> {
-    inviter(&app, org, signed.person, Some(asked.role), INVITATIONS).await?;
+    let member = inviter(&app, org, signed.person, Some(asked.role), INVITATIONS).await?;
     if asked.role.is_outside() {
         return Err(Error::with(Code::Malformed, "Guests don't have accounts and don't need an invitation."));
     }
@@ -152,8 +152,8 @@ pub(crate) async fn invite(
     if asked.personas.as_ref().is_some_and(|personas| personas.len() > Member::PERSONAS_MAX) {
         return Err(Error::with(Code::Malformed, "Too many personas for one member."));
     }
-    let own = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.roles;
-    if asked.role.takes_proof(&own) {
+    let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
+    if asked.role.takes_proof(&organisation.roles) {
         factor::fresh(&app, &signed).await?;
     }
     crate::plans::room_for_member(&app, org).await?;
@@ -212,7 +212,11 @@ pub(crate) async fn invite(
         &app,
         brand,
         email.clone(),
-        Letter::Invitation { code: code.text().to_owned(), anyone_with_link: offer.anyone_with_link },
+        Letter::Invitation {
+            code: code.text().to_owned(),
+            anyone_with_link: offer.anyone_with_link,
+            from: Some((member.name, organisation.name)),
+        },
     )
     .await?;
     tx.commit().await?;
@@ -327,6 +331,7 @@ pub(crate) async fn accept(
             .was_removed_since(org, signed.person, instant(row.invited_at))
             .await
             .map_err(|fault| refused(&fault))?
+            || crate::sso::address_removed_since(&app, org, &row.email, row.invited_at).await?
         {
             return Err(not_there());
         }
@@ -348,6 +353,7 @@ pub(crate) async fn accept(
 /// Takes an invitation for somebody, so that nobody else can; again for the same person, whose first answer may have got lost.
 async fn claim(app: &App, code: &Token, person: PersonId, only: Option<OrganisationId>) -> Result<Option<Row>, Error> {
     let now = app.clock.millis();
+    let vouched = crate::sso::invitable_addresses(app, only, person).await?;
     let mut tx = app.database.write_in(Tenant::All).await?;
     let row: Option<Row> = on!(&mut tx, c => {
         sqlx::query_as(
@@ -370,8 +376,8 @@ async fn claim(app: &App, code: &Token, person: PersonId, only: Option<Organisat
         sqlx::query_scalar("SELECT email FROM person WHERE id = $1").bind(person.uuid()).fetch_optional(c).await?
     });
     let offer: Offer = serde_json::from_str(&row.offer).map_err(|error| Error::internal("invitation", &error))?;
-    // an account has an address only once a code that was mailed there came back; what an identity provider says is not asked
-    if !offer.anyone_with_link && own.flatten().is_none_or(|own| own != row.email) {
+    // an account has an address only once a code that was mailed there came back; a provider vouches only in its organisation
+    if !offer.anyone_with_link && !vouched.contains(&row.email) && own.flatten().is_none_or(|own| own != row.email) {
         // dropped, and with it the claim
         return Err(Error::with(
             Code::NotFound,

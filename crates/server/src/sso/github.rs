@@ -81,7 +81,7 @@ pub(super) fn begin(
         ("code_challenge_method", "S256"),
     ];
     let url = Url::parse_with_params(&format!("{}/login/oauth/authorize", site(settings)), query);
-    Ok((url.map_err(|_| not_github())?, Kept { nonce: String::new(), verifier: verifier.secret().clone() }))
+    Ok((url.map_err(|_| not_github())?, Kept { verifier: verifier.secret().clone(), ..Kept::default() }))
 }
 
 async fn access_token(
@@ -140,14 +140,16 @@ pub(super) async fn identify(
         }
     }
     let mut teams = Vec::new();
+    let mut unread = Some("GitHub didn't list all of your teams.".to_owned());
     for page in 1..=TEAM_PAGES_MAX {
-        let found: Vec<Team> =
-            fetch(egress, get(&format!("/user/teams?per_page=100&page={page}"))).await?.unwrap_or_default();
+        let found = fetch::<Vec<Team>>(egress, get(&format!("/user/teams?per_page=100&page={page}"))).await;
+        let Ok(Some(found)) = found else { break };
         teams.extend(found.iter().map(|team| format!("{}/{}", team.organization.login.to_lowercase(), team.slug)));
         if found.len() < 100 {
+            claims.insert("teams".into(), json!(teams));
+            unread = None;
             break;
         }
     }
-    claims.insert("teams".into(), json!(teams));
-    Ok(Verified { issuer: site(settings).to_owned(), subject: user.id.to_string(), claims })
+    Ok(Verified { issuer: site(settings).to_owned(), subject: user.id.to_string(), claims, unread, denied_scope: None })
 }

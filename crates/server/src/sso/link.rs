@@ -1,7 +1,7 @@
 //! A member who is already signed in visits a provider. That tests the provider, links their account and confirms their session.
 
 use axum::extract::State;
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Response};
 use domain::admin::Action;
 use domain::id::{OrganisationId, PersonId};
 use domain::team::Role;
@@ -9,12 +9,14 @@ use http::{HeaderMap, header};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use super::login::{self, Identity, Purpose};
+use super::login::{self, Purpose};
+use super::source::{RoleScope, Source};
 use super::stored::{self, Provider};
-use super::{members, pages, record};
+use super::{Identity, admission, identities, members, pages, record, report};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::authorize::cookie;
+use crate::authorize::oidc::Verified;
 use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Form, Path2, Query};
@@ -55,7 +57,7 @@ pub(crate) async fn start_provider_sign_in(
     }
     factor::fresh(&app, &signed).await?;
     app.limits.begin(from)?;
-    let reached = login::authorize_url(&app, &provider, "").await;
+    let reached = Source::Organisation(&provider).authorize_url(&app, "", RoleScope::Never).await;
     reached.map_err(|problem| Error::field(problem.field, problem.sentence))?;
 
     let ticket = Token::random(Kind::AccountTicket)?;
@@ -85,8 +87,7 @@ pub(crate) async fn enter_provider(
         Some(browser) => browser,
         None => Token::random(Kind::Browser)?,
     };
-    let url = login::begin(&app, &provider, purpose, &browser).await?;
-    let mut response = Redirect::to(url.as_str()).into_response();
+    let mut response = login::begin(&app, Source::Organisation(&provider), purpose, &browser, None).await?;
     if let Some(cookie) = cookie::set(&app, Kind::Browser, &browser) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
@@ -109,29 +110,35 @@ async fn account(app: &App, session: SessionId) -> Result<(String, Option<String
     found.ok_or(Code::SignInOver.into())
 }
 
+/// The identity, if the provider's restrictions let it in.
+async fn permitted(app: &App, provider: &Provider, verified: Result<Verified, Error>) -> Result<Identity, Error> {
+    let identity = Identity::read(&provider.settings, &verified?)
+        .map_err(|problem| Source::Organisation(provider).failed(&problem))?;
+    let in_domain = members::in_verified_domain(app, provider.org, &identity).await?;
+    admission::restrict(&provider.settings, &identity, in_domain).map_err(|why| Error::with(Code::Forbidden, why))?;
+    Ok(identity)
+}
+
 /// Shows both accounts and waits for a confirmation: somebody else could have sent this browser their own ticket.
 pub(super) async fn identified(
     app: &App,
     provider: &Provider,
     person: PersonId,
     session: SessionId,
-    identity: Identity,
+    verified: Result<Verified, Error>,
 ) -> Result<Response, Error> {
     let org = provider.org;
     let (name, email) = account(app, session).await?;
     let member = app.ledger.member(org, person).await.map_err(|fault| refused(&fault))?;
-    let tests = member.role == Role::Owner;
-    if tests {
-        let mut tx = stored::lock(app, org).await?;
-        let sql = "UPDATE identity_provider SET tested_at = $1 WHERE id = $2 AND revision = $3";
-        if execute!(&mut tx, sql, app.clock.millis(), provider.id, provider.revision)? == 0 {
-            return Err(Code::SignInOver.into());
-        }
-        record(&mut tx, app, org, person, Action::ProviderTested, &provider.settings.name).await?;
-        tx.commit().await?;
-    }
+    let claims = verified.as_ref().map(|verified| verified.claims.clone()).unwrap_or_default();
+    let identity = permitted(app, provider, verified).await;
+    let report = match member.role {
+        Role::Owner => Some(report::save(app, provider, person, &claims, &identity).await?),
+        _ => None,
+    };
+    let identity = identity?;
     let token = Token::random(Kind::AccountBrowser)?;
-    let page = pages::confirm_link(provider, &identity, email.as_deref().unwrap_or(&name), tests, &token);
+    let page = pages::confirm_link(provider, &identity, email.as_deref().unwrap_or(&name), report.as_ref(), &token);
     login::put(app, &token, provider.id, &Pending { person, session, identity }, login::LIFE_MS).await?;
     Ok(page.into_response())
 }
@@ -154,12 +161,16 @@ pub(crate) async fn confirm_link(State(app): State<App>, Form(form): Form<SsoLin
     let (org, Pending { person, session, identity }) = (provider.org, pending);
     account(&app, session).await?;
     let mut tx = app.database.write_in(org).await?;
-    if members::tie(&mut tx, &app, org, &identity, person).await? {
-        record(&mut tx, &app, org, person, Action::ProviderLinked, &provider.settings.name).await?;
-    } else if members::account_of(&mut tx, org, &identity).await?.is_none_or(|(owner, _)| owner != person) {
+    let known = identities::account_of(&mut tx, org, &identity).await?.map(|(owner, _)| owner);
+    if known.is_some_and(|owner| owner != person)
+        || !identities::tie(&mut tx, &app, &provider, &identity, person).await?
+    {
         let sentence = "This identity already belongs to another Sendoff account. Sign in with single sign-on to use \
                         that account, or delete it first.";
         return Err(Error::with(Code::Conflict, sentence));
+    }
+    if known.is_none() {
+        record(&mut tx, &app, org, person, Action::ProviderLinked, &provider.settings.name).await?;
     }
     let sql = "INSERT INTO sso_proof (session_id, provider_id) VALUES ($1, $2) ON CONFLICT DO NOTHING";
     execute!(&mut tx, sql, session.uuid(), provider.id)?;

@@ -1,134 +1,174 @@
 //! From an identity to an account and a membership.
 
+use domain::admin::Action;
 use domain::id::{OrganisationId, PersonId};
-use domain::team::{Personas, Role};
-use domain::{Key, Record};
+use domain::sso::UNNAMED;
+use domain::{Key, Mutation, Record};
 use ledger::Admitted;
 use uuid::Uuid;
-use wire::push::Answer;
+use wire::Fault;
+use wire::push::{Answer, Envelope, Push};
 
-use super::login::Identity;
+use super::admission::{self, Decision, Facts, Invitation};
+use super::claims::Identity;
 use super::stored::Provider;
+use super::{domains, identities, record};
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_optional};
+use crate::database::statement::{execute, fetch_all};
 use crate::error::{Code, Error};
+use crate::organisations::invitations::Offer;
 use crate::organisations::{refused, remember};
 use crate::people::events::{self, Event};
 use crate::{id, people};
 
-/// The account that this identity belongs to in this organisation, and its name.
-pub(super) async fn account_of(
-    tx: &mut Tx,
-    org: OrganisationId,
-    identity: &Identity,
-) -> Result<Option<(PersonId, String)>, sqlx::Error> {
-    let sql = "SELECT person.id, person.display_name FROM sso_identity JOIN person ON person.id = sso_identity.person_id \
-               WHERE organisation_id = $1 AND issuer = $2 AND subject = $3";
-    let found: Option<(Uuid, String)> =
-        fetch_optional!(tx, sql, org.uuid(), identity.issuer.as_str(), identity.subject.as_str())?;
-    Ok(found.map(|(person, name)| (PersonId::new(person), name)))
+/// Who signs in.
+pub(crate) struct Account {
+    pub person: PersonId,
+    pub name: String,
+    /// Why they aren't a member.
+    pub notice: Option<&'static str>,
 }
 
-/// Ties an identity to an account. Returns `false` if it already has one.
-pub(super) async fn tie(
-    tx: &mut Tx,
-    app: &App,
-    org: OrganisationId,
-    identity: &Identity,
-    person: PersonId,
-) -> Result<bool, sqlx::Error> {
-    let added = execute!(
-        tx,
-        "INSERT INTO sso_identity (organisation_id, issuer, subject, person_id, email, created_at) \
-         VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING",
-        org.uuid(),
-        identity.issuer.as_str(),
-        identity.subject.as_str(),
-        person.uuid(),
-        identity.email.as_deref(),
-        app.clock.millis(),
-    )?;
-    Ok(added == 1)
-}
-
-fn role(provider: &Provider, identity: &Identity) -> Result<Role, Error> {
-    let sentence = "You don't have a role in this organisation. Ask an owner to check the provider's role mappings.";
-    provider.settings.role_for(&identity.groups).ok_or_else(|| Error::with(Code::Forbidden, sentence))
-}
-
-/// Keeps a member who has a password from getting a second account. Only they can link the two.
-async fn refuse_a_twin(app: &App, org: OrganisationId, identity: &Identity) -> Result<(), Error> {
-    let Some(email) = identity.email.as_deref() else { return Ok(()) };
-    let mut tx = app.database.read().await?;
-    let twin: Option<(Uuid,)> = fetch_optional!(&mut tx, "SELECT id FROM person WHERE email = $1", email)?;
-    drop(tx);
-    match twin {
-        Some((twin,)) if app.ledger.member(org, PersonId::new(twin)).await.is_ok() => {
-            let sentence = "A member of this organisation already has an account with your email address. If that's \
-                            you, sign in with your password, then link your account in Team, under Single sign-on.";
-            Err(Error::with(Code::Forbidden, sentence))
+impl Account {
+    /// The known account, or a new one without an address or a password.
+    pub(crate) async fn of(
+        tx: &mut Tx,
+        app: &App,
+        known: Option<(PersonId, String)>,
+        identity: &Identity,
+    ) -> Result<Self, Error> {
+        if let Some((person, name)) = known {
+            if !people::enabled(tx, person).await? {
+                return Err(Error::with(Code::Forbidden, "This account is disabled. Ask the server's operator."));
+            }
+            return Ok(Self { person, name, notice: None });
         }
-        _ => Ok(()),
+        let person = people::create(tx, app, None, &identity.name, None).await?.ok_or(Error::from(Code::Busy))?;
+        events::write(tx, app, Event::Registered, Some(person), None).await?;
+        Ok(Self { person, name: identity.name.clone(), notice: None })
     }
 }
 
-/// The account to sign in, and its name. Somebody new gets an account and joins the organisation.
-pub(super) async fn signing_in(
+pub(super) async fn in_verified_domain(app: &App, org: OrganisationId, identity: &Identity) -> Result<bool, Error> {
+    let Some(email) = &identity.email else { return Ok(false) };
+    Ok(domains::organisation_of(app, email).await? == Some(org))
+}
+
+async fn invitations(app: &App, org: OrganisationId) -> Result<Vec<Invitation>, Error> {
+    let mut tx = app.database.read_in(org).await?;
+    let sql = "SELECT invitation.id, invitation.email, offer, invited_by, invited_at FROM invitation \
+               JOIN person ON person.id = invited_by \
+               WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2 AND disabled_at IS NULL";
+    let rows: Vec<(Uuid, String, String, Uuid, i64)> = fetch_all!(&mut tx, sql, org.uuid(), app.clock.millis())?;
+    let open = rows.into_iter().map(|(id, email, offer, by, at)| {
+        let offer: Offer = serde_json::from_str(&offer).map_err(|error| Error::internal("invitation", &error))?;
+        let (role, personas, anyone_with_link) = (offer.role, offer.personas(), offer.anyone_with_link);
+        Ok(Invitation { id, email, role, personas, anyone_with_link, by: PersonId::new(by), at })
+    });
+    open.collect()
+}
+
+/// The one way into an organisation through a provider, whatever the protocol: finds or creates the account, and lets it join
+/// if [`admission::decide`] says so.
+pub(super) async fn enter(app: &App, provider: &Provider, identity: &Identity) -> Result<Account, Error> {
+    let org = provider.org;
+    let known = identities::account_of(&mut app.database.read_in(org).await?, org, identity).await?;
+    let mut facts = Facts { in_verified_domain: in_verified_domain(app, org, identity).await?, ..Facts::default() };
+    if let Some((person, _)) = &known {
+        let mut records = app.ledger.records(org, &[Key::Member(*person)]).await.map_err(|fault| refused(&fault))?;
+        if let Some(Record::Member(member)) = records.pop() {
+            facts.active = Some(member.is_active());
+        }
+    }
+    if facts.active != Some(true) {
+        identities::compare(app, provider, identity, &mut facts).await?;
+        facts.invitations = invitations(app, org).await?;
+    }
+    let decision = admission::decide(&provider.settings, identity, &facts).map_err(|reason| {
+        tracing::warn!(provider = %provider.id, reason, "a sign-in through an identity provider was refused");
+        Error::with(Code::Forbidden, reason)
+    })?;
+    if matches!(decision, Decision::Join(..) | Decision::Accept(_)) {
+        crate::plans::room_for_member(app, org).await?;
+    }
+
+    let mut tx = app.database.write_in(org).await?;
+    let account = Account::of(&mut tx, app, known, identity).await?;
+    if !identities::tie(&mut tx, app, provider, identity, account.person).await? {
+        // the same person came twice at the same moment; the next try finds them
+        return Err(Code::Busy.into());
+    }
+    tx.commit().await?;
+    let (role, personas, invitation) = match decision {
+        Decision::Member => return Ok(account),
+        Decision::Outside(notice) => return Ok(Account { notice: Some(notice), ..account }),
+        Decision::Join(role, personas) => (role, personas, None),
+        Decision::Accept(invitation) => (invitation.role, invitation.personas.clone(), Some(invitation)),
+    };
+    join(app, provider, Admitted { person: account.person, name: account.name.clone(), role, personas }, invitation)
+        .await?;
+    Ok(account)
+}
+
+async fn join(
     app: &App,
     provider: &Provider,
-    identity: &Identity,
-) -> Result<(PersonId, String), Error> {
-    let org = provider.org;
-    let known = account_of(&mut app.database.read_in(org).await?, org, identity).await?;
-    let (person, name) = match known {
-        Some(known) => known,
-        None => {
-            role(provider, identity)?;
-            refuse_a_twin(app, org, identity).await?;
-            let mut tx = app.database.write_in(org).await?;
-            let person = people::create(&mut tx, app, None, &identity.name, None).await?;
-            // the same person came twice at the same moment; the next try finds them
-            let person = person.ok_or(Error::from(Code::Busy))?;
-            if !tie(&mut tx, app, org, identity, person).await? {
-                return Err(Code::Busy.into());
-            }
-            events::write(&mut tx, app, Event::Registered, Some(person), None).await?;
-            tx.commit().await?;
-            (person, identity.name.clone())
-        }
-    };
-    if !people::enabled(&mut app.database.read().await?, person).await? {
-        return Err(Error::with(Code::Forbidden, "This account is disabled. Ask the server's operator."));
-    }
-    let records = app.ledger.records(org, &[Key::Member(person)]).await.map_err(|fault| refused(&fault))?;
-    // somebody who was removed can sign in, but needs an invitation to come back
-    if !records.iter().any(|record| matches!(record, Record::Member(_))) {
-        join(app, org, person, name.clone(), role(provider, identity)?).await?;
-    }
-    Ok((person, name))
-}
-
-/// The provider's settings are a standing invitation from the organisation's owners.
-async fn join(app: &App, org: OrganisationId, person: PersonId, name: String, role: Role) -> Result<(), Error> {
-    let owners = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.owners;
-    let owner = owners.first().copied().ok_or(Error::from(Code::NotFound))?;
-    crate::plans::room_for_member(app, org).await?;
+    admitted: Admitted,
+    invitation: Option<&Invitation>,
+) -> Result<(), Error> {
+    let (org, person) = (provider.org, admitted.person);
     // first the note, which grants nothing: if the ledger fails, the next sign-in goes on here
     let mut tx = app.database.write().await?;
     remember(&mut tx, org, person, app.clock.millis()).await?;
+    // tokens from an earlier membership must not come back to life
+    crate::rest::revoke_tokens(&mut tx, person, Some(org)).await?;
     tx.commit().await?;
-    let admitted = Admitted { person, name, role, personas: Personas::All };
-    let reply = app.ledger.admit(org, owner, id::fresh(&*app.clock)?, admitted, app.clock.now()).await;
-    let reply = reply.map_err(|fault| refused(&fault))?;
+
+    // the ledger applies an id once, so an invitation admits one account
+    let (by, id, failure) = match invitation {
+        Some(invitation) => (invitation.by, invitation.id, "Your invitation is no longer valid. Ask for a new one."),
+        None => (
+            person,
+            id::fresh(&*app.clock)?,
+            "You couldn't be added. Ask an owner to check the provider's default role and role mappings.",
+        ),
+    };
+    let failure = Error::with(Code::Forbidden, failure);
+    let reply = match app.ledger.admit(org, by, id, admitted, app.clock.now()).await {
+        Err(Fault::AccessRevoked | Fault::ForkDetected { .. }) => return Err(failure),
+        reply => reply.map_err(|fault| refused(&fault))?,
+    };
     match reply.results.first().map(|outcome| &outcome.answer) {
-        Some(Answer::Applied { .. }) => Ok(()),
-        Some(Answer::Rejected { code, .. }) if code == "exists" => Ok(()),
-        Some(Answer::Rejected { .. }) => {
-            let sentence =
-                "You couldn't be added. Ask an owner to check the provider's default role and role mappings.";
-            Err(Error::with(Code::Forbidden, sentence))
-        }
-        Some(Answer::RetryLater) | None => Err(Code::Busy.into()),
+        Some(Answer::Applied { .. }) => {}
+        Some(Answer::Rejected { .. }) if app.ledger.member(org, person).await.is_ok() => return Ok(()),
+        Some(answer @ Answer::Rejected { .. }) => return Err(crate::plans::rejected(answer).unwrap_or(failure)),
+        Some(Answer::RetryLater) | None => return Err(Code::Busy.into()),
     }
+    let mut tx = app.database.write_in(org).await?;
+    let sql = "UPDATE invitation SET closed_at = $1, accepted_by = $2 WHERE id = $3";
+    execute!(&mut tx, sql, app.clock.millis(), person.uuid(), id)?;
+    record(&mut tx, app, org, person, Action::ProviderLinked, &provider.settings.name).await?;
+    Ok(tx.commit().await?)
+}
+
+/// Sets an account's name, and its name as a member wherever it has none.
+pub(crate) async fn rename(app: &App, person: PersonId, name: &str) -> Result<(), Error> {
+    let mut tx = app.database.read().await?;
+    let orgs: Vec<(Uuid,)> =
+        fetch_all!(&mut tx, "SELECT organisation_id FROM belongs WHERE person_id = $1", person.uuid())?;
+    drop(tx);
+    for (org,) in orgs {
+        let org = OrganisationId::new(org);
+        if app.ledger.member(org, person).await.is_ok_and(|member| member.name == UNNAMED) {
+            let id = id::fresh(&*app.clock)?;
+            let named = Envelope::seal(1, id, app.clock.now(), &Mutation::NameMember { person, name: name.to_owned() });
+            let mutations = vec![named.map_err(|error| Error::internal("mutation", &error))?];
+            let push = Push { client: id, epoch: None, base: None, mutations };
+            app.ledger.push(org, person, push).await.map_err(|fault| refused(&fault))?;
+        }
+    }
+    let mut tx = app.database.write().await?;
+    execute!(&mut tx, "UPDATE person SET display_name = $1 WHERE id = $2", name, person.uuid())?;
+    Ok(tx.commit().await?)
 }

@@ -3,16 +3,22 @@
 //! Any owner can add a provider, so the server trusts it only within that organisation (ADR 95): identities are stored per
 //! organisation, an email address never selects an account, and a session that a provider starts reaches nothing else.
 
+mod admission;
+mod claims;
 mod domains;
 mod github;
 mod guard;
+mod identities;
 mod link;
 mod login;
 mod members;
+mod owners;
 mod pages;
 mod policy;
 mod providers;
+mod report;
 mod sign_in;
+mod source;
 mod stored;
 
 use std::time::Duration;
@@ -25,8 +31,13 @@ use egress::{Egress, EgressError};
 use moka::sync::Cache;
 use utoipa_axum::routes;
 
+pub(crate) use claims::Identity;
 pub use guard::{admit, confined_to, must_use};
 pub(crate) use guard::{admitted, carry_to_code, carry_to_session, confined, guard};
+pub(crate) use identities::{address_removed_since, invitable_addresses, remember_erased};
+pub(crate) use login::{from_server_provider, to_server_provider};
+pub(crate) use members::{Account, rename};
+pub(crate) use owners::{may_erase_owner, push};
 pub use stored::has_provider;
 
 use crate::app::App;
@@ -39,7 +50,7 @@ use crate::policy::Policy;
 use crate::router::Row;
 use crate::witness;
 
-pub const MIGRATIONS: &[Migration] = &[migration!(11_001, "single_sign_on")];
+pub const MIGRATIONS: &[Migration] = &[migration!(11_001, "single_sign_on"), migration!(15_001, "sso_admission")];
 
 /// How long another replica may take to notice that single sign-on became required or optional.
 const POLICY_CACHED: Duration = Duration::from_secs(3);

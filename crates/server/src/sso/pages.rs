@@ -1,9 +1,10 @@
 //! The browser's pages for single sign-on.
 
+use domain::sso::TestReport;
 use domain::team::Role;
 use maud::html;
 
-use super::login::Identity;
+use super::claims::Identity;
 use super::stored::Provider;
 use crate::authorize::flow::Flow;
 use crate::authorize::pages::{Page, page, wrong};
@@ -55,12 +56,12 @@ const fn role_name(role: Option<Role>) -> &'static str {
     }
 }
 
-/// `tested`: an owner's view, with what the provider sent.
+/// `report`: an owner's view, with what the provider sent.
 pub(super) fn confirm_link(
     provider: &Provider,
     identity: &Identity,
     account: &str,
-    tested: bool,
+    report: Option<&TestReport>,
     token: &Token,
 ) -> Page {
     let settings = &provider.settings;
@@ -70,12 +71,15 @@ pub(super) fn confirm_link(
             @if let Some(email) = &identity.email { " (" (email) ")" }
             "."
         }
-        @if tested {
-            p {
-                "The claim " code { (settings.role_claim) }
-                @if identity.groups.is_empty() { " is empty" } @else { " holds " (identity.groups.join(", ")) }
-                ", so a new member like you " (role_name(settings.role_for(&identity.groups))) "."
+        @if let Some(report) = report {
+            @if let Ok(groups) = &identity.groups {
+                p {
+                    "The claim " code { (settings.role_claim) }
+                    @if groups.is_empty() { " is empty or wasn't sent." } @else { " holds " (groups.join(", ")) "." }
+                }
             }
+            p { "A new member like you " (role_name(report.role)) "." }
+            (wrong(report.problem.as_deref()))
         }
         p { "Link this identity to the Sendoff account " strong { (account) } "? You can then sign in with " (settings.name) "." }
         form method="post" action="/account/sso" {
@@ -83,8 +87,16 @@ pub(super) fn confirm_link(
             button { "Link my account" }
         }
         p.hint { "Not your account, or only testing? Close this page." }
+        @if let Some(report) = report {
+            h2 { "Claims" }
+            table.key {
+                @for claim in &report.claims {
+                    tr { th scope="row" { code { (claim.name) } } td { (claim.values.join(", ")) } }
+                }
+            }
+        }
     };
-    page(if tested { "The test succeeded" } else { TITLE }, &html! {}, &body, None)
+    page(if report.is_some() { "The test succeeded" } else { TITLE }, &html! {}, &body, None)
 }
 
 pub(super) fn linked() -> Page {

@@ -3,7 +3,7 @@
 use axum::extract::State;
 use domain::admin::Action;
 use domain::id::OrganisationId;
-use domain::sso::{Preset, ProviderSettings, RoleMapping};
+use domain::sso::{Preset, ProviderSettings, RoleMapping, TestReport};
 use domain::team::Role;
 use http::StatusCode;
 use secrecy::{ExposeSecret, SecretString};
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::stored::{self, Provider, secret_place};
-use super::{DENIED, owner, record, redirect_uri, time};
+use super::{DENIED, identities, owner, record, redirect_uri, report, time};
 use crate::app::App;
 use crate::authorize::oidc::same_issuer;
 use crate::database::Tx;
@@ -61,6 +61,8 @@ pub struct IdentityProviderRequest {
     #[serde(default)]
     #[schema(value_type = Vec<Object>)]
     role_mappings: Vec<RoleMapping>,
+    /// Audiences that an ID token may name besides the client ID. Leave it out of a `PUT` to keep them.
+    trusted_audiences: Option<Vec<String>>,
 }
 
 fn creator() -> Option<Role> {
@@ -87,6 +89,11 @@ pub struct IdentityProvider {
     redirect_uri: String,
     /// When an owner last signed in with it successfully.
     tested_at: Option<String>,
+    trusted_audiences: Vec<String>,
+    /// The latest test of these settings: `at`, `claims` (each with a `name` and `values`), `role` and `problem`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>)]
+    last_test: Option<TestReport>,
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -111,6 +118,8 @@ fn view(app: &App, provider: Provider) -> IdentityProvider {
         role_mappings: settings.role_mappings,
         redirect_uri: redirect_uri(app, provider.org),
         tested_at: provider.tested_at.map(time),
+        trusted_audiences: settings.trusted_audiences,
+        last_test: None,
     }
 }
 
@@ -131,6 +140,7 @@ async fn checked(
         default_role: request.default_role,
         role_claim: request.role_claim,
         role_mappings: request.role_mappings,
+        trusted_audiences: request.trusted_audiences.unwrap_or_default(),
     };
     let settings = settings.checked().map_err(|bad| Error::field(bad.field(), bad.to_string()))?;
     if url::Url::parse(&settings.issuer).is_err() {
@@ -181,8 +191,9 @@ async fn keep_a_way_in(tx: &mut Tx, org: OrganisationId, others: &[Provider]) ->
     Ok(())
 }
 
-/// One provider, and all the others.
+/// One provider that is about to change, and all the others.
 async fn take(tx: &mut Tx, org: OrganisationId, id: Uuid) -> Result<(Provider, Vec<Provider>), Error> {
+    identities::note_clients(tx, org).await?;
     let mut all = stored::providers(tx, org).await?;
     let at = all.iter().position(|provider| provider.id == id).ok_or(Error::from(Code::NotFound))?;
     let provider = all.remove(at);
@@ -200,8 +211,12 @@ pub(crate) async fn list_identity_providers(
     Path(org): Path<OrganisationId>,
 ) -> Result<axum::Json<IdentityProviders>, Error> {
     owner(&app, org, signed.person, DENIED).await?;
-    let providers = stored::providers(&mut app.database.read_in(org).await?, org).await?;
-    let data = providers.into_iter().map(|provider| view(&app, provider)).collect();
+    let mut tx = app.database.read_in(org).await?;
+    let mut data = Vec::new();
+    for provider in stored::providers(&mut tx, org).await? {
+        let last_test = report::latest(&mut tx, provider.id).await?;
+        data.push(IdentityProvider { last_test, ..view(&app, provider) });
+    }
     Ok(axum::Json(IdentityProviders { data, next_cursor: None }))
 }
 
@@ -230,6 +245,7 @@ pub(crate) async fn add_identity_provider(
     if stored::providers(&mut tx, org).await?.len() >= PROVIDERS_MAX {
         return Err(Error::with(Code::Conflict, "An organisation can have up to 10 identity providers."));
     }
+    identities::note_clients(&mut tx, org).await?;
     let provider = Provider { id, org, settings, sealed_secret, revision: 1, tested_at: None };
     store(&mut tx, &app, &provider).await?;
     record(&mut tx, &app, org, signed.person, Action::ProviderAdded, &provider.settings.name).await?;
@@ -251,7 +267,8 @@ pub(crate) async fn change_identity_provider(
     Json(request): Json<IdentityProviderRequest>,
 ) -> Result<axum::Json<IdentityProvider>, Error> {
     owner(&app, org, signed.person, DENIED).await?;
-    let (settings, secret) = checked(&app, org, id, request).await?;
+    let keeps_audiences = request.trusted_audiences.is_none();
+    let (mut settings, secret) = checked(&app, org, id, request).await?;
     factor::fresh(&app, &signed).await?;
 
     let mut tx = stored::lock(&app, org).await?;
@@ -261,6 +278,10 @@ pub(crate) async fn change_identity_provider(
     if !same_site && secret.is_none() {
         return Err(Error::field("client_secret", "Enter the client secret again when you change the issuer URL."));
     }
+    if keeps_audiences && same_site {
+        settings.trusted_audiences = old.settings.trusted_audiences;
+    }
+    execute!(&mut tx, "DELETE FROM sso_test WHERE provider_id = $1", id)?;
     let same_client = same_site && old.settings.client_id == settings.client_id;
     if !same_client {
         keep_a_way_in(&mut tx, org, &others).await?;

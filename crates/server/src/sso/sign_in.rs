@@ -1,25 +1,24 @@
 //! Signing in with an organisation's provider, which is found by an email domain or by the organisation's link.
 
 use axum::extract::State;
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Response};
 use domain::id::OrganisationId;
+use domain::sso::UNNAMED;
 use http::HeaderMap;
 use serde::Deserialize;
 use uuid::Uuid;
 
-use super::login::{self, Identity, Purpose};
-use super::stored::{self, Provider};
-use super::{domains, members, pages};
+use super::source::Source;
+use super::stored;
+use super::{Account, Identity, domains, guard, login, members, pages};
 use crate::address::ClientAddress;
 use crate::app::App;
+use crate::authorize;
 use crate::authorize::flow::{self, Flow};
 use crate::authorize::sign_in::OfFlow;
-use crate::authorize::{self, cookie};
 use crate::database::statement::execute;
 use crate::error::{Code, Error};
 use crate::extract::{Form, Path, Query};
-use crate::id::FlowId;
-use crate::random::Kind;
 
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -80,7 +79,8 @@ async fn choices(app: &App, flow: &Flow, org: Option<OrganisationId>, typed: &st
     };
     if providers.is_empty() {
         let sentence = "Single sign-on isn't set up for this address or link. Ask an owner for your organisation's \
-                        sign-in link, or sign in with a password.";
+                        sign-in link. If its provider was removed and you have no password, ask an owner to add it \
+                        again, or the server's operator to give you a password.";
         return Ok(pages::ask(flow, typed, Some(sentence)).into_response());
     }
     Ok(pages::choose(flow, &providers).into_response())
@@ -101,10 +101,8 @@ pub(crate) async fn begin_sso(
 ) -> Result<Response, Error> {
     app.limits.begin(from)?;
     let flow = flow::load(&app, &headers, &query.flow).await?;
-    let browser = cookie::read(&app, &headers, Kind::Browser).ok_or(Error::from(Code::SignInOver))?;
     let provider = stored::find(&app, provider).await?;
-    let url = login::begin(&app, &provider, Purpose::SignIn(flow.id()), &browser).await?;
-    Ok(Redirect::to(url.as_str()).into_response())
+    login::begin_sign_in(&app, &headers, Source::Organisation(&provider), flow.id()).await
 }
 
 /// What somebody sees who opens an organisation's sign-in link in a browser. It is the same for every id.
@@ -118,28 +116,39 @@ pub(crate) async fn sso_link_page(State(app): State<App>, Path(org): Path<Organi
 /// Ties the flow to the identified person. They confirm, and prove their second factor, as after any provider.
 pub(super) async fn identified(
     app: &App,
-    headers: &HeaderMap,
-    provider: &Provider,
-    flow: FlowId,
+    source: Source<'_>,
+    flow: &Flow,
     identity: &Identity,
 ) -> Result<Response, Error> {
-    let flow = flow::load(app, headers, &flow.to_string()).await?;
-    let (person, name) = members::signing_in(app, provider, identity).await?;
+    let Account { person, mut name, notice } = match source {
+        Source::Server(provider) => provider.account(app, identity).await?,
+        Source::Organisation(provider) => members::enter(app, provider, identity).await?,
+    };
+    // an organisation's provider has no say over an account that exists without it
+    if name == UNNAMED && identity.name != UNNAMED {
+        let is_managed = guard::is_managed(&mut app.database.read().await?, person).await?;
+        if is_managed || matches!(source, Source::Server(_)) {
+            members::rename(app, person, &identity.name).await?;
+            name.clone_from(&identity.name);
+        }
+    }
     let mut tx = app.database.write().await?;
-    execute!(
-        &mut tx,
-        "INSERT INTO sso_flow (flow_id, person_id, sso_organisation, sso_provider) VALUES ($1, $2, $3, $4) \
+    if let Source::Organisation(provider) = source {
+        execute!(
+            &mut tx,
+            "INSERT INTO sso_flow (flow_id, person_id, sso_organisation, sso_provider) VALUES ($1, $2, $3, $4) \
          ON CONFLICT (flow_id, person_id) DO UPDATE SET sso_organisation = excluded.sso_organisation, \
          sso_provider = excluded.sso_provider",
-        flow.id().uuid(),
-        person.uuid(),
-        provider.org.uuid(),
-        provider.id,
-    )?;
+            flow.id().uuid(),
+            person.uuid(),
+            provider.org.uuid(),
+            provider.id,
+        )?;
+    }
     let sql = "UPDATE flow SET person_id = $1 WHERE id = $2 AND finished_at IS NULL";
     if execute!(&mut tx, sql, person.uuid(), flow.id().uuid())? == 0 {
         return Err(Code::SignInOver.into());
     }
     tx.commit().await?;
-    Ok(authorize::pages::confirm(app, &flow, &provider.settings.name, &name).into_response())
+    Ok(authorize::pages::confirm(app, flow, &source.settings().name, &name, notice).into_response())
 }

@@ -40,6 +40,7 @@ impl Provider {
         Ok(Registration {
             client_id: self.settings.client_id.clone(),
             client_secret: secret.ok_or_else(lost)?.into(),
+            trusted_audiences: self.settings.trusted_audiences.clone(),
             redirect_uri: super::redirect_uri(app, self.org),
         })
     }

@@ -118,6 +118,7 @@ async fn stage(provided: &Provided) -> Stage {
             issuer: provided.issuer.clone(),
             client_id: CLIENT.into(),
             client_secret: SECRET.into(),
+            trusted_audiences: Vec::new(),
             allow: vec![format!("127.0.0.1/32:{port}").parse().unwrap()],
         }];
     })

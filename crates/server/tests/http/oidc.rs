@@ -20,6 +20,7 @@ pub async fn with_provider(store: Store) -> Option<(Stage, Oidc)> {
             issuer: oidc.issuer.clone(),
             client_id: Oidc::CLIENT.into(),
             client_secret: Oidc::SECRET.into(),
+            trusted_audiences: Vec::new(),
             allow: vec![format!("127.0.0.1/32:{}", oidc.port).parse().unwrap()],
         }];
     })
@@ -200,6 +201,7 @@ async fn a_provider_that_does_not_answer_is_said_so() {
             issuer: "http://127.0.0.1:1".into(),
             client_id: "x".into(),
             client_secret: "x".into(),
+            trusted_audiences: Vec::new(),
             allow: vec!["127.0.0.1/32:1".parse().unwrap()],
         }];
     })

@@ -1,5 +1,12 @@
 //! Organisations' own identity providers, against real `oidc-provider` instances.
 
+mod company;
+mod membership;
+mod model;
+mod profiles;
+mod providers;
+pub mod scripted;
+
 use std::time::Duration;
 
 use reqwest::Method;

@@ -1,97 +1,12 @@
 //! The quirks of providers that can't run here, and domain verification, against a scripted server.
 
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
-
-use axum::extract::State;
-use axum::http::{StatusCode, Uri};
-use axum::{Json, Router};
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD as B64;
-use ed25519_dalek::{Signer, SigningKey};
-use jiff::Timestamp;
 use serde_json::{Value, json};
 use server::config::Provider;
 
 use crate::organisations::{ORG, found};
+use crate::sso::scripted::Scripted;
 use crate::sso::{adds, call, memberships};
-use crate::stage::{Desktop, Device, PASSWORD, Page, Stage, Store, address};
-
-/// Answers each path with what the test put there.
-#[derive(Clone)]
-struct Scripted {
-    origin: String,
-    answers: Arc<Mutex<BTreeMap<String, Value>>>,
-}
-
-impl Scripted {
-    async fn start() -> Self {
-        let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let scripted = Self { origin: format!("http://{}", socket.local_addr().unwrap()), answers: Arc::default() };
-        let answer = |State(own): State<Self>, uri: Uri| async move {
-            let answer = own.answers.lock().unwrap().get(uri.path()).cloned();
-            answer.map(Json).ok_or(StatusCode::NOT_FOUND)
-        };
-        let router = Router::new().fallback(answer).with_state(scripted.clone());
-        tokio::spawn(async move { axum::serve(socket, router).await });
-        scripted
-    }
-
-    fn answers(&self, path: &str, answer: Value) {
-        self.answers.lock().unwrap().insert(path.to_owned(), answer);
-    }
-
-    fn exception(&self) -> egress::Exception {
-        self.origin.trim_start_matches("http://").parse().unwrap()
-    }
-
-    /// Publishes a configuration below `path` that names `issuer`, a path too.
-    fn is_a_provider(&self, path: &str, issuer: &str) {
-        let origin = &self.origin;
-        let configuration = json!({
-            "issuer": format!("{origin}{issuer}"), "authorization_endpoint": format!("{origin}/auth"),
-            "token_endpoint": format!("{origin}/token"), "jwks_uri": format!("{origin}/keys"),
-            "response_types_supported": ["code"], "subject_types_supported": ["public"],
-            "id_token_signing_alg_values_supported": ["EdDSA"],
-        });
-        self.answers(&format!("{path}/.well-known/openid-configuration"), configuration);
-        let x = B64.encode(key().verifying_key().to_bytes());
-        self.answers(
-            "/keys",
-            json!({ "keys": [{ "kty": "OKP", "crv": "Ed25519", "use": "sig", "kid": "1", "x": x }] }),
-        );
-    }
-
-    /// Signs in at `path` of the server, with an ID token that has these claims beside the usual ones.
-    async fn signs_in(&self, stage: &Stage, path: &str, claims: Value) -> Result<Desktop, Page> {
-        let (mut browser, device) = (stage.browser(), Device::new("Laptop"));
-        let begun = device.begin(stage, &mut browser).await;
-        let page = browser.get(&format!("{path}?flow={}", begun.flow)).await;
-        let Some(start) = page.location() else { return Err(page) };
-        let asked: BTreeMap<String, String> = start.query_pairs().into_owned().collect();
-        let now = Timestamp::now().as_second();
-        let mut all = json!({ "sub": "1", "aud": "client", "exp": now + 300, "iat": now, "nonce": asked.get("nonce") });
-        all.as_object_mut().unwrap().extend(claims.as_object().unwrap().clone());
-        let head = format!("{}.{}", B64.encode(r#"{"alg":"EdDSA","kid":"1"}"#), B64.encode(all.to_string()));
-        let token = format!("{head}.{}", B64.encode(key().sign(head.as_bytes()).to_bytes()));
-        self.answers("/token", json!({ "access_token": "x", "token_type": "Bearer", "id_token": token }));
-        let page = browser.get(&format!("{}?code=c&state={}", asked["redirect_uri"], asked["state"])).await;
-        if page.status != 200 {
-            return Err(page);
-        }
-        let arrived = browser.post("/authorize/provider", &[("flow", &begun.flow)]).await;
-        Ok(device.redeem(stage, &begun, &arrived.code()).await.unwrap())
-    }
-
-    async fn refuses(&self, stage: &Stage, path: &str, claims: Value, words: &str) {
-        let Err(page) = self.signs_in(stage, path, claims.clone()).await else { panic!("{claims} was let in") };
-        assert!(page.says(words), "{claims}: {page:?}");
-    }
-}
-
-fn key() -> SigningKey {
-    SigningKey::from_bytes(&[42; 32])
-}
+use crate::stage::{Desktop, Device, PASSWORD, Stage, Store, address};
 
 /// The server, with the scripted one as its DNS resolver and as two providers of its operator.
 async fn bakery() -> Option<(Stage, Scripted, Desktop)> {
@@ -105,6 +20,7 @@ async fn bakery() -> Option<(Stage, Scripted, Desktop)> {
             issuer: format!("{}{path}", scripted.origin),
             client_id: "client".into(),
             client_secret: "secret".into(),
+            trusted_audiences: Vec::new(),
             allow: vec![scripted.exception()],
         };
         config.providers = [("auth0", ""), ("entra", "/common/v2.0")].map(provider).into();
@@ -185,6 +101,14 @@ async fn google_and_github_admit_only_the_organisations_people() {
     let octocat = provider.signs_in(&stage, &github, json!({})).await.unwrap();
     assert_eq!(memberships(&stage, &octocat).await, ["Bakery administrator"]);
     assert_eq!(stage.me(&octocat.access).await.1["display_name"], "octocat");
+
+    provider.answers("/api/v3/user", json!({ "id": 7, "login": "hubot" }));
+    provider.answers(
+        "/api/v3/user/emails",
+        json!([{ "email": "hubot@bakery.example", "primary": true, "verified": true }]),
+    );
+    provider.answers_with("/api/v3/user/teams", 403, String::new());
+    provider.refuses(&stage, &github, json!({}), "all of your teams").await;
 }
 
 #[tokio::test]

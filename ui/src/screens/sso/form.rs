@@ -6,8 +6,11 @@ use domain::sso::{BadSetting, Preset, ProviderSettings, RoleMapping, is_assignab
 use domain::team::{OwnRole, Role};
 use yew::prelude::*;
 
+use super::providers::claims;
 use super::texts::{TEXTS, Texts};
-use crate::components::{Button, Choices, Field, FormDialog, Icon, IconButton, Select, Switch, TextInput};
+use crate::components::{
+    Button, Choices, Field, FormDialog, Icon, IconButton, Notice, NoticeTone, Select, Switch, TextInput,
+};
 use crate::frame::context::use_frame;
 use crate::screens::team::{role_name, use_attempt};
 
@@ -39,6 +42,7 @@ const fn complaint(bad: BadSetting, t: &Texts) -> &'static str {
         BadSetting::Issuer => t.bad_issuer,
         BadSetting::ClientId => t.bad_client_id,
         BadSetting::Tenants => t.bad_tenants,
+        BadSetting::TrustedAudiences => t.bad_audiences,
         BadSetting::DefaultRole | BadSetting::RoleClaim | BadSetting::RoleMappings => t.bad_role,
     }
 }
@@ -186,6 +190,14 @@ pub fn ProviderForm(props: &Props) -> Html {
                     <TextInput id="provider-secret" kind="password" value={(*secret).clone()} wrong={secret_error.is_some()} oninput={let secret = secret.setter(); Callback::from(move |text| secret.set(text))} />
                 </Field>
             </div>
+            if id.is_some() && (form.issuer != start.issuer || form.client_id != start.client_id) {
+                <Notice tone={NoticeTone::Warn}><p>{ t.new_registration }</p></Notice>
+            }
+            if !form.preset.is_shared() || !form.trusted_audiences.is_empty() {
+                <Field id="provider-trusted_audiences" label={t.audiences} hint={t.audiences_hint} error={error(&[BadSetting::TrustedAudiences])}>
+                    <TextInput id="provider-trusted_audiences" value={form.trusted_audiences.join(",")} wrong={wrong == Some(BadSetting::TrustedAudiences)} oninput={write(|form, text| form.trusted_audiences = text.split(',').map(str::to_owned).collect())} />
+                </Field>
+            }
             if let Some(label) = tenants {
                 <Field id="provider-tenants" {label} hint={t.tenants_hint} error={error(&[BadSetting::Tenants])}>
                     <TextInput id="provider-tenants" value={form.tenants.join(",")} wrong={wrong == Some(BadSetting::Tenants)} oninput={write(|form, text| form.tenants = text.split(',').map(str::to_owned).collect())} />
@@ -206,6 +218,9 @@ pub fn ProviderForm(props: &Props) -> Html {
                 </div>
                 <div class="row sso-add-mapping"><p class="hint">{ t.mappings_hint }</p><Button id="provider-role_mappings" icon={Icon::Plus} onclick={add_mapping}>{ t.add_mapping }</Button></div>
             </Choices>
+            if let Some(report) = props.provider.as_ref().and_then(|provider| provider.last_test.as_ref()) {
+                { claims(report, &form.role_claim, false, t) }
+            }
             { saving.notice(texts, None) }
         </FormDialog>
     }

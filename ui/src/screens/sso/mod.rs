@@ -4,6 +4,7 @@ mod domains;
 mod form;
 mod providers;
 mod texts;
+mod unnamed;
 
 use contract::sso::{GetSingleSignOn, IdentityProvider, ListIdentityProviders, RequireSingleSignOn, SingleSignOn};
 use contract::teams::{GetTeam, Sync};
@@ -37,6 +38,7 @@ pub fn SingleSignOnRow() -> Html {
                 <p class="grow muted">{ t.explained }</p>
                 <Button id="single-sign-on" icon={Icon::Key} {onclick}>{ t.open }</Button>
             </div>
+            <unnamed::UnnamedMembers />
         </Section>
     }
 }
@@ -118,7 +120,7 @@ pub fn SingleSignOnScreen() -> Html {
         let rows: Html = if is_owner {
             let row = |provider: &IdentityProvider| {
                 html! {
-                    <OwnerRow key={provider.id.to_string()} provider={provider.clone()} onvisit={onvisit.clone()} onedit={edit.reform(|provider: IdentityProvider| Some(Some(provider)))} />
+                    <OwnerRow key={provider.id.to_string()} roles={known.map(|team| team.roles.clone()).unwrap_or_default()} provider={provider.clone()} onvisit={onvisit.clone()} onedit={edit.reform(|provider: IdentityProvider| Some(Some(provider)))} />
                 }
             };
             listed.iter().map(row).collect()

@@ -1,0 +1,95 @@
+//! The report of an owner's test: the claims that arrived, and what they would lead to.
+
+use domain::admin::Action;
+use domain::id::PersonId;
+use domain::sso::{Claim, TestReport};
+use serde_json::{Map, Value};
+use uuid::Uuid;
+
+use super::admission::{self, Decision, Facts};
+use super::claims::{self, Identity};
+use super::record;
+use super::stored::{self, Provider};
+use crate::app::App;
+use crate::database::Tx;
+use crate::database::statement::{execute, fetch_optional};
+use crate::error::{Code, Error, one_line};
+
+/// They describe the token or the session, not the person.
+const HIDDEN: [&str; 14] = [
+    "nonce",
+    "at_hash",
+    "c_hash",
+    "exp",
+    "iat",
+    "nbf",
+    "auth_time",
+    "jti",
+    "sid",
+    "session_state",
+    "aio",
+    "rh",
+    "uti",
+    "_claim_sources",
+];
+const CLAIMS_MAX: usize = 100;
+const VALUES_MAX: usize = 250;
+
+/// Nested claims get the path that the role claim would use.
+fn flatten(prefix: &str, all: &Map<String, Value>, into: &mut Vec<Claim>) {
+    for (name, value) in all.iter().filter(|(name, _)| !HIDDEN.contains(&name.as_str())) {
+        let name = one_line(&format!("{prefix}{name}"));
+        match (claims::values(value), value) {
+            _ if into.len() == CLAIMS_MAX => return,
+            (None, Value::Object(inner)) => flatten(&format!("{name}."), inner, into),
+            (values, _) => {
+                let values = values.unwrap_or_else(|| vec![value.to_string()]);
+                into.push(Claim {
+                    name,
+                    values: values.iter().take(VALUES_MAX).map(|value| one_line(value)).collect(),
+                });
+            }
+        }
+    }
+}
+
+/// Stores the report. The provider counts as tested if the owner was identified and its restrictions let them in.
+pub(super) async fn save(
+    app: &App,
+    provider: &Provider,
+    owner: PersonId,
+    claims: &Map<String, Value>,
+    identity: &Result<Identity, Error>,
+) -> Result<TestReport, Error> {
+    let newcomer = Facts { in_verified_domain: true, ..Facts::default() };
+    let decision = match identity {
+        Ok(identity) => admission::decide(&provider.settings, identity, &newcomer),
+        Err(error) => Err(error.sentence().to_owned()),
+    };
+    let role = if let Ok(Decision::Join(role, _)) = &decision { Some(*role) } else { None };
+    // it stops nobody yet, but it would once there is a mapping
+    let unread = identity.as_ref().ok().and_then(|identity| identity.groups.as_ref().err());
+    let unread = unread.map(|why| format!("Role mappings can't use the claim {}. {why}", provider.settings.role_claim));
+    let mut report = TestReport { at: app.clock.now(), claims: Vec::new(), role, problem: decision.err().or(unread) };
+    flatten("", claims, &mut report.claims);
+    let json = serde_json::to_string(&report).map_err(|error| Error::internal("provider test", &error))?;
+
+    let mut tx = stored::lock(app, provider.org).await?;
+    let sql = "UPDATE identity_provider SET tested_at = coalesce($1, tested_at) WHERE id = $2 AND revision = $3";
+    if execute!(&mut tx, sql, identity.is_ok().then(|| app.clock.millis()), provider.id, provider.revision)? == 0 {
+        return Err(Code::SignInOver.into());
+    }
+    let sql = "INSERT INTO sso_test (provider_id, organisation_id, person_id, report) VALUES ($1, $2, $3, $4) \
+               ON CONFLICT (provider_id) DO UPDATE SET person_id = $3, report = $4";
+    execute!(&mut tx, sql, provider.id, provider.org.uuid(), owner.uuid(), json)?;
+    if identity.is_ok() {
+        record(&mut tx, app, provider.org, owner, Action::ProviderTested, &provider.settings.name).await?;
+    }
+    tx.commit().await?;
+    Ok(report)
+}
+
+pub(super) async fn latest(tx: &mut Tx, provider: Uuid) -> Result<Option<TestReport>, sqlx::Error> {
+    let found: Option<(String,)> = fetch_optional!(tx, "SELECT report FROM sso_test WHERE provider_id = $1", provider)?;
+    Ok(found.and_then(|(json,)| serde_json::from_str(&json).ok()))
+}
