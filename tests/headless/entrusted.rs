@@ -1,5 +1,7 @@
 //! A computer in the office that is always on publishes what Ada planned, while her laptop is shut.
 
+mod unattended;
+
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};

@@ -31,6 +31,7 @@ fn an_owner_creates_a_token_and_a_webhook() {
     window.see("No tokens yet");
     window.see("No webhooks yet");
     look(&window, &judge, "api-empty");
+    window.shot("team-api-empty");
     click(&window, "new-api-token");
     click(&window, "api-token-save");
     window.see("Enter a name.");
@@ -53,6 +54,8 @@ fn an_owner_creates_a_token_and_a_webhook() {
     window.see("Delivered");
     look(&window, &judge, "api-deliveries");
     click(&window, "webhook-log-done");
+    window.see("Added by Ada");
+    window.shot("team-webhooks");
     window.see("Last used");
     look(&window, &judge, "api");
 

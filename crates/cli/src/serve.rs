@@ -1,14 +1,16 @@
+use std::collections::BTreeMap;
 use std::io::Write;
 
 use contract::program::GetProgram;
-use contract::{Changed, Event, Origin, Tag};
+use contract::{ApiError, Changed, Event, Origin, Tag};
+use domain::id::OrganisationId;
 use engine::Host;
 use engine::ports::Place;
 use serde_json::json;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 
-use crate::outcome::Outcome;
+use crate::outcome::{Outcome, warn};
 use crate::{session, unlock};
 
 /// Publishes until the process is asked to end.
@@ -45,7 +47,9 @@ async fn serve(host: &Host, mut events: Receiver<Event>, profile: &str, ask: boo
     for (organisation, error) in host.unopened_organisations() {
         say(&json!({ "event": "not_opened", "organisation": organisation, "error": error }));
     }
+    let mut problems = BTreeMap::new();
     loop {
+        problems = report_sync(host, &problems);
         match events.recv().await {
             Ok(event) => say(&json!(event)),
             // events are hints to look again, so one stands for all that were missed
@@ -55,6 +59,19 @@ async fn serve(host: &Host, mut events: Receiver<Event>, profile: &str, ask: boo
             Err(RecvError::Closed) => return Outcome::Done,
         }
     }
+}
+
+/// Says which organisations stopped or resumed syncing, and returns the current problems.
+fn report_sync(host: &Host, before: &BTreeMap<OrganisationId, ApiError>) -> BTreeMap<OrganisationId, ApiError> {
+    let now = host.sync_problems();
+    for (organisation, error) in now.iter().filter(|(organisation, error)| before.get(*organisation) != Some(*error)) {
+        say(&json!({ "event": "not_syncing", "organisation": organisation, "error": error }));
+        warn(&format!("Nothing is published for organisation {organisation} until it syncs again. {}", error.message));
+    }
+    for organisation in before.keys().filter(|organisation| !now.contains_key(*organisation)) {
+        say(&json!({ "event": "sync_problem_ended", "organisation": organisation }));
+    }
+    now
 }
 
 /// One line. Publishing goes on when nobody reads.

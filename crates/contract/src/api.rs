@@ -62,6 +62,12 @@ pub struct Webhook {
     pub url: String,
     pub events: Vec<WebhookEvent>,
     pub enabled: bool,
+    /// Who created it, or last changed its URL or turned it on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub creator_name: Option<String>,
+    /// It was turned off because that member may no longer manage webhooks.
+    #[serde(default)]
+    pub creator_lost_access: bool,
     pub created_at: Timestamp,
 }
 

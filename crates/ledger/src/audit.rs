@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use domain::id::OrganisationId;
 use domain::team::Right;
-use domain::{Context, Mutation, Scope};
+use domain::{Context, Edition, Mutation, Scope};
 use wire::hash::{Digest, Link, mutation_hash, row_hash, row_sum};
 
 use crate::batch::{Batch, Kept};
@@ -164,10 +164,19 @@ pub async fn replay(organisation: OrganisationId, tx: &mut dyn OrgTx, rules: Rul
                 h: line.h,
                 body: line.body,
                 mutation,
+                dependent: None,
             };
-            let judged = batch.judge(empty.as_mut(), rules, &context, line.client, &sealed).await?;
-            let again = batch.log.pop();
-            if judged.is_err() || again.is_none_or(|again| again.chain != line.chain) {
+            batch.expected = Some(line.result);
+            // an entry doesn't say which version judged it, and during an upgrade two take turns
+            for edition in Edition::ALL {
+                let context = Context { edition, ..context };
+                if batch.judge(empty.as_mut(), rules, &context, line.client, &sealed).await?.is_err()
+                    || !batch.log.is_empty()
+                {
+                    break;
+                }
+            }
+            if batch.log.pop().is_none_or(|again| again.chain != line.chain) {
                 return Err(Flaw::Judged { seq });
             }
         }

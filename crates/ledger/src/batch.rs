@@ -70,6 +70,8 @@ pub(crate) struct Batch {
     pub(crate) log: Vec<LogRow>,
     pub(crate) clients: BTreeMap<Uuid, ClientRow>,
     pub(crate) receipts: Vec<Receipt>,
+    /// In a replay: the logged result. A mutation with any other is rejected and writes nothing.
+    pub(crate) expected: Option<Digest>,
 }
 
 impl Batch {
@@ -82,6 +84,7 @@ impl Batch {
             set,
             lies,
             held: bytes,
+            expected: None,
             rows: BTreeMap::new(),
             exits: BTreeMap::new(),
             sums,
@@ -181,7 +184,7 @@ impl Batch {
                 }
             }
         };
-        let writes = match decided {
+        let writes = match decided.and_then(|writes| self.keep_fallback_owner(sealed, writes)) {
             Ok(writes) => writes,
             Err(Reject::NotMember) => return Ok(Err(Stop::Fault(Fault::AccessRevoked))),
             Err(reject) => {
@@ -204,6 +207,19 @@ impl Batch {
         self.set.overlay(&writes);
         self.enter(context, client, sealed, result);
         Ok(Ok(Answer::Applied { seq }))
+    }
+
+    /// Not part of the rules, because only the server knows how people sign in.
+    fn keep_fallback_owner(&self, sealed: &Sealed, writes: WriteSet) -> Result<WriteSet, Reject> {
+        let Some(dependent) = &sealed.dependent else { return Ok(writes) };
+        for record in &writes {
+            if let (Record::Organisation(new), Some(Some(Record::Organisation(old)))) =
+                (record, self.set.get(record.key()))
+            {
+                domain::sso::keep_fallback_owner(&old.owners, &new.owners, dependent)?;
+            }
+        }
+        Ok(writes)
     }
 
     /// Notes that somebody tried what their role does not allow. Nothing of it is named by the client, or its ids could be taken: the
@@ -318,6 +334,9 @@ impl Batch {
         let names: Vec<(Key, String)> = rows.iter().map(|(key, row)| (*key, row.scope.to_string())).collect();
         let result =
             result_hash(names.iter().zip(rows.values()).map(|((key, scope), row)| (*key, scope.as_str(), &row.hash)));
+        if self.expected.is_some_and(|expected| expected != result) {
+            return Ok(Err(Some(Reject::NotFound)));
+        }
         for row in rows.into_values() {
             self.written = self.written.saturating_add(row.data.len());
             self.held = self.held.saturating_add(row.data.len());

@@ -1,6 +1,7 @@
 //! One transaction: many mutations of many clients, judged one after the other over records in memory, written at once.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use domain::id::{OrganisationId, PersonId};
 use domain::witness::Witnessed;
@@ -28,12 +29,14 @@ pub struct Sealed {
     /// The exact bytes that `h` is over.
     pub body: String,
     pub mutation: Mutation,
+    /// See [`Ledger::push_guarded`](crate::Ledger::push_guarded).
+    pub dependent: Option<Arc<BTreeSet<PersonId>>>,
 }
 
 impl Sealed {
     pub(crate) fn of(envelope: Envelope, mutation: Mutation) -> Self {
         let (h, Envelope { n, mid, v, at, body, .. }) = (envelope.hash(), envelope);
-        Self { n, mid, v, at, h, body: Box::<str>::from(body).into_string(), mutation }
+        Self { n, mid, v, at, h, body: Box::<str>::from(body).into_string(), mutation, dependent: None }
     }
 
     pub(crate) fn witnessed(id: Uuid, at: Timestamp, what: Witnessed) -> Result<Self, serde_json::Error> {
@@ -66,6 +69,8 @@ pub(crate) enum Origin {
     Founding,
     /// The server itself, because somebody accepted the invitation of the actor.
     Invitation,
+    /// The server itself, because an identity provider of the organisation vouched for the actor.
+    Provider,
     /// The server itself, of what it saw the actor do.
     Witness,
     /// The server itself sets the plan: for an owner, or in nobody's name for Stripe or the operator.
@@ -119,7 +124,7 @@ pub(crate) async fn run(
     let context = |turn: &Turn<'_>| match turn.origin {
         Origin::Member | Origin::Founding => Context::team(organisation, turn.actor, now),
         Origin::Unproved => Context::unproved(organisation, turn.actor, now),
-        Origin::Invitation => Context::invitation(organisation, turn.actor, now),
+        Origin::Invitation | Origin::Provider => Context::invitation(organisation, turn.actor, now),
         Origin::Witness | Origin::Billing => Context::witness(organisation, turn.actor, now),
     };
     let due = || turns.iter().flat_map(|turn| turn.rest.iter().take(turn.take).map(move |sealed| (turn, sealed)));
@@ -223,7 +228,7 @@ pub(crate) async fn run(
 async fn look(tx: &mut dyn OrgTx, batch: &Batch, turn: &Turn<'_>, last_n: u64) -> Stored<Result<Vec<Answer>, Fault>> {
     let is_member =
         matches!(batch.set.get(Key::Member(turn.actor)), Some(Some(Record::Member(member))) if member.is_active());
-    if !is_member && !matches!(turn.origin, Origin::Founding | Origin::Billing) {
+    if !is_member && !matches!(turn.origin, Origin::Founding | Origin::Billing | Origin::Provider) {
         return Ok(Err(Fault::AccessRevoked));
     }
     if let Some(claims) = &turn.claims {

@@ -156,6 +156,7 @@ impl Ledger {
 
     /// Takes somebody in who accepted an invitation: the only way to become a member. The rules look at what `inviter` may do now.
     /// `invitation` names it: the same again is done once.
+    /// A newcomer whom an identity provider admits is their own `inviter`.
     ///
     /// # Errors
     /// As [`Ledger::push`], with the inviter as the actor.
@@ -173,7 +174,8 @@ impl Ledger {
         let sealed = Envelope::seal(1, invitation, at, &mutation).map_err(malformed)?;
         // each invitation is a client of one mutation
         let push = Push { client: invitation, epoch: None, base: None, mutations: vec![sealed] };
-        self.submit(organisation, inviter, push, Origin::Invitation).await
+        let origin = if inviter == person { Origin::Provider } else { Origin::Invitation };
+        self.submit(organisation, inviter, push, origin).await
     }
 
     /// Writes down what the server saw somebody do, member or not. `id` names it: the same again is done once.
@@ -218,12 +220,40 @@ impl Ledger {
         self.submit(organisation, actor, push, Origin::Unproved).await
     }
 
+    /// As [`Ledger::push`] or [`Ledger::push_unproved`]. It also rejects a mutation that would leave only `dependent` owners:
+    /// people who couldn't sign in if the organisation's identity providers failed.
+    ///
+    /// # Errors
+    /// As [`Ledger::push`].
+    pub async fn push_guarded(
+        &self,
+        organisation: OrganisationId,
+        actor: PersonId,
+        push: Push,
+        proved: bool,
+        dependent: BTreeSet<PersonId>,
+    ) -> Result<PushReply, Fault> {
+        let origin = if proved { Origin::Member } else { Origin::Unproved };
+        self.enqueue(organisation, actor, push, origin, (!dependent.is_empty()).then(|| Arc::new(dependent))).await
+    }
+
     pub(crate) async fn submit(
         &self,
         organisation: OrganisationId,
         actor: PersonId,
         push: Push,
         origin: Origin,
+    ) -> Result<PushReply, Fault> {
+        self.enqueue(organisation, actor, push, origin, None).await
+    }
+
+    async fn enqueue(
+        &self,
+        organisation: OrganisationId,
+        actor: PersonId,
+        push: Push,
+        origin: Origin,
+        dependent: Option<Arc<BTreeSet<PersonId>>>,
     ) -> Result<PushReply, Fault> {
         let Push { client, epoch, base, mutations } = push;
         // the ledger's own number: the mutation of the founding is not anybody's
@@ -232,7 +262,10 @@ impl Ledger {
         }
         let bodies = mutations.iter().map(|envelope| envelope.body.get().len());
         let place = self.0.0.admission.admit(organisation, actor, bodies, &self.0.limits())?;
-        let (mutations, newer) = opened(mutations)?;
+        let (mut mutations, newer) = opened(mutations)?;
+        for sealed in &mut mutations {
+            sealed.dependent.clone_from(&dependent);
+        }
         let (reply, answer) = oneshot::channel();
         let claims = Claims { epoch, base };
         self.0.submit(organisation, Submission { actor, client, claims, origin, mutations, newer, place, reply })?;

@@ -81,6 +81,11 @@ struct Kept {
 }
 
 impl Session {
+    /// The key to sign in with again, as the same device.
+    pub fn into_key(self) -> DeviceKey {
+        self.key
+    }
+
     /// # Errors
     /// It has no JSON form; this one has.
     pub fn to_bytes(&self) -> Result<Zeroizing<Vec<u8>>, serde_json::Error> {

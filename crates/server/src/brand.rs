@@ -68,7 +68,7 @@ impl Branding {
 
     /// The name as an email shows it. Anyone can create an organisation and email strangers, so it can't become a link there.
     pub(crate) fn name_in_mail(&self) -> String {
-        self.brand.name.replace('.', "\u{2024}").replace(':', "\u{a789}").replace('@', "\u{ff20}")
+        inert(&self.brand.name)
     }
 
     /// The top of an email.
@@ -83,6 +83,11 @@ impl Branding {
             }
         }
     }
+}
+
+/// A name that a user typed, for an email: one line that no mail program turns into a link.
+pub(crate) fn inert(name: &str) -> String {
+    name.replace(char::is_control, " ").replace('.', "\u{2024}").replace(':', "\u{a789}").replace('@', "\u{ff20}")
 }
 
 /// Returns an organisation's logo. It is public, because emails show it.

@@ -153,6 +153,8 @@ pub struct Settings {
 pub enum Command {
     /// Migrate the PostgreSQL schema to this version, as the tables' owner, then exit.
     Migrate,
+    /// Use a new key after the database's own was lost. Authenticator apps, webhooks and identity providers must be set up again.
+    ResetKey,
     /// Back up the databases and the key file. Safe while the server is running. Copy media files yourself afterwards.
     Backup {
         /// An empty or new folder.
@@ -201,6 +203,9 @@ pub enum PersonCommand {
     Password {
         /// The person's email address or id.
         who: String,
+        /// For an account from single sign-on: the address to sign in with. It is not verified, so make sure it is correct.
+        #[arg(long)]
+        email: Option<String>,
     },
     /// Disable an account on all devices immediately. Its content and memberships are kept.
     Disable {
@@ -227,6 +232,9 @@ pub struct ProviderSettings {
     pub issuer: Url,
     pub client_id: String,
     pub client_secret_file: PathBuf,
+    /// Audiences that an ID token may name besides the client ID.
+    #[serde(default)]
+    pub trusted_audiences: Vec<String>,
     /// Networks and ports inside private networks that this provider lies in, such as `10.0.0.5/32:443`.
     #[serde(default)]
     pub allow: Vec<Exception>,
@@ -300,6 +308,7 @@ pub struct Provider {
     pub issuer: String,
     pub client_id: String,
     pub client_secret: SecretString,
+    pub trusted_audiences: Vec<String>,
     pub allow: Vec<Exception>,
 }
 
@@ -536,6 +545,7 @@ fn providers(all: Vec<ProviderSettings>) -> Result<Vec<Provider>, Refused> {
             name: one.name,
             title: one.title,
             client_id: one.client_id,
+            trusted_audiences: one.trusted_audiences,
             allow: one.allow,
         });
     }

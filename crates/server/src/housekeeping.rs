@@ -32,6 +32,9 @@ pub async fn run(app: App) {
         if let Err(error) = clean(&app).await {
             tracing::warn!(reason = %crate::error::one_line(&error.to_string()), "nothing was cleaned up");
         }
+        if crate::media::lacks_newest(&app).await.unwrap_or(false) {
+            tracing::error!("uploaded files are missing here: all replicas need the same --media folder or bucket");
+        }
     }
 }
 
@@ -56,6 +59,7 @@ pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
         ("DELETE FROM entrusted WHERE at <= $1", now.saturating_sub(crate::entrusted::KEPT_MS)),
         ("DELETE FROM automation_event WHERE at <= $1", now.saturating_sub(crate::automations::KEPT_MS)),
         ("DELETE FROM automation_report WHERE at <= $1", now.saturating_sub(crate::automations::KEPT_MS)),
+        ("DELETE FROM alert WHERE sent_at <= $1", now.saturating_sub(crate::alerts::KEPT_MS)),
         ("DELETE FROM throttle WHERE full_at <= $1", now),
         ("DELETE FROM idempotency WHERE created_at <= $1", now.saturating_sub(DAY_MS)),
         ("DELETE FROM api_token WHERE expires_at <= $1", now.saturating_sub(30 * DAY_MS)),

@@ -1,6 +1,8 @@
 //! The server's keys. One file holds them, one key a line; the first one signs, all of them verify. Every use has a key of its
 //! own, derived from the one in the file.
 
+pub(crate) mod check;
+
 use std::fmt;
 use std::fs;
 use std::io::{self, Write};
@@ -37,6 +39,11 @@ pub enum KeyError {
     Weak(String, usize),
     #[error("the key file {0} must hold between one and {MOST} keys")]
     Count(String),
+    #[error(
+        "this database belongs to a key that isn't in {0}. Pass the original server.key with --key-file; all replicas \
+         share it. If that key is lost, run `sendoff-server reset-key`"
+    )]
+    Mismatch(String),
     #[error(transparent)]
     NoRandomness(#[from] NoRandomness),
 }
@@ -51,6 +58,8 @@ pub(crate) enum Use {
     MailedCode,
     /// The successor of a refresh token is computed from it, so that a lost answer can be given again.
     Successor,
+    /// Recognises a former member who deleted their account, without keeping their address.
+    FormerMember,
     /// Recognises a repeated request. Its body may hold a password, so a plain hash won't do.
     Request,
 }
@@ -62,6 +71,7 @@ impl Use {
             Self::Seal => b"sendoff-server/seal/1",
             Self::MailedCode => b"sendoff-server/mailed-code/1",
             Self::Successor => b"sendoff-server/refresh-successor/1",
+            Self::FormerMember => b"sendoff-server/former-member/1",
             Self::Request => b"sendoff-server/request/1",
         }
     }

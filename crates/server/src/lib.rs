@@ -5,6 +5,7 @@
 
 pub mod access;
 pub mod address;
+pub mod alerts;
 pub mod app;
 pub mod authorize;
 pub mod automations;

@@ -51,6 +51,9 @@ async fn run(settings: Settings) -> ExitCode {
         Some(Command::Migrate) => {
             return done("migration failed", server::server::migrate(&config).await);
         }
+        Some(Command::ResetKey) => {
+            return done("could not reset the key", server::server::reset_key(&config, Arc::new(SystemClock)).await);
+        }
         Some(Command::Audit(AuditCommand::Verify { heads, judge })) => {
             let wanted = Wanted { heads: heads.as_deref(), judge };
             return done("verification failed", verify::run(&config, wanted, &mut std::io::stdout().lock()).await);

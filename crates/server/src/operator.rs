@@ -14,7 +14,8 @@ use uuid::Uuid;
 use crate::app::App;
 use crate::clock::Clock;
 use crate::config::{Config, PersonCommand};
-use crate::database::Tx;
+use crate::database::statement::{count, execute, fetch_all};
+use crate::database::{Tenant, Tx};
 use crate::error::Error;
 use crate::mail::{Letter, outbox};
 use crate::people::events::{self, Event};
@@ -57,11 +58,10 @@ struct Row {
     id: Uuid,
     email: Option<String>,
     display_name: String,
-    password_hash: Option<String>,
     created_at: i64,
     disabled_at: Option<i64>,
 }
-crate::columns!(Row: id, email, display_name, password_hash, created_at, disabled_at);
+crate::columns!(Row: id, email, display_name, created_at, disabled_at);
 
 /// An account as it is printed.
 #[derive(Serialize)]
@@ -118,8 +118,8 @@ async fn work(app: &App, command: &PersonCommand, out: &mut dyn Write) -> Result
             let (row, password) = add(app, email, name).await?;
             print(out, &row, Some(&password))
         }
-        PersonCommand::Password { who } => {
-            let (row, password) = new_password(app, who).await?;
+        PersonCommand::Password { who, email } => {
+            let (row, password) = new_password(app, who, email.as_deref()).await?;
             print(out, &row, Some(&password))
         }
         PersonCommand::Disable { who } => print(out, &shut(app, who, true).await?, None),
@@ -143,7 +143,7 @@ async fn page(app: &App, after: Uuid) -> Result<Vec<Row>, sqlx::Error> {
     let mut tx = app.database.read().await?;
     on!(&mut tx, c => {
         sqlx::query_as(
-            "SELECT id, email, display_name, password_hash, created_at, disabled_at FROM person \
+            "SELECT id, email, display_name, created_at, disabled_at FROM person \
              WHERE id > $1 ORDER BY id LIMIT $2",
         )
         .bind(after)
@@ -159,14 +159,14 @@ async fn find(tx: &mut Tx, who: &str) -> Result<Row, PersonError> {
     let found: Option<Row> = on!(tx, c => {
         sqlx::query_as(
             "UPDATE person SET created_at = created_at WHERE id = $1 OR email = $2 \
-             RETURNING id, email, display_name, password_hash, created_at, disabled_at",
+             RETURNING id, email, display_name, created_at, disabled_at",
         )
         .bind(id)
         .bind(email)
         .fetch_optional(c)
         .await?
     });
-    found.map_or_else(|| refused(format!("there is no account with the email address or id {who}")), Ok)
+    found.map_or_else(|| refused(format!("there is no account with the email address or id {who} (for users of single sign-on, pass the id from `person list`)")), Ok)
 }
 
 fn draw() -> Result<SecretString, random::NoRandomness> {
@@ -188,14 +188,40 @@ async fn add(app: &App, email: &str, name: &str) -> Result<(Row, SecretString), 
     Ok((row, password))
 }
 
-async fn new_password(app: &App, who: &str) -> Result<(Row, SecretString), PersonError> {
+/// Gives an account from single sign-on the address to sign in with: the given one, or else the one that its provider verified.
+/// Anybody can run a provider, so that counts only in its organisation's verified domains.
+async fn give_address(tx: &mut Tx, person: Uuid, given: Option<&str>) -> Result<String, PersonError> {
+    let sql = "SELECT DISTINCT email FROM sso_identity JOIN sso_domain USING (organisation_id) \
+               WHERE person_id = $1 AND email_verified AND verified_at IS NOT NULL AND email LIKE '%@' || domain";
+    let verified: Vec<(String,)> = fetch_all!(tx, sql, person)?;
+    let email = match (given, verified.as_slice()) {
+        (Some(email), _) => email,
+        (None, [(email,)]) => email.as_str(),
+        (None, _) => {
+            return refused(format!(
+                "{person} uses single sign-on and has no address in a verified domain: add --email ADDRESS"
+            ));
+        }
+    };
+    let Some(email) = people::email(email) else { return refused(format!("{email} is not a valid email address")) };
+    if count!(tx, "SELECT count(*) FROM person WHERE email = $1", email.as_str())? > 0 {
+        return refused(format!("{email} already has an account: choose another address with --email"));
+    }
+    execute!(tx, "UPDATE person SET email = $1 WHERE id = $2", email.as_str(), person)?;
+    Ok(email)
+}
+
+async fn new_password(app: &App, who: &str, given: Option<&str>) -> Result<(Row, SecretString), PersonError> {
     let password = draw()?;
     let hash = app.hashing.hash_new(password.clone(), "", "").await?;
-    let mut tx = app.database.write().await?;
-    let row = find(&mut tx, who).await?;
-    let (Some(email), Some(_)) = (row.email.clone(), &row.password_hash) else {
-        return refused(format!("{who} uses single sign-on and has no password"));
+    let mut tx = app.database.write_in(Tenant::All).await?;
+    let mut row = find(&mut tx, who).await?;
+    let email = match row.email.take() {
+        Some(own) if given.is_none_or(|given| given.eq_ignore_ascii_case(&own)) => own,
+        Some(own) => return refused(format!("this account signs in as {own}: leave out --email")),
+        None => give_address(&mut tx, row.id, given).await?,
     };
+    row.email = Some(email.clone());
     let person = PersonId::new(row.id);
     on!(&mut tx, c => {
         sqlx::query("UPDATE person SET password_hash = $1 WHERE id = $2").bind(hash).bind(row.id).execute(c).await?.rows_affected()

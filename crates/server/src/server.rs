@@ -68,11 +68,9 @@ impl Server {
 
     async fn open(mut config: Config, clock: Arc<dyn Clock>) -> Result<Self, StartError> {
         let folder = start::take_folder(&config.data)?;
-        let keys = match &config.key_file {
-            Some(file) => Keys::open(file, false)?,
-            None => Keys::open(&config.data.join(keys::FILE), true)?,
-        };
+        let keys = keys::check::existing(&config)?;
         let (database, ledger) = open(&config, Arc::clone(&clock)).await?;
+        let keys = keys::check::matching(&config, &database, keys).await?;
         let socket = listen(config.listen)?;
         // port 0 means one of the system's choice, and addresses have to name it
         if config.listen.port() == 0
@@ -132,6 +130,7 @@ impl Server {
         let witnessed = tokio::spawn(witness::deliver(self.app.clone()));
         let asking = tokio::spawn(guests::ask(self.app.clone()));
         let webhooks = tokio::spawn(crate::webhooks::run(self.app.clone()));
+        let alerts = tokio::spawn(crate::alerts::run(self.app.clone()));
         let listening = self.app.clone();
         // other servers on the same database commit too
         let hub = tokio::spawn(async move { listening.ledger.hub().poll(listening.ledger.store(), Hub::POLL).await });
@@ -150,6 +149,7 @@ impl Server {
         witnessed.abort();
         asking.abort();
         webhooks.abort();
+        alerts.abort();
         hub.abort();
         presence.abort();
         if let Some(metrics) = metrics {
@@ -212,21 +212,13 @@ pub(crate) async fn set_up_if_new(config: &Config, clock: Arc<dyn Clock>) -> Res
     }
     let _folder = start::take_folder(&config.data)?;
     let (database, ledger) = open(config, clock).await?;
-    let has_people = async {
-        let mut tx = database.read().await?;
-        let found: Option<i32> =
-            crate::on!(&mut tx, c => sqlx::query_scalar("SELECT 1 FROM person LIMIT 1").fetch_optional(c).await?);
-        Ok::<_, sqlx::Error>(found.is_some())
+    let created = match own_key {
+        Some(_) => keys::check::create(config, &database).await.map(drop),
+        None => Ok(()),
     };
-    let has_people = has_people.await;
     ledger.store().close().await;
     database.close().await;
-    // a PostgreSQL database that is in use has its key somewhere else, and a second key would not fit it
-    if let (Some(key), false) = (own_key, has_people.map_err(DatabaseError::from)?) {
-        Keys::open(&key, true)?;
-        tracing::info!(data = %config.data.display(), "a new data folder was set up");
-    }
-    Ok(())
+    created.inspect(|()| tracing::info!(data = %config.data.display(), "a new data folder was set up"))
 }
 
 /// What handlers share, over the databases of a server that may run beside. That one hands over what is written down for the ledgers.
@@ -236,6 +228,7 @@ pub(crate) async fn beside(config: Config, clock: Arc<dyn Clock>) -> Result<App,
         Some(address) => Database::postgres(address, None, &all_migrations()).await?,
         None => Database::sqlite_beside(&config.data, &all_migrations()).await?,
     };
+    keys::check::verify(&config, &database, &keys).await?;
     let no_ledger = Ledger::new(Arc::new(MemoryStore::default()));
     Ok(App::new(config, database, no_ledger, keys, clock)?)
 }
@@ -254,12 +247,14 @@ pub(crate) async fn beside_with_ledger(config: Config, clock: Arc<dyn Clock>) ->
             (database, ledger)
         }
     };
+    keys::check::verify(&config, &database, &keys).await?;
     Ok(App::new(config, database, ledger, keys, clock)?)
 }
 
 fn all_migrations() -> Vec<Migration> {
     let mut all = [
         OWN_MIGRATIONS,
+        crate::alerts::MIGRATIONS,
         crate::rest::MIGRATIONS,
         organisations::MIGRATIONS,
         media::MIGRATIONS,
@@ -293,6 +288,21 @@ async fn migrate_postgres(config: &Config) -> Result<(), StartError> {
     Database::postgres(address, Some(owner), &all_migrations()).await?.close().await;
     organisations::place::postgres(address, Some(owner)).await?;
     Ok(())
+}
+
+/// Lets the database be served with this server's key after its own was lost.
+///
+/// # Errors
+/// [`StartError`], also while a server uses the data folder.
+pub fn reset_key(config: &Config, clock: Arc<dyn Clock>) -> BoxFuture<'_, Result<(), StartError>> {
+    Box::pin(async move {
+        let _folder = start::take_folder(&config.data)?;
+        let (database, ledger) = open(config, clock).await?;
+        let reset = keys::check::reset(config, &database).await;
+        ledger.store().close().await;
+        database.close().await;
+        reset
+    })
 }
 
 fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {

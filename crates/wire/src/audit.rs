@@ -21,7 +21,7 @@ pub struct Line {
     #[cfg_attr(feature = "schema", schema(value_type = Uuid))]
     pub actor: PersonId,
     /// [`Mutation::name`]; of a delivery what came of it: `published`, `refused`, `not_sent` or `unsure`, or what a person
-    /// made of it: `it_is_there`, `publish_now` or `skip`.
+    /// made of it: `it_is_there`, `publish_now` or `skip`. `joined_with_sso` for a member whom nobody invited.
     pub what: String,
     #[cfg_attr(feature = "schema", schema(value_type = String))]
     pub topic: Topic,
@@ -71,7 +71,8 @@ impl Line {
             Mutation::Entrust { publisher, .. } => Some(*publisher),
             _ => None,
         };
-        let what = what(mutation).to_owned();
+        let what =
+            if domain::sso::joins_uninvited(actor, mutation) { "joined_with_sso" } else { what(mutation) }.to_owned();
         Some(Self { seq, at, actor, what, topic, about, role, version, seen, publisher, words, chain })
     }
 }
@@ -104,6 +105,7 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
         M::AddMember { person, name, role, .. } => (Some(Key::Member(*person)), Some(*role), name),
         M::ChangeRole { person, role } => (Some(Key::Member(*person)), Some(*role), ""),
         M::GrantPersonas { person, .. } | M::RemoveMember { person } => (Some(Key::Member(*person)), None, ""),
+        M::NameMember { person, name } => (Some(Key::Member(*person)), None, name),
         M::PutRole { role } => (None, None, &role.name),
         M::GoAway { deputy, .. } => (Some(Key::Member(*deputy)), None, ""),
         M::AddChain { text, .. } | M::EditChain { text, .. } => (None, None, &text.name),

@@ -5,6 +5,7 @@
 //! change on, in the server's order, nobody else begins a delivery there.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -226,6 +227,9 @@ impl Engine {
         if taken.len() != before {
             self.keep_taken(&taken).await?;
         }
+        if let Some(publisher) = own {
+            self.check_in(team, publisher.id).await?;
+        }
         // what is left for this computer lies there before the organisation says so
         let (Some(publisher), false) = (own, mine.is_empty()) else { return Ok(()) };
         let as_of = Some(organisation.updated_at);
@@ -234,6 +238,17 @@ impl Engine {
         }
         self.take_over(team, publisher).await?;
         *team.took_over.lock().await = as_of;
+        Ok(())
+    }
+
+    /// Tells the server which device this publisher is, so that its session is extended. Signing out and in makes it a new device.
+    async fn check_in(&self, team: &Team, publisher: PublisherId) -> Result<(), ApiError> {
+        let (link, hour) = (&team.link, self.now().as_second() / 3_600);
+        if team.checked_in.load(Ordering::Relaxed) != hour {
+            let asked = signed!(link, |access| link.server.entrusted(access, team.organisation, publisher));
+            asked.map_err(|error| failure(&error))?;
+            team.checked_in.store(hour, Ordering::Relaxed);
+        }
         Ok(())
     }
 

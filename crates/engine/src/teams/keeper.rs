@@ -1,7 +1,7 @@
 //! The servers and organisations of one computer: which there are, which is shown, and their profiles, each in a folder of its own
 //! within the own profile.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
@@ -27,6 +27,7 @@ use crate::locks::FileLock;
 /// Settings of the own profile.
 const SERVERS: &str = "team_servers";
 const TEAMS: &str = "teams";
+const DROPPED: &str = "teams_dropped";
 const SHOWN: &str = "team_shown";
 /// Servers that one computer is signed in at.
 const SERVERS_MAX: usize = 20;
@@ -51,6 +52,9 @@ pub(crate) struct KnownTeam {
     pub server: String,
     /// Until its profile says a newer one.
     pub name: String,
+    /// Until the first sync.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub role: Option<domain::team::Role>,
 }
 
 /// A profile that is open, and what runs for it; what keeps it in step ends by itself ([`Team::end`]).
@@ -121,6 +125,11 @@ impl Teams {
         self.kept(TEAMS).await
     }
 
+    /// The organisations that were taken off this computer. They come back only at the user's request.
+    pub(crate) async fn dropped(&self) -> Result<BTreeSet<OrganisationId>, ApiError> {
+        self.kept(DROPPED).await
+    }
+
     pub(crate) async fn server(&self, server: &str) -> Result<KnownServer, ApiError> {
         let known = self.servers().await?.into_iter().find(|known| known.server == server);
         known.ok_or_else(|| ApiError::new(Code::SignedOut, "Sign in to this server first."))
@@ -188,8 +197,12 @@ impl Teams {
         if teams.len() >= TEAMS_MAX {
             return Err(ApiError::new(Code::BadRequest, "This computer already has 50 organisations."));
         }
-        let team =
-            KnownTeam { organisation: membership.id, server: known.server.clone(), name: membership.name.clone() };
+        let team = KnownTeam {
+            organisation: membership.id,
+            server: known.server.clone(),
+            name: membership.name.clone(),
+            role: Some(membership.role),
+        };
         // first the profile, then the list: what is in no list is taken up again by the next sign-in
         let engine = self.open_profile(known, &team).await?;
         if !teams.iter().any(|one| one.organisation == team.organisation) {
@@ -298,6 +311,9 @@ impl Teams {
     pub(crate) async fn drop_team(&self, organisation: OrganisationId) -> Result<(), ApiError> {
         let _one = self.change().await?;
         let folder = team::folder(&self.own, organisation);
+        let mut dropped = self.dropped().await?;
+        dropped.insert(organisation);
+        self.keep(DROPPED, &dropped).await?;
         team::mark_left(&folder)?;
         let mut teams = self.teams().await?;
         teams.retain(|team| team.organisation != organisation);

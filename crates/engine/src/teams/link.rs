@@ -151,6 +151,12 @@ impl Link {
         }
     }
 
+    /// The key of the last session here, even if that session has expired.
+    pub(super) async fn device_key(&self) -> Option<remote::DeviceKey> {
+        let stored = self.own.store.credential(self.sign_in).await.ok()??;
+        Session::from_bytes(&self.own.vault.open(self.sign_in, &stored.sealed).ok()?).map(Session::into_key)
+    }
+
     fn over(&self) -> NoAccess {
         self.signed_out.send_replace(true);
         NoAccess::SignedOut

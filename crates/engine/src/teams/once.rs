@@ -1,11 +1,14 @@
 //! One complete sync, for a process that ends after its command.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 
 use contract::teams::Sync;
 use contract::{ApiError, Code};
+use domain::id::{AccountId, OrganisationId};
+use futures::future::BoxFuture;
 use remote::Failure;
+use serde::Deserialize;
 
 use super::exchange::NotExchanged;
 use super::team::Team;
@@ -20,6 +23,40 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(120);
 const POLL: Duration = Duration::from_millis(100);
 
 impl Host {
+    /// The organisations that this running process can't sync, and why. It publishes nothing for them meanwhile.
+    pub fn sync_problems(&self) -> BTreeMap<OrganisationId, ApiError> {
+        let problem = |engine: &Shared| {
+            let team = engine.team.as_ref()?;
+            match team.sync() {
+                Sync::Starting | Sync::Receiving { .. } => None,
+                // it was unlocked after the last attempt
+                Sync::VaultLocked if !engine.vault.state().needs_opening() => None,
+                sync => Some((team.organisation, outcome(sync).err()?)),
+            }
+        };
+        self.teams().engines().iter().filter_map(problem).collect()
+    }
+
+    /// The open organisation's accounts whose team publisher is online. `None` if the server doesn't say.
+    pub fn accounts_with_online_publisher(&self) -> BoxFuture<'_, Option<Vec<AccountId>>> {
+        #[derive(Deserialize)]
+        struct Publisher {
+            online: bool,
+            platform_identity_ids: Vec<AccountId>,
+        }
+        #[derive(Deserialize)]
+        struct List {
+            data: Vec<Publisher>,
+        }
+        Box::pin(async move {
+            let engine = self.teams().shown()?;
+            let team = engine.team.as_ref()?;
+            let path = format!("/organizations/{}/publishers", team.organisation);
+            let list: List = team.link.request("GET", &path, None).await.ok()?;
+            Some(list.data.into_iter().filter(|one| one.online).flat_map(|one| one.platform_identity_ids).collect())
+        })
+    }
+
     /// Syncs here, or waits for the process that syncs this organisation.
     pub(crate) async fn sync_once(&self, engine: &Shared) -> Result<(), ApiError> {
         let (team, clock) = (engine.require_team()?, &engine.ports.clock);

@@ -84,7 +84,12 @@ async fn redeem(host: &Host, pending: Pending, back: Return) -> Result<(), ApiEr
     if back.iss.as_deref() != Some(server.origin()) {
         return Err(ApiError::new(Code::BadAnswer, "The response came from a different server than expected."));
     }
-    let key = DeviceKey::new(&*secret(own)?);
+    // as the same device, so that the server still knows what this computer publishes
+    let earlier = match host.teams().link(server.origin()).await {
+        Ok(link) => link.device_key().await,
+        Err(_) => None,
+    };
+    let key = earlier.unwrap_or(DeviceKey::new(&*secret(own)?));
     let redeemed = server.redeem(&code, &redirect, &verifier, key, host.computer()).await;
     let tokens = redeemed.map_err(|error| failure(&error))?;
     let me = server.me(&tokens.access).await.map_err(|error| failure(&error))?;

@@ -1,7 +1,7 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 
 use contract::teams::Sync;
 use contract::{ApiError, Origin, Tag};
@@ -44,6 +44,8 @@ pub(crate) struct Team {
     pub exchanged: Notify,
     /// The state of the organisation as of which everything that is entrusted to this computer was fetched.
     pub took_over: tokio::sync::Mutex<Option<Timestamp>>,
+    /// The hour in which this publisher last told the server which device it is.
+    pub(super) checked_in: AtomicI64,
     /// The state of the organisation for which approvals were last recounted.
     pub(super) recounted: tokio::sync::Mutex<Option<Timestamp>>,
     /// One exchange at a time.
@@ -70,6 +72,7 @@ impl Team {
             told,
             exchanged,
             took_over,
+            checked_in: AtomicI64::new(0),
             recounted: tokio::sync::Mutex::default(),
             exchanging,
             over,
@@ -146,8 +149,17 @@ impl Engine {
     }
 
     /// Whether a pull has come to its end, and not only what was newest before it.
-    pub(super) async fn has_everything(&self) -> bool {
+    pub(crate) async fn has_everything(&self) -> bool {
         self.store.replica().await.is_ok_and(|replica| replica.is_some_and(|replica| replica.epoch.is_some()))
+    }
+
+    /// Before an organisation's first sync, the rules know no members and would call even its owner a stranger.
+    pub(crate) async fn explain(&self, reject: domain::Reject) -> ApiError {
+        if matches!(reject, domain::Reject::NotMember) && self.team.is_some() && !self.has_everything().await {
+            let message = "This organisation hasn't synced to this computer yet. Choose Sync now, or run `sendoff call sync_now`.";
+            return ApiError::new(contract::Code::Unreachable, message);
+        }
+        reject.into()
     }
 
     /// `began` is when the exchange started: what the server received after that may be missing here.
@@ -180,6 +192,7 @@ impl Engine {
         team.ear.exchanged(done.head);
         if !matches!(before, Sync::UpToDate { .. }) {
             team.ear.reached();
+            team.checked_in.store(0, Ordering::Relaxed);
         }
         team.exchanged.notify_one();
         if !done.taken.touched.is_empty() {
@@ -215,7 +228,7 @@ impl Engine {
 
     /// Leaves the organisation at its server. Whether that has taken it, and whatever is only here lies with those who manage it.
     pub(crate) async fn leave(&self, team: &Team) -> Result<bool, ApiError> {
-        self.mutate(Mutation::Leave).await?;
+        let mid = self.mutate(Mutation::Leave).await?.mid;
         let turn = team.exchanging.lock().await;
         // who has left is told nothing any more
         let left = matches!(self.exchange_in_turn(team, &turn).await, Err(NotExchanged::Revoked));
@@ -223,7 +236,12 @@ impl Engine {
             // whoever has the next turn does not end the membership once more
             team.end();
         }
-        Ok(left)
+        let refused = if left { Vec::new() } else { self.store.attention().await.unwrap_or_default() };
+        let refused = refused.iter().find(|one| Some(one.mid) == mid);
+        match refused.and_then(|one| serde_json::from_str::<domain::Reject>(&one.reject).ok()) {
+            Some(reject) => Err(reject.into()),
+            None => Ok(left),
+        }
     }
 
     /// The own profile, which keeps what is the person's and not the organisation's.

@@ -55,6 +55,7 @@ impl Serving {
         config.quotas = Quotas::unlimited();
         if let Some((serving, owner)) = database {
             config.database_url = Some(serving.into());
+            config.key_file = std::env::var_os("SENDOFF_KEY_FILE").map(Into::into);
             config.database_owner_url = owner.map(Into::into);
         }
         let server = Server::start(config, Arc::new(SystemClock)).await.unwrap();

@@ -11,12 +11,14 @@ use serde::Deserialize;
 use uuid::Uuid;
 
 use crate::app::App;
+use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::limits::AccountKey;
 use crate::mail::{Letter, outbox};
 use crate::on;
 use crate::organisations::refused;
+use crate::people::addresses;
 use crate::policy::Signed;
 
 pub(super) const BODY_MAX: usize = 4 * 1024 * 1024;
@@ -79,16 +81,12 @@ pub(crate) async fn email(
             .rows_affected()
     }) > 0;
     for person in people.into_iter().filter(|_| is_new) {
-        let email: Option<String> = on!(&mut tx, c => {
-            sqlx::query_scalar(
-                "SELECT email FROM guest WHERE organisation_id = $1 AND person_id = $2 \
-                 UNION ALL SELECT email FROM person WHERE id = $2 AND disabled_at IS NULL",
-            )
-            .bind(org.uuid())
-            .bind(person)
-            .fetch_optional(c)
-            .await?
-        });
+        let sql = "SELECT email FROM guest WHERE organisation_id = $1 AND person_id = $2";
+        let guest: Option<(String,)> = fetch_optional!(&mut tx, sql, org.uuid(), person)?;
+        let email = match guest {
+            Some((email,)) => Some(email),
+            None => addresses::of_member(&mut tx, org, PersonId::new(person)).await?,
+        };
         let Some(email) = email else { continue };
         app.limits.mail_of_member(org, signed.person, AccountKey::of(&email))?;
         outbox::put(&mut tx, &app, email, Letter::Report { pdf: asked.pdf.clone() }).await?;

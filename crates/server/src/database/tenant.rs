@@ -1,4 +1,4 @@
-//! The second layer between organisations (AZ-3). On PostgreSQL a transaction finds the files, guests, invitations and sealed
+//! The second layer between organisations. On PostgreSQL a transaction finds the files, guests, invitations and sealed
 //! sign-ins of the organisation that it named, whatever its statements ask for, and none if it named none.
 
 use domain::id::OrganisationId;

@@ -1,10 +1,10 @@
-//! What mails say. Only what the server itself knows stands in them: never a name or text that somebody typed, or anybody
-//! could send words of their own to addresses of others. The one exception is an organisation's brand (ADR 94).
+//! What emails say. Anyone can have the server email a stranger, so the only user text in them is names, made inert (ADR 94).
 
 use maud::{DOCTYPE, html};
 use serde::{Deserialize, Serialize};
 
-use crate::brand::Branding;
+use crate::alerts::Alert;
+use crate::brand::{Branding, inert};
 use crate::organisations::invitations;
 
 /// One kind of mail. Kept sealed: a code in it lets its reader in.
@@ -26,6 +26,9 @@ pub enum Letter {
         /// It counts for whoever has the link, not for the address alone.
         #[serde(default)]
         anyone_with_link: bool,
+        /// The inviter's name and the organisation's. Emails that 0.2.0 queued have none.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        from: Option<(String, String)>,
     },
     /// A guest is asked for their word about posts; each link leads to one text.
     Asked {
@@ -57,6 +60,11 @@ pub enum Letter {
     SessionEnded,
     /// To the owners of an organisation.
     DeletionScheduled,
+    /// To a member of the organisation with this name.
+    Alert {
+        organisation: String,
+        alert: Alert,
+    },
 }
 
 impl std::fmt::Debug for Letter {
@@ -75,6 +83,7 @@ impl std::fmt::Debug for Letter {
             Self::FactorGuessed => "FactorGuessed",
             Self::SessionEnded => "SessionEnded",
             Self::DeletionScheduled => "DeletionScheduled",
+            Self::Alert { .. } => "Alert(..)",
         })
     }
 }
@@ -100,7 +109,13 @@ impl Written {
 impl Letter {
     /// `account`: whether there is an account with the address. `None`: this mail is not sent.
     pub(crate) fn write(&self, account: bool, server: &str) -> Option<Written> {
+        let opening: String;
         let (subject, paragraphs, codes): (_, Vec<&str>, Vec<String>) = match self {
+            Self::Alert { organisation, alert } => {
+                let (subject, happened, advice) = alert.words(organisation);
+                opening = happened;
+                (subject, vec![opening.as_str(), advice], Vec::new())
+            }
             Self::Register { code } if !account => (
                 "Your Sendoff verification code",
                 vec![
@@ -127,22 +142,31 @@ impl Letter {
                 ],
                 vec![code.clone()],
             ),
-            Self::Invitation { code, anyone_with_link } => (
-                "You're invited to an organisation on Sendoff",
-                vec![
-                    "You've been invited to plan posts with a team on Sendoff. Open this link on a computer with \
-                     Sendoff installed, or choose \"Join an organisation\" in Sendoff and paste it:",
-                    match anyone_with_link {
-                        true => {
-                            "The link is valid for a week and works once, for anyone who has it, so don't share it. If you weren't expecting this, ignore this email."
-                        }
-                        false => {
-                            "The link is valid for a week, for this email address only. If you weren't expecting this, ignore this email."
-                        }
-                    },
-                ],
-                vec![invitations::link(server, code)],
-            ),
+            Self::Invitation { code, anyone_with_link, from } => {
+                let invited = match from {
+                    Some((inviter, team)) => format!("{} has invited you to join \"{}\"", inert(inviter), inert(team)),
+                    None => "You've been invited to join a team".to_owned(),
+                };
+                opening = format!(
+                    "{invited} on Sendoff. Open this link on a computer with Sendoff installed, or choose \
+                     \"Join an organisation\" in Sendoff and paste it:"
+                );
+                (
+                    "You're invited to an organisation on Sendoff",
+                    vec![
+                        opening.as_str(),
+                        match anyone_with_link {
+                            true => {
+                                "The link is valid for a week and works once, for anyone who has it, so don't share it. If you weren't expecting this, ignore this email."
+                            }
+                            false => {
+                                "The link is valid for a week, for this email address only. If you weren't expecting this, ignore this email."
+                            }
+                        },
+                    ],
+                    vec![invitations::link(server, code)],
+                )
+            }
             Self::Asked { links, still: true } => (
                 "Reminder: posts are waiting for your approval",
                 vec![
@@ -154,7 +178,7 @@ impl Letter {
             Self::Asked { links, still: false } => (
                 "Posts are waiting for your approval",
                 vec![
-                    "A team using Sendoff has asked you to review posts before they're published. Each link opens one post:",
+                    "A team using Sendoff has asked you to review posts. Each link opens one post:",
                     "You don't need an account. We'll send a code to this address to confirm it's you. The links are \
                      valid for two weeks. If you weren't expecting this, ignore this email.",
                 ],

@@ -69,7 +69,7 @@ pub(crate) async fn put_branded(
         Letter::Invitation { .. } | Letter::Asked { .. } => NOTICE_MS,
         Letter::Report { .. } => NOTICE_MS,
         Letter::PasswordChanged | Letter::FactorChanged { .. } | Letter::FactorsChanged => NOTICE_MS,
-        Letter::DeletionScheduled => NOTICE_MS,
+        Letter::DeletionScheduled | Letter::Alert { .. } => NOTICE_MS,
         Letter::RecoveryCodesRenewed | Letter::FactorGuessed | Letter::SessionEnded => NOTICE_MS,
     };
     let id = id::fresh(&*app.clock)?;

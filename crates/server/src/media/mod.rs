@@ -28,6 +28,7 @@ use crate::{organisations, witness};
 
 pub use files::{Files, FilesError};
 pub(crate) use read::give;
+pub use read::lacks_newest;
 pub(crate) use upload::{Uploads, purge};
 pub(crate) use whole::store;
 

@@ -13,6 +13,8 @@ use wire::Digest;
 
 use super::{files, kind, of_member, table};
 use crate::app::App;
+use crate::database::Tenant;
+use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error};
 use crate::extract::Path2;
 use crate::policy::Signed;
@@ -82,6 +84,22 @@ pub(crate) async fn give(
         set(&mut response, header::CONTENT_RANGE, &format!("bytes {}-{last}/{size}", range.start));
     }
     Ok(response)
+}
+
+/// Whether the newest upload is missing from this server's storage, as on a replica with a media folder of its own.
+///
+/// # Errors
+/// The database doesn't answer.
+pub async fn lacks_newest(app: &App) -> Result<bool, sqlx::Error> {
+    let mut tx = app.database.read_in(Tenant::All).await?;
+    let sql =
+        "SELECT organisation_id, sha256 FROM media WHERE verified_at IS NOT NULL ORDER BY verified_at DESC LIMIT 1";
+    let newest: Option<(uuid::Uuid, Vec<u8>)> = fetch_optional!(&mut tx, sql)?;
+    drop(tx);
+    let path =
+        newest.and_then(|(org, sha256)| Some(files::file(OrganisationId::new(org), &Digest(sha256.try_into().ok()?))));
+    let Some(path) = path else { return Ok(false) };
+    Ok(matches!(app.files.stream(&path, 0..1).await, Err(object_store::Error::NotFound { .. })))
 }
 
 fn set(response: &mut Response, name: http::HeaderName, value: &str) {

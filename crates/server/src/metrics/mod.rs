@@ -89,7 +89,7 @@ pub async fn of_post(app: &App, org: OrganisationId, post: PostId) -> Result<Vec
             .await?
     });
     let measured = |body: &String| match serde_json::from_str::<Item>(body) {
-        Ok(Item::Post { post: measured, .. }) => Some(MeasuredPost { post: Some(post), ..*measured }),
+        Ok(Item::Post { post: measured, removed: false, .. }) => Some(MeasuredPost { post: Some(post), ..*measured }),
         _ => None,
     };
     Ok(bodies.iter().filter_map(measured).collect())

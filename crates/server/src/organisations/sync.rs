@@ -62,10 +62,8 @@ pub(crate) async fn push(
 ) -> Result<Response, Refused> {
     app.lately.let_in(&app.ledger, org, signed.person).await?;
     let offers = publishers::offers(&push);
-    let reply = match proved(&app, &signed, &push).await? {
-        true => app.ledger.push(org, signed.person, push).await?,
-        false => app.ledger.push_unproved(org, signed.person, push).await?,
-    };
+    let proved = proved(&app, &signed, &push).await?;
+    let reply = crate::sso::push(&app, org, signed.person, push, proved).await?;
     publishers::note_offers(&app, org, &signed, offers, &reply).await;
     Ok(axum::Json(reply).into_response())
 }

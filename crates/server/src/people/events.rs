@@ -102,7 +102,7 @@ pub(crate) async fn refusal(tx: &mut Tx, app: &App, event: Event, person: Person
     if lately > 0 { Ok(()) } else { write(tx, app, event, Some(person), None).await }
 }
 
-/// Beside the request: if its answer waited for this, the time would tell who has an account (AU-2).
+/// Beside the request: if its answer waited for this, the time would tell who has an account.
 pub(crate) fn wrong_password(app: App, person: PersonId) {
     tokio::spawn(async move {
         let written = async {

@@ -79,16 +79,7 @@ pub(crate) async fn change(
 ) -> Result<StatusCode, Error> {
     let name = line(&asked.display_name, NAME_MAX)
         .ok_or_else(|| Error::with(Code::Malformed, "A name must be 1 to 80 characters on one line."))?;
-    let mut tx = app.database.write().await?;
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE person SET display_name = $1 WHERE id = $2")
-            .bind(name)
-            .bind(signed.person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    tx.commit().await?;
+    crate::sso::rename(&app, signed.person, &name).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

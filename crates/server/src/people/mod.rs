@@ -1,5 +1,6 @@
 //! People: who they are, and what may be their address, name and password.
 
+pub(crate) mod addresses;
 pub mod events;
 pub mod hashing;
 pub mod me;

@@ -19,7 +19,7 @@ use wire::push::{Envelope, Push};
 use self::rules::Erased;
 use super::jobs::{self, Kind};
 use super::scrub::Phrases;
-use super::{figures, hooks, map, organisation, rewrite};
+use super::{figures, hooks, labels, map, organisation, rewrite};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::database::Tenant;
@@ -80,6 +80,7 @@ async fn going_along(app: &App, person: PersonId) -> Result<Vec<OrganisationId>,
             found => found.map_err(|fault| refused(&fault))?,
         };
         if organisation.owners != BTreeSet::from([person]) {
+            crate::sso::may_erase_owner(app, &organisation, person).await?;
             continue;
         }
         let name = &organisation.name;
@@ -201,10 +202,10 @@ async fn erase_member(
         leave(app, org, person).await?;
     }
     let mut tx = app.database.read_in(org).await?;
-    let sql = "SELECT email FROM sso_identity WHERE organisation_id = $1 AND person_id = $2 AND email IS NOT NULL";
-    let told: Vec<(String,)> = fetch_all!(&mut tx, sql, org.uuid(), person.uuid())?;
+    let sql = "SELECT email, login FROM sso_identity WHERE organisation_id = $1 AND person_id = $2";
+    let told: Vec<(Option<String>, Option<String>)> = fetch_all!(&mut tx, sql, org.uuid(), person.uuid())?;
     drop(tx);
-    emails.extend(told.into_iter().map(|(email,)| email));
+    emails.extend(told.into_iter().flat_map(|(email, login)| email.into_iter().chain(login)));
 
     // only the name that everybody saw: one that a person can change at will would let them strike any phrase from all posts
     let namesake = members(app, org).await?.iter().any(|other| other.person != person && other.name == member.name);
@@ -219,6 +220,7 @@ async fn erase_member(
     // before the ledger, which has the name, and whose change makes devices fetch the figures
     figures::scrub(app, org, &rules.phrases).await?;
     hooks::scrub(app, org, &rules.phrases).await?;
+    labels::scrub(app, org, person, &rules.phrases).await?;
     rewrite::erase(app, org, &rules, (Cause::Account, person)).await?;
     // uploads that never got a record
     for file in rules.uploads.iter().filter(|_| rules.removes_content) {
@@ -237,7 +239,13 @@ pub(super) async fn erase(app: &App, person: PersonId, keep_content: bool) -> Re
     let email = email.map(|(email,)| email);
     let guests: Vec<(Uuid, Uuid)> =
         fetch_all!(&mut tx, "SELECT organisation_id, person_id FROM guest WHERE email = $1", email.as_deref())?;
+    let sql = "SELECT DISTINCT organisation_id FROM invitation WHERE email = $1";
+    let invited_to: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, email.as_deref())?;
     drop(tx);
+    // these have the address even if the person never joined
+    for (org,) in invited_to {
+        labels::scrub(app, OrganisationId::new(org), person, &Phrases::new(None, email.as_slice())).await?;
+    }
 
     let mut memberships: Vec<_> = organisations(app, person).await?.into_iter().map(|org| (org, person)).collect();
     memberships.extend(guests.iter().map(|(org, guest)| (OrganisationId::new(*org), PersonId::new(*guest))));
@@ -250,6 +258,7 @@ pub(super) async fn erase(app: &App, person: PersonId, keep_content: bool) -> Re
     for (_, guest) in guests {
         map::delete_person(&mut tx, PersonId::new(guest), None).await?;
     }
+    crate::sso::remember_erased(&mut tx, app, person, email.as_deref()).await?;
     map::delete_person(&mut tx, person, email.as_deref()).await?;
     let sql = "UPDATE person SET email = NULL, password_hash = NULL, display_name = $1 WHERE id = $2";
     execute!(&mut tx, sql, ERASED_NAME, person.uuid())?;

@@ -76,7 +76,7 @@ const PERSON: &[&str] = &["person_id"];
 pub const TABLES: &[Table] = &[
     // accounts and sessions
     Table::new("person").keeping(&["id"], "id, email, display_name, created_at").exempt("the row is emptied"),
-    Table::new("identity").of_person(PERSON, "issuer, subject, created_at"),
+    Table::new("identity").of_person(PERSON, "issuer, subject, created_at, directory_id"),
     Table::new("authorization_code").of_person(PERSON, ""),
     Table::new("account_visit").of_person(PERSON, ""),
     Table::new("session").of_person(PERSON, "started_at, device_id, ended_at, ended_for"),
@@ -123,9 +123,11 @@ pub const TABLES: &[Table] = &[
     Table::new("sso_policy").of_organisation("required_at"),
     Table::new("sso_domain").of_organisation("domain, verified_at"),
     Table::new("sso_identity")
-        .of_person(PERSON, "organisation_id, issuer, subject, email, created_at")
+        .of_person(PERSON, "organisation_id, issuer, subject, email, created_at, directory_id, login")
         .by_email()
-        .of_organisation("person_id, issuer, subject, email, created_at"),
+        .of_organisation("person_id, issuer, subject, email, created_at, directory_id, login"),
+    Table::new("sso_former").of_organisation(""),
+    Table::new("sso_test").of_person(PERSON, "organisation_id, report").of_organisation(""),
     Table::new("sso_login").follows("identity_provider"),
     Table::new("sso_proof").follows("session"),
     Table::new("sso_flow").of_person(PERSON, ""),
@@ -138,13 +140,18 @@ pub const TABLES: &[Table] = &[
     Table::new("publisher_seen").follows("device").of_organisation(""),
     Table::new("content_index").keeping(&["creator_id"], "").of_organisation(""),
     Table::new("content_cursor").of_organisation(""),
-    Table::new("webhook").of_organisation("id, url, events, enabled, created_at"),
+    Table::new("webhook")
+        .keeping(&["created_by"], "")
+        .of_organisation("id, url, events, enabled, created_at, created_by"),
     Table::new("webhook_delivery").follows("webhook").of_organisation(""),
     // privacy
     Table::new("subscription").keeping(&["changed_by"], "").of_organisation("state, customer"),
     Table::new("plan_catalogue").exempt("the operator's plans"),
     Table::new("organisation_privacy").of_organisation("retention, delete_at"),
     Table::new("erasure").exempt("only the ids of what was erased"),
+    // operations
+    Table::new("alert").of_person(PERSON, "").of_organisation(""),
+    Table::new("server_key").exempt("names the server's key"),
 ];
 
 /// Deletes a person's rows. The transaction must see all tenants.

@@ -5,6 +5,7 @@ mod export;
 mod figures;
 mod hooks;
 mod jobs;
+mod labels;
 pub mod map;
 mod organisation;
 mod retention;

@@ -17,6 +17,11 @@ impl Phrases {
         Self(emails.iter().cloned().chain(name).map(|phrase| phrase.to_ascii_lowercase()).collect())
     }
 
+    /// For short labels, where a name of one word is unlikely to be anything else.
+    pub(super) fn with_bare_name(&self) -> Self {
+        Self(self.0.iter().map(|phrase| phrase.trim_start_matches('@').to_owned()).collect())
+    }
+
     /// Replaces the phrases in every string of a value. Returns whether there were any.
     pub(super) fn scrub(&self, value: &mut Value) -> bool {
         let mut found = false;

@@ -39,7 +39,7 @@ impl FromRequestParts<App> for Caller {
 
     async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, Error> {
         let signed = Signed::from_request_parts(parts, app).await?;
-        let grant: Option<Grant> = parts.extensions.remove();
+        let grant: Option<Grant> = parts.extensions.get().cloned();
         let bound = match &grant {
             Some(grant) => Some(grant.organisation),
             None => sso::confined_to(app, signed.session).await?,
@@ -55,6 +55,10 @@ impl Caller {
 
     pub(super) fn has(&self, scope: ApiScope) -> bool {
         self.grant.as_ref().is_none_or(|grant| grant.scopes.contains(&scope))
+    }
+
+    pub(super) const fn is_token(&self) -> bool {
+        self.grant.is_some()
     }
 
     pub(super) const fn bound_to(&self) -> Option<OrganisationId> {
@@ -85,15 +89,7 @@ impl Caller {
         if self.bound_to().is_some_and(|bound| bound != org) {
             return Ok(None);
         }
-        let (mut organisation, mut member) = (None, None);
-        for record in records(app, org, &[Key::Organisation(org), Key::Member(self.person())]).await? {
-            match record {
-                Record::Organisation(found) => organisation = Some(found),
-                Record::Member(found) if found.is_active() => member = Some(found),
-                _ => {}
-            }
-        }
-        Ok(organisation.zip(member).map(|(organisation, member)| Membership { organisation, member }))
+        Membership::of(app, org, self.person()).await
     }
 
     /// An organisation that the caller isn't in looks like one that doesn't exist.
@@ -134,6 +130,23 @@ impl Caller {
 }
 
 impl Membership {
+    /// `None` unless the person is an active member.
+    pub(crate) async fn of(app: &App, org: OrganisationId, person: PersonId) -> Result<Option<Self>, Error> {
+        let (mut organisation, mut member) = (None, None);
+        for record in records(app, org, &[Key::Organisation(org), Key::Member(person)]).await? {
+            match record {
+                Record::Organisation(found) => organisation = Some(found),
+                Record::Member(found) if found.is_active() => member = Some(found),
+                _ => {}
+            }
+        }
+        Ok(organisation.zip(member).map(|(organisation, member)| Self { organisation, member }))
+    }
+
+    pub(crate) fn may(&self, right: Right) -> bool {
+        self.member.may(right, &self.organisation.roles)
+    }
+
     pub(crate) const fn id(&self) -> OrganisationId {
         self.organisation.id
     }
@@ -144,7 +157,7 @@ impl Membership {
 
     /// Checks the role before work that happens outside the ledger. A refusal goes into the audit log as `action`.
     pub(crate) async fn require(&self, app: &App, right: Right, action: &str) -> Result<(), Error> {
-        match self.member.may(right, &self.organisation.roles) {
+        match self.may(right) {
             true => Ok(()),
             false => Err(witness::denied(app, self.id(), self.member.person, action).await),
         }
@@ -152,19 +165,30 @@ impl Membership {
 
     /// Every record of one kind, for the kinds that an organisation has few of. `first` is that kind's key with the nil id.
     pub(super) async fn all(&self, app: &App, first: Key) -> Result<Vec<Record>, Error> {
-        const PAGE: Page = Page { rows: 100, bytes: 4 * 1024 * 1024 };
-        let mut tx = app.ledger.store().read(self.id()).await.map_err(stored)?;
-        let (mut all, mut after) = (Vec::new(), first);
-        loop {
-            let rows = tx.rows_by_key(&[domain::Scope::Organisation], Some(after), PAGE).await.map_err(stored)?;
-            let Some(last) = rows.last() else { return Ok(all) };
-            after = last.key;
-            for row in rows {
-                if kind_of(row.key) != kind_of(first) {
-                    return Ok(all);
-                }
-                all.push(row.record().map_err(stored)?);
+        of_kind(app, self.id(), first, usize::MAX, Some).await
+    }
+}
+
+/// Up to `limit` of the organisation-wide records that follow a key, are of its kind and pass `pick`.
+pub(crate) async fn of_kind<T>(
+    app: &App,
+    org: OrganisationId,
+    first: Key,
+    limit: usize,
+    pick: fn(Record) -> Option<T>,
+) -> Result<Vec<T>, Error> {
+    const PAGE: Page = Page { rows: 100, bytes: 4 * 1024 * 1024 };
+    let mut tx = app.ledger.store().read(org).await.map_err(stored)?;
+    let (mut all, mut after) = (Vec::new(), first);
+    loop {
+        let rows = tx.rows_by_key(&[domain::Scope::Organisation], Some(after), PAGE).await.map_err(stored)?;
+        let Some(last) = rows.last() else { return Ok(all) };
+        after = last.key;
+        for row in rows {
+            if kind_of(row.key) != kind_of(first) || all.len() >= limit {
+                return Ok(all);
             }
+            all.extend(pick(row.record().map_err(stored)?));
         }
     }
 }
@@ -174,13 +198,13 @@ pub(super) fn require_api(app: &App, subscription: Option<&Subscription>) -> Res
 }
 
 /// The records that exist among these keys; none if the organisation doesn't.
-pub(super) async fn records(app: &App, org: OrganisationId, keys: &[Key]) -> Result<Vec<Record>, Error> {
+pub(crate) async fn records(app: &App, org: OrganisationId, keys: &[Key]) -> Result<Vec<Record>, Error> {
     match app.ledger.records(org, keys).await {
         Err(wire::Fault::AccessRevoked) => Ok(Vec::new()),
         found => found.map_err(|fault| refused(&fault)),
     }
 }
 
-pub(super) fn stored(error: ledger::StoreError) -> Error {
+pub(crate) fn stored(error: ledger::StoreError) -> Error {
     refused(&error.into())
 }

@@ -43,6 +43,7 @@ pub(crate) struct ApprovalChain {
     applies_to_all: bool,
     platform_identity_ids: Vec<Uuid>,
     steps: Vec<ApprovalStep>,
+    reschedule_needs_approval: bool,
     created_at: Time,
 }
 page!(ApprovalChainList of ApprovalChain);
@@ -65,6 +66,7 @@ impl From<Chain> for ApprovalChain {
             applies_to_all: chain.text.covers.is_everything(),
             platform_identity_ids: chain.text.covers.accounts.into_iter().map(AccountId::uuid).collect(),
             steps: chain.text.steps.into_iter().map(step).collect(),
+            reschedule_needs_approval: chain.text.time_counts,
             created_at: Time(chain.created_at),
         }
     }
@@ -79,6 +81,8 @@ pub(crate) struct NewApprovalChain {
     /// Limits the chain to content for these identities. Default: all content.
     #[serde(default)]
     platform_identity_ids: Vec<Uuid>,
+    /// An approval covers the time too, so publishing at another time needs a new one. Default: `true`.
+    reschedule_needs_approval: Option<bool>,
 }
 
 /// List approval chains
@@ -150,7 +154,8 @@ async fn chain_text(app: &App, org: OrganisationId, new: NewApprovalChain) -> Re
         });
     }
     let covers = Covers { accounts: accounts.into_iter().collect(), ..Covers::default() };
-    Ok(ChainText { name, covers, steps, ..ChainText::default() })
+    let time_counts = new.reschedule_needs_approval.unwrap_or(true);
+    Ok(ChainText { name, covers, steps, time_counts, ..ChainText::default() })
 }
 
 /// Delete an approval chain

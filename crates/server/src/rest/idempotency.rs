@@ -4,23 +4,25 @@
 //! and its key is free again. If the server fails midway, the retry runs again with the same [`NewId`] and finds what the first
 //! attempt created.
 
+pub(crate) mod stored;
+
 use axum::body::{Body, HttpBody as _};
 use axum::extract::{FromRequestParts, Request};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::request::Parts;
 use http::{HeaderName, HeaderValue, StatusCode, header};
-use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use tracing::Instrument as _;
 use uuid::Uuid;
 
+use self::stored::Reply;
+use super::caller::Caller;
 use super::parse::buffered;
 use super::tokens::Grant;
 use crate::app::App;
 use crate::error::{Code, Error};
 use crate::keys::Use;
-use crate::policy::Signed;
 use crate::{id, on};
 
 const HEADER: &str = "Idempotency-Key";
@@ -43,16 +45,9 @@ impl FromRequestParts<App> for NewId {
     }
 }
 
-#[derive(Serialize, Deserialize)]
-struct Reply {
-    status: u16,
-    headers: Vec<(String, String)>,
-    body: String,
-}
-
 enum Claim {
     Run(NewId),
-    Replay(Response),
+    Replay(Reply),
 }
 
 pub(crate) fn applies(request: &Request) -> bool {
@@ -64,7 +59,10 @@ pub(crate) async fn run(app: &App, request: Request, next: Next) -> Response {
 }
 
 async fn once(app: &App, request: Request, next: Next) -> Result<Response, Error> {
-    let person = request.extensions().get::<Signed>().ok_or(Code::Unauthenticated)?.person.uuid();
+    let (mut parts, body) = request.into_parts();
+    let caller = Caller::from_request_parts(&mut parts, app).await?;
+    let (person, path) = (caller.person().uuid(), parts.uri.path().to_owned());
+    let request = Request::from_parts(parts, body);
     let key = request.headers().get(HEADER).map(HeaderValue::as_bytes).unwrap_or_default();
     if key.is_empty() || key.len() > KEY_MAX {
         return Err(Error::field(HEADER, "Expected 1 to 255 characters."));
@@ -76,12 +74,12 @@ async fn once(app: &App, request: Request, next: Next) -> Result<Response, Error
     let target = format!("{} {}", request.method(), request.uri().path_and_query().map_or("", |path| path.as_str()));
     let prints = app.keys.macs(Use::Request, &[target.as_bytes(), Sha256::digest(&body).as_slice()]);
     match claim(app, &hash, person, &prints).await? {
-        Claim::Replay(response) => return Ok(response),
+        Claim::Replay(reply) => return reply.replay(app, &caller, &path).await,
         Claim::Run(id) => drop(request.extensions_mut().insert(id)),
     }
     let app = app.clone();
     // in a task, so that the reply is stored even if the client hangs up
-    let work = async move { remember(&app, &hash, next.run(request).await).await };
+    let work = async move { remember(&app, &caller, &path, &hash, next.run(request).await).await };
     tokio::spawn(work.in_current_span()).await.map_err(|error| Error::internal("request", &error))?
 }
 
@@ -109,7 +107,9 @@ async fn claim(app: &App, hash: &[u8; 32], person: Uuid, prints: &[[u8; 32]]) ->
         return Err(Error::field(HEADER, "This key was already used for a different request."));
     }
     if let Some(sealed) = reply {
-        return replay(app, hash, &sealed).map(Claim::Replay).ok_or_else(|| Error::internal("replay", &"unreadable"));
+        return Reply::open(app, hash, &sealed)
+            .map(Claim::Replay)
+            .ok_or_else(|| Error::internal("replay", &"unreadable"));
     }
     if locked_until > now {
         let busy = Error::with(Code::Conflict, "A request with this key is still in progress.").at(HEADER);
@@ -123,14 +123,13 @@ async fn claim(app: &App, hash: &[u8; 32], person: Uuid, prints: &[[u8; 32]]) ->
     Ok(Claim::Run(NewId(new_id)))
 }
 
-fn replay(app: &App, hash: &[u8; 32], sealed: &[u8]) -> Option<Response> {
-    let reply: Reply = serde_json::from_slice(&app.keys.open_sealed(hash, sealed)?).ok()?;
-    let response = Response::builder().status(reply.status).header("idempotent-replayed", "true");
-    let response = reply.headers.into_iter().fold(response, |response, (name, value)| response.header(name, value));
-    response.body(Body::from(reply.body)).ok()
-}
-
-async fn remember(app: &App, hash: &[u8; 32], response: Response) -> Result<Response, Error> {
+async fn remember(
+    app: &App,
+    caller: &Caller,
+    path: &str,
+    hash: &[u8; 32],
+    response: Response,
+) -> Result<Response, Error> {
     let (parts, mut body) = response.into_parts();
     let mut sealed = None;
     if parts.status.is_success() && body.size_hint().exact().is_some_and(|size| size <= REPLY_MAX as u64) {
@@ -138,9 +137,9 @@ async fn remember(app: &App, hash: &[u8; 32], response: Response) -> Result<Resp
         if let Ok(text) = std::str::from_utf8(&bytes) {
             let kept = |name: HeaderName| Some((name.to_string(), parts.headers.get(name)?.to_str().ok()?.to_owned()));
             let headers = KEPT_HEADERS.into_iter().filter_map(kept).collect();
-            let reply = Reply { status: parts.status.as_u16(), headers, body: text.to_owned() };
-            let plain = serde_json::to_vec(&reply).map_err(|error| Error::internal("reply", &error))?;
-            sealed = Some(app.keys.seal(hash, &zeroize::Zeroizing::new(plain))?);
+            let mut reply = Reply { status: parts.status.as_u16(), headers, body: text.to_owned(), role: None };
+            reply.note_role(app, caller, path).await;
+            sealed = Some(reply.seal(app, hash)?);
         }
         body = Body::from(bytes);
     }

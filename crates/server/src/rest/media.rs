@@ -1,27 +1,28 @@
-//! Image uploads. They are processed as in the app: turned upright, scaled down, and stripped of location and camera data.
+//! The media library. Uploads are processed as in the app: turned upright, scaled down, and stripped of location and camera data.
 
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use axum::extract::{Request, State};
-use domain::id::MediaId;
+use axum::response::Response;
+use domain::id::{MediaId, OrganisationId};
 use domain::media::{Media, MediaType};
 use domain::post::Content;
 use domain::team::Right;
 use domain::{Key, Mutation, Record};
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use imaging::{Decoders, Format, Problem as Flaw};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use uuid::Uuid;
 
-use super::caller::{Caller, records};
+use super::caller::{Caller, of_kind, records};
 use super::parse::buffered;
-use super::shapes::one_line;
+use super::shapes::{Paging, bad_cursor, one_line, page};
 use super::write;
 use crate::app::App;
 use crate::error::{Code, Error};
-use crate::extract::Query;
+use crate::extract::{Path, Query};
 
 /// Bounds the memory that uploads take: a file has up to 30 MiB, and a decoded one up to 256 MiB.
 #[derive(Debug)]
@@ -59,6 +60,101 @@ pub(crate) struct MediaFile {
     width: u32,
     height: u32,
     size: u64,
+}
+page!(MediaList of MediaFile);
+
+impl MediaFile {
+    fn of(org: OrganisationId, media: Media) -> Self {
+        Self {
+            id: media.id.to_string(),
+            organization_id: org.uuid(),
+            name: media.name,
+            alt_text: media.alt,
+            content_type: media.kind.mime(),
+            width: media.width,
+            height: media.height,
+            size: media.bytes,
+        }
+    }
+}
+
+#[derive(Debug, Default, Deserialize, utoipa::IntoParams)]
+#[serde(default, deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct MediaFilter {
+    /// Needed only if you're in several organisations.
+    organization_id: Option<Uuid>,
+    /// 1 to 100. Default: 50.
+    limit: Option<u32>,
+    /// The previous page's `next_cursor`.
+    cursor: Option<String>,
+}
+
+#[derive(Debug, Default, Deserialize, utoipa::IntoParams)]
+#[serde(default, deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct InOrganization {
+    /// Needed only if you're in several organisations.
+    organization_id: Option<Uuid>,
+}
+
+/// List media
+#[utoipa::path(get, path = "/media", tag = "Media", params(MediaFilter), responses((status = 200, body = MediaList)))]
+pub(crate) async fn list_media(
+    State(app): State<App>,
+    caller: Caller,
+    Query(filter): Query<MediaFilter>,
+) -> Result<axum::Json<MediaList>, Error> {
+    let org = caller.choose(&app, filter.organization_id).await?.id();
+    let limit = Paging { limit: filter.limit, cursor: None }.limit()?;
+    let after = match filter.cursor {
+        Some(cursor) => cursor.parse().map_err(|_| bad_cursor())?,
+        None => MediaId::from_digest([0; 32]),
+    };
+    let listed = |record| match record {
+        Record::Media(media) if !media.deleted => Some(media),
+        _ => None,
+    };
+    let mut files = of_kind(&app, org, Key::Media(after), limit + 1, listed).await?;
+    let more = files.len() > limit;
+    files.truncate(limit);
+    let next_cursor = files.last().filter(|_| more).map(|last| last.id.to_string());
+    Ok(axum::Json(MediaList { data: files.into_iter().map(|media| MediaFile::of(org, media)).collect(), next_cursor }))
+}
+
+/// Get media
+///
+/// Also finds a file that was removed from the library, since content may still use it.
+#[utoipa::path(get, path = "/media/{id}", tag = "Media", params(("id" = String, Path), InOrganization),
+    responses((status = 200, body = MediaFile)))]
+pub(crate) async fn get_media(
+    State(app): State<App>,
+    caller: Caller,
+    Path(id): Path<MediaId>,
+    Query(within): Query<InOrganization>,
+) -> Result<axum::Json<MediaFile>, Error> {
+    let org = caller.choose(&app, within.organization_id).await?.id();
+    match records(&app, org, &[Key::Media(id)]).await?.pop() {
+        Some(Record::Media(media)) => Ok(axum::Json(MediaFile::of(org, media))),
+        _ => Err(Code::NotFound.into()),
+    }
+}
+
+/// Download a media file
+#[utoipa::path(get, path = "/media/{id}/file", tag = "Media", params(("id" = String, Path), InOrganization), responses(
+    (status = 200, description = "The file", content_type = "*/*", body = String),
+    (status = 206, description = "The requested `Range`", content_type = "*/*", body = String),
+    (status = 416, description = "It has no such range"),
+))]
+pub(crate) async fn download_media(
+    State(app): State<App>,
+    caller: Caller,
+    Path(id): Path<wire::Digest>,
+    Query(within): Query<InOrganization>,
+    headers: HeaderMap,
+) -> Result<Response, Error> {
+    let org = caller.choose(&app, within.organization_id).await?.id();
+    crate::media::give(&app, org, id, &headers).await
 }
 
 /// Upload an image
@@ -118,17 +214,7 @@ pub(crate) async fn upload_media(
     let Some(Record::Media(media)) = records(&app, org, &[Key::Media(id)]).await?.pop() else {
         return Err(Code::NotFound.into());
     };
-    let file = MediaFile {
-        id: id.to_string(),
-        organization_id: org.uuid(),
-        name: media.name,
-        alt_text: media.alt,
-        content_type: kind.mime(),
-        width: media.width,
-        height: media.height,
-        size: media.bytes,
-    };
-    Ok((StatusCode::CREATED, axum::Json(file)))
+    Ok((StatusCode::CREATED, axum::Json(MediaFile::of(org, media))))
 }
 
 fn on_path(name: &str) -> Option<PathBuf> {

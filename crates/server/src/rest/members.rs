@@ -1,15 +1,16 @@
 //! Members. Adding one sends an invitation: nobody becomes a member without accepting it.
 
 use axum::extract::State;
+use domain::api::ApiScope;
 use domain::id::{OrganisationId, PersonId};
-use domain::team::{self, Role};
+use domain::team::{self, Right, Role};
 use domain::{Key, Mutation, Record};
 use http::StatusCode;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use super::caller::Caller;
+use super::caller::{Caller, Membership};
 use super::content::recount;
 use super::organizations::Organization;
 use super::shapes::{Paging, Time, page};
@@ -61,6 +62,8 @@ pub(crate) struct Member {
     /// The same as their `user_id`.
     id: Uuid,
     name: String,
+    /// Owners and administrators see every member's verified address; others see their own.
+    email: Option<String>,
     role: MemberRole,
     joined_at: Time,
 }
@@ -71,9 +74,31 @@ impl From<team::Member> for Member {
         Self {
             id: member.person.uuid(),
             name: member.name,
+            email: None,
             role: member.role.into(),
             joined_at: Time(member.joined_at),
         }
+    }
+}
+
+async fn add_addresses(app: &App, viewer: &Membership, members: &mut [Member]) -> Result<(), Error> {
+    let mut tx = app.database.read_in(viewer.id()).await?;
+    for member in members {
+        let person = PersonId::new(member.id);
+        if person == viewer.member.person || viewer.may(Right::Members) {
+            member.email = people::addresses::of_member(&mut tx, viewer.id(), person).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Whoever holds a leaked token must not be able to take the organisation over.
+fn no_owners_by_token(caller: &Caller, concerns_owner: bool) -> Result<(), Error> {
+    match caller.is_token() && concerns_owner {
+        true => {
+            Err(Error::with(Code::Forbidden, "An API token can't add, change or remove an owner. Sign in instead."))
+        }
+        false => Ok(()),
     }
 }
 
@@ -86,12 +111,14 @@ pub(crate) async fn list_members(
     Path(id): Path<OrganisationId>,
     Query(paging): Query<Paging>,
 ) -> Result<axum::Json<MemberList>, Error> {
-    let records = caller.member_of(&app, id).await?.all(&app, Key::Member(PersonId::new(Uuid::nil()))).await?;
+    let membership = caller.member_of(&app, id).await?;
+    let records = membership.all(&app, Key::Member(PersonId::new(Uuid::nil()))).await?;
     let members = records.into_iter().filter_map(|record| match record {
         Record::Member(member) if member.is_active() => Some(Member::from(member)),
         _ => None,
     });
-    let (data, next_cursor) = paging.cut(members.collect(), |member| member.id)?;
+    let (mut data, next_cursor) = paging.cut(members.collect(), |member| member.id)?;
+    add_addresses(&app, &membership, &mut data).await?;
     Ok(axum::Json(MemberList { data, next_cursor }))
 }
 
@@ -104,6 +131,9 @@ pub(crate) struct NewMember {
     role: Option<MemberRole>,
     /// Limits them to these personas. Default: all.
     persona_ids: Option<Vec<Uuid>>,
+    /// Whoever has the link may accept it, once, whatever their email address. Default: `false`.
+    #[serde(default)]
+    anyone_with_link: bool,
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -132,11 +162,12 @@ pub(crate) async fn invite_member(
 ) -> Result<(StatusCode, axum::Json<MemberInvitation>), Error> {
     caller.member_of(&app, id).await?;
     let role = new.role.unwrap_or(MemberRole::Creator).built_in("role")?;
+    no_owners_by_token(&caller, role == Role::Owner)?;
     let email = people::email(&new.email).ok_or_else(|| Error::field("email", "Enter a valid email address."))?;
     if new.persona_ids.as_ref().is_some_and(|ids| ids.len() > team::Member::PERSONAS_MAX) {
         return Err(Error::field("persona_ids", "A member can have up to 500 personas."));
     }
-    let invite = Invite { email, role, personas: new.persona_ids, anyone_with_link: false };
+    let invite = Invite { email, role, personas: new.persona_ids, anyone_with_link: new.anyone_with_link };
     let sent = invitations::invite(State(app), caller.signed, Path(id), Json(invite)).await?.0;
     let invitation = MemberInvitation {
         id: sent.id,
@@ -186,10 +217,16 @@ pub(crate) async fn update_member(
     Path2(id, person): Path2<OrganisationId, PersonId>,
     Json(update): Json<MemberUpdate>,
 ) -> Result<axum::Json<Member>, Error> {
-    caller.member_of(&app, id).await?;
-    write::apply(&app, &caller, id, &[Mutation::ChangeRole { person, role: update.role.built_in("role")? }]).await?;
+    let membership = caller.member_of(&app, id).await?;
+    let role = update.role.built_in("role")?;
+    no_owners_by_token(&caller, role == Role::Owner || membership.organisation.owners.contains(&person))?;
+    write::apply(&app, &caller, id, &[Mutation::ChangeRole { person, role }]).await?;
     recount(&app, &caller, id).await;
-    Ok(axum::Json(app.ledger.member(id, person).await.map_err(|fault| refused(&fault))?.into()))
+    let mut member = Member::from(app.ledger.member(id, person).await.map_err(|fault| refused(&fault))?);
+    if caller.has(ApiScope::OrganizationRead) {
+        add_addresses(&app, &membership, std::slice::from_mut(&mut member)).await?;
+    }
+    Ok(axum::Json(member))
 }
 
 /// Remove a member
@@ -202,7 +239,8 @@ pub(crate) async fn remove_member(
     caller: Caller,
     Path2(id, person): Path2<OrganisationId, PersonId>,
 ) -> Result<StatusCode, Error> {
-    caller.member_of(&app, id).await?;
+    let owners = caller.member_of(&app, id).await?.organisation.owners;
+    no_owners_by_token(&caller, owners.contains(&person))?;
     if person == caller.person() {
         write::apply(&app, &caller, id, &[Mutation::Leave]).await?;
     } else {

@@ -5,7 +5,7 @@
 
 mod auth;
 mod batch;
-mod caller;
+pub(crate) mod caller;
 mod chains;
 pub(crate) mod content;
 mod describe;
@@ -15,6 +15,7 @@ mod media;
 mod members;
 mod organizations;
 pub(crate) mod parse;
+mod personas;
 pub(crate) mod publishers;
 mod scope;
 pub(crate) mod shapes;
@@ -102,7 +103,10 @@ pub fn rows() -> Vec<Row> {
         Row::new(Signed, routes!(review::approve_content)),
         Row::new(Signed, routes!(review::request_changes)),
         Row::new(Signed, routes!(review::reject_content)),
-        large(imaging::FILE_MAX, routes!(media::upload_media)),
+        large(imaging::FILE_MAX, routes!(media::list_media, media::upload_media)),
+        Row::new(Signed, routes!(media::get_media)),
+        Row { time_max: None, ..Row::new(Signed, routes!(media::download_media)) },
+        Row::new(Signed, routes!(personas::list_personas)),
         Row::new(Signed, routes!(identities::list_platform_identities, identities::create_platform_identity)),
         Row::new(
             Signed,

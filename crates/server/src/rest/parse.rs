@@ -7,6 +7,7 @@ use axum::extract::{FromRequest, Request};
 use bytes::Bytes;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
+use serde_json::Value;
 use serde_path_to_error::Path;
 
 use crate::error::{Code, Error};
@@ -29,11 +30,34 @@ pub(crate) fn json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Error> {
         false => syntax(error.inner()),
     })?;
     reader.end().map_err(|error| syntax(&error))?;
+    // JSON has a control character only as an escape
+    if bytes.windows(2).any(|pair| matches!(pair, b"\\u" | b"\\b")) {
+        printable("", &serde_json::from_slice(bytes).map_err(|error| syntax(&error))?)?;
+    }
     Ok(value)
 }
 
+/// Refuses control characters other than white space, which break exports and terminals. A password may have any.
+fn printable(field: &str, value: &Value) -> Result<(), Error> {
+    match value {
+        Value::String(text)
+            if !field.ends_with("password") && text.contains(|c: char| c < ' ' && !c.is_whitespace()) =>
+        {
+            let field: String = field.trim_start_matches('.').chars().take(FIELD_MAX).collect();
+            Err(Error::field(field, "Remove NUL and other control characters."))
+        }
+        Value::Array(all) => all.iter().enumerate().try_for_each(|(at, one)| printable(&format!("{field}[{at}]"), one)),
+        Value::Object(all) => all.iter().try_for_each(|(name, one)| printable(&format!("{field}.{name}"), one)),
+        _ => Ok(()),
+    }
+}
+
 pub(crate) fn query<T: DeserializeOwned>(query: &str) -> Result<T, Error> {
-    let reader = serde_urlencoded::Deserializer::new(url::form_urlencoded::parse(query.as_bytes()));
+    let pairs = url::form_urlencoded::parse(query.as_bytes());
+    for (name, value) in pairs {
+        printable(&name, &value.into())?;
+    }
+    let reader = serde_urlencoded::Deserializer::new(pairs);
     serde_path_to_error::deserialize(reader).map_err(|error| invalid(error.path(), error.inner()))
 }
 

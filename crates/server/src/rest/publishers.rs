@@ -40,7 +40,7 @@ impl Default for Heard {
 
 /// The publishers and accounts that a push takes on, by the numbers of their mutations.
 pub(crate) fn offers(push: &Push) -> Vec<(u64, Uuid)> {
-    const KINDS: [&str; 3] = ["offer_publishing\"", "connect_account\"", "reconnect\""];
+    const KINDS: [&str; 4] = ["offer_publishing\"", "connect_account\"", "reconnect\"", "record_profile\""];
     let is_offer = |body: &str| {
         body.strip_prefix(r#"{"mutation":""#).is_some_and(|rest| KINDS.iter().any(|kind| rest.starts_with(kind)))
     };
@@ -49,7 +49,10 @@ pub(crate) fn offers(push: &Push) -> Vec<(u64, Uuid)> {
         match *mutation {
             Mutation::OfferPublishing { publisher, .. } => Some((one.n, publisher.uuid())),
             Mutation::ConnectAccount { account } => Some((one.n, account.id.uuid())),
-            Mutation::Reconnect { account, .. } => Some((one.n, account.uuid())),
+            // only the computer with the login can read a profile, and it may be a new device after a sign-out
+            Mutation::Reconnect { account, .. } | Mutation::RecordProfile { account, .. } => {
+                Some((one.n, account.uuid()))
+            }
             _ => None,
         }
     });

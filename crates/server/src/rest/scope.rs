@@ -13,7 +13,7 @@ pub fn required_scope(method: &Method, route: &str) -> Option<ApiScope> {
     let reads = matches!(*method, Method::GET | Method::HEAD);
     let segments: Vec<&str> = route.split('/').skip(1).collect();
     Some(match (segments.as_slice(), reads) {
-        (["content"] | ["content", _], true) => ContentRead,
+        (["content"] | ["content", _] | ["media", ..], true) => ContentRead,
         (["content" | "media"] | ["content", _], false) => ContentWrite,
         (["content", _, "publish"], _) => ContentPublish,
         (["content", _, "approve" | "request-changes" | "reject"], _) => ContentApprove,
@@ -23,7 +23,7 @@ pub fn required_scope(method: &Method, route: &str) -> Option<ApiScope> {
         // a token must not outlive itself by creating another
         (["organizations", _, "api-tokens", ..], _) => return None,
         (["plans" | "organizations"] | ["organizations", _], true)
-        | (["organizations", _, "members" | "approval-chains" | "publishers" | "plan" | "usage"], true) => {
+        | (["organizations", _, "members" | "approval-chains" | "personas" | "publishers" | "plan" | "usage"], true) => {
             OrganizationRead
         }
         (["organizations", _, ..], _) => OrganizationAdmin,

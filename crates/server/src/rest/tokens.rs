@@ -16,6 +16,7 @@ use super::idempotency::NewId;
 use super::required_scope;
 use super::shapes::{Time, TokenScope, one_line, page};
 use crate::app::App;
+use crate::database::statement::execute;
 use crate::database::{Database, Tenant, Tx};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
@@ -108,6 +109,10 @@ pub(crate) async fn admit_token(app: &App, request: &mut Request) -> Result<Sign
     if !grant.scopes.contains(&scope) {
         return Err(missing_scope(scope));
     }
+    // an export holds the text of every post
+    if route.ends_with("/export") && !grant.scopes.contains(&ApiScope::ContentRead) {
+        return Err(missing_scope(ApiScope::ContentRead));
+    }
     let named = request.uri().path().strip_prefix("/organizations/").and_then(|rest| rest.split('/').next());
     if named.is_some_and(|named| named.parse::<OrganisationId>() != Ok(grant.organisation)) {
         return Err(Code::NotFound.into());
@@ -126,7 +131,7 @@ pub(super) fn missing_scope(scope: ApiScope) -> Error {
     Error::with(Code::Forbidden, format!("This token doesn't have the scope {}.", scope.wire()))
 }
 
-/// Revokes a person's tokens in one organisation, or in all.
+/// Revokes a person's tokens in one organisation, or in all. For one, which they are joining again, also their rules' secret URLs.
 pub(crate) async fn revoke_tokens(
     tx: &mut Tx,
     person: PersonId,
@@ -134,7 +139,11 @@ pub(crate) async fn revoke_tokens(
 ) -> Result<(), sqlx::Error> {
     let sql = "DELETE FROM api_token WHERE person_id = $1 AND organisation_id = coalesce($2, organisation_id)";
     let (person, org) = (person.uuid(), org.map(OrganisationId::uuid));
-    tx.across(async move |tx| on!(tx, c => sqlx::query(sql).bind(person).bind(org).execute(c).await.map(drop))).await
+    tx.across(async move |tx| {
+        execute!(tx, "DELETE FROM automation_hook WHERE person_id = $1 AND organisation_id = $2", person, org)?;
+        execute!(tx, sql, person, org).map(drop)
+    })
+    .await
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]

@@ -66,10 +66,7 @@ pub(super) async fn apply(
         let sealed = Envelope::seal(n, fresh()?, app.clock.now(), mutation);
         push.mutations.push(sealed.map_err(|error| Error::internal("mutation", &error))?);
     }
-    let reply = match proved {
-        true => app.ledger.push(org, caller.person(), push).await,
-        false => app.ledger.push_unproved(org, caller.person(), push).await,
-    };
+    let reply = crate::sso::push(app, org, caller.person(), push, proved).await;
     let reply = reply.map_err(|fault| match fault {
         wire::Fault::TooLarge { .. } => Code::TooLarge.into(),
         other => refused(&other),

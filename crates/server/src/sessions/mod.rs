@@ -3,10 +3,11 @@
 pub mod devices;
 pub mod end;
 pub mod proof;
+pub(crate) mod publisher;
 pub(crate) mod refresh;
 pub mod token;
 
-/// How long a session lives, however often it is renewed.
+/// How long a session lives, however often it is renewed. Only a team publisher's is extended.
 pub const ABSOLUTE_MS: i64 = 30 * DAY_MS;
 /// How long it lives without being renewed.
 pub const IDLE_MS: i64 = 14 * DAY_MS;

@@ -95,6 +95,12 @@ pub(crate) async fn renew(app: &App, grant: RefreshGrant, client: Client) -> Res
     };
     let tokens = tokens(app, &signed, &next)?;
     tx.commit().await?;
+    // the old token is used up, so the new one is returned in any case
+    if client == Client::Desktop
+        && let Err(error) = Box::pin(super::publisher::extend(app, &signed, session.expires_at)).await
+    {
+        tracing::warn!(error.code = ?error.code, "a publisher's session wasn't extended");
+    }
     Ok(tokens)
 }
 

@@ -15,6 +15,7 @@ use uuid::Uuid;
 use super::send::secret_place;
 use crate::app::App;
 use crate::database::Tx;
+use crate::database::statement::execute;
 use crate::error::{Code, Error};
 use crate::extract::{Json, Path, Path2};
 use crate::rest::Caller;
@@ -34,6 +35,11 @@ pub(crate) struct Webhook {
     #[schema(value_type = Vec<WebhookEventType>)]
     events: Vec<WebhookEvent>,
     pub enabled: bool,
+    /// Who created it, or last changed its URL or turned it on. `null` for a webhook from Sendoff 0.2.0.
+    creator_id: Option<Uuid>,
+    creator_name: Option<String>,
+    /// It was turned off because that member may no longer manage webhooks.
+    creator_lost_access: bool,
     created_at: Time,
     /// The signing secret. It is shown only once, when the webhook is created.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -62,19 +68,35 @@ pub(crate) struct WebhookUpdate {
     enabled: Option<bool>,
 }
 
+struct Row {
+    id: Uuid,
+    url: String,
+    events: String,
+    enabled: i64,
+    orphaned: i64,
+    created_at: i64,
+    created_by: Option<Uuid>,
+    display_name: Option<String>,
+}
+crate::columns!(Row: id, url, events, enabled, orphaned, created_at, created_by, display_name);
+
 /// The organisation's webhooks, if the caller may manage them.
 async fn managed(app: &App, caller: &Caller, org: OrganisationId) -> Result<Vec<Webhook>, Error> {
     caller.member_of(app, org).await?.require(app, Right::Members, "webhooks").await?;
+    Box::pin(super::orphans::retire(app, org)).await?;
     let mut tx = app.database.read_in(org).await?;
-    let sql = "SELECT id, url, events, enabled, created_at FROM webhook WHERE organisation_id = $1 ORDER BY id";
-    let rows: Vec<(Uuid, String, String, i64, i64)> =
-        on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_all(c).await?);
-    let webhooks = rows.into_iter().map(|(id, url, events, enabled, created_at)| Webhook {
-        id,
-        url,
-        events: WebhookEvent::split(&events),
-        enabled: enabled != 0,
-        created_at: Time::from_millis(created_at),
+    let sql = "SELECT webhook.id, url, events, enabled, orphaned, webhook.created_at, created_by, display_name FROM webhook \
+               LEFT JOIN person ON person.id = created_by WHERE organisation_id = $1 ORDER BY webhook.id";
+    let rows: Vec<Row> = on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_all(c).await?);
+    let webhooks = rows.into_iter().map(|row| Webhook {
+        id: row.id,
+        url: row.url,
+        events: WebhookEvent::split(&row.events),
+        enabled: row.enabled != 0,
+        creator_id: row.created_by,
+        creator_name: row.display_name,
+        creator_lost_access: row.orphaned != 0,
+        created_at: Time::from_millis(row.created_at),
         secret: None,
     });
     Ok(webhooks.collect())
@@ -137,8 +159,8 @@ pub(crate) async fn create_webhook(
     let mut tx = app.database.write_in(id).await?;
     on!(&mut tx, c => {
         sqlx::query(
-            "INSERT INTO webhook (id, organisation_id, url, events, sealed_secret, enabled, created_at) \
-             VALUES ($1, $2, $3, $4, $5, 1, $6) ON CONFLICT (id) DO UPDATE SET sealed_secret = excluded.sealed_secret",
+            "INSERT INTO webhook (id, organisation_id, url, events, sealed_secret, enabled, created_at, created_by) \
+             VALUES ($1, $2, $3, $4, $5, 1, $6, $7) ON CONFLICT (id) DO UPDATE SET sealed_secret = excluded.sealed_secret",
         )
         .bind(new_id.0)
         .bind(id.uuid())
@@ -146,6 +168,7 @@ pub(crate) async fn create_webhook(
         .bind(WebhookEvent::join(&events))
         .bind(sealed)
         .bind(now)
+        .bind(caller.person().uuid())
         .execute(c)
         .await?
         .rows_affected()
@@ -153,7 +176,7 @@ pub(crate) async fn create_webhook(
     tx.commit().await?;
     app.rest.webhooks_changed.notify_one();
     let secret = Some(Shown(format!("whsec_{}", STANDARD.encode(secret.as_slice())).into()));
-    let webhook = Webhook { id: new_id.0, url, events, enabled: true, created_at: Time::from_millis(now), secret };
+    let webhook = Webhook { secret, ..one(&app, &caller, id, new_id.0).await? };
     Ok((StatusCode::CREATED, axum::Json(webhook)))
 }
 
@@ -167,8 +190,9 @@ pub(crate) async fn update_webhook(
     Path2(id, webhook): Path2<OrganisationId, Uuid>,
     Json(update): Json<WebhookUpdate>,
 ) -> Result<axum::Json<Webhook>, Error> {
-    one(&app, &caller, id, webhook).await?;
+    let old = one(&app, &caller, id, webhook).await?;
     let url = update.url.map(|url| checked_url(&app, &url)).transpose()?;
+    let takes_over = url.as_ref().is_some_and(|url| *url != old.url) || (update.enabled == Some(true) && !old.enabled);
     let events = update.events.map(checked_events).transpose()?;
     // what happened before this change is reported, or not, by the old settings
     index::catch_up(&app, id).await?;
@@ -186,6 +210,10 @@ pub(crate) async fn update_webhook(
         .await?
         .rows_affected()
     });
+    if takes_over {
+        let sql = "UPDATE webhook SET created_by = $1, orphaned = 0 WHERE id = $2";
+        execute!(&mut tx, sql, caller.person().uuid(), webhook)?;
+    }
     if update.enabled == Some(false) {
         turn_off(&mut tx, webhook).await?;
     }

@@ -6,6 +6,7 @@
 mod endpoints;
 pub(crate) mod events;
 mod log;
+mod orphans;
 mod send;
 
 use std::collections::BTreeMap;
@@ -81,7 +82,8 @@ async fn subscribed(app: &App) -> Result<Vec<OrganisationId>, Error> {
 async fn follow(app: App, org: OrganisationId) {
     let mut heads = app.ledger.hub().subscribe(org);
     loop {
-        let wait = match index::catch_up(&app, org).await {
+        let retired = orphans::retire(&app, org).await;
+        let wait = match retired.and(index::catch_up(&app, org).await) {
             Ok(()) => Duration::MAX,
             // the organisation was deleted
             Err(error) if error.code == Code::NotFound => return app.rest.webhooks_changed.notify_one(),

@@ -124,7 +124,12 @@ async fn claim(app: &App, mut busy: Vec<Uuid>) -> Result<(Vec<Due>, Option<Durat
 }
 
 async fn attempt(app: App, due: Due) {
-    let outcome = post(&app, &due).await;
+    let outcome = match super::orphans::retire(&app, OrganisationId::new(due.organisation_id)).await {
+        Ok(still_on) if still_on.contains(&due.webhook_id) => post(&app, &due).await,
+        Ok(_) => Err("the webhook was turned off".to_owned()),
+        // it is tried again when its claim ends
+        Err(_) => return,
+    };
     if let Err(error) = record(&app, &due, outcome).await {
         tracing::warn!(error.code = ?error.code, "the result of a webhook delivery wasn't stored");
     }

@@ -10,10 +10,11 @@ use uuid::Uuid;
 
 use crate::stage::{Stage, Store, database, has_postgres, until};
 
-async fn start(serving: &str, owner: Option<&str>) -> Result<(), String> {
+async fn start_with(key: &std::path::Path, serving: &str, owner: Option<&str>) -> Result<(), String> {
     let folder = tempfile::TempDir::new().unwrap();
     let mut config = server::config::Config::local(folder.path().join("data")).unwrap();
     config.hashing = server::people::hashing::Cost::TESTS_ONLY;
+    config.key_file = Some(key.to_owned());
     config.database_url = Some(serving.to_owned().into());
     config.database_owner_url = owner.map(|owner| owner.to_owned().into());
     let started = Server::start(config, std::sync::Arc::new(SystemClock)).await;
@@ -27,6 +28,10 @@ async fn the_serving_role_owns_nothing_and_the_owner_only_migrates() {
     }
     let _ = rustls::crypto::ring::default_provider().install_default();
     let (serving, owner) = database().await;
+    let folder = tempfile::TempDir::new().unwrap();
+    let key = folder.path().join(server::keys::FILE);
+    server::keys::Keys::open(&key, true).unwrap();
+    let start = async |serving: &str, owner: Option<&str>| start_with(&key, serving, owner).await;
     let migrate = |owner: Option<&str>| {
         let mut program = std::process::Command::new(env!("CARGO_BIN_EXE_sendoff-server"));
         program.arg("migrate").env("SENDOFF_DATABASE_URL", &serving);

@@ -14,8 +14,6 @@ mod stage;
 #[path = "../../../testkit/src/stripe.rs"]
 #[allow(dead_code)]
 mod stripe;
-#[path = "../../../testkit/src/suite.rs"]
-mod suite;
 
 mod backup;
 mod billing;
@@ -23,6 +21,7 @@ mod branding;
 mod browser_sign_in;
 mod dashboard;
 mod database_roles;
+mod deadline;
 mod devices;
 mod factor;
 mod guests;

@@ -56,12 +56,12 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
     values[values.len() / 2]
 }
 
-/// AU-2: in the median of 500 they differ by less than a twentieth. Each is compared with its neighbour in time: on a machine that
+/// In the median of 500 they differ by less than a twentieth. Each is compared with its neighbour in time: on a machine that
 /// is busy now and then, the median of a whole series falls among the quick or among the slow by chance.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_pages_take_the_same_time_for_everybody() {
     // the short form stops sooner if the times agree, and otherwise takes as many samples
-    let samples = crate::suite::size(40, 500);
+    let samples = suite::size(40, 500);
     let stage = Stage::with(Store::Sqlite, |config| config.hashing = Cost { parallel: 1, ..Cost::default() }).await;
     if Mailbox::try_new().is_none() {
         return;

@@ -1,5 +1,6 @@
 //! A server for teams: the real one, in this process, with a real mail server, and people who sign in at its pages.
 
+mod database_clock;
 mod mailbox;
 mod pages;
 mod provider;
@@ -400,8 +401,7 @@ fn cluster() -> Option<&'static Cluster> {
 /// A new, migrated database of PostgreSQL; `None` where that is not installed.
 fn database() -> Option<Addresses> {
     let Some(cluster) = cluster() else {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "PostgreSQL is not installed");
-        eprintln!("skipped: PostgreSQL is not installed");
+        suite::missing("PostgreSQL is not installed");
         return None;
     };
     static MIGRATED: OnceLock<Addresses> = OnceLock::new();

@@ -82,7 +82,7 @@ fn ShownOnce(props: &ShownOnceProps) -> Html {
         </>
     };
     html! {
-        <Dialog open=true title={props.title.clone()} onclose={props.onclose.clone()} {footer} sticky=true>
+        <Dialog open=true title={props.title.clone()} onclose={props.onclose.clone()} {footer} sticky=true warning={texts.frame.close_shown_once}>
             <div class="stack">
                 <p>{ props.explained.clone() }</p>
                 <p id="secret" class="mono path">{ &props.secret }</p>

@@ -38,6 +38,7 @@ pub fn Webhooks() -> Html {
     let opens = |next: Open| show.reform(move |_: MouseEvent| next.clone());
     let onclose = show.reform(|()| Open::Nothing);
     let row = |webhook: &Webhook| {
+        let off = if webhook.creator_lost_access { t.orphaned } else { t.turned_off };
         let tags = webhook
             .events
             .iter()
@@ -46,7 +47,8 @@ pub fn Webhooks() -> Html {
             <li key={webhook.id.to_string()} class="team-row api-webhook">
                 <span class="grow api-item">
                     <b class="cut" title={webhook.url.clone()}>{ &webhook.url }</b>
-                    <span class="row wrap">if webhook.enabled { { for tags } } else { <span class="sm muted">{ t.turned_off }</span> }</span>
+                    <span class="row wrap">if webhook.enabled { { for tags } } else { <span class="sm muted">{ off }</span> }</span>
+                    if let Some(name) = &webhook.creator_name { <span class="sm muted cut">{ (t.added_by)(name) }</span> }
                 </span>
                 <Button class="webhook-log" onclick={opens(Open::Log(webhook.clone()))}>{ t.log }</Button>
                 <IconButton icon={Icon::Compose} label={format!("{}: {}", t.edit_webhook, webhook.url)} onclick={opens(Open::Edit(webhook.clone()))} />

@@ -112,8 +112,8 @@ impl Rules for Erased {
         let about_them = old.get("person") == Some(&json!(self.person));
         match line.kind.as_str() {
             "found_organisation" if own => replace(&mut body, "/member", ERASED_NAME),
-            "add_member" | "name_person" if about_them => replace(&mut body, "/name", ERASED_NAME),
-            "found_organisation" | "rename_organisation" | "add_member" | "name_person" => {}
+            "add_member" | "name_person" | "name_member" if about_them => replace(&mut body, "/name", ERASED_NAME),
+            "found_organisation" | "rename_organisation" | "add_member" | "name_person" | "name_member" => {}
             kind => {
                 match kind {
                     "offer_publishing" if own => replace(&mut body, "/name", REMOVED),

@@ -92,7 +92,7 @@ pub(crate) async fn update_content(
         edits(&app, &caller, &loaded.post, draft, &input)
     })
     .await?;
-    Ok(read::load(&app, &caller, id).await?.reply())
+    Ok(read::load(&app, &caller, id).await?.reply_to(&caller))
 }
 
 fn edits(app: &App, caller: &Caller, old: &Post, draft: Draft, input: &ContentInput) -> Result<Vec<Mutation>, Error> {

@@ -67,6 +67,9 @@ impl ContentInput {
         if self.organization_id.is_some_and(|named| named != org.uuid()) {
             return Err(Error::field("organization_id", "Content can't move to another organisation."));
         }
+        if let Some(zone) = &self.timezone {
+            super::publish::when(app.clock.now(), Some(zone.as_str()))?;
+        }
         let thread = self.thread.as_deref().unwrap_or_default();
         if thread.len() >= Content::PARTS_MAX {
             return Err(Error::field("thread", "A thread can have up to 24 more posts."));

@@ -130,7 +130,7 @@ pub(crate) async fn publish_content(
         sentences.push(sender.sentence(&account));
         publishers.push(sender);
     }
-    let reply = PublishReply { content: loaded.view(), publishers, message: sentences.join(" ") };
+    let reply = PublishReply { content: loaded.view_for(&caller), publishers, message: sentences.join(" ") };
     Ok((StatusCode::ACCEPTED, axum::Json(reply)))
 }
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
+use domain::api::ApiScope;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::plan::Subscription;
@@ -173,6 +174,11 @@ async fn locate(app: &App, caller: &Caller, id: PostId) -> Result<(OrganisationI
     Ok((org, rows))
 }
 
+/// Fails unless the caller may see the post, which may be in the trash.
+pub(in crate::rest) async fn require_visible(app: &App, caller: &Caller, id: PostId) -> Result<(), Error> {
+    locate(app, caller, id).await.map(drop)
+}
+
 pub(in crate::rest) async fn load(app: &App, caller: &Caller, id: PostId) -> Result<Loaded, Error> {
     let (org, found) = locate(app, caller, id).await?;
     parse(org, &found.rows)?.ok_or(Code::NotFound.into())
@@ -185,6 +191,15 @@ impl Loaded {
 
     pub(super) fn reply(self) -> Response {
         tagged(&self.post.version.to_string(), &self.view())
+    }
+
+    /// For the reply to a change, which must not be a way to read without `content:read`.
+    pub(super) fn view_for(self, caller: &Caller) -> ContentView {
+        if caller.has(ApiScope::ContentRead) { self.view() } else { self.view().without_texts() }
+    }
+
+    pub(super) fn reply_to(self, caller: &Caller) -> Response {
+        tagged(&self.post.version.to_string(), &self.view_for(caller))
     }
 }
 

@@ -86,7 +86,7 @@ async fn decide(
         Ok(vec![Mutation::Review { post, read, seen, verdict, note: note.to_owned() }])
     })
     .await?;
-    Ok(read::load(app, caller, post).await?.reply())
+    Ok(read::load(app, caller, post).await?.reply_to(caller))
 }
 
 /// Updates the status of scheduled posts after chains or members changed, as the app does. Only what is shown depends on this:

@@ -137,6 +137,15 @@ impl From<Part> for ThreadPost {
 }
 
 impl ContentView {
+    /// Keeps the ids, statuses and times.
+    pub(super) fn without_texts(mut self) -> Self {
+        (self.title, self.text, self.first_comment, self.content_warning) = Default::default();
+        (self.media, self.thread, self.labels, self.variants) = Default::default();
+        self.reviews.iter_mut().for_each(|review| review.note.clear());
+        self.deliveries.iter_mut().for_each(|delivery| delivery.error_detail = None);
+        self
+    }
+
     pub(super) fn of(org: OrganisationId, post: Post, jobs: &[Job]) -> Self {
         let deliveries: Vec<Delivery> = jobs.iter().filter_map(Delivery::of).collect();
         let reviews = post.votes().iter().map(|vote| ContentReview {

@@ -6,6 +6,7 @@ mod view;
 use axum::extract::State;
 use axum::response::Response;
 use domain::account::{Account, Health, Limits, Profile, SignIn};
+use domain::api::ApiScope;
 use domain::id::{AccountId, OrganisationId};
 use domain::network::Network;
 use domain::team::Right;
@@ -202,7 +203,9 @@ pub(crate) async fn update_platform_identity(
         return Err(Error::field("platform", "An identity can't move to another platform."));
     }
     Box::pin(save(&app, &caller, &membership, account, &input)).await?;
-    reply(&app, &caller, id).await
+    let (membership, account) = load(&app, &caller, id).await?;
+    let identity = PlatformIdentity::of(&membership.organisation, &account);
+    Ok(if caller.has(ApiScope::IdentitiesRead) { identity.reply() } else { identity.reply_without_profile() })
 }
 
 /// Remove a platform identity

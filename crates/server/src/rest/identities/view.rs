@@ -63,6 +63,13 @@ impl PlatformIdentity {
         base64url(hash.get(..12).unwrap_or_default())
     }
 
+    /// For a token that may change an identity but not read it.
+    pub(super) fn reply_without_profile(mut self) -> Response {
+        let etag = self.etag();
+        (self.handle, self.display_name, self.profile_url, self.server, self.remote_id) = Default::default();
+        tagged(&etag, &self)
+    }
+
     pub(super) fn reply(&self) -> Response {
         tagged(&self.etag(), self)
     }

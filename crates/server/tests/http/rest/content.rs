@@ -46,6 +46,10 @@ both!(a_bad_request_names_its_field_and_changes_nothing, |store| {
             "scheduled_at",
         ),
         (json!({ "text": "a", "scheduled_at": tomorrow(), "timezone": "Mars/Olympus" }), "timezone"),
+        (json!({ "text": "a", "timezone": "Mars/Base" }), "timezone"),
+        (json!({ "text": "a\0" }), "text"),
+        (json!({ "text": "a", "labels": ["\u{1b}[2J"] }), "labels[0]"),
+        (json!({ "text": "a", "thread": [{ "text": "\u{8}" }] }), "thread[0].text"),
         // too long for LinkedIn
         (json!({ "text": "a ".repeat(2_000), "scheduled_at": tomorrow(), "platform_identity_ids": [page] }), "text"),
     ] {
@@ -57,6 +61,7 @@ both!(a_bad_request_names_its_field_and_changes_nothing, |store| {
     for (query, field) in [("limit=0", "limit"), ("limit=x", "limit"), ("status=x", "status"), ("cursor=x", "cursor")] {
         ada.get(&format!("/content?{query}")).await.blames(422, field);
     }
+    ada.send("POST /media?alt_text=a%00", Value::Null).await.blames(422, "alt_text");
     let secret = json!({ "app_password": "abcd-efgh-ijkl-mnop" });
     for (body, status, field) in [
         (json!({ "handle": "a" }), 422, "platform"),
@@ -182,6 +187,8 @@ both!(a_member_sees_only_the_content_of_their_personas, |store| {
     let seen = owner.send("POST /content", json!({ "text": "Rye", "persona_id": own })).await.id();
     let hidden = owner.send("POST /content", json!({ "text": "Tea", "persona_id": other })).await.id();
     assert_eq!(ids(&creator, "limit=1").await, [seen]);
+    let personas = creator.get(&format!("/organizations/{}/personas", crate::organisations::ORG)).await.is(200);
+    assert_eq!(personas["data"], json!([{ "id": own, "name": "Bakery", "platform_identity_ids": [] }]));
     creator.get(&format!("/content/{hidden}")).await.is(404);
     creator.send(&format!("PUT /content/{hidden}"), json!({ "text": "Mine" })).await.is(404);
     creator.send("POST /content", json!({ "text": "Tea", "persona_id": other })).await.blames(422, "persona_id");
@@ -216,4 +223,54 @@ both!(an_edit_voids_an_approval_and_scopes_limit_scheduling, |store| {
     ben.send(&approve, Value::Null).await.is(409);
     let submitted = ada.send(&format!("POST {path}/publish"), json!({ "scheduled_at": tomorrow() })).await.is(202);
     assert_eq!((&submitted["status"], &submitted["publishers"][0]["kind"]), (&json!("in_review"), &json!("manual")));
+});
+
+both!(an_approval_covers_the_time_unless_the_chain_says_otherwise, |store| {
+    let stage = Stage::new(store).await;
+    let Some((ada, org)) = bakery(&stage).await else { return };
+    let (ben, _) = member(&stage, &ada, &org, "approver").await;
+    for (covers, status) in [(Value::Null, "in_review"), (json!(false), "scheduled")] {
+        let page = ada.manual_identity(status).await;
+        let chain = json!({ "name": status, "platform_identity_ids": [page], "reschedule_needs_approval": covers });
+        let chain = ada.send(&format!("POST /organizations/{org}/approval-chains"), chain).await.is(201);
+        assert_eq!(chain["reschedule_needs_approval"], covers.is_null());
+        let planned = json!({ "text": "Rye", "platform_identity_ids": [page], "scheduled_at": tomorrow() });
+        let post = ada.send("POST /content", planned).await.id();
+        assert_eq!(
+            ben.send(&format!("POST /content/{post}/approve"), Value::Null).await.is(200)["status"],
+            "scheduled"
+        );
+        assert_eq!(ada.send(&format!("POST /content/{post}/publish"), Value::Null).await.is(202)["status"], status);
+    }
+});
+
+both!(media_is_listed_and_downloaded_by_its_organisation_only, |store| {
+    let stage = Stage::new(store).await;
+    let Some((ada, _)) = bakery(&stage).await else { return };
+    let mut files = Vec::new();
+    for grey in [0, 128, 255] {
+        // one pixel
+        let gif =
+            [b"GIF89a\x01\0\x01\0\x80\0\0".as_slice(), &[grey; 6], b",\0\0\0\0\x01\0\x01\0\0\x02\x02D\x01\0;"].concat();
+        let upload = stage.http.post(format!("{}/media", stage.origin)).bearer_auth(&ada.token).body(gif);
+        files.push(upload.send().await.unwrap().json::<Value>().await.unwrap());
+    }
+    files.sort_by_key(|file| file["id"].to_string());
+    let first = ada.get("/media?limit=2").await.is(200);
+    assert_eq!(first["data"], json!(files[..2]));
+    let rest = ada.get(&format!("/media?limit=2&cursor={}", first["next_cursor"].as_str().unwrap())).await.is(200);
+    assert_eq!(rest, json!({ "data": files[2..], "next_cursor": null }));
+    ada.get("/media?cursor=x").await.blames(422, "cursor");
+    let path = format!("/media/{}", files[0]["id"].as_str().unwrap());
+    assert_eq!(ada.get(&path).await.is(200), files[0]);
+    let download = stage.http.get(format!("{}{path}/file", stage.origin)).bearer_auth(&ada.token).send().await.unwrap();
+    assert_eq!(files[0]["id"], domain::id::MediaId::of(&download.bytes().await.unwrap()).to_string());
+    let (stranger, _) = bakery(&stage).await.unwrap();
+    stranger.get(&path).await.is(404);
+    stranger.get(&format!("{path}/file")).await.is(404);
+
+    assert!(!server::media::lacks_newest(&stage.app).await.unwrap());
+    let elsewhere = server::config::MediaPlace::Folder(stage.app.config.data.join("elsewhere"));
+    let stage = stage.restart(|config| config.media.place = elsewhere).await;
+    assert!(server::media::lacks_newest(&stage.app).await.unwrap());
 });

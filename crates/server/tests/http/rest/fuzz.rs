@@ -7,7 +7,7 @@ use serde_json::json;
 use super::bakery;
 use crate::schemathesis::{CHECKS, program};
 use crate::stage::{Stage, Store, has_postgres};
-use crate::suite::size;
+use suite::size;
 
 async fn fuzz(store: Store) {
     let Some(schemathesis) = program() else { return };

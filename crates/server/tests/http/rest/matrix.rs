@@ -54,6 +54,10 @@ fn table() -> Vec<(&'static str, &'static str, Value, [u16; 7])> {
         ("POST /content/{id}/request-changes", "content:approve", json!({ "note": "No" }), everyone(409)),
         ("POST /content/{id}/reject", "content:approve", none(), everyone(409)),
         ("GET /content/{id}/analytics", "analytics:read", none(), everyone(200)),
+        ("GET /organizations/{id}/personas", read, none(), everyone(200)),
+        ("GET /media", "content:read", none(), everyone(200)),
+        ("GET /media/{id}", "content:read", none(), [404; 7]),
+        ("GET /media/{id}/file", "content:read", none(), [404; 7]),
         ("POST /media", "content:write", none(), writers(422)),
         ("GET /platform-identities", "identities:read", none(), everyone(200)),
         ("POST /platform-identities", "identities:write", json!({ "organization_id": ORG }), admins(422)),
@@ -75,7 +79,8 @@ async fn concrete(owner: &Client, route: &str) -> String {
     let route = route.replace("{id}", &own).replace("{org}", ORG);
     let filled = route.split('/').map(|part| if part.starts_with('{') { id(99).to_string() } else { part.to_owned() });
     let route = filled.collect::<Vec<_>>().join("/");
-    let names_none = ["GET /content", "POST /media", "GET /platform-identities"].contains(&route.as_str());
+    let names_none =
+        ["GET /content", "GET /media", "POST /media", "GET /platform-identities"].contains(&route.as_str());
     if names_none { format!("{route}?organization_id={ORG}") } else { route }
 }
 
@@ -124,6 +129,8 @@ both!(each_scope_opens_only_its_own_routes, |store| {
         // the routes of plans, single sign-on and privacy
         let other = match route.split_once(' ').unwrap() {
             ("GET", "/plans" | "/organizations/{id}/plan" | "/organizations/{id}/usage") => "organization:read",
+            // it needs two scopes
+            ("GET", "/organizations/{id}/export") => "-",
             (_, path) if path.starts_with("/organizations/{id}") => "organization:admin",
             _ => "-",
         };

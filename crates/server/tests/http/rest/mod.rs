@@ -1,9 +1,12 @@
 //! The REST API, as another program uses it.
 
+mod access;
+mod alerts;
 mod auth;
 mod content;
 mod fuzz;
 mod matrix;
+mod replicas;
 mod speed;
 mod webhooks;
 

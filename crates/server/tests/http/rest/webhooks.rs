@@ -142,3 +142,32 @@ both!(a_delivery_is_retried_across_a_restart_until_the_receiver_is_gone, |store|
     assert_eq!(ada.get(&webhooks).await.is(200)["data"][0]["enabled"], false);
     assert_eq!(ada.send(&format!("PATCH {path}"), json!({ "enabled": true })).await.is(200)["enabled"], true);
 });
+
+both!(a_webhook_is_turned_off_when_its_creator_loses_access, |store| {
+    let receiver = Receiver::start().await;
+    let stage = receiver.stage(store).await;
+    let Some((ada, org)) = bakery(&stage).await else { return };
+    ada.send(&format!("POST /organizations/{org}/approval-chains"), json!({ "name": "Review" })).await.is(201);
+    let page = ada.manual_identity("Bakery").await;
+    let planned = json!({ "text": "Rye", "platform_identity_ids": [page], "scheduled_at": tomorrow() });
+    let (webhooks, mut webhook) = (format!("/organizations/{org}/webhooks"), Value::Null);
+    for (method, body, status) in [("DELETE", Value::Null, 204), ("PATCH", json!({ "role": "creator" }), 200)] {
+        let (ben, id) = member(&stage, &ada, &org, "administrator").await;
+        webhook = ben.send(&format!("POST {webhooks}"), json!({ "url": receiver.url() })).await.is(201);
+        assert_eq!(webhook["creator_id"], id);
+        ada.send(&format!("{method} /organizations/{org}/members/{id}"), body).await.is(status);
+        ada.send("POST /content", planned.clone()).await.is(201);
+        let enabled = "SELECT count(*) FROM webhook WHERE enabled = 1";
+        until("it is off", async || (stage.count(enabled).await == 0).then_some(())).await;
+    }
+    let listed = ada.get(&webhooks).await.is(200)["data"].take();
+    assert!(listed[0]["creator_lost_access"] == true && listed[1]["creator_lost_access"] == true, "{listed}");
+    let owner = ada.get(&format!("/organizations/{org}/members")).await.is(200)["data"][0].take();
+    crate::rest::alerts::mail(&stage, owner["email"].as_str().unwrap(), "A webhook of Bakery was turned off").await;
+
+    let route = format!("PATCH {webhooks}/{}", webhook["id"].as_str().unwrap());
+    let taken_over = ada.send(&route, json!({ "enabled": true })).await.is(200);
+    assert_eq!((&taken_over["enabled"], &taken_over["creator_id"]), (&json!(true), &owner["id"]));
+    let post = ada.send("POST /content", planned).await.id();
+    assert!(receiver.nth(0).await.1.contains(&post), "nothing was sent about the earlier posts");
+});

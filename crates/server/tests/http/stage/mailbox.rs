@@ -25,12 +25,12 @@ fn python() -> Option<PathBuf> {
 
 fn mail_server() -> Option<&'static MailServer> {
     static SERVER: OnceLock<Option<MailServer>> = OnceLock::new();
+    let Some(python) = python() else {
+        skipped("the mail server is not installed: cargo xtask test");
+        return None;
+    };
     SERVER
         .get_or_init(|| {
-            let Some(python) = python() else {
-                skipped("the mail server is not installed: cargo xtask test");
-                return None;
-            };
             let folder = TempDir::new().unwrap();
             let mut child = Command::new(python)
                 .arg(sources().join("mail/start.py"))

@@ -1,0 +1,109 @@
+//! A stored reply. It is given again only to a caller who could still get it, and erasure reaches it.
+
+use axum::body::Body;
+use axum::response::Response;
+use domain::id::{OrganisationId, PostId};
+use domain::team::Role;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::app::App;
+use crate::database::statement::{execute, fetch_all};
+use crate::error::{Code, Error};
+use crate::rest::caller::Caller;
+use crate::rest::content::read::require_visible;
+
+/// Replies that an erasure reads at once.
+const PAGE: i64 = 50;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Reply {
+    pub status: u16,
+    pub headers: Vec<(String, String)>,
+    pub body: String,
+    /// The organisation that the reply is about, and the caller's role there at the time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub role: Option<(OrganisationId, Role)>,
+}
+
+impl Reply {
+    pub(super) fn open(app: &App, hash: &[u8], sealed: &[u8]) -> Option<Self> {
+        serde_json::from_slice(&app.keys.open_sealed(hash, sealed)?).ok()
+    }
+
+    pub(super) fn seal(&self, app: &App, hash: &[u8]) -> Result<Vec<u8>, Error> {
+        let plain = serde_json::to_vec(self).map_err(|error| Error::internal("reply", &error))?;
+        Ok(app.keys.seal(hash, &zeroize::Zeroizing::new(plain))?)
+    }
+
+    /// The organisation whose data the body holds, and the post if it is one. An empty body holds nobody's.
+    fn subject(&self, path: &str) -> Option<(OrganisationId, Option<PostId>)> {
+        let body: Value = serde_json::from_str(&self.body).ok()?;
+        let field = |name: &str| body.get(name).and_then(Value::as_str);
+        let path = percent_encoding::percent_decode_str(path).decode_utf8_lossy();
+        let mut segments = path.split('/').skip(1);
+        let (org, post) = match segments.next()? {
+            "organizations" => (segments.next().or(field("id")), None),
+            "invitations" => (field("id"), None),
+            "content" => (field("organization_id"), field("id")),
+            _ => (field("organization_id"), None),
+        };
+        Some((org?.parse().ok()?, post.and_then(|post| post.parse().ok())))
+    }
+
+    /// The work is done by now, so a failure here doesn't fail the request.
+    pub(super) async fn note_role(&mut self, app: &App, caller: &Caller, path: &str) {
+        if let Some((org, _)) = self.subject(path) {
+            self.role = app.ledger.member(org, caller.person()).await.ok().map(|member| (org, member.role));
+        }
+    }
+
+    pub(super) async fn replay(self, app: &App, caller: &Caller, path: &str) -> Result<Response, Error> {
+        if let Some((org, post)) = self.subject(path) {
+            let now = caller.member_of(app, org).await?.member.role;
+            let covers = |then: Role| then == now || (now.may_manage_members() && now.may_change(then));
+            if self.role.is_some_and(|(_, then)| !covers(then)) {
+                let sentence =
+                    "This request has already succeeded. Your role has changed since, so its reply isn't shown.";
+                return Err(Error::with(Code::Forbidden, sentence));
+            }
+            if let Some(post) = post {
+                require_visible(app, caller, post).await?;
+            }
+        }
+        let response = Response::builder().status(self.status).header("idempotent-replayed", "true");
+        let response = self.headers.into_iter().fold(response, |response, (name, value)| response.header(name, value));
+        response.body(Body::from(self.body)).map_err(|error| Error::internal("replay", &error))
+    }
+}
+
+/// Applies `change` to the body of every stored reply about an organisation. It returns whether it changed anything.
+pub(crate) async fn rewrite(
+    app: &App,
+    org: OrganisationId,
+    change: &(dyn Fn(&mut Value) -> bool + Sync),
+) -> Result<(), Error> {
+    let sql = "SELECT hash, reply FROM idempotency WHERE reply IS NOT NULL AND hash > $1 \
+               AND person_id IN (SELECT person_id FROM belongs WHERE organisation_id = $2) ORDER BY hash LIMIT $3";
+    let mut after = vec![0_u8];
+    loop {
+        let mut tx = app.database.write().await?;
+        let rows: Vec<(Vec<u8>, Vec<u8>)> = fetch_all!(&mut tx, sql, after.as_slice(), org.uuid(), PAGE)?;
+        if rows.is_empty() {
+            return Ok(());
+        }
+        for (hash, sealed) in rows {
+            if let Some(mut reply) = Reply::open(app, &hash, &sealed)
+                && reply.role.is_none_or(|(about, _)| about == org)
+                && let Ok(mut body) = serde_json::from_str::<Value>(&reply.body)
+                && change(&mut body)
+            {
+                reply.body = body.to_string();
+                let sealed = reply.seal(app, &hash)?;
+                execute!(&mut tx, "UPDATE idempotency SET reply = $1 WHERE hash = $2", sealed, hash.as_slice())?;
+            }
+            after = hash;
+        }
+        tx.commit().await?;
+    }
+}

@@ -1,0 +1,49 @@
+//! Personas. They are edited in the app.
+
+use axum::extract::State;
+use domain::id::{AccountId, OrganisationId, PersonaId};
+use domain::{Key, Record, Scope};
+use serde::Serialize;
+use uuid::Uuid;
+
+use super::caller::Caller;
+use super::shapes::{Paging, page};
+use crate::app::App;
+use crate::error::Error;
+use crate::extract::{Path, Query};
+
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+pub(crate) struct Persona {
+    /// Use it as a content's `persona_id`.
+    id: Uuid,
+    name: String,
+    platform_identity_ids: Vec<Uuid>,
+}
+page!(PersonaList of Persona);
+
+/// List personas
+///
+/// Only those whose content you may see.
+#[utoipa::path(get, path = "/organizations/{id}/personas", tag = "Organizations", params(("id" = Uuid, Path), Paging),
+    responses((status = 200, body = PersonaList)))]
+pub(crate) async fn list_personas(
+    State(app): State<App>,
+    caller: Caller,
+    Path(id): Path<OrganisationId>,
+    Query(paging): Query<Paging>,
+) -> Result<axum::Json<PersonaList>, Error> {
+    let membership = caller.member_of(&app, id).await?;
+    let records = membership.all(&app, Key::Persona(PersonaId::new(Uuid::nil()))).await?;
+    let personas = records.into_iter().filter_map(|record| match record {
+        Record::Persona(persona) if !persona.deleted && membership.member.holds(Scope::Persona(persona.id)) => {
+            Some(Persona {
+                id: persona.id.uuid(),
+                name: persona.text.name,
+                platform_identity_ids: persona.text.accounts.into_iter().map(AccountId::uuid).collect(),
+            })
+        }
+        _ => None,
+    });
+    let (data, next_cursor) = paging.cut(personas.collect(), |persona| persona.id)?;
+    Ok(axum::Json(PersonaList { data, next_cursor }))
+}
