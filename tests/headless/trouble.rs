@@ -200,7 +200,7 @@ impl<'a> Small<'a> {
         if mounted.is_ok_and(|mounted| mounted.status.success()) {
             return Some(Self(at));
         }
-        eprintln!("skipped: only root makes a small disk");
+        suite::skip("only root makes a small disk");
         None
     }
 }

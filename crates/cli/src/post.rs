@@ -98,6 +98,9 @@ async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, A
     if at == Some(At::Now) {
         publish::require_publisher(host, &accounts).await?;
     }
+    let mut targets = known.iter().filter(|account| accounts.contains(&account.id));
+    let doubt = targets.find_map(|account| domain::network::restrictions::warning(account, &arguments.text, "en"));
+    doubt.as_deref().into_iter().for_each(warn);
     let mut alts = arguments.alt.into_iter();
     let media = media::add(host, &arguments.media, String::new(), false).await?;
     let images = media.into_iter().map(|media| Image { media: media.id, alt: alts.next().unwrap_or(media.alt) });
@@ -127,16 +130,27 @@ async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, A
         let reply = reply.to_string();
         return Ok(if is_published { Outcome::Reply(reply) } else { Outcome::Unpublished(reply) });
     }
-    publish::sync(host).await?.as_deref().into_iter().for_each(warn);
+    let not_synced = publish::sync(host).await?;
+    not_synced.as_deref().into_iter().for_each(warn);
     let stored = host.run(GetPost { post }).await?.post;
-    let due = stored.schedule.map(|schedule| schedule.at);
-    match program.publishing {
-        _ if due.is_none() => {}
-        Publishing::NotRunning => {
-            warn("Sendoff isn't running. Scheduled posts only go out while the app or `sendoff serve` runs.")
+    let due = stored.schedule.as_ref().map(|schedule| schedule.at);
+    if due.is_some() {
+        let others = publish::other_senders(host, &stored).await?;
+        match program.publishing {
+            _ if not_synced.is_none() && others.len() == stored.draft.targets.len() => {}
+            Publishing::NotRunning => {
+                warn("Sendoff isn't running. Scheduled posts only go out while the app or `sendoff serve` runs.")
+            }
+            Publishing::Paused { .. } => warn("Publishing is paused. Scheduled posts only go out after you resume it."),
+            _ => {}
         }
-        Publishing::Paused { .. } => warn("Publishing is paused. Scheduled posts only go out after you resume it."),
-        _ => {}
+        if not_synced.is_none() && !others.is_empty() {
+            others.values().filter(|sender| !sender.is_ready).for_each(|sender| warn(&sender.sentence));
+            let waiting = stored.status.is_in_review().then_some("The post is waiting for approval.");
+            let sentences: Vec<&str> =
+                waiting.into_iter().chain(others.values().map(|one| one.sentence.as_str())).collect();
+            publish::extend(&mut reply, json!({ "message": sentences.join(" ") }));
+        }
     }
     publish::extend(&mut reply, json!({ "status": stored.status, "version": stored.version, "at": due }));
     Ok(Outcome::Reply(reply.to_string()))

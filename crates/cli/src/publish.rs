@@ -1,6 +1,8 @@
 //! Publishing right now. The engine only schedules a post for this moment, so a command has to see that somebody sends it.
 
-use contract::accounts::ListAccounts;
+use std::collections::BTreeMap;
+
+use contract::accounts::{ListAccounts, PublishedBy};
 use contract::posts::{GetPost, PublishNow};
 use contract::program::{GetProgram, Publishing};
 use contract::publishing::{DecideJob, Delivery, GetJobLog};
@@ -9,7 +11,7 @@ use contract::vault::VaultState;
 use contract::{ApiError, Code};
 use domain::id::{AccountId, PostId};
 use domain::job::{Decision, JobState};
-use domain::post::PostStatus;
+use domain::post::{Post, PostStatus};
 use engine::Host;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -39,7 +41,12 @@ pub async fn call_publish_now(host: &Host, request: PublishNow) -> Result<String
 /// `sendoff call decide_job`, which can decide to publish now.
 pub async fn call_decide_job(host: &Host, request: DecideJob) -> Result<String, ApiError> {
     if !matches!(request.decision, Decision::PublishNow) {
-        return Ok(json!(host.run(request).await?).to_string());
+        let job = request.job;
+        let reply = json!(host.run(request).await?);
+        // a thread goes on once its unconfirmed part is marked as posted
+        let job = host.run(GetJobLog { job }).await?.job;
+        let goes_on = job.state.is_open() && require_publisher(host, &[job.account]).await.is_ok();
+        return if goes_on { finish_call(host, job.post, reply).await } else { Ok(reply.to_string()) };
     }
     let job = host.run(GetJobLog { job: request.job }).await?.job;
     require_publisher(host, &[job.account]).await?;
@@ -91,9 +98,10 @@ pub async fn attempt(host: &Host, post: PostId) -> Result<Attempt, ApiError> {
     let (stored, publishing) = (host.run(GetPost { post }).await?.post, host.run(GetProgram {}).await?.publishing);
     let is_pending =
         |delivery: &&Delivery| !matches!(delivery.state, JobState::Published | JobState::Cancelled | JobState::Skipped);
+    let others = if not_synced.is_none() { other_senders(host, &stored).await? } else { BTreeMap::new() };
     let mut problems: Vec<String> = Vec::new();
     for delivery in deliveries.iter().filter(is_pending) {
-        let why = why_not(delivery, stored.status, &publishing);
+        let why = why_not(delivery, stored.status, &publishing, others.get(&delivery.account));
         problems.push(format!("Not published on {}: {why}", delivery.handle));
     }
     problems.extend(not_synced);
@@ -101,10 +109,50 @@ pub async fn attempt(host: &Host, post: PostId) -> Result<Attempt, ApiError> {
     Ok(Attempt { status: stored.status, version: stored.version, deliveries, warning })
 }
 
-fn why_not(delivery: &Delivery, status: PostStatus, publishing: &Publishing) -> String {
+/// Another computer that publishes to an account.
+#[derive(Debug)]
+pub struct Sender {
+    pub sentence: String,
+    /// It is a team publisher, and the server says that it is online.
+    pub is_ready: bool,
+}
+
+/// The post's accounts that don't depend on this computer.
+pub async fn other_senders(host: &Host, post: &Post) -> Result<BTreeMap<AccountId, Sender>, ApiError> {
+    let mut views = host.run(ListAccounts {}).await?;
+    views.retain(|view| {
+        !view.account.is_by_hand() && post.draft.targets.iter().any(|one| one.account == view.account.id)
+    });
+    let has_publisher =
+        views.iter().any(|view| matches!(view.published_by, PublishedBy::Publisher { here: false, .. }));
+    let online = if has_publisher { host.accounts_with_online_publisher().await } else { None };
+    let senders = views.into_iter().filter_map(|view| {
+        let (account, handle) = (view.account.id, view.account.full_handle());
+        let is_ready = view.account.can_publish() && online.as_ref().is_some_and(|online| online.contains(&account));
+        let sentence = match view.published_by {
+            PublishedBy::Here | PublishedBy::Publisher { here: true, .. } => return None,
+            _ if !view.account.can_publish() => {
+                format!("{handle} must be reconnected before anything is published there.")
+            }
+            PublishedBy::Publisher { name, .. } if is_ready => format!("{name} will publish it to {handle}."),
+            PublishedBy::Publisher { name, .. } => {
+                format!("{name} publishes to {handle}, but isn't known to be online.")
+            }
+            PublishedBy::Elsewhere => {
+                format!("It goes out to {handle} only while Sendoff runs on the computer that connected it.")
+            }
+        };
+        Some((account, Sender { sentence, is_ready }))
+    });
+    Ok(senders.collect())
+}
+
+fn why_not(delivery: &Delivery, status: PostStatus, publishing: &Publishing, other: Option<&Sender>) -> String {
+    let elsewhere = other.map_or("", |sender| sender.sentence.as_str());
     let next = match publishing {
         _ if !delivery.state.is_open() => "",
         _ if status.is_in_review() => "The post is waiting for approval.",
+        _ if other.is_some() => elsewhere,
         Publishing::Paused { .. } => "Publishing is paused.",
         Publishing::ClockJumped { .. } => "This computer's clock seems to be wrong.",
         Publishing::Sample => "Sample posts are never published.",

@@ -56,6 +56,14 @@ pub struct DecideJob {
     pub decision: Decision,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobDecided {
+    pub undo: Option<u64>,
+    /// Sendoff looked once more and found the unconfirmed post, so it isn't sent again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub found: bool,
+}
+
 /// Writes the images of what a person posts by hand into a folder of their own, to be picked up from there.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -15,6 +15,9 @@ pub struct LivePost {
     pub handle: String,
     /// Empty if it is not known.
     pub url: String,
+    /// It may be live: the network never confirmed it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unconfirmed: bool,
 }
 
 /// The post is in the trash. Deleting it here removes nothing from a network; `take_down_post` does.
@@ -26,7 +29,7 @@ pub struct PostDeleted {
 }
 
 /// Deletes a published post on its networks, with every part of its thread. This cannot be undone. The post stays in Sendoff, and
-/// may be in the trash. Fails if it could be taken down nowhere.
+/// may be in the trash. A thread that is still going out is stopped first. Fails if it could be taken down nowhere.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TakeDownPost {
@@ -42,6 +45,9 @@ pub struct TakenDown {
     pub taken_down: Vec<AccountId>,
     /// Where it is still live. The command may be repeated for these.
     pub failed: Vec<NotTakenDown>,
+    /// Those of `taken_down` where one more part was sent and can't be found. It may be live.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unconfirmed: Vec<AccountId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -113,7 +113,7 @@ pub enum Reject {
     #[error("this time is in the past")]
     InThePast,
     /// It is on its way or out: it can no longer be changed.
-    #[error("the post is already going out")]
+    #[error("the post has already been published or sent to the network")]
     AlreadySent,
     /// The places that a rule was said to lead to are not in their order, or none.
     #[error("this recurrence matches no dates")]
@@ -185,6 +185,8 @@ pub enum Reject {
     Plan { refusal: Box<crate::plan::Refusal> },
     #[error("an organisation must have at least one owner")]
     LastOwner,
+    #[error("at least one owner must be able to sign in with a password, in case single sign-on fails")]
+    LastPasswordOwner,
     /// First somebody connects the accounts anew, or entrusts them to another one.
     #[error("accounts are still assigned to this publisher")]
     StillPublishes,

@@ -65,10 +65,15 @@ impl Network {
         if random.percent(self.trouble / 2) {
             return Lookup::Unknown { detail: "no answer".to_owned() };
         }
-        match self.of(job).find(|post| post.key == key && post.from <= now) {
-            Some(post) if !random.percent(self.trouble) => Lookup::Found { remote: post.remote.clone() },
+        match self.arrived(now, job, key) {
+            Some(remote) if !random.percent(self.trouble) => Lookup::Found { remote },
             _ => Lookup::Absent,
         }
+    }
+
+    /// The post with this key, once it has arrived.
+    pub fn arrived(&self, now: Timestamp, job: JobId, key: &str) -> Option<Remote> {
+        self.of(job).find(|post| post.key == key && post.from <= now).map(|post| post.remote.clone())
     }
 
     pub fn of(&self, job: JobId) -> impl Iterator<Item = &Posted> {

@@ -1,8 +1,5 @@
 //! A few stories with every run of the suite, each twice.
 
-#[path = "../../testkit/src/suite.rs"]
-mod suite;
-
 use std::path::Path;
 
 use anyhow::Result;

@@ -30,7 +30,9 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             (*job, load(set, *job)?.prepare(*fence, request.clone(), publisher(context), now)?)
         }
         Mutation::BeginSend { job, fence } => (*job, begin_send(context, set, *job, *fence)?),
-        Mutation::Report { job, attempt, outcome } => (*job, load(set, *job)?.report(*attempt, outcome.clone(), now)?),
+        Mutation::Report { job, attempt, outcome } => {
+            (*job, context.edition.before_report(load(set, *job)?).report(*attempt, outcome.clone(), now)?)
+        }
         Mutation::LoseAnswer { job, reason } => (*job, load(set, *job)?.lose_answer(reason.clone(), now)?),
         Mutation::LookedUp { job, found } => (*job, looked_up(context, set, *job, found)?),
         Mutation::Release { job, fence, not_before, reason } => {

@@ -7,6 +7,7 @@ mod comments;
 mod delivery;
 mod discard;
 mod documents;
+mod edition;
 mod entries;
 mod ideas;
 mod library;
@@ -47,6 +48,7 @@ use crate::team::Member;
 use view::View;
 
 pub use approvals::asked_guests;
+pub use edition::Edition;
 pub use posts::{bounds as draft_bounds, content_violations};
 pub use undo::inverse;
 pub use view::Authority;
@@ -57,32 +59,33 @@ pub struct Context {
     pub actor: PersonId,
     pub now: Timestamp,
     pub authority: Authority,
+    pub edition: Edition,
 }
 
 impl Context {
     /// A person alone with a profile.
     pub const fn solo(actor: PersonId, now: Timestamp) -> Self {
-        Self { actor, now, authority: Authority::Solo }
+        Self { actor, now, authority: Authority::Solo, edition: Edition::Current }
     }
 
     /// A member of an organisation, or whoever says to be one: [`apply`] asks for the member.
     pub const fn team(organisation: OrganisationId, actor: PersonId, now: Timestamp) -> Self {
-        Self { actor, now, authority: Authority::Team { organisation, proved: true } }
+        Self { actor, now, authority: Authority::Team { organisation, proved: true }, edition: Edition::Current }
     }
 
     /// The same of a member who has a second factor and has not proved it lately.
     pub const fn unproved(organisation: OrganisationId, actor: PersonId, now: Timestamp) -> Self {
-        Self { actor, now, authority: Authority::Team { organisation, proved: false } }
+        Self { actor, now, authority: Authority::Team { organisation, proved: false }, edition: Edition::Current }
     }
 
     /// The server of an organisation, in the name of the member whose invitation was accepted.
     pub const fn invitation(organisation: OrganisationId, inviter: PersonId, now: Timestamp) -> Self {
-        Self { actor: inviter, now, authority: Authority::Invitation { organisation } }
+        Self { actor: inviter, now, authority: Authority::Invitation { organisation }, edition: Edition::Current }
     }
 
     /// The server of an organisation, of what it saw somebody do, member or not.
     pub const fn witness(organisation: OrganisationId, seen: PersonId, now: Timestamp) -> Self {
-        Self { actor: seen, now, authority: Authority::Witness { organisation } }
+        Self { actor: seen, now, authority: Authority::Witness { organisation }, edition: Edition::Current }
     }
 
     /// The actor has just proved that it is them, as far as they can.
@@ -105,6 +108,7 @@ pub enum Step<T> {
 pub fn apply(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<Result<WriteSet, Reject>> {
     let decided = View::of(context, set, mutation).and_then(|view| {
         let mut writes = rules(context, view, mutation)?;
+        context.edition.adjust(set, mutation, &mut writes);
         view.within_reach(&writes)?;
         plan::meter(context, view, mutation, &mut writes)?;
         Ok(writes)
@@ -131,6 +135,7 @@ fn rules(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         | Mutation::Leave
         | Mutation::GoAway { .. }
         | Mutation::ComeBack
+        | Mutation::NameMember { .. }
         | Mutation::OfferPublishing { .. }
         | Mutation::EndPublishing { .. }
         | Mutation::Entrust { .. } => team::apply(context, set, mutation),

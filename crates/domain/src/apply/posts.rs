@@ -317,7 +317,7 @@ pub fn content_violations<'a>(
     let mut found = Vec::new();
     for (number, part) in content.outgoing().enumerate() {
         let images: Vec<ImageFacts<'_>> = part.images.iter().filter_map(&mut facts).collect();
-        let violations = check(account.rules(), part_text(content, part, &images));
+        let violations = check(account.rules().placed(&content.options), part_text(content, part, &images));
         if !violations.is_empty() {
             found.push((u32::try_from(number).unwrap_or(u32::MAX), violations));
         }
@@ -401,7 +401,12 @@ fn obeys_rules<'a>(set: View<'a>, account: &Account, content: &'a Content) -> Re
             return Err(Reject::MediaMissing.into());
         }
     }
-    if let Some(violation) = options::violations_for(account, content).into_iter().next() {
+    if set.context().edition != super::Edition::Current {
+        return Ok(());
+    }
+    if let Some(violation) =
+        options::violations_with_files(account, content, |id| set.media(id).ok()).into_iter().next()
+    {
         return Err(Reject::BadOption { account: account.id, violation }.into());
     }
     let broken = content_violations(account, content, |image| {

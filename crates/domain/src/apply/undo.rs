@@ -297,6 +297,7 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
         | Mutation::RemoveMember { .. }
         | Mutation::Leave
         | Mutation::ComeBack
+        | Mutation::NameMember { .. }
         | Mutation::Plan(_)
         | Mutation::OfferPublishing { .. }
         | Mutation::EndPublishing { .. }

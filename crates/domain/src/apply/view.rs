@@ -73,6 +73,13 @@ impl<'a> View<'a> {
             Authority::Solo => Ok(all),
             Authority::Team { .. } if right == Right::Found => Ok(all),
             Authority::Invitation { .. } if right != Right::Admit => Err(Reject::NotPermitted.into()),
+            // the server admits a newcomer in their own name; a former member always needs somebody's invitation
+            Authority::Invitation { .. }
+                if crate::sso::joins_uninvited(context.actor, mutation)
+                    && all.find(Key::Member(context.actor))?.is_none() =>
+            {
+                Ok(all)
+            }
             Authority::Witness { .. } if right == Right::Witness => Ok(all),
             Authority::Witness { .. } => Err(Reject::NotPermitted.into()),
             Authority::Team { .. } | Authority::Invitation { .. } => match all.find(Key::Member(context.actor))? {

@@ -25,6 +25,7 @@ impl Claims {
     pub fn against<'a>(job: &Job, jobs: impl IntoIterator<Item = &'a Job>) -> Self {
         let mut claims = Self::default();
         for other in jobs.into_iter().filter(|other| other.account == job.account && other.id != job.id) {
+            claims.pending.extend(other.replaced().and_then(|earlier| earlier.request.clone()));
             for part in &other.parts {
                 match (&part.remote, &part.request) {
                     (Some(remote), _) if !remote.id.is_empty() => {

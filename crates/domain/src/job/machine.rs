@@ -93,6 +93,7 @@ impl Job {
         part.first_ticket_at.get_or_insert(now);
         self.granted = by.map(|_| self.hash);
         self.state = JobState::Sending;
+        self.cannot_confirm = None;
         self.attempt = self.attempt.saturating_add(1);
         self.deadline = Some(plus(now, Self::TICKET_S));
         self.lease_until = None;
@@ -110,7 +111,11 @@ impl Job {
         if let Outcome::Published { remote } = outcome {
             // whatever was believed since: handed back to be repeated, given up, skipped
             let ours = attempt > settled && attempt <= self.attempt;
-            return if ours { Ok(self.there(remote, now)) } else { Err(old) };
+            return if ours {
+                Ok(self.there(remote, now))
+            } else {
+                self.report_after_decision(attempt, remote, now).ok_or(old)
+            };
         }
         self.expect(&[JobState::Sending])?;
         if attempt != self.attempt {
@@ -233,6 +238,9 @@ impl Job {
             }
             Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknown { .. } | Lookup::Unknowable { .. } => {
                 let reason = self.reason.clone().unwrap_or(Reason::NotFoundAfterwards);
+                if let Lookup::Unknowable { detail } = found {
+                    self.cannot_confirm = Some(detail);
+                }
                 self.finish(JobState::Unsure, reason, now);
                 Ok(self)
             }
@@ -303,7 +311,7 @@ impl Job {
         Ok(self)
     }
 
-    fn next(&self) -> Option<&JobPart> {
+    pub(super) fn next(&self) -> Option<&JobPart> {
         self.next_part().and_then(|next| self.parts.get(next))
     }
 
@@ -312,7 +320,7 @@ impl Job {
         self.next().is_some_and(|part| part.first_ticket_at.is_some())
     }
 
-    fn knows(&self, remote: &Remote) -> bool {
+    pub(super) fn knows(&self, remote: &Remote) -> bool {
         let known = |part: &JobPart| part.remote.as_ref().is_some_and(|known| known.id == remote.id);
         !remote.id.is_empty() && self.parts.iter().any(known)
     }
@@ -333,7 +341,10 @@ impl Job {
         let next = self.next_part();
         if let Some(part) = next.and_then(|next| self.parts.get_mut(next)) {
             part.remote = Some(remote);
+            part.earlier = None;
         }
+        self.cannot_confirm = None;
+        self.taken_down_at = None;
         self.settle();
         if self.state.before_send() {
             // somebody was about to repeat it
@@ -348,6 +359,9 @@ impl Job {
         if self.next_part().is_none() {
             self.state = JobState::Published;
             self.finished_at = Some(now);
+        } else if matches!(self.state, JobState::Skipped | JobState::Cancelled) {
+            // the user has stopped the rest
+            self.finish(JobState::Skipped, Reason::ByPerson, now);
         } else {
             // the next reply: anyone may take it once it has waited
             self.state = JobState::Scheduled;

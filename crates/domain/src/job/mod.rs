@@ -16,6 +16,7 @@ mod claims;
 mod machine;
 mod plan;
 mod refusal;
+mod unconfirmed;
 
 pub(crate) use bounds::check;
 pub use claims::Claims;
@@ -179,6 +180,9 @@ pub struct JobPart {
     #[serde(default, skip_serializing_if = "is_zero")]
     pub wait_s: u32,
     pub remote: Option<Remote>,
+    /// The unconfirmed request that this one replaces at the user's wish. The publisher looks for it before sending.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub earlier: Option<Box<JobPart>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -204,7 +208,7 @@ pub struct Job {
     pub attempt: u32,
     /// When an unanswered ticket is given up and looked up.
     pub deadline: Option<Timestamp>,
-    /// Lookups made since the answer was lost.
+    /// Lookups made since the answer was lost. At least 1 if an unanswered request was skipped, which tells it from a refused one.
     pub lookups: u32,
     /// Definite never-sent failures since the last success.
     pub failures: u32,
@@ -216,6 +220,9 @@ pub struct Job {
     /// When what it had published was removed from the network.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub taken_down_at: Option<Timestamp>,
+    /// Why the network can't confirm the last request, if a look-up said so.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cannot_confirm: Option<String>,
 }
 
 /// What came back from one send.
@@ -292,6 +299,7 @@ impl JobPart {
             after: 0,
             wait_s: 0,
             remote: None,
+            earlier: None,
         }
     }
 

@@ -31,6 +31,7 @@ impl Job {
             released_at: None,
             finished_at: None,
             taken_down_at: None,
+            cannot_confirm: None,
         }
     }
 
@@ -48,6 +49,7 @@ impl Job {
         }
         let (fence, attempt) = (self.fence.saturating_add(1), self.attempt);
         let mut planned = Self { fence, attempt, ..Self::new(self.post, self.account, plan) };
+        planned.keep_looking_for(self.replaced().cloned());
         planned.settle();
         Ok(planned)
     }
@@ -73,8 +75,10 @@ impl Job {
         if !self.state.before_send() || parts.len() <= out {
             return Err(Reject::NothingToSend);
         }
+        let earlier = self.next().and_then(|part| part.earlier.as_deref()).cloned();
         self.parts.truncate(out);
         self.parts.extend(parts.into_iter().skip(out));
+        self.keep_looking_for(earlier);
         self.settle();
         self.hash = hash;
         self.fence = self.fence.saturating_add(1);
@@ -167,6 +171,7 @@ impl Job {
     pub fn may_be_there(&self, by_hand: bool, now: Timestamp) -> bool {
         match self.state {
             JobState::Unsure | JobState::Handed => true,
+            JobState::Skipped | JobState::Refused | JobState::Missed if self.unconfirmed().is_some() => true,
             JobState::Scheduled | JobState::Held | JobState::Missed => by_hand && now >= self.due_at,
             _ => false,
         }
@@ -178,12 +183,16 @@ impl Job {
     /// The job does not wait for a decision.
     pub fn decide(mut self, decision: Decision, by_hand: bool, now: Timestamp) -> Result<Self, Reject> {
         match decision {
+            Decision::ItIsThere { url } if !url.is_empty() && self.needs_link() && !self.may_be_there(by_hand, now) => {
+                Ok(self.with_link(url))
+            }
             Decision::ItIsThere { url } => {
                 if !self.may_be_there(by_hand, now) {
                     return Err(Reject::JobIs { state: self.state });
                 }
                 // by hand a thread is told of as a whole, and so are all parts that may be out
-                let all = self.state != JobState::Unsure;
+                let all = self.state != JobState::Unsure && (by_hand || self.unconfirmed().is_none());
+                self.restore_replaced();
                 let remote = Remote { id: String::new(), url, cid: String::new() };
                 let mut job = self.there(remote.clone(), now);
                 while job.next_part().is_some() && (all || job.has_ticket()) {
@@ -192,9 +201,12 @@ impl Job {
                 Ok(job)
             }
             Decision::Skip => {
-                // between two parts of a thread the rest can be left out
-                if !self.is_between_parts() {
+                // what has begun can be stopped at any step
+                if self.finished_at.is_some() || !self.may_be_live() {
                     self.expect(&[JobState::Unsure, JobState::Missed, JobState::Refused, JobState::Handed])?;
+                }
+                if self.state != JobState::Refused && self.has_ticket() {
+                    self.lookups = self.lookups.max(1);
                 }
                 self.finish(JobState::Skipped, Reason::ByPerson, now);
                 Ok(self)
@@ -211,9 +223,10 @@ impl Job {
                 Ok(self)
             }
             Decision::PublishNow => {
-                if by_hand || !self.is_late(now) {
+                if by_hand || !(self.is_late(now) || self.can_resume()) {
                     self.expect(&[JobState::Unsure, JobState::Missed, JobState::Refused])?;
                 }
+                self.keep_looking_for(self.unconfirmed().cloned());
                 self.state = JobState::Scheduled;
                 self.fence = self.fence.saturating_add(1);
                 self.failures = 0;
@@ -224,6 +237,12 @@ impl Job {
                 self.released_at = Some(now);
                 Ok(self)
             }
+        }
+    }
+
+    fn keep_looking_for(&mut self, earlier: Option<JobPart>) {
+        if let Some(part) = self.next_mut() {
+            part.earlier = earlier.map(|earlier| Box::new(JobPart { earlier: None, ..earlier }));
         }
     }
 

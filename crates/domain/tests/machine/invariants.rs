@@ -82,8 +82,10 @@ fn follows(before: &Job, after: &Job, mutation: &Mutation) -> Holds {
     );
     must!(!matches!(mutation, Mutation::Claim { .. }) || after.fence > before.fence, "a claim under the old fence");
     let handed_on = before.state.before_send() && after.state.before_send() && before.fence == after.fence;
+    let identifies = |(old, new): (&JobPart, &JobPart)| old.is_unidentified() && old != new;
+    let identifies = before.parts.iter().zip(&after.parts).any(identifies);
     must!(
-        !handed_on || matches!(mutation, Mutation::Prepare { .. } | Mutation::Release { .. }),
+        !handed_on || identifies || matches!(mutation, Mutation::Prepare { .. } | Mutation::Release { .. }),
         "{name} leaves the fence to whoever held it"
     );
     for (number, part) in before.parts.iter().enumerate() {
@@ -91,7 +93,10 @@ fn follows(before: &Job, after: &Job, mutation: &Mutation) -> Holds {
             must!(part.remote.is_none(), "{name}: a published part is gone");
             continue;
         };
-        must!(part.remote.is_none() || part == now, "{name}: a published part changed");
+        let got_its_id = part.is_unidentified()
+            && now.remote.is_some()
+            && *part == JobPart { remote: part.remote.clone(), ..now.clone() };
+        must!(part.remote.is_none() || part == now || got_its_id, "{name}: a published part changed");
         let definite = matches!(
             mutation,
             Mutation::Report {
@@ -120,7 +125,11 @@ fn may(mutation: &Mutation, job: &Job, from: JobState, to: JobState) -> bool {
         Mutation::HandOver { .. } => from == Scheduled && to == Handed,
         Mutation::Prepare { .. } => matches!(from, Claimed | Prepared) && to == Prepared,
         Mutation::BeginSend { .. } => from == Prepared && to == Sending,
-        Mutation::Report { outcome: Outcome::Published { .. }, .. } => goes_on,
+        Mutation::Report { outcome: Outcome::Published { .. }, .. } if matches!(from, Skipped | Cancelled) => {
+            matches!(to, Skipped | Published)
+        }
+        // or it only gives a marked part its id
+        Mutation::Report { outcome: Outcome::Published { .. }, .. } => goes_on || (from == to && job.is_live()),
         // its post was put on hold meanwhile
         Mutation::Report { .. } => from == Sending && matches!(to, Scheduled | Held | Reconciling | Refused),
         Mutation::LoseAnswer { .. } => matches!(from, Sending | Claimed | Prepared) && to == Reconciling,
@@ -154,14 +163,17 @@ fn may(mutation: &Mutation, job: &Job, from: JobState, to: JobState) -> bool {
         Mutation::Stop { .. } => matches!(from, Scheduled | Claimed | Prepared) && to == Refused,
         Mutation::Decide { decision: Decision::ItIsThere { .. }, .. } => {
             // by hand also where it was taken back, or missed
-            (from == Unsure && goes_on) || (matches!(from, Handed | Scheduled | Held | Missed) && to == Published)
+            (asks && goes_on)
+                || (matches!(from, Handed | Scheduled | Held | Skipped | Published) && to == Published)
+                || (from == Skipped && to == Skipped)
         }
         Mutation::Decide { decision: Decision::Skip, .. } => {
-            (asks || matches!(from, Handed | Scheduled)) && to == Skipped
+            (asks || from == Handed || job.may_be_live()) && to == Skipped
         }
         Mutation::Decide { decision: Decision::PublishNow, job: decided, .. } if job.id == *decided => {
             // or it is late and waits
-            (asks || matches!(from, Scheduled | Claimed | Prepared)) && to == Scheduled
+            (asks || matches!(from, Scheduled | Claimed | Prepared) || (from == Skipped && job.is_live()))
+                && to == Scheduled
         }
         Mutation::Decide { decision: Decision::TakenDown, .. } => {
             (from == Published && to == Published) || (matches!(from, Refused | Skipped) && to == Skipped)
@@ -206,6 +218,8 @@ pub fn ticket(world: &World, mutation: &Mutation) -> Holds {
     let content = draft.content_for(job.account).ok_or("a ticket for an account that is no target")?;
     must!(content.outgoing().nth(number).is_some_and(|part| part.text == text), "{text:?} is not what was signed");
     must!(world.account(job.account).can_publish(), "a ticket for an account that may not publish");
+    must!(!world.had_arrived.contains(&(job.id, number)), "part {number} is sent again although it can be found");
+    must!(job.taken_down_at.is_none(), "a ticket after the take-down");
     must!(now >= job.due_at, "a ticket before its time");
     let waited = world.not_before.get(&(job.id, number)).is_none_or(|until| now >= *until);
     // a clock that was set back shows once more what was over

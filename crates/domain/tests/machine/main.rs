@@ -13,6 +13,7 @@
 
 mod by_hand;
 mod cases;
+mod decisions;
 mod desk;
 mod essence;
 mod holds;
@@ -28,8 +29,6 @@ mod run;
 mod seen;
 mod series;
 mod servers;
-#[path = "../../../testkit/src/suite.rs"]
-mod suite;
 mod world;
 
 use std::time::Instant;

@@ -253,6 +253,13 @@ impl Network {
         }
     }
 
+    /// A look-up that is answered finds the post with this key, whatever else was posted.
+    pub fn is_findable(&self, now: i64, key: &str) -> bool {
+        !self.quirks.equal_texts
+            && self.visible(now, key).is_some()
+            && self.posts.iter().all(|post| post.key != key || !post.hidden)
+    }
+
     /// What a person sees who looks at the profile.
     pub fn visible(&self, now: i64, key: &str) -> Option<Remote> {
         let found = self.posts.iter().find(|post| post.key == key && post.visible_from <= now && !post.deleted);

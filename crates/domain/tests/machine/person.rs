@@ -2,7 +2,7 @@
 
 use domain::account::Health;
 use domain::id::{AccountId, PostId, SeriesId};
-use domain::job::{Decision, Job, JobState, plus};
+use domain::job::{Job, JobState, plus};
 use domain::mutation::{PostsChange, When};
 use domain::post::{Content, Draft, Part, Post, Target};
 use domain::schedule::{Fold, Schedule};
@@ -190,25 +190,6 @@ impl World {
             _ => Mutation::SetGrace { account, grace_s: u32::try_from(self.random.below(3_600)).unwrap() },
         };
         self.mutate(&mutation).map(|_| ())
-    }
-
-    /// Looks at the profile, then says what they see.
-    fn decide(&mut self) -> Result<(), Broken> {
-        let asks = |job: &&Job| matches!(job.state, JobState::Unsure | JobState::Missed | JobState::Refused);
-        let jobs: Vec<Job> = self.jobs().filter(|job| asks(job) || job.is_late(self.shown())).cloned().collect();
-        let Some(job) = self.random.pick(&jobs).cloned() else { return Ok(()) };
-        let key = job.next_part().map(|next| job.parts[next].key.clone()).unwrap_or_default();
-        let there = self.networks[&job.account].visible(self.now, &key);
-        let decision = match there {
-            Some(remote) if job.state == JobState::Unsure && self.random.percent(80) => {
-                Decision::ItIsThere { url: remote.url }
-            }
-            _ if self.random.percent(60) => Decision::PublishNow,
-            _ => Decision::Skip,
-        };
-        self.seen.decisions += 1;
-        let keys = self.fresh_keys();
-        self.mutate(&Mutation::Decide { job: job.id, decision, seen: None, keys }).map(|_| ())
     }
 
     /// Does it, and now and then takes it back at once: then everything must be as it was.

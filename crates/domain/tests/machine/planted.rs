@@ -46,9 +46,13 @@ pub enum Plant {
     ClaimsIgnored,
     /// A post that is not on Bluesky counts as never written.
     DeletionOverlooked,
+    /// "Send again" doesn't look first.
+    SentAgainUnchecked,
+    /// The user's link doesn't identify the post.
+    LinkIgnored,
 }
 
-const ALL: [Plant; 17] = [
+const ALL: [Plant; 19] = [
     Plant::RetryBlindly,
     Plant::FenceIgnored,
     Plant::TicketNotKept,
@@ -66,6 +70,8 @@ const ALL: [Plant; 17] = [
     Plant::UndoForgetsVariants,
     Plant::ClaimsIgnored,
     Plant::DeletionOverlooked,
+    Plant::SentAgainUnchecked,
+    Plant::LinkIgnored,
 ];
 
 type Decided = Result<Vec<Record>, Reject>;

@@ -1,7 +1,7 @@
 //! A publisher as the engine has it, taken apart: between any two of its steps the others move, and it may die.
 
 use domain::hash::ContentHash;
-use domain::job::{Claims, Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
+use domain::job::{Claims, Job, JobPart, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
 use domain::post::Post;
 use domain::{Mutation, Record, Reject};
 use jiff::Timestamp;
@@ -131,6 +131,9 @@ impl World {
                     self.start(number, Task::LookUp(job));
                 }
                 state if state.before_send() => self.waiting(number, job, first)?,
+                _ if job.recheck_at(None).is_some_and(|at| at <= now) && self.random.percent(5) => {
+                    drop(self.look_again(&job)?)
+                }
                 _ => {}
             }
         }
@@ -172,9 +175,23 @@ impl World {
     /// The next step of a delivery; nothing if it ends here.
     fn go_on(&mut self, task: Task) -> Result<Option<Task>, Broken> {
         match task {
-            Task::Claimed(job) => {
+            Task::Claimed(mut job) => {
                 if !self.account(job.account).can_publish() {
                     return self.wait_for_account(&job);
+                }
+                self.identify(&mut job)?;
+                if job.replaced().is_some() && self.plant != Plant::SentAgainUnchecked {
+                    match (self.look_again(&job)?, job.wait_for_look_s(self.shown())) {
+                        (Lookup::Found { .. }, _) => return Ok(None),
+                        (Lookup::Unknown { detail }, Some(wait_s)) => {
+                            return self.release(&job, wait_s, Reason::NeverSent { detail });
+                        }
+                        (Lookup::Unknown { detail }, None) => {
+                            let stop = Mutation::Stop { job: job.id, reason: Reason::NeverSent { detail } };
+                            return self.mutate(&stop).map(|_| None);
+                        }
+                        _ => {}
+                    }
                 }
                 let Some(post) = self.post(job.post).cloned() else { return Ok(None) };
                 Ok(Some(Task::Loaded(job, Box::new(post))))
@@ -186,20 +203,7 @@ impl World {
             Task::Answered(job, outcome) => self.report(job, outcome),
             Task::LookUp(job) => {
                 let Some(part) = job.next_part().map(|next| &job.parts[next]) else { return Ok(None) };
-                let Some(ticket) = part.first_ticket_at else { return Ok(None) };
-                let recent = |other: &&Job| other.finished_at.is_none_or(|at| at >= Claims::since(ticket));
-                let claims = match self.plant {
-                    Plant::ClaimsIgnored => Claims::default(),
-                    _ => Claims::against(&job, self.jobs().filter(recent)),
-                };
-                // an adapter corrects the ticket's time by the server's `Date` header
-                let ticket = ticket.as_millisecond() - self.ahead;
-                let found = if self.account(job.account).can_publish() {
-                    let network = self.networks.get_mut(&job.account).unwrap();
-                    network.look_up(&mut self.random, self.now, part, ticket, &claims)
-                } else {
-                    Lookup::Unknown { detail: "no sign-in".to_owned() }
-                };
+                let found = self.ask_network(&job, part);
                 Ok(Some(Task::LookedUp(job, found)))
             }
             Task::LookedUp(job, found) => {
@@ -213,6 +217,23 @@ impl World {
                 self.mutate(&Mutation::LookedUp { job: job.id, found })?.ok();
                 Ok(None)
             }
+        }
+    }
+
+    pub fn ask_network(&mut self, job: &Job, part: &JobPart) -> Lookup {
+        let ticket = part.first_ticket_at.unwrap();
+        let recent = |other: &&Job| other.finished_at.is_none_or(|at| at >= Claims::since(ticket));
+        let claims = match self.plant {
+            Plant::ClaimsIgnored => Claims::default(),
+            _ => Claims::against(job, self.jobs().filter(recent)),
+        };
+        // an adapter corrects the ticket's time by the server's `Date` header
+        let ticket = ticket.as_millisecond() - self.ahead;
+        if self.account(job.account).can_publish() {
+            let network = self.networks.get_mut(&job.account).unwrap();
+            network.look_up(&mut self.random, self.now, part, ticket, &claims)
+        } else {
+            Lookup::Unknown { detail: "no sign-in".to_owned() }
         }
     }
 

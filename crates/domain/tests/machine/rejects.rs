@@ -319,6 +319,9 @@ rejects! {
     the_word_of_somebody_who_was_not_asked: NotAsked <- |world| under_review(world, 3, Some(Verdict::Approve));
     the_word_about_ones_own_work: OwnWork <- |world| under_review(world, 1, Some(Verdict::Approve));
     the_last_owner_who_leaves: LastOwner <- |_| in_team(1, &Mutation::Leave);
+    the_last_owner_with_a_password_who_steps_down: LastPasswordOwner <- |_| {
+        domain::sso::keep_fallback_owner(&[person(1), person(2)].into(), &[person(2)].into(), &[person(2)].into()).unwrap_err()
+    };
     the_end_of_a_publisher_that_accounts_rely_on: StillPublishes <- |_| {
         let publisher = PublisherId::new(uuid::Uuid::from_u128(1));
         let offer = Mutation::OfferPublishing { publisher, name: "Office".to_owned(), key: "0f".repeat(32) };
@@ -411,7 +414,12 @@ fn each_step_starts_only_where_it_may() {
             &[Claimed, Prepared],
         ),
         ("lose answer", Mutation::LoseAnswer { job: id, reason: Reason::Interrupted }, &[Claimed, Prepared, Sending]),
-        ("skip", world.decision(&ticket, Decision::Skip), &[Handed, Missed, Refused, Unsure]),
+        // with a ticket it may be live, and a take-down must be able to stop it
+        (
+            "skip",
+            world.decision(&ticket, Decision::Skip),
+            &[Handed, Missed, Refused, Unsure, Scheduled, Claimed, Prepared, Sending, Reconciling],
+        ),
     ];
     for (name, mutation, allowed) in steps {
         for state in JobState::ALL {

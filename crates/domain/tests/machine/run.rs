@@ -143,6 +143,20 @@ fn settle(world: &mut World) -> Result<(), Broken> {
             world.mutate(&resume)?.ok();
         }
     }
+    run_to_rest(world)?;
+    // every question has a way to a true end, after whatever answer
+    world.pass(400_000);
+    world.answer_all()?;
+    for _ in 0..10 {
+        run_to_rest(world)?;
+        if !world.tidy_up()? {
+            return world.take_all_down();
+        }
+    }
+    Err(world.broken("the user is asked again and again".to_owned()))
+}
+
+fn run_to_rest(world: &mut World) -> Result<(), Broken> {
     for _ in 0..4_000 {
         world.publish(0)?;
         invariants::truth(world).map_err(|what| world.broken(what))?;

@@ -20,6 +20,9 @@ pub struct Seen {
     pub restored: usize,
     pub taken_back: usize,
     pub deleted_on_network: usize,
+    pub found_later: usize,
+    pub identified: usize,
+    pub taken_down: usize,
     held: usize,
     resumed: usize,
     resumed_late: usize,
@@ -34,7 +37,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    fn counts(&mut self) -> [(&mut usize, &'static str); 24] {
+    fn counts(&mut self) -> [(&mut usize, &'static str); 27] {
         [
             (&mut self.tickets, "tickets"),
             (&mut self.tickets_unused, "unused tickets"),
@@ -49,6 +52,9 @@ impl Seen {
             (&mut self.restored, "deleted posts that wait again"),
             (&mut self.taken_back, "deliveries taken back from who made them ready"),
             (&mut self.deleted_on_network, "posts that their owner deleted on the network"),
+            (&mut self.found_later, "posts found after the user was asked"),
+            (&mut self.identified, "marked posts that were identified"),
+            (&mut self.taken_down, "take-downs"),
             (&mut self.held, "held back"),
             (&mut self.resumed, "resumed in time"),
             (&mut self.resumed_late, "resumed too late"),

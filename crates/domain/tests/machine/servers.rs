@@ -119,6 +119,32 @@ fn the_rest_of_a_thread_that_was_taken_down_is_never_sent() {
 }
 
 #[test]
+fn an_unconfirmed_post_is_looked_for_at_a_falling_rate_for_a_week() {
+    let world = &mut desk();
+    let post = world.waiting(&["ada"], &[MASTODON], 0);
+    let job = world.gives_up(post, MASTODON);
+    let looks: Vec<_> = std::iter::successors(job.finished_at, |last| job.recheck_at(Some(*last))).take(100).collect();
+    let gaps: Vec<i64> = looks.windows(2).map(|pair| pair[1].as_second() - pair[0].as_second()).collect();
+    assert!(gaps.is_sorted() && gaps[0] == 30 && gaps.len() < 65, "{gaps:?}");
+    assert!(gaps.iter().sum::<i64>() >= 7 * 24 * 3_600);
+}
+
+#[test]
+fn a_refused_post_that_is_skipped_is_not_in_doubt() {
+    let world = &mut desk();
+    let post = world.waiting(&["ada"], &[MASTODON], 0);
+    let ticket = world.ticket(post, MASTODON);
+    let refused = world.report(&ticket, Outcome::Refused { status: 422, detail: String::new() });
+    let skipped = world.decides(&refused, Decision::Skip);
+    assert!(!refused.may_be_live() && !skipped.may_be_live());
+    assert_eq!((skipped.parts, skipped.lookups), (refused.parts, 0), "as earlier versions stored it");
+
+    let post = world.waiting(&["ben"], &[MASTODON], 0);
+    let unanswered = world.ticket(post, MASTODON);
+    assert!(world.decides(&unanswered, Decision::Skip).may_be_live());
+}
+
+#[test]
 fn a_post_from_the_trash_is_a_draft() {
     let world = &mut desk();
     let post = world.waiting(&["ada"], &[BLUESKY], 600);

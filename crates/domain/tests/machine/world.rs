@@ -1,6 +1,6 @@
 //! Everything there is in one story: records, networks, publishers, real time and the time that the computer shows.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::hash::ContentHash;
@@ -57,6 +57,8 @@ pub struct World {
     pub not_before: BTreeMap<(JobId, usize), Timestamp>,
     /// How often a person said "publish it now".
     pub decided: BTreeMap<JobId, usize>,
+    /// Parts that a look-up could have found when the user chose to send them again.
+    pub had_arrived: BTreeSet<(JobId, usize)>,
     pub seen: Seen,
     /// Every step, in words.
     pub told: Vec<String>,
@@ -86,6 +88,7 @@ impl World {
             signed: BTreeMap::new(),
             not_before: BTreeMap::new(),
             decided: BTreeMap::new(),
+            had_arrived: BTreeSet::new(),
             seen: Seen::default(),
             told: Vec::new(),
             ids: 1_000,

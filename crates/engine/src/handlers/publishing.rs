@@ -1,8 +1,9 @@
-use contract::program::Saved;
-use contract::publishing::{DecideJob, GetJobLog, JobLog, JobLogEntry, SaveImages, SavedImages, SetPublishing};
+use contract::publishing::{
+    DecideJob, GetJobLog, JobDecided, JobLog, JobLogEntry, SaveImages, SavedImages, SetPublishing,
+};
 use contract::{ApiError, Code, Origin};
 use domain::id::MediaId;
-use domain::{Key, Mutation, Record, Reject};
+use domain::{Key, Record, Reject};
 
 use crate::dispatch::{Call, Handle};
 use crate::errors::{internal, storage, storage_io};
@@ -23,13 +24,8 @@ impl Handle<GetJobLog> for Call {
 }
 
 impl Handle<DecideJob> for Call {
-    async fn handle(&self, command: DecideJob) -> Result<Saved, ApiError> {
-        let keys = self.engine.fresh_keys(1)?;
-        let done = self
-            .engine
-            .mutate(Mutation::Decide { job: command.job, decision: command.decision, seen: None, keys })
-            .await?;
-        Ok(Saved { undo: done.undo() })
+    async fn handle(&self, command: DecideJob) -> Result<JobDecided, ApiError> {
+        Box::pin(crate::publisher::decide::decide(&self.engine, command.job, command.decision)).await
     }
 }
 

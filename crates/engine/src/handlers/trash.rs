@@ -5,25 +5,30 @@ use contract::trash::{
     ListTrash, LivePost, NotTakenDown, PostDeleted, RestorePost, TakeDownPost, TakenDown, Trash, TrashedPost,
 };
 use contract::{ApiError, Code};
-use domain::account::Account;
 use domain::id::PostId;
-use domain::job::{Decision, Job, Remote};
-use domain::{Key, Mutation, Reject, Step, WorkingSet};
-use networks::{CallError, TakeDownError};
+use domain::job::Job;
+use domain::{Key, Mutation, Reject};
 use store::{Cursor, Order, PostFilter};
 
 use crate::dispatch::{Call, Handle};
-use crate::engine::Engine;
-use crate::errors::{self, storage};
+use crate::errors::storage;
 use crate::lines::{Accounts, line};
+use crate::publisher::take_down::take_down;
 
 const PAGE: u32 = 50;
 
-/// Where `post` is live, by these deliveries.
+/// Where `post` is or may be live, by these deliveries.
 fn live(post: PostId, jobs: &[Job], accounts: &Accounts) -> Vec<LivePost> {
-    let live = jobs.iter().filter(|job| job.post == post && job.is_live()).filter_map(|job| {
-        let (account, url) = (accounts.get(&job.account)?, job.remote()?.url.clone());
-        Some(LivePost { account: account.id, network: account.network, handle: account.full_handle(), url })
+    let live = jobs.iter().filter(|job| job.post == post && job.may_be_live()).filter_map(|job| {
+        let (account, url) =
+            (accounts.get(&job.account)?, job.remote().map(|remote| remote.url.clone()).unwrap_or_default());
+        Some(LivePost {
+            account: account.id,
+            network: account.network,
+            handle: account.full_handle(),
+            url,
+            unconfirmed: !job.is_live(),
+        })
     });
     live.collect()
 }
@@ -71,7 +76,7 @@ impl Handle<TakeDownPost> for Call {
         engine.not_sample()?;
         engine.record(Key::Post(command.post)).await?;
         let mut jobs = engine.store.jobs_of_post(command.post).await.map_err(|error| storage(&error))?;
-        jobs.retain(|job| job.remote().is_some());
+        jobs.retain(|job| job.remote().is_some() || job.may_be_live());
         if jobs.is_empty() || command.accounts.iter().any(|account| jobs.iter().all(|job| job.account != *account)) {
             let place = if command.accounts.is_empty() { "any account" } else { "one of these accounts" };
             let sentence = format!("This post isn't published on {place}, so nothing was taken down.");
@@ -79,72 +84,22 @@ impl Handle<TakeDownPost> for Call {
         }
         jobs.retain(|job| command.accounts.is_empty() || command.accounts.contains(&job.account));
         let accounts = engine.accounts().await?;
-        let mut answer = TakenDown { taken_down: Vec::new(), failed: Vec::new() };
+        let mut answer = TakenDown { taken_down: Vec::new(), failed: Vec::new(), unconfirmed: Vec::new() };
         for job in jobs {
             let account = accounts.get(&job.account).ok_or(Reject::NotFound)?;
-            match take_down(engine, &job, account).await {
-                Ok(()) => answer.taken_down.push(account.id),
+            match Box::pin(take_down(engine, job.id, account)).await {
+                Ok(is_unconfirmed) => {
+                    answer.taken_down.push(account.id);
+                    answer.unconfirmed.extend(is_unconfirmed.then_some(account.id));
+                }
                 Err(why) => answer.failed.push(NotTakenDown { account: account.id, why }),
             }
         }
+        // a take-down that fails may still have stopped a thread
+        engine.announce(&[contract::Tag::Jobs, contract::Tag::Posts], contract::Origin::Scheduler);
         match answer.failed.first() {
             Some(first) if answer.taken_down.is_empty() => Err(first.why.clone()),
             _ => Ok(answer),
         }
-    }
-}
-
-/// Removes the replies first: if that stops half way, what is left is still a thread, and the delivery is still live.
-async fn take_down(engine: &Engine, job: &Job, account: &Account) -> Result<(), ApiError> {
-    if !job.is_live() {
-        return Ok(());
-    }
-    if account.is_by_hand() {
-        return Err(not_taken_down(&TakeDownError::NotOffered));
-    }
-    let record =
-        Mutation::Decide { job: job.id, decision: Decision::TakenDown, seen: None, keys: engine.fresh_keys(1)? };
-    would_be_allowed(engine, &record).await?;
-    for remote in job.parts.iter().rev().filter_map(|part| part.remote.as_ref()) {
-        remove(engine, account, remote).await?;
-    }
-    engine.mutate(record).await.map(drop)
-}
-
-async fn remove(engine: &Engine, account: &Account, remote: &Remote) -> Result<(), ApiError> {
-    let adapter = engine.adapter(account.network)?;
-    let credential = engine.credential(account).await?;
-    let mut removed = adapter.take_down(&credential, remote, engine.now()).await;
-    if removed == Err(TakeDownError::Call(CallError::SignInRefused)) {
-        let fresh = engine.renew(account, &credential).await?;
-        removed = adapter.take_down(&fresh, remote, engine.now()).await;
-    }
-    removed.map_err(|error| not_taken_down(&error))
-}
-
-/// Asks the rules without writing anything. What a network has deleted cannot be refused afterwards.
-async fn would_be_allowed(engine: &Engine, mutation: &Mutation) -> Result<(), ApiError> {
-    let (context, mut set) = (engine.context(), WorkingSet::default());
-    loop {
-        match domain::apply(&context, &set, mutation) {
-            Step::Done(decided) => return Ok(decided.map(drop)?),
-            Step::Need(keys) => {
-                for key in keys {
-                    set.load(key, engine.store.record(key).await.map_err(|error| storage(&error))?);
-                }
-            }
-        }
-    }
-}
-
-fn not_taken_down(error: &TakeDownError) -> ApiError {
-    match error {
-        TakeDownError::Call(CallError::NoAnswer { detail }) => {
-            let sentence = "The network didn't answer, so the post may still be live. Try again.";
-            ApiError::new(Code::Unreachable, sentence).with_detail(detail.as_str())
-        }
-        TakeDownError::Call(error) => errors::call(error),
-        TakeDownError::NotPermitted => ApiError::new(Code::WrongCredentials, error.to_string()),
-        _ => ApiError::new(Code::BadRequest, error.to_string()),
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use contract::posts::ImageSize;
 use contract::program::Publishing;
 use domain::account::Account;
-use domain::job::{Job, JobState, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
+use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
 use domain::network::descriptor::MediaTransport;
 use domain::post::{Content, Image, Post};
 use domain::text::{ImageFacts, Violation};
@@ -15,7 +15,7 @@ use networks::{CallError, CardFile, Credential, ImageFile, PrepareError, Prepare
 use tokio::sync::Notify;
 
 use super::sentences::sentences;
-use super::{Lane, files, look_up, notices, step, step_noting, team, until};
+use super::{Lane, files, look_up, notices, step, step_noting, team, temporary, unconfirmed, until};
 use crate::engine::{Engine, Note, Shared};
 use crate::images;
 use crate::sessions::NoSession;
@@ -52,7 +52,8 @@ pub(super) async fn deliver(
             return wait_for_sign_off(engine, &job).await;
         }
         let Some(mut credential) = session(engine, &job, &account).await else { return };
-        let Some(prepared) = prepare(engine, &job, &post, &account, &credential).await else { return };
+        let Some(checked) = Box::pin(look_first(engine, job, &account)).await else { return };
+        let Some(prepared) = prepare(engine, &checked, &post, &account, &credential).await else { return };
         let files = files_of_request(engine, &prepared, &post, &account).await;
         fail_point!("publisher-prepared");
         drop(making.take());
@@ -92,6 +93,26 @@ pub(super) async fn deliver(
             _ => return,
         }
     }
+}
+
+/// Looks for the request that the user chose to send again, and for the ids of parts that they marked as posted. Returns the job if
+/// its next part is to be sent now.
+async fn look_first(engine: &Engine, mut job: Job, account: &Account) -> Option<Job> {
+    let unidentified = unconfirmed::identify(engine, &mut job, account).await;
+    let lookup = match job.replaced() {
+        Some(_) => unconfirmed::look_again(engine, &job, account).await,
+        None => Lookup::Absent,
+    };
+    let reason = || Reason::NeverSent { detail: sentences(engine.settings().language).not_checked.to_owned() };
+    match (lookup, unidentified, job.wait_for_look_s(engine.now())) {
+        (Lookup::Found { .. }, ..) => {}
+        (Lookup::Unknown { detail }, _, None) => stop(engine, &job, reason(), detail).await,
+        (Lookup::Unknown { detail }, _, Some(wait_s)) | (_, Some(detail), Some(wait_s)) => {
+            release(engine, &job, wait_s, reason(), detail).await;
+        }
+        _ => return Some(job),
+    }
+    None
 }
 
 /// A 403 may be about the account and not about the post: a check tells, and marks the account.
@@ -314,6 +335,10 @@ async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Cred
             let (job, fence) = (job.id, job.fence);
             step_noting(engine, Mutation::Release { job, fence, not_before: until, reason }, detail).await;
         }
+        PrepareError::Call(CallError::Refused { .. }) if temporary::is_retried(job, account.network, &detail) => {
+            let wait = back_off_s(job.failures.saturating_add(1)).min(60);
+            release(engine, job, wait, Reason::NeverSent { detail: detail.clone() }, detail).await;
+        }
         PrepareError::Call(CallError::Refused { status, .. }) => {
             stop(engine, job, Reason::RefusedByNetwork { status, detail: detail.clone() }, detail).await;
         }
@@ -366,6 +391,8 @@ async fn load_images(engine: &Engine, account: &Account, images: &[Image]) -> Re
             width: media.width,
             height: media.height,
             alt: image.alt.clone(),
+            duration_ms: media.video.map(|video| video.duration_ms),
+            thumbnail: files::thumbnail(engine, account, &media).await,
         });
     }
     Ok(files)
@@ -456,6 +483,7 @@ async fn send(
         adapter.send_with(credential, request, &part.key, files, engine.now()).await
     };
     fail_point!("publisher-sent");
+    let outcome = temporary::outcome(job, account.network, outcome);
     let refused = outcome == Outcome::SignInRefused;
     let detail = match &outcome {
         Outcome::NeverSent { detail } | Outcome::Refused { detail, .. } | Outcome::Ambiguous { detail } => {

@@ -9,7 +9,7 @@ use contract::{ApiError, Origin, Tag};
 use domain::account::Account;
 use domain::id::JobId;
 use domain::job::Job;
-use domain::media::MediaType;
+use domain::media::{Media, MediaType};
 use domain::network::descriptor::MediaTransport;
 use domain::post::Image;
 use domain::{Key, Record};
@@ -79,8 +79,12 @@ pub(super) async fn prepare(
     let progress = Progress { engine, job, account };
     let report =
         |sent: usize, total: usize| progress.set(u8::try_from((sent.saturating_mul(100) / total.max(1)).min(100)).ok());
-    let mut help =
-        MediaHelp { public_urls: Vec::new(), poster: poster(engine, input.images, images).await, progress: &report };
+    let mut help = MediaHelp {
+        public_urls: Vec::new(),
+        poster: poster(engine, input.images, images).await,
+        retries: super::temporary::retries(job, account.network),
+        progress: &report,
+    };
     if transport(account) != MediaTransport::Fetched || images.is_empty() {
         return adapter.prepare_with(credential, input, &help).await;
     }
@@ -134,6 +138,16 @@ async fn on_team_server(engine: &Engine, images: &[Image]) -> Result<Vec<String>
     Ok(urls)
 }
 
+/// A small JPEG of a video that goes with the publishing request, if ffmpeg made a still.
+pub(super) async fn thumbnail(engine: &Engine, account: &Account, media: &Media) -> Option<networks::Upload> {
+    if !media.kind.is_video() || transport(account) != MediaTransport::InRequest {
+        return None;
+    }
+    let (folder, id) = (engine.folder.clone(), media.id);
+    let bytes = tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Thumb)).await.ok()?.ok()??;
+    bytes.starts_with(b"\xff\xd8").then(|| bytes.into())
+}
+
 /// The still of the first video, if ffmpeg made one.
 async fn poster(engine: &Engine, files: &[ImageFile], images: &[Image]) -> Option<ImageFile> {
     let (video, image) = files.iter().zip(images).find(|(file, _)| file.kind.is_video())?;
@@ -141,5 +155,13 @@ async fn poster(engine: &Engine, files: &[ImageFile], images: &[Image]) -> Optio
     let bytes =
         tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Preview)).await.ok()?.ok()??;
     let kind = if bytes.starts_with(b"\xff\xd8") { MediaType::Jpeg } else { MediaType::Png };
-    Some(ImageFile { bytes: bytes.into(), kind, width: video.width, height: video.height, alt: String::new() })
+    Some(ImageFile {
+        bytes: bytes.into(),
+        kind,
+        width: video.width,
+        height: video.height,
+        alt: String::new(),
+        duration_ms: None,
+        thumbnail: None,
+    })
 }

@@ -43,7 +43,7 @@ pub(super) async fn look_up(engine: &Engine, job: Job, steady_for: impl Fn(Durat
     }
 }
 
-async fn ask(
+pub(super) async fn ask(
     engine: &Engine,
     job: &Job,
     account: &Account,
@@ -67,7 +67,11 @@ async fn ask(
     Ok(if again == found { found } else { Lookup::Unknown { detail } })
 }
 
-async fn claims(engine: &Engine, job: &Job, ticket: Timestamp) -> Result<Claims, ApiError> {
+pub(super) async fn claims(engine: &Engine, job: &Job, ticket: Timestamp) -> Result<Claims, ApiError> {
     let others = engine.store.jobs_sent_since(job.account, Claims::since(ticket)).await;
-    Ok(Claims::against(job, &others.map_err(|error| storage(&error))?))
+    let mut claims = Claims::against(job, &others.map_err(|error| storage(&error))?);
+    // two parts of a thread may have the same text
+    let own = job.parts.iter().filter_map(|part| part.remote.as_ref()).filter(|remote| !remote.id.is_empty());
+    claims.taken.extend(own.map(|remote| remote.id.clone()));
+    Ok(claims)
 }

@@ -4,6 +4,7 @@
 //! lock ever lie. Nothing here decides what may be sent: each step is a mutation, and the rulebook says yes or no.
 
 pub(crate) mod blocked;
+pub(crate) mod decide;
 mod deliver;
 pub(crate) mod files;
 mod hand;
@@ -13,9 +14,13 @@ pub(crate) mod naming;
 mod notices;
 mod once;
 mod outcome;
+mod recheck;
 pub(crate) mod sentences;
 mod skew;
+pub(crate) mod take_down;
 pub(crate) mod team;
+mod temporary;
+mod unconfirmed;
 mod watch;
 
 use std::collections::{HashMap, HashSet};
@@ -111,6 +116,7 @@ pub(crate) async fn run(engine: Shared, since: (Timestamp, Duration)) {
     let running = SharedRunning::default();
     lock(&running).watch.look(since.0, since.1);
     let mut skew = Skew::default();
+    let mut rechecks = recheck::Rechecks::default();
     let (mut first, mut looked) = (true, Duration::ZERO);
     loop {
         if let Some(by_s) = skew.look(&engine).await {
@@ -140,6 +146,7 @@ pub(crate) async fn run(engine: Shared, since: (Timestamp, Duration)) {
                 None
             }
         };
+        rechecks.start_due(&engine).await;
         let wait = next.map_or(TICK, |at| until(engine.now(), at).min(TICK));
         sleep_or_news(&engine, wait).await;
     }
@@ -366,8 +373,12 @@ async fn step(engine: &Engine, mutation: Mutation) -> Option<Job> {
 }
 
 async fn step_noting(engine: &Engine, mutation: Mutation, detail: String) -> Option<Job> {
+    step_with(engine, mutation, Note { detail, ..Note::default() }).await
+}
+
+async fn step_with(engine: &Engine, mutation: Mutation, note: Note) -> Option<Job> {
     let mutation = mutation.within_bounds();
-    match engine.try_mutate(&mutation, Note { detail, ..Note::default() }).await {
+    match engine.try_mutate(&mutation, note).await {
         Ok(Ok(done)) => {
             engine.announce(&[Tag::Jobs, Tag::Posts], Origin::Scheduler);
             outcome::report(engine, &done).await;

@@ -13,6 +13,7 @@ use super::status::{NewStatus, Status};
 use super::stored::Stored;
 use super::{APP_NAME, Mastodon, html, read};
 use crate::error::{CallError, Detail};
+use crate::link::LinkError;
 use crate::wire;
 
 /// Statuses on one page (the most that servers give) and pages: together far more than one person posts in an hour.
@@ -40,7 +41,42 @@ struct Candidate {
     early: bool,
 }
 
+/// A status as it was sent. GoToSocial formats the warning too, so only this has it unchanged.
+#[derive(Deserialize)]
+struct Source {
+    text: String,
+    #[serde(default)]
+    spoiler_text: String,
+}
+
 impl Mastodon {
+    /// Asks by id, which also finds a status that a filter hides from the account's list.
+    pub(super) async fn linked_status(
+        &self,
+        stored: &Stored,
+        id: &str,
+        request: &str,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        let by_id = Request::get(stored.server.at(&format!("/api/v1/statuses/{}", escaped(id))));
+        let response = match self.answer_to(stored, by_id, now).await {
+            Err(CallError::Refused { status: 400 | 404, .. }) => return Err(LinkError::NotFound),
+            response => response?,
+        };
+        let status: Status = read(&response)?;
+        if !status.is_by(stored) || status.reblog.is_some() {
+            return Err(LinkError::OtherAccount);
+        }
+        let since = plus(sent_at, wire::server_ahead_s(&response, now).unwrap_or(0) - BEFORE_S);
+        let is_elsewhere =
+            serde_json::from_str(request).is_ok_and(|sent: NewStatus| sent.in_reply_to_id != status.in_reply_to_id);
+        if is_elsewhere || status.created_at().is_some_and(|at| at < since) {
+            return Err(LinkError::OtherPost);
+        }
+        Ok(status.remote(stored))
+    }
+
     pub(super) async fn find_status(
         &self,
         stored: &Stored,
@@ -103,14 +139,18 @@ impl Mastodon {
     ) -> Lookup {
         let mut ours = Vec::new();
         let mut resembling = 0;
-        let free = candidates.iter().filter(|candidate| !claims.taken.contains(&candidate.status.id));
+        // oldest first: days later, ours is behind many others
+        let free = candidates.iter().rev().filter(|candidate| !claims.taken.contains(&candidate.status.id));
         for (number, Candidate { status, early }) in free.enumerate() {
             let judged = match judge(status, sent) {
                 // images decide by themselves; a text that was formatted can be read as it was sent
-                seen @ (Match::Resembles | Match::Other) if by_text(status, sent) && number < SOURCES => {
+                seen @ (Match::Resembles | Match::Other) if sent.media_ids.is_empty() && number < SOURCES => {
                     match self.source(stored, &status.id, now).await {
-                        Some(source) if same(&source, &sent.status) => Match::Ours,
-                        Some(_) => Match::Other,
+                        Some(source) if !same(&source.text, &sent.status) => Match::Other,
+                        Some(source) if by_text(status, sent) || same(&source.spoiler_text, &sent.spoiler_text) => {
+                            Match::Ours
+                        }
+                        Some(_) => Match::Resembles,
                         None => seen,
                     }
                 }
@@ -134,14 +174,10 @@ impl Mastodon {
     }
 
     /// The text as it was sent, from servers that tell it (Mastodon 3.5 and later).
-    async fn source(&self, stored: &Stored, id: &str, now: Timestamp) -> Option<String> {
-        #[derive(Deserialize)]
-        struct Source {
-            text: String,
-        }
+    async fn source(&self, stored: &Stored, id: &str, now: Timestamp) -> Option<Source> {
         let request = Request::get(stored.server.at(&format!("/api/v1/statuses/{}/source", escaped(id))));
         let response = self.answer_to(stored, request, now).await.ok()?;
-        response.json().ok().map(|source: Source| source.text)
+        response.json().ok()
     }
 
     async fn answer_to(&self, stored: &Stored, request: Request, now: Timestamp) -> Result<Response, CallError> {
@@ -169,12 +205,30 @@ fn may_show_as(sent: &str, shown: &str) -> bool {
 
 /// Whether all that was sent beside the text is there unchanged, as far as the server shows it.
 fn same_settings(status: &Status, sent: &NewStatus) -> bool {
-    // servers drop or respell the region of a language
-    let primary = |tag: &str| tag.split('-').next().map(str::to_ascii_lowercase);
-    let languages = status.language.as_deref().zip(sent.language.as_deref());
+    // a server replaces a language that it doesn't know, so it only counts where another app could have posted
+    let is_from_here = status.application.as_ref().is_some_and(|app| app.name == APP_NAME);
+    let languages = status.language.as_deref().zip(sent.language.as_deref()).filter(|_| !is_from_here);
     status.visibility.as_ref().is_none_or(|shown| *shown == sent.visibility)
         && languages.is_none_or(|(shown, sent)| primary(shown) == primary(sent))
         && (!sent.sensitive || status.sensitive != Some(false))
+}
+
+/// A language without its region, under one of the codes that servers exchange for each other.
+fn primary(tag: &str) -> String {
+    match tag.split(['-', '_']).next().unwrap_or_default().to_ascii_lowercase().as_str() {
+        "tl" => "fil",
+        "iw" => "he",
+        "in" => "id",
+        "ji" => "yi",
+        "jw" => "jv",
+        "mo" => "ro",
+        "no" => "nb",
+        "sh" => "sr",
+        "bh" => "bho",
+        "tw" => "ak",
+        other => other,
+    }
+    .to_owned()
 }
 
 /// Whether two requests make statuses that cannot be told apart.
@@ -200,7 +254,8 @@ fn judge(status: &Status, sent: &NewStatus) -> Match {
 
 /// Whether the text alone tells: no images, and the same warning.
 fn by_text(status: &Status, sent: &NewStatus) -> bool {
-    sent.media_ids.is_empty() && html::comparable(&status.spoiler_text) == html::comparable(&sent.spoiler_text)
+    let is_sent = |shown: &str| html::comparable(shown) == html::comparable(&sent.spoiler_text);
+    sent.media_ids.is_empty() && (is_sent(&status.spoiler_text) || is_sent(&html::text(&status.spoiler_text)))
 }
 
 /// Servers trim the ends and may write line breaks in another way.

@@ -13,6 +13,7 @@ use super::post::{NewPost, remote};
 use super::stored::Stored;
 use super::{Id, X};
 use crate::error::{CallError, Detail};
+use crate::link::{LinkError, PostLink};
 use crate::wire;
 
 /// X charges for each post that is read, so the first page is small.
@@ -104,12 +105,7 @@ impl X {
         let Ok(sent) = serde_json::from_str::<NewPost>(request) else {
             return unknown("The stored request cannot be read.");
         };
-        let [current, older] = FIELDS;
-        let mut posts = self.posts_since(stored, current, sent_at, now).await;
-        if matches!(posts, Err(CallError::Refused { status: 400, .. })) {
-            posts = self.posts_since(stored, older, sent_at, now).await;
-        }
-        let posts = match posts {
+        let posts = match self.recent_posts(stored, sent_at, now).await {
             Ok(posts) => posts,
             // no credits, a cap, or a plan that can't read
             Err(CallError::Refused { detail, .. }) => return Lookup::Unknowable { detail: detail.into_string() },
@@ -127,6 +123,30 @@ impl X {
                 unknown("A post from that time is similar to this one, but not the same.")
             }
             found => found,
+        }
+    }
+
+    /// X opens a post under any name, so the name in a link counts only if the account's posts can't be read.
+    pub(super) async fn linked_post(
+        &self,
+        stored: &Stored,
+        link: &PostLink,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        let id = Id::try_from(link.id.clone()).map_err(|_| LinkError::NotAPost)?;
+        let is_own = match self.recent_posts(stored, sent_at, now).await {
+            Err(CallError::Refused { .. }) if !link.owner.is_empty() => true,
+            posts => posts?.iter().any(|post| post.id.0 == id.0),
+        };
+        if is_own { Ok(remote(&id)) } else { Err(LinkError::NotFound) }
+    }
+
+    async fn recent_posts(&self, stored: &Stored, sent_at: Timestamp, now: Timestamp) -> Result<Vec<Post>, CallError> {
+        let [current, older] = FIELDS;
+        match self.posts_since(stored, current, sent_at, now).await {
+            Err(CallError::Refused { status: 400, .. }) => self.posts_since(stored, older, sent_at, now).await,
+            posts => posts,
         }
     }
 

@@ -3,7 +3,7 @@
 //!
 //! - a first ticket is for the text that has its approvals (I13), and goes to whoever claimed last;
 //! - no two tickets have one number, and while one may have arrived the next has its key, unless a person looked (I14);
-//! - the network has at most one post of a job (I15);
+//! - the network has at most one post of a job, whichever button is pressed after it has arrived (I15);
 //! - what is said to be published is there, and of what is there nobody reads that it is not (I16).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -108,11 +108,21 @@ impl World {
         }
         let Some((job, post)) = self.delivery(id).await? else { return Ok(None) };
         let (now, network) = (self.office.now()?, &self.publishing.network);
+        let found = self.finds_again(&job)?;
+        if found.is_some() && job.finished_at.is_some() && self.random.percent(20) {
+            return Ok(found);
+        }
         Ok(Some(match job.state {
             JobState::Unsure | JobState::Missed | JobState::Refused => {
                 // only who is told that it may be there has a look
-                let there = job.state == JobState::Unsure && network.of(id).next().is_some();
-                let decision = if there { Decision::ItIsThere { url: String::new() } } else { Decision::PublishNow };
+                let there = job.may_be_there(false, now) && network.of(id).next().is_some();
+                let decision = match self.random.below(10) {
+                    0 if job.unconfirmed().is_some() => Decision::Skip,
+                    // the wrong button: only the publisher's look prevents a second post
+                    1..=6 if found.is_some() => Decision::PublishNow,
+                    _ if there => Decision::ItIsThere { url: String::new() },
+                    _ => Decision::PublishNow,
+                };
                 let micros = 9_000_000_000 + self.counter.fetch_add(1, Ordering::Relaxed) * 1_000;
                 Mutation::Decide { job: id, decision, seen: Some(post.seen()), keys: PartKeys { micros, clock_id: 6 } }
             }
@@ -126,6 +136,28 @@ impl World {
             }
             _ => Mutation::Claim { job: id },
         }))
+    }
+
+    /// The report of a post that is unconfirmed or only marked as posted, if it has arrived.
+    fn finds_again(&self, job: &Job) -> Result<Option<Mutation>> {
+        let now = self.office.now()?;
+        let part = job.unconfirmed().or_else(|| job.parts.iter().find(|part| part.is_unidentified()));
+        Ok(part.and_then(|part| job.found(part, self.publishing.network.arrived(now, job.id, &part.key)?)))
+    }
+
+    /// What a publisher does instead of sending again, if anything.
+    fn looks_first(&mut self, job: &Job) -> Result<Option<Mutation>> {
+        if job.replaced().is_none() {
+            return Ok(None);
+        }
+        if self.random.percent(self.publishing.network.trouble / 2) {
+            self.count("not sent again without a clear look-up");
+            return Ok(Some(Mutation::Stop {
+                job: job.id,
+                reason: Reason::NeverSent { detail: "no answer".to_owned() },
+            }));
+        }
+        Ok(self.finds_again(job)?.inspect(|_| self.count("found before it was sent again")))
     }
 
     /// Asks until there is an answer: the server knows a mutation by its id.
@@ -149,7 +181,8 @@ impl World {
             _ if job == before => self.after_refusal(&job, &step, &answer)?,
             Mutation::Claim { .. } => {
                 tickets.claimed_by = publisher;
-                Some(Mutation::Prepare { job: id, fence: job.fence, request: request(&post) })
+                self.looks_first(&job)?
+                    .or_else(|| Some(Mutation::Prepare { job: id, fence: job.fence, request: request(&post) }))
             }
             Mutation::Prepare { fence, .. } => Some(Mutation::BeginSend { job: id, fence }),
             Mutation::BeginSend { .. } => {
@@ -231,6 +264,7 @@ impl World {
             JobState::Published => 1..=1,
             JobState::Unsure => 0..=1,
             state if state.is_open() && job.has_ticket() => 0..=1,
+            _ if job.unconfirmed().is_some() => 0..=1,
             _ => 0..=0,
         };
         (!allowed.contains(&times)).then(|| format!("{} is {}, and out {times} times", job.post, job.state.wire()))
@@ -261,6 +295,12 @@ impl World {
                     if job.state.is_open() && job.has_ticket() =>
                 {
                     self.publishing.network.of(id).all(|post| post.key == key(job))
+                }
+                (Some(job), _)
+                    if let Some(part) = job.replaced().or(job.finished_at.and(job.unconfirmed()))
+                        && self.publishing.network.of(id).all(|post| post.key == part.key) =>
+                {
+                    true
                 }
                 (Some(_), Some((actor, mid, step))) => {
                     self.insists(*actor, *mid, step).await;

@@ -219,6 +219,23 @@ impl Store {
         self.jobs(signed.limit(limit)).await
     }
 
+    /// Deliveries that ended since then and may have an unconfirmed or unidentified part.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn jobs_to_recheck(&self, since: Timestamp) -> Result<Vec<Job>, StoreError> {
+        let stopped = [JobState::Unsure, JobState::Skipped, JobState::Refused, JobState::Missed, JobState::Cancelled];
+        let stopped = row::Entity::find()
+            .filter(row::Column::State.is_in(stopped.map(JobState::wire)))
+            .filter(row::Column::FinishedAt.gte(micros(since)));
+        // by due time, which is indexed: nearly all deliveries are published ones
+        let marked = in_state(JobState::Published)
+            .filter(row::Column::DueAt.gte(micros(since)))
+            .filter(Expr::cust(r#"instr(job.data, '"id":""') > 0"#));
+        let sent = || Expr::cust("json_extract(job.data, '$.attempt') > 0");
+        Ok([self.jobs(stopped.filter(sent())).await?, self.jobs(marked.filter(sent())).await?].concat())
+    }
+
     /// Deliveries in one state, by due time.
     ///
     /// # Errors

@@ -32,7 +32,7 @@ pub fn reject(reject: &Reject) -> String {
         Reject::MediaMissing => "Ein Bild dieses Beitrags fehlt.".into(),
         Reject::Schedule { .. } => "Diese Zeit oder Zeitzone gibt es nicht.".into(),
         Reject::InThePast => "Diese Zeit ist vorbei.".into(),
-        Reject::AlreadySent => "Der Beitrag wird bereits gesendet.".into(),
+        Reject::AlreadySent => "Der Beitrag wurde bereits veröffentlicht oder an das Netzwerk gesendet.".into(),
         Reject::BadRule => "Dieser Rhythmus führt zu keinem Tag.".into(),
         Reject::SeriesEnded => "Die Serie ist beendet.".into(),
         Reject::NotYours => "Nur wer einen Kommentar geschrieben hat, kann ihn ändern.".into(),
@@ -55,6 +55,9 @@ pub fn reject(reject: &Reject) -> String {
         Reject::NotPermitted => "Ihre Rolle erlaubt das nicht.".into(),
         Reject::OwnRole => "Niemand hebt die eigene Rolle an.".into(),
         Reject::FactorNeeded => "Bestätigen Sie das zuerst mit Ihrem zweiten Faktor.".into(),
+        Reject::LastPasswordOwner => {
+            "Mindestens ein Inhaber muss sich mit Passwort anmelden können, falls Single Sign-on ausfällt.".into()
+        }
         Reject::LastOwner => "Eine Organisation hat immer einen Inhaber.".into(),
         Reject::StillPublishes => "Für diesen Rechner sind noch Konten eingetragen.".into(),
         Reject::RoleInUse => "Mitglieder haben diese Rolle noch, oder eine Genehmigungskette fragt nach ihr.".into(),

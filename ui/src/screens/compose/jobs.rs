@@ -5,17 +5,14 @@ use std::rc::Rc;
 
 use contract::accounts::AccountView;
 use contract::program::OpenLink;
-use contract::publishing::DecideJob;
 use domain::account::Account;
 use domain::id::JobId;
 use domain::job::{Decision, Job, JobState, Reason};
 use domain::post::{Content, Draft, PostStatus};
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::by_hand::ByHand;
-use crate::backend::call;
-use crate::components::{Avatar, Button, Dialog, Field, JobLogDialog, JobStatus, Look, SendAgain, Status, TextInput};
+use crate::components::{Avatar, Button, JobLogDialog, JobStatus, Look, MarkAsPosted, SendAgain, Status, decide_job};
 use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
@@ -77,7 +74,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
     let c = &t.compose;
     let job = &props.job;
     let id = job.id;
-    let telling = use_state(|| false);
+    let telling = use_state_eq(|| false);
     let asking = use_state_eq(|| false);
     let handle = props.account.as_ref().map_or_else(|| c.account_gone.to_owned(), Account::full_handle);
     let name = props.account.as_ref().map_or_else(|| "?".to_owned(), |account| account.profile.display_name.clone());
@@ -88,7 +85,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
     };
     let decide = |decision: Decision, said: &'static str| {
         let toaster = toaster.clone();
-        Callback::from(move |_: MouseEvent| toaster.run(DecideJob { job: id, decision: decision.clone() }, said))
+        Callback::from(move |_: MouseEvent| decide_job(&toaster, t, id, decision.clone(), said))
     };
     let ask = |open: bool| {
         let asking = asking.setter();
@@ -98,7 +95,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
         let (toaster, asking) = (toaster.clone(), asking.setter());
         Callback::from(move |()| {
             asking.set(false);
-            toaster.run(DecideJob { job: id, decision: Decision::PublishNow }, c.sent_again);
+            decide_job(&toaster, t, id, Decision::PublishNow, c.sent_again);
         })
     };
     let sentence = match (&job.reason, network) {
@@ -107,7 +104,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
     };
     let words = match &job.reason {
         Some(Reason::RefusedByNetwork { detail, .. } | Reason::BreaksRules { detail }) => Some(detail.trim()),
-        _ => None,
+        _ => job.cannot_confirm.as_deref().filter(|_| job.state == JobState::Unsure),
     };
     let late =
         job.is_late(clock.now) && props.waits.is_none() && props.account.as_ref().is_some_and(Account::can_publish);
@@ -121,7 +118,15 @@ fn Delivery(props: &DeliveryProps) -> Html {
     let needs_person = matches!(job.state, JobState::Unsure | JobState::Missed | JobState::Refused | JobState::Handed);
     let by_hand = props.account.as_ref().is_some_and(Account::is_by_hand);
     // they may have posted it before it was taken back from them
-    let may_be_there = props.handed.is_none() && by_hand && job.may_be_there(by_hand, clock.now);
+    let may_be_there = props.handed.is_none() && job.state != JobState::Unsure && job.may_be_there(by_hand, clock.now);
+    let unconfirmed = job.finished_at.and(job.unconfirmed()).map(|_| match job.parts.len() {
+        1 => t.today.may_be_live.to_owned(),
+        all => (t.today.part_unconfirmed)(done + 1, all),
+    });
+    let resume = match unconfirmed {
+        Some(_) => ask(true).reform(|_: MouseEvent| ()),
+        None => decide(Decision::PublishNow, c.sent_again),
+    };
     let tell = {
         let telling = telling.clone();
         Callback::from(move |()| telling.set(true))
@@ -138,6 +143,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
             if job.parts.len() > 1 && done > 0 && job.state != JobState::Published {
                 <div class="xs muted">{ (c.parts_out)(done, job.parts.len()) }</div>
             }
+            if let Some(unconfirmed) = unconfirmed { <p class="sm">{ unconfirmed }</p> }
             if let Some(sentence) = sentence { <p class="sm">{ sentence }</p> }
             if let Some(words) = words.filter(|words| !words.is_empty()) { <p class="sm">{ (t.delivery.server_says)(words) }</p> }
             if late { <p class="sm">{ t.delivery.late_why }</p> }
@@ -152,6 +158,12 @@ fn Delivery(props: &DeliveryProps) -> Html {
                 }
                 if may_be_there {
                     <Button look={Look::Plain} onclick={let telling = telling.clone(); move |_: MouseEvent| telling.set(true)}>{ c.it_is_there }</Button>
+                }
+                if job.needs_link() && !may_be_there {
+                    <Button look={Look::Plain} onclick={let telling = telling.clone(); move |_: MouseEvent| telling.set(true)}>{ t.today.add_link }</Button>
+                }
+                if job.can_resume() && !by_hand {
+                    <Button look={Look::Plain} onclick={resume}>{ t.today.publish_rest }</Button>
                 }
                 if job.state == JobState::Unsure {
                     if let Some(url) = profile.clone() {
@@ -178,57 +190,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
                 }
             </div>
             <SendAgain open={*asking} place={network.map_or(c.account_gone, |network| network.name())} on_profile={profile.map(open)} onyes={send_again} onclose={ask(false)} />
-            <ItIsThere job={id} {by_hand} open={*telling} onclose={let telling = telling.clone(); move |()| telling.set(false)} />
+            <MarkAsPosted job={job.clone()} {by_hand} open={*telling} onclose={let telling = telling.clone(); move |()| telling.set(false)} />
         </li>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct ItIsThereProps {
-    job: JobId,
-    by_hand: bool,
-    open: bool,
-    onclose: Callback<()>,
-}
-
-/// A person found the post on the network; the link is welcome, not needed.
-#[component]
-fn ItIsThere(props: &ItIsThereProps) -> Html {
-    let (t, _, toaster) = use_frame();
-    let c = &t.compose;
-    let url = use_state(String::new);
-    let oninput = {
-        let url = url.clone();
-        Callback::from(move |text: String| url.set(text))
-    };
-    let confirm = {
-        let (toaster, onclose, url, job) = (toaster, props.onclose.clone(), url.clone(), props.job);
-        Callback::from(move |()| {
-            let (toaster, onclose, url) = (toaster.clone(), onclose.clone(), url.trim().to_owned());
-            spawn_local(async move {
-                match call(DecideJob { job, decision: Decision::ItIsThere { url } }).await {
-                    Ok(saved) => {
-                        toaster.done(c.marked_there, &saved);
-                        onclose.emit(());
-                    }
-                    Err(error) => toaster.fail(&error),
-                }
-            });
-        })
-    };
-    let footer = html! {
-        <>
-            <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ t.frame.cancel }</Button>
-            <Button look={Look::Go} onclick={confirm.reform(|_: MouseEvent| ())}>{ c.it_is_there }</Button>
-        </>
-    };
-    let id = format!("there-{}", props.job);
-    html! {
-        <Dialog open={props.open} title={c.it_is_there} onclose={props.onclose.clone()} {footer}>
-            <p>{ if props.by_hand { c.it_is_there_by_hand } else { c.it_is_there_what } }</p>
-            <Field id={id.clone()} label={c.link_of_post} hint={c.link_of_post_hint} optional=true>
-                <TextInput {id} kind="url" value={(*url).clone()} {oninput} onenter={confirm} autofocus=true />
-            </Field>
-        </Dialog>
     }
 }

@@ -2,7 +2,6 @@
 
 use contract::posts::Trouble;
 use contract::program::OpenLink;
-use contract::publishing::DecideJob;
 use contract::upcoming::{Blocked, BlockedBy};
 use domain::id::{JobId, PostId};
 use domain::job::{Decision, JobState, Reason};
@@ -12,7 +11,7 @@ use yew::prelude::*;
 
 use super::blocked::BlockedCard;
 use crate::components::{
-    Button, Dialog, Field, Icon, JobLogDialog, JobStatus, Look, Section, SendAgain, TextInput, To,
+    Button, Icon, JobLogDialog, JobStatus, Look, MarkAsPosted, Section, SendAgain, To, decide_job,
 };
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
@@ -150,13 +149,8 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
         let (toaster, job, asking) = (toaster.clone(), job.id, asking.setter());
         Callback::from(move |decision: Decision| {
             asking.set(Asking::Nothing);
-            let text = match decision {
-                Decision::ItIsThere { .. } => t.today.said_there,
-                Decision::PublishNow => t.today.said_again,
-                Decision::Skip => t.today.said_skip,
-                Decision::TakenDown => t.trash.said_taken_down,
-            };
-            toaster.run(DecideJob { job, decision }, text);
+            let said = if decision == Decision::Skip { t.today.said_skip } else { t.today.said_again };
+            decide_job(&toaster, t, job, decision, said);
         })
     };
     let ask = |what: Asking| {
@@ -199,7 +193,14 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
         JobState::Missed => vec![bind(Cmd::TodayPublish, t.today.publish_now, publish_now)],
         _ => vec![bind(Cmd::TodayPublish, t.today.try_again, publish_now)],
     };
-    commands.push(bind(Cmd::TodaySkip, t.today.skip, decide.reform(|()| Decision::Skip)));
+    let mark = match job.state {
+        JobState::Unsure | JobState::Handed => None,
+        _ if job.unconfirmed().is_some() => Some(t.today.it_is_there),
+        _ => job.needs_link().then_some(t.today.add_link),
+    };
+    commands.extend(mark.map(|name| bind(Cmd::TodayThere, name, asks(Asking::WhereIsIt))));
+    let skip_name = if job.is_live() { t.today.skip_rest } else { t.today.skip };
+    commands.push(bind(Cmd::TodaySkip, skip_name, decide.reform(|()| Decision::Skip)));
     use_commands(if props.current { commands } else { Vec::new() });
     let actions = match job.state {
         JobState::Unsure => html! {
@@ -249,63 +250,15 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
             </header>
             <p class="attn-said sm">{ sentence.clone() }</p>
             <div class="attn-actions">
+                if let Some(name) = mark { <Button icon={Icon::Check} onclick={ask(Asking::WhereIsIt)}>{ name }</Button> }
                 { actions }
-                <Button look={Look::Quiet} onclick={skip}>{ t.today.skip }</Button>
+                <Button look={Look::Quiet} onclick={skip}>{ skip_name }</Button>
                 <span class="grow"></span>
                 <Button look={Look::Quiet} onclick={log}>{ t.today.log }</Button>
             </div>
-            <WhereIsIt by_hand={job.state == JobState::Handed} open={*asking == Asking::WhereIsIt} onclose={close.clone()} onyes={decide.clone()} />
+            <MarkAsPosted job={job.clone()} by_hand={job.state == JobState::Handed} open={*asking == Asking::WhereIsIt} onclose={close.clone()} />
             <SendAgain open={*asking == Asking::SendAgain} place={network.name()} on_profile={open_profile} onyes={decide.reform(|()| Decision::PublishNow)} onclose={close} />
         </article>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct WhereIsItProps {
-    by_hand: bool,
-    open: bool,
-    onclose: Callback<()>,
-    onyes: Callback<Decision>,
-}
-
-/// "It is there", and if the person knows it, where.
-#[component]
-fn WhereIsIt(props: &WhereIsItProps) -> Html {
-    let (t, ..) = use_frame();
-    let url = use_state_eq(String::new);
-    let trimmed = url.trim().to_owned();
-    let wrong = !trimmed.is_empty() && !trimmed.starts_with("https://");
-    let yes = {
-        let (onyes, url) = (props.onyes.clone(), trimmed);
-        Callback::from(move |()| {
-            if !wrong {
-                onyes.emit(Decision::ItIsThere { url: url.clone() });
-            }
-        })
-    };
-    let oninput = {
-        let url = url.setter();
-        Callback::from(move |text: String| url.set(text))
-    };
-    let footer = html! {
-        <>
-            <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ t.frame.cancel }</Button>
-            <Button look={Look::Go} disabled={wrong} onclick={yes.reform(|_: MouseEvent| ())}>{ t.today.it_is_there }</Button>
-        </>
-    };
-    html! {
-        <Dialog open={props.open} title={t.today.there_title} onclose={props.onclose.clone()} {footer}>
-            <p>{ if props.by_hand { t.compose.it_is_there_by_hand } else { t.today.there_text } }</p>
-            <Field
-                id="there-url"
-                label={t.today.there_url}
-                hint={t.today.there_url_hint}
-                optional=true
-                error={wrong.then(|| AttrValue::from(t.today.there_url_wrong))}
-            >
-                <TextInput id="there-url" kind="url" value={(*url).clone()} {oninput} {wrong} autofocus=true onenter={yes} />
-            </Field>
-        </Dialog>
     }
 }
 

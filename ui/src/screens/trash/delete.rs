@@ -8,7 +8,7 @@ use contract::posts::{DeletePost, GetPost};
 use contract::trash::TakeDownPost;
 use domain::account::Account;
 use domain::id::{AccountId, PostId};
-use domain::job::{Job, JobState};
+use domain::job::Job;
 use domain::network::Network;
 use domain::post::PostStatus;
 use wasm_bindgen_futures::spawn_local;
@@ -20,7 +20,7 @@ use crate::frame::context::use_frame;
 
 /// Whether a post in this state is, or may well be, on a network: deleting it opens [`DeleteDialog`].
 pub const fn may_be_live(status: PostStatus) -> bool {
-    matches!(status, PostStatus::Published | PostStatus::Unsure | PostStatus::Failed)
+    matches!(status, PostStatus::Publishing | PostStatus::Published | PostStatus::Unsure | PostStatus::Failed)
 }
 
 #[derive(Properties, PartialEq)]
@@ -29,12 +29,6 @@ pub struct Props {
     pub post: PostId,
     /// With whether the post was deleted.
     pub onclose: Callback<bool>,
-}
-
-/// Sendoff can remove it: it knows every part by the network's own id.
-fn is_removable(job: &Job, account: &Account) -> bool {
-    let known = job.parts.iter().filter_map(|part| part.remote.as_ref()).all(|remote| !remote.id.is_empty());
-    job.can_be_taken_down() && known && !account.is_by_hand()
 }
 
 #[component]
@@ -49,12 +43,11 @@ pub fn DeleteDialog(props: &Props) -> Html {
     // as it was when the dialog opened: it must not change its words while it closes
     let in_trash = *use_memo(read.data.is_some(), |_| read.data.as_ref().is_some_and(|view| view.post.deleted));
 
-    let jobs =
-        read.data.iter().flat_map(|view| &view.jobs).filter(|job| job.is_live() || job.state == JobState::Unsure);
+    let jobs = read.data.iter().flat_map(|view| &view.jobs).filter(|job| job.may_be_live());
     let account_of = |job: &Job| accounts.as_ref()?.iter().map(|view| &view.account).find(|one| one.id == job.account);
     let places: Vec<(&Job, &Account)> = jobs.filter_map(|job| Some((job, account_of(job)?))).collect();
     let (chosen, kept): (Vec<_>, Vec<_>) =
-        places.iter().copied().partition(|(job, account)| is_removable(job, account) && ticked.contains(&account.id));
+        places.iter().copied().partition(|(_, account)| !account.is_by_hand() && ticked.contains(&account.id));
     let chosen: Vec<(AccountId, Network)> = chosen.iter().map(|(_, account)| (account.id, account.network)).collect();
     let stays: BTreeSet<&str> =
         kept.iter().filter(|(job, _)| job.is_live()).map(|(_, account)| account.network.name()).collect();
@@ -70,8 +63,14 @@ pub fn DeleteDialog(props: &Props) -> Html {
             spawn_local(async move {
                 let mut failed = Vec::new();
                 for (account, network) in &chosen {
-                    if let Err(error) = call(TakeDownPost { post, accounts: vec![*account] }).await {
+                    let answer = call(TakeDownPost { post, accounts: vec![*account] }).await;
+                    if answer.as_ref().is_ok_and(|answer| !answer.unconfirmed.is_empty()) {
+                        toaster.complain((t.part_may_be_live)(network.name()));
+                    }
+                    if let Err(error) = answer {
                         let why = match error.code {
+                            // these name the cause, which the general text for the code would hide
+                            Code::BadRequest => error.message.clone(),
                             Code::WrongCredentials => t.no_sign_in.to_owned(),
                             _ => format!("{} {}", (texts.error)(&error), error.detail.as_deref().unwrap_or_default()),
                         };
@@ -104,10 +103,10 @@ pub fn DeleteDialog(props: &Props) -> Html {
     };
     let row = |(job, account): &(&Job, &Account)| {
         let (id, network, handle) = (account.id, account.network.name(), account.full_handle());
-        if !is_removable(job, account) {
-            let say = if job.state == JobState::Unsure { t.unconfirmed } else { t.delete_it_there };
-            return html! { <p class="sm" key={id.to_string()}>{ say(network, &handle) }</p> };
+        if account.is_by_hand() {
+            return html! { <p class="sm" key={id.to_string()}>{ (t.delete_it_there)(network, &handle) }</p> };
         }
+        let label = if job.finished_at.is_some() { t.take_down_from } else { t.stop_and_take_down };
         let (checked, ticked) = (ticked.contains(&id), ticked.clone());
         let onchange = move |_: Event| {
             let mut next = (*ticked).clone();
@@ -119,15 +118,18 @@ pub fn DeleteDialog(props: &Props) -> Html {
         html! {
             <label class="choice" key={id.to_string()}>
                 <input type="checkbox" {checked} disabled={*busy} {onchange} />
-                <span>{ (t.take_down_from)(network, &handle) }</span>
+                <span>{ label(network, &handle) }</span>
             </label>
         }
     };
     let body = view(&read, html! { <Skeleton rows=2 /> }, |_| {
         html! {
             <div class="stack confirm" id="take-down">
-                if places.iter().any(|(job, account)| is_removable(job, account)) { <p>{ t.choose }</p> }
+                if places.iter().any(|(_, account)| !account.is_by_hand()) { <p>{ t.choose }</p> }
                 <div class="stack">{ for places.iter().map(row) }</div>
+                { for places.iter().filter(|(job, _)| !job.is_live() || job.unconfirmed().is_some()).map(|(_, account)| html! {
+                    <p class="sm">{ (t.unconfirmed)(account.network.name(), &account.full_handle()) }</p>
+                }) }
                 if !chosen.is_empty() { <p class="sm">{ t.cannot_undo }</p> }
                 if places.is_empty() && !in_trash { <p>{ t.goes_to_trash }</p> }
                 if !stays.is_empty() { <Notice>{ (t.stays_live)(&stays) }</Notice> }
@@ -138,7 +140,7 @@ pub fn DeleteDialog(props: &Props) -> Html {
     let yes = match (in_trash, chosen.is_empty()) {
         (true, _) => t.take_down,
         (false, false) => t.take_down_and_delete,
-        (false, true) if stays.is_empty() => t.delete,
+        (false, true) if places.is_empty() => t.delete,
         (false, true) => t.delete_here,
     };
     let disabled = read.data.is_none() || accounts.is_none() || (in_trash && chosen.is_empty());

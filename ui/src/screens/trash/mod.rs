@@ -26,12 +26,18 @@ pub fn deleted(texts: &Texts, said: &str, answer: &PostDeleted) -> String {
     if answer.still_live.is_empty() {
         return said.to_owned();
     }
-    format!("{}. {}", said.trim_end_matches('.'), (texts.trash.stays_live)(&places(&answer.still_live)))
+    format!("{}. {}", said.trim_end_matches('.'), places(texts, texts.trash.stays_live, &answer.still_live))
 }
 
-fn places(live: &[LivePost]) -> String {
-    let names: std::collections::BTreeSet<_> = live.iter().map(|live| live.network.name()).collect();
-    names.into_iter().collect::<Vec<_>>().join(", ")
+/// Where the post is live, in the words of `confirmed`, and where it may be.
+fn places(texts: &Texts, confirmed: fn(&str) -> String, live: &[LivePost]) -> String {
+    let sentences =
+        [(false, confirmed), (true, texts.trash.may_be_live_on)].into_iter().filter_map(|(unconfirmed, say)| {
+            let names = live.iter().filter(|live| live.unconfirmed == unconfirmed).map(|live| live.network.name());
+            let names = Vec::from_iter(names.collect::<std::collections::BTreeSet<_>>());
+            (!names.is_empty()).then(|| say(&names.join(", ")))
+        });
+    sentences.reduce(|first, second| format!("{}. {second}", first.trim_end_matches('.'))).unwrap_or_default()
 }
 
 #[derive(Properties, PartialEq)]
@@ -123,7 +129,7 @@ fn Row(props: &RowProps) -> Html {
                 <b><bdi>{ &line.title }</bdi></b>
                 <p class="sm muted">
                     { (t.deleted_at)(&clock.moment(line.updated_at)) }
-                    if !still_live.is_empty() { { " · " }{ (t.live_on)(&places(still_live)) } }
+                    if !still_live.is_empty() { { " · " }{ places(texts, t.live_on, still_live) } }
                 </p>
             </div>
             if !reads_only && !still_live.is_empty() {

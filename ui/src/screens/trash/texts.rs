@@ -24,6 +24,9 @@ pub struct Texts {
     pub take_down_from: fn(network: &str, handle: &str) -> String,
     pub delete_it_there: fn(network: &str, handle: &str) -> String,
     pub unconfirmed: fn(network: &str, handle: &str) -> String,
+    pub stop_and_take_down: fn(network: &str, handle: &str) -> String,
+    pub may_be_live_on: fn(places: &str) -> String,
+    pub part_may_be_live: fn(network: &str) -> String,
     pub cannot_undo: &'static str,
     pub stays_live: fn(places: &str) -> String,
     pub delete_here: &'static str,
@@ -55,13 +58,18 @@ pub const EN: Texts = Texts {
     delete_title: "Delete this post?",
     goes_to_trash: "The post moves to the trash, where you can restore it.",
     no_sign_in: "This computer has no login that can delete it. Reconnect the account, or use the computer that publishes to it.",
-    choose: "This post is published. Choose where to take it down.",
+    choose: "Choose where to take this post down.",
     take_down_from: |network, handle| format!("Take it down from {network} ({handle})"),
     delete_it_there: |network, handle| {
         format!("Sendoff can't take it down from {network} ({handle}). Delete it there.")
     },
     unconfirmed: |network, handle| {
         format!("It's unconfirmed on {network} ({handle}) and may be live. Check that profile.")
+    },
+    stop_and_take_down: |network, handle| format!("Stop it and take it down from {network} ({handle})"),
+    may_be_live_on: |places| format!("It may be live on {places}."),
+    part_may_be_live: |network| {
+        format!("One part is unconfirmed and may still be live on {network}. Check that profile.")
     },
     cannot_undo: "Taking a post down can't be undone. Its likes and reposts are lost.",
     stays_live: |places| format!("It stays live on {places}."),
@@ -95,13 +103,18 @@ pub const DE: Texts = Texts {
     goes_to_trash: "Der Beitrag kommt in den Papierkorb und lässt sich dort wiederherstellen.",
     no_sign_in: "Dieser Computer hat keine Anmeldung, die ihn löschen darf. Verbinden Sie das Konto neu, oder verwenden Sie den \
                  Computer, der dort veröffentlicht.",
-    choose: "Dieser Beitrag ist veröffentlicht. Wählen Sie, wo er entfernt werden soll.",
+    choose: "Wählen Sie, wo dieser Beitrag entfernt werden soll.",
     take_down_from: |network, handle| format!("Von {network} entfernen ({handle})"),
     delete_it_there: |network, handle| {
         format!("Sendoff kann ihn nicht von {network} entfernen ({handle}). Löschen Sie ihn dort.")
     },
     unconfirmed: |network, handle| {
         format!("Auf {network} ({handle}) ist er unbestätigt und vielleicht online. Sehen Sie im Profil nach.")
+    },
+    stop_and_take_down: |network, handle| format!("Stoppen und von {network} entfernen ({handle})"),
+    may_be_live_on: |places| format!("Auf {places} ist er vielleicht online."),
+    part_may_be_live: |network| {
+        format!("Ein Teil ist unbestätigt und auf {network} vielleicht noch online. Sehen Sie im Profil nach.")
     },
     cannot_undo: "Das Entfernen lässt sich nicht rückgängig machen. Likes und Reposts gehen verloren.",
     stays_live: |places| format!("Auf {places} bleibt er online."),

@@ -2,12 +2,32 @@ use domain::Mutation;
 use domain::account::Account;
 use domain::job::{Decision, Job, JobState, Lookup, Outcome, Reason};
 use domain::mutation::PostsChange;
+use networks::link::LinkError;
 
-use super::{Sentences, ended, part_of, quoting};
+use super::{Sentences, ended, has_advice, part_of, quoting};
 
 pub(super) static SENTENCES: Sentences = Sentences {
     step,
     trouble,
+    found_later: "Checked the network again: the post is there.",
+    identified: "Identified the post on the network.",
+    not_checked: "Sendoff couldn't check yet what has already arrived",
+    not_sent_again: |network| {
+        format!(
+            "Nothing was sent: {network} gave no clear answer on whether the post has arrived. Try again later. If you see it \
+             there or post it yourself, mark it as posted with its link."
+        )
+    },
+    not_identified: "Sendoff doesn't know which post this is on the network. Add its link if it has none, or delete it there.",
+    cannot_delete: "Sendoff can't delete posts on this network. Delete the post there.",
+    wrong_link,
+    may_be_live: |job, account| {
+        format!(
+            "{} is unconfirmed and may be live on {}. If you see it there, mark it as posted with its link, then take it down.",
+            subject(job),
+            account.network.name()
+        )
+    },
     plain_mention: |handle| {
         format!("@{handle} couldn't be looked up, so it goes out as plain text and nobody is notified.")
     },
@@ -177,19 +197,33 @@ fn trouble(job: &Job, account: &Account) -> String {
     let network = account.network.name();
     let reason = job.reason.as_ref().map(why).unwrap_or_default();
     match job.state {
-        JobState::Unsure => format!(
-            "{reason} Sendoff checked {} and cannot find the post. Sending it again could post it twice: check the profile, \
-             then decide.",
-            times(job.lookups)
-        ),
+        JobState::Unsure => {
+            let reason = match (&job.cannot_confirm, &job.reason) {
+                (Some(why), _) => ended(why),
+                _ if job.unconfirmed().is_none() => reason,
+                (_, Some(Reason::NotFoundAfterwards)) => format!("{network} doesn't show it yet. Sendoff keeps checking for a week."),
+                _ => format!("{reason} Sendoff keeps checking for a week."),
+            };
+            format!("{} is unconfirmed. {reason} Sending it again could post it twice: check the profile, then decide.", subject(job))
+        }
         JobState::Handed => {
             format!("Post this on {network} as {} now, then mark it as posted.", account.full_handle())
         }
-        JobState::Missed => format!("{reason} Nothing was posted to {network}. Publish it now or skip it."),
-        JobState::Refused if job.remote().is_some() => {
-            format!("{reason} The first part is on {network}, but the rest is not. Edit the post or publish the rest.")
+        JobState::Missed | JobState::Refused if job.unconfirmed().is_some() => {
+            format!("{reason} {} wasn't sent again, but the earlier attempt may be live on {network}.", subject(job))
         }
-        JobState::Refused => format!("{reason} Nothing was posted to {network}. Edit the post or publish it again."),
+        JobState::Missed => format!("{reason} Nothing was posted to {network}. Publish it now or skip it."),
+        JobState::Refused if job.needs_link() && !job.has_ticket() => {
+            format!("{} can't go out, because Sendoff can't find the post before it on {network}. Add that post's link.", subject(job))
+        }
+        JobState::Refused => {
+            let (state, advice) = match job.next_part().unwrap_or(0) {
+                0 => (format!("Nothing was posted to {network}."), "Edit the post or try again."),
+                1 => (format!("The first part is on {network}, but the rest is not."), "Edit the rest or try again."),
+                out => (format!("The first {out} parts are on {network}, but the rest is not."), "Edit the rest or try again."),
+            };
+            if has_advice(job) { format!("{state} {reason}") } else { format!("{reason} {state} {advice}") }
+        }
         JobState::Scheduled | JobState::Claimed | JobState::Prepared if !job.begun() => format!(
             "This post is late and hasn't gone out yet. Sendoff sends late posts to {network} five minutes apart, or you can send \
              it now. {reason}"
@@ -200,10 +234,21 @@ fn trouble(job: &Job, account: &Account) -> String {
     }
 }
 
-fn times(count: u32) -> String {
-    match count {
-        0 | 1 => "once".to_owned(),
-        2 => "twice".to_owned(),
-        more => format!("{more} times"),
-    }
+fn subject(job: &Job) -> String {
+    part_of(job).map_or_else(|| "This post".to_owned(), |(part, all)| format!("Part {part} of {all}"))
+}
+
+fn wrong_link(error: &LinkError, job: &Job, account: &Account) -> Option<String> {
+    let (network, handle) = (account.network.name(), account.full_handle());
+    let problem = match error {
+        LinkError::NotAPost => format!("This isn't a link to a post on {network}."),
+        LinkError::OtherAccount => format!("This link is to another account's post, not one by {handle}."),
+        LinkError::OtherPost => format!("This link is to a different post by {handle}."),
+        LinkError::NotFound => format!("{network} doesn't show this post on the account {handle}."),
+        LinkError::Opaque | LinkError::Call(_) => return None,
+    };
+    Some(match part_of(job).filter(|_| !job.needs_link()) {
+        Some((part, _)) => format!("{problem} Open part {part} and copy its link."),
+        None => format!("{problem} Open the post and copy its link."),
+    })
 }

@@ -2,12 +2,33 @@ use domain::Mutation;
 use domain::account::Account;
 use domain::job::{Decision, Job, JobState, Lookup, Outcome, Reason};
 use domain::mutation::PostsChange;
+use networks::link::LinkError;
 
-use super::{Sentences, ended, part_of, quoting};
+use super::{Sentences, ended, has_advice, part_of, quoting};
 
 pub(super) static SENTENCES: Sentences = Sentences {
     step,
     trouble,
+    found_later: "Netzwerk erneut geprüft: Der Beitrag ist da.",
+    identified: "Der Beitrag wurde im Netzwerk zugeordnet.",
+    not_checked: "Sendoff konnte noch nicht prüfen, was schon angekommen ist",
+    not_sent_again: |network| {
+        format!(
+            "Nichts wurde gesendet: Es ist unklar, ob der Beitrag bei {network} angekommen ist. Versuchen Sie es später erneut. \
+             Wenn Sie ihn dort sehen oder selbst posten, markieren Sie ihn mit seinem Link als veröffentlicht."
+        )
+    },
+    not_identified: "Sendoff kann den Beitrag im Netzwerk nicht zuordnen. Ergänzen Sie seinen Link, falls er fehlt, oder löschen Sie ihn dort.",
+    cannot_delete: "Sendoff kann in diesem Netzwerk keine Beiträge löschen. Löschen Sie den Beitrag dort.",
+    wrong_link,
+    may_be_live: |job, account| {
+        format!(
+            "{} ist unbestätigt und auf {} vielleicht online. Wenn Sie ihn dort sehen, markieren Sie ihn mit seinem Link als \
+             veröffentlicht und nehmen Sie ihn dann offline.",
+            subject(job),
+            account.network.name()
+        )
+    },
     plain_mention: |handle| {
         format!("@{handle} wurde nicht gefunden und wird als einfacher Text gesendet; niemand wird benachrichtigt.")
     },
@@ -210,25 +231,37 @@ fn trouble(job: &Job, account: &Account) -> String {
     let network = account.network.name();
     let reason = job.reason.as_ref().map(why).unwrap_or_default();
     match job.state {
-        JobState::Unsure => format!(
-            "{reason} Sendoff hat {} geprüft und kann den Beitrag nicht finden. Erneutes Senden könnte ihn doppelt veröffentlichen: \
-             Sehen Sie im Profil nach und entscheiden Sie dann.",
-            times(job.lookups)
-        ),
+        JobState::Unsure => {
+            let reason = match (&job.cannot_confirm, &job.reason) {
+                (Some(why), _) => quoting(format!("{network} kann ihn nicht bestätigen"), why),
+                _ if job.unconfirmed().is_none() => reason,
+                (_, Some(Reason::NotFoundAfterwards)) => format!("{network} zeigt ihn noch nicht. Sendoff prüft eine Woche lang weiter."),
+                _ => format!("{reason} Sendoff prüft eine Woche lang weiter."),
+            };
+            format!("{} ist unbestätigt. {reason} Erneutes Senden könnte ihn doppelt veröffentlichen: Sehen Sie im Profil nach und \
+                 entscheiden Sie dann.", subject(job))
+        }
         JobState::Handed => format!(
             "Posten Sie ihn jetzt auf {network} als {} und bestätigen Sie danach, dass er erschienen ist.",
             account.full_handle()
         ),
+        JobState::Missed | JobState::Refused if job.unconfirmed().is_some() => {
+            format!("{reason} {} wurde nicht erneut gesendet, der frühere Versuch ist aber vielleicht auf {network} online.", subject(job))
+        }
         JobState::Missed => format!(
             "{reason} Auf {network} wurde nichts veröffentlicht. Veröffentlichen Sie den Beitrag jetzt oder überspringen Sie ihn."
         ),
-        JobState::Refused if job.remote().is_some() => format!(
-            "{reason} Der erste Teil ist auf {network} erschienen, der Rest nicht. Ändern Sie den Beitrag oder veröffentlichen \
-             Sie den Rest."
-        ),
-        JobState::Refused => format!(
-            "{reason} Auf {network} wurde nichts veröffentlicht. Ändern Sie den Beitrag oder veröffentlichen Sie ihn erneut."
-        ),
+        JobState::Refused if job.needs_link() && !job.has_ticket() => {
+            format!("{} kann nicht erscheinen, weil Sendoff den Beitrag davor auf {network} nicht findet. Fügen Sie dessen Link hinzu.", subject(job))
+        }
+        JobState::Refused => {
+            let (state, what) = match job.next_part().unwrap_or(0) {
+                0 => (format!("Auf {network} wurde nichts veröffentlicht."), "Beitrag"),
+                1 => (format!("Der erste Teil ist auf {network} erschienen, der Rest nicht."), "Rest"),
+                out => (format!("Die ersten {out} Teile sind auf {network} erschienen, der Rest nicht."), "Rest"),
+            };
+            if has_advice(job) { format!("{state} {reason}") } else { format!("{reason} {state} Ändern Sie den {what} oder versuchen Sie es erneut.") }
+        }
         JobState::Scheduled | JobState::Claimed | JobState::Prepared if !job.begun() => format!(
             "Dieser Beitrag ist verspätet und noch nicht gesendet. Sendoff sendet verspätete Beiträge an {network} im Abstand von \
              fünf Minuten; Sie können ihn auch sofort senden. {reason}"
@@ -239,10 +272,21 @@ fn trouble(job: &Job, account: &Account) -> String {
     }
 }
 
-fn times(count: u32) -> String {
-    match count {
-        0 | 1 => "einmal".to_owned(),
-        2 => "zweimal".to_owned(),
-        more => format!("{more}-mal"),
-    }
+fn subject(job: &Job) -> String {
+    part_of(job).map_or_else(|| "Dieser Beitrag".to_owned(), |(part, all)| format!("Teil {part} von {all}"))
+}
+
+fn wrong_link(error: &LinkError, job: &Job, account: &Account) -> Option<String> {
+    let (network, handle) = (account.network.name(), account.full_handle());
+    let problem = match error {
+        LinkError::NotAPost => format!("Das ist kein Link zu einem Beitrag auf {network}."),
+        LinkError::OtherAccount => format!("Dieser Link führt zum Beitrag eines anderen Kontos, nicht zu {handle}."),
+        LinkError::OtherPost => format!("Dieser Link führt zu einem anderen Beitrag von {handle}."),
+        LinkError::NotFound => format!("{network} zeigt diesen Beitrag nicht im Konto {handle}."),
+        LinkError::Opaque | LinkError::Call(_) => return None,
+    };
+    Some(match part_of(job).filter(|_| !job.needs_link()) {
+        Some((part, _)) => format!("{problem} Öffnen Sie Teil {part} und kopieren Sie seinen Link."),
+        None => format!("{problem} Öffnen Sie den Beitrag und kopieren Sie seinen Link."),
+    })
 }

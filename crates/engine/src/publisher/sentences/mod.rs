@@ -7,7 +7,8 @@ mod german;
 use contract::program::Language;
 use domain::Mutation;
 use domain::account::Account;
-use domain::job::Job;
+use domain::job::{Job, Reason, Refusal};
+use networks::link::LinkError;
 
 /// The sentences of one language. A sentence that one language lacks does not compile.
 #[derive(Debug)]
@@ -18,6 +19,16 @@ pub(crate) struct Sentences {
     pub trouble: fn(&Job, &Account) -> String,
     /// In the log: a handle goes out without a link to its account.
     pub plain_mention: fn(handle: &str) -> String,
+    // unconfirmed posts
+    pub found_later: &'static str,
+    pub identified: &'static str,
+    pub not_checked: &'static str,
+    pub not_sent_again: fn(network: &str) -> String,
+    pub not_identified: &'static str,
+    pub cannot_delete: &'static str,
+    /// Why a link is refused. `None` if it may be right.
+    pub wrong_link: fn(&LinkError, &Job, &Account) -> Option<String>,
+    pub may_be_live: fn(&Job, &Account) -> String,
     // notifications
     pub late: &'static str,
     pub account_refused: fn(network: &str) -> String,
@@ -93,6 +104,15 @@ fn quoting(sentence: String, detail: &str) -> String {
         _ if detail.is_empty() => ended(&sentence),
         Some((end, _)) => format!("{sentence}: {}…", detail.get(..end).unwrap_or_default()),
         None => format!("{sentence}: {}", ended(detail)),
+    }
+}
+
+/// Whether the reason's own sentence says what to do.
+fn has_advice(job: &Job) -> bool {
+    match &job.reason {
+        Some(Reason::RefusedByNetwork { status, detail }) => Refusal::of(*status, detail) != Refusal::Other,
+        Some(Reason::ReconnectNeeded) => true,
+        _ => false,
     }
 }
 

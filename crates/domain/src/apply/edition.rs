@@ -1,0 +1,45 @@
+//! Where the rules of earlier versions differ, so that their logs can be replayed (ADR 113).
+
+use crate::job::{Decision, Job, JobState};
+use crate::mutation::Mutation;
+use crate::record::{Record, WorkingSet};
+
+/// Whose rules apply. New mutations are always judged by the current ones.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Edition {
+    Current,
+    /// The networks' limits of that time aren't kept, so they aren't checked.
+    V0_2,
+}
+
+impl Edition {
+    /// Newest first.
+    pub const ALL: [Self; 2] = [Self::Current, Self::V0_2];
+
+    /// In 0.2, a late report restarted a thread that the user had stopped.
+    pub(super) fn before_report(self, job: Job) -> Job {
+        match (self, job.state) {
+            (Self::V0_2, JobState::Skipped | JobState::Cancelled) => Job { state: JobState::Unsure, ..job },
+            _ => job,
+        }
+    }
+
+    /// Removes from the written jobs what this edition didn't record.
+    pub(super) fn adjust(self, set: &WorkingSet, mutation: &Mutation, writes: &mut [Record]) {
+        if self == Self::Current {
+            return;
+        }
+        for record in writes {
+            let before = set.get(record.key()).flatten();
+            let (Some(Record::Job(before)), Record::Job(job)) = (before, record) else { continue };
+            job.cannot_confirm = None;
+            job.taken_down_at = job.taken_down_at.or(before.taken_down_at);
+            for part in &mut job.parts {
+                part.earlier = None;
+            }
+            if matches!(mutation, Mutation::Decide { decision: Decision::Skip, .. }) {
+                job.lookups = before.lookups;
+            }
+        }
+    }
+}

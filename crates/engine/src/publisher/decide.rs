@@ -1,0 +1,105 @@
+//! Carries out a user's decision on a delivery. A computer that has the login checks the network first; otherwise the publisher does,
+//! before it sends anything.
+
+use contract::publishing::JobDecided;
+use contract::{ApiError, Code};
+use domain::account::Account;
+use domain::id::JobId;
+use domain::job::{Decision, Job, JobState, Lookup};
+use domain::{Key, Mutation, Record};
+use networks::link::LinkError;
+
+use super::sentences::sentences;
+use super::team;
+use super::unconfirmed::{current, linked, look_again, look_for, read_link, record, would_be_allowed};
+use crate::engine::Engine;
+
+pub(crate) async fn decide(engine: &Engine, id: JobId, decision: Decision) -> Result<JobDecided, ApiError> {
+    let mutation = Mutation::Decide { job: id, decision: decision.clone(), seen: None, keys: engine.fresh_keys(1)? };
+    let job = current(engine, id).await?;
+    let account = match engine.record(Key::Account(job.account)).await {
+        Ok(Record::Account(account)) if job.attempt > 0 && !account.is_by_hand() && !account.sample => account,
+        _ => return Ok(JobDecided { undo: engine.mutate(mutation).await?.undo(), found: false }),
+    };
+    let is_here = team::accounts(engine).await.is_none_or(|here| here.contains(&account.id));
+    let found = match decision {
+        Decision::ItIsThere { url } => mark_as_posted(engine, &job, &account, url.trim(), is_here, mutation).await?,
+        Decision::PublishNow if is_here && job.unconfirmed().is_some() => {
+            would_be_allowed(engine, &mutation).await?;
+            // if the login can't be used now, the publisher looks when it can
+            let lookup = match engine.credential(&account).await {
+                Ok(_) => Some(look_again(engine, &job, &account).await),
+                Err(_) => None,
+            };
+            let after = current(engine, id).await?;
+            let found = after.next_part() != job.next_part();
+            if let (Some(Lookup::Unknown { detail }), false) = (lookup, found) {
+                let sentence = (sentences(engine.settings().language).not_sent_again)(account.network.name());
+                return Err(ApiError::new(Code::Unreachable, sentence).with_detail(detail));
+            }
+            // the rest of a thread still needs the decision if it was edited or skipped
+            if !found || matches!(after.state, JobState::Refused | JobState::Skipped) {
+                engine.mutate(mutation).await?;
+            }
+            found
+        }
+        _ => {
+            // stop first, so that finding a part doesn't send the rest
+            engine.mutate(mutation).await?;
+            is_here
+                && job.state == JobState::Unsure
+                && matches!(look_again(engine, &job, &account).await, Lookup::Found { .. })
+        }
+    };
+    Ok(JobDecided { undo: None, found })
+}
+
+/// Returns whether the post is identified.
+async fn mark_as_posted(
+    engine: &Engine,
+    job: &Job,
+    account: &Account,
+    url: &str,
+    is_here: bool,
+    mutation: Mutation,
+) -> Result<bool, ApiError> {
+    let index = match job.may_be_there(false, engine.now()) {
+        true => job.next_part(),
+        false => job.parts.iter().position(|part| part.is_unidentified()),
+    };
+    // Sendoff found it while the user was copying the link
+    let is_known = job.parts.iter().filter_map(|part| part.remote.as_ref()).any(|remote| remote.url == url);
+    if index.is_none() && is_known && !url.is_empty() {
+        return Ok(true);
+    }
+    would_be_allowed(engine, &mutation).await?;
+    let part = job.unconfirmed().or_else(|| job.parts.get(index?)).filter(|_| is_here);
+    let by_link = match part {
+        _ if url.is_empty() => Err(LinkError::Opaque),
+        Some(part) => linked(engine, job, account, part, url).await,
+        None => read_link(account, url).and(Err(LinkError::Opaque)),
+    };
+    let refusal = by_link
+        .as_ref()
+        .err()
+        .and_then(|error| (sentences(engine.settings().language).wrong_link)(error, job, account));
+    if let Some(sentence) = refusal {
+        return Err(ApiError::new(Code::BadRequest, sentence));
+    }
+    let remote = match part {
+        Some(part) => match look_for(engine, job, account, part).await {
+            Lookup::Found { remote } => Some(remote),
+            _ => by_link.ok(),
+        },
+        None => None,
+    };
+    if current(engine, job.id).await?.next_part() != job.next_part() {
+        return Ok(true);
+    }
+    let done = engine.mutate(mutation).await?;
+    let Some((marked, remote)) = done.job().zip(remote) else { return Ok(false) };
+    if let Some(part) = index.and_then(|index| marked.parts.get(index)) {
+        record(engine, marked, part, remote).await;
+    }
+    Ok(true)
+}
