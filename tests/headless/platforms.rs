@@ -1,5 +1,9 @@
 //! The ten networks that only run as scripted servers: connect, publish, read figures and take down.
 
+mod chats;
+mod refusals;
+mod sign_ins;
+
 use std::process::Command;
 use std::sync::{Arc, LazyLock};
 
@@ -116,6 +120,15 @@ impl Studio {
     fn send(&self, post: &str) {
         let read = self.ask("get_post", json!({ "post": post }))["post"]["version"].take();
         self.ask("publish_now", json!({ "post": post, "read": read }));
+    }
+
+    /// Publishes now, and returns the post once it is out.
+    fn publish(&self, account: &str, text: &str, files: &[Value], options: Value, comment: &str) -> String {
+        let post = self.write(account, text, files, options, comment);
+        self.send(&post);
+        let job = self.settled(&post);
+        assert_eq!(job["state"], "published", "{job}");
+        post
     }
 
     /// The post's only job, once it is settled.

@@ -227,7 +227,7 @@ fn gifs_and_videos_are_uploaded_in_chunks_and_waited_for() {
     scene.publish(&content);
     let uploads: Vec<_> = scene.x.state().uploads.values().cloned().collect();
     let kinds: Vec<_> = uploads.iter().map(|upload| (upload.category.as_str(), upload.chunks)).collect();
-    assert_eq!(kinds, [("tweet_video", 2), ("tweet_gif", 1)]);
+    assert_eq!(kinds, [("tweet_video", 5), ("tweet_gif", 1)]);
     assert_eq!(
         domain::id::MediaId::of(&uploads[0].bytes).to_string(),
         media["id"],

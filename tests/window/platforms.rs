@@ -3,13 +3,29 @@
 use std::time::Duration;
 
 use base64::Engine as _;
-use domain::network::Network::{Discord, Facebook, LinkedIn, Pinterest, Reddit, Telegram};
+use domain::network::Network::{Discord, Facebook, LinkedIn, Pinterest, Reddit, Telegram, Threads};
 use serde_json::{Value, json};
 use testkit::platforms::{self, CLIENT_SECRET, Platform, TOKEN};
-use testkit::window::Axe;
+use testkit::window::{Axe, Window, key};
 use testkit::{picture, until};
 
-use crate::desk::{Desk, PATIENCE, go};
+use crate::desk::{Desk, PATIENCE, choose, go};
+
+fn set_up(window: &Window, servers: &[Platform]) {
+    let protection =
+        json!({ "protection": { "protection": "passphrase", "passphrase": "correct horse battery staple" } });
+    window.call("confirm_recovery_key", &json!({ "key": window.call("create_vault", &protection)["key"] }));
+    window.call("finish_welcome", &json!({}));
+    let mut settings = window.call("get_program", &json!({}))["settings"].take();
+    servers.iter().for_each(|platform| platform.point_at(&mut settings));
+    window.call("change_settings", &json!({ "settings": settings }));
+}
+
+fn sign_in(window: &Window, platform: &Platform) {
+    window.call("save_app_keys", &platform.keys());
+    let flow = window.call("start_connect", &json!({ "network": platform.network }));
+    window.call("paste_callback", &json!({ "url": platforms::approve(flow["url"].as_str().unwrap()) }));
+}
 
 #[test]
 fn a_post_with_an_image_goes_to_six_networks_once() {
@@ -21,13 +37,7 @@ fn a_post_with_an_image_goes_to_six_networks_once() {
     let by_id = |id: &str| window.find(&format!("//*[@id='{id}']"));
     window.resize(1280, 900);
     window.see("Welcome to Sendoff");
-    let protection =
-        json!({ "protection": { "protection": "passphrase", "passphrase": "correct horse battery staple" } });
-    window.call("confirm_recovery_key", &json!({ "key": window.call("create_vault", &protection)["key"] }));
-    window.call("finish_welcome", &json!({}));
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    servers.iter().for_each(|platform| platform.point_at(&mut settings));
-    window.call("change_settings", &json!({ "settings": settings }));
+    set_up(&window, &servers);
 
     go(&window, "Accounts");
     window.button("Connect an account").click();
@@ -58,9 +68,7 @@ fn a_post_with_an_image_goes_to_six_networks_once() {
             window.call("connect_with_password", &request);
             continue;
         }
-        window.call("save_app_keys", &platform.keys());
-        let flow = window.call("start_connect", &json!({ "network": platform.network }));
-        window.call("paste_callback", &json!({ "url": platforms::approve(flow["url"].as_str().unwrap()) }));
+        sign_in(&window, platform);
     }
     let image = json!({ "name": "loaf.png", "data": base64::engine::general_purpose::STANDARD.encode(picture::png(600, 400, 7)) });
     let images = json!([{ "media": window.call("import_image", &image)["id"], "alt": "A loaf" }]);
@@ -102,4 +110,62 @@ fn a_post_with_an_image_goes_to_six_networks_once() {
         ("Rye is back, and we are hiring", &json!("A loaf"))
     );
     assert_eq!((&posts[4].fields["board_id"], &posts[5].fields["flair_id"]), (&json!("77"), &json!("flair-1")));
+}
+
+#[test]
+fn the_connect_dialog_says_what_it_takes_and_compose_follows_the_placement() {
+    let (Some(axe), Some(mut desk)) = (Axe::installed(), Desk::new()) else { return };
+    desk.patient_browser();
+    let window = desk.open();
+    let by_id = |id: &str| window.find(&format!("//*[@id='{id}']"));
+    let shows = |text: &str| window.find("//dialog[@open]").read().contains(text);
+    window.resize(1280, 900);
+    window.see("set up a developer app or post manually");
+    window.shot("connect-welcome");
+    by_id("welcome-connect").click();
+    for (network, text) in [
+        ("bluesky", "A password just for Sendoff"),
+        ("instagram", "Instagram app ID"),
+        ("tiktok", "Client key"),
+        ("reddit", "the normal way"),
+        ("pinterest", "App secret key"),
+    ] {
+        by_id(&format!("choose-{network}")).click();
+        window.see(text);
+        window.shot(&format!("connect-{network}"));
+        window.button("Back").click();
+    }
+    by_id("choose-linkedin").click();
+    window.see("For a profile, add");
+    assert!(!shows("For company pages, request"));
+    choose(&window, "Company pages");
+    window.see("For company pages, request");
+    window.find("//*[@id='app-guide']/summary").click();
+    window.see("LinkedIn asks for a company page");
+    axe.inspect(&window, "guide");
+    window.shot("connect-linkedin");
+    window.press(&[key::ESCAPE]);
+
+    let threads = [Platform::start(Threads)];
+    set_up(&window, &threads);
+    sign_in(&window, &threads[0]);
+    let connected = window.call("list_accounts", &json!({}))[0]["account"]["id"].take();
+    let manual = json!({ "network": "instagram", "handle": "ada", "url": "", "premium": false, "account": null });
+    let manual = window.call("add_by_hand", &manual)["account"].take();
+    let targets = [manual, connected].map(|account| json!({ "account": account, "variant": null }));
+    let data = base64::engine::general_purpose::STANDARD.encode(picture::png(360, 640, 7));
+    let image = window.call("import_image", &json!({ "name": "tall.png", "data": data }));
+    let part =
+        json!({ "text": format!("{}’’’", "rye, ".repeat(99)), "images": [{ "media": image["id"], "alt": "Rye" }] });
+    let base = json!({ "parts": [part], "content_warning": "", "visibility": "public" });
+    let post = window
+        .call("create_post", &json!({ "draft": { "title": "", "persona": null, "base": base, "targets": targets } }));
+    window.show(&format!("#/compose/{}", post["post"].as_str().unwrap()), "textarea");
+    window.see("it takes 504 bytes");
+    window.see("too tall for Instagram");
+    window.set("option-instagram-placement", "story");
+    until("a story may be tall", PATIENCE, || {
+        window.look_for("//main[contains(., 'too tall')]").is_none().then_some(())
+    });
+    window.shot("connect-story");
 }

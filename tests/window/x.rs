@@ -58,7 +58,7 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     by_id(&window, "choose-x").click();
     window.see("Native App");
     by_id(&window, "connect-go").click();
-    window.see("Enter your app's client ID.");
+    window.see("Enter the Client ID.");
     by_id(&window, "app-client-id").write(CLIENT_ID);
     window.find("//summary[.='Use a different port']").click();
     window.set("app-port", &x.callback_port.to_string());

@@ -3,6 +3,7 @@
 pub mod cost;
 pub mod descriptor;
 pub mod options;
+pub mod restrictions;
 
 use serde::{Deserialize, Serialize};
 

@@ -17,6 +17,7 @@ use url::Url;
 
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, PrepareError, RefreshError, TakeDownError};
+use crate::link::{LinkError, PostLink};
 use crate::reader::Reader;
 use crate::server::Server;
 
@@ -164,6 +165,21 @@ pub trait Adapter: Send + Sync + fmt::Debug {
             Lookup::Found { remote } => claims.choose(vec![remote], |_, other| other == request),
             found => found,
         }
+    }
+
+    /// The account's post behind a link that the user gave for the frozen `request`, which is empty if it isn't known.
+    ///
+    /// # Errors
+    /// See [`LinkError`].
+    async fn identify(
+        &self,
+        _credential: &Credential,
+        _link: &PostLink,
+        _request: &str,
+        _sent_at: Timestamp,
+        _now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        Err(LinkError::Opaque)
     }
 
     /// Removes one published post from the network. A post that is gone already counts as removed, so this may be repeated.
@@ -353,12 +369,14 @@ pub struct MediaHelp<'a> {
     pub public_urls: Vec<String>,
     /// A still of the video.
     pub poster: Option<ImageFile>,
+    /// How often this part has failed, if the last failure was a temporary refusal.
+    pub retries: u32,
     /// Is told how many bytes of a file are uploaded, and of how many.
     pub progress: &'a (dyn Fn(usize, usize) + Sync),
 }
 
 impl MediaHelp<'static> {
-    pub const NONE: Self = Self { public_urls: Vec::new(), poster: None, progress: &|_, _| {} };
+    pub const NONE: Self = Self { public_urls: Vec::new(), poster: None, retries: 0, progress: &|_, _| {} };
 }
 
 impl fmt::Debug for MediaHelp<'_> {
@@ -386,6 +404,10 @@ pub struct ImageFile {
     pub width: u32,
     pub height: u32,
     pub alt: String,
+    /// Set for a video.
+    pub duration_ms: Option<u64>,
+    /// A JPEG still of a video, at most 320 pixels on its longer side.
+    pub thumbnail: Option<egress::Upload>,
 }
 
 impl fmt::Debug for ImageFile {

@@ -17,6 +17,7 @@ mod facebook;
 pub mod fetch;
 mod instagram;
 pub mod language;
+pub mod link;
 mod linkedin;
 pub mod mastodon;
 mod meta;

@@ -30,6 +30,24 @@ pub trait Reader: Send + Sync {
     /// See [`CallError`].
     async fn posts(&self, credential: &Credential, ask: Ask<'_>, now: Timestamp) -> Result<Read<Page>, CallError>;
 
+    /// Whether [`Reader::posts`] can leave out posts that exist. Those are then asked for with [`Reader::post`].
+    fn hides_posts(&self) -> bool {
+        false
+    }
+
+    /// One post by its id. `None` if it is gone, or of a kind that [`Reader::posts`] leaves out.
+    ///
+    /// # Errors
+    /// See [`CallError`].
+    async fn post(
+        &self,
+        _credential: &Credential,
+        _remote_id: &str,
+        _now: Timestamp,
+    ) -> Result<Read<Option<PostReading>>, CallError> {
+        Ok(Read { value: None, charges: Vec::new(), pause_until: None })
+    }
+
     /// Other people's public replies to a post that was published at `ask.since`. None by default.
     ///
     /// # Errors

@@ -10,6 +10,12 @@ pub enum NotSent {
     NoAnswer,
 }
 
+/// Whether [`post`] would refuse this URL without a lookup.
+#[must_use]
+pub fn is_forbidden(egress: &Egress, url: &str) -> bool {
+    url.parse().is_ok_and(|url| egress.policy().check(&url).is_err())
+}
+
 /// Returns the answer's status. Redirects aren't followed.
 ///
 /// # Errors

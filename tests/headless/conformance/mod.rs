@@ -62,7 +62,7 @@ fn is_due(network: Network, case: &str) -> bool {
         || !testkit::platforms::NETWORKS.contains(&network)
         || short.contains(&(network, case));
     if !is_due {
-        eprintln!("skipped: only in the full suite");
+        suite::skip("runs only with --full");
     }
     is_due
 }

@@ -29,10 +29,15 @@ pub const fn logo(network: Network) -> &'static str {
 
 /// The value of `data-logos` for these networks, each once.
 pub fn logos(networks: &[Network]) -> String {
+    logos_up_to(networks, SHOWN)
+}
+
+/// The same in the room of `most` icons, at least two.
+pub fn logos_up_to(networks: &[Network], most: usize) -> String {
     let used = || Network::ALL.into_iter().filter(|network| networks.contains(network));
     match used().count() {
-        ..=SHOWN => used().map(logo).collect(),
-        count => format!("{}+{}", used().take(SHOWN - 1).map(logo).collect::<String>(), count - (SHOWN - 1)),
+        count if count <= most => used().map(logo).collect(),
+        count => format!("{}+{}", used().take(most - 1).map(logo).collect::<String>(), count - (most - 1)),
     }
 }
 

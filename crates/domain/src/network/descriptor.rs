@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Network;
 use super::cost::Prices;
 use super::options::OptionSpec;
+use crate::text::rulebook::Placement;
 
 mod bluesky;
 mod discord;
@@ -67,6 +68,10 @@ pub struct Descriptor {
     pub media: MediaTransport,
     /// Whether the API can add a comment or a further post below a post.
     pub follow_ups: bool,
+    /// The option and value that choose each placement.
+    pub placements: &'static [(&'static str, &'static str, Placement)],
+    /// A refusal whose text contains one of these may pass, so the post is tried again.
+    pub temporary_errors: &'static [&'static str],
 }
 
 /// What most networks have in common. A descriptor names what differs.
@@ -87,6 +92,21 @@ const USUAL: Descriptor = Descriptor {
     token: None,
     media: MediaTransport::Uploaded,
     follow_ups: true,
+    placements: &[],
+    temporary_errors: &[],
+};
+
+const USUAL_APP: AppGuide = AppGuide {
+    console: "",
+    needs: Words::same(""),
+    steps: &[],
+    kind_steps: &[],
+    labels: [""; 3],
+    port: 0,
+    prefers_localhost: false,
+    secret_required: true,
+    is_rarely_approved: false,
+    kinds: &[],
 };
 
 /// How long a [`DeliveryClass::Staged`] post may be published again. Meta discards a container after 24 hours.
@@ -121,6 +141,10 @@ pub struct Words {
 }
 
 impl Words {
+    const fn same(text: &'static str) -> Self {
+        Self { en: text, de: text }
+    }
+
     /// `language` is a BCP 47 code. English is the fallback.
     pub fn get(self, language: &str) -> &'static str {
         if language.starts_with("de") { self.de } else { self.en }
@@ -154,12 +178,40 @@ pub enum WayBack {
 pub struct AppGuide {
     /// Where apps are registered.
     pub console: &'static str,
+    /// What the user should know before they start.
+    pub needs: Words,
     pub steps: &'static [Words],
+    /// Steps for only one of the `kinds`, which come after the first step.
+    pub kind_steps: &'static [(&'static str, Words)],
+    /// What the console calls the callback URL, the client ID and the client secret. The first is empty if it doesn't ask for one.
+    pub labels: [&'static str; 3],
+    /// The network's own examples call back to `localhost`, so that is offered beside 127.0.0.1.
+    pub prefers_localhost: bool,
+    /// Manual posting is the normal way.
+    pub is_rarely_approved: bool,
     /// The default port of the callback URL, which the network compares exactly.
     pub port: u16,
     pub secret_required: bool,
     /// Kinds of app that need different permissions. The chosen key is the `handle` of `start_connect`.
     pub kinds: &'static [(&'static str, Words)],
+}
+
+/// Whether a refusal with this text may pass.
+pub fn is_temporary(network: Network, detail: &str) -> bool {
+    network.descriptor().is_some_and(|known| known.temporary_errors.iter().any(|error| detail.contains(error)))
+}
+
+impl AppGuide {
+    /// The steps for one kind of app, or for all kinds.
+    pub fn steps_for(&self, kind: Option<&str>) -> Vec<Words> {
+        let own = self.kind_steps.iter().filter(|(key, _)| kind.is_none_or(|kind| kind == *key)).map(|(_, step)| step);
+        self.steps.iter().take(1).chain(own).chain(self.steps.iter().skip(1)).copied().collect()
+    }
+}
+
+/// As [`callback_url`], with the host's name.
+pub fn localhost_callback_url(port: u16) -> String {
+    format!("http://localhost:{port}/callback")
 }
 
 /// The callback URL of a loopback listener on `port`.

@@ -6,7 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::Network;
 use super::descriptor::Words;
+use super::restrictions::Subject;
 use crate::account::Account;
+use crate::id::MediaId;
+use crate::media::Media;
 use crate::post::Content;
 use crate::reject::{Field, Reject};
 
@@ -272,6 +275,9 @@ impl OptionViolation {
 
     /// In English, without a full stop.
     pub fn sentence(&self) -> String {
+        if let Some(message) = self.restriction("en") {
+            return message;
+        }
         let (name, label) = (self.network.name(), self.label("en"));
         match self.problem {
             OptionProblem::Unknown => format!("{name} has no option \u{201c}{label}\u{201d}"),
@@ -304,6 +310,15 @@ pub fn violations(network: Network, content: &Content) -> Vec<OptionViolation> {
 
 /// As [`violations`], and what only binds an account that Sendoff publishes to itself.
 pub fn violations_for(account: &Account, content: &Content) -> Vec<OptionViolation> {
+    violations_with_files(account, content, |_| None)
+}
+
+/// As [`violations_for`], and what depends on the files that `media` knows.
+pub fn violations_with_files<'a>(
+    account: &Account,
+    content: &Content,
+    media: impl Fn(MediaId) -> Option<&'a Media>,
+) -> Vec<OptionViolation> {
     let network = account.network;
     let mut found = violations(network, content);
     let Some(descriptor) = network.descriptor().filter(|_| !account.is_by_hand()) else { return found };
@@ -319,6 +334,8 @@ pub fn violations_for(account: &Account, content: &Content) -> Vec<OptionViolati
     if !descriptor.follow_ups && content.outgoing().nth(1).is_some() {
         found.push(OptionViolation { network, key: "first_comment".to_owned(), problem: OptionProblem::FollowUps });
     }
+    let media = content.media().filter_map(media).collect();
+    found.extend(Subject { account, content, media }.violations());
     found
 }
 

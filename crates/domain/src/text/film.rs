@@ -53,9 +53,11 @@ impl VideoRoom {
         })
     }
 
-    /// The largest size with the same shape that fits, with even sides, as H.264 wants them.
+    /// The largest size with the same shape that fits inside its frame, with even sides, as H.264 wants them.
     pub fn size(self, width: u32, height: u32) -> (u32, u32) {
-        let (wide, high) = (u64::from(width.max(2)), u64::from(height.max(2)));
+        let (width, height) = (width.max(2), height.max(2));
+        let framed = self.frame((width, height));
+        let (wide, high) = (u64::from(framed.0), u64::from(framed.1));
         let long = wide.max(high).min(self.long_side.into());
         // the longer side that both limits leave: at a scale of n/d the area shrinks by the square of it
         let area = (u128::from(self.pixels) * u128::from(wide.max(high)).pow(2) / u128::from(wide * high)).isqrt();
@@ -64,14 +66,14 @@ impl VideoRoom {
             let scaled = side * long / wide.max(high);
             u32::try_from(scaled / 2 * 2).unwrap_or(u32::MAX).max(2)
         };
-        (side(wide), side(high))
+        (side(width.into()), side(height.into()))
     }
 
     /// The smallest frame around a picture of this size that has a shape which all take, with even sides: nothing is cut off. It is at
-    /// most square.
+    /// most square, or twice as high as wide.
     pub fn frame(self, (width, height): (u32, u32)) -> (u32, u32) {
         let wide = (u64::from(height) * u64::from(self.tallest.min(1_000))).div_ceil(1_000);
-        let high = (u64::from(width) * 1_000).div_ceil(self.widest.max(1_000).into());
+        let high = (u64::from(width) * 1_000).div_ceil(self.widest.max(500).into());
         let even = |side: u64| u32::try_from(side.next_multiple_of(2)).unwrap_or(u32::MAX);
         (width.max(even(wide)), height.max(even(high)))
     }
@@ -98,6 +100,9 @@ mod tests {
             [(334, 1_000), (1_280, 428), (640, 360)]
         );
         assert_eq!(VideoRoom::ANY.frame((2, 4_000)), (2, 4_000));
+        assert_eq!(VideoRoom { widest: 564, ..VideoRoom::ANY }.frame((1_080, 608)), (1_080, 1_916), "a reel");
+        let both = VideoRoom { widest: 564, ..room };
+        assert_eq!(both.frame(both.size(1_920, 1_080)), (720, 1_278), "the frame counts towards X's longest side");
     }
 
     #[test]

@@ -22,6 +22,8 @@ const CONNECTIONS_MAX: usize = 16;
 pub(super) struct Listener {
     socket: TcpListener,
     port: u16,
+    /// The only host that a request may name.
+    host: &'static str,
 }
 
 impl Listener {
@@ -29,11 +31,15 @@ impl Listener {
     pub(super) async fn bind(port: u16) -> io::Result<Self> {
         let socket = TcpListener::bind(("127.0.0.1", port)).await?;
         let port = socket.local_addr()?.port();
-        Ok(Self { socket, port })
+        Ok(Self { socket, port, host: "127.0.0.1" })
+    }
+
+    pub(super) fn named_localhost(self) -> Self {
+        Self { host: "localhost", ..self }
     }
 
     pub(super) fn redirect(&self) -> String {
-        domain::network::descriptor::callback_url(self.port)
+        format!("http://{}:{}{PATH}", self.host, self.port)
     }
 
     /// Waits for the first return that brings `secret`; everything else is answered with 404 and changes nothing, so that no
@@ -47,10 +53,10 @@ impl Listener {
                 Some(back) = first.recv() => return back,
                 accepted = self.socket.accept() => {
                     let (Ok((stream, _)), Ok(place)) = (accepted, places.clone().try_acquire_owned()) else { continue };
-                    let (found, port, secret) = (found.clone(), self.port, Arc::clone(&secret));
+                    let (found, own, secret) = (found.clone(), format!("{}:{}", self.host, self.port), Arc::clone(&secret));
                     tokio::spawn(async move {
                         let _place = place;
-                        let answered = tokio::time::timeout(READ_PATIENCE, answer(stream, port, &secret)).await;
+                        let answered = tokio::time::timeout(READ_PATIENCE, answer(stream, &own, &secret)).await;
                         if let Ok(Ok(Some(back))) = answered {
                             // a second one finds nobody listening
                             let _ = found.try_send(back);
@@ -62,8 +68,8 @@ impl Listener {
     }
 }
 
-async fn answer(mut stream: TcpStream, port: u16, secret: &str) -> io::Result<Option<Return>> {
-    let back = read_return(&mut stream, port).await?.filter(|back| same(&back.state, secret));
+async fn answer(mut stream: TcpStream, own: &str, secret: &str) -> io::Result<Option<Return>> {
+    let back = read_return(&mut stream, own).await?.filter(|back| same(&back.state, secret));
     let (status, text) = match &back {
         Some(_) => ("200 OK", "You can close this page and go back to Sendoff."),
         None => ("404 Not Found", "There is nothing here."),
@@ -81,7 +87,7 @@ async fn answer(mut stream: TcpStream, port: u16, secret: &str) -> io::Result<Op
     Ok(back)
 }
 
-async fn read_return(stream: &mut TcpStream, port: u16) -> io::Result<Option<Return>> {
+async fn read_return(stream: &mut TcpStream, own: &str) -> io::Result<Option<Return>> {
     let mut head = Vec::new();
     let mut chunk = [0u8; 2048];
     loop {
@@ -94,14 +100,13 @@ async fn read_return(stream: &mut TcpStream, port: u16) -> io::Result<Option<Ret
         let mut request = httparse::Request::new(&mut headers);
         match request.parse(&head) {
             Ok(httparse::Status::Partial) => {}
-            Ok(httparse::Status::Complete(_)) => return Ok(judge(&request, port)),
+            Ok(httparse::Status::Complete(_)) => return Ok(judge(&request, own)),
             Err(_) => return Ok(None),
         }
     }
 }
 
-fn judge(request: &httparse::Request<'_, '_>, port: u16) -> Option<Return> {
-    let own = format!("127.0.0.1:{port}");
+fn judge(request: &httparse::Request<'_, '_>, own: &str) -> Option<Return> {
     let mut hosts = request.headers.iter().filter(|header| header.name.eq_ignore_ascii_case("host"));
     let host = hosts.next()?;
     let right_host = host.value == own.as_bytes() && hosts.next().is_none();
@@ -109,5 +114,5 @@ fn judge(request: &httparse::Request<'_, '_>, port: u16) -> Option<Return> {
         return None;
     }
     let url = Url::parse(&format!("http://{own}{}", request.path?)).ok()?;
-    if url.path() != PATH || url.host_str() != Some("127.0.0.1") { None } else { parse_return(&url) }
+    if url.path() != PATH || url.host_str() != own.split(':').next() { None } else { parse_return(&url) }
 }

@@ -66,7 +66,7 @@ pub(crate) async fn start(engine: &Shared, command: StartConnect) -> Result<Conn
         Some(port) if come_back == ComeBack::Loopback => {
             // only one sign-in can listen there
             engine.flows.cancel_waiting(|pending| pending.network == network);
-            WayBack::open_at(engine, port).await?
+            WayBack::open_at(engine, port, keys::localhost_callback(engine, network).await?.is_some()).await?
         }
         _ => WayBack::open(engine, come_back, DEEP_LINK).await?,
     };

@@ -40,7 +40,7 @@ impl WayBack {
     }
 
     /// A listener on the port that the user's own app is registered with.
-    pub(crate) async fn open_at(engine: &Engine, port: u16) -> Result<Self, ApiError> {
+    pub(crate) async fn open_at(engine: &Engine, port: u16, is_localhost: bool) -> Result<Self, ApiError> {
         let mut bound = Listener::bind(port).await;
         for _ in 0..10 {
             if bound.is_ok() {
@@ -56,6 +56,7 @@ impl WayBack {
             );
             ApiError::new(Code::PortInUse, sentence).with_detail(error.to_string())
         })?;
+        let listener = if is_localhost { listener.named_localhost() } else { listener };
         Ok(Self { redirect: listener.redirect(), secret: engine.random_text()?, listener: Some(listener) })
     }
 

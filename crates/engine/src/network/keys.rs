@@ -4,7 +4,7 @@ use contract::network::{ForgetAppKeys, SaveAppKeys};
 use contract::{ApiError, Code};
 use domain::id::AccountId;
 use domain::network::Network;
-use domain::network::descriptor::{AppGuide, WayBack};
+use domain::network::descriptor::{AppGuide, WayBack, localhost_callback_url};
 use networks::AppKeys;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -92,6 +92,12 @@ pub(crate) async fn https_callback(engine: &Engine, network: Network) -> Result<
     ))
 }
 
+/// The app's callback URL, if it was saved with `localhost` in place of 127.0.0.1.
+pub(crate) async fn localhost_callback(engine: &Engine, network: Network) -> Result<Option<String>, ApiError> {
+    let saved = engine.keeper().store.setting(&callback_setting(network)).await.map_err(|error| storage(&error))?;
+    Ok(port(engine, network).await?.map(localhost_callback_url).filter(|url| saved.is_some_and(|saved| saved == *url)))
+}
+
 pub(super) fn is_key(key: &str) -> bool {
     key.len() <= KEY_MAX && key.bytes().all(|byte| byte.is_ascii_graphic())
 }
@@ -124,21 +130,29 @@ impl Handle<SaveAppKeys> for Call {
             return bad("A key has at most 512 letters, digits and symbols, and no spaces. Copy it again.");
         }
         let (network, port) = (command.network, command.port.unwrap_or(guide.port));
-        let (setting, value) = match command.callback_url.as_deref().map(str::trim) {
+        let callback = command.callback_url.as_deref().map(str::trim);
+        let is_https = |url: &str| is_key(url) && url::Url::parse(url).is_ok_and(|url| url.scheme() == "https");
+        match callback {
             _ if !uses_https(network) && port < 1_024 => return bad("Choose a port from 1024 to 65535."),
-            None if !uses_https(network) => (port_setting(network), port.into()),
-            None => (callback_setting(network), serde_json::Value::Null),
-            Some(url)
-                if uses_https(network)
-                    && is_key(url)
-                    && url::Url::parse(url).is_ok_and(|url| url.scheme() == "https") =>
-            {
-                (callback_setting(network), url.into())
-            }
+            None => {}
+            Some(url) if uses_https(network) && is_https(url) => {}
+            Some(url) if guide.prefers_localhost && url == localhost_callback_url(port) => {}
             Some(_) if uses_https(network) => return bad("The callback URL must start with https://."),
             Some(_) => return bad("This network calls back to a port on this computer. Leave `callback_url` out."),
-        };
-        self.engine.keeper().store.put_setting(&setting, &value).await.map_err(|error| storage(&error))?;
+        }
+        let keeper = self.engine.keeper();
+        if !uses_https(network) {
+            keeper
+                .store
+                .put_setting(&port_setting(network), &serde_json::json!(port))
+                .await
+                .map_err(|error| storage(&error))?;
+        }
+        keeper
+            .store
+            .put_setting(&callback_setting(network), &serde_json::json!(callback))
+            .await
+            .map_err(|error| storage(&error))?;
         seal(&self.engine, network.wire(), id, secret).await
     }
 }

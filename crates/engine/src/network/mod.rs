@@ -67,8 +67,11 @@ async fn app(engine: &Engine, network: Network, guide: &AppGuide) -> Result<AppV
     Ok(AppView {
         keys_saved: keys::are_saved(engine, network).await?,
         console: guide.console.to_owned(),
-        guide: guide.steps.iter().map(|step| step.en.to_owned()).collect(),
-        callback_url: keys::https_callback(engine, network).await?.unwrap_or_else(|| callback_url(port)),
+        guide: std::iter::once(guide.needs).chain(guide.steps_for(None)).map(|step| step.en.to_owned()).collect(),
+        callback_url: keys::https_callback(engine, network)
+            .await?
+            .or(keys::localhost_callback(engine, network).await?)
+            .unwrap_or_else(|| callback_url(port)),
         port,
         secret_required: guide.secret_required,
     })

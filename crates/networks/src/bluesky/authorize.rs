@@ -67,14 +67,15 @@ impl Bluesky {
             did: who.as_ref().map(|who| who.did.clone()),
             server,
         };
-        let mut flow = flow(self.client_id(&start.redirect, scope::LEAST));
-        let pushed = match self.push(&flow, &start, scope::LEAST).await? {
-            Pushed::ScopeRefused(_) => {
-                flow.client_id = self.client_id(&start.redirect, scope::BROAD);
-                self.push(&flow, &start, scope::BROAD).await?
+        let wanted = scope::wanted();
+        let mut flow = flow(self.client_id(&start.redirect, &wanted));
+        let mut pushed = self.push(&flow, &start, &wanted).await?;
+        for scope in scope::FALLBACKS {
+            if matches!(pushed, Pushed::ScopeRefused(_)) {
+                flow.client_id = self.client_id(&start.redirect, scope);
+                pushed = self.push(&flow, &start, scope).await?;
             }
-            pushed => pushed,
-        };
+        }
         let request_uri = match pushed {
             Pushed::RequestUri(uri) => uri,
             Pushed::ScopeRefused(error) => return Err(error),

@@ -30,6 +30,7 @@ use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::link::{LinkError, PostLink};
 use crate::oauth::dpop::Nonces;
 use crate::reader::Fields as _;
 use crate::server::Server;
@@ -266,6 +267,17 @@ impl Adapter for Bluesky {
             Ok(stored) => self.find_record(&stored, request, key, first_ticket_at, now).await,
             Err(unreadable) => Lookup::Unknown { detail: unreadable.to_string() },
         }
+    }
+
+    async fn identify(
+        &self,
+        credential: &Credential,
+        link: &PostLink,
+        request: &str,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        self.linked_record(&Stored::read(credential)?, &link.id, request, sent_at, now).await
     }
 
     async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {

@@ -12,6 +12,8 @@ use super::record::COLLECTION;
 use super::stored::Stored;
 use super::xrpc::{self, Failed};
 use crate::error::{CallError, Detail, TakeDownError};
+use crate::link::LinkError;
+use crate::reader::Fields as _;
 use crate::wire::{self, Verdict};
 
 /// The parts of a frozen request that name the record.
@@ -27,6 +29,13 @@ impl Address {
     fn read(request: &str, key: &str, stored: &Stored) -> Option<Self> {
         let address: Self = serde_json::from_str(request).ok()?;
         (address.repo == stored.did && address.collection == COLLECTION && address.rkey == key).then_some(address)
+    }
+
+    fn get(&self, stored: &Stored) -> Request {
+        Request::get(stored.pds.at("/xrpc/com.atproto.repo.getRecord"))
+            .query("repo", &self.repo)
+            .query("collection", &self.collection)
+            .query("rkey", &self.rkey)
     }
 
     fn uri(&self) -> String {
@@ -95,10 +104,7 @@ impl Bluesky {
         let Some(address) = Address::read(request, key, stored) else {
             return Lookup::Unknown { detail: MIXED_UP.to_owned() };
         };
-        let request = Request::get(stored.pds.at("/xrpc/com.atproto.repo.getRecord"))
-            .query("repo", &address.repo)
-            .query("collection", &address.collection)
-            .query("rkey", &address.rkey);
+        let request = address.get(stored);
         let unknown = |detail: Detail| Lookup::Unknown { detail: detail.into_string() };
         let response = match self.egress.send(request).await {
             Ok(response) => response,
@@ -128,6 +134,33 @@ impl Bluesky {
                 Ok(()) => Lookup::Absent,
             },
         }
+    }
+
+    /// The record may have another key than the request, if the user posted it themselves.
+    pub(super) async fn linked_record(
+        &self,
+        stored: &Stored,
+        rkey: &str,
+        request: &str,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        let address = Address { repo: stored.did.clone(), collection: COLLECTION.to_owned(), rkey: rkey.to_owned() };
+        let response = self.egress.send(address.get(stored)).await.map_err(CallError::from)?;
+        if wire::platform_error(&response).is_some_and(|error| error.code == "RecordNotFound") {
+            return Err(LinkError::NotFound);
+        }
+        wire::judge(&response, now, &[]).call()?;
+        let found: serde_json::Value = super::identity::read(&response)?;
+        let since = plus(sent_at, wire::server_ahead_s(&response, now).unwrap_or(0) - 60);
+        if let Ok(sent) = serde_json::from_str::<serde_json::Value>(request)
+            && sent.text("/rkey") != Some(rkey)
+            && (sent.text("/record/reply/parent/uri") != found.text("/value/reply/parent/uri")
+                || found.time("/value/createdAt").is_some_and(|at| at < since))
+        {
+            return Err(LinkError::OtherPost);
+        }
+        Ok(self.remote(&address, found.text("/cid").ok_or(LinkError::NotFound)?.to_owned()))
     }
 
     /// A deleted record leaves its key free, so a repeat would bring the post back. A missing record was never written only if the

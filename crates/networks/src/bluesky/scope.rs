@@ -1,4 +1,4 @@
-//! Permissions on the AT Protocol (atproto.com/specs/permission, read 2026-11): as little as posting needs.
+//! Permissions on the AT Protocol (atproto.com/specs/permission, read 2026-11).
 
 use url::form_urlencoded;
 
@@ -7,8 +7,29 @@ pub(super) const LEAST: &str = concat!(
     "atproto repo:app.bsky.feed.post?action=create&action=update&action=delete blob:image/* blob:video/mp4 ",
     "rpc:app.bsky.actor.searchActorsTypeahead?aud=* rpc:app.bsky.video.getUploadLimits?aud=*",
 );
+/// Notifications, the posts that they refer to, and direct messages. Servers disagree on how a service is named in `aud`
+/// (bluesky-social/atproto#4850), so each method is allowed for any.
+const INBOX: [&str; 9] = [
+    "app.bsky.notification.listNotifications",
+    "app.bsky.notification.updateSeen",
+    "app.bsky.feed.getPosts",
+    "app.bsky.feed.getPostThread",
+    "chat.bsky.convo.listConvos",
+    "chat.bsky.convo.getMessages",
+    "chat.bsky.convo.getLog",
+    "chat.bsky.convo.sendMessage",
+    "chat.bsky.convo.updateRead",
+];
 /// For servers from before the fine-grained permissions: everything an app password may do.
 pub(super) const BROAD: &str = "atproto transition:generic";
+
+/// What a sign-in asks for first.
+pub(super) fn wanted() -> String {
+    INBOX.iter().fold(LEAST.to_owned(), |scopes, method| format!("{scopes} rpc:{method}?aud=*"))
+}
+
+/// Tried in turn if that is refused, as by an older server or for a published client document that lists fewer scopes.
+pub(super) const FALLBACKS: [&str; 3] = [LEAST, "atproto transition:generic transition:chat.bsky", BROAD];
 
 /// Whether the granted scopes allow all that posting needs; otherwise what is missing, in words. Videos, deleting and
 /// people to mention are not needed: who signed in before they were asked for goes on without them.

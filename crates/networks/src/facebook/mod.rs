@@ -26,13 +26,16 @@ const OAUTH: OAuth = OAuth {
     token: ("https://graph.facebook.com", "/oauth/access_token"),
     scopes: (
         "pages_show_list pages_manage_posts",
-        "pages_manage_engagement pages_read_engagement read_insights business_management",
+        "pages_manage_engagement pages_read_engagement read_insights business_management \
+         pages_read_user_content pages_manage_metadata pages_messaging",
     ),
     separator: ",",
     ..OAuth::USUAL
 };
 const POST_FIELDS: &str = "id,message,created_time,permalink_url";
-const FIGURE_FIELDS: &str = "status_type,shares,reactions.limit(0).summary(true),comments.limit(0).summary(true)";
+const FIGURE_FIELDS: &str = "status_type,shares";
+/// Without `pages_read_user_content`, these fail the whole call.
+const ENGAGEMENT_FIELDS: &str = "reactions.limit(0).summary(true),comments.limit(0).summary(true)";
 /// Lists of 25 Pages that are read at sign-in.
 const LISTS_MAX: usize = 8;
 
@@ -46,6 +49,33 @@ fn link(id: &str) -> String {
 fn page_profile(page: &Value) -> Option<Profile> {
     let (id, name) = (id_at(page, "/id")?, page.text("/name")?);
     Some(profile(&id, name, name, link(&id)))
+}
+
+async fn all(api: &Client<'_>, owner: &str, edge: &str, fields: &str) -> Result<Vec<Value>, CallError> {
+    let (mut all, mut after) = (Vec::new(), None);
+    for _ in 0..LISTS_MAX {
+        let (items, next) = meta::list(api, &node(api, owner, edge), fields, after.as_deref()).await?;
+        all.extend(items);
+        after = next;
+        if after.is_none() {
+            break;
+        }
+    }
+    Ok(all)
+}
+
+/// The user's own Pages and those of their business portfolios. A Page may be listed twice.
+async fn pages(api: &Client<'_>) -> Result<Vec<Value>, CallError> {
+    let fields = "id,name,access_token";
+    let mut pages = all(api, "me", "accounts", fields).await?;
+    // a portfolio that can't be read must not keep the user from their other Pages
+    for business in all(api, "me", "businesses", "id").await.unwrap_or_default() {
+        let Some(id) = id_at(&business, "/id") else { continue };
+        for edge in ["owned_pages", "client_pages"] {
+            pages.extend(all(api, &id, edge, fields).await.unwrap_or_default());
+        }
+    }
+    Ok(pages)
 }
 
 /// Uploads an unpublished photo, and returns its id.
@@ -83,20 +113,13 @@ impl Platform for Facebook {
             ("fb_exchange_token", api.session.access.expose()),
         ]);
         let user = api.session.with_tokens(&reader::json(&api.call_unsigned(exchange).await?)?, api.now)?;
-        let (api, mut accounts, mut after) = (api.with(&user), Vec::new(), None);
-        for _ in 0..LISTS_MAX {
-            let (pages, next) =
-                meta::list(&api, &node(&api, "me", "accounts"), "id,name,access_token", after.as_deref()).await?;
-            accounts.extend(pages.iter().filter_map(|page| {
-                let (profile, access) = (page_profile(page)?, Secret::new(page.text("/access_token")?));
-                Some((
-                    Session { id: profile.remote_id.clone(), access, app: None, ends_at: None, ..user.clone() },
-                    profile,
-                ))
-            }));
-            after = next;
-            if after.is_none() {
-                break;
+        let mut accounts: Vec<(Session, Profile)> = Vec::new();
+        for page in pages(&api.with(&user)).await? {
+            if let Some((profile, token)) = page_profile(&page).zip(page.text("/access_token"))
+                && accounts.iter().all(|(known, _)| known.id != profile.remote_id)
+            {
+                let (id, access) = (profile.remote_id.clone(), Secret::new(token));
+                accounts.push((Session { id, access, app: None, ends_at: None, ..user.clone() }, profile));
             }
         }
         Ok(accounts)
@@ -145,16 +168,18 @@ impl Platform for Facebook {
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {
-        meta::publish(api, frozen, |body| {
-            // finishing a video's upload only answers with success
-            let video = Some(frozen.staged.clone())
-                .filter(|id| !id.is_empty() && body.get("success") == Some(&Value::Bool(true)));
-            video.or_else(|| id_at(body, "/id")).map(|id| remote(&id, &link(&id)))
-        })
-        .await
+        if !frozen.staged.is_empty() {
+            return video::publish(api, frozen).await;
+        }
+        meta::publish(api, frozen, |body| id_at(body, "/id").map(|id| remote(&id, &link(&id)))).await
     }
 
     async fn look_up(&self, api: &Client<'_>, frozen: &Frozen) -> Result<Evidence, CallError> {
+        if !frozen.staged.is_empty()
+            && let Some(evidence) = video::look_up(api, &frozen.staged).await?
+        {
+            return Ok(evidence);
+        }
         let (posts, _) = match frozen.is_follow_up() {
             true => meta::list(api, &format!("{}?order=reverse_chronological", frozen.path), POST_FIELDS, None).await?,
             false => meta::list(api, &node(api, &api.session.id, "published_posts"), POST_FIELDS, None).await?,
@@ -163,7 +188,9 @@ impl Platform for Facebook {
     }
 
     async fn delete(&self, api: &Client<'_>, remote: &Remote) -> Result<(), TakeDownError> {
-        Ok(api.remove(Request::delete(api.url(&node(api, &remote.id, "")))).await?)
+        // deleting a video also deletes its post
+        let id = filled(&remote.cid).unwrap_or(&remote.id);
+        Ok(api.remove(Request::delete(api.url(&node(api, id, "")))).await?)
     }
 
     async fn account_figures(&self, api: &Client<'_>) -> Result<AccountReading, CallError> {
@@ -173,7 +200,10 @@ impl Platform for Facebook {
 
     async fn post_figures(&self, api: &Client<'_>, ask: Ask<'_>) -> Result<Page, CallError> {
         let (path, fields) = (node(api, &api.session.id, "published_posts"), format!("{POST_FIELDS},{FIGURE_FIELDS}"));
-        let (posts, next) = meta::list(api, &path, &fields, ask.cursor).await?;
+        let (posts, next) = match meta::list(api, &path, &format!("{fields},{ENGAGEMENT_FIELDS}"), ask.cursor).await {
+            Err(CallError::Refused { .. }) => meta::list(api, &path, &fields, ask.cursor).await?,
+            listed => listed?,
+        };
         let readings = posts.iter().map(|one| {
             let format = match one.text("/status_type") {
                 Some("added_photos") => Format::Image,

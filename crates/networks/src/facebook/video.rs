@@ -1,12 +1,13 @@
 //! Uploads videos and reels. Only the `finish` phase publishes, so that is the frozen request.
 
+use domain::job::{Lookup, Outcome, Remote};
 use egress::{Multipart, Request};
 use serde_json::{Value, json};
 
 use crate::adapter::{ImageFile, MediaHelp};
-use crate::error::PrepareError;
-use crate::meta::node;
-use crate::platform::{Client, Frozen, chunk, id_at};
+use crate::error::{CallError, PrepareError};
+use crate::meta::{self, node};
+use crate::platform::{Client, Evidence, Frozen, chunk, id_at, remote};
 use crate::reader::{Fields as _, unexpected};
 use crate::wire;
 
@@ -64,4 +65,49 @@ pub(super) async fn reel(api: &Client<'_>, file: &ImageFile, text: &str) -> Resu
     let finish =
         json!({ "upload_phase": "finish", "video_id": video, "video_state": "PUBLISHED", "description": text });
     Ok(Frozen { staged: video, ..Frozen::new(path, finish, text) })
+}
+
+/// Success only means that processing has begun, so the video's status decides.
+pub(super) async fn publish(api: &Client<'_>, frozen: &Frozen) -> Outcome {
+    let accepted = |body: &Value| (body.get("success") == Some(&Value::Bool(true))).then(|| remote(&frozen.staged, ""));
+    let outcome = meta::publish(api, frozen, accepted).await;
+    if !matches!(outcome, Outcome::Published { .. }) {
+        return outcome;
+    }
+    match look_up(api, &frozen.staged).await {
+        Ok(Some(Evidence::Settled(Lookup::Found { remote }))) => Outcome::Published { remote },
+        Ok(Some(Evidence::Settled(Lookup::Unknowable { detail }))) => Outcome::Refused { status: 400, detail },
+        _ => Outcome::Ambiguous { detail: "Facebook is processing the video.".to_owned() },
+    }
+}
+
+/// `None` if the video shows no sign of being published. One that is found has its post's id, and its own as `cid`.
+pub(super) async fn look_up(api: &Client<'_>, video: &str) -> Result<Option<Evidence>, CallError> {
+    let found = match meta::read(api, video, "status,post_id").await {
+        Err(CallError::Refused { .. }) => return Ok(None),
+        found => found?,
+    };
+    let status = |field: &str| found.text(&format!("/status/{field}"));
+    let phases = ["uploading_phase", "processing_phase", "publishing_phase"];
+    let in_phases = |field: &str| phases.map(|phase| status(&format!("{phase}/{field}")));
+    let [_, processing, publishing] = in_phases("status");
+    if matches!(status("video_status"), Some("error" | "upload_failed" | "expired"))
+        || in_phases("status").contains(&Some("error"))
+    {
+        let why = ["errors/0/message", "error/message"].into_iter().flat_map(in_phases).flatten().next();
+        let detail = api.detail(&format!("Facebook couldn't process the video. {}", why.unwrap_or_default()));
+        return Ok(Some(Evidence::unknowable(detail.as_str())));
+    }
+    let is_ready = status("video_status") == Some("ready");
+    if status("publishing_phase/publish_status") == Some("published")
+        || (is_ready && matches!(publishing, None | Some("complete")))
+    {
+        // lists name a post with its Page's id in front
+        let whole = |post: String| if post.contains('_') { post } else { format!("{}_{post}", api.session.id) };
+        let id = id_at(&found, "/post_id").map_or_else(|| video.to_owned(), whole);
+        let remote = Remote { cid: video.to_owned(), ..remote(&id, &super::link(video)) };
+        return Ok(Some(Evidence::Settled(Lookup::Found { remote })));
+    }
+    let has_begun = processing.map_or(status("video_status") == Some("processing"), |phase| phase != "not_started");
+    Ok(has_begun.then(Evidence::processing))
 }

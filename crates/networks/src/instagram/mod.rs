@@ -22,7 +22,7 @@ const OAUTH: OAuth = OAuth {
     token: ("https://api.instagram.com", "/oauth/access_token"),
     scopes: (
         "instagram_business_basic instagram_business_content_publish",
-        "instagram_business_manage_comments instagram_business_manage_insights",
+        "instagram_business_manage_comments instagram_business_manage_insights instagram_business_manage_messages",
     ),
     separator: ",",
     ..OAuth::USUAL
@@ -129,7 +129,7 @@ impl Platform for Instagram {
             }
         };
         let container = DIALECT.create(api, &container).await?;
-        Ok(DIALECT.freeze(api, container, if is_story { STORY } else { input.text }))
+        Ok(DIALECT.freeze(api, container, if is_story { STORY } else { input.text }, help).await)
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {

@@ -4,7 +4,7 @@ use egress::Request;
 use serde_json::json;
 
 use super::{is_page, rest};
-use crate::adapter::{ImageFile, MediaHelp};
+use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::error::{CallError, PrepareError};
 use crate::platform::{Client, chunk, processed, segment};
 use crate::reader::{Fields as _, unexpected};
@@ -12,6 +12,17 @@ use crate::wire;
 
 /// LinkedIn asks for parts of 4 MB. A larger one isn't loaded into memory.
 const PART_MAX: usize = 32 * 1024 * 1024;
+
+const IMAGE_PROCESSING: std::time::Duration = std::time::Duration::from_secs(10);
+
+/// Gives a member's images time to be processed, because their status can't be read.
+pub(super) async fn settle(api: &Client<'_>, input: &PrepareInput<'_>) {
+    let has_image =
+        input.images.iter().chain(input.card.and_then(|card| card.picture)).any(|file| !file.kind.is_video());
+    if has_image && !is_page(&api.session.id) {
+        wire::pause_for(IMAGE_PROCESSING).await;
+    }
+}
 
 /// Returns the file's URN once a post can use it.
 pub(super) async fn upload(api: &Client<'_>, file: &ImageFile, help: &MediaHelp<'_>) -> Result<String, PrepareError> {

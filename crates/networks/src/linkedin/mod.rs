@@ -26,8 +26,13 @@ const MEMBER: OAuth = OAuth {
     ..OAuth::USUAL
 };
 /// One app can't have both sets of scopes.
-const PAGES: OAuth =
-    OAuth { scopes: ("w_organization_social", "r_organization_social rw_organization_admin"), ..MEMBER };
+const PAGES: OAuth = OAuth {
+    scopes: (
+        "w_organization_social",
+        "r_organization_social rw_organization_admin w_organization_social_feed r_organization_social_feed",
+    ),
+    ..MEMBER
+};
 /// Unescaped, these are markup, and the text is cut at them.
 const RESERVED: &str = "\\|{}@[]()<>#*_~";
 const PAGE: u64 = 50;
@@ -43,6 +48,17 @@ fn is_page(kind: &str) -> bool {
 /// A request to the versioned API.
 fn rest(request: Request) -> Request {
     request.header("linkedin-version", data::version(NETWORK)).header("x-restli-protocol-version", "2.0.0")
+}
+
+/// The versioned API only takes comments with the feed scopes. Sign-ins without them use the older API.
+fn comments_path(api: &Client<'_>, post: &str) -> String {
+    let base = if api.session.has_scope("w_organization_social_feed") == Some(true) { "rest" } else { "v2" };
+    format!("/{base}/socialActions/{}/comments", segment(post))
+}
+
+/// With the headers of the API that `path` belongs to.
+fn for_path(request: Request, path: &str) -> Request {
+    if path.starts_with("/rest") { rest(request) } else { request.header("x-restli-protocol-version", "2.0.0") }
 }
 
 /// A `#` that starts a word stays as it is, so that it becomes a hashtag.
@@ -83,7 +99,7 @@ fn seen(one: &Value) -> Option<Seen> {
 }
 
 async fn elements(api: &Client<'_>, path: &str) -> Result<Vec<Value>, CallError> {
-    let body = api.json(rest(api.get(path))).await?;
+    let body = api.json(for_path(api.get(path), path)).await?;
     body.get("elements").and_then(Value::as_array).cloned().ok_or_else(|| unexpected("elements"))
 }
 
@@ -104,7 +120,10 @@ impl Platform for LinkedIn {
     fn problem(&self, body: &Value) -> Option<Problem> {
         let message = body.text("/message").filter(|_| body.count("/status").is_some_and(|status| status >= 400))?;
         let text = body.text("/code").map_or_else(|| message.to_owned(), |code| format!("{message} ({code})"));
-        Some(Problem { text, class: Class::ByStatus })
+        // limits are daily, except those that say otherwise and the one on comments
+        let is_brief = ["second", "minute", "comment"].iter().any(|word| message.to_lowercase().contains(word));
+        let is_daily = body.count("/status") == Some(429) && !is_brief;
+        Some(Problem { text, class: if is_daily { Class::DailyLimit } else { Class::ByStatus } })
     }
 
     fn oauth(&self, kind: &str) -> Option<&'static OAuth> {
@@ -179,9 +198,7 @@ impl Platform for LinkedIn {
             }
             let root = parent_id(reply.root)?;
             let body = json!({ "actor": author, "object": root, "message": { "text": input.text } });
-            return Ok(
-                Frozen::new(format!("/rest/socialActions/{}/comments", segment(root)), body, input.text).below(root)
-            );
+            return Ok(Frozen::new(comments_path(api, root), body, input.text).below(root));
         }
         let mut files = Vec::new();
         for file in input.images {
@@ -201,6 +218,7 @@ impl Platform for LinkedIn {
             ([file], _) => json!({ "media": file }),
             (files, _) => json!({ "multiImage": { "images": files } }),
         };
+        media::settle(api, input).await;
         let body = present(json!({
             "author": author,
             "commentary": escape(input.text),
@@ -213,11 +231,19 @@ impl Platform for LinkedIn {
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {
-        api.publish(rest(api.post(&frozen.path)).json(&frozen.body), |_, response| {
-            let id = response.header("x-restli-id")?;
+        let request = for_path(api.post(&frozen.path), &frozen.path).json(&frozen.body);
+        let outcome = api.publish(request, |body, response| {
+            let id = response.header("x-restli-id").or(body.text("/id"))?;
             Some(if frozen.is_follow_up() { Remote { id: id.to_owned(), ..post(&frozen.parent) } } else { post(id) })
-        })
-        .await
+        });
+        match outcome.await {
+            // a new post takes a while to accept comments; the descriptor lists this code as temporary
+            Outcome::Refused { status: 404, detail } if frozen.is_follow_up() => Outcome::Refused {
+                status: 404,
+                detail: api.detail(&format!("LinkedIn can't find the post (POST_NOT_READY). {detail}")).into_string(),
+            },
+            outcome => outcome,
+        }
     }
 
     async fn look_up(&self, api: &Client<'_>, frozen: &Frozen) -> Result<Evidence, CallError> {

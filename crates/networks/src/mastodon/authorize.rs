@@ -24,6 +24,9 @@ use crate::wire::{self, Verdict};
 
 /// As little as posting and looking up needs (docs.joinmastodon.org/api/oauth-scopes, read 2026-11).
 const LEAST: &str = "read:accounts read:statuses write:statuses write:media";
+/// What a sign-in asks for: also reading notifications, and marking them and conversations as read. Editing needs nothing more.
+const WANTED: &str =
+    "read:accounts read:statuses write:statuses write:media read:notifications write:notifications write:conversations";
 /// For servers from before the fine-grained scopes.
 const BROAD: &str = "read write";
 
@@ -127,7 +130,7 @@ impl Mastodon {
         now: Timestamp,
     ) -> Result<(Registered, &'static str), ConnectError> {
         let mut refusal = ConnectError::ServerMissing;
-        for scope in [LEAST, BROAD] {
+        for scope in [WANTED, LEAST, BROAD] {
             let request = Request::post(&endpoints.registration).json(&json!({
                 "client_name": APP_NAME,
                 "redirect_uris": redirect.as_str(),

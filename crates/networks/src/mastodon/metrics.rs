@@ -53,6 +53,13 @@ fn reading(status: &Value) -> Option<PostReading> {
     })
 }
 
+/// `exclude_replies` still lists the later posts of the account's own threads.
+fn is_post(status: &Value) -> bool {
+    status.text("/in_reply_to_id").is_none()
+        && !status.get("reblog").is_some_and(Value::is_object)
+        && status.text("/visibility") != Some("direct")
+}
+
 fn reply(status: &Value) -> Option<PostReply> {
     let warning = status.text("/spoiler_text").filter(|warning| !warning.is_empty());
     Some(PostReply {
@@ -93,17 +100,37 @@ impl Reader for Mastodon {
         let next = statuses.last().and_then(|last| last.text("/id")).map(str::to_owned);
         let mut page = Page { next, ..Page::default() };
         for status in statuses {
-            // `exclude_replies` still lists the later posts of the account's own threads
-            let is_post = status.text("/in_reply_to_id").is_none()
-                && !status.get("reblog").is_some_and(Value::is_object)
-                && status.text("/visibility") != Some("direct");
             match reading(status) {
                 Some(post) if post.published_at < ask.since => page.next = None,
-                Some(post) => page.posts.extend(is_post.then_some(post)),
+                Some(post) => page.posts.extend(is_post(status).then_some(post)),
                 None => page.has_gaps = true,
             }
         }
         Ok(Read::of(page, &response, now))
+    }
+
+    /// GoToSocial applies the account's "hide" filters to its own posts.
+    fn hides_posts(&self) -> bool {
+        true
+    }
+
+    async fn post(
+        &self,
+        credential: &Credential,
+        remote_id: &str,
+        now: Timestamp,
+    ) -> Result<Read<Option<PostReading>>, CallError> {
+        let stored = Stored::read(credential)?;
+        let request = Request::get(stored.server.at(&format!("/api/v1/statuses/{}", escaped(remote_id))));
+        let response = match self.ask(&stored, request, now).await {
+            Err(CallError::Refused { status: 404 | 410, .. }) => {
+                return Ok(Read { value: None, charges: Vec::new(), pause_until: None });
+            }
+            response => response?,
+        };
+        let status = reader::json(&response)?;
+        let post = reading(&status).ok_or_else(|| reader::unexpected("status"))?;
+        Ok(Read::of(is_post(&status).then_some(post), &response, now))
     }
 
     async fn replies(

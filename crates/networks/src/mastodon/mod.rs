@@ -27,6 +27,7 @@ use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::link::{LinkError, PostLink};
 use crate::wire::{self, Verdict};
 
 /// The name under which this program registers; servers show it below posts, and posts are recognised by it.
@@ -191,6 +192,17 @@ impl Adapter for Mastodon {
             Ok(stored) => self.find_status(&stored, request, claims, first_ticket_at, now).await,
             Err(unreadable) => Lookup::Unknown { detail: unreadable.to_string() },
         }
+    }
+
+    async fn identify(
+        &self,
+        credential: &Credential,
+        link: &PostLink,
+        request: &str,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        self.linked_status(&Stored::read(credential)?, &link.id, request, sent_at, now).await
     }
 
     async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {

@@ -97,7 +97,7 @@ impl Status {
         self.created_at.parse().ok()
     }
 
-    fn is_by(&self, stored: &Stored) -> bool {
+    pub fn is_by(&self, stored: &Stored) -> bool {
         !self.id.is_empty() && self.account.as_ref().is_none_or(|account| account.id == stored.account_id)
     }
 }

@@ -1,5 +1,7 @@
 //! Instagram and Threads: a post is a container that is created first and can be published once. Their tokens are renewed with themselves.
 
+use std::time::Duration;
+
 use domain::account::Profile;
 use domain::job::{Lookup, Outcome, plus};
 use domain::metrics::Demographic;
@@ -12,10 +14,35 @@ use crate::credential::Secret;
 use crate::error::{CallError, PrepareError, RefreshError};
 use crate::platform::{Client, Evidence, Frozen, Session, id_at, processed, refuse, remote, shares};
 use crate::reader::{Fields as _, unexpected};
+use crate::wire;
 
 /// A token lasts 60 days, and can't be renewed once it has expired.
 const RENEW_AFTER_S: i64 = 7 * 86_400;
 const RETRY_AFTER_S: i64 = 60 * 60;
+
+/// Pauses before asking again about a container that Meta doesn't see yet. They fit into one ticket.
+const PAUSES_S: [u64; 3] = [1, 3, 6];
+
+/// Not all of Meta's servers see a new container at once, even after one has called it finished.
+fn is_not_ready(detail: &str) -> bool {
+    ["4279009", "2207008", "2207027"].iter().any(|subcode| detail.contains(subcode))
+}
+
+/// Repeats `call` for a few seconds while its result `is_early`.
+async fn when_ready<T: Send, F: Future<Output = T> + Send>(call: impl Fn() -> F + Send, is_early: fn(&T) -> bool) -> T {
+    for pause_s in PAUSES_S {
+        let result = call().await;
+        if !is_early(&result) {
+            return result;
+        }
+        wire::pause_for(Duration::from_secs(pause_s)).await;
+    }
+    call().await
+}
+
+fn is_unseen<T>(result: &Result<T, CallError>) -> bool {
+    matches!(result, Err(CallError::Refused { detail, .. }) if is_not_ready(detail.as_str()))
+}
 
 /// The names in which the two APIs differ.
 #[derive(Debug)]
@@ -65,7 +92,7 @@ impl Dialect {
         let created = api.json(api.form(&node(api, &api.session.id, self.edge), fields)).await?;
         let id = id_at(&created, "/id").ok_or_else(|| unexpected("container"))?;
         processed(|| async {
-            match self.state(api, &id).await? {
+            match when_ready(|| self.state(api, &id), is_unseen).await? {
                 (state, why) if state == "ERROR" || state == "EXPIRED" => {
                     Err(api.refusal(&format!("The file couldn't be processed: {why}")))
                 }
@@ -82,14 +109,23 @@ impl Dialect {
         Ok((field(self.status.0), field(self.status.1)))
     }
 
-    pub fn freeze(&self, api: &Client<'_>, container: String, text: &str) -> Frozen {
+    /// After a temporary refusal, the new container gets time to settle: up to the 30 seconds that Meta recommends.
+    pub async fn freeze(&self, api: &Client<'_>, container: String, text: &str, help: &MediaHelp<'_>) -> Frozen {
+        wire::pause_for(Duration::from_secs(u64::from(help.retries).saturating_pow(3).min(30))).await;
         let frozen =
             Frozen::new(node(api, &api.session.id, self.publish_edge), json!({ "creation_id": container }), text);
         Frozen { staged: container, ..frozen }
     }
 
     pub async fn publish(&self, api: &Client<'_>, frozen: &Frozen) -> Outcome {
-        let mut outcome = super::publish(api, frozen, |body| Some(remote(&id_at(body, "/id")?, ""))).await;
+        // a container can only be published once, so asking again is safe
+        let attempts = when_ready(
+            || super::publish(api, frozen, |body| Some(remote(&id_at(body, "/id")?, ""))),
+            |outcome| matches!(outcome, Outcome::Refused { detail, .. } if is_not_ready(detail)),
+        );
+        let mut outcome = tokio::time::timeout(wire::SEND_TIMEOUT, attempts)
+            .await
+            .unwrap_or_else(|_| Outcome::Ambiguous { detail: "The network didn't answer in time.".to_owned() });
         // the post is out whether or not its link can be read
         if let Outcome::Published { remote: published } = &mut outcome
             && let Ok(post) = read(api, &published.id, "permalink").await
@@ -107,11 +143,16 @@ impl Dialect {
         owner: &str,
         edge: &str,
     ) -> Result<Evidence, CallError> {
-        Ok(match self.state(api, &frozen.staged).await?.0.as_str() {
-            "PUBLISHED" => {
-                let (posts, _) = list(api, &node(api, owner, edge), self.post_fields, None).await?;
-                Evidence::PublishedAmong(posts.iter().filter_map(seen).collect())
-            }
+        let latest = async {
+            let (posts, _) = list(api, &node(api, owner, edge), self.post_fields, None).await?;
+            Ok::<Vec<_>, CallError>(posts.iter().filter_map(seen).collect())
+        };
+        let state = self.state(api, &frozen.staged).await;
+        if is_unseen(&state) {
+            return Ok(Evidence::Latest(latest.await?));
+        }
+        Ok(match state?.0.as_str() {
+            "PUBLISHED" => Evidence::PublishedAmong(latest.await?),
             "FINISHED" => Evidence::Settled(Lookup::Absent),
             "ERROR" | "EXPIRED" => Evidence::Settled(Lookup::MaybeDeleted),
             _ => Evidence::processing(),

@@ -21,6 +21,7 @@ pub(crate) fn problem(body: &Value) -> Option<Problem> {
         102 | 190 => Class::SignedOut,
         4 | 17 | 32 | 613 | 80_001 | 80_002 => Class::Throttled(Some(15 * 60)),
         ..=2 => Class::Unclear,
+        _ if subcode.is_none() && body.pointer("/error/is_transient") == Some(&Value::Bool(true)) => Class::Unclear,
         _ => Class::Refused,
     };
     let subcode = subcode.map(|subcode| format!(", subcode {subcode}")).unwrap_or_default();
@@ -73,7 +74,7 @@ pub(crate) async fn publish(
         _ => return outcome,
     };
     match api.platform.look_up(api, frozen).await {
-        Ok(Evidence::Settled(Lookup::Absent | Lookup::MaybeDeleted)) => outcome,
+        Ok(Evidence::Settled(Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknowable { .. })) => outcome,
         Ok(latest) if latest.shows_no_trace(frozen, api.now) => outcome,
         _ => Outcome::Ambiguous { detail },
     }

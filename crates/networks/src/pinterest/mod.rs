@@ -28,6 +28,8 @@ const OAUTH: OAuth = OAuth {
     scopes: ("boards:read boards:write pins:read pins:write user_accounts:read", ""),
     separator: ",",
     basic: true,
+    // apps from before 25 September 2025 get a renewable token only with this
+    token_extra: &[("continuous_refresh", "true")],
     ..OAuth::USUAL
 };
 /// Lists of 250 boards that are read.

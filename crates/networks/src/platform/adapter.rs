@@ -17,6 +17,7 @@ use crate::adapter::{
 };
 use crate::credential::{Credential, Unreadable};
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::link::{LinkError, PostLink};
 use crate::reader::{AccountReading, Ask, Page, Read, Reader, Terms};
 use crate::server::Server;
 
@@ -184,6 +185,18 @@ impl Adapter for Api {
                 Lookup::Unknown { detail: error.detail().map_or_else(|| error.to_string(), Detail::to_string) }
             }
         }
+    }
+
+    async fn identify(
+        &self,
+        credential: &Credential,
+        link: &PostLink,
+        request: &str,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        let frozen: Frozen = serde_json::from_str(request).unwrap_or_default();
+        super::identify::identify(&self.client(&self.session(credential)?, now), link, &frozen, sent_at).await
     }
 
     async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {

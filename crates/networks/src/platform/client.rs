@@ -27,6 +27,8 @@ pub(crate) enum Class {
     SignedOut,
     /// With the seconds to wait, if the body names them.
     Throttled(Option<i64>),
+    /// A limit that resets at midnight UTC, unless the response names a time.
+    DailyLimit,
     Refused,
     /// The request may have had its effect.
     Unclear,
@@ -108,6 +110,9 @@ impl Client<'_> {
         match (class, response.status) {
             (Class::Unclear, _) | (_, 500..) => Verdict::Unclear { detail },
             (Class::Throttled(wait_s), _) => throttled(wait_s),
+            (Class::DailyLimit, _) => throttled(
+                response.header("retry-after").is_none().then(|| 86_400 - self.now.as_second().rem_euclid(86_400)),
+            ),
             (_, 429) => throttled(None),
             (Class::SignedOut, _) | (Class::ByStatus, 401) => Verdict::SignInRefused,
             (Class::Refused, 200..=299) => Verdict::Refused { status: 400, detail },

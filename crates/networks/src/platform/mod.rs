@@ -6,6 +6,7 @@ mod adapter;
 mod client;
 pub(crate) mod data;
 mod figures;
+mod identify;
 mod look_up;
 mod sign_in;
 
@@ -41,6 +42,11 @@ pub(crate) trait Platform: fmt::Debug + Send + Sync + 'static {
 
     fn authorize(&self, request: Request, session: &Session) -> Request {
         request.bearer(session.access.expose())
+    }
+
+    /// Adds what every request needs, also those for tokens.
+    fn with_headers(&self, request: Request, _session: &Session) -> Request {
+        request
     }
 
     /// `None` if the user pastes a token. `kind` is one of the descriptor's kinds of app, or empty.
@@ -110,6 +116,12 @@ pub(crate) struct Session {
     pub id: String,
     /// What else links to its posts need, such as a channel's name.
     pub place: String,
+    /// The Telegram topic or Discord thread that posts go to; may be empty.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub thread: String,
+    /// What was granted or, if the network doesn't say, asked for. Empty for sign-ins of version 0.2.0.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub scopes: Vec<String>,
     pub access: Secret,
     pub refresh: Option<Secret>,
     /// When the access token should be renewed; absent if it can't be.
@@ -125,6 +137,16 @@ pub(crate) struct App {
 }
 
 impl Session {
+    /// `None` if the scopes aren't known.
+    pub fn has_scope(&self, scope: &str) -> Option<bool> {
+        (!self.scopes.is_empty()).then(|| self.scopes.iter().any(|granted| granted == scope))
+    }
+
+    /// Each thread of a channel is an account of its own.
+    pub fn account_id(&self) -> String {
+        if self.thread.is_empty() { self.id.clone() } else { format!("{}/{}", self.id, self.thread) }
+    }
+
     /// What must be removed from any text of the server that is kept.
     pub fn secrets(&self) -> Vec<&str> {
         let app = self.app.iter().filter_map(|app| app.secret.as_ref());

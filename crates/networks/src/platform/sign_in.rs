@@ -40,6 +40,8 @@ pub(crate) struct OAuth {
     pub basic: bool,
     pub pkce: Pkce,
     pub extra: &'static [(&'static str, &'static str)],
+    /// Further fields of the request that redeems the code.
+    pub token_extra: &'static [(&'static str, &'static str)],
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -59,6 +61,7 @@ impl OAuth {
         basic: false,
         pkce: Pkce::None,
         extra: &[],
+        token_extra: &[],
     };
 }
 
@@ -120,18 +123,20 @@ pub(super) async fn finish(
     let mut form =
         vec![("grant_type", "authorization_code"), ("code", code.expose_secret()), ("redirect_uri", redirect.as_str())];
     form.extend((oauth.pkce != Pkce::None).then(|| ("code_verifier", verifier.expose())));
+    form.extend(oauth.token_extra.iter().copied());
     let api = Client { egress, platform, session: &session, now, ahead_s: None };
     let tokens = token_call(&api, oauth, form).await.map_err(|error| match error {
         CallError::Refused { detail, .. } => ConnectError::KeysRefused { detail },
         error => api.not_connected(error),
     })?;
-    if let Some(granted) = tokens.text("/scope").filter(|granted| !granted.is_empty() && *granted != "*") {
-        let missing = missing_scopes(oauth.scopes.0, |scope| granted.split([' ', ',']).any(|given| given == scope));
-        if !missing.is_empty() {
-            return Err(ConnectError::ScopeMissing { missing });
-        }
+    let asked = [oauth.scopes.0, oauth.scopes.1].join(" ");
+    let granted = tokens.text("/scope").filter(|granted| !granted.is_empty() && *granted != "*").unwrap_or(&asked);
+    let scopes: Vec<String> = granted.replace(',', " ").split_whitespace().map(str::to_owned).collect();
+    let missing = missing_scopes(oauth.scopes.0, |scope| scopes.iter().any(|given| given == scope));
+    if !missing.is_empty() {
+        return Err(ConnectError::ScopeMissing { missing });
     }
-    let session = session.with_tokens(&tokens, now).map_err(|error| api.not_connected(error))?;
+    let session = Session { scopes, ..session.with_tokens(&tokens, now).map_err(|error| api.not_connected(error))? };
     let api = api.with(&session);
     let accounts = platform.accounts(&api).await.map_err(|error| api.not_connected(error))?;
     accounts.into_iter().map(|(session, profile)| session.signed_in(SignIn::OAuth, profile)).collect()
@@ -164,7 +169,7 @@ async fn token_call<'a>(
     } else {
         form.extend([(oauth.id_name, id), ("client_secret", secret)]);
     }
-    let response = api.exchange(request.form(form)).await?;
+    let response = api.exchange(api.platform.with_headers(request.form(form), api.session)).await?;
     let body: Value = response.json().unwrap_or_default();
     // Instagram wraps its tokens in a list
     if let Some(tokens) =
@@ -190,9 +195,22 @@ async fn token_call<'a>(
 
 impl Session {
     pub(super) fn new(platform: &dyn Platform, api: crate::server::Server, access: &str) -> Self {
-        let (kind, id, place) = Default::default();
+        let (kind, id, place, thread, scopes) = Default::default();
         let (network, access) = (platform.network(), Secret::new(access));
-        Self { network, api, app: None, kind, id, place, access, refresh: None, renew_at: None, ends_at: None }
+        Self {
+            network,
+            api,
+            app: None,
+            kind,
+            id,
+            place,
+            thread,
+            scopes,
+            access,
+            refresh: None,
+            renew_at: None,
+            ends_at: None,
+        }
     }
 
     /// With a token endpoint's answer. Without a refresh token, the sign-in ends with the access token.
@@ -226,5 +244,20 @@ impl Client<'_> {
             CallError::Refused { detail, .. } => ConnectError::NotAllowed { detail },
             CallError::SignInRefused => ConnectError::WrongToken,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_session_without_scopes_is_read_and_renewed() {
+        let api = crate::server::Server::parse("api.example").unwrap();
+        let stored =
+            serde_json::json!({ "network": "tiktok", "api": api, "kind": "", "id": "1", "place": "", "access": "a" });
+        let session: Session = serde_json::from_value(stored).unwrap();
+        let renewed = session.with_tokens(&serde_json::json!({ "access_token": "b" }), Timestamp::UNIX_EPOCH).unwrap();
+        assert_eq!((renewed.access.expose(), renewed.has_scope("video.publish")), ("b", None));
     }
 }

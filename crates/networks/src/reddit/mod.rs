@@ -23,7 +23,7 @@ use crate::reader::{AccountReading, Ask, Fields as _, Page, unexpected};
 const OAUTH: OAuth = OAuth {
     consent: ("https://www.reddit.com", "/api/v1/authorize"),
     token: ("https://www.reddit.com", "/api/v1/access_token"),
-    scopes: ("identity submit history", "read flair edit mysubreddits"),
+    scopes: ("identity submit history", "read flair edit mysubreddits privatemessages"),
     basic: true,
     extra: &[("duration", "permanent")],
     ..OAuth::USUAL
@@ -80,9 +80,12 @@ impl Platform for Reddit {
     }
 
     fn authorize(&self, request: Request, session: &Session) -> Request {
-        request
-            .bearer(session.access.expose())
-            .header("user-agent", concat!("desktop:sendoff:", env!("CARGO_PKG_VERSION")))
+        self.with_headers(request.bearer(session.access.expose()), session)
+    }
+
+    fn with_headers(&self, request: Request, session: &Session) -> Request {
+        let by = if session.place.is_empty() { String::new() } else { format!(" (by /u/{})", segment(&session.place)) };
+        request.header("user-agent", format!("desktop:sendoff:{}{by}", env!("CARGO_PKG_VERSION")))
     }
 
     fn oauth(&self, _: &str) -> Option<&'static OAuth> {

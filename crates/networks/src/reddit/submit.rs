@@ -23,7 +23,8 @@ pub(super) async fn flairs(api: &Client<'_>, subreddit: &str) -> Result<Vec<(Str
     if subreddit.is_empty() {
         return Ok(Vec::new());
     }
-    let list = api.json(api.get(&format!("/r/{}/api/link_flair_v2", segment(subreddit)))).await?;
+    let list =
+        api.json(api.get(&format!("/r/{}/api/link_flair_v2", segment(subreddit))).query("raw_json", "1")).await?;
     Ok(list.list("").iter().filter_map(|flair| Some((id_at(flair, "/id")?, flair.text("/text")?.to_owned()))).collect())
 }
 
@@ -64,6 +65,8 @@ pub(super) async fn prepare(
     let (subreddit, (title, text)) = (subreddit(input.options), first_line(input.text));
     let flair = match option(input.options, NETWORK, "flair") {
         Some(wanted) => {
+            // version 0.2.0 suggested flairs with HTML escapes
+            let wanted = wanted.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
             let found = flairs(api, subreddit)
                 .await?
                 .into_iter()

@@ -32,15 +32,36 @@ async fn ask(api: &Client<'_>, name: &str, body: Value) -> Result<Value, CallErr
         .ok_or_else(|| unexpected("result"))
 }
 
-/// `@name` or a numeric id, from what people paste.
-fn chat(typed: &str) -> String {
-    let typed = typed.trim().trim_start_matches("https://").trim_start_matches("t.me/").trim_start_matches('@');
-    match typed.split('/').collect::<Vec<_>>().as_slice() {
-        ["c", id, ..] => format!("-100{id}"),
-        [id, ..] if id.parse::<i64>().is_ok() => (*id).to_owned(),
-        [name, ..] => format!("@{name}"),
-        [] => String::new(),
+/// `@name` or a numeric id from what people paste, and the number that names a topic if the chat has topics.
+fn chat(typed: &str) -> (String, Option<u32>) {
+    let typed = ["https://", "http://", "t.me/", "telegram.me/", "s/", "@"]
+        .iter()
+        .fold(typed.trim(), |rest, prefix| rest.strip_prefix(prefix).unwrap_or(rest));
+    let (path, query) = typed.split_once('?').unwrap_or((typed, ""));
+    let mut parts = path.split('/');
+    let chat = match parts.next().unwrap_or_default() {
+        "c" => format!("-100{}", parts.next().unwrap_or_default()),
+        id if id.parse::<i64>().is_ok() => id.to_owned(),
+        name => format!("@{name}"),
+    };
+    let topic = query.split('&').find_map(|pair| pair.strip_prefix("thread=")).or(parts.next());
+    // topic 1 is General, whose id Telegram refuses
+    (chat, topic.and_then(|topic| topic.parse().ok()).filter(|topic| *topic > 1))
+}
+
+/// `fields` with a video's size, length and thumbnail. Telegram doesn't work them out for a large file.
+fn with_video(mut fields: Value, file: &ImageFile, at: usize) -> Value {
+    if let Some(fields) = fields.as_object_mut().filter(|_| file.kind.is_video()) {
+        let details = [
+            ("width", json!(file.width)),
+            ("height", json!(file.height)),
+            ("duration", json!(file.duration_ms.map(|ms| ms.div_ceil(1_000)))),
+            ("thumbnail", json!(file.thumbnail.as_ref().map(|_| format!("attach://file{at}_thumbnail")))),
+            ("supports_streaming", json!(true)),
+        ];
+        fields.extend(details.map(|(name, value)| (name.to_owned(), value)));
     }
+    present(fields)
 }
 
 fn link(chat: &Value) -> String {
@@ -91,7 +112,8 @@ impl Platform for Telegram {
         }
         let failed = |error| api.not_connected(error);
         let bot = ask(api, "getMe", json!({})).await.map_err(failed)?;
-        let found = ask(api, "getChat", json!({ "chat_id": chat(target) })).await.map_err(failed)?;
+        let (chat, topic) = chat(target);
+        let found = ask(api, "getChat", json!({ "chat_id": chat })).await.map_err(failed)?;
         let id = id_at(&found, "/id").ok_or_else(|| failed(unexpected("chat")))?;
         let member =
             ask(api, "getChatMember", json!({ "chat_id": id, "user_id": bot.get("id") })).await.map_err(failed)?;
@@ -102,14 +124,16 @@ impl Platform for Telegram {
         if !may_post {
             return Err(failed(api.refusal("The bot may not post there. Make it an administrator who may post.")));
         }
-        Ok(Session { id, ..api.session.clone() })
+        let topic = topic.filter(|_| found.get("is_forum") == Some(&Value::Bool(true)));
+        Ok(Session { id, thread: topic.map(|topic| topic.to_string()).unwrap_or_default(), ..api.session.clone() })
     }
 
     async fn profile(&self, api: &Client<'_>) -> Result<Profile, CallError> {
         let chat = ask(api, "getChat", json!({ "chat_id": api.session.id })).await?;
         let name = chat.text("/title").or(chat.text("/username")).unwrap_or(&api.session.id);
         let handle = chat.text("/username").map_or_else(|| name.to_owned(), |username| format!("@{username}"));
-        Ok(profile(&api.session.id, &handle, name, link(&chat)))
+        let topic = filled(&api.session.thread).map(|topic| format!("/{topic}")).unwrap_or_default();
+        Ok(profile(&api.session.account_id(), &format!("{handle}{topic}"), name, format!("{}{topic}", link(&chat))))
     }
 
     async fn avatar_url(&self, api: &Client<'_>) -> Result<Option<String>, CallError> {
@@ -138,7 +162,8 @@ impl Platform for Telegram {
                 let media = files.iter().enumerate().map(|(at, file)| {
                     let (kind, caption) =
                         (if file.kind.is_video() { "video" } else { "photo" }, filled(input.text).filter(|_| at == 0));
-                    present(json!({ "type": kind, "media": format!("attach://file{at}"), "caption": caption }))
+                    let item = json!({ "type": kind, "media": format!("attach://file{at}"), "caption": caption });
+                    with_video(item, file, at)
                 });
                 ("sendMediaGroup", "media", media.collect())
             }
@@ -147,11 +172,13 @@ impl Platform for Telegram {
             .then(|| json!({ "is_disabled": true }));
         let body = present(json!({
             "chat_id": api.session.id,
+            "message_thread_id": api.session.thread.parse::<u32>().ok(),
             field: content,
             "reply_parameters": reply,
             "disable_notification": silent,
             "link_preview_options": preview,
         }));
+        let body = if let [file] = input.images { with_video(body, file, 0) } else { body };
         Ok(Frozen {
             files: input.images.len(),
             ..Frozen::new(method, body, input.text).below(parent.unwrap_or_default())
@@ -167,6 +194,9 @@ impl Platform for Telegram {
             let field = if files.len() == 1 { single(file).1.to_owned() } else { format!("file{at}") };
             form =
                 form.file(field, format!("file{at}.{}", file.kind.extension()), file.kind.mime(), file.bytes.clone());
+            if let Some(still) = &file.thumbnail {
+                form = form.file(format!("file{at}_thumbnail"), "thumbnail.jpg", "image/jpeg", still.clone());
+            }
         }
         let request = match files.iter().map(|file| file.bytes.len()).sum() {
             0 => method(api, &frozen.path).json(&frozen.body),
@@ -196,6 +226,18 @@ mod tests {
     #[test]
     fn a_chat_is_found_by_name_link_or_id() {
         let typed = ["bakery", " @bakery", "https://t.me/bakery/12", "https://t.me/c/123/4", "-100123"];
-        assert_eq!(typed.map(super::chat), ["@bakery", "@bakery", "@bakery", "-100123", "-100123"]);
+        assert_eq!(typed.map(|typed| super::chat(typed).0), ["@bakery", "@bakery", "@bakery", "-100123", "-100123"]);
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn every_form_of_link_keeps_its_topic(topic in 1_u32.., message: u32, noise: String) {
+            super::chat(&noise);
+            for rest in [format!("{topic}"), format!("{topic}/{message}?single"), format!("{message}?thread={topic}")] {
+                for chat in ["https://t.me/c/123", "-100123"] {
+                    assert_eq!(super::chat(&format!("{chat}/{rest}")), ("-100123".to_owned(), (topic > 1).then_some(topic)));
+                }
+            }
+        }
     }
 }

@@ -23,7 +23,7 @@ const OAUTH: OAuth = OAuth {
     token: ("https://graph.threads.net", "/oauth/access_token"),
     scopes: (
         "threads_basic threads_content_publish",
-        "threads_manage_replies threads_read_replies threads_manage_insights threads_delete",
+        "threads_manage_replies threads_read_replies threads_manage_insights threads_delete threads_manage_mentions",
     ),
     separator: ",",
     ..OAuth::USUAL
@@ -112,7 +112,7 @@ impl Platform for Threads {
             "reply_control": option(input.options, NETWORK, "reply_control").filter(|_| parent.is_none()),
         });
         let container = DIALECT.create(api, &joined(media, fields)).await?;
-        Ok(DIALECT.freeze(api, container, input.text).below(parent.unwrap_or_default()))
+        Ok(DIALECT.freeze(api, container, input.text, help).await.below(parent.unwrap_or_default()))
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {

@@ -31,6 +31,8 @@ const OAUTH: OAuth = OAuth {
     pkce: Pkce::Hex,
     ..OAuth::USUAL
 };
+/// TikTok refuses a sign-in that asks for a scope that the app lacks.
+const DRAFTS: OAuth = OAuth { scopes: (OAUTH.scopes.0, ""), ..OAUTH };
 /// The smallest that TikTok takes. The last chunk also has the remainder, and a smaller video is one chunk.
 const CHUNK: usize = 5 * 1024 * 1024;
 const UPLOADS_MAX: usize = 64;
@@ -73,6 +75,11 @@ async fn put(url: &str, file: &ImageFile, index: usize) -> Result<Request, Prepa
 
 /// What the creator chose, as far as the account allows it.
 async fn post_info(api: &Client<'_>, input: &PrepareInput<'_>, privacy: &str) -> Result<Value, PrepareError> {
+    if api.session.has_scope("video.publish") == Some(false) {
+        return Err(refuse(
+            "This TikTok account is connected for drafts only. Send the video to your inbox, or reconnect.",
+        ));
+    }
     let creator = ask(api, "post/publish/creator_info/query", &json!({})).await?;
     if !creator.list("/privacy_level_options").contains(&json!(privacy)) {
         return Err(refuse("This TikTok account doesn't offer that choice of who can watch. Choose another."));
@@ -112,8 +119,8 @@ impl Platform for TikTok {
         Some(Problem { text: format!("{} ({code})", body.text("/error/message").unwrap_or_default()), class })
     }
 
-    fn oauth(&self, _: &str) -> Option<&'static OAuth> {
-        Some(&OAUTH)
+    fn oauth(&self, kind: &str) -> Option<&'static OAuth> {
+        Some(if kind == "drafts" { &DRAFTS } else { &OAUTH })
     }
 
     async fn profile(&self, api: &Client<'_>) -> Result<Profile, CallError> {
@@ -209,6 +216,9 @@ impl Platform for TikTok {
     }
 
     async fn account_figures(&self, api: &Client<'_>) -> Result<AccountReading, CallError> {
+        if api.session.has_scope("user.info.stats") == Some(false) {
+            return Ok(AccountReading::default());
+        }
         Ok(AccountReading {
             followers: user(api, "follower_count").await?.count("/follower_count"),
             ..AccountReading::default()
@@ -216,6 +226,9 @@ impl Platform for TikTok {
     }
 
     async fn post_figures(&self, api: &Client<'_>, ask: Ask<'_>) -> Result<Page, CallError> {
+        if api.session.has_scope("video.list") == Some(false) {
+            return Ok(Page { has_gaps: true, ..Page::default() });
+        }
         let fields = format!("id,create_time,video_description,{}", data::metric_names(NETWORK).join(","));
         let body = crate::platform::present(
             json!({ "max_count": 20, "cursor": ask.cursor.and_then(|cursor| cursor.parse::<i64>().ok()) }),

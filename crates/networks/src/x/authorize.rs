@@ -23,6 +23,8 @@ use crate::wire::{self, Verdict};
 
 /// `offline.access` grants the refresh token.
 const SCOPES: &str = "tweet.read tweet.write users.read media.write offline.access";
+/// For hiding replies and for messages. Publishing works without them.
+const INBOX_SCOPES: &str = "tweet.moderate.write dm.read dm.write";
 /// The documented lifetime of an access token.
 const TOKEN_S: i64 = 2 * 60 * 60;
 
@@ -57,7 +59,7 @@ pub(super) fn begin(start: OAuthStart) -> Result<OAuthPending, ConnectError> {
     let verifier = Verifier::generate().map_err(|_| ConnectError::NoRandomness)?;
     let (client, page) = client(&api, &app).zip(consent_page(&api)).ok_or(ConnectError::ServerMissing)?;
     Ok(OAuthPending {
-        authorize_url: client.authorize_url(page, &redirect, SCOPES, &state, &verifier),
+        authorize_url: client.authorize_url(page, &redirect, &format!("{SCOPES} {INBOX_SCOPES}"), &state, &verifier),
         state,
         expires_at: now.checked_add(FLOW_LIFETIME).unwrap_or(now),
         issuer: api.origin().to_owned(),

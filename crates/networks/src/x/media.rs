@@ -14,8 +14,9 @@ use crate::adapter::ImageFile;
 use crate::error::{CallError, Detail, PrepareError};
 use crate::wire;
 
-/// Only one chunk is in memory at a time. X accepts up to 5 MB.
-const CHUNK: usize = 4 * 1024 * 1024;
+/// Only one chunk is in memory at a time. X's samples use this size, and it has refused the documented 5 MB.
+const CHUNK: usize = 1024 * 1024;
+const CHUNKS_MAX: usize = 1_000;
 /// How long X may process a file. A post with a video is prepared ten minutes ahead.
 const PROCESSING_MAX_S: u64 = 9 * 60;
 
@@ -79,18 +80,20 @@ impl X {
     ) -> Result<Uploaded, PrepareError> {
         let at = |path: &str| Request::post(stored.api.at(&format!("/2/media/upload/{path}")));
         let total = file.bytes.len();
+        let size = CHUNK.max(total.div_ceil(CHUNKS_MAX));
         let body = json!({ "media_type": file.kind.mime(), "total_bytes": total, "media_category": category });
         let Uploaded { id: Id(id), .. } = data(&self.call(stored, at("initialize").json(&body), now).await?)?;
-        for (index, start) in (0..total).step_by(CHUNK).enumerate() {
+        for (index, start) in (0..total).step_by(size).enumerate() {
             let unreadable =
                 |_| PrepareError::BreaksRules { sentence: "A file of this post cannot be read.".to_owned() };
-            let chunk = file.bytes.chunk(start, CHUNK).await.map_err(unreadable)?;
+            let chunk = file.bytes.chunk(start, size).await.map_err(unreadable)?;
             let form = Multipart::new().text("segment_index", index.to_string());
             let request =
                 at(&format!("{id}/append")).multipart(form.file("media", "chunk", "application/octet-stream", chunk));
-            self.call(stored, request.timeout(wire::upload_timeout(CHUNK)), now).await?;
+            self.call(stored, request.timeout(wire::upload_timeout(size)), now).await?;
         }
-        let finalize = at(&format!("{id}/finalize")).body("application/json", "").timeout(wire::upload_timeout(0));
+        // the specification lists no body, but X refuses anything other than a JSON object
+        let finalize = at(&format!("{id}/finalize")).json(&json!({})).timeout(wire::upload_timeout(0));
         Ok(data(&self.call(stored, finalize, now).await?)?)
     }
 

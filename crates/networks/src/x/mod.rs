@@ -21,6 +21,7 @@ use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, PrepareInput, SignedIn};
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::link::{LinkError, PostLink};
 
 /// Where people read profiles and posts.
 const WEB: &str = "https://x.com";
@@ -180,6 +181,18 @@ impl Adapter for X {
             Ok(stored) => self.find_post(&stored, request, claims, first_ticket_at, now).await,
             Err(unreadable) => Lookup::Unknown { detail: unreadable.to_string() },
         }
+    }
+
+    async fn identify(
+        &self,
+        credential: &Credential,
+        link: &PostLink,
+        _request: &str,
+        sent_at: Timestamp,
+        now: Timestamp,
+    ) -> Result<Remote, LinkError> {
+        let stored: Stored = credential.read()?;
+        self.linked_post(&stored, link, sent_at, now).await
     }
 
     async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {

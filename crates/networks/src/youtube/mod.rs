@@ -224,8 +224,12 @@ impl Platform for YouTube {
             .query("part", "contentDetails")
             .query("playlistId", uploads)
             .query("maxResults", "50");
-        let listed =
-            api.json(ask.cursor.into_iter().fold(request, |request, token| request.query("pageToken", token))).await?;
+        let request = ask.cursor.into_iter().fold(request, |request, token| request.query("pageToken", token));
+        let listed = match api.json(request).await {
+            // the playlist doesn't exist until the first upload
+            Err(CallError::Refused { status: 404, .. }) if ask.cursor.is_none() => return Ok(Page::default()),
+            listed => listed?,
+        };
         let ids: Vec<&str> =
             listed.list("/items").iter().filter_map(|item| item.text("/contentDetails/videoId")).collect();
         if ids.is_empty() {

@@ -38,7 +38,10 @@ async fn the_browser_connects_the_account() {
     let begun = start(&real.url);
     let (state, pending) = (begun.state.clone(), adapter.begin_oauth(begun).await.unwrap());
     let query: std::collections::BTreeMap<String, String> = pending.authorize_url.query_pairs().into_owned().collect();
-    assert_eq!(query["scope"], "read:accounts read:statuses write:statuses write:media");
+    assert_eq!(
+        query["scope"],
+        "read:accounts read:statuses write:statuses write:media read:notifications write:notifications write:conversations"
+    );
     assert_eq!((query["code_challenge_method"].as_str(), query["code_challenge"].len()), ("S256", 43));
     assert_eq!((&query["state"], query["redirect_uri"].as_str()), (&state, REDIRECT));
     assert_eq!(query["force_login"], "true", "who is signed in there may be another account");

@@ -128,13 +128,29 @@ pub fn picture(alt: &str) -> ImageFile {
     let mut bytes = PNG.to_vec();
     // a comment chunk after the image makes it unique; readers stop at IEND
     bytes.extend_from_slice(format!("{}-{}", unique(), std::process::id()).as_bytes());
-    ImageFile { bytes: bytes.into(), kind: domain::media::MediaType::Png, width: 1, height: 1, alt: alt.to_owned() }
+    ImageFile {
+        bytes: bytes.into(),
+        kind: domain::media::MediaType::Png,
+        width: 1,
+        height: 1,
+        duration_ms: None,
+        thumbnail: None,
+        alt: alt.to_owned(),
+    }
 }
 
 /// Two seconds of a test card.
 pub fn film(alt: &str) -> ImageFile {
     let bytes = include_bytes!("../../../testkit/films/bread.mp4").as_slice();
-    ImageFile { bytes: bytes.into(), kind: domain::media::MediaType::Mp4, width: 320, height: 180, alt: alt.to_owned() }
+    ImageFile {
+        bytes: bytes.into(),
+        kind: domain::media::MediaType::Mp4,
+        width: 320,
+        height: 180,
+        duration_ms: None,
+        thumbnail: None,
+        alt: alt.to_owned(),
+    }
 }
 
 const PNG: &[u8] = &[

@@ -26,12 +26,14 @@ pub struct Mastodon {
 /// A Bluesky PDS with its identity directory; `None` if the counterparts are not installed here.
 pub fn pds() -> Option<&'static Pds> {
     static PDS: OnceLock<Option<Pds>> = OnceLock::new();
+    counterparts()?;
     PDS.get_or_init(|| start_pds("pds", false)).as_ref()
 }
 
 /// Another PDS, with its rate limits on.
 pub fn limited_pds() -> Option<&'static Pds> {
     static PDS: OnceLock<Option<Pds>> = OnceLock::new();
+    counterparts()?;
     PDS.get_or_init(|| start_pds("limited-pds", true)).as_ref()
 }
 
@@ -53,8 +55,8 @@ fn start_pds(name: &str, limits: bool) -> Option<Pds> {
 
 pub fn mastodon() -> Option<&'static Mastodon> {
     static MASTODON: OnceLock<Option<Mastodon>> = OnceLock::new();
+    let root = counterparts()?;
     let start = || {
-        let root = counterparts()?;
         let mut command = Command::new(root.join("venv/bin/python"));
         command
             .arg(root.join("mastodon/start.py"))
@@ -72,8 +74,7 @@ fn counterparts() -> Option<PathBuf> {
     if root.join("bin/node").exists() && root.join("venv/bin/python").exists() {
         return Some(root.canonicalize().unwrap());
     }
-    assert!(std::env::var("CI").as_deref() != Ok("true"), "the counterpart servers are missing: {}", root.display());
-    eprintln!("skipped: no counterpart servers at {}", root.display());
+    suite::missing(format_args!("no counterpart servers at {}", root.display()));
     None
 }
 

@@ -11,8 +11,9 @@ fn unpacked(value: &Value) -> Value {
 }
 
 pub(super) fn telegram(state: &mut State, request: &Request, (_, path): Route<'_>) -> Option<Response> {
-    let (body, chat) =
-        (fields(request), json!({ "id": -100_123, "type": "channel", "title": "Bakery", "username": "bakery" }));
+    let (body, kind) = (fields(request), if state.is_forum { "supergroup" } else { "channel" });
+    let chat =
+        json!({ "id": -100_123, "type": kind, "is_forum": state.is_forum, "title": "Bakery", "username": "bakery" });
     let parent =
         unpacked(&body["reply_parameters"])["message_id"].as_u64().map(|id| id.to_string()).unwrap_or_default();
     let mut message = |words: &str| json!({ "message_id": state.add(words, &parent, body.clone(), true).parse::<u64>().ok(), "chat": chat });
@@ -36,8 +37,12 @@ pub(super) fn telegram(state: &mut State, request: &Request, (_, path): Route<'_
 }
 
 pub(super) fn discord(state: &mut State, request: &Request, (method, path): Route<'_>) -> Option<Response> {
+    let is_forum = state.is_forum;
     let show = |post: &Post| {
         let mut message = json!({ "id": post.id, "channel_id": "11", "content": post.text, "timestamp": post.at, "author": { "id": "12" }, "reactions": [{ "count": 7 }] });
+        if is_forum {
+            message["channel_id"] = json!(if post.parent.is_empty() { &post.id } else { &post.parent });
+        }
         if !post.parent.is_empty() {
             message["message_reference"] = json!({ "message_id": post.parent });
         }
@@ -46,10 +51,23 @@ pub(super) fn discord(state: &mut State, request: &Request, (method, path): Rout
     Some(ok(match (method, path.get(2..)?) {
         ("GET", ["users", "@me"]) => json!({ "id": "12" }),
         ("GET", ["guilds", "10"]) => json!({ "approximate_member_count": 120 }),
-        ("GET", ["channels", "11"]) => json!({ "id": "11", "name": "news", "guild_id": "10" }),
+        ("GET", ["channels", "11"]) => {
+            json!({ "id": "11", "name": "news", "guild_id": "10", "type": if is_forum { 15 } else { 0 } })
+        }
+        (_, ["channels", "11", "messages", ..]) if is_forum => {
+            let refusal = json!({ "code": 50_008, "message": "Cannot send messages in a non-text channel" });
+            return Some(Response::new(400, refusal));
+        }
+        ("POST", ["channels", "11", "threads"]) if is_forum && request.json()["name"].is_string() => {
+            json!({ "id": state.add(text(&request.json()["message"]["content"]), "", request.json(), true) })
+        }
+        ("GET", ["guilds", "10", "threads", "active"]) => {
+            json!({ "threads": state.list(false, |post| json!({ "id": post.id, "parent_id": "11", "owner_id": "12" })) })
+        }
+        ("GET", ["channels", _, "messages", id]) => show(state.posts.get(*id)?),
         ("GET", ["webhooks", "13", _]) => json!({ "id": "13", "name": "Bakery", "guild_id": "10", "channel_id": "11" }),
         ("GET", ["channels", "11", "messages"]) => state.posts.values().rev().map(show).collect(),
-        ("POST", ["channels", "11", "messages"] | ["webhooks", "13", _]) => {
+        ("POST", ["channels", _, "messages"] | ["webhooks", "13", _]) => {
             let body = fields(request);
             let body = body.get("payload_json").map_or_else(|| body.clone(), unpacked);
             let id =
@@ -78,7 +96,10 @@ pub(super) fn reddit(state: &mut State, request: &Request, route: Route<'_>) -> 
     let accepted = |data: Value| json!({ "json": { "errors": [], "data": data } });
     Some(ok(match route {
         ("GET", ["api", "v1", "me"]) => json!({ "id": "ada1", "name": "ada", "subreddit": { "subscribers": 120 } }),
-        ("GET", ["r", "Breadit", "api", "link_flair_v2"]) => json!([{ "id": "flair-1", "text": "Recipe" }]),
+        ("GET", ["r", "Breadit", "api", "link_flair_v2"]) => {
+            let text = if request.parameter("raw_json") == "1" { "Q&A" } else { "Q&amp;A" };
+            json!([{ "id": "flair-1", "text": "Recipe" }, { "id": "flair-2", "text": text }])
+        }
         ("GET", ["subreddits", "mine", "subscriber"]) => {
             listing(vec![json!({ "data": { "display_name": "Breadit" } })])
         }

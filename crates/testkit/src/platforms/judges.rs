@@ -1,7 +1,6 @@
 //! Checks recorded requests against what the networks, or their clients' authors, have published.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use domain::network::Network;
 use serde_json::Value;
@@ -41,7 +40,7 @@ pub fn objections(platform: &Platform) -> Option<(Vec<String>, usize)> {
             read("specs/meta/IGUser.json").map(|spec| requests.map(|request| meta(&spec, request)).collect())?
         }
         Network::Reddit => reddit_fields().map(|known| requests.map(|request| reddit(&known, request)).collect())?,
-        Network::Discord | Network::Pinterest if crate::suite::is_full() => {
+        Network::Discord | Network::Pinterest if suite::is_full() => {
             let prism = Prism::start(&format!("specs/{}/openapi.json", platform.network.wire()))?;
             requests.map(|request| Some(by_prism(&prism, request))).collect()
         }
@@ -54,14 +53,7 @@ pub fn objections(platform: &Platform) -> Option<(Vec<String>, usize)> {
 }
 
 fn read(path: &str) -> Option<Value> {
-    let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data");
-    let path = std::env::var_os("SENDOFF_CONFORMANCE_DATA").map_or_else(|| usual.into(), PathBuf::from).join(path);
-    let found = std::fs::read(&path).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
-    if found.is_none() {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "{} is missing", path.display());
-        eprintln!("requests are not checked against {}: it is missing", path.display());
-    }
-    found
+    Some(serde_json::from_slice(&std::fs::read(suite::data(path)?).expect("a readable file")).expect("JSON"))
 }
 
 fn list(value: &Value) -> &[Value] {

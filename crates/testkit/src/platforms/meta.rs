@@ -18,6 +18,18 @@ fn show(post: &Post) -> Value {
     })
 }
 
+/// A Facebook video's post has an id of its own.
+fn page_post(post: &Post, fields: &str) -> Value {
+    let mut shown = show(post);
+    if post.fields["upload_phase"].is_string() {
+        shown["id"] = json!(format!("5_7{}", post.id));
+    }
+    if !fields.contains("reactions") {
+        shown["reactions"].take();
+    }
+    shown
+}
+
 pub(super) fn graph(
     network: Network,
     state: &mut State,
@@ -26,6 +38,7 @@ pub(super) fn graph(
 ) -> Option<Response> {
     let body = if method == "POST" && path.first() != Some(&"upload") { fields(request) } else { Value::Null };
     let words = ["message", "caption", "text", "description"].map(|name| text(&body[name])).concat();
+    let asked = request.parameter("fields");
     let metrics = request.parameter("metric");
     Some(ok(match (method, path.get(1..)?) {
         ("GET", ["me", "accounts"]) => {
@@ -35,8 +48,23 @@ pub(super) fn graph(
         ("GET", ["me" | "5"]) => {
             json!({ "id": "5", "user_id": "5", "username": "ada", "name": "Bakery", "followers_count": 120 })
         }
+        ("GET", ["me", "businesses"]) if state.has_portfolio => json!({ "data": [{ "id": "40" }] }),
+        ("GET", ["40", "owned_pages"]) => json!({ "data": [{ "id": "5", "name": "Bakery", "access_token": TOKEN }] }),
+        ("GET", ["40", "client_pages"]) => {
+            json!({ "data": [{ "id": "7", "name": "Mill", "access_token": TOKEN }, { "id": "8", "name": "No role" }] })
+        }
+        ("GET", [id]) if network == Network::Facebook => {
+            let own =
+                json!({ "video_status": if state.posts.get(*id)?.is_public { "ready" } else { "upload_complete" } });
+            json!({ "status": state.video_status.clone().unwrap_or(own), "post_id": format!("7{id}") })
+        }
+        ("GET", _) if asked.contains("reactions") && !state.allows("pages_read_user_content") => {
+            let message = "This endpoint requires the 'pages_read_user_content' permission";
+            return Some(Response::new(400, json!({ "error": { "code": 10, "message": message } })));
+        }
+        ("GET", [_, "published_posts"]) => json!({ "data": state.list(false, |post| page_post(post, &asked)) }),
         ("GET", [id]) => show(state.posts.get(*id)?),
-        ("GET", [_, "published_posts" | "media" | "threads"]) => json!({ "data": state.list(false, show) }),
+        ("GET", [_, "media" | "threads"]) => json!({ "data": state.list(false, show) }),
         ("GET", [_, "comments" | "replies"]) => json!({ "data": state.list(true, show) }),
         ("GET", _) if state.retired_metric.is_some_and(|name| metrics.split(',').any(|asked| asked == name)) => {
             return None;

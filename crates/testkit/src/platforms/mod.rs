@@ -59,12 +59,24 @@ pub struct State {
     /// Bytes of all request bodies.
     pub received: usize,
     pub is_revoked: bool,
+    /// The access token is refused until it is renewed without asking for further scopes.
+    pub is_expired: bool,
     /// Meta: a metric that fails every call that asks for it.
     pub retired_metric: Option<&'static str>,
     /// Meta: a post is published, and the answer is an error.
     pub errs_after_publishing: bool,
     /// Facebook: the account has two Pages.
     pub has_two_pages: bool,
+    /// Facebook: a further Page is held through a business portfolio.
+    pub has_portfolio: bool,
+    /// Facebook: the `status` of every video, in place of its own.
+    pub video_status: Option<Value>,
+    /// Discord: the channel is a forum. Telegram: the chat is a group with topics.
+    pub is_forum: bool,
+    /// The scopes that tokens have. `None` for all.
+    pub granted: Option<String>,
+    /// Answers to the next POSTs whose path ends like this. Each is used once.
+    pub refusals: Vec<(&'static str, Response)>,
     /// The account's profile picture. Set it after connecting.
     pub avatar: Option<Vec<u8>>,
     url: String,
@@ -74,6 +86,10 @@ pub struct State {
 }
 
 impl State {
+    fn allows(&self, scope: &str) -> bool {
+        self.granted.as_ref().is_none_or(|granted| granted.split([' ', ',']).any(|given| given == scope))
+    }
+
     fn id(&mut self) -> String {
         self.ids += 1;
         (9_000 + self.ids).to_string()
@@ -256,15 +272,26 @@ fn answer(network: Network, state: &mut State, request: &Request) -> Response {
             true if request.method == "POST" => Response::new(400, json!({ "error": "invalid_grant" })),
             true => error(network, 401, "The token has ended"),
             false => {
-                ok(json!({ "access_token": TOKEN, "refresh_token": "scripted-refresh-token", "expires_in": 3_600 }))
+                state.is_expired &= !request.parameter("scope").is_empty();
+                // as for an app from before September 2025
+                let is_final = network == Network::Pinterest
+                    && request.parameter("grant_type") == "authorization_code"
+                    && request.parameter("continuous_refresh") != "true";
+                let refresh = (!is_final).then_some("scripted-refresh-token");
+                ok(
+                    json!({ "access_token": TOKEN, "refresh_token": refresh, "expires_in": 3_600, "scope": state.granted }),
+                )
             }
         };
     }
     let is_signed = [&path, request.header("authorization")]
         .iter()
         .any(|text| text.contains(TOKEN) || text.contains(UPLOAD_SECRET));
-    if state.is_revoked || !is_signed {
+    if state.is_revoked || !is_signed || state.is_expired {
         return error(network, 401, "Unauthorized");
+    }
+    if let Some(at) = state.refusals.iter().position(|(end, _)| request.method == "POST" && path.ends_with(end)) {
+        return state.refusals.remove(at).1;
     }
     let route = (request.method.as_str(), segments.as_slice());
     let response = match network {

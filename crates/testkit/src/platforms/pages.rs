@@ -50,7 +50,11 @@ pub(super) fn linkedin(state: &mut State, request: &Request, route: Route<'_>) -
         ("POST", ["rest", "posts"]) => {
             return created(format!("urn:li:share:{}", state.add(text(&body["commentary"]), "", body.clone(), true)));
         }
-        ("POST", ["rest", "socialActions", post, "comments"]) => {
+        (_, ["rest", "socialActions", ..]) if !state.allows("w_organization_social_feed") => {
+            let denied = json!({ "status": 403, "code": "ACCESS_DENIED", "message": "Not enough permissions" });
+            return Some(Response::new(403, denied));
+        }
+        ("POST", ["rest" | "v2", "socialActions", post, "comments"]) => {
             return created(state.add(text(&body["message"]["text"]), post, body.clone(), true));
         }
         ("DELETE", ["rest", "posts", post]) => {

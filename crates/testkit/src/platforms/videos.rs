@@ -29,6 +29,11 @@ pub(super) fn youtube(state: &mut State, request: &Request, route: Route<'_>) ->
             "id": "UC5", "snippet": { "title": "Bakery" }, "statistics": { "subscriberCount": "120" },
             "contentDetails": { "relatedPlaylists": { "uploads": "UU5" } },
         }] }),
+        ("GET", ["youtube", "v3", "playlistItems"]) if state.posts.is_empty() => {
+            let error =
+                json!({ "message": "The playlist cannot be found.", "errors": [{ "reason": "playlistNotFound" }] });
+            return Some(Response::new(404, json!({ "error": error })));
+        }
         ("GET", ["youtube", "v3", "playlistItems"]) => {
             json!({ "items": state.list(false, |post| json!({ "contentDetails": { "videoId": post.id } })) })
         }
@@ -59,6 +64,8 @@ pub(super) fn youtube(state: &mut State, request: &Request, route: Route<'_>) ->
 pub(super) fn tiktok(state: &mut State, request: &Request, route: Route<'_>) -> Option<Response> {
     let body = if request.method == "POST" { request.json() } else { Value::Null };
     let data = match route {
+        (_, ["v2", "video", "list"]) if !state.allows("video.list") => return None,
+        _ if request.target.contains("follower_count") && !state.allows("user.info.stats") => return None,
         ("GET", ["v2", "user", "info"]) => {
             json!({ "user": { "open_id": "ada1", "display_name": "Ada", "follower_count": 120 } })
         }

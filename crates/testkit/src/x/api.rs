@@ -6,7 +6,7 @@ use super::{Post, State, USERNAME, Upload, problem};
 use crate::scripted::{Request, Response, now};
 
 const USER_ID: &str = "2244994945";
-const CHUNK_MAX: usize = 5_000_000;
+const CHUNK_MAX: usize = 1024 * 1024;
 
 fn data(data: Value) -> Response {
     Response::new(200, json!({ "data": data }))
@@ -70,6 +70,7 @@ fn media(state: &mut State, request: &Request, path: &[&str]) -> Option<Response
             data(json!({}))
         }
         ("POST", ["upload", id, "finalize"]) => {
+            request.json().as_object()?;
             state.uploads.get(*id).filter(|upload| upload.bytes.len() == upload.total)?;
             data(json!({ "id": id, "processing_info": { "state": "pending", "check_after_secs": 1 } }))
         }

@@ -96,7 +96,11 @@ pub struct X {
 
 fn prism() -> Option<&'static Prism> {
     static PRISM: OnceLock<Option<Prism>> = OnceLock::new();
-    PRISM.get_or_init(|| Prism::start("specs/x/openapi.json")).as_ref()
+    let prism = PRISM.get_or_init(|| Prism::start("specs/x/openapi.json")).as_ref();
+    if prism.is_none() {
+        suite::missing("Prism or X's specification is not installed");
+    }
+    prism
 }
 
 impl X {

@@ -9,7 +9,11 @@ use url::Url;
 use super::{CLIENT_ID, State};
 use crate::scripted::{Request, Response};
 
+/// Only those of version 0.2.0 are granted, so every test shows that they are enough.
 const SCOPES: &str = "tweet.read tweet.write users.read media.write offline.access";
+
+const ASKED: &str =
+    "tweet.read tweet.write users.read media.write offline.access tweet.moderate.write dm.read dm.write";
 
 fn refused(status: u16, error: &str, description: &str) -> Response {
     Response::new(status, json!({ "error": error, "error_description": description }))
@@ -22,7 +26,7 @@ pub(super) fn consent(state: &mut State, request: &Request) -> Response {
         ("client_id", CLIENT_ID),
         ("redirect_uri", state.callback.as_str()),
         ("code_challenge_method", "S256"),
-        ("scope", SCOPES),
+        ("scope", ASKED),
     ];
     if let Some((name, _)) = wanted.iter().find(|(name, value)| request.parameter(name) != *value) {
         return refused(400, "invalid_request", name);

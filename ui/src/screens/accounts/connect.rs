@@ -27,6 +27,7 @@ pub struct Form {
     pub network: Network,
     pub way: Way,
     pub handle: String,
+    pub chosen_kind: String,
     pub server: String,
     pub password: String,
     /// By hand: where the account is read, and whether it pays for more.
@@ -36,6 +37,15 @@ pub struct Form {
     pub reconnect: Option<AccountId>,
     /// What the network itself calls the account that signs in again: its handle may have changed since.
     pub remote_id: Option<String>,
+}
+
+impl Form {
+    /// The kind of app, where a network has several: the chosen one, the one in the account's id, or the first.
+    pub fn kind(&self) -> Option<&'static str> {
+        let mut keys = self.network.descriptor()?.app.as_ref()?.kinds.iter().map(|(key, _)| *key);
+        let known = keys.clone().find(|key| self.remote_id.as_ref().is_some_and(|id| id.contains(*key)));
+        keys.clone().find(|key| *key == self.chosen_kind).or(known).or(keys.next())
+    }
 }
 
 impl std::fmt::Debug for Form {
@@ -88,6 +98,7 @@ pub enum Action {
     Choose(Network),
     Back,
     Way(Way),
+    Kind(String),
     Handle(String),
     Server(String),
     Password(String),
@@ -127,6 +138,7 @@ impl Connect {
             network: Network::Bluesky,
             way: Way::Browser,
             handle: String::new(),
+            chosen_kind: String::new(),
             server: String::new(),
             password: String::new(),
             profile: String::new(),
@@ -184,6 +196,9 @@ impl Connect {
         let mut orders = Vec::new();
         match action {
             Action::Choose(network) => {
+                if network != self.form.network {
+                    self.form.handle.clear();
+                }
                 self.form.network = network;
                 self.form.way = first_way(network);
                 self.step = idle();
@@ -203,6 +218,7 @@ impl Connect {
                 self.form.way = way;
                 self.step = idle();
             }
+            Action::Kind(kind) => self.form.chosen_kind = kind,
             Action::Handle(text) => self.typed(Field::Handle, text),
             Action::Server(text) => self.typed(Field::Server, text),
             Action::Password(text) => self.typed(Field::Password, text),
@@ -286,7 +302,8 @@ impl Connect {
         }
         let found = form.network.descriptor().map(|descriptor| descriptor.address);
         let handle = match &form.remote_id {
-            // the channel of a token, or the kind of app
+            _ if let Some(kind) = form.kind() => kind.to_owned(),
+            // the channel of a token
             id if matches!(found, Some(Address::Api(_))) => id.as_ref().unwrap_or(&form.handle).trim().to_owned(),
             _ if found != Some(Address::Handle) => String::new(),
             Some(did) => did.clone(),
@@ -335,7 +352,8 @@ impl Connect {
 
 fn first_way(network: Network) -> Way {
     match network.descriptor() {
-        Some(descriptor) if descriptor.token.is_some() => Way::AppPassword,
+        // Bluesky's browser sign-in ends after 14 days
+        Some(descriptor) if descriptor.token.is_some() || descriptor.app_password => Way::AppPassword,
         Some(_) => Way::Browser,
         None => Way::ByHand,
     }
@@ -420,9 +438,19 @@ mod tests {
     }
 
     #[test]
-    fn a_browser_that_opens_after_giving_up_is_closed_again() {
+    fn the_kind_of_app_is_sent_and_never_becomes_a_manual_accounts_name() {
         let (connect, orders) =
-            run(Connect::new(), [Action::Choose(Network::Bluesky), Action::Handle("ada".into()), Action::Submit]);
+            run(Connect::new(), [Action::Choose(Network::TikTok), Action::Kind("drafts".into()), Action::Submit]);
+        let [Order::Start { request, .. }] = orders.as_slice() else { panic!("{orders:?}") };
+        assert_eq!((request.handle.as_str(), connect.form.handle.as_str()), ("drafts", ""));
+    }
+
+    #[test]
+    fn a_browser_that_opens_after_giving_up_is_closed_again() {
+        let (connect, orders) = run(
+            Connect::new(),
+            [Action::Choose(Network::Bluesky), Action::Way(Way::Browser), Action::Handle("ada".into()), Action::Submit],
+        );
         let [Order::Start { attempt, .. }] = orders.as_slice() else { panic!("{orders:?}") };
         let (connect, _) = connect.step(Action::Cancel);
         let (_, orders) = connect.step(Action::Started { attempt: *attempt, answer: Ok(flow(2)) });

@@ -116,8 +116,10 @@ pub fn ConnectDialog(props: &Props) -> Html {
     };
     let area = use_node_ref();
     use_focus_on_step(area.clone(), std::mem::discriminant(&now.step));
+    let has_guide =
+        now.form.way == Way::Browser && now.form.network.descriptor().is_some_and(|known| known.app.is_some());
     let sticky = now.flow().is_some();
-    html! { <Dialog open=true {title} {onclose} {sticky} wide={now.step == Step::ChooseNetwork} class={classes!("connect")}><div ref={area}>{ body }</div></Dialog> }
+    html! { <Dialog open=true {title} {onclose} {sticky} warning={texts.frame.close_running} wide={now.step == Step::ChooseNetwork || has_guide} class={classes!("connect")}><div ref={area}>{ body }</div></Dialog> }
 }
 
 /// Takes a step and does what it asks; answers come back as steps.

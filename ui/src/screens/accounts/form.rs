@@ -90,7 +90,7 @@ pub fn SignInForm(props: &FormProps) -> Html {
     };
     let enter = props.on_act.reform(|()| Action::Submit);
     let ways: Vec<(AttrValue, AttrValue)> =
-        vec![("browser".into(), t.way_browser.into()), ("password".into(), t.way_password.into())];
+        vec![("password".into(), t.way_password.into()), ("browser".into(), t.way_browser.into())];
     let on_way = props
         .on_act
         .reform(|key: AttrValue| Action::Way(if key == "password" { Way::AppPassword } else { Way::Browser }));
@@ -138,16 +138,35 @@ pub fn SignInForm(props: &FormProps) -> Html {
     if let Some(guide) = descriptor.and_then(|descriptor| descriptor.app.as_ref()) {
         let kinds: Vec<(AttrValue, AttrValue)> =
             guide.kinds.iter().map(|(key, words)| ((*key).into(), words.get(texts.code).into())).collect();
-        let kind = guide.kinds.iter().find(|(key, _)| *key == form.handle).or(guide.kinds.first()).filter(|_| !again);
+        let (kind, is_new) = (form.kind(), form.reconnect.is_none());
+        let setup = html! {
+            <div class="stack">
+                if let Some(kind) = kind {
+                    <Segmented label={texts.networks.what_to_connect} options={kinds} value={kind} disabled={props.busy}
+                        onchange={props.on_act.reform(|key: AttrValue| Action::Kind(key.to_string()))} />
+                }
+                <AppKeysForm network={form.network} kind={kind.unwrap_or_default()} busy={props.busy} on_ready={enter} on_failed={props.on_act.reform(Action::Failed)}>
+                    if !(is_new && guide.is_rarely_approved) { { back.clone() } }
+                </AppKeysForm>
+            </div>
+        };
         return html! {
             <div class="stack">
                 { notes }
-                if let Some((kind, _)) = kind {
-                    <Segmented label={texts.networks.what_to_connect} options={kinds} value={*kind} disabled={props.busy}
-                        onchange={props.on_act.reform(|key: AttrValue| Action::Handle(key.to_string()))} />
+                if !again { <p>{ guide.needs.get(texts.code) }</p> }
+                if is_new {
+                    <div class="manual-offer">
+                        <p class="sm">{ texts.networks.manual_offer }</p>
+                        <Button id="connect-manually" look={if guide.is_rarely_approved { Look::Go } else { Look::Plain }} disabled={props.busy}
+                            onclick={props.on_act.reform(|_: MouseEvent| Action::Way(Way::ByHand))}>{ texts.networks.manual_instead }</Button>
+                    </div>
                 }
-                <AppKeysForm network={form.network} busy={props.busy} on_ready={enter} on_failed={props.on_act.reform(Action::Failed)}>{ back }</AppKeysForm>
-                { manually }
+                if is_new && guide.is_rarely_approved {
+                    <details class="own-server"><summary>{ texts.networks.approved_app }</summary>{ setup }</details>
+                    <div class="row form-foot">{ back }</div>
+                } else {
+                    { setup }
+                }
             </div>
         };
     }

@@ -5,18 +5,21 @@ use contract::network::{ForgetAppKeys, ListNetworks, SaveAppKeys};
 use contract::program::OpenLink;
 use contract::vault::Secret;
 use domain::network::Network;
-use domain::network::descriptor::{WayBack, callback_url};
+use domain::network::descriptor::{WayBack, callback_url, localhost_callback_url};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};
-use crate::components::{Button, Field, Icon, Look, TextInput};
+use crate::components::{Button, Field, Icon, Look, Switch, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;
+use crate::screens::help::Excerpt;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub network: Network,
+    /// The chosen kind of app, or empty.
+    pub kind: &'static str,
     pub busy: bool,
     /// The keys are saved: the sign-in can start.
     pub on_ready: Callback<()>,
@@ -34,6 +37,7 @@ pub fn AppKeysForm(props: &Props) -> Html {
     let (id, secret) = (use_state_eq(String::new), use_state_eq(String::new));
     let typed_port = use_state_eq(|| None::<String>);
     let typed_callback = use_state_eq(|| None::<String>);
+    let chose_localhost = use_state_eq(|| None::<bool>);
     let (tried, saving) = (use_state_eq(|| false), use_state_eq(|| false));
     let Some((descriptor, guide)) = network.descriptor().and_then(|known| Some((known, known.app.as_ref()?))) else {
         return Html::default();
@@ -49,23 +53,32 @@ pub fn AppKeysForm(props: &Props) -> Html {
     let port = port_text.trim().parse::<u16>().ok().filter(|port| is_https || *port >= 1_024);
     let https_callback = is_https
         .then(|| (*typed_callback).clone().or_else(|| app.map(|app| app.callback_url.clone())).unwrap_or_default());
+    // saved keys keep the URL that their app is registered with
+    let was_localhost = !saved || app.is_some_and(|app| app.callback_url == localhost_callback_url(saved_port));
+    let is_localhost = guide.prefers_localhost && chose_localhost.unwrap_or(was_localhost);
+    let own_callback =
+        https_callback.or_else(|| is_localhost.then(|| localhost_callback_url(port.unwrap_or(saved_port))));
     // keys and port are saved together
     let keeps_saved = saved
         && id.trim().is_empty()
         && secret.trim().is_empty()
         && port == Some(saved_port)
-        && typed_callback.is_none();
+        && typed_callback.is_none()
+        && chose_localhost.is_none();
     let lacks_id = !keeps_saved && id.trim().is_empty();
+    let lacks_secret = !keeps_saved && guide.secret_required && secret.trim().is_empty();
     let submit = {
         let (id, secret, tried, saving) = (id.clone(), secret.clone(), tried.setter(), saving.setter());
-        let (on_ready, on_failed, callback) = (props.on_ready.clone(), props.on_failed.clone(), https_callback.clone());
+        let (on_ready, on_failed, callback) = (props.on_ready.clone(), props.on_failed.clone(), own_callback.clone());
         Callback::from(move |()| {
             tried.set(true);
             if keeps_saved {
                 return on_ready.emit(());
             }
-            if lacks_id || port.is_none() {
-                return platform::focus_id(if lacks_id { "app-client-id" } else { "app-port" });
+            let fields =
+                [(lacks_id, "app-client-id"), (lacks_secret, "app-client-secret"), (port.is_none(), "app-port")];
+            if let Some((_, field)) = fields.into_iter().find(|(is_wrong, _)| *is_wrong) {
+                return platform::focus_id(field);
             }
             let request = SaveAppKeys {
                 network,
@@ -101,33 +114,43 @@ pub fn AppKeysForm(props: &Props) -> Html {
         Callback::from(move |text| typed_port.set(Some(text)))
     };
     let (busy, callback) =
-        (props.busy || *saving, https_callback.unwrap_or_else(|| callback_url(port.unwrap_or(saved_port))));
+        (props.busy || *saving, own_callback.unwrap_or_else(|| callback_url(port.unwrap_or(saved_port))));
     let on_callback = Callback::from(move |text| typed_callback.set(Some(text)));
-    let id_error = (*tried && lacks_id).then_some(AttrValue::from(t.no_client_id));
+    let on_localhost = Callback::from(move |on| chose_localhost.set(Some(on)));
+    let [callback_label, id_label, secret_label] = guide.labels;
+    let [id_error, secret_error] = [(lacks_id, id_label), (lacks_secret, secret_label)]
+        .map(|(lacks, label)| (*tried && lacks).then(|| AttrValue::from((t.missing_key)(label))));
     html! {
         <form class="sign-in stack" novalidate=true {onsubmit}>
-            <ol class="app-guide sm">{ for guide.steps.iter().map(|step| html! { <li>{ step.get(texts.code) }</li> }) }</ol>
+            <ol class="app-guide sm">{ for guide.steps_for(Some(props.kind)).into_iter().map(|step| html! { <li>{ step.get(texts.code) }</li> }) }</ol>
             <p class="hint">
                 if let Some(prices) = &descriptor.prices { { (t.prices)(network.name(), prices) }{ " " } }
                 <button type="button" class="link" onclick={open_console}>{ t.open_console }</button>
             </p>
-            <Field id="app-callback" label={t.callback} hint={if is_https { t.https_callback_hint } else { "" }}>
-                <span class="row">
-                    <TextInput id="app-callback" class="mono" value={callback.clone()} oninput={on_callback} readonly={!is_https || busy} />
-                    <Button icon={Icon::Copy} onclick={toaster.copies(&callback)}>{ t.copy_callback }</Button>
-                </span>
+            <details class="own-server" id="app-guide">
+                <summary>{ t.full_guide }</summary>
+                <Excerpt link={format!("networks.md#set-up-{}", network.wire())} />
+            </details>
+            if !callback_label.is_empty() {
+                <Field id="app-callback" label={callback_label} hint={if is_https { t.https_callback_hint } else { "" }}>
+                    <span class="row">
+                        <TextInput id="app-callback" class="mono" value={callback.clone()} oninput={on_callback} readonly={!is_https || busy} />
+                        <Button icon={Icon::Copy} onclick={toaster.copies(&callback)}>{ t.copy_callback }</Button>
+                    </span>
+                </Field>
+            }
+            <Field id="app-client-id" label={id_label} hint={if saved { t.keys_saved } else { t.keys_hint }} error={id_error.clone()}>
+                <TextInput id="app-client-id" value={(*id).clone()} oninput={set(&id)} readonly={busy} wrong={id_error.is_some()} onenter={submit.clone()} />
             </Field>
-            <Field id="app-client-id" label={t.client_id} hint={if saved { t.keys_saved } else { t.keys_hint }} error={id_error.clone()}>
-                <TextInput id="app-client-id" value={(*id).clone()} oninput={set(&id)} autofocus=true readonly={busy} wrong={id_error.is_some()} onenter={submit.clone()} />
-            </Field>
-            <Field id="app-client-secret" label={t.client_secret} optional={!guide.secret_required}>
-                <TextInput id="app-client-secret" kind="password" value={(*secret).clone()} oninput={set(&secret)} readonly={busy} onenter={submit.clone()} />
+            <Field id="app-client-secret" label={secret_label} error={secret_error.clone()} optional={!guide.secret_required}>
+                <TextInput id="app-client-secret" kind="password" value={(*secret).clone()} oninput={set(&secret)} wrong={secret_error.is_some()} readonly={busy} onenter={submit.clone()} />
             </Field>
             <details class="own-server" hidden={is_https} open={saved_port != guide.port || typed_port.is_some()}>
                 <summary>{ t.other_port }</summary>
                 <Field id="app-port" label={t.port} error={port.is_none().then_some(AttrValue::from(t.bad_port))}>
                     <TextInput id="app-port" value={port_text} oninput={on_port} readonly={busy} wrong={port.is_none()} onenter={submit} />
                 </Field>
+                if guide.prefers_localhost { <Switch id="app-localhost" label={t.use_localhost} on={is_localhost} onchange={on_localhost} /> }
             </details>
             if saved { <p class="hint"><button type="button" class="link" onclick={forget}>{ t.forget_keys }</button></p> }
             <div class="row form-foot">

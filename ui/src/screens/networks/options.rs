@@ -1,10 +1,12 @@
 //! The fields in Compose that only one network has.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use domain::account::Account;
+use domain::id::MediaId;
+use domain::media::Media;
 use domain::network::Network;
-use domain::network::options::{OptionKind, OptionSpec, OptionValue, OptionViolation, Options, violations_for};
+use domain::network::options::{OptionKind, OptionSpec, OptionValue, OptionViolation, Options, violations_with_files};
 use domain::post::Draft;
 use yew::prelude::*;
 
@@ -20,10 +22,18 @@ pub fn option_id(network: Network, key: &str) -> String {
 }
 
 /// Every option that keeps `draft` from being scheduled, with the first account that it affects.
-pub fn option_violations<'a>(draft: &Draft, accounts: &'a [Account]) -> Vec<(&'a Account, OptionViolation)> {
+pub fn option_violations<'a>(
+    draft: &Draft,
+    accounts: &'a [Account],
+    media: &BTreeMap<MediaId, Media>,
+) -> Vec<(&'a Account, OptionViolation)> {
     let mut found: Vec<(&Account, OptionViolation)> = Vec::new();
     for account in accounts {
-        for violation in draft.content_for(account.id).iter().flat_map(|content| violations_for(account, content)) {
+        for violation in draft
+            .content_for(account.id)
+            .iter()
+            .flat_map(|content| violations_with_files(account, content, |id| media.get(&id)))
+        {
             if found.iter().all(|(_, known)| *known != violation) {
                 found.push((account, violation));
             }

@@ -8,13 +8,14 @@ use crate::i18n::counted;
 pub struct Texts {
     // connecting
     pub open_console: &'static str,
-    pub callback: &'static str,
     pub copy_callback: &'static str,
-    pub client_id: &'static str,
-    pub client_secret: &'static str,
     pub keys_hint: &'static str,
     pub keys_saved: &'static str,
-    pub no_client_id: &'static str,
+    pub missing_key: fn(&str) -> String,
+    pub manual_offer: &'static str,
+    pub full_guide: &'static str,
+    pub approved_app: &'static str,
+    pub use_localhost: &'static str,
     pub api_addresses: &'static str,
     pub no_token: &'static str,
     pub by_token: &'static str,
@@ -68,19 +69,20 @@ fn parts(cost: &Cost, posts: [&str; 2], link: &str, alts: [&str; 2]) -> String {
 
 pub const EN: Texts = Texts {
     open_console: "Open the developer console",
-    callback: "Callback URL",
     copy_callback: "Copy",
-    client_id: "Client ID",
-    client_secret: "Client secret",
     keys_hint: "Your keys are encrypted on this computer.",
     keys_saved: "Your keys are saved. Leave this empty to use them, or enter new ones.",
-    no_client_id: "Enter your app's client ID.",
+    missing_key: |label| format!("Enter the {label}."),
+    manual_offer: "No setup: Sendoff reminds you when a post is due, and you post it yourself.",
+    full_guide: "Detailed guide",
+    approved_app: "I have an approved app",
+    use_localhost: "Use localhost instead of 127.0.0.1",
     api_addresses: "API addresses of the networks",
     no_token: "Paste the token here.",
     by_token: "token",
     until_revoked: "valid until you revoke it",
     what_to_connect: "What to connect",
-    https_callback_hint: "Unless this is your team server, you paste the browser’s URL here after you approve. An error page is fine.",
+    https_callback_hint: "After you approve, your browser may show an error page. That’s expected: the next step asks for that page’s URL.",
     forget_keys: "Remove saved keys",
     said_forgotten: "Keys removed. Connected accounts keep working.",
     other_port: "Use a different port",
@@ -125,10 +127,7 @@ pub const EN: Texts = Texts {
 
 pub const DE: Texts = Texts {
     open_console: "Entwicklerkonsole öffnen",
-    callback: "Callback-URL",
     copy_callback: "Kopieren",
-    client_id: "Client-ID",
-    client_secret: "Client-Secret",
     keys_hint: "Ihre Schlüssel werden auf diesem Computer verschlüsselt gespeichert.",
     keys_saved: "Ihre Schlüssel sind gespeichert. Lassen Sie das Feld leer, um sie zu verwenden, oder geben Sie neue ein.",
     api_addresses: "API-Adressen der Netzwerke",
@@ -136,8 +135,12 @@ pub const DE: Texts = Texts {
     by_token: "Token",
     until_revoked: "gültig bis zum Widerruf",
     what_to_connect: "Was verbunden wird",
-    https_callback_hint: "Ist das nicht Ihr Teamserver, fügen Sie nach der Zustimmung hier die URL des Browsers ein. Eine Fehlerseite ist in Ordnung.",
-    no_client_id: "Geben Sie die Client-ID Ihrer App ein.",
+    https_callback_hint: "Nach der Zustimmung zeigt Ihr Browser vielleicht eine Fehlerseite. Das ist normal: Der nächste Schritt fragt nach ihrer URL.",
+    missing_key: |label| format!("Füllen Sie das Feld „{label}“ aus."),
+    manual_offer: "Ohne Einrichtung: Sendoff erinnert Sie, wenn ein Beitrag fällig ist, und Sie posten ihn selbst.",
+    full_guide: "Ausführliche Anleitung (Englisch)",
+    approved_app: "Ich habe eine genehmigte App",
+    use_localhost: "localhost statt 127.0.0.1 verwenden",
     forget_keys: "Gespeicherte Schlüssel entfernen",
     said_forgotten: "Schlüssel entfernt. Verbundene Konten funktionieren weiter.",
     other_port: "Anderen Port verwenden",
@@ -161,6 +164,9 @@ pub const DE: Texts = Texts {
     remove: |label| format!("{label} entfernen"),
     choice: |number| format!("Antwort {number}"),
     violation: |violation| {
+        if let Some(message) = violation.restriction("de") {
+            return message;
+        }
         let (name, label) = (violation.network.name(), violation.label("de"));
         match violation.problem {
             OptionProblem::Unknown => format!("{name} hat keine Option \u{201e}{label}\u{201c}"),

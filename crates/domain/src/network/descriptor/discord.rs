@@ -41,7 +41,7 @@ const OPTIONS: &[OptionSpec] = &[
     ),
     OptionSpec::new(
         "forum_title",
-        Words { en: "Title (webhook of a forum channel)", de: "Titel (Webhook eines Forums)" },
+        Words { en: "Title (forum channel)", de: "Titel (Forum)" },
         OptionKind::Text { length: 100, suggested: false },
     ),
 ];

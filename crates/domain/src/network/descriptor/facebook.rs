@@ -11,27 +11,41 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Https],
     app: Some(AppGuide {
         console: "https://developers.facebook.com/apps",
+        needs: NEEDS,
         steps: STEPS,
-        port: 0,
-        secret_required: true,
-        kinds: &[],
+        labels: ["Valid OAuth Redirect URI", "App ID", "App secret"],
+        ..super::USUAL_APP
     }),
+    placements: &[("reel", "yes", super::Placement::Reel)],
     options: OPTIONS,
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "You need a Facebook Page and a free Meta developer account. Personal profiles can’t be connected.",
+    de: "Sie brauchen eine Facebook-Seite und ein kostenloses Meta-Entwicklerkonto. Private Profile lassen sich nicht verbinden.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "Create a Meta app for managing a Page, with Facebook Login. People with a role in the app need no review.",
-        de: "Erstellen Sie eine Meta-App zum Verwalten einer Seite, mit Facebook Login. Wer eine Rolle in der App hat, braucht keine Prüfung.",
+        en: "Create an app with the use cases “Manage everything on your Page” and “Messenger from Meta”.",
+        de: "Erstellen Sie eine App mit den Anwendungsfällen „Manage everything on your Page“ und „Messenger from Meta“.",
     },
     Words {
-        en: "Switch the app to Live. In development mode only you can see its posts.",
-        de: "Schalten Sie die App auf „Live“. Im Entwicklungsmodus sehen nur Sie ihre Beiträge.",
+        en: "Under “Permissions and features”, add all of these: pages_show_list, business_management, pages_manage_posts, pages_manage_engagement, pages_manage_metadata, pages_read_engagement, pages_read_user_content, read_insights, pages_messaging (Messenger).",
+        de: "Fügen Sie unter „Permissions and features“ alle diese hinzu: pages_show_list, business_management, pages_manage_posts, pages_manage_engagement, pages_manage_metadata, pages_read_engagement, pages_read_user_content, read_insights, pages_messaging (Messenger).",
     },
     Words {
-        en: "Enter the callback URL below in the app, then copy its ID and secret here.",
-        de: "Tragen Sie die Callback-URL von unten in der App ein und kopieren Sie ihre ID und ihr Secret hierher.",
+        en: "Under “Facebook Login > Settings”, add the URL shown below.",
+        de: "Tragen Sie unter „Facebook Login > Settings“ die unten gezeigte URL ein.",
+    },
+    Words {
+        en: "Switch the app to Live. Until then, only you can see its posts.",
+        de: "Schalten Sie die App auf „Live“. Bis dahin sehen nur Sie ihre Beiträge.",
+    },
+    Words {
+        en: "Copy the two keys from “App settings > Basic” into the fields below.",
+        de: "Kopieren Sie die beiden Schlüssel aus „App settings > Basic“ in die Felder unten.",
     },
 ];
 

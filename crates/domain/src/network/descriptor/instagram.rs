@@ -11,11 +11,16 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Https],
     app: Some(AppGuide {
         console: "https://developers.facebook.com/apps",
+        needs: NEEDS,
         steps: STEPS,
-        port: 0,
-        secret_required: true,
-        kinds: &[],
+        labels: ["Redirect URL", "Instagram app ID", "Instagram app secret"],
+        ..super::USUAL_APP
     }),
+    placements: &[("placement", "story", super::Placement::Story)],
+    // a download or upload failed, or the container isn't ready or is gone
+    temporary_errors: &[
+        "2207001", "2207003", "2207006", "2207008", "2207020", "2207027", "2207032", "2207052", "2207053", "2207082",
+    ],
     delivery: DeliveryClass::Staged,
     key_lifetime_s: super::STAGED_LIFETIME_S,
     media: MediaTransport::Fetched,
@@ -23,18 +28,31 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "Instagram fetches every picture from the internet, so you need online storage first: an S3 bucket (Settings > Public files) or a team server. You also need a business or creator account and a free Meta developer account.",
+    de: "Instagram holt jedes Bild aus dem Internet. Sie brauchen also zuerst Online-Speicher: einen S3-Bucket (Einstellungen > Öffentliche Dateien) oder einen Teamserver. Dazu ein Business- oder Creator-Konto und ein kostenloses Meta-Entwicklerkonto.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "Create a Meta app with “API setup with Instagram login”, and add your business or creator account as a tester. It then needs no review.",
-        de: "Erstellen Sie eine Meta-App mit „API setup with Instagram login“ und fügen Sie Ihr Business- oder Creator-Konto als Tester hinzu. Dann braucht sie keine Prüfung.",
+        en: "Create an app with the Instagram use case.",
+        de: "Erstellen Sie eine App mit dem Anwendungsfall für Instagram.",
     },
     Words {
-        en: "Enter the callback URL below there, then copy the Instagram app ID and secret here.",
-        de: "Tragen Sie dort die Callback-URL von unten ein und kopieren Sie die Instagram-App-ID und das Secret hierher.",
+        en: "Under “Permissions and features”, add all of these: instagram_business_basic, instagram_business_content_publish, instagram_business_manage_comments, instagram_business_manage_insights, instagram_business_manage_messages.",
+        de: "Fügen Sie unter „Permissions and features“ alle diese hinzu: instagram_business_basic, instagram_business_content_publish, instagram_business_manage_comments, instagram_business_manage_insights, instagram_business_manage_messages.",
     },
     Words {
-        en: "Instagram downloads images and videos from a public URL, so they need a team server on the internet or your own S3 bucket (Settings).",
-        de: "Instagram lädt Bilder und Videos von einer öffentlichen URL. Dafür brauchen Sie einen Teamserver im Internet oder einen eigenen S3-Bucket (Einstellungen).",
+        en: "Under “App roles”, add your account as an Instagram Tester. Accept the invitation in Instagram.",
+        de: "Fügen Sie Ihr Konto unter „App roles“ als Instagram-Tester hinzu. Nehmen Sie die Einladung in Instagram an.",
+    },
+    Words {
+        en: "Under “Set up Instagram business login”, add the URL shown below.",
+        de: "Tragen Sie unter „Set up Instagram business login“ die unten gezeigte URL ein.",
+    },
+    Words {
+        en: "Copy the two keys from “API setup with Instagram login” into the fields below.",
+        de: "Kopieren Sie die beiden Schlüssel aus „API setup with Instagram login“ in die Felder unten.",
     },
 ];
 

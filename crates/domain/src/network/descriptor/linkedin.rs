@@ -11,33 +11,57 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Https],
     app: Some(AppGuide {
         console: "https://www.linkedin.com/developers/apps",
+        needs: NEEDS,
         steps: STEPS,
-        port: 0,
-        secret_required: true,
+        labels: ["Authorized redirect URL", "Client ID", "Primary Client Secret"],
+        kind_steps: KIND_STEPS,
         kinds: &[
             ("member", Words { en: "My profile", de: "Mein Profil" }),
             ("organization", Words { en: "Company pages", de: "Unternehmensseiten" }),
         ],
+        ..super::USUAL_APP
     }),
+    temporary_errors: &["POST_NOT_READY"],
     verified: Verified::Documentation,
     carries_cards: true,
     options: OPTIONS,
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "You need a free LinkedIn developer app. Profiles and company pages each need their own.",
+    de: "Sie brauchen eine kostenlose LinkedIn-Entwickler-App. Profile und Unternehmensseiten brauchen je eine eigene.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "For your profile, create an app and add “Share on LinkedIn” and “Sign In with LinkedIn using OpenID Connect”. You sign in again every 60 days, and figures need an import.",
-        de: "Erstellen Sie für Ihr Profil eine App mit „Share on LinkedIn“ und „Sign In with LinkedIn using OpenID Connect“. Sie melden sich alle 60 Tage neu an, und Zahlen gibt es nur per Import.",
+        en: "Choose “Create app” and fill in the form.",
+        de: "Wählen Sie „Create app“ und füllen Sie das Formular aus.",
     },
     Words {
-        en: "For company pages, create a separate app and apply for the Community Management API. LinkedIn reviews it.",
-        de: "Erstellen Sie für Unternehmensseiten eine eigene App und beantragen Sie die Community Management API. LinkedIn prüft den Antrag.",
+        en: "Under “Auth”, add the URL shown below.", de: "Tragen Sie unter „Auth“ die unten gezeigte URL ein."
     },
     Words {
-        en: "Enter the callback URL below in the app, then copy its ID and secret here.",
-        de: "Tragen Sie die Callback-URL von unten in der App ein und kopieren Sie ihre ID und ihr Secret hierher.",
+        en: "Copy the two keys from “Auth” into the fields below.",
+        de: "Kopieren Sie die beiden Schlüssel aus „Auth“ in die Felder unten.",
     },
+];
+
+const KIND_STEPS: &[(&str, Words)] = &[
+    (
+        "member",
+        Words {
+            en: "For a profile, add “Share on LinkedIn” and “Sign In with LinkedIn using OpenID Connect” under “Products”. There is no review. You sign in again every 60 days.",
+            de: "Fügen Sie für ein Profil unter „Products“ „Share on LinkedIn“ und „Sign In with LinkedIn using OpenID Connect“ hinzu. Es gibt keine Prüfung. Sie melden sich alle 60 Tage neu an.",
+        },
+    ),
+    (
+        "organization",
+        Words {
+            en: "For company pages, request only the “Community Management API” under “Products”, and wait for LinkedIn’s approval.",
+            de: "Beantragen Sie für Unternehmensseiten unter „Products“ nur die „Community Management API“ und warten Sie auf LinkedIns Zusage.",
+        },
+    ),
 ];
 
 const OPTIONS: &[OptionSpec] = &[OptionSpec::new(

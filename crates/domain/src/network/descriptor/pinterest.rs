@@ -11,29 +11,37 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Loopback],
     app: Some(AppGuide {
         console: "https://developers.pinterest.com/apps",
+        needs: NEEDS,
         steps: STEPS,
+        labels: ["Redirect URI", "App ID", "App secret key"],
+        prefers_localhost: true,
         port: 17_465,
-        secret_required: true,
-        kinds: &[],
+        ..super::USUAL_APP
     }),
+    temporary_errors: &["could not fetch the image", "Unable to reach the URL"],
     media: MediaTransport::InRequest,
     follow_ups: false,
     options: OPTIONS,
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "You need a business account and Pinterest’s approval. Its review asks for a video of the app in use.",
+    de: "Sie brauchen ein Unternehmenskonto und Pinterests Genehmigung. Für die Prüfung brauchen Sie ein Video der App.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "Create an app with a business account and apply for standard access. The review asks for a video of the app in use.",
-        de: "Erstellen Sie mit einem Unternehmenskonto eine App und beantragen Sie Standardzugriff. Für die Prüfung brauchen Sie ein Video der App.",
+        en: "Create an app and apply for standard access. With trial access, pins aren’t public.",
+        de: "Erstellen Sie eine App und beantragen Sie Standardzugriff. Mit Testzugriff sind Pins nicht öffentlich.",
     },
     Words {
-        en: "A trial app can only pin in Pinterest’s sandbox. Its address, https://api-sandbox.pinterest.com, goes into Settings.",
-        de: "Eine Test-App kann nur in Pinterests Sandbox pinnen. Deren Adresse, https://api-sandbox.pinterest.com, tragen Sie in den Einstellungen ein.",
+        en: "Under “Configure”, add the URL shown below.",
+        de: "Tragen Sie unter „Configure“ die unten gezeigte URL ein.",
     },
     Words {
-        en: "Enter the callback URL below in the app, then copy its ID and secret here.",
-        de: "Tragen Sie die Callback-URL von unten in der App ein und kopieren Sie ihre ID und ihr Secret hierher.",
+        en: "Copy the two keys from “Configure” into the fields below.",
+        de: "Kopieren Sie die beiden Schlüssel aus „Configure“ in die Felder unten.",
     },
 ];
 

@@ -4,17 +4,20 @@ use crate::network::options::{OptionKind, OptionSpec};
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     network: Network::Reddit,
     summary: Words {
-        en: "With your own app, which Reddit must approve.",
-        de: "Mit Ihrer eigenen App, die Reddit genehmigen muss.",
+        en: "Post manually, with a reminder. Reddit rarely approves apps.",
+        de: "Manuell posten, mit Erinnerung. Reddit genehmigt Apps selten.",
     },
     address: Address::Api("https://oauth.reddit.com"),
     ways_back: &[WayBack::Loopback],
     app: Some(AppGuide {
         console: "https://www.reddit.com/prefs/apps",
+        needs: NEEDS,
         steps: STEPS,
+        labels: ["Redirect URI", "Client ID", "Secret"],
+        is_rarely_approved: true,
         port: 17_466,
         secret_required: false,
-        kinds: &[],
+        ..super::USUAL_APP
     }),
     settles_after_s: 300,
     verified: Verified::Documentation,
@@ -22,14 +25,19 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "Reddit approves almost no new apps, so posting manually is the normal way.",
+    de: "Reddit genehmigt fast keine neuen Apps. Manuelles Posten ist daher der übliche Weg.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "Since November 2025, a new app needs Reddit’s approval. Without it, post manually.",
-        de: "Seit November 2025 braucht eine neue App Reddits Genehmigung. Ohne sie posten Sie manuell.",
+        en: "Create an “installed app” with the URL shown below.",
+        de: "Erstellen Sie eine „installed app“ mit der unten gezeigten URL.",
     },
     Words {
-        en: "Create an “installed app” with the callback URL below, and copy its ID here. It has no secret.",
-        de: "Erstellen Sie eine „installed app“ mit der Callback-URL von unten und kopieren Sie ihre ID hierher. Sie hat kein Secret.",
+        en: "Copy the client ID, the code under the app’s name, into the field below. An installed app has no secret.",
+        de: "Kopieren Sie die Client-ID, den Code unter dem Namen der App, in das Feld unten. Eine „installed app“ hat kein Secret.",
     },
 ];
 

@@ -12,8 +12,8 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         token_label: Words { en: "Bot token", de: "Bot-Token" },
         target_label: Words { en: "Channel or group", de: "Kanal oder Gruppe" },
         target_hint: Words {
-            en: "Its @name or link. For a private one, its ID, which starts with -100.",
-            de: "Der @Name oder Link. Bei einem privaten die ID, die mit -100 beginnt.",
+            en: "Its @name or link, or the link to a topic. For a private one, the link to any of its messages.",
+            de: "Der @Name oder Link, auch zu einem Thema. Bei einem privaten der Link zu einer seiner Nachrichten.",
         },
     }),
     delivery: DeliveryClass::Unconfirmable,

@@ -11,10 +11,16 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Loopback],
     app: Some(AppGuide {
         console: "https://developers.tiktok.com/apps",
+        needs: NEEDS,
         steps: STEPS,
+        labels: ["Redirect URI", "Client key", "Client secret"],
+        kind_steps: KIND_STEPS,
+        kinds: &[
+            ("direct", Words { en: "Posts, drafts and figures", de: "Beiträge, Entwürfe und Zahlen" }),
+            ("drafts", Words { en: "Drafts only", de: "Nur Entwürfe" }),
+        ],
         port: 17_467,
-        secret_required: true,
-        kinds: &[],
+        ..super::USUAL_APP
     }),
     settles_after_s: 300,
     media: MediaTransport::InRequest,
@@ -24,19 +30,41 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "Public posts need an audit that TikTok rarely grants. Without it, Sendoff sends each video to your TikTok inbox as a draft, and you publish it there.",
+    de: "Öffentliche Beiträge brauchen ein Audit, das TikTok selten gewährt. Ohne Audit sendet Sendoff jedes Video als Entwurf an Ihren TikTok-Posteingang, und Sie veröffentlichen es dort.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "Create an app with Login Kit for Desktop and the Content Posting API, and submit it for approval.",
-        de: "Erstellen Sie eine App mit Login Kit for Desktop und der Content Posting API und reichen Sie sie zur Genehmigung ein.",
+        en: "Create a Desktop app with “Login Kit” and the “Content Posting API”. Until TikTok approves it, use its Sandbox and add your account as a target user.",
+        de: "Erstellen Sie eine Desktop-App mit „Login Kit“ und der „Content Posting API“. Bis TikTok sie genehmigt, nutzen Sie ihre Sandbox und fügen Ihr Konto als „Target user“ hinzu.",
     },
     Words {
-        en: "Public posts need TikTok’s audit, which it rarely grants to in-house tools. Without it, send videos to your inbox and finish them in TikTok.",
-        de: "Öffentliche Beiträge brauchen TikToks Audit, das interne Werkzeuge selten bestehen. Ohne Audit senden Sie Videos an Ihren Posteingang und stellen sie in TikTok fertig.",
+        en: "Under “Login Kit”, add the URL shown below.",
+        de: "Tragen Sie unter „Login Kit“ die unten gezeigte URL ein.",
     },
     Words {
-        en: "Enter the callback URL below in the app, then copy its client key and secret here.",
-        de: "Tragen Sie die Callback-URL von unten in der App ein und kopieren Sie Client Key und Secret hierher.",
+        en: "Copy the two keys into the fields below. The Sandbox has its own keys.",
+        de: "Kopieren Sie die beiden Schlüssel in die Felder unten. Die Sandbox hat eigene Schlüssel.",
     },
+];
+
+const KIND_STEPS: &[(&str, Words)] = &[
+    (
+        "direct",
+        Words {
+            en: "To publish, switch on “Direct Post” and add all of these scopes: user.info.basic, user.info.stats, video.list, video.publish, video.upload.",
+            de: "Schalten Sie zum Veröffentlichen „Direct Post“ ein und fügen Sie alle diese Scopes hinzu: user.info.basic, user.info.stats, video.list, video.publish, video.upload.",
+        },
+    ),
+    (
+        "drafts",
+        Words {
+            en: "For drafts only, add the scopes user.info.basic and video.upload.",
+            de: "Fügen Sie für Entwürfe die Scopes user.info.basic und video.upload hinzu.",
+        },
+    ),
 ];
 
 const OPTIONS: &[OptionSpec] = &[

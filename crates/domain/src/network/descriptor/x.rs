@@ -15,10 +15,12 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Loopback],
     app: Some(AppGuide {
         console: "https://console.x.com",
+        needs: NEEDS,
         steps: STEPS,
+        labels: ["Callback URI / Redirect URL", "Client ID", "Client Secret"],
         port: 17_463,
         secret_required: false,
-        kinds: &[],
+        ..super::USUAL_APP
     }),
     delivery: DeliveryClass::ReadBack,
     key_lifetime_s: Some(0),
@@ -36,18 +38,24 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "You need an X developer account with prepaid credits. There is no review.",
+    de: "Sie brauchen ein X-Entwicklerkonto mit Guthaben. Eine Prüfung ist nicht nötig.",
+};
+
 const STEPS: &[Words] = &[
+    Words { en: "Create an app and buy credits.", de: "Erstellen Sie eine App und kaufen Sie Guthaben." },
     Words {
-        en: "Create an app in the X Developer Console and buy credits. There is no review.",
-        de: "Erstellen Sie in der X Developer Console eine App und kaufen Sie Guthaben. Eine Prüfung ist nicht nötig.",
+        en: "Under “User authentication settings”, choose “Read and write and Direct message” and “Native App”.",
+        de: "Wählen Sie unter „User authentication settings“ „Read and write and Direct message“ und „Native App“.",
     },
     Words {
-        en: "In the app's user authentication settings, choose \u{201c}Read and write\u{201d} and \u{201c}Native App\u{201d}, and enter the callback URL below.",
-        de: "Wählen Sie in den Anmeldeeinstellungen der App \u{201e}Read and write\u{201c} und \u{201e}Native App\u{201c} und tragen Sie die Callback-URL von unten ein.",
+        en: "On the same page, add the URL shown below and save.",
+        de: "Tragen Sie auf derselben Seite die unten gezeigte URL ein und speichern Sie.",
     },
     Words {
-        en: "Copy the app's OAuth 2.0 client ID here. A Native App doesn't need a client secret.",
-        de: "Kopieren Sie die OAuth-2.0-Client-ID der App hierher. Eine Native App braucht kein Client-Secret.",
+        en: "Copy the OAuth 2.0 Client ID, not the API key, into the field below. A Native App needs no secret.",
+        de: "Kopieren Sie die OAuth-2.0-Client-ID, nicht den API-Key, in das Feld unten. Eine Native App braucht kein Secret.",
     },
 ];
 

@@ -11,10 +11,11 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ways_back: &[WayBack::Loopback],
     app: Some(AppGuide {
         console: "https://console.cloud.google.com/apis/credentials",
+        needs: NEEDS,
         steps: STEPS,
+        labels: ["", "Client ID", "Client secret"],
         port: 17_464,
-        secret_required: true,
-        kinds: &[],
+        ..super::USUAL_APP
     }),
     delivery: DeliveryClass::Staged,
     key_lifetime_s: super::STAGED_LIFETIME_S,
@@ -22,18 +23,23 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     ..super::USUAL
 };
 
+const NEEDS: Words = Words {
+    en: "You need a free Google Cloud project. Until Google has audited it, YouTube keeps its uploads private.",
+    de: "Sie brauchen ein kostenloses Google-Cloud-Projekt. Bis Google es geprüft hat, bleiben seine Uploads auf YouTube privat.",
+};
+
 const STEPS: &[Words] = &[
     Words {
-        en: "In Google Cloud, enable the YouTube Data API v3 and create an OAuth client of the type “Desktop app”. Copy its ID and secret here.",
-        de: "Aktivieren Sie in Google Cloud die YouTube Data API v3 und erstellen Sie einen OAuth-Client vom Typ „Desktopanwendung“. Kopieren Sie ID und Secret hierher.",
+        en: "Create a project and enable the “YouTube Data API v3”.",
+        de: "Erstellen Sie ein Projekt und aktivieren Sie die „YouTube Data API v3“.",
     },
     Words {
         en: "Set the consent screen to “In production”. In testing, you are signed out every 7 days.",
         de: "Stellen Sie den Zustimmungsbildschirm auf „In Produktion“. Im Testmodus werden Sie alle 7 Tage abgemeldet.",
     },
     Words {
-        en: "Until Google has audited your project, YouTube keeps its uploads private.",
-        de: "Bis Google Ihr Projekt geprüft hat, bleiben seine Uploads auf YouTube privat.",
+        en: "Create an OAuth client of the type “Desktop app”, and copy its two keys into the fields below.",
+        de: "Erstellen Sie einen OAuth-Client vom Typ „Desktopanwendung“ und kopieren Sie seine beiden Schlüssel in die Felder unten.",
     },
 ];
 

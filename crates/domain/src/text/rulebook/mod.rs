@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::mastodon::MastodonLimits;
 use super::rule::{Rule, Source};
 use crate::network::Network;
+use crate::network::options::{OptionValue, Options};
 
 pub use count::first_line;
 pub(super) use count::{Count, OfImage};
@@ -30,6 +31,20 @@ pub enum NetworkRules<'a> {
     Mastodon(&'a MastodonLimits),
     /// Bluesky, on a server that has a limit of its own.
     Pds(&'a crate::server::PdsLimits),
+    /// A story or reel, which has limits of its own.
+    Placed {
+        network: Network,
+        placement: Placement,
+        is_manual: bool,
+    },
+}
+
+/// Where a post appears, if not in the feed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Placement {
+    Story,
+    Reel,
 }
 
 /// How far a row can be relied on.
@@ -93,6 +108,12 @@ struct Written {
     premium: Option<u32>,
     /// The limit of posts that are sent through the API, where it differs.
     api: Option<u32>,
+    /// The same for an account that pays for more.
+    api_premium: Option<u32>,
+    /// The row binds only this placement.
+    only_in: Option<Placement>,
+    /// The row doesn't bind this placement.
+    not_in: Option<Placement>,
     /// The row doesn't bind a person who posts manually.
     #[serde(default)]
     only_api: bool,
@@ -124,9 +145,23 @@ impl<'a> NetworkRules<'a> {
         NetworkRules::Book { network, premium: false }
     }
 
+    /// The rules for a post with these options.
+    #[must_use]
+    pub fn placed(self, options: &Options) -> Self {
+        let network = self.network();
+        let mut placements = network.descriptor().into_iter().flat_map(|descriptor| descriptor.placements);
+        let chosen =
+            placements.find(|(key, value, _)| options.get(network, key).and_then(OptionValue::text) == Some(*value));
+        chosen.map_or(self, |&(_, _, placement)| Self::Placed { network, placement, is_manual: self.is_manual() })
+    }
+
+    const fn is_manual(self) -> bool {
+        matches!(self, Self::Book { .. } | Self::Placed { is_manual: true, .. })
+    }
+
     pub const fn network(self) -> Network {
         match self {
-            Self::Book { network, .. } | Self::Api { network, .. } => network,
+            Self::Book { network, .. } | Self::Api { network, .. } | Self::Placed { network, .. } => network,
             Self::Mastodon(_) => Network::Mastodon,
             Self::Pds(_) => Network::Bluesky,
         }
@@ -145,10 +180,12 @@ impl<'a> NetworkRules<'a> {
     /// Every limit of this network, in the order in which they are told.
     pub fn rows(self) -> impl Iterator<Item = Row<'a>> {
         let network = self.network();
-        let is_manual = matches!(self, Self::Book { .. });
+        let is_manual = self.is_manual();
+        let is_in = move |wanted| matches!(self, Self::Placed { placement, .. } if placement == wanted);
         BOOK.rows
             .iter()
             .filter(move |row| row.network == network && !(row.only_api && is_manual))
+            .filter(move |row| row.only_in.is_none_or(is_in) && !row.not_in.is_some_and(is_in))
             .map(move |row| self.read(row))
     }
 
@@ -157,8 +194,9 @@ impl<'a> NetworkRules<'a> {
         let (mut limit, mut types) = (row.limit, row.types.as_slice());
         match self {
             Self::Book { premium: true, .. } => limit = row.premium.unwrap_or(limit),
-            Self::Book { premium: false, .. } => {}
-            Self::Api { premium, .. } => limit = row.api.or(row.premium.filter(|_| premium)).unwrap_or(limit),
+            Self::Book { premium: false, .. } | Self::Placed { is_manual: true, .. } => {}
+            Self::Api { premium: true, .. } => limit = row.api_premium.or(row.api).or(row.premium).unwrap_or(limit),
+            Self::Api { .. } | Self::Placed { .. } => limit = row.api.unwrap_or(limit),
             Self::Pds(told) => {
                 if let (Rule::VideoBytes | Rule::ImageBytes, Some(most)) = (row.rule, told.upload_limit) {
                     limit = limit.min(most);
@@ -186,7 +224,7 @@ impl<'a> NetworkRules<'a> {
         }
         let per_link = match self {
             Self::Mastodon(told) => told.characters_reserved_per_url,
-            Self::Book { .. } | Self::Api { .. } | Self::Pds(_) => MastodonLimits::PER_LINK,
+            Self::Book { .. } | Self::Api { .. } | Self::Pds(_) | Self::Placed { .. } => MastodonLimits::PER_LINK,
         };
         let count = match self {
             Self::Mastodon(told) if row.rule == Rule::TextLength && told.counts_code_points() => {
@@ -227,7 +265,7 @@ mod tests {
         for network in Network::ALL {
             let mut seen = BTreeSet::new();
             for row in BOOK.rows.iter().filter(|row| row.network == network) {
-                let at = |when: When| (row.rule, when as u8, row.types.as_slice());
+                let at = |when: When| (row.rule, when as u8, row.types.as_slice(), row.only_in);
                 assert!(seen.insert(at(row.when)), "{row:?}");
                 assert!(row.when == When::Always || !seen.contains(&at(When::Always)), "{row:?}");
                 assert!(row.premium.is_none() || network.has_premium(), "{row:?}");
@@ -244,6 +282,20 @@ mod tests {
         let both = |network| [NetworkRules::of(network), NetworkRules::Api { network, premium: false }];
         assert_eq!(both(Network::Telegram).map(|rules| rules.limit(Rule::VideoBytes)), [2_000_000_000, 50_000_000]);
         assert_eq!(both(Network::Instagram).map(|rules| rules.row(Rule::ImageType).is_some()), [false, true]);
+    }
+
+    #[test]
+    fn a_placement_has_its_own_video_limits() {
+        let longest = |network, premium, options: &str| {
+            NetworkRules::Api { network, premium }
+                .placed(&serde_json::from_str(options).unwrap())
+                .limit(Rule::VideoTooLong)
+                / 1_000
+        };
+        let both = ["{}", r#"{"instagram": {"placement": "story"}, "facebook": {"reel": "yes"}}"#];
+        assert_eq!(both.map(|options| longest(Network::Instagram, false, options)), [900, 60]);
+        assert_eq!(both.map(|options| longest(Network::Facebook, false, options)), [14_400, 90]);
+        assert_eq!([false, true].map(|premium| longest(Network::X, premium, both[1])), [20 * 60, 125 * 60]);
     }
 
     #[test]
