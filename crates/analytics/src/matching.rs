@@ -2,6 +2,8 @@
 
 use std::collections::{HashMap, HashSet};
 
+use domain::metrics::{MeasuredPost, Source};
+use domain::network::Network;
 use jiff::Timestamp;
 
 /// Files give days without a time zone.
@@ -31,13 +33,14 @@ pub fn find(posts: &[Clues<'_>], known: &[Clues<'_>], links: Links) -> Vec<Optio
     let (mut by_id, mut by_link) = (HashMap::new(), HashMap::new());
     let mut by_text: HashMap<String, Vec<(usize, &Clues<'_>)>> = HashMap::new();
     for (at, one) in known.iter().enumerate() {
-        by_id.extend((!one.remote_id.is_empty()).then_some((one.remote_id, at)));
+        by_id.extend((!one.remote_id.is_empty()).then_some((id_key(one.remote_id), at)));
         by_link.extend(link_key(one.url).map(|key| (key, at)));
         if let Some(key) = text_key(one.text) {
             by_text.entry(key).or_default().push((at, one));
         }
     }
-    let exact = |post: &Clues<'_>| by_id.get(post.remote_id).or_else(|| by_link.get(&link_key(post.url)?)).copied();
+    let exact =
+        |post: &Clues<'_>| by_id.get(id_key(post.remote_id)).or_else(|| by_link.get(&link_key(post.url)?)).copied();
     let mut found: Vec<Option<usize>> = posts.iter().map(exact).collect();
     let mut taken: HashSet<usize> = found.iter().flatten().copied().collect();
     let mut pairs = Vec::new();
@@ -72,6 +75,20 @@ pub fn identity(post: &Clues<'_>) -> String {
     }
 }
 
+/// Whether an import stored a reply or a repost as a post. On these networks a reply starts with the name it answers.
+pub fn is_imported_reply(post: &MeasuredPost, network: Network) -> bool {
+    matches!(network, Network::X | Network::Mastodon)
+        && post.source == Source::Import
+        && post.post.is_none()
+        && (post.text.starts_with('@') || post.text.starts_with("RT @"))
+}
+
+/// Facebook's API puts the page's id before a post's, and its exports don't.
+fn id_key(id: &str) -> &str {
+    let is_number = |part: &str| part.parse::<u64>().is_ok();
+    id.split_once('_').filter(|(page, post)| is_number(page) && is_number(post)).map_or(id, |(_, post)| post)
+}
+
 /// A link without what differs between two copies of it.
 fn link_key(url: &str) -> Option<String> {
     let (_, rest) = url.trim().split_once("://")?;
@@ -85,6 +102,12 @@ fn link_key(url: &str) -> Option<String> {
     {
         return Some(format!("x.com/status/{}", id.split('/').next()?));
     }
+    // a video has several links, and they all end in its id
+    if host == "facebook.com"
+        && let Some(id) = path.strip_prefix("reel/").or_else(|| Some(path.split_once("/videos/")?.1))
+    {
+        return Some(format!("{host}/{id}?"));
+    }
     let is_kept = |pair: &&str| {
         let name = pair.split('=').next().unwrap_or_default();
         !name.is_empty() && !name.starts_with("utm_") && !TRACKING.contains(&name)
@@ -94,7 +117,7 @@ fn link_key(url: &str) -> Option<String> {
 }
 
 /// The first letters and digits, without links, which networks rewrite.
-fn text_key(text: &str) -> Option<String> {
+pub(crate) fn text_key(text: &str) -> Option<String> {
     let words = text.split_whitespace().filter(|word| !word.contains("://") && *word != "&amp;");
     let letters = words.flat_map(str::chars).filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase);
     Some(letters.take(TEXT_KEY_MAX).collect::<String>()).filter(|key| !key.is_empty())
@@ -126,6 +149,7 @@ mod tests {
             clues("", "https://facebook.com/permalink.php?story_fbid=2", 0, ""),
         ];
         assert_eq!(find(&posts, &known, Links::Distinct), [Some(2), Some(1), Some(0), None]);
+        assert_eq!(find(&[clues("100066_7", "", 0, "")], &known, Links::Distinct), [Some(0)]);
     }
 
     #[test]

@@ -22,6 +22,11 @@ fn web_link(url: &str) -> String {
     if is_web && url.len() <= URL_MAX && !url.contains(char::is_control) { url.to_owned() } else { String::new() }
 }
 
+/// X escapes these three characters in a post's text, and no others.
+pub fn unescape(text: &str) -> String {
+    text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+}
+
 /// Times are stored in whole seconds.
 pub fn whole_second(at: Timestamp) -> Timestamp {
     Timestamp::from_second(at.as_second()).unwrap_or(at)
@@ -60,6 +65,7 @@ pub fn clean_day(day: &AccountDay) -> AccountDay {
         follows: bounded(day.follows),
         unfollows: bounded(day.unfollows),
         activity: day.activity.bounded(),
+        losses: day.losses.bounded(),
     }
 }
 
@@ -133,8 +139,17 @@ pub fn update_post(post: &mut MeasuredPost, reading: &PostReading, source: Sourc
             stored.clone_from(read);
         }
     }
-    if reading.has_time && (is_api || !post.has_time) {
+    let is_imported = post.source == Source::Import;
+    // 0.2.0 stored X's texts with their escapes
+    if is_imported && post.text != reading.text && unescape(&post.text) == reading.text {
+        post.text.clone_from(&reading.text);
+    }
+    // noon of the same day differs between the zones of a team's members
+    let is_other_day = reading.published_at.duration_since(post.published_at).as_hours().abs() >= 23;
+    if reading.has_time && (is_api || is_imported || !post.has_time) {
         (post.published_at, post.has_time) = (reading.published_at, true);
+    } else if is_imported && !post.has_time && is_other_day {
+        post.published_at = reading.published_at;
     }
     if reading.format != Format::Unknown && (is_api || post.format == Format::Unknown) {
         post.format = reading.format;
@@ -168,8 +183,9 @@ pub fn day(stored: &AccountDay, new: &AccountDay) -> AccountDay {
         followers: new.followers.or(stored.followers),
         follows: new.follows.or(stored.follows),
         unfollows: new.unfollows.or(stored.unfollows),
-        activity: new.activity.or(&stored.activity),
+        ..*stored
     }
+    .with_net(|metric| new.net(metric).or(stored.net(metric)))
 }
 
 /// The last count on or before `day`, or else the first one soon after. `counts` are in order.

@@ -82,6 +82,8 @@ pub struct GetInsights {
     pub interval: Option<Interval>,
     /// What makes a post one of the best or worst; engagements by default.
     pub rank_by: Option<Sort>,
+    /// With words, `posts` lists the posts of any date that contain all of them. Nothing else changes.
+    pub search: String,
     /// The order of `posts`.
     pub sort: Sort,
     pub ascending: bool,
@@ -120,6 +122,9 @@ pub struct Insights {
     pub worst: Vec<PostResult>,
     /// One page of the `totals.summary.posts` posts.
     pub posts: Vec<PostResult>,
+    /// How many posts match `search`, if it has words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub found: Option<u64>,
     /// Where this period's figures came from. With `sample`, they must be marked as sample data.
     pub sources: BTreeSet<Source>,
     pub definitions: Vec<Definition>,
@@ -190,6 +195,32 @@ pub struct PostResult {
     pub engagements: Option<u64>,
     pub rate_by_views: Option<f64>,
     pub rate_by_followers: Option<f64>,
+}
+
+/// Searches the posts that were made outside Sendoff, newest first. `find_posts` searches the others.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct FindExternalPosts {
+    /// Every word must occur.
+    pub text: String,
+    /// 20 by default, at most 200.
+    pub limit: Option<u32>,
+}
+
+/// A post that was made outside Sendoff and is known from collected or imported figures.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalPost {
+    /// For `get_post_metrics`, which has the whole text.
+    pub id: MeasuredId,
+    pub account: AccountId,
+    pub network: Network,
+    pub published_at: Timestamp,
+    /// False if only the day is known.
+    pub has_time: bool,
+    /// The start of its text.
+    pub title: String,
+    /// It is no longer on the network.
+    pub deleted: bool,
 }
 
 /// What a figure means, in the user's language.

@@ -37,20 +37,21 @@ pub enum NoDate {
 /// Longer cells are not dates.
 const LENGTH_MAX: usize = 100;
 
-/// English, German, French, Spanish, Italian, Portuguese and Dutch. Three letters or more abbreviate a name.
+/// English, German, French, Spanish, Italian, Portuguese, Dutch, Indonesian, Turkish, Polish and Russian.
+/// Three letters or more abbreviate a name.
 const MONTHS: [&str; 12] = [
-    "january januar jänner janvier enero gennaio janeiro januari",
-    "february februar février fevrier febrero febbraio fevereiro februari",
-    "march märz maerz mrz mars marzo março maart mrt",
-    "april avril abril aprile",
-    "may mai mayo maggio maio mei",
-    "june juni juin junio giugno junho",
-    "july juli juillet julio luglio julho",
-    "august août aout agosto augustus",
-    "september septembre septiembre settembre setembro",
-    "october oktober octobre octubre ottobre outubro",
-    "november novembre noviembre novembro",
-    "december dezember décembre decembre diciembre dicembre dezembro",
+    "january januar jänner janvier enero gennaio janeiro januari ocak stycznia января",
+    "february februar février fevrier febrero febbraio fevereiro februari şubat lutego февраля",
+    "march märz maerz mrz mars marzo março maart mrt maret mart marca марта",
+    "april avril abril aprile nisan kwietnia апреля",
+    "may mai mayo maggio maio mei mayıs maja мая",
+    "june juni juin junio giugno junho haziran czerwca июня",
+    "july juli juillet julio luglio julho temmuz lipca июля",
+    "august août aout agosto augustus agustus agt ağustos sierpnia августа",
+    "september septembre septiembre settembre setembro eylül września сентября",
+    "october oktober octobre octubre ottobre outubro ekim października октября",
+    "november novembre noviembre novembro kasım listopada ноября",
+    "december dezember décembre decembre diciembre dicembre dezembro desember aralık grudnia декабря",
 ];
 const WEEKDAYS: [&str; 7] = [
     "monday montag lundi lunes",
@@ -92,6 +93,22 @@ pub fn parse(value: &str, order: Option<Order>) -> Result<Moment, NoDate> {
     }
     let clock = clock::written(rest.trim()).ok_or(NoDate::Unreadable)?;
     Ok(Moment { date, time: Some(clock.time), zone: clock.zone })
+}
+
+/// Completes a day and month such as `March 17`, `17. März` or `3月17日`, for [`parse`].
+pub fn with_year(value: &str, year: i16) -> String {
+    let value = fold(value);
+    // Vietnamese counts its months
+    if let Some((day, month)) = value.split_once(" tháng ") {
+        let names = ["một", "hai", "ba", "tư", "năm", "sáu", "bảy", "tám", "chín", "mười", "mười một", "mười hai"];
+        let number = names.iter().position(|name| *name == month);
+        return format!("{year}-{}-{day}", number.map_or_else(|| month.to_owned(), |index| (index + 1).to_string()));
+    }
+    match value.split_once(':').and_then(|(start, end)| Some((start.rsplit_once(' ')?, end))) {
+        _ if value.contains(['月', '월']) => format!("{year}年{value}"),
+        Some(((day, hour), minutes)) => format!("{day} {year} {hour}:{minutes}"),
+        None => format!("{value} {year}"),
+    }
 }
 
 /// Whether a cell is a date in some order. A bare number does not count: it is a date only in a column of dates.

@@ -5,6 +5,7 @@
 //! Where a value has two readings, these modules say so and leave the choice to the caller.
 
 mod archive;
+mod bundle;
 pub mod clock;
 pub mod dates;
 mod decode;
@@ -14,6 +15,7 @@ mod sheet;
 pub mod text;
 mod workbook;
 
+pub use self::bundle::read_bundle;
 pub use self::decode::Charset;
 pub use self::sheet::{Row, Sheet};
 

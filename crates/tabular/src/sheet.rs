@@ -37,7 +37,8 @@ impl Row {
         (0..self.width()).map(|column| self.get(column))
     }
 
-    fn filled(&self) -> usize {
+    /// Cells that have a value.
+    pub fn filled(&self) -> usize {
         self.cells().filter(|cell| !cell.is_empty()).count()
     }
 

@@ -22,12 +22,34 @@ pub const SAMPLES_MAX: usize = 400;
 /// It replaces the item with the same account, kind and key.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
+#[expect(clippy::large_enum_variant, reason = "days are the most common items, and a page is short-lived")]
 pub enum Item {
-    Post { post: Box<MeasuredPost>, samples: Vec<Sample>, replies: Option<CountedReplies> },
-    Day { account: AccountId, day: AccountDay, source: Source, read_at: Timestamp },
-    Demographics { demographics: Demographics },
-    State { account: AccountId, state: CollectionState },
-    Settings { account: AccountId, settings: CollectionSettings },
+    Post {
+        post: Box<MeasuredPost>,
+        samples: Vec<Sample>,
+        replies: Option<CountedReplies>,
+        /// Its import was undone. `post` then has no text and no figures, which is what 0.2.0 shows of it.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        removed: bool,
+    },
+    /// A day without figures deletes the stored one.
+    Day {
+        account: AccountId,
+        day: AccountDay,
+        source: Source,
+        read_at: Timestamp,
+    },
+    Demographics {
+        demographics: Demographics,
+    },
+    State {
+        account: AccountId,
+        state: CollectionState,
+    },
+    Settings {
+        account: AccountId,
+        settings: CollectionSettings,
+    },
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

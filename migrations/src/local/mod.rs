@@ -28,13 +28,14 @@ mod m0021_assistant;
 mod m0022_trends;
 mod m0023_analytics;
 mod m0024_automations;
+mod m0025_metric_imports;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 24] = [
+pub const STEPS: [Sql; 25] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -59,6 +60,7 @@ pub const STEPS: [Sql; 24] = [
     m0022_trends::MIGRATION,
     m0023_analytics::MIGRATION,
     m0024_automations::MIGRATION,
+    m0025_metric_imports::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -46,4 +46,10 @@ fn counts_are_exact_and_a_failure_keeps_them() {
     }
     assert!(!notes(&collect(program)).contains(&"failed"));
     assert_eq!(counts(&history(program, &post)), [Some(0), Some(1), Some(1)]);
+
+    // a take-down shows at once, without another collection
+    assert!(history(program, &post)["result"]["deleted_at"].is_null());
+    ask(program, "take_down_post", json!({ "post": post }));
+    assert!(history(program, &post)["result"]["deleted_at"].is_string());
+    assert!(ask(program, "get_insights", json!({ "search": text }))["posts"][0]["deleted_at"].is_string());
 }

@@ -1,6 +1,8 @@
 //! Collecting, sharing and summing up the figures of posts and accounts.
 
 mod bluesky;
+mod exports;
+mod external;
 pub mod large;
 mod mastodon;
 mod reports;

@@ -137,6 +137,36 @@ pub struct AccountDay {
     pub unfollows: Option<u64>,
     /// What happened on this day, on posts of any age.
     pub activity: Figures,
+    /// By how much a count fell on this day, such as after deleted comments. Its `activity` is then 0.
+    #[serde(default, skip_serializing_if = "Figures::is_empty")]
+    pub losses: Figures,
+}
+
+impl AccountDay {
+    /// The day's change of one count, which can be negative.
+    pub fn net(&self, metric: Metric) -> Option<i64> {
+        let lost = self.losses.get(metric).unwrap_or(0);
+        Some(self.activity.get(metric)?.cast_signed().saturating_sub(lost.cast_signed()))
+    }
+
+    pub fn net_engagements(&self) -> Option<i64> {
+        let parts = [Metric::Likes, Metric::Replies, Metric::Reposts, Metric::Quotes, Metric::Saves];
+        let sum = parts.into_iter().filter_map(|metric| self.net(metric)).reduce(i64::saturating_add);
+        sum.or(self.net(Metric::ReportedEngagements))
+    }
+
+    #[must_use]
+    pub fn with_net(self, net: impl Fn(Metric) -> Option<i64>) -> Self {
+        Self {
+            activity: Figures::from_fn(|metric| Some(net(metric)?.max(0).unsigned_abs())),
+            losses: Figures::from_fn(|metric| net(metric).filter(|net| *net < 0).map(i64::unsigned_abs)),
+            ..self
+        }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        *self == Self { day: self.day, ..Self::default() }
+    }
 }
 
 /// One group within one dimension of an account's followers.

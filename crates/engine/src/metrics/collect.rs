@@ -23,6 +23,8 @@ use crate::sessions::NoSession;
 
 /// Pages of posts in one collection.
 const PAGES_MAX: usize = 200;
+/// Posts that one collection asks for by id.
+const UNLISTED_MAX: usize = 100;
 /// How long a note on deleted posts is shown.
 const DELETED_NOTE_S: i64 = 7 * DAY_S;
 
@@ -75,6 +77,27 @@ impl Engine {
 
     pub(super) async fn collection_state(&self, account: &Account) -> Result<CollectionState, ApiError> {
         Ok(self.account_value(account.id, Item::STATE).await?.unwrap_or_default())
+    }
+
+    /// Books the estimated cost of a background look-up that reads the account's latest `posts`. Returns whether the cap allows it.
+    pub(crate) async fn pay_for_look_up(&self, account: &Account, posts: u64) -> Result<bool, ApiError> {
+        let mills = self.adapter(account.network)?.reader().map_or(0, |reader| reader.terms().post_mills * posts);
+        if mills == 0 {
+            return Ok(true);
+        }
+        let _lock = FileLock::take(&self.collection_lock(account)).await?;
+        let (mut state, settings) = (self.collection_state(account).await?, self.collection_settings(account).await?);
+        let (resource, now) = (format!("latest {posts}"), self.now());
+        if spending::is_paid(&state.spending, &resource, now) {
+            return Ok(spending::this_month(&state.spending, now) <= settings.cap_mills);
+        }
+        if spending::affordable(&state.spending, settings.cap_mills, mills, now) == 0 {
+            return Ok(false);
+        }
+        spending::charge(&mut state.spending, &resource, mills, now);
+        let mut changes = Changes::default();
+        changes.value(account.id, Item::STATE, &state, now);
+        self.commit_metrics(changes).await.map(|()| true)
     }
 
     pub(super) async fn collection_settings(&self, account: &Account) -> Result<CollectionSettings, ApiError> {
@@ -146,7 +169,8 @@ impl Run<'_> {
         };
         let since = since.max(oldest);
         if self.posts(&credential, since).await? {
-            self.mark_deleted(since, begun).await?;
+            let unasked = self.read_unlisted(&credential, since, begun).await?;
+            self.mark_deleted(since, begun, &unasked).await?;
         }
         self.note_dropped_metrics();
         (self.state.collected_at, self.state.failures) = (Some(begun), 0);
@@ -218,12 +242,7 @@ impl Run<'_> {
             let read = self.reader.posts(credential, ask, self.engine.now()).await?;
             let page = self.paid(read).await?;
             is_whole &= !page.has_gaps;
-            for post in &page.posts {
-                self.seen.insert(post.remote_id.clone());
-                self.metrics.extend(Metric::ALL.into_iter().filter(|metric| post.figures.get(*metric).is_some()));
-            }
-            let readings = Readings { posts: page.posts, ..Readings::default() };
-            self.engine.store_collected(self.account.id, readings, self.state.collected_at).await?;
+            self.store(page.posts).await?;
             match page.next {
                 None => return Ok(is_whole),
                 // a server that ignores the cursor
@@ -234,7 +253,46 @@ impl Run<'_> {
         Ok(false)
     }
 
-    async fn mark_deleted(&mut self, since: Timestamp, begun: Timestamp) -> Result<(), Stop> {
+    /// Asks by id for the known posts that the list may have hidden. Returns those that are left for a later collection.
+    async fn read_unlisted(
+        &mut self,
+        credential: &Credential,
+        since: Timestamp,
+        begun: Timestamp,
+    ) -> Result<Vec<String>, Stop> {
+        if !self.reader.hides_posts() {
+            return Ok(Vec::new());
+        }
+        let mut ids: Vec<String> = self.unseen(since).await?.into_iter().map(|post| post.remote_id).collect();
+        let published = self.engine.published_to(self.account.id, (since, begun), &BTreeSet::new()).await?;
+        for id in published.into_iter().rev().map(|post| post.remote_id) {
+            if !id.is_empty() && !self.seen.contains(&id) && !ids.contains(&id) {
+                ids.push(id);
+            }
+        }
+        let unasked = ids.split_off(ids.len().min(UNLISTED_MAX));
+        for id in ids {
+            self.allowance()?;
+            let read = self.reader.post(credential, &id, self.engine.now()).await?;
+            if let Some(post) = self.paid(read).await? {
+                self.store(vec![post]).await?;
+            }
+        }
+        Ok(unasked)
+    }
+
+    async fn store(&mut self, posts: Vec<domain::metrics::PostReading>) -> Result<(), Stop> {
+        for post in &posts {
+            self.seen.insert(post.remote_id.clone());
+            self.metrics.extend(Metric::ALL.into_iter().filter(|metric| post.figures.get(*metric).is_some()));
+        }
+        let readings = Readings { posts, ..Readings::default() };
+        self.engine.store_collected(self.account.id, readings, self.state.collected_at).await?;
+        Ok(())
+    }
+
+    /// The stored posts since then that this collection hasn't read.
+    async fn unseen(&self, since: Timestamp) -> Result<Vec<MeasuredPost>, ApiError> {
         let sql = concat!(
             "SELECT ",
             post_columns!(),
@@ -242,8 +300,13 @@ impl Run<'_> {
              AND m.deleted_at IS NULL AND m.remote_id NOT IN (SELECT value FROM json_each(?3))"
         );
         let values = vec![text(self.account.id), since.as_second().into(), json(&self.seen)];
+        self.engine.metric_rows(sql, values, |row| row.post()).await
+    }
+
+    async fn mark_deleted(&mut self, since: Timestamp, begun: Timestamp, unasked: &[String]) -> Result<(), Stop> {
         let _lock = self.engine.lock_metrics().await?;
-        let gone = self.engine.metric_rows(sql, values, |row| row.post()).await?;
+        let mut gone = self.unseen(since).await?;
+        gone.retain(|post| !unasked.contains(&post.remote_id));
         if gone.is_empty() {
             return Ok(());
         }

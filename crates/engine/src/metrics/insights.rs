@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use analytics::definitions::format_name;
 use analytics::schedule::DAY_S;
-use analytics::tally::{self, Sums};
+use analytics::tally::Sums;
 use contract::analytics::{
     AccountGroup, Activity, Compare, Filter, GetInsights, Group, Insights, Interval, Period, Point, PostResult, Sort,
     Totals,
@@ -18,6 +18,7 @@ use domain::network::descriptor::Words;
 use jiff::{Timestamp, ToSpan};
 
 use super::query::{Order, Selection, bad_period, bounds};
+use super::search::{ANY_TIME, patterns};
 use super::sums::{Followers, Slice};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
@@ -114,16 +115,25 @@ impl Engine {
         let interval =
             request.interval.unwrap_or(if days(period) > DAILY_MAX { Interval::Week } else { Interval::Day });
         let (selection, range) = (self.selection(&request.filter).await?, (since, until));
-        let order =
-            Order { sort: request.sort, ascending: request.ascending, age_min_s: None, limit, offset: request.offset };
+        let patterns = &patterns(&request.search);
+        let listed = if patterns.is_empty() { range } else { ANY_TIME };
+        let order = Order {
+            patterns,
+            sort: request.sort,
+            ascending: request.ascending,
+            age_min_s: None,
+            limit,
+            offset: request.offset,
+        };
         let without_youtube = self.without_youtube(&selection, &request.filter).await?;
         let summed = without_youtube.as_ref().unwrap_or(&selection);
         // each query has a connection of its own
-        let (mut now, before, mut slices, posts, (best, worst)) = futures::try_join!(
+        let (mut now, before, mut slices, posts, found, (best, worst)) = futures::try_join!(
             Box::pin(self.course(summed, &request.filter, period, interval)),
             Box::pin(self.course(summed, &request.filter, previous_period, interval)),
             Box::pin(self.slices(&selection, range)),
-            Box::pin(self.sorted_results(&selection, range, order)),
+            Box::pin(self.sorted_results(&selection, listed, order)),
+            Box::pin(self.count_found(&selection, patterns)),
             Box::pin(self.ranked(&selection, range, request.rank_by.unwrap_or(Sort::Engagements))),
         )?;
         let (accounts, audiences) = (self.accounts().await?, self.documents::<Audience>().await?);
@@ -195,6 +205,7 @@ impl Engine {
             best,
             worst,
             posts,
+            found,
             sources,
             definitions: self.metric_definitions(),
         })
@@ -235,13 +246,16 @@ impl Engine {
         let of_accounts = self.account_sums(&accounts, &past).await?;
         let followers = self.followers_in(&accounts, period).await?;
 
-        let (mut all, mut activity, mut series) = (Sums::default(), Activity::default(), Vec::new());
+        // a day's loss shows as 0 in the series, but counts in the total
+        let whole = past.first().zip(past.last()).map(|(first, last)| Period { from: first.from, to: last.to });
+        let whole = self.account_sums(&accounts, whole.as_slice()).await?;
+        let activity = whole.get(&0).map_or_else(Activity::default, |whole| whole.activity);
+
+        let (mut all, mut series) = (Sums::default(), Vec::new());
         for (position, bucket) in (0_u64..).zip(&buckets) {
             let posts = of_posts.get(&position).copied().unwrap_or_default();
             let own = of_accounts.get(&position).copied().unwrap_or_default();
             all.add(&posts);
-            activity.views = tally::add(activity.views, own.activity.views);
-            activity.engagements = tally::add(activity.engagements, own.activity.engagements);
             series.push(Point {
                 day: bucket.from,
                 summary: posts.summary(),
@@ -266,7 +280,7 @@ impl Engine {
         range: (Timestamp, Timestamp),
         sort: Sort,
     ) -> Result<(Vec<PostResult>, Vec<PostResult>), ApiError> {
-        let order = Order { sort, ascending: false, age_min_s: None, limit: RANKED, offset: 0 };
+        let order = Order { patterns: &[], sort, ascending: false, age_min_s: None, limit: RANKED, offset: 0 };
         let mut best = self.sorted_results(selection, range, order).await?;
         best.retain(|post| has_figure(post, sort));
         let order = Order { ascending: true, age_min_s: Some(DAY_S), ..order };

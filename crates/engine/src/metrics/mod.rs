@@ -2,10 +2,13 @@
 
 mod background;
 mod collect;
+mod edit;
 mod history;
+mod imports;
 mod insights;
 mod link;
 mod query;
+mod search;
 mod share;
 mod status;
 mod sums;
@@ -20,7 +23,7 @@ use domain::network::descriptor::Words;
 pub(crate) use self::background::keep;
 pub(crate) use self::share::share_quietly;
 pub(crate) use self::tables::{Changes, StoredDay};
-pub(crate) use self::write::{Readings, Tally};
+pub(crate) use self::write::{Import, Readings};
 use crate::engine::Engine;
 
 impl Engine {

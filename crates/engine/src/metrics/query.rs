@@ -14,6 +14,7 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use store::bulk::Cell;
 
+use super::search::{ANY_TIME, has_words};
 use super::tables::{json, post_columns, text};
 use crate::engine::Engine;
 use crate::errors::storage;
@@ -50,7 +51,7 @@ macro_rules! results {
 
 pub(super) use {in_period, selected};
 
-/// Values 9 to 13: the sort key, its sign, the least age at the last reading, limit and offset.
+/// Values 9 to 14: the sort key, its sign, the least age at the last reading, limit, offset and search patterns.
 const SORTED: &str = results!(
     " FROM (SELECT m.rowid AS n, m.published_at AS at, ?10 * CASE ?9 \
        WHEN 'published' THEN m.published_at WHEN 'views' THEN m.views WHEN 'engagements' THEN m.engagements \
@@ -58,6 +59,7 @@ const SORTED: &str = results!(
        WHEN 'saves' THEN m.saves WHEN 'clicks' THEN m.clicks WHEN 'rate_by_views' THEN 1.0 * m.engagements / m.views \
        WHEN 'rate_by_followers' THEN 1.0 * m.engagements / m.followers END AS figure",
     in_period!(),
+    has_words!("?14"),
     " AND (?11 IS NULL OR m.read_at - m.published_at >= ?11) \
        ORDER BY figure NULLS LAST, at DESC, n LIMIT ?12 OFFSET ?13) page \
      CROSS JOIN bulk_metric_post m ON m.rowid = page.n LEFT JOIN post p ON p.id = m.post \
@@ -87,7 +89,9 @@ impl Selection {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Order {
+pub(super) struct Order<'a> {
+    /// See [`super::search::patterns`].
+    pub patterns: &'a [String],
     pub sort: Sort,
     pub ascending: bool,
     pub age_min_s: Option<i64>,
@@ -179,19 +183,19 @@ impl Engine {
     pub(crate) async fn results_of_post(&self, post: PostId) -> Result<Vec<PostResult>, ApiError> {
         let sql =
             results!(" FROM bulk_metric_post m LEFT JOIN post p ON p.id = m.post WHERE m.post = ?1 ORDER BY m.account");
-        self.results(sql, vec![text(post)]).await
+        self.mark_taken_down(self.results(sql, vec![text(post)]).await?).await
     }
 
     pub(super) async fn result(&self, id: MeasuredId) -> Result<Option<PostResult>, ApiError> {
         let sql = results!(" FROM bulk_metric_post m LEFT JOIN post p ON p.id = m.post WHERE m.id = ?1");
-        Ok(self.results(sql, vec![text(id)]).await?.pop())
+        Ok(self.mark_taken_down(self.results(sql, vec![text(id)]).await?).await?.pop())
     }
 
     pub(super) async fn sorted_results(
         &self,
         selection: &Selection,
         range: (Timestamp, Timestamp),
-        order: Order,
+        order: Order<'_>,
     ) -> Result<Vec<PostResult>, ApiError> {
         let key = serde_json::to_value(order.sort).unwrap_or_default();
         let sign: i64 = if order.ascending { 1 } else { -1 };
@@ -202,8 +206,36 @@ impl Engine {
             order.age_min_s.into(),
             i64::from(order.limit).into(),
             i64::from(order.offset).into(),
+            json(&order.patterns),
         ]);
-        self.results(SORTED, values).await
+        self.mark_taken_down(self.results(SORTED, values).await?).await
+    }
+
+    /// How many posts of any date match. `None` without patterns.
+    pub(super) async fn count_found(
+        &self,
+        selection: &Selection,
+        patterns: &[String],
+    ) -> Result<Option<u64>, ApiError> {
+        if patterns.is_empty() {
+            return Ok(None);
+        }
+        let mut values = selection.within(ANY_TIME);
+        values.push(json(&patterns));
+        let sql = concat!("SELECT count(*)", in_period!(), has_words!("?9"));
+        Ok(self.metric_rows(sql, values, |row| row.total()).await?.pop())
+    }
+
+    /// A delivery knows of a take-down at once. Collection notices it later, or never.
+    async fn mark_taken_down(&self, mut results: Vec<PostResult>) -> Result<Vec<PostResult>, ApiError> {
+        let posts: Vec<PostId> = results.iter().filter_map(|result| result.measured.post).collect();
+        let mut jobs = self.store.jobs_of_posts(&posts).await.map_err(|error| storage(&error))?;
+        jobs.retain(|job| job.taken_down_at.is_some());
+        for PostResult { measured, .. } in &mut results {
+            let job = jobs.iter().find(|job| Some(job.post) == measured.post && job.account == measured.account);
+            measured.deleted_at = job.and_then(|job| job.taken_down_at).or(measured.deleted_at);
+        }
+        Ok(results)
     }
 
     async fn results(&self, sql: &'static str, values: Vec<Cell>) -> Result<Vec<PostResult>, ApiError> {

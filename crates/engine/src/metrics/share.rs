@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use analytics::merge;
 use contract::{ApiError, Code, Origin, Tag};
 use domain::id::{AccountId, MeasuredId};
-use domain::metrics::{Demographics, MeasuredPost, Sample};
+use domain::metrics::{AccountDay, Demographics, MeasuredPost, PostReading, Sample, Source};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -13,6 +13,7 @@ use serde_json::Value;
 use store::bulk::{Batch, Cell};
 use wire::metrics::{CountedReplies, ITEMS_MAX, Item, MetricsPage, PAGE_BYTES, PullMetrics, PushMetrics, SAMPLES_MAX};
 
+use super::imports::{EDITS, IMPORTS, ORPHANED, UNDONE};
 use super::tables::{ACCOUNTS, Changes, DAYS, POSTS, REPLIES, SAMPLES, StoredDay, UNSENT, json, text};
 use crate::engine::Engine;
 use crate::errors::{internal, storage};
@@ -109,9 +110,17 @@ async fn receive(engine: &Engine, items: Vec<Item>) -> Result<Changes, ApiError>
     let (mut changes, now) = (Changes::default(), engine.now());
     for item in items {
         let is_unsent = unsent.contains(&(item.account(), item.kind().to_owned(), item.key()));
+        let undone = if is_unsent { engine.undone_edits(item.account(), &item.key()).await? } else { Vec::new() };
         match item {
-            Item::Post { post, samples, replies } => {
-                let theirs = merge::clean_post(&post);
+            Item::Post { post, removed: true, .. } => {
+                let is_imported = |ours: &MeasuredPost| ours.account == post.account && ours.source == Source::Import;
+                if !is_unsent && local.get(&post.id).is_some_and(is_imported) {
+                    changes.remove_post(post.account, post.id);
+                }
+            }
+            Item::Post { post, samples, replies, removed: false } => {
+                let theirs = undone.iter().try_fold(merge::clean_post(&post), |post, edit| edit.undo_post(Some(post)));
+                let Some(theirs) = theirs else { continue };
                 let post = match local.get(&theirs.id) {
                     // an item never changes another account's post
                     Some(ours) if ours.account != theirs.account => continue,
@@ -127,7 +136,8 @@ async fn receive(engine: &Engine, items: Vec<Item>) -> Result<Changes, ApiError>
                 }
             }
             Item::Day { account, day, source, read_at } => {
-                let mut day = merge::clean_day(&day);
+                let theirs = StoredDay { day: merge::clean_day(&day), source, read_at };
+                let StoredDay { mut day, source, read_at } = undone.iter().fold(theirs, |day, edit| edit.undo_day(day));
                 if is_unsent && let Some(ours) = engine.account_days(account, day.day, day.day).await?.first() {
                     day = merge::day(&day, ours);
                 }
@@ -162,6 +172,9 @@ async fn forget_hidden(engine: &Engine, page: &MetricsPage) -> Result<(), ApiErr
     batch.delete(&SAMPLES, by_id, vec![json(&posts)]);
     batch.delete(&REPLIES, by_id, vec![json(&posts)]);
     batch.delete(&DAYS, by_account, vec![json(&hidden)]);
+    batch.delete(&IMPORTS, by_account, vec![json(&hidden)]);
+    batch.delete(&EDITS, ORPHANED, Vec::new());
+    batch.delete(&EDITS, "key IN (SELECT value FROM json_each(?))", vec![json(&posts)]);
     batch.delete(&ACCOUNTS, by_account, vec![json(&hidden)]);
     engine.store.bulk_commit(batch).await.map_err(|error| storage(&error))
 }
@@ -183,6 +196,7 @@ async fn forget_expired(engine: &Engine, kept_since: Option<Timestamp>) -> Resul
     batch.delete(&SAMPLES, of_expired, before());
     batch.delete(&REPLIES, of_expired, before());
     batch.delete(&POSTS, "published_at < ?", before());
+    batch.delete(&EDITS, "at < ?", before());
     batch.delete(&DAYS, "day <= ?", until_day());
     engine.store.bulk_commit(batch).await.map_err(|error| storage(&error))?;
     engine.announce(&[Tag::Metrics], Origin::Scheduler);
@@ -211,6 +225,9 @@ async fn push(engine: &Engine, team: &Team) -> Result<(), ApiError> {
             }
         }
         if sent.is_empty() {
+            let pushed = "NOT EXISTS (SELECT 1 FROM bulk_metric_unsent u WHERE u.account = bulk_metric_undone.account \
+                AND u.kind = bulk_metric_undone.kind AND u.key = bulk_metric_undone.key)";
+            engine.store.bulk_delete(&UNDONE, pushed, Vec::new()).await.map_err(|error| storage(&error))?;
             return Ok(());
         }
         let push = PushMetrics { items };
@@ -232,19 +249,36 @@ async fn load(engine: &Engine, unsent: &Unsent) -> Result<Option<Item>, ApiError
     Ok(match unsent.kind.as_str() {
         Item::POST => {
             let Ok(id) = unsent.key.parse::<MeasuredId>() else { return Ok(None) };
-            let Some(post) = engine.measured_posts(&[id]).await?.pop() else { return Ok(None) };
+            let Some(post) = engine.measured_posts(&[id]).await?.pop() else {
+                let Some(edit) = engine.undone_edits(account, &unsent.key).await?.pop() else { return Ok(None) };
+                let published_at = Timestamp::from_second(edit.at).unwrap_or_default();
+                let blank = PostReading { published_at, ..PostReading::default() };
+                let blank = merge::new_post(id, account, &blank, Source::Import, published_at);
+                let post = Box::new(MeasuredPost { post: edit.post, ..blank });
+                return Ok(Some(Item::Post { post, samples: Vec::new(), replies: None, removed: true }));
+            };
             let mut samples = engine.metric_samples(id).await?;
             let samples = samples.split_off(samples.len().saturating_sub(SAMPLES_MAX));
-            Some(Item::Post { post: Box::new(post), samples, replies: engine.stored_replies(id).await? })
+            Some(Item::Post {
+                post: Box::new(post),
+                samples,
+                replies: engine.stored_replies(id).await?,
+                removed: false,
+            })
         }
         Item::DAY => {
             let Ok(day) = unsent.key.parse::<Date>() else { return Ok(None) };
             let stored = engine.stored_days(account, day, day).await?.pop();
+            if stored.is_none() && !engine.undone_edits(account, &unsent.key).await?.is_empty() {
+                let day = AccountDay { day, ..AccountDay::default() };
+                return Ok(Some(Item::Day { account, day, source: Source::Import, read_at: engine.now() }));
+            }
             stored.map(|StoredDay { day, source, read_at }| Item::Day { account, day, source, read_at })
         }
-        Item::DEMOGRAPHICS => {
-            engine.demographics(account).await?.map(|demographics| Item::Demographics { demographics })
-        }
+        Item::DEMOGRAPHICS => engine
+            .account_value(account, Item::DEMOGRAPHICS)
+            .await?
+            .map(|demographics| Item::Demographics { demographics }),
         Item::STATE => engine.account_value(account, Item::STATE).await?.map(|state| Item::State { account, state }),
         Item::SETTINGS => {
             engine.account_value(account, Item::SETTINGS).await?.map(|settings| Item::Settings { account, settings })

@@ -129,7 +129,7 @@ impl Engine {
                FROM b CROSS JOIN a), \
              gained AS (SELECT b.n, sum(d.views) AS views, sum(d.engagements) AS engagements FROM b CROSS JOIN a \
                CROSS JOIN bulk_metric_day d ON d.account = a.id AND d.day BETWEEN b.since AND b.until GROUP BY b.n) \
-             SELECT f.n, f.followers, f.accounts, gained.views, gained.engagements \
+             SELECT f.n, f.followers, f.accounts, max(gained.views, 0), max(gained.engagements, 0) \
              FROM (SELECT n, sum(followers) AS followers, count(followers) AS accounts FROM known GROUP BY n) f \
              LEFT JOIN gained ON gained.n = f.n";
         let rows = self.metric_rows(sql, vec![json(&accounts), json(&periods)], |row| {

@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use store::bulk::{Batch, Cell, Row, Table};
 use wire::metrics::{CountedReplies, Item};
 
+use super::imports::Journal;
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::locks::FileLock;
@@ -136,6 +137,10 @@ impl Columns<'_> {
         self.maybe()?.ok_or_else(damaged)
     }
 
+    pub(super) fn json<T: DeserializeOwned>(&mut self) -> Result<T, ApiError> {
+        serde_json::from_str(&self.text()?).map_err(|_| damaged())
+    }
+
     /// The `labels` column of the table of posts.
     pub(super) fn labels(&mut self) -> Result<Vec<String>, ApiError> {
         Ok(self.text()?.lines().filter(|label| !label.is_empty()).map(str::to_owned).collect())
@@ -196,6 +201,9 @@ pub(crate) struct Changes {
     accounts: Vec<Vec<Cell>>,
     /// The items that these rows belong to.
     items: Vec<Vec<Cell>>,
+    removed_posts: Vec<MeasuredId>,
+    removed_days: Vec<(AccountId, Date)>,
+    pub journal: Journal,
 }
 
 impl Changes {
@@ -225,6 +233,12 @@ impl Changes {
         self.item(post.account, Item::POST, post.id);
     }
 
+    /// For imported posts, which have no samples and no replies.
+    pub(super) fn remove_post(&mut self, account: AccountId, id: MeasuredId) {
+        self.removed_posts.push(id);
+        self.item(account, Item::POST, id);
+    }
+
     /// It is shared with its post.
     pub(crate) fn sample(&mut self, id: MeasuredId, sample: &Sample) {
         self.samples.push(row([text(id), sample.at.as_second().into()], &sample.figures));
@@ -239,8 +253,14 @@ impl Changes {
         self.item(post.account, Item::POST, post.id);
     }
 
+    /// A day without figures is deleted.
     pub(crate) fn day(&mut self, account: AccountId, stored: &StoredDay) {
         let day = &stored.day;
+        self.item(account, Item::DAY, day.day);
+        if day.is_empty() {
+            self.removed_days.push((account, day.day));
+            return;
+        }
         let first: [Cell; 8] = [
             text(account),
             text(day.day),
@@ -249,10 +269,9 @@ impl Changes {
             count(day.followers),
             count(day.follows),
             count(day.unfollows),
-            count(day.activity.engagements()),
+            day.net_engagements().into(),
         ];
-        self.days.push(row(first, &day.activity));
-        self.item(account, Item::DAY, day.day);
+        self.days.push(first.into_iter().chain(Metric::ALL.map(|metric| Cell::from(day.net(metric)))).collect());
     }
 
     /// `kind` is one of the kinds of [`Item`] of which an account has one.
@@ -267,6 +286,14 @@ impl Changes {
 
     pub(super) fn into_batch(self, to_share: bool) -> Batch {
         let mut batch = Batch::default();
+        if !self.removed_posts.is_empty() {
+            batch.delete(&POSTS, "id IN (SELECT value FROM json_each(?))", vec![json(&self.removed_posts)]);
+        }
+        if !self.removed_days.is_empty() {
+            let listed = "(account, day) IN (SELECT value ->> 0, value ->> 1 FROM json_each(?))";
+            batch.delete(&DAYS, listed, vec![json(&self.removed_days)]);
+        }
+        self.journal.write(&mut batch, to_share);
         batch.put(&POSTS, self.posts);
         batch.put(&SAMPLES, self.samples);
         batch.put(&DAYS, self.days);
@@ -343,8 +370,13 @@ impl Engine {
                 followers: row.count()?,
                 follows: row.count()?,
                 unfollows: row.count()?,
-                activity: row.figures()?,
+                ..AccountDay::default()
             };
+            let mut net = [None; Metric::ALL.len()];
+            for change in &mut net {
+                *change = row.number()?;
+            }
+            let day = day.with_net(|metric| *net.get(metric as usize)?);
             Ok(StoredDay { day, source: row.source()?, read_at: row.time()? })
         });
         rows.await
@@ -372,6 +404,7 @@ impl Engine {
     }
 
     pub(crate) async fn demographics(&self, account: AccountId) -> Result<Option<Demographics>, ApiError> {
-        self.account_value(account, Item::DEMOGRAPHICS).await
+        let stored: Option<Demographics> = self.account_value(account, Item::DEMOGRAPHICS).await?;
+        Ok(stored.filter(|stored| !stored.groups.is_empty()))
     }
 }

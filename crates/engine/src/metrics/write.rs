@@ -5,19 +5,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use analytics::matching::{self, Clues, DATE_TOLERANCE_S, Links};
 use analytics::merge::{self, Gain};
 use analytics::schedule;
-use contract::{ApiError, Code, Origin, Tag};
+pub(super) use contract::metrics_import::Changes as Tally;
+use contract::metrics_import::MetricsImport;
+use contract::{ApiError, Origin, Tag};
 use domain::Key;
 use domain::id::{AccountId, MeasuredId};
 use domain::job::plus;
 use domain::metrics::{AccountDay, Demographic, Demographics, MeasuredPost, PostReading, Sample, Source};
-use domain::team::Right;
 use jiff::Timestamp;
 use jiff::civil::Date;
+use uuid::Uuid;
 use wire::metrics::Item;
 
+use super::edit::Edit;
 use super::link::clues;
 use super::tables::{Changes, StoredDay, post_columns, text};
 use crate::engine::Engine;
+use crate::transfers::Transfer;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Readings {
@@ -26,11 +30,13 @@ pub(crate) struct Readings {
     pub demographics: Vec<Demographic>,
 }
 
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Tally {
-    pub new: u64,
-    pub changed: u64,
-    pub same: u64,
+#[derive(Debug, Default)]
+pub(crate) struct Import {
+    /// The file's name.
+    pub name: String,
+    pub readings: Readings,
+    /// They are removed if an earlier import stored them as posts.
+    pub replies: Vec<PostReading>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -40,18 +46,18 @@ pub(crate) struct Stored {
     pub demographics: Tally,
     /// Posts that were published in Sendoff.
     pub linked: u64,
+    pub replies_removed: u64,
+    pub import: Option<Uuid>,
 }
 
-impl Tally {
-    /// Returns whether there is something to write.
-    fn count<T: PartialEq>(&mut self, before: Option<&T>, after: &T) -> bool {
-        match before {
-            None => self.new += 1,
-            Some(before) if before == after => self.same += 1,
-            Some(_) => self.changed += 1,
-        }
-        before != Some(after)
+/// Returns whether there is something to write.
+fn count<T: PartialEq>(tally: &mut Tally, before: Option<&T>, after: &T) -> bool {
+    match before {
+        None => tally.new += 1,
+        Some(before) if before == after => tally.same += 1,
+        Some(_) => tally.changed += 1,
     }
+    before != Some(after)
 }
 
 /// One call's work on one account.
@@ -65,6 +71,7 @@ struct Writer<'a> {
     collected_at: Option<Timestamp>,
     changes: Changes,
     stored: Stored,
+    transfer: Option<&'a Transfer>,
 }
 
 impl Engine {
@@ -72,20 +79,29 @@ impl Engine {
     pub(crate) async fn import_readings(
         &self,
         account: AccountId,
-        readings: Readings,
+        file: Import,
         dry_run: bool,
+        transfer: &Transfer,
     ) -> Result<Stored, ApiError> {
         self.record(Key::Account(account)).await?;
-        if self.team.is_some() && !(self.may(Right::Content).await? || self.may(Right::Accounts).await?) {
-            return Err(ApiError::new(Code::Forbidden, "Your role can’t import figures."));
-        }
-        let _lock = self.lock_metrics().await?;
-        let writer = Box::pin(Writer::new(self, account, Source::Import, None).take(readings)).await?;
-        if !dry_run && !writer.changes.is_empty() {
-            self.commit_metrics(writer.changes).await?;
+        self.require_importer().await?;
+        let _lock = tokio::select! {
+            lock = self.lock_metrics() => lock?,
+            stopped = transfer.stopped() => return Err(stopped),
+        };
+        let mut writer = Writer { transfer: Some(transfer), ..Writer::new(self, account, Source::Import, None) };
+        writer.stored.import = if dry_run { None } else { Some(self.fresh_id()?) };
+        Box::pin(writer.remove_replies(&file.replies)).await?;
+        let Writer { mut changes, mut stored, now, .. } = Box::pin(writer.take(file.readings)).await?;
+        transfer.wanted()?;
+        stored.import = stored.import.filter(|_| !changes.is_empty());
+        if let Stored { import: Some(id), posts, days, demographics, .. } = stored {
+            transfer.expect(0);
+            changes.journal.import(MetricsImport { id, account, name: file.name, at: now, posts, days, demographics });
+            self.commit_metrics(changes).await?;
             self.announce(&[Tag::Metrics], Origin::Scheduler);
         }
-        Ok(writer.stored)
+        Ok(stored)
     }
 
     /// `collected_at` is the end of the collection before this one.
@@ -104,7 +120,16 @@ impl Engine {
 impl<'a> Writer<'a> {
     fn new(engine: &'a Engine, account: AccountId, source: Source, collected_at: Option<Timestamp>) -> Self {
         let now = merge::whole_second(engine.now());
-        Self { engine, account, source, now, collected_at, changes: Changes::default(), stored: Stored::default() }
+        Self {
+            engine,
+            account,
+            source,
+            now,
+            collected_at,
+            changes: Changes::default(),
+            stored: Stored::default(),
+            transfer: None,
+        }
     }
 
     async fn take(mut self, readings: Readings) -> Result<Self, ApiError> {
@@ -112,6 +137,29 @@ impl<'a> Writer<'a> {
         self.days(&readings.days, &gain).await?;
         self.demographics(&readings.demographics).await?;
         Ok(self)
+    }
+
+    /// Reports progress, and lets the request to cancel run.
+    async fn step(&self) -> Result<(), ApiError> {
+        let Some(transfer) = self.transfer else { return Ok(()) };
+        transfer.step();
+        tokio::task::coop::consume_budget().await;
+        transfer.wanted()
+    }
+
+    async fn remove_replies(&mut self, replies: &[PostReading]) -> Result<(), ApiError> {
+        let (mut stored, ids) = self.identify(replies).await?;
+        for (id, reply) in ids.into_iter().zip(replies) {
+            let is_only_imported = |post: &MeasuredPost| post.source == Source::Import && post.post.is_none();
+            let Some(post) = stored.remove(&id).filter(is_only_imported) else { continue };
+            self.stored.replies_removed += 1;
+            if let Some(import) = self.stored.import {
+                self.changes.remove_post(self.account, id);
+                self.changes.journal.edit(import, Item::POST, id, &Edit::of_removal(&post));
+                self.changes.journal.undone(self.account, Item::POST, id, &Edit::of_post(None, &post, reply));
+            }
+        }
+        Ok(())
     }
 
     /// The stored posts that the readings may be, and each reading's id.
@@ -162,23 +210,28 @@ impl<'a> Writer<'a> {
                 .and_modify(|post| merge::update_post(post, reading, self.source, self.now))
                 .or_insert_with(|| merge::new_post(*id, self.account, reading, self.source, self.now));
         }
+        let given: BTreeMap<MeasuredId, &PostReading> = ids.iter().copied().zip(&cleaned).collect();
         let read: BTreeSet<MeasuredId> = ids.into_iter().collect();
         self.engine.link_posts(self.account, &mut after, &read).await?;
         let (followers, zone) = (self.followers(&readings.days).await?, self.engine.metric_zone());
-        for mut post in after.into_values().filter(|post| read.contains(&post.id)) {
+        for mut post in after.into_values() {
+            let Some(reading) = given.get(&post.id) else { continue };
+            self.step().await?;
             let old = before.get(&post.id);
             let day = zone.to_datetime(post.published_at).date();
             post.followers = post.followers.or_else(|| merge::followers_on(&followers, day));
             self.stored.linked += u64::from(post.post.is_some());
-            if !self.stored.posts.count(old, &post) {
-                continue;
+            if count(&mut self.stored.posts, old, &post) {
+                if self.source == Source::Api {
+                    self.sample(old.filter(|old| old.source == Source::Api), &post, &mut gain);
+                } else if post.source != Source::Api {
+                    post.read_at = self.now;
+                }
+                self.changes.post(&post);
             }
-            if self.source == Source::Api {
-                self.sample(old.filter(|old| old.source == Source::Api), &post, &mut gain);
-            } else if post.source != Source::Api {
-                post.read_at = self.now;
+            if let Some(import) = self.stored.import {
+                self.changes.journal.edit(import, Item::POST, post.id, &Edit::of_post(old, &post, reading));
             }
-            self.changes.post(&post);
         }
         Ok(gain)
     }
@@ -218,9 +271,16 @@ impl<'a> Writer<'a> {
             after.entry(day.day).and_modify(|stored| *stored = merge::day(stored, day));
         }
         after.entry(today).and_modify(|stored| stored.activity = gain.added_to(&stored.activity));
+        let given: BTreeMap<Date, &AccountDay> = new.iter().map(|day| (day.day, day)).collect();
         for day in after.into_values() {
-            if self.stored.days.count(before.get(&day.day).map(|old| &old.day), &day) {
-                self.changes.day(self.account, &StoredDay { day, source: self.source, read_at: self.now });
+            self.step().await?;
+            let (old, fresh) = (before.get(&day.day), StoredDay { day, source: self.source, read_at: self.now });
+            if count(&mut self.stored.days, old.map(|old| &old.day), &day) {
+                self.changes.day(self.account, &fresh);
+            }
+            if let (Some(import), Some(given)) = (self.stored.import, given.get(&day.day)) {
+                let stored = old.filter(|old| old.day == day).unwrap_or(&fresh);
+                self.changes.journal.edit(import, Item::DAY, day.day, &Edit::of_day(old, stored, given));
             }
         }
         Ok(())
@@ -230,15 +290,21 @@ impl<'a> Writer<'a> {
         if new.is_empty() {
             return Ok(());
         }
-        let before = self.engine.demographics(self.account).await?.map(|stored| stored.groups).unwrap_or_default();
-        for group in merge::demographics(&[], new) {
+        let stored = self.engine.demographics(self.account).await?;
+        let before = stored.as_ref().map(|stored| stored.groups.as_slice()).unwrap_or_default();
+        let given = merge::demographics(&[], new);
+        for group in &given {
             let old = before.iter().find(|old| (&old.dimension, &old.value) == (&group.dimension, &group.value));
-            self.stored.demographics.count(old, &group);
+            count(&mut self.stored.demographics, old, group);
         }
-        let groups = merge::demographics(&before, new);
-        if groups != before {
-            let after = Demographics { account: self.account, source: self.source, read_at: self.now, groups };
+        let groups = merge::demographics(before, new);
+        let after = Demographics { account: self.account, source: self.source, read_at: self.now, groups };
+        if after.groups != before {
             self.changes.value(self.account, Item::DEMOGRAPHICS, &after, self.now);
+        }
+        if let Some(import) = self.stored.import {
+            let edit = Edit::of_demographics(stored.as_ref(), &after, &given);
+            self.changes.journal.edit(import, Item::DEMOGRAPHICS, "", &edit);
         }
         Ok(())
     }

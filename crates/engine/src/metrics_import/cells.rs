@@ -5,27 +5,57 @@ use domain::metrics::{Figures, Format};
 use tabular::numbers::{self, Decimal};
 use tabular::text::{fold, key};
 
-/// `None` where the network has no figure. A count is a whole number, which settles whether `1,200` has decimals.
+/// The network has no figure.
+pub(super) fn is_missing(value: &str) -> bool {
+    matches!(value, "" | "-")
+        || (value.len() < 16
+            && matches!(
+                key(value).as_str(),
+                "" | "na" | "nan" | "null" | "none" | "undefined" | "notavailable" | "ka" | "nv"
+            ))
+}
+
+pub(super) fn is_number(value: &str) -> bool {
+    value.len() < 40 && numbers::parse(value.trim_start_matches('<'), None) != Err(numbers::NoNumber::Unreadable)
+}
+
 pub(super) fn count(value: &str) -> Result<Option<u64>, SkipReason> {
-    if matches!(key(value).as_str(), "" | "na" | "null" | "none" | "ka" | "nv") {
+    change(value)?.map(|count| u64::try_from(count).map_err(|_| SkipReason::NotACount)).transpose()
+}
+
+/// A count that can be negative. It is a whole number, which settles whether `1,200` has decimals.
+pub(super) fn change(value: &str) -> Result<Option<i64>, SkipReason> {
+    if let Ok(plain) = value.parse::<i32>() {
+        return Ok(Some(plain.into()));
+    }
+    if is_missing(value) {
         return Ok(None);
     }
+    // spreadsheets mark a number that is stored as text
+    let value = value.trim_start_matches(['\'', '=']).trim_matches('"');
     let readings =
         [Decimal::Point, Decimal::Comma].into_iter().filter_map(|sign| numbers::parse(value, Some(sign)).ok());
-    let is_count =
-        |number: &f64| (0.0..=Figures::COUNT_MAX as f64).contains(number) && (number - number.round()).abs() < 1e-6;
-    let counts = readings.filter(is_count).map(|number| number.round() as u64);
+    let is_count = |number: &f64| {
+        (0.0..=Figures::COUNT_MAX as f64).contains(&number.abs()) && (number - number.round()).abs() < 1e-6
+    };
+    let counts = readings.filter(is_count).map(|number| number.round() as i64);
     // before an exponent or a suffix such as K, the mark is a decimal one
-    let count = if value.contains(char::is_alphabetic) { counts.min() } else { counts.max() };
+    let count = if value.contains(char::is_alphabetic) {
+        counts.min_by_key(|count| count.abs())
+    } else {
+        counts.max_by_key(|count| count.abs())
+    };
     count.filter(|_| !value.contains('%')).map(Some).ok_or(SkipReason::NotACount)
 }
 
-/// A fraction from 0 to 1, and whether the file said "less than".
-pub(super) fn share(value: &str) -> Result<(f64, bool), SkipReason> {
+/// A fraction from 0 to 1, and whether the file said "less than". `whole` is what stands for 100% in a bare number.
+pub(super) fn share(value: &str, whole: f64) -> Result<(f64, bool), SkipReason> {
     let number = value.trim_start_matches(['<', ' ']);
-    let mut readings =
+    let whole = if value.contains('%') { 1.0 } else { whole };
+    let readings =
         [Decimal::Point, Decimal::Comma].into_iter().filter_map(|sign| numbers::parse(number, Some(sign)).ok());
-    let share = readings.find(|share| (0.0..=1.0).contains(share)).ok_or(SkipReason::NotAShare)?;
+    let share =
+        readings.map(|share| share / whole).find(|share| (0.0..=1.0).contains(share)).ok_or(SkipReason::NotAShare)?;
     Ok((share, value.starts_with('<')))
 }
 
@@ -35,9 +65,12 @@ pub(super) fn link(value: &str) -> String {
     url.map(String::from).unwrap_or_default()
 }
 
-/// Spreadsheets round long numbers, so the id in a link to X is preferred, and one like `1.8E+18` is dropped.
+/// Spreadsheets round long numbers, so the id in a link to X or TikTok is preferred, and one like `1.8E+18` is dropped.
 pub(super) fn post_id(value: &str, link: &str) -> String {
-    let in_link = link.split_once("/status/").and_then(|(_, rest)| rest.split(['/', '?', '#']).next());
+    let in_link = link
+        .split_once("/status/")
+        .or_else(|| link.split_once("tiktok.com/")?.1.split_once("/video/"))
+        .and_then(|(_, rest)| rest.split(['/', '?', '#']).next());
     let value = value.trim_matches(['\'', '"', '=']);
     let is_rounded = fold(value).contains("e+") || (value.len() > 15 && value.ends_with("000"));
     in_link.unwrap_or(if is_rounded { "" } else { value }).to_owned()
@@ -46,9 +79,23 @@ pub(super) fn post_id(value: &str, link: &str) -> String {
 pub(super) fn format(value: &str) -> Format {
     let value = fold(value);
     let words: [(Format, &[&str]); 5] = [
-        (Format::Carousel, &["carousel", "karussell", "carrousel", "album", "document"]),
-        (Format::Video, &["video", "vidéo", "reel", "live"]),
-        (Format::Image, &["image", "photo", "foto", "bild"]),
+        (
+            Format::Carousel,
+            &[
+                "carousel",
+                "karussell",
+                "carrousel",
+                "carrossel",
+                "carrusel",
+                "secuencia",
+                "carosello",
+                "カルーセル",
+                "album",
+                "document",
+            ],
+        ),
+        (Format::Video, &["video", "vidéo", "vídeo", "動画", "リール", "reel", "live"]),
+        (Format::Image, &["image", "photo", "foto", "bild", "immagine", "画像", "写真"]),
         (Format::Poll, &["poll", "umfrage"]),
         (Format::Text, &["text", "status", "link"]),
     ];
@@ -56,18 +103,6 @@ pub(super) fn format(value: &str) -> Format {
         .into_iter()
         .find(|(_, words)| words.iter().any(|word| value.contains(word)))
         .map_or(Format::Unknown, |(format, _)| format)
-}
-
-/// LinkedIn's names of dimensions, as the ones that Insights knows.
-pub(super) fn dimension(value: &str) -> String {
-    match key(value).as_str() {
-        "jobtitles" | "jobtitle" | "jobbezeichnungen" => "job_title".to_owned(),
-        "locations" | "standorte" => "location".to_owned(),
-        "industries" | "branchen" => "industry".to_owned(),
-        "companies" | "unternehmen" => "company".to_owned(),
-        "countries" | "länder" => "country".to_owned(),
-        _ => fold(value).split_whitespace().collect::<Vec<_>>().join("_"),
-    }
 }
 
 #[cfg(test)]
@@ -109,7 +144,7 @@ mod tests {
         #[test]
         fn any_cell_is_read_or_refused(text in "[0-9<%,. eEkK+é-]{0,12}") {
             prop_assert!(count(&text).ok().flatten().is_none_or(|count| count <= Figures::COUNT_MAX));
-            prop_assert!(share(&text).ok().is_none_or(|(share, _)| (0.0..=1.0).contains(&share)));
+            prop_assert!(share(&text, 100.0).ok().is_none_or(|(share, _)| (0.0..=1.0).contains(&share)));
         }
     }
 }

@@ -323,6 +323,7 @@ impl Invented<'_> {
             });
             let all = Demographics { account, source: Source::Sample, read_at: now, groups: groups.collect() };
             changes.value(account, Shared::DEMOGRAPHICS, &all, now);
+            changes.journal.sample(&all);
         }
         if !self.account.is_by_hand() {
             let state = CollectionState { collected_at: Some(now), ..CollectionState::default() };

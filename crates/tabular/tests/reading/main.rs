@@ -1,6 +1,7 @@
 //! Files, dates and numbers as people and their programs write them.
 #![expect(clippy::unwrap_used, reason = "a test fails by it")]
 
+mod bundles;
 mod spreadsheets;
 mod text_files;
 mod values;
