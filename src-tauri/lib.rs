@@ -15,6 +15,7 @@ mod links;
 mod navigation;
 mod notifications;
 mod program;
+mod save_dialog;
 mod shell;
 #[cfg(all(unix, not(target_os = "macos")))]
 mod spelling;

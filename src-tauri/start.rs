@@ -12,6 +12,7 @@ use crate::arguments::Arguments;
 use crate::links::{self, Pending};
 use crate::notifications::WindowNotifier;
 use crate::program::Program;
+use crate::save_dialog::WithDialog;
 use crate::shell::Shell;
 use crate::{ahead, autostart, events, instance, ipc, stop, tray, updates, window};
 
@@ -65,6 +66,7 @@ fn build(context: Context, state: TauriPlugin<Wry>, arguments: Arguments, place:
         .plugin(instance::plugin())
         .plugin(state)
         .plugin(tauri_plugin_deep_link::init())
+        .plugin(tauri_plugin_dialog::init())
         .plugin(tauri_plugin_notification::init())
         .plugin(at_login)
         .invoke_handler(ipc::handle)
@@ -93,7 +95,8 @@ fn set_up(
 ) -> Result<(), Box<dyn std::error::Error>> {
     let handle = app.handle().clone();
     let notifier = WindowNotifier::new(&handle, open)?;
-    let ports = adapters::ports(notifier.clone())?;
+    let mut ports = adapters::ports(notifier.clone())?;
+    ports.opener = Arc::new(WithDialog { app: handle.clone(), system: ports.opener });
     let (folder, clock) = (place.profile.join("window"), Arc::clone(&ports.clock));
     let named = arguments.profile.is_some().then(|| place.profile.clone());
     let program = Program::new(place, ports);

@@ -186,3 +186,28 @@ fn the_samples_preset_gives_a_report_that_is_marked_as_sample() {
     let text = pdf_text(report["path"].as_str().unwrap());
     assert!(text.matches("Sample data").count() as u64 > report["pages"].as_u64().unwrap(), "{text}");
 }
+
+#[test]
+fn a_pdf_has_the_default_colour_thumbnails_and_the_period_before() {
+    let studio = Studio::new();
+    let plain = studio.ask("get_report_defaults", json!({}));
+    studio.ask("open_sample", json!({}));
+    let defaults = studio.ask("get_report_defaults", json!({}));
+    assert_ne!(defaults["color"], plain["color"], "the sample has a brand");
+    let report = studio.ask("export_report", json!({}));
+    let path = report["path"].as_str().unwrap();
+    let corner = Command::new("pdftoppm").args(["-l", "1", "-x", "2", "-y", "2", "-W", "1", "-H", "1", path]).output();
+    let [red, green, blue] = *corner.unwrap().stdout.last_chunk().unwrap();
+    assert_eq!(defaults["color"], format!("#{red:02x}{green:02x}{blue:02x}"));
+    let images = String::from_utf8(Command::new("pdfimages").args(["-list", path]).output().unwrap().stdout).unwrap();
+    assert!(images.matches(" image ").count() > 3, "{images}");
+    let text = pdf_text(path);
+    assert_eq!(
+        (text.matches("dashed: the period").count(), text.matches("grey: the period").count()),
+        (1, 2),
+        "{text}"
+    );
+
+    let refusal = |path: &str| studio.app.call("save_report_as", json!({ "path": path })).unwrap_err().code;
+    assert_eq!([refusal(path), refusal("other.pdf")], ["bad_request", "not_found"]);
+}

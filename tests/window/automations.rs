@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::blog::Blog;
 use testkit::model::ScriptedModel;
 use testkit::servers::servers;
-use testkit::window::{Axe, Window};
+use testkit::window::{Axe, Window, key};
 use testkit::{BlueskyPerson, until};
 
 use crate::desk::{Desk, PATIENCE, choose, go, signed_up};
@@ -107,4 +107,75 @@ fn a_blog_article_becomes_a_post_after_its_approval() {
         window.show("#/automations", ".run-log");
         inspect(&window, "sample");
     }
+}
+
+#[test]
+fn a_new_user_gets_from_a_home_page_to_a_post() {
+    let (Some(desk), Some(mut blog), Some(mut home)) = (Desk::new(), Blog::start(), Blog::start()) else { return };
+    blog.add("buns", "Cardamom buns", "They take two days.", 50);
+    home.serve(&format!("<html><head><link rel=alternate type='application/rss+xml' href='{}'>", blog.url()));
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    window.resize(1280, 800);
+    let mut settings = window.call("get_program", &json!({}))["settings"].take();
+    settings["private_servers"] = json!([blog.exception(), home.exception()]);
+    window.call("change_settings", &json!({ "settings": settings }));
+    window.call(
+        "add_by_hand",
+        &json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null }),
+    );
+
+    window.show("#/automations", "#recipe-blog_to_social");
+    window.find("//*[@id='recipe-blog_to_social']").click();
+    window.see("Saving creates the persona “Bakery”");
+    window.see("There’s no queue for these posts");
+    window.shot("rules-new");
+    window.find("//*[@id='rule-when-url']").write(&home.url());
+    window.find("//*[@id='rule-enabled']").click();
+    window.find("//*[@id='save-rule']").click();
+    window.see("This URL isn’t a working feed");
+    window.shot("rules-home-page");
+    window.button("Use this feed").click();
+    window.see("would have made 1 post from 1 item.");
+    window.shot("rules-dry-run");
+    window.find("//*[@id='save-rule']").click();
+    window.see("It was already there when the rule was switched on.");
+
+    let mut persona = window.call("list_personas", &json!({}))[0]["persona"].take();
+    persona["text"]["accounts"] = json!([]);
+    window.call("save_persona", &json!({ "persona": persona["id"], "text": persona["text"] }));
+    window.see("This rule has no account to post to.");
+    blog.add("rye", "Rye is back", "Darker than ever.", 0);
+    window.button("Check now").click();
+    window.button("Run again");
+    window.shot("rules-stopped");
+    window.find("//button[contains(., 'Add LinkedIn')]").click();
+    window.button("Create a queue");
+    go(&window, "Today");
+    window.see("A rule stopped at “Rye is back”.");
+    window.shot("rules-today-stopped");
+    window.button("Run again").click();
+    window.see("There’s no queue for this post");
+    window.shot("rules-today");
+
+    // the only account is preselected, and a click counts before there is a name
+    window.show("#/personas", ".persona-editor");
+    window.find("//*[@id='new-persona']").click();
+    window.see("Enter a name to save this persona.");
+    window.find("//*[@aria-labelledby='persona-accounts']/button[@aria-pressed='true']").click();
+    window.find("//*[@aria-labelledby='persona-accounts']/button[@aria-pressed='false']");
+    window.shot("rules-persona");
+    window.show("#/automations", ".run-log");
+    window.button("Limits").click();
+    window.see("Rules write drafts.");
+    window.shot("rules-limits");
+    window.button("Cancel").click();
+    window.button("Edit").click();
+    window.find("//*[@id='rule-name']").write(" 2");
+    window.press(&[key::ESCAPE]);
+    window.button("Keep open");
+    window.shot("rules-escape");
+    window.button("Close anyway").click();
+    until("the editor is closed", PATIENCE, || window.look_for("//*[@id='rule-name']").is_none().then_some(()));
 }

@@ -1,9 +1,9 @@
 //! From a network's export file to a client's report.
 
 use serde_json::json;
-use testkit::window::Axe;
+use testkit::window::{Axe, Screen};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, PATIENCE};
 
 #[test]
 fn an_export_is_mapped_imported_and_reported() {
@@ -23,12 +23,13 @@ fn an_export_is_mapped_imported_and_reported() {
     );
     window.choose_file("import-file", "x.csv", &file);
     window.see("1 new, 0 updated, 0 unchanged");
-    window.see("“Total” in Date isn’t a date.");
+    window.see("Columns that aren’t imported: Seen by");
     window.find("//summary[contains(., 'Columns')]").click();
     window.set("metrics-column-0-3", "6");
     window.find("//*[@id='import-metrics-go'][not(@aria-busy='true')]");
     axe.inspect(&window, "import-metrics");
     window.find("//*[@id='import-metrics-go']").click();
+    window.button("Done").click();
     window.see("2.01%");
 
     window.find("//*[@id='open-report']").click();
@@ -40,4 +41,44 @@ fn an_export_is_mapped_imported_and_reported() {
     let path = window.find("//*[@id='report-path']").read();
     let text = std::process::Command::new("pdftotext").args([&path, "-"]).output().unwrap().stdout;
     assert!(String::from_utf8_lossy(&text).contains("4,321"));
+}
+
+#[test]
+fn save_as_copies_a_report_through_the_systems_dialog() {
+    let Some(mut desk) = Desk::new() else { return };
+    let home = desk.own_home();
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.resize(1280, 800);
+    window.call("open_sample", &json!({}));
+    window.see("Sample workspace");
+    window.show("#/insights", "#open-report");
+    window.find("//*[@id='open-report']").click();
+    let color = window.call("get_report_defaults", &json!({}))["color"].take();
+    testkit::until("the swatch has the PDF's colour", PATIENCE, || {
+        (window.script("return document.getElementById('report-color')?.value", &[]) == color).then_some(())
+    });
+    window.shot("rules-report");
+    window.find("//*[@id='report-go']").click();
+    let path = std::path::PathBuf::from(window.find("//*[@id='report-path']").read());
+    let (copy, screen) = (home.join(path.file_name().unwrap()), Screen::with_the_window_of("sendoff-desktop"));
+    let ask = || {
+        window.find("//*[@id='report-save-as'][not(@aria-busy='true')]").click();
+        screen.dialog("sendoff-desktop")
+    };
+    let cancelled = ask();
+    cancelled.press_the_cross();
+    cancelled.wait_until_shown(false);
+    let dialog = ask();
+    assert!(!copy.exists());
+    // Save is at the bottom right, and does nothing until the dialog has read its folder
+    testkit::until("the copy is saved", PATIENCE, || {
+        if let Some((_, _, width, height)) = dialog.place() {
+            dialog.click(i16::try_from(width).unwrap() - 45, i16::try_from(height).unwrap() - 22);
+        }
+        copy.exists().then_some(())
+    });
+    window.see("Saved a copy as");
+    assert!(std::fs::read(copy).unwrap() == std::fs::read(path).unwrap());
+    window.shot("rules-report-saved");
 }

@@ -17,7 +17,7 @@ pub struct Setting<'a> {
 }
 
 /// The outcome of each of `items`, which are oldest first. `has_text` is asked for each item that gets as far as a post: it says no
-/// if there is nothing to recycle.
+/// if no post would be made, as when there is nothing to recycle.
 ///
 /// It assumes that drafts are dealt with in time, and that no other rule uses the accounts' cap.
 pub fn simulate(

@@ -2,7 +2,7 @@
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use domain::automation::{Condition, DAY_S, Item, Why};
+use domain::automation::{Condition, DAY_S, Item, Level, Step, Trigger, Why};
 use domain::document::automation::Automation;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -17,6 +17,21 @@ const ALL_NEW_FROM: usize = 5;
 /// Whether a read needs a person's decision. `unknown` of its `total` items are new, and `matching` of those would start the rule.
 pub const fn is_flood(total: usize, unknown: usize, matching: usize) -> bool {
     matching > FLOOD || (unknown == total && total >= ALL_NEW_FROM)
+}
+
+/// Whether the rule would post about a feed's item without the link that its template asks for.
+pub fn lacks_link(rule: &Automation, level: Level, item: &Item) -> bool {
+    item.link.is_empty()
+        && level >= Level::Draft
+        && matches!(rule.when, Trigger::Feed { .. })
+        && drafts_with(rule, "{link}")
+}
+
+/// Whether the template of one of the rule's posts has this placeholder.
+pub fn drafts_with(rule: &Automation, placeholder: &str) -> bool {
+    rule.steps.iter().any(
+        |step| matches!(step, Step::Draft { template } | Step::FollowUp { template } if template.contains(placeholder)),
+    )
 }
 
 /// The words of a text, in lower case and hashed. In scripts without spaces each character is a word, and so is each emoji.

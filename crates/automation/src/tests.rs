@@ -1,5 +1,5 @@
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use domain::automation::{Condition, DAY_S, Item, Level, Outcome, Recycled, Standing, Step, Timing, Trigger, Why};
 use domain::document::Body as _;
@@ -165,14 +165,6 @@ fn recipes_are_valid_and_their_files_hold_no_secret() {
     assert_eq!(file::import(r#"{"sendoff_recipe":2,"rule":7}"#), Err(file::BadRecipe::Newer));
 }
 
-/// This thread's processor time, which leaves out waiting for a busy core. Where the system doesn't report it, the clock's time.
-fn processor_time() -> Duration {
-    static START: std::sync::LazyLock<Instant> = std::sync::LazyLock::new(Instant::now);
-    let stat = std::fs::read_to_string("/proc/thread-self/schedstat").unwrap_or_default();
-    let nanoseconds = stat.split_whitespace().next().and_then(|field| field.parse().ok()).filter(|time| *time > 0);
-    nanoseconds.map_or_else(|| START.elapsed(), Duration::from_nanos)
-}
-
 /// The figure in `docs/automations.md`. It includes preparing the items.
 #[test]
 fn a_dry_run_of_100_rules_over_10_000_items_takes_under_a_second() {
@@ -194,11 +186,11 @@ fn a_dry_run_of_100_rules_over_10_000_items_takes_under_a_second() {
         };
         let items: Vec<Item> = (0..count).map(made).collect();
         let once = || {
-            let began = processor_time();
+            let began = suite::processor_time();
             let items: Vec<Candidate> = items.iter().cloned().map(Candidate::new).collect();
             let all = rules.iter().flat_map(|rule| simulate(rule, setting(Level::Prepare), &items, &mut |_| true));
             assert!(all.filter(|(outcome, _)| *outcome == Outcome::Prepared).count() > 1_000);
-            processor_time() - began
+            suite::processor_time() - began
         };
         // the best of three: other work on the machine only ever adds time
         once().min(once()).min(once())

@@ -29,6 +29,9 @@ pub struct PersonaLevel {
     pub level: Level,
     /// The level after the workspace's cap.
     pub effective: Level,
+    /// Nobody has chosen a level yet.
+    #[serde(default)]
+    pub is_default: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +51,55 @@ pub struct AutomationView {
     pub last_check: Option<Timestamp>,
     pub next_check: Option<Timestamp>,
     pub trouble: Option<Trouble>,
+    /// Also while it is switched off.
+    #[serde(default)]
+    pub problems: Vec<RuleProblem>,
+}
+
+/// What would keep a rule from doing what it says. It reads no feed and changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListAutomationProblems {
+    pub text: Automation,
+    /// Instead of the persona's level.
+    #[serde(default)]
+    pub level: Option<Level>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RuleProblem {
+    pub kind: ProblemKind,
+    /// The rule can't work. Otherwise it works, but not quite as it reads.
+    pub blocks: bool,
+    /// What is wrong and what to do, in the user's language.
+    pub sentence: String,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ProblemKind {
+    /// The level leaves out some of the steps.
+    Level,
+    NoPersona,
+    NoAccounts,
+    Reconnect,
+    /// A network needs something that the rule's posts don't have, such as an image.
+    NetworkRules,
+    NoQueue,
+    NoModel,
+    NothingToRecycle,
+    NoReport,
+    NoChain,
+    NoAudience,
+    /// The trigger has nothing to watch: no trend source, or no account that reports figures.
+    NoSource,
+    /// The webhook's server is in a private network that isn't allowed.
+    PrivateWebhook,
+    /// The trigger's items never have what a condition or a template needs.
+    WrongTrigger,
+    NeedsTeam,
+    /// A team publisher can't do one of the steps.
+    OneComputer,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +114,15 @@ pub struct SignOffView {
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum Trouble {
     /// Its source couldn't be read this many times in a row.
-    Check { sentence: String, failures: u32 },
+    Check {
+        sentence: String,
+        failures: u32,
+        /// The URL is a web page, which names this feed.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        feed: Option<String>,
+    },
+    /// It is switched on, and has a problem that blocks it.
+    Setup { sentence: String },
     /// So many items are new at once that it waits for a decision (`check_automation`).
     Flood { items: u32 },
     /// Its last runs failed.
@@ -105,6 +165,8 @@ pub struct SignOffAutomation {
 }
 
 /// What a rule would have done in the last 30 days. It changes nothing and calls no model.
+///
+/// If a feed can't be read, the error's `path` is `when.url`, and its `detail` is the feed that the page there names, if any.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct DryRunAutomation {
@@ -112,6 +174,8 @@ pub struct DryRunAutomation {
     pub automation: Option<DocumentId>,
     /// A rule that isn't saved, or an edit of the saved one.
     pub text: Option<Automation>,
+    /// Instead of the persona's level.
+    pub level: Option<Level>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,6 +188,11 @@ pub struct DryRun {
     pub ideas: u32,
     /// The newest 200 items.
     pub rows: Vec<DryRunRow>,
+    #[serde(default)]
+    pub problems: Vec<RuleProblem>,
+    /// The time that the rule would give to a post now.
+    #[serde(default)]
+    pub next_time: Option<Timestamp>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -136,6 +205,9 @@ pub struct DryRunRow {
     pub reason: String,
     /// The post or message that it would have written. Empty where a model would write it.
     pub text: String,
+    /// What a step would have failed on or waited for.
+    #[serde(default)]
+    pub detail: String,
 }
 
 /// Looks for new items now, and runs what is due.
@@ -188,6 +260,23 @@ pub struct RunView {
     pub continues_at: Option<Timestamp>,
     pub post: Option<PostId>,
     pub idea: Option<IdeaId>,
+    /// Names the item for `retry_automation_run`.
+    #[serde(default)]
+    pub key: String,
+    #[serde(default)]
+    pub can_retry: bool,
+    /// The status that its post has now, unless it is deleted.
+    #[serde(default)]
+    pub post_status: Option<PostStatus>,
+}
+
+/// Runs an item that stopped, failed or was held back as a repeat. Unless the rule has changed, it continues where it stopped.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RetryAutomationRun {
+    pub automation: DocumentId,
+    /// From `list_automation_runs`.
+    pub key: String,
 }
 
 /// Pauses or resumes every rule of the workspace. Pausing also puts the posts that Autopilot scheduled on hold.
@@ -286,6 +375,9 @@ pub struct Inbox {
     pub troubles: Vec<InboxTrouble>,
     /// The notifications of the last 24 hours.
     pub notices: Vec<InboxNotice>,
+    /// Items of the last week that stopped or failed, and can be run again.
+    #[serde(default)]
+    pub stopped: Vec<RunView>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -302,6 +394,9 @@ pub struct InboxPost {
     pub status: PostStatus,
     /// Autopilot signed it off.
     pub autopilot: bool,
+    /// The rule asks for a queue slot, but no queue takes this post.
+    #[serde(default)]
+    pub no_queue: bool,
     pub why: Why,
 }
 

@@ -2,7 +2,7 @@
 
 use domain::document::Typed;
 use domain::document::report_preset::ReportPreset;
-use domain::id::{DocumentId, PersonaId};
+use domain::id::{DocumentId, MediaId, PersonaId};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
@@ -50,6 +50,26 @@ pub struct ExportedReport {
 #[serde(deny_unknown_fields)]
 pub struct OpenReport {
     pub path: String,
+}
+
+/// Asks in the system's file dialog where to save a copy of a file that `export_report` wrote. It needs the desktop app.
+/// The reply is the copy's path, or `null` if the user cancelled.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SaveReportAs {
+    pub path: String,
+}
+
+/// What a PDF has unless its settings say otherwise.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetReportDefaults {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ReportDefaults {
+    /// `#rrggbb`.
+    pub color: String,
+    pub logo: Option<MediaId>,
 }
 
 /// All presets, by name.

@@ -24,11 +24,18 @@ pub(crate) struct FeedFailure {
     pub german: &'static str,
     /// How long the server asked to be left alone.
     pub retry_after_s: Option<u32>,
+    /// The server answered, but not with a feed.
+    pub content: Option<FeedError>,
 }
 
 impl FeedFailure {
     pub(crate) fn new(sentence: impl ToString) -> Self {
-        Self { sentence: sentence.to_string(), german: "Die Antwort ließ sich nicht lesen.", retry_after_s: None }
+        Self {
+            sentence: sentence.to_string(),
+            german: "Die Antwort ließ sich nicht lesen.",
+            retry_after_s: None,
+            content: None,
+        }
     }
 
     fn of_feed(error: &FeedError) -> Self {
@@ -39,7 +46,7 @@ impl FeedFailure {
             FeedError::NotAFeed => "Das ist kein RSS-, Atom- oder JSON-Feed.",
             FeedError::TooDeep | FeedError::Broken { .. } => "Der Feed ist fehlerhaft.",
         };
-        Self { german, ..Self::new(error) }
+        Self { german, content: Some(error.clone()), ..Self::new(error) }
     }
 
     fn of_fetch(error: &FetchError, now: Timestamp) -> Self {
@@ -59,7 +66,7 @@ impl FeedFailure {
             FetchError::RateLimited { until } => u32::try_from(until.duration_since(now).as_secs()).ok(),
             _ => None,
         };
-        Self { sentence: error.to_string(), german, retry_after_s }
+        Self { sentence: error.to_string(), german, retry_after_s, content: None }
     }
 }
 

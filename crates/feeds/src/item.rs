@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use url::Url;
 
-use crate::{Feed, ITEMS_MAX, link, text};
+use crate::{Feed, Fingerprint, ITEMS_MAX, footer, link, text};
 
 const TITLE_MAX: usize = 300;
 const SUMMARY_MAX: usize = 2_000;
@@ -19,18 +19,21 @@ const CATEGORIES_MAX: usize = 20;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Item {
-    /// Hashes of its id and its normalised link, or of its text if it has neither. An item is known if any of them was seen
-    /// before, so an edit doesn't make it new. An id or link that several items share is not a key, and neither is a date.
+    /// Hashes of its id and its normalised link, or of its text if it has neither.
+    /// An id or link that several items share is not a key, and neither is a date.
     pub keys: Vec<String>,
     /// One line. Microblogs leave it empty.
     pub title: String,
     pub summary: String,
     /// Without tracking parameters.
     pub link: Option<String>,
+    /// For an item without a link: its audio or video file, or else the feed's site.
+    pub fallback_link: Option<String>,
     pub image: Option<String>,
     pub author: String,
     pub categories: Vec<String>,
     pub published: Option<Timestamp>,
+    pub fingerprint: Fingerprint,
 }
 
 impl Item {
@@ -38,14 +41,35 @@ impl Item {
     pub fn key(&self) -> &str {
         self.keys.first().map_or("", String::as_str)
     }
+
+    /// A key for when its own keys belong to an earlier item. If it has a date, an edit of its text keeps this key.
+    pub fn edition_key(&self) -> String {
+        let when = self.published.map_or_else(|| text_key(self), |at| at.to_string());
+        key("edition", &format!("{} {when}", self.keys.join(" ")))
+    }
+
+    /// A key for its line in a log of repeats. It ignores ids, links and times, which some feeds change with every request.
+    pub fn repeat_key(&self) -> String {
+        let day = self.published.map_or(0, |at| at.as_second().div_euclid(24 * 60 * 60));
+        key("repeat", &format!("{} {day}", text_key(self)))
+    }
 }
 
 pub(crate) fn read(feed: model::Feed, base: Option<&Url>) -> Feed {
     let is_rss = !matches!(feed.feed_type, FeedType::Atom | FeedType::JSON);
-    let reader = Reader { is_rss, base };
+    let reader = Reader { is_rss, base, site: page(&feed.links, base) };
     let mut items: Vec<Item> = newest(feed.entries).iter().filter_map(|entry| reader.item(entry)).collect();
     let mut seen = HashSet::new();
-    items.retain(|item| seen.insert((item.keys.clone(), text_key(item))));
+    // of two that differ only in their date, the newer one counts
+    let mut latest = HashMap::new();
+    for item in &items {
+        let date = latest.entry((item.keys.clone(), text_key(item))).or_insert(item.published);
+        *date = item.published.max(*date);
+    }
+    items.retain(|item| {
+        let identity = (item.keys.clone(), text_key(item));
+        latest.get(&identity) == Some(&item.published) && seen.insert(identity)
+    });
     let mut uses: HashMap<String, usize> = HashMap::new();
     for key in items.iter().flat_map(|item| &item.keys) {
         *uses.entry(key.clone()).or_default() += 1;
@@ -58,7 +82,19 @@ pub(crate) fn read(feed: model::Feed, base: Option<&Url>) -> Feed {
     }
     let mut seen = HashSet::new();
     items.retain(|item| seen.insert(item.key().to_owned()));
-    Feed { title: reader.title(feed.title.as_ref()), items }
+    let title = reader.title(feed.title.as_ref());
+    // only now, because a key may be made of the whole summary
+    for item in &mut items {
+        item.summary = footer::strip(&item.summary, &item.title, &title);
+        item.fingerprint.set_words(&item.title, &item.summary);
+    }
+    Feed { title, items }
+}
+
+fn page(links: &[model::Link], base: Option<&Url>) -> Option<String> {
+    let pages = links.iter().filter(|link| link.target.is_none());
+    let mut pages = pages.filter(|link| link.rel.as_deref().is_none_or(|rel| rel == "alternate"));
+    pages.find_map(|link| link::resolve(&link.href, base))
 }
 
 /// At most [`ITEMS_MAX`], in their order. Some feeds list their oldest item first.
@@ -73,6 +109,7 @@ fn newest(entries: Vec<Entry>) -> Vec<Entry> {
 struct Reader<'a> {
     is_rss: bool,
     base: Option<&'a Url>,
+    site: Option<String>,
 }
 
 impl Reader<'_> {
@@ -86,6 +123,8 @@ impl Reader<'_> {
             title: self.title(entry.title.as_ref()),
             summary: self.summary(entry),
             link: self.link(entry),
+            fallback_link: self.enclosure(entry).or_else(|| self.site.clone()),
+            fingerprint: Fingerprint::default(),
             image: self.image(entry),
             author: text::one_line(author.unwrap_or_default(), NAME_MAX),
             categories: categories
@@ -97,6 +136,7 @@ impl Reader<'_> {
         };
         let id = Some(entry.id.trim()).filter(|id| !id.is_empty()).map(|id| key("id", id));
         let link = item.link.as_deref().and_then(link::normalise_link).map(|link| key("link", &link));
+        item.fingerprint = Fingerprint::new(id.clone(), link.clone(), date.map(|date| date.timestamp()));
         item.keys.extend(id.into_iter().chain(link));
         (item.link.is_some() || !item.title.is_empty() || !item.summary.is_empty()).then_some(item)
     }
@@ -128,11 +168,18 @@ impl Reader<'_> {
     }
 
     fn link(&self, entry: &Entry) -> Option<String> {
-        let pages = entry.links.iter().filter(|link| link.target.is_none());
-        let mut pages = pages.filter(|link| link.rel.as_deref().is_none_or(|rel| rel == "alternate"));
-        let link = pages.find_map(|link| link::resolve(&link.href, self.base));
         // an RSS guid is a permalink by default
-        link.or_else(|| link::clean_link(&entry.id).filter(|_| self.is_rss))
+        page(&entry.links, self.base).or_else(|| link::clean_link(&entry.id).filter(|_| self.is_rss))
+    }
+
+    fn enclosure(&self, entry: &Entry) -> Option<String> {
+        let files = entry.media.iter().flat_map(|media| &media.content);
+        let files = files
+            .filter_map(|file| Some((file.url.as_ref()?.as_str(), file.content_type.as_ref().map(|it| it.as_str()))));
+        let links = entry.links.iter().filter(|link| link.rel.as_deref() == Some("enclosure"));
+        let all = files.chain(links.map(|link| (link.href.as_str(), link.media_type.as_deref())));
+        all.filter(|(_, kind)| kind.is_none_or(|kind| !kind.starts_with("image/")))
+            .find_map(|(url, _)| link::resolve(url, self.base))
     }
 
     fn image(&self, entry: &Entry) -> Option<String> {
@@ -151,7 +198,7 @@ fn text_key(item: &Item) -> String {
 }
 
 /// Keys are stored and synced, so this must never change.
-fn key(kind: &str, value: &str) -> String {
+pub(crate) fn key(kind: &str, value: &str) -> String {
     let hash: String = Sha256::digest(value.as_bytes()).iter().take(12).map(|byte| format!("{byte:02x}")).collect();
     format!("{kind}:{hash}")
 }

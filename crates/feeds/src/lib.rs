@@ -4,6 +4,8 @@
 //! is an absolute `http` or `https` URL. This crate does no I/O.
 
 mod decode;
+mod fingerprint;
+mod footer;
 mod item;
 mod link;
 #[cfg(test)]
@@ -14,6 +16,7 @@ mod xml;
 use feed_rs::parser::{Builder, ParseErrorKind, ParseFeedError};
 use url::Url;
 
+pub use fingerprint::{Fingerprint, Likeness};
 pub use item::Item;
 pub use link::{clean_link, normalise_link};
 pub use text::{one_line, plain_text};

@@ -118,14 +118,9 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 /// Python's feedparser ships these documents, each with the result that it expects.
 #[test]
 fn the_feedparser_corpus_is_read_or_refused_with_a_reason() {
-    let root = std::env::var_os("SENDOFF_CONFORMANCE_DATA")
-        .map_or_else(|| PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data")), PathBuf::from);
-    if !root.join("feeds").is_dir() {
-        assert!(std::env::var_os("CI").is_none(), "the conformance data is missing: {}", root.display());
-        return println!("skipped: no conformance data at {}", root.display());
-    }
+    let Some(root) = suite::data("feeds") else { return };
     let (mut read, mut refused, mut compared) = (0, 0, 0);
-    for path in files(&root.join("feeds")).iter().filter(|path| path.extension().is_some()) {
+    for path in files(&root).iter().filter(|path| path.extension().is_some()) {
         let body = std::fs::read(path).unwrap();
         match parse(&body, "", URL) {
             Ok(feed) => {

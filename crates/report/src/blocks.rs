@@ -31,7 +31,7 @@ pub fn lay_out(report: &Report, fonts: &mut Fonts) -> Vec<Page> {
                 figures.chunks(FIGURES_PER_ROW).for_each(|row| key_figures(&mut pages, fonts, row));
             }
             Block::Chart(data) => chart(&mut pages, fonts, data),
-            Block::Table(data) => table::lay_out(&mut pages, fonts, data),
+            Block::Table(data) => table::Layout::new(fonts, data, pages.width).put(&mut pages),
         }
     }
     let mut pages = pages.finish();
@@ -48,7 +48,7 @@ fn title(pages: &mut Pages, fonts: &mut Fonts, report: &Report) {
         let scale = (LOGO.0 / logo.width as f32).min(LOGO.1 / logo.height as f32);
         let (logo_width, logo_height) = (logo.width as f32 * scale, logo.height as f32 * scale);
         let x = MARGIN + pages.width - logo_width;
-        pages.put(Item::Logo(Area { x, y: pages.y, width: logo_width, height: logo_height }));
+        pages.put(Item::Picture(Area { x, y: pages.y, width: logo_width, height: logo_height }, logo.clone()));
         (width, below) = (width - logo_width - 2.0 * GAP, below + logo_height);
     }
     let mut y = pages.put_lines(MARGIN, pages.y, wrap(fonts, &report.title, TITLE, width, 3));
@@ -69,7 +69,11 @@ fn frame(page: &mut Page, fonts: &mut Fonts, report: &Report, number: &str) {
 
 fn heading(pages: &mut Pages, fonts: &mut Fonts, title: &str, next: Option<&Block>) {
     let lines = wrap(fonts, title, HEADING, pages.width, 2);
-    let start_of_next = if matches!(next, Some(Block::Chart(_))) { CHART_HEIGHT } else { 100.0 };
+    let start_of_next = match next {
+        Some(Block::Chart(_)) => CHART_HEIGHT,
+        Some(Block::Table(data)) => table::Layout::new(fonts, data, pages.width).start_height(),
+        _ => 100.0,
+    };
     pages.y += GAP;
     pages.make_room(height(&lines) + GAP + start_of_next);
     pages.put(Item::Bookmark { y: pages.y, title: title.to_owned() });

@@ -36,8 +36,10 @@ pub enum Paper {
     Letter,
 }
 
+pub type Logo = Picture;
+
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Logo {
+pub struct Picture {
     pub width: u32,
     pub height: u32,
     /// Four bytes per pixel, row by row.
@@ -103,6 +105,8 @@ pub struct Row {
     /// Only an `http` or `https` URL becomes a link.
     pub link: Option<String>,
     pub figures: Vec<String>,
+    /// A square thumbnail before the text.
+    pub picture: Option<Picture>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

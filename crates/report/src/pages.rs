@@ -4,7 +4,7 @@ use charts::Shape;
 
 use crate::fonts::{BOLD, REGULAR};
 use crate::text::{Line, Style};
-use crate::{Paper, Rgb};
+use crate::{Paper, Picture, Rgb};
 
 pub const MARGIN: f32 = 48.0;
 /// Kept free for the footer.
@@ -47,7 +47,7 @@ pub enum Item {
         y: f32,
         shape: Shape,
     },
-    Logo(Area),
+    Picture(Area, Picture),
     Link {
         area: Area,
         url: String,

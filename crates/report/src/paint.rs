@@ -75,13 +75,11 @@ fn draw(surface: &mut Surface<'_>, item: &Item, report: &Report, fonts: &Fonts) 
             draw_shape(surface, shape, report.color);
             surface.pop();
         }
-        Item::Logo(area) => {
-            let is_whole = |logo: &&crate::Logo| logo.rgba.len() == logo.width as usize * logo.height as usize * 4;
-            if let Some((logo, size)) =
-                report.logo.as_ref().filter(is_whole).zip(Size::from_wh(area.width, area.height))
-            {
+        Item::Picture(area, picture) => {
+            let is_whole = picture.rgba.len() == picture.width as usize * picture.height as usize * 4;
+            if let Some(size) = Size::from_wh(area.width, area.height).filter(|_| is_whole) {
                 surface.push_transform(&Transform::from_translate(area.x, area.y));
-                surface.draw_image(Image::from_rgba8(logo.rgba.clone(), logo.width, logo.height), size);
+                surface.draw_image(Image::from_rgba8(picture.rgba.clone(), picture.width, picture.height), size);
                 surface.pop();
             }
         }

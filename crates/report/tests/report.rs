@@ -57,6 +57,21 @@ fn a_long_table_keeps_every_row_and_repeats_its_header() {
 }
 
 #[test]
+fn a_table_stays_with_its_heading_and_leaves_no_stray_rows() {
+    for (rows, filler) in [(3, 24..38), (8, 22..28), (20, 8..16)] {
+        for lines in filler.step_by(2) {
+            let mut report = with_posts((0..rows).map(|_| "Loaf".to_owned()));
+            report.blocks.insert(0, Block::Paragraph("Text\n".repeat(lines)));
+            let read = text_of(&report::pdf(&report).unwrap());
+            for page in read.split('\u{c}').filter(|page| page.contains("Posts") || page.contains("Loaf")) {
+                let least = if rows < 20 { rows } else { 3 };
+                assert!(page.matches("Loaf").count() >= least, "{rows} rows after {lines} lines: {read}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_long_text_is_cut_after_three_lines() {
     for long in ["rye ".repeat(2_000), "r".repeat(8_000)] {
         let read = text_of(&report::pdf(&with_posts([long])).unwrap());

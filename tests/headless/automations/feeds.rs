@@ -46,7 +46,8 @@ fn each_level_does_what_it_says_and_an_item_counts_once() {
     blog.add("ancient", "Ancient", "Text.", 24 * 8);
     let ada = ada.restarted_after(HOUR);
     ada.check(&rule);
-    assert_eq!((ada.post_count(), ada.runs(&rule).len()), (2, 6));
+    assert_eq!((ada.post_count(), ada.runs(&rule).len()), (2, 7));
+    assert_eq!(ada.fate(&rule, "prepare"), "skipped/repeat");
     assert_eq!(ada.fate(&rule, "Ancient"), "skipped/too_old");
 
     let dry = ada.does("dry_run_automation", json!({ "automation": rule }));
@@ -162,12 +163,12 @@ fn a_recipe_travels_without_secrets_and_arrives_switched_off() {
     let recipes = ada.does("list_automation_recipes", json!({}));
     assert_eq!(recipes.as_array().unwrap().len(), 7);
     let mut text = recipes[6]["text"].clone();
-    text["steps"][0]["url"] = json!("https://chat.example/hooks/s3cret");
+    text["steps"][0]["url"] = json!("https://127.0.0.1:4321/hooks/s3cret");
     let rule = ada.rule(text);
-    assert_eq!(ada.view(&rule)["text"]["steps"][0]["url"], "https://chat.example");
+    assert_eq!(ada.view(&rule)["text"]["steps"][0]["url"], "https://127.0.0.1:4321");
     let file = ada.does("export_automation", json!({ "automation": rule }));
     let content = std::fs::read_to_string(file["path"].as_str().unwrap()).unwrap();
-    assert!(!content.contains("chat.example"), "{content}");
+    assert!(!content.contains("127.0.0.1"), "{content}");
     for name in std::fs::read_dir(ada.folder.path().join("profile")).unwrap().flatten().map(|entry| entry.path()) {
         let bytes = std::fs::read(&name).unwrap_or_default();
         assert!(!bytes.windows(6).any(|word| word == b"s3cret"), "{}", name.display());

@@ -4,6 +4,8 @@ mod feeds;
 #[cfg(target_os = "linux")]
 mod idle;
 mod model;
+mod problems;
+mod repeats;
 mod reports;
 mod steps;
 mod team;
@@ -143,6 +145,12 @@ trait Rules: Program {
 
     fn post_count(&self) -> usize {
         self.does("list_posts", json!({ "filter": {}, "after": null, "limit": 500 }))["lines"].as_array().unwrap().len()
+    }
+
+    fn retries(&self, rule: &Value, title: &str) -> Value {
+        let run = self.run(rule, title);
+        assert_eq!(run["can_retry"], true, "{run}");
+        self.does("retry_automation_run", json!({ "automation": rule, "key": run["key"] }))
     }
 
     fn inbox(&self) -> Value {

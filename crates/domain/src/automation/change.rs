@@ -78,6 +78,11 @@ pub enum Effect {
     },
 }
 
+impl Effect {
+    /// Reopens a stopped or failed run at its step. It is a form that a 0.2.0 server can read, and refuses.
+    pub const RESUME: Self = Self::Defer { why: Why::Matched, detail: String::new(), until: None };
+}
+
 impl Automate {
     /// The name in the logs.
     pub const fn name(&self) -> &'static str {

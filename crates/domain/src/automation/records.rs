@@ -222,6 +222,10 @@ impl Run {
     /// Characters of `detail` and `notice`.
     pub const TEXT_MAX: usize = 500;
 
+    pub const fn ended_early(&self) -> bool {
+        !self.open && matches!(self.outcome, Outcome::Stopped | Outcome::Failed)
+    }
+
     /// The id of the run of the item with this key, or of the [`SeenKey`] that points to it.
     pub fn id_of(rule: DocumentId, key: &str) -> DocumentId {
         DocumentId::of(&format!("{}/{key}", Self::TYPE), rule.uuid())

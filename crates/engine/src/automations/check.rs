@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use automation::matching::{MAX_AGE_S, Matcher, is_flood};
+use automation::matching::{MAX_AGE_S, Matcher, is_flood, lacks_link};
 use automation::times::occurrences;
 use contract::automations::{FloodChoice, Trouble};
 use contract::{ApiError, Code};
@@ -11,6 +11,7 @@ use domain::automation::{Baseline, DAY_S, Item, Operation, Trigger, Why};
 use domain::job::plus;
 use jiff::Timestamp;
 
+use super::repeats::{Memory, Sorted};
 use super::sources::{self, Found, Span};
 use super::storage::{self, Check};
 use super::{Rule, Runner, Submitted, managed, submit};
@@ -45,7 +46,12 @@ impl Runner {
     pub(super) async fn check(&self, rule: &Rule, last: Check, flood: FloodChoice) -> Result<(Check, bool), ApiError> {
         let (engine, now) = (&*self.engine, self.engine.now());
         let span = Span { since: rule.state.started_at.max(plus(now, -MAX_AGE_S)), is_past: false };
-        let found = Box::pin(sources::find(engine, Some(rule.id), &rule.text, span, &last.cursor)).await;
+        let is_feed = matches!(rule.text.when, Trigger::Feed { .. });
+        let memory = if is_feed { Some(Memory::load(engine, rule.id).await?) } else { None };
+        // an unchanged feed is read too if its items aren't remembered yet
+        let cursor =
+            if memory.as_ref().is_some_and(Memory::is_blank) { serde_json::Value::Null } else { last.cursor.clone() };
+        let found = Box::pin(sources::find(engine, Some(rule.id), &rule.text, span, &cursor)).await;
         let mut check = Check {
             generation: rule.state.generation,
             last: Some(now),
@@ -53,7 +59,7 @@ impl Runner {
             cursor: last.cursor,
             trouble: None,
         };
-        let Found { items, cursor } = match found {
+        let found = match found {
             Ok(Some(found)) => found,
             Ok(None) => return Ok((check, false)),
             Err(failure) => {
@@ -63,13 +69,19 @@ impl Runner {
                 };
                 let pause = (60_i64 << failures.min(8)).min(BACK_OFF_MAX_S);
                 check.next = Some(plus(now, pause.max(i64::from(failure.retry_after_s).min(DAY_S))));
-                check.trouble = Some(Trouble::Check { sentence: failure.sentence, failures });
+                check.trouble =
+                    Some(Trouble::Check { feed: failure.found_feed(), sentence: failure.sentence, failures });
                 return Ok((check, false));
             }
         };
-        let looked = Box::pin(self.take(rule, items, flood)).await?;
+        let looked = Box::pin(self.take(rule, &found, memory.as_ref(), flood)).await?;
         match looked {
-            Looked::Done(_) => check.cursor = cursor,
+            Looked::Done(_) => {
+                if let Some(memory) = memory {
+                    memory.add(engine, &found.entries).await?;
+                }
+                check.cursor = found.cursor;
+            }
             Looked::Flood(items) => {
                 check.trouble = Some(Trouble::Flood { items: items.try_into().unwrap_or(u32::MAX) })
             }
@@ -78,16 +90,21 @@ impl Runner {
         Ok((check, !matches!(looked, Looked::Done(false))))
     }
 
-    async fn take(&self, rule: &Rule, items: Vec<Item>, flood: FloodChoice) -> Result<Looked, ApiError> {
-        let (engine, generation, total) = (&*self.engine, rule.state.generation, items.len());
-        let is_feed = matches!(rule.text.when, Trigger::Feed { .. });
+    async fn take(
+        &self,
+        rule: &Rule,
+        found: &Found,
+        memory: Option<&Memory>,
+        flood: FloodChoice,
+    ) -> Result<Looked, ApiError> {
+        let (engine, generation, items) = (&*self.engine, rule.state.generation, &found.items);
         let baseline = managed::<Baseline>(engine, Baseline::id_of(rule.id, generation)).await?;
         let keys: Vec<&String> = items.iter().flat_map(|item| &item.keys).collect();
         let mut known = storage::known(engine, rule.id, &keys).await?;
         let is_new = |item: &&Item, known: &BTreeSet<String>| !item.keys.iter().any(|key| known.contains(key));
         let Some(baseline) = baseline.or_else(|| (!sources::has_baseline(&rule.text.when)).then(Baseline::default))
         else {
-            let keys = keys.into_iter().cloned().collect();
+            let keys = keys.into_iter().cloned().chain(found.entries.iter().map(feeds::Item::edition_key)).collect();
             let first = submit(engine, rule.id, Operation::Baseline { generation, first: true, keys }).await?;
             if !matches!(first, Submitted::Taken) {
                 return Ok(Looked::Unfinished);
@@ -97,9 +114,15 @@ impl Runner {
             return Ok(Looked::Done(true));
         };
         known.extend(baseline.keys);
-        let new: Vec<Item> = items.iter().filter(|item| is_new(item, &known)).cloned().collect();
+        let Sorted { new, repeats, moved } = match memory {
+            Some(memory) => Box::pin(memory.sort(engine, found, known)).await?,
+            None => {
+                Sorted { new: items.iter().filter(|item| is_new(item, &known)).cloned().collect(), ..Sorted::default() }
+            }
+        };
+        storage::skip(engine, rule.id, &repeats.iter().map(|item| (item, Why::Repeat)).collect::<Vec<_>>()).await?;
         if new.is_empty() {
-            return Ok(Looked::Done(false));
+            return Ok(Looked::Done(!repeats.is_empty()));
         }
         let new = Box::pin(sources::candidates(engine, &rule.text, new)).await?;
         let (matcher, now) = (Matcher::new(&rule.text), engine.now());
@@ -107,12 +130,15 @@ impl Runner {
         for candidate in &new {
             match matcher.skips(candidate, now) {
                 Some(why) => skipped.push((&candidate.item, why)),
+                None if lacks_link(&rule.text, rule.level, &candidate.item) => {
+                    skipped.push((&candidate.item, Why::NoLink))
+                }
                 None => starting.push(&candidate.item),
             }
         }
-        if is_feed && is_flood(total, new.len(), starting.len()) {
+        if memory.is_some() && is_flood(items.len(), new.len() + moved, starting.len()) {
             match flood {
-                FloodChoice::Ask => return Ok(Looked::Flood(new.len())),
+                FloodChoice::Ask => return Ok(Looked::Flood(new.len() + moved)),
                 FloodChoice::Run => {}
                 FloodChoice::Skip => {
                     let keys = new.iter().flat_map(|candidate| candidate.item.keys.clone()).collect();

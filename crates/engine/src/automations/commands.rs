@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use contract::automations::{
     AutomationSaved, AutomationView, AutomationsPaused, CheckAutomation, CreateAutomationWebhook, DeleteAutomation,
-    ExportAutomation, ImportAutomation, ListAutomationRecipes, PauseAutomations, Recipe, RecipeFile, SaveAutomation,
-    SetAutomationLevel, SetAutomationPolicy, SignOffAutomation, WebhookUrl,
+    ExportAutomation, ImportAutomation, ListAutomationRecipes, PauseAutomations, Recipe, RecipeFile,
+    RetryAutomationRun, RunView, SaveAutomation, SetAutomationLevel, SetAutomationPolicy, SignOffAutomation,
+    WebhookUrl,
 };
 use contract::program::Saved;
 use contract::{ApiError, Code};
@@ -19,7 +20,7 @@ use domain::id::{DocumentId, PostId};
 use domain::mutation::PostsChange;
 use domain::{Key, Mutation, Reject};
 
-use super::{Rule, Runner, features, is_german, is_paused, keep, log, outside, policy, setting, storage, views};
+use super::{Rule, Runner, features, is_german, is_paused, keep, log, outside, policy, retry, setting, storage, views};
 use crate::dispatch::{Call, Handle};
 use crate::engine::{Engine, Note};
 use crate::locks::FileLock;
@@ -66,19 +67,20 @@ impl Handle<SignOffAutomation> for Call {
     }
 }
 
-impl Handle<CheckAutomation> for Call {
-    async fn handle(&self, command: CheckAutomation) -> Result<AutomationView, ApiError> {
+impl Call {
+    /// Takes this computer's turn to run a rule on request, or says why the rule can't run now.
+    async fn take_turn(&self, id: DocumentId) -> Result<(FileLock, Runner, Rule), ApiError> {
         let engine = &*self.engine;
         if engine.sample {
             return Err(ApiError::new(Code::SampleOnly, "Rules don’t run in the sample workspace."));
         }
-        let _turn = FileLock::take(&engine.folder.join(keep::LOCK)).await?;
+        let turn = FileLock::take(&engine.folder.join(keep::LOCK)).await?;
         if let Some(team) = &engine.team {
             let offline = "The team server can’t be reached. Rules run again when it’s back.";
             Box::pin(engine.exchange(team)).await.map_err(|_| ApiError::new(Code::Unreachable, offline))?;
         }
         engine.require_feature(domain::plan::Feature::Automations).await?;
-        let rule = Rule::load(engine, command.automation).await?.ok_or(Reject::NotFound)?;
+        let rule = Rule::load(engine, id).await?.ok_or(Reject::NotFound)?;
         for (stops, why) in [
             (is_paused(engine).await? || keep::publishing_is_paused(engine), Why::Paused),
             (!rule.text.enabled, Why::SwitchedOff),
@@ -90,6 +92,25 @@ impl Handle<CheckAutomation> for Call {
             }
         }
         let runner = Runner { engine: self.engine.clone(), documents: self.host.documents().to_owned() };
+        Ok((turn, runner, rule))
+    }
+}
+
+impl Handle<RetryAutomationRun> for Call {
+    async fn handle(&self, command: RetryAutomationRun) -> Result<RunView, ApiError> {
+        let (_turn, runner, rule) = Box::pin(self.take_turn(command.automation)).await?;
+        let id = Box::pin(retry::retry(&self.engine, &rule, &command.key)).await?;
+        Box::pin(runner.advance_all()).await?;
+        let run = storage::run(&self.engine, id).await?;
+        Ok(log::lines(&self.engine, &[rule], Vec::from_iter(run)).await?.pop().ok_or(Reject::NotFound)?)
+    }
+}
+
+impl Handle<CheckAutomation> for Call {
+    async fn handle(&self, command: CheckAutomation) -> Result<AutomationView, ApiError> {
+        let engine = &*self.engine;
+        let (_turn, runner, rule) = Box::pin(self.take_turn(command.automation)).await?;
+        Box::pin(retry::resume_with_accounts(engine, &rule)).await?;
         let last =
             storage::checks(engine).await?.remove(&rule.id).filter(|check| check.generation == rule.state.generation);
         let (check, _) = Box::pin(runner.check(&rule, last.unwrap_or_default(), command.flood)).await?;

@@ -7,10 +7,11 @@ use domain::approval::Reach;
 use domain::automation::{Effect, Item, Outcome, Step, Trigger, Why};
 use domain::document::automation::Automation;
 use domain::id::{ChainId, PostId};
+use domain::network::options;
 use domain::post::{Card, Content, Draft, Post, PostStatus, Target};
 use domain::text::phrases::Words;
 use domain::text::{PartText, check};
-use domain::{Key, Record};
+use domain::{Key, Record, Reject};
 use jiff::Timestamp;
 use store::{Order, PostFilter};
 
@@ -19,7 +20,7 @@ use super::{accounts, cut, date, features, persona};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-async fn post(engine: &Engine, id: Option<PostId>) -> Result<Option<Post>, ApiError> {
+pub(super) async fn post(engine: &Engine, id: Option<PostId>) -> Result<Option<Post>, ApiError> {
     let Some(id) = id else { return Ok(None) };
     Ok(match engine.store.record(Key::Post(id)).await.map_err(|error| storage(&error))? {
         Some(Record::Post(post)) if !post.deleted => Some(post),
@@ -27,15 +28,46 @@ async fn post(engine: &Engine, id: Option<PostId>) -> Result<Option<Post>, ApiEr
     })
 }
 
-/// The template's text for this item, shortened to fit all of these accounts.
-pub(super) fn from_template(engine: &Engine, template: &str, item: &Item, accounts: &[Account]) -> String {
-    let fits = |text: &str| {
-        // a network that needs an image doesn't make the text too long
-        let broken =
-            |account: &Account, text: &str| check(account.rules(), PartText { text, ..PartText::default() }).len();
-        accounts.iter().all(|account| broken(account, text) <= broken(account, "Text"))
+/// The rule's draft for these accounts, still without a text.
+pub(super) async fn blank(engine: &Engine, rule: &Automation, accounts: &[Account]) -> Result<Draft, ApiError> {
+    let link_tags = persona(engine, rule.persona).await?.and_then(|persona| persona.text.link_tags);
+    let targets = accounts.iter().map(|account| Target { account: account.id, variant: None }).collect();
+    Ok(Draft { persona: rule.persona, link_tags, targets, ..Draft::default() })
+}
+
+/// Writes the template's text for this item, shortened to fit all of these accounts. Returns whether it has a foreign link.
+pub(super) fn write(engine: &Engine, draft: &mut Draft, template: &str, item: &Item, accounts: &[Account]) -> bool {
+    let broken = |account: &Account, text: &str| {
+        let tagged = draft.link_tags.as_ref().map(|tags| tags.tagged_text(text, account.network));
+        check(account.rules(), PartText { text: tagged.as_deref().unwrap_or(text), ..PartText::default() }).len()
     };
-    fill_to_fit(template, item, &date(engine, item.at), fits)
+    // a network that needs an image doesn't make the text too long
+    let fits = |text: &str| accounts.iter().all(|account| broken(account, text) <= broken(account, "Text"));
+    let text = fill_to_fit(template, item, &date(engine, item.at), fits);
+    // the user wrote every link and mention of their own posts
+    let is_foreign = item.post.is_none() && has_foreign_link(&text, &format!("{template} {}", item.link));
+    draft.base = Content::text(text);
+    is_foreign
+}
+
+/// Why a draft without media couldn't be scheduled for this account. The sign-off makes the same checks.
+pub(super) fn refusal(draft: &Draft, account: &Account) -> Option<String> {
+    let content = draft.sent_to(account)?;
+    let reject = if let Some(violation) = options::violations_for(account, &content).into_iter().next() {
+        Reject::BadOption { account: account.id, violation }
+    } else {
+        let (part, violations) = domain::content_violations(account, &content, |_| None).into_iter().next()?;
+        Reject::BreaksRules { account: account.id, part, violations }
+    };
+    Some(ApiError::from(reject).message)
+}
+
+/// Those of the accounts on which this post can get a reply.
+pub(super) async fn repliable(engine: &Engine, post: PostId, accounts: &[Account]) -> Result<Vec<Account>, ApiError> {
+    let mut jobs = engine.store.jobs_of_post(post).await.map_err(|error| storage(&error))?;
+    jobs.retain(|job| job.taken_down_at.is_none() && job.remote().is_some_and(|remote| !remote.id.is_empty()));
+    let has_it = |account: &&Account| !account.is_by_hand() && jobs.iter().any(|job| job.account == account.id);
+    Ok(accounts.iter().filter(has_it).cloned().collect())
 }
 
 /// The persona's published posts with this label, and when they went out.
@@ -54,45 +86,34 @@ pub(super) async fn recyclable(
     Ok(page.rows.iter().filter_map(|row| Some((row.id, row.due_at?))).collect())
 }
 
-async fn uses_banned_words(turn: Turn<'_>, text: &str) -> Result<bool, ApiError> {
-    let Some(persona) = turn.rule.text.persona else { return Ok(false) };
+pub(super) async fn uses_banned_words(engine: &Engine, rule: &Automation, text: &str) -> Result<bool, ApiError> {
+    let Some(persona) = rule.persona else { return Ok(false) };
     let words = Words::of(text);
-    Ok(turn.engine.voice(persona).await?.banned.iter().any(|phrase| words.contains(phrase)))
+    Ok(engine.voice(persona).await?.banned.iter().any(|phrase| words.contains(phrase)))
 }
 
 pub(super) async fn make(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
     let Turn { engine, rule, run, .. } = turn;
     let (item, mut accounts) = (&run.item, accounts(engine, &rule.text).await?);
-    let link_tags = persona(engine, rule.text.persona).await?.and_then(|persona| persona.text.link_tags);
-    let mut draft = Draft { persona: rule.text.persona, link_tags, ..Draft::default() };
-    let mut source = None;
+    let (mut source, mut title) = (None, String::new());
     if let Step::FollowUp { .. } = step {
         let parent =
             post(engine, run.post.or(item.post)).await?.ok_or(Halt::Ends(Outcome::Stopped, Why::NotPublished))?;
-        let jobs = engine.store.jobs_of_post(parent.id).await.map_err(|error| storage(&error))?;
         if parent.status.is_ahead() || parent.status == PostStatus::Publishing {
             return Err(Halt::Waits(Why::NotPublished));
         }
-        let is_there = |job: &&domain::job::Job| {
-            job.taken_down_at.is_none() && job.remote().is_some_and(|remote| !remote.id.is_empty())
-        };
-        accounts.retain(|account| {
-            !account.is_by_hand() && jobs.iter().filter(is_there).any(|job| job.account == account.id)
-        });
-        draft.title = cut(&format!("↳ {}", parent.draft.shown_title()), Draft::TITLE_MAX);
+        accounts = repliable(engine, parent.id, &accounts).await?;
+        title = cut(&format!("↳ {}", parent.draft.shown_title()), Draft::TITLE_MAX);
         source = Some(parent.id);
     }
     if accounts.is_empty() {
         return Err(Halt::Ends(Outcome::Stopped, Why::NoAccounts));
     }
-    draft.targets = accounts.iter().map(|account| Target { account: account.id, variant: None }).collect();
+    let mut draft = Draft { title, ..blank(engine, &rule.text, &accounts).await? };
     let mut doubt = false;
     match step {
         Step::Draft { template } | Step::FollowUp { template } => {
-            let text = from_template(engine, template, item, &accounts);
-            // the user wrote every link and mention of their own posts
-            doubt = item.post.is_none() && has_foreign_link(&text, &format!("{template} {}", item.link));
-            draft.base = Content::text(text);
+            doubt = write(engine, &mut draft, template, item, &accounts);
         }
         Step::DraftWithAssistant { instruction } => {
             doubt = !Box::pin(features::model::draft(turn, instruction, &mut draft)).await?;
@@ -118,7 +139,7 @@ pub(super) async fn make(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
         let (title, description) = (cut(&item.title, Card::TITLE_MAX), cut(&item.summary, 300));
         part.card = Some(Card { url: item.link.clone(), title, description, picture: None });
     }
-    doubt |= uses_banned_words(turn, &draft.base.words()).await?;
+    doubt |= uses_banned_words(engine, &rule.text, &draft.base.words()).await?;
     Ok(Effect::Draft { draft, source, doubt })
 }
 
@@ -128,7 +149,7 @@ pub(super) async fn edit(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
     let (seen, mut draft, mut doubt) = (old.seen(), old.draft, false);
     match step {
         Step::Label { label } => drop(draft.labels.insert(label.clone())),
-        Step::AskApproval { chain: Some(chain) } => route(turn, *chain, &mut draft).await?,
+        Step::AskApproval { chain: Some(chain) } => route(turn.engine, *chain, &mut draft).await?,
         Step::Adapt => {
             doubt = !Box::pin(features::model::adapt(turn, &mut draft)).await?;
             let texts: Vec<String> =
@@ -137,7 +158,7 @@ pub(super) async fn edit(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
             if has_foreign_link(&texts, &draft.base.words()) {
                 return Err(Halt::Ends(Outcome::Failed, Why::ForeignLink));
             }
-            doubt |= uses_banned_words(turn, &texts).await?;
+            doubt |= uses_banned_words(turn.engine, &turn.rule.text, &texts).await?;
         }
         _ => return Ok(Effect::Pass { notice: String::new() }),
     }
@@ -145,11 +166,11 @@ pub(super) async fn edit(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
 }
 
 /// Makes sure that the chain covers the draft, by one of its labels if it doesn't already.
-async fn route(turn: Turn<'_>, chain: ChainId, draft: &mut Draft) -> Result<(), Halt> {
+pub(super) async fn route(engine: &Engine, chain: ChainId, draft: &mut Draft) -> Result<(), Halt> {
     let no_chain = || Halt::Ends(Outcome::Failed, Why::NoChain);
-    let chains = turn.engine.organisation().await.map(|organisation| organisation.chains).unwrap_or_default();
+    let chains = engine.organisation().await.map(|organisation| organisation.chains).unwrap_or_default();
     let covers = &chains.iter().find(|known| known.id == chain).ok_or_else(no_chain)?.text.covers;
-    let accounts = turn.engine.accounts().await?;
+    let accounts = engine.accounts().await?;
     let networks =
         draft.targets.iter().filter_map(|target| accounts.get(&target.account)).map(|account| account.network);
     let reach = Reach { networks: networks.collect(), ..Reach::default() };

@@ -6,13 +6,12 @@ use contract::ApiError;
 use contract::automations::{
     GetAutomationInbox, Inbox, InboxNotice, InboxPost, InboxTrouble, ListAutomationRuns, RunView, Trouble,
 };
-use domain::automation::{Outcome, Run, Why};
-use domain::document::automation::Automation;
+use domain::automation::{Outcome, Run, Step, Timing, Why};
 use domain::id::{DocumentId, PostId};
 use domain::post::Post;
 
 use super::storage::{self, StoredRun};
-use super::{Rule, views};
+use super::{Rule, outside, retry, say, timing, views};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::errors::storage as stored;
@@ -21,6 +20,7 @@ use crate::errors::storage as stored;
 const REPEATED: u32 = 3;
 const INBOX_POSTS: usize = 100;
 const INBOX_NOTICES: usize = 5;
+const INBOX_STOPPED: usize = 5;
 
 impl Handle<ListAutomationRuns> for Call {
     async fn handle(&self, command: ListAutomationRuns) -> Result<Vec<RunView>, ApiError> {
@@ -28,32 +28,85 @@ impl Handle<ListAutomationRuns> for Call {
         let runs = storage::newest_runs(&self.engine, command.automation, limit).await?;
         let mut skipped = storage::skipped(&self.engine, command.automation, limit).await?;
         let ran: BTreeSet<DocumentId> = runs.iter().map(|stored| stored.id).collect();
-        skipped.retain(|(key, line)| !ran.contains(&Run::id_of(line.automation, key)));
-        let now = self.engine.now();
-        let line = |StoredRun { run, created_at, .. }| {
-            let why =
-                if run.why == Why::Matched && run.open && run.not_before.is_some() { Why::Waits } else { run.why };
-            RunView {
-                automation: run.rule,
-                at: created_at,
-                title: run.item.title,
-                link: run.item.link,
-                outcome: run.outcome,
-                why,
-                reason: why.sentence(),
-                detail: if run.detail.is_empty() { run.notice } else { run.detail },
-                next_step: run.open.then_some(run.step),
-                continues_at: run.not_before.filter(|at| run.open && *at > now),
-                post: run.post,
-                idea: run.idea,
-            }
-        };
-        let mut lines: Vec<RunView> =
-            runs.into_iter().map(line).chain(skipped.into_iter().map(|(_, line)| line)).collect();
+        skipped.retain(|(key, skipped)| !ran.contains(&Run::id_of(skipped.line.automation, key)));
+        let rules = Rule::all(&self.engine).await?;
+        let mut lines = lines(&self.engine, &rules, runs).await?;
+        for (key, storage::Skipped { line, item }) in skipped {
+            let rule = rules.iter().find(|rule| rule.id == line.automation && rule.text.enabled);
+            let can_retry = item.is_some() && rule.is_some_and(|rule| line.at >= rule.state.started_at);
+            lines.push(RunView { key, can_retry, ..line });
+        }
         lines.sort_by_key(|line| std::cmp::Reverse(line.at));
         lines.truncate(limit as usize);
         Ok(lines)
     }
+}
+
+pub(super) async fn lines(engine: &Engine, rules: &[Rule], runs: Vec<StoredRun>) -> Result<Vec<RunView>, ApiError> {
+    let ids: Vec<PostId> = runs.iter().filter_map(|stored| stored.run.post).collect();
+    let posts = engine.store.posts(&ids).await.map_err(|error| stored(&error))?;
+    let mut lines = Vec::new();
+    for one in runs {
+        let continues_at = one.run.not_before.filter(|at| one.run.open && *at > engine.now());
+        let (mut can_retry, mut awaited) = (false, None);
+        if let Some(rule) = rules.iter().find(|rule| rule.id == one.run.rule && rule.text.enabled) {
+            can_retry = retry::operation(engine, rule, &one).await?.is_some() && rule.runs_here(engine).await;
+            if one.run.open && continues_at.is_none() && !one.run.why.is_cap() {
+                awaited = awaited_computer(engine, rule, &one.run).await?;
+            }
+        }
+        let StoredRun { run, created_at, .. } = one;
+        let waits = awaited.is_some() || (run.why == Why::Matched && run.open && run.not_before.is_some());
+        let why = if waits { Why::Waits } else { run.why };
+        lines.push(RunView {
+            automation: run.rule,
+            at: created_at,
+            key: run.item.key().to_owned(),
+            title: run.item.title,
+            link: run.item.link,
+            outcome: run.outcome,
+            why,
+            reason: why.sentence(),
+            detail: awaited.unwrap_or(if run.detail.is_empty() { run.notice } else { run.detail }),
+            next_step: run.open.then_some(run.step),
+            continues_at,
+            post: run.post,
+            idea: run.idea,
+            can_retry,
+            post_status: run.post.and_then(|id| posts.get(&id)).filter(|post| !post.deleted).map(|post| post.status),
+        });
+    }
+    Ok(lines)
+}
+
+/// Says which computer a team's run waits for, if this one can't do its next step.
+async fn awaited_computer(engine: &Engine, rule: &Rule, run: &Run) -> Result<Option<String>, ApiError> {
+    if engine.team.is_none() || !rule.is_current(run) {
+        return Ok(None);
+    }
+    let (english, german) = match rule.text.steps.get(run.step as usize) {
+        Some(Step::CallWebhook { secret, .. }) if outside::sealed(engine, *secret).await?.is_none() => {
+            ("where the webhook’s URL was entered", "auf dem die URL des Webhooks eingegeben wurde")
+        }
+        Some(Step::EmailReport { to, .. }) if to.is_empty() && rule.state.owner != engine.person => {
+            ("where the report is saved", "auf dem der Bericht gespeichert wird")
+        }
+        Some(step)
+            if step.uses_model()
+                && run.detail.is_empty()
+                && run.lease.is_none()
+                && !engine.has_model(rule.text.persona).await =>
+        {
+            ("where the assistant is set up", "auf dem der Assistent eingerichtet ist")
+        }
+        _ => return Ok(None),
+    };
+    let owner = engine.name_of(rule.state.owner).await?.unwrap_or_default();
+    Ok(Some(say(
+        engine,
+        &format!("Waiting for {owner}’s computer, {english}. Sendoff must be open and unlocked there."),
+        &format!("Wartet auf den Rechner von {owner}, {german}. Sendoff muss dort offen und entsperrt sein."),
+    )))
 }
 
 /// The posts that rules made and that haven't gone out, by their time.
@@ -86,7 +139,13 @@ impl Handle<GetAutomationInbox> for Call {
             if !(autopilot || waits) || inbox.posts.len() >= INBOX_POSTS {
                 continue;
             }
-            let rule = engine.document::<Automation>(run.rule).await?.map(|rule| rule.text.name);
+            let rule = rules.iter().find(|rule| rule.id == run.rule).map(|rule| &rule.text);
+            let wants_slot = rule.is_some_and(|rule| rule.steps.contains(&Step::Schedule { timing: Timing::Queue }));
+            let ids: Vec<_> = post.draft.targets.iter().map(|target| target.account).collect();
+            let no_queue = wants_slot
+                && post.schedule.is_some()
+                && run.seen == Some(post.seen())
+                && timing::queues(engine, post.draft.persona, &ids).await?.is_empty();
             let mut texts: Vec<String> = Vec::new();
             for content in post.draft.targets.iter().filter_map(|target| post.draft.content_for(target.account)) {
                 // a link preview is sent too, and its words come from the feed
@@ -102,7 +161,8 @@ impl Handle<GetAutomationInbox> for Call {
             inbox.posts.push(InboxPost {
                 post: post.id,
                 version: post.version,
-                rule: rule.unwrap_or_default(),
+                rule: rule.map(|rule| rule.name.clone()).unwrap_or_default(),
+                no_queue,
                 title: post.draft.shown_title(),
                 texts,
                 accounts: targets.map(domain::account::Account::full_handle).collect(),
@@ -121,10 +181,18 @@ impl Handle<GetAutomationInbox> for Call {
                 inbox.notices.push(InboxNotice { rule: rule.text.name.clone(), text: run.notice, at: updated_at });
             }
         }
+        let mut stopped = storage::stopped_runs(engine).await?;
+        // a person stopped these
+        stopped.retain(|stored| !matches!(stored.run.why, Why::RuleChanged | Why::PostChanged));
+        let stopped = lines(engine, &rules, stopped).await?;
+        inbox.stopped = stopped.into_iter().filter(|line| line.can_retry).take(INBOX_STOPPED).collect();
         for view in views::views(engine, rules).await?.into_iter().filter(|view| view.text.enabled) {
             match view.trouble {
-                Some(Trouble::Check { failures, .. } | Trouble::Runs { failures, .. }) if failures < REPEATED => {}
-                Some(Trouble::WebhookMissing) | None => {}
+                Some(Trouble::Check { failures, feed: None, .. } | Trouble::Runs { failures, .. })
+                    if failures < REPEATED => {}
+                // another of the owner's computers may have it
+                Some(Trouble::WebhookMissing) if engine.team.is_some() => {}
+                None => {}
                 Some(trouble) => {
                     inbox.troubles.push(InboxTrouble { automation: view.id, rule: view.text.name, trouble })
                 }

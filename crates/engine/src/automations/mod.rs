@@ -11,7 +11,10 @@ mod keep;
 mod log;
 mod notices;
 mod outside;
+mod problems;
+mod repeats;
 mod replies;
+mod retry;
 mod run;
 mod sources;
 mod storage;
@@ -22,7 +25,7 @@ use std::path::PathBuf;
 
 use contract::ApiError;
 use domain::account::Account;
-use domain::automation::{Automate, Level, Managed, Operation, State};
+use domain::automation::{Automate, Level, Managed, Operation, Run, State};
 use domain::document::automation::Automation;
 use domain::document::automation_level::AutomationLevel;
 use domain::document::automation_pause::AutomationPause;
@@ -92,20 +95,22 @@ async fn persona(engine: &Engine, id: Option<PersonaId>) -> Result<Option<Person
     })
 }
 
-/// The level after the workspace's cap.
-async fn level(engine: &Engine, id: Option<PersonaId>) -> Result<Level, ApiError> {
+/// The level after the workspace's cap. `instead` replaces the persona's own.
+async fn level(engine: &Engine, id: Option<PersonaId>, instead: Option<Level>) -> Result<Level, ApiError> {
     let own = match (id, persona(engine, id).await?) {
         (None, _) => Level::Suggest,
         (Some(_), None) => Level::Off,
         (Some(id), Some(_)) => setting::<AutomationLevel>(engine, AutomationLevel::id_of(id)).await?.level,
     };
-    Ok(own.min(policy(engine).await?.cap))
+    Ok(instead.unwrap_or(own).min(policy(engine).await?.cap))
 }
 
 /// The accounts that a rule's posts go to.
 async fn accounts(engine: &Engine, rule: &Automation) -> Result<Vec<Account>, ApiError> {
     let (persona, mut all) = (persona(engine, rule.persona).await?, engine.accounts().await?);
     let ids = persona.into_iter().flat_map(|persona| persona.text.accounts);
+    // a rule can be tried before its persona exists
+    let ids = ids.chain(rule.accounts.iter().copied().filter(|_| rule.persona.is_none()));
     let ids = ids.filter(|id| rule.accounts.is_empty() || rule.accounts.contains(id));
     Ok(ids.filter_map(|id| all.remove(&id)).filter(|account| !account.removed).collect())
 }
@@ -120,6 +125,11 @@ fn is_german(engine: &Engine) -> bool {
     engine.settings().language == contract::program::Language::German
 }
 
+/// The text in the user's language.
+fn say(engine: &Engine, english: &str, german: &str) -> String {
+    if is_german(engine) { german } else { english }.to_owned()
+}
+
 fn cut(text: &str, limit: usize) -> String {
     text.chars().take(limit).collect()
 }
@@ -127,7 +137,7 @@ fn cut(text: &str, limit: usize) -> String {
 impl Rule {
     async fn load(engine: &Engine, id: DocumentId) -> Result<Option<Self>, ApiError> {
         let Some(Typed { text, .. }) = engine.document::<Automation>(id).await? else { return Ok(None) };
-        let level = level(engine, text.persona).await?;
+        let level = level(engine, text.persona, None).await?;
         Ok(managed(engine, State::id_of(id)).await?.map(|state| Self { id, text, state, level }))
     }
 
@@ -141,7 +151,7 @@ impl Rule {
         for Typed { id, text, .. } in texts {
             let level = match levels.get(&text.persona) {
                 Some(known) => *known,
-                None => level(engine, text.persona).await?,
+                None => level(engine, text.persona, None).await?,
             };
             levels.insert(text.persona, level);
             let state_id = State::id_of(id);
@@ -149,6 +159,11 @@ impl Rule {
             rules.extend(state.map(|state| Self { id, text, state, level }));
         }
         Ok(rules)
+    }
+
+    /// Whether the run started under the rule as it is now.
+    fn is_current(&self, run: &Run) -> bool {
+        self.state.generation == run.generation && self.text.plan() == run.plan
     }
 
     /// Whether this person's computers run it: they own it, or run a team publisher.

@@ -46,7 +46,7 @@ pub(super) async fn seal_urls(engine: &Engine, rule: &mut Automation) -> Result<
     Ok(())
 }
 
-async fn sealed(engine: &Engine, secret: Option<DocumentId>) -> Result<Option<store::Credential>, ApiError> {
+pub(super) async fn sealed(engine: &Engine, secret: Option<DocumentId>) -> Result<Option<store::Credential>, ApiError> {
     let Some(secret) = secret else { return Ok(None) };
     engine.keeper().store.credential(slot(secret)).await.map_err(|error| storage(&error))
 }
@@ -69,7 +69,10 @@ fn idempotency_key(turn: Turn<'_>) -> uuid::Uuid {
 
 pub(super) async fn call(turn: Turn<'_>, secret: Option<DocumentId>, text: &str) -> Result<(), Halt> {
     const MISSING: &str = "The webhook’s URL isn’t saved on this computer. Edit the rule and enter it again.";
-    let row = sealed(turn.engine, secret).await?.ok_or(Halt::NotHere(MISSING))?;
+    // in a team, other computers show this sentence too
+    const ELSEWHERE: &str = "Waiting for the computer where the webhook’s URL was entered.";
+    let absent = if turn.engine.team.is_some() { ELSEWHERE } else { MISSING };
+    let row = sealed(turn.engine, secret).await?.ok_or(Halt::NotHere(absent))?;
     let plain = match turn.engine.keeper().vault.open(row.account, &row.sealed) {
         Ok(plain) => plain,
         Err(VaultError::DoesNotOpen(_)) => return Err(Halt::NotHere(MISSING)),

@@ -119,9 +119,7 @@ impl Runner {
         let next = loop {
             let Some(run) = managed::<Run>(engine, id).await?.filter(|run| run.open) else { break None };
             let (rule, now) = (Rule::load(engine, run.rule).await?, engine.now());
-            let Some(rule) =
-                rule.filter(|rule| rule.state.generation == run.generation && rule.text.plan() == run.plan)
-            else {
+            let Some(rule) = rule.filter(|rule| rule.is_current(&run)) else {
                 let effect = Effect::End { outcome: Outcome::Stopped, why: Why::RuleChanged, detail: String::new() };
                 submit(engine, run.rule, Operation::Advance { run: id, step: run.step, effect }).await?;
                 break None;

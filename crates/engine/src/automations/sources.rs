@@ -33,6 +33,8 @@ pub(super) struct Span {
 pub(super) struct Found {
     /// Oldest first.
     pub items: Vec<Item>,
+    /// Of a feed: what each of the items was made from.
+    pub entries: Vec<feeds::Item>,
     pub cursor: Value,
 }
 
@@ -41,11 +43,22 @@ pub(super) struct Found {
 pub(super) struct Failure {
     pub sentence: String,
     pub retry_after_s: u32,
+    pub content: Option<feeds::FeedError>,
+}
+
+impl Failure {
+    /// The feed that the web page at the rule's URL names.
+    pub(super) fn found_feed(&self) -> Option<String> {
+        match &self.content {
+            Some(feeds::FeedError::WebPageWithFeed { feed }) => Some(feed.clone()),
+            _ => None,
+        }
+    }
 }
 
 impl From<ApiError> for Failure {
     fn from(error: ApiError) -> Self {
-        Self { sentence: error.message, retry_after_s: 0 }
+        Self { sentence: error.message, retry_after_s: 0, content: None }
     }
 }
 
@@ -71,7 +84,7 @@ pub(super) async fn find(
             let since = serde_json::from_value(cursor.clone()).unwrap_or(span.since).max(span.since);
             let items = outside::received(engine, id, since).await?;
             let cursor = serde_json::json!(items.last().map_or(since, |item| item.at));
-            return Ok(Some(Found { items, cursor }));
+            return Ok(Some(Found { items, entries: Vec::new(), cursor }));
         }
         Trigger::Schedule { .. } => {
             let mut times = occurrences(&rule.when, span.since, now);
@@ -100,7 +113,7 @@ pub(super) async fn find(
         Trigger::PostApproved | Trigger::PostPublished | Trigger::PostFailed => posts(engine, id, rule, span).await?,
     };
     items.sort_by_key(|item| item.at);
-    Ok(Some(Found { items, cursor: Value::Null }))
+    Ok(Some(Found { items, entries: Vec::new(), cursor: Value::Null }))
 }
 
 async fn posts(engine: &Engine, id: Option<DocumentId>, rule: &Automation, span: Span) -> Result<Vec<Item>, ApiError> {

@@ -42,6 +42,16 @@ pub(super) struct StoredRun {
     pub updated_at: Timestamp,
 }
 
+/// A line of the log for an item that started nothing.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Skipped {
+    #[serde(flatten)]
+    pub line: RunView,
+    /// Kept for a repeat or an item without a link, which a person may run anyway.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub item: Option<Item>,
+}
+
 async fn texts(engine: &Engine, sql: &'static str, values: Vec<Cell>) -> Result<Vec<String>, ApiError> {
     let rows = engine.store.bulk_query(sql, values).await.map_err(|error| storage(&error))?;
     rows.iter().map(|row| row.get(0).map_err(|error| storage(&error))).collect()
@@ -107,7 +117,11 @@ pub(super) async fn skip(engine: &Engine, rule: DocumentId, items: &[(&Item, Why
             continues_at: None,
             post: None,
             idea: None,
+            key: item.key().to_owned(),
+            can_retry: false,
+            post_status: None,
         };
+        let line = Skipped { line, item: matches!(why, Why::Repeat | Why::NoLink).then(|| (*item).clone()) };
         let mut line = Some(json!(line).to_string());
         for key in &item.keys {
             rows.push([rule.to_string().into(), key.clone().into(), now.as_second().into(), line.take().into()]);
@@ -123,10 +137,14 @@ pub(super) async fn skipped(
     engine: &Engine,
     rule: Option<DocumentId>,
     limit: u32,
-) -> Result<Vec<(String, RunView)>, ApiError> {
+) -> Result<Vec<(String, Skipped)>, ApiError> {
     let sql = "SELECT json_array(key, json(data)) FROM bulk_automation_skip \
         WHERE data IS NOT NULL AND rule = coalesce(?, rule) ORDER BY at DESC, rowid DESC LIMIT ?";
     parsed(engine, sql, vec![rule.map(|rule| rule.to_string()).into(), i64::from(limit).into()]).await
+}
+
+pub(super) async fn run(engine: &Engine, id: DocumentId) -> Result<Option<StoredRun>, ApiError> {
+    Ok(runs(engine, "SELECT data FROM document WHERE id = ?", vec![id.to_string().into()]).await?.pop())
 }
 
 /// Runs with steps left, oldest first.
@@ -151,6 +169,16 @@ pub(super) async fn last_runs(engine: &Engine, since: Timestamp) -> Result<Vec<S
     let sql = "SELECT data, max(created_at) FROM document WHERE type = 'automation_run' AND deleted = 0 AND created_at > ? \
         GROUP BY json_extract(data, '$.body.rule')";
     runs(engine, sql, vec![since.as_microsecond().into()]).await
+}
+
+/// Runs that stopped or failed in the last week, newest first.
+pub(super) async fn stopped_runs(engine: &Engine) -> Result<Vec<StoredRun>, ApiError> {
+    let sql = "SELECT data FROM document WHERE type = 'automation_run' AND deleted = 0 AND created_at > ? \
+        AND json_extract(data, '$.body.outcome') IN ('stopped', 'failed') AND json_extract(data, '$.updated_at') > ? \
+        ORDER BY created_at DESC LIMIT 200";
+    let now = engine.now();
+    runs(engine, sql, vec![plus(now, -90 * DAY_S).as_microsecond().into(), plus(now, -7 * DAY_S).to_string().into()])
+        .await
 }
 
 /// Runs that changed in the last day, newest first.

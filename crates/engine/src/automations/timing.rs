@@ -5,10 +5,11 @@ use contract::ApiError;
 use domain::Reject;
 use domain::automation::{DAY_S, GAP_S, Timing};
 use domain::document::automation::Automation;
-use domain::id::AccountId;
+use domain::id::{AccountId, PersonaId};
 use domain::job::plus;
 use domain::mutation::When;
 use domain::post::PostStatus;
+use domain::queue::Queue;
 use domain::schedule::Schedule;
 use jiff::Timestamp;
 use store::PostFilter;
@@ -37,6 +38,17 @@ async fn taken(
     Ok(rows.iter().filter(|row| row.status != PostStatus::Rejected).filter_map(|row| row.due_at).collect())
 }
 
+/// The queues that take a post of this persona to these accounts.
+pub(super) async fn queues(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    accounts: &[AccountId],
+) -> Result<Vec<Queue>, ApiError> {
+    let mut queues = engine.store.queues().await.map_err(|error| storage(&error))?;
+    queues.retain(|queue| queue.takes(persona, accounts));
+    Ok(queues)
+}
+
 /// The slots of the rule's queues that have no post of its accounts close to them, in order.
 pub(super) async fn empty_slots(
     engine: &Engine,
@@ -45,8 +57,7 @@ pub(super) async fn empty_slots(
     to: Timestamp,
 ) -> Result<Vec<Schedule>, ApiError> {
     let accounts = account_ids(engine, rule).await?;
-    let mut queues = engine.store.queues().await.map_err(|error| storage(&error))?;
-    queues.retain(|queue| queue.takes(rule.persona, &accounts));
+    let queues = queues(engine, rule.persona, &accounts).await?;
     if queues.is_empty() || from >= to {
         return Ok(Vec::new());
     }

@@ -11,7 +11,7 @@ use domain::document::automation_level::AutomationLevel;
 use domain::id::DocumentId;
 use domain::job::plus;
 
-use super::{Rule, is_paused, outside, policy, setting, storage};
+use super::{Rule, is_paused, outside, policy, problems, storage};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::errors::storage as stored;
@@ -22,8 +22,9 @@ impl Handle<ListAutomations> for Call {
         let policy = policy(engine).await?;
         let mut levels = Vec::new();
         for persona in engine.store.personas().await.map_err(|error| stored(&error))? {
-            let level = setting::<AutomationLevel>(engine, AutomationLevel::id_of(persona.id)).await?.level;
-            levels.push(PersonaLevel { persona: persona.id, level, effective: level.min(policy.cap) });
+            let chosen = engine.document::<AutomationLevel>(AutomationLevel::id_of(persona.id)).await?;
+            let (is_default, level) = (chosen.is_none(), chosen.map(|chosen| chosen.text.level).unwrap_or_default());
+            levels.push(PersonaLevel { persona: persona.id, level, effective: level.min(policy.cap), is_default });
         }
         let automations = views(engine, Rule::all(engine).await?).await?;
         Ok(Automations { automations, paused: is_paused(engine).await?, policy, levels })
@@ -41,7 +42,8 @@ fn failing(run: &Run) -> Option<Trouble> {
     let is_stuck = run.open && matches!(run.why, Why::Error | Why::Waits) && !run.detail.is_empty();
     // a step that ended its run, or can't be done here, won't get better by itself
     let failures = if run.open && run.why == Why::Error { run.attempts } else { super::run::ATTEMPTS };
-    (run.outcome == Outcome::Failed || is_stuck).then_some(Trouble::Runs { sentence, failures })
+    let is_lost = run.outcome == Outcome::Stopped && matches!(run.why, Why::NoAccounts | Why::Expired);
+    (run.outcome == Outcome::Failed || is_stuck || is_lost).then_some(Trouble::Runs { sentence, failures })
 }
 
 pub(super) async fn views(engine: &Engine, rules: Vec<Rule>) -> Result<Vec<AutomationView>, ApiError> {
@@ -57,11 +59,14 @@ pub(super) async fn views(engine: &Engine, rules: Vec<Rule>) -> Result<Vec<Autom
             checks.remove(&rule.id).filter(|check| check.generation == rule.state.generation).unwrap_or_default();
         let runs_here = rule.runs_here(engine).await;
         let is_active = runs_here && rule.text.enabled && !paused && rule.level != Level::Off;
-        let run =
-            last.get(&rule.id).filter(|run| run.generation == rule.state.generation && run.plan == rule.text.plan());
+        let run = last.get(&rule.id).filter(|run| rule.is_current(run));
         let lacks_url =
             is_active && rule.state.owner == engine.person && outside::lacks_url(engine, &rule.text).await?;
-        let trouble = check.trouble.or_else(|| run.and_then(failing)).or(lacks_url.then_some(Trouble::WebhookMissing));
+        let problems = Box::pin(problems::find(engine, &rule.text, rule.level, runs_here)).await?;
+        let blocking = problems.iter().find(|problem| problem.blocks && rule.text.enabled);
+        let setup = blocking.map(|problem| Trouble::Setup { sentence: problem.sentence.clone() });
+        let trouble =
+            check.trouble.or(setup).or_else(|| run.and_then(failing)).or(lacks_url.then_some(Trouble::WebhookMissing));
         let owner = engine.name_of(rule.state.owner).await?.unwrap_or_default();
         views.push(AutomationView {
             id: rule.id,
@@ -78,6 +83,7 @@ pub(super) async fn views(engine: &Engine, rules: Vec<Rule>) -> Result<Vec<Autom
             last_check: check.last,
             next_check: check.next.filter(|_| is_active),
             trouble,
+            problems,
             text: rule.text,
         });
     }

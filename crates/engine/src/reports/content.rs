@@ -1,10 +1,13 @@
 //! What a PDF report says. A figure that no network reported is left out, or shown as a dash.
 
+use std::collections::BTreeMap;
+
 use contract::analytics::{Group, Insights, Interval, Point};
 use domain::document::report_preset::{ReportPreset, Section};
+use domain::id::PostId;
 use domain::metrics::{Demographic, Summary};
 use jiff::tz::TimeZone;
-use report::{Block, Chart, ChartKind, KeyFigure, Row, Table, Value};
+use report::{Block, Chart, ChartKind, KeyFigure, Picture, Row, Table, Value};
 
 use super::figures::{Figure, name, number, shown};
 use super::texts::Texts;
@@ -22,6 +25,7 @@ pub(super) struct Content<'a> {
     pub zone: &'a TimeZone,
     /// By account name.
     pub demographics: &'a [(String, Vec<Demographic>)],
+    pub pictures: &'a BTreeMap<PostId, Picture>,
 }
 
 impl Content<'_> {
@@ -94,8 +98,8 @@ impl Content<'_> {
                 |points: &[Point]| points.iter().map(|point| read(point).map(|count| count as f64)).collect::<Vec<_>>();
             let (values, mut comparison) = (series(&insights.series), series(&insights.previous_series));
             let mut legend = if insights.interval == Interval::Week { t.by_week } else { t.by_day }.to_owned();
-            if kind == ChartKind::Line && comparison.iter().any(Option::is_some) {
-                legend = format!("{legend} · {}", t.dashed);
+            if comparison.iter().any(Option::is_some) {
+                legend = format!("{legend} · {}", if kind == ChartKind::Bars { t.grey } else { t.dashed });
             } else {
                 comparison.clear();
             }
@@ -138,6 +142,7 @@ impl Content<'_> {
                     .to_owned(),
                 detail: format!("{day} · {} · {}", post.network.name(), post.handle),
                 link: Some(post.measured.url.clone()),
+                picture: post.measured.post.and_then(|id| self.pictures.get(&id)).cloned(),
                 figures: figures.iter().map(|figure| shown(&figure.of_post(post), t)).collect(),
             }
         });
@@ -161,7 +166,7 @@ impl Content<'_> {
                 .followers
                 .map(|count| format!(" · {}: {}{change}", name(insights, "followers"), t.count(count)));
             let detail = format!("{}{}", account.network.name(), followers.unwrap_or_default());
-            Row { text: account.name.clone(), detail, link: None, figures: cells(&account.summary) }
+            Row { text: account.name.clone(), detail, figures: cells(&account.summary), ..Row::default() }
         });
         let accounts = Table { columns: self.columns(t.account, &figures), rows: accounts.collect() };
         let groups = [

@@ -10,17 +10,18 @@ use std::path::Path;
 
 use contract::program::Saved;
 use contract::reports::{
-    DeleteReportPreset, ExportReport, ExportedReport, ListReportPresets, OpenReport, ReportFormat, ReportPresetSaved,
-    ReportPresets, SaveReportPreset,
+    DeleteReportPreset, ExportReport, ExportedReport, GetReportDefaults, ListReportPresets, OpenReport, ReportDefaults,
+    ReportFormat, ReportPresetSaved, ReportPresets, SaveReportAs, SaveReportPreset,
 };
 use contract::{ApiError, Code};
 use domain::document::report_preset::ReportPreset;
-use domain::id::DocumentId;
+use domain::id::{DocumentId, MediaId};
 use domain::{Key, Reject};
 
-use self::render::render;
+use self::render::{DEFAULT_COLOR, render};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
+use crate::errors::{internal, storage_io};
 
 /// How the folder of each report begins.
 const FOLDER: &str = "sendoff-report";
@@ -74,10 +75,10 @@ impl Handle<ExportReport> for Call {
     }
 }
 
-impl Handle<OpenReport> for Call {
-    async fn handle(&self, command: OpenReport) -> Result<(), ApiError> {
-        // opening an arbitrary path would start programs
-        let path = Path::new(&command.path);
+impl Call {
+    /// Accepts only a file that `export_report` wrote: opening an arbitrary path would start programs.
+    fn exported_report<'a>(&self, path: &'a str) -> Result<&'a Path, ApiError> {
+        let path = Path::new(path);
         let is_ours = |folder: &Path| {
             folder.parent() == Some(self.host.documents())
                 && folder.file_name().and_then(|name| name.to_str()).is_some_and(|name| name.starts_with(FOLDER))
@@ -87,6 +88,37 @@ impl Handle<OpenReport> for Call {
         if !is_report || !path.parent().is_some_and(is_ours) || !path.is_file() {
             return Err(ApiError::new(Code::NotFound, "There is no such report. It may have been moved or deleted."));
         }
+        Ok(path)
+    }
+}
+
+impl Handle<SaveReportAs> for Call {
+    async fn handle(&self, command: SaveReportAs) -> Result<Option<String>, ApiError> {
+        let (report, opener) = (self.exported_report(&command.path)?.to_owned(), self.engine.ports.opener.clone());
+        let saving = tokio::task::spawn_blocking(move || {
+            let name = report.file_name().unwrap_or_default().to_string_lossy();
+            let chosen =
+                opener.ask_where_to_save(&name).map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
+            let Some(copy) = chosen else { return Ok(None) };
+            let written = std::fs::read(&report).and_then(|bytes| crate::files::replace(&copy, &bytes));
+            written.map(|()| Some(copy.display().to_string())).map_err(|error| storage_io(&error))
+        });
+        saving.await.map_err(|error| internal(&error))?
+    }
+}
+
+impl Handle<GetReportDefaults> for Call {
+    async fn handle(&self, _: GetReportDefaults) -> Result<ReportDefaults, ApiError> {
+        let brand = self.engine.brand().await?;
+        let [red, green, blue] = brand.as_ref().and_then(|brand| brand.colour).unwrap_or(DEFAULT_COLOR);
+        let logo = brand.and_then(|brand| brand.logo).map(|bytes| MediaId::of(&bytes));
+        Ok(ReportDefaults { color: format!("#{red:02x}{green:02x}{blue:02x}"), logo })
+    }
+}
+
+impl Handle<OpenReport> for Call {
+    async fn handle(&self, command: OpenReport) -> Result<(), ApiError> {
+        let path = self.exported_report(&command.path)?;
         let failed = |error| ApiError::new(Code::Internal, "No program could open the report.").with_detail(error);
         self.engine.ports.opener.open_file(path).map_err(failed)
     }

@@ -1,30 +1,36 @@
 //! Gathers a report's figures and writes them in one format.
 
+use std::collections::BTreeMap;
+
 use contract::ApiError;
 use contract::analytics::{Filter, GetInsights, Insights, Interval, Sort};
 use contract::assistant::{SuggestText, Task};
 use contract::posts::ImageSize;
 use contract::reports::ReportFormat;
 use domain::document::report_preset::{Paper, ReportPreset};
+use domain::id::PostId;
 use domain::metrics::Source;
 use domain::{Key, Record};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use report::{Logo, Report, Rgb};
+use report::{Logo, Picture, Report, Rgb};
 
 use super::content::Content;
 use super::sheets;
 use super::texts::{Texts, texts};
 use crate::engine::Engine;
-use crate::errors::internal;
+use crate::errors::{internal, storage};
 use crate::images;
+use crate::thumbnails::first_media;
 
-const DEFAULT_COLOR: Rgb = [43, 85, 217];
+pub(super) const DEFAULT_COLOR: Rgb = [43, 85, 217];
 const BEST_POSTS: u32 = 10;
 /// Rows of a CSV file or a sheet.
 const POSTS_MAX: u32 = 100_000;
 /// Pixels of a logo's longer side.
 const LOGO_SIDE: u32 = 640;
+/// Pixels of a post's picture before it is cropped to a square.
+const PICTURE_SIDE: u32 = 200;
 const SUMMARY_CHARACTERS: u32 = 700;
 
 #[derive(Debug)]
@@ -124,7 +130,15 @@ impl Renderer<'_> {
             let groups = engine.demographics(account.key).await?.map(|found| found.groups);
             demographics.extend(groups.map(|groups| (format!("{} {}", account.network.name(), account.name), groups)));
         }
-        let content = Content { t, settings, insights: &self.insights, zone: &self.zone, demographics: &demographics };
+        let pictures = self.pictures().await?;
+        let content = Content {
+            t,
+            settings,
+            insights: &self.insights,
+            zone: &self.zone,
+            demographics: &demographics,
+            pictures: &pictures,
+        };
         let mut summary = None;
         if settings.summary && !content.is_empty() {
             match self.summarise(&content).await {
@@ -166,6 +180,21 @@ impl Renderer<'_> {
         Ok((pdf.bytes, u32::try_from(pdf.pages).unwrap_or(u32::MAX)))
     }
 
+    /// The first picture of each best post. A file that is missing or damaged is left out.
+    async fn pictures(&self) -> Result<BTreeMap<PostId, Picture>, ApiError> {
+        let ids: Vec<PostId> = self.insights.posts.iter().filter_map(|post| post.measured.post).collect();
+        let posts = self.engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
+        let folder = self.engine.folder.clone();
+        let decoding = tokio::task::spawn_blocking(move || {
+            let pictures = posts.values().filter_map(|post| {
+                let bytes = images::load(&folder, first_media(&post.draft)?, ImageSize::Thumb).ok()??;
+                Some((post.id, square(&bytes)?))
+            });
+            pictures.collect()
+        });
+        decoding.await.map_err(|error| internal(&error))
+    }
+
     /// The model sees only the key figures as they are printed, and the assistant refuses any other number.
     async fn summarise(&self, content: &Content<'_>) -> Result<(String, String), String> {
         let period = self.t.period(self.insights.period.from, self.insights.period.to);
@@ -185,6 +214,13 @@ impl Renderer<'_> {
         let passed = answer.suggestions.into_iter().find(|suggestion| suggestion.ok);
         passed.map(|suggestion| (suggestion.text, answer.model)).ok_or_else(|| self.t.unchecked_summary.to_owned())
     }
+}
+
+fn square(bytes: &[u8]) -> Option<Picture> {
+    let whole = image::load_from_memory(&imaging::thumbnail(bytes, PICTURE_SIDE).ok()?).ok()?;
+    let side = whole.width().min(whole.height());
+    let middle = whole.crop_imm((whole.width() - side) / 2, (whole.height() - side) / 2, side, side);
+    Some(Picture { width: side, height: side, rgba: middle.into_rgba8().into_raw() })
 }
 
 fn logo(bytes: &[u8]) -> Option<Logo> {

@@ -2,7 +2,7 @@
 
 use contract::automations::{
     AutomationView, CheckAutomation, CreateAutomationWebhook, DeleteAutomation, ExportAutomation, FloodChoice,
-    SaveAutomation, SignOffAutomation, Trouble,
+    SaveAutomation, SetAutomationLevel, SignOffAutomation, Trouble,
 };
 use contract::personas::PersonaView;
 use domain::automation::{Level, Trigger};
@@ -14,6 +14,7 @@ use yew::prelude::*;
 
 use super::Open;
 use super::choices::Names;
+use super::problems::{Problems, use_new_queue};
 use super::sentence::sentence;
 use super::words::Say;
 use crate::backend::call;
@@ -72,6 +73,24 @@ pub fn RuleCard(props: &Props) -> Html {
     let busy = use_state_eq(|| false);
     let (say, rule, id) = (Say::of(texts), &props.rule, props.rule.id);
     let name = &rule.text.name;
+    let (onqueue, queue_dialog) = use_new_queue();
+    let onlevel = {
+        let (toaster, persona) = (toaster.clone(), rule.text.persona);
+        Callback::from(move |level: Level| {
+            if let Some(persona) = persona {
+                toaster.run(SetAutomationLevel { persona, level }, say.promise(level));
+            }
+        })
+    };
+    let take_feed = match &rule.trouble {
+        Some(Trouble::Check { feed: Some(url), .. }) if props.may => {
+            let when = Trigger::Feed { url: url.clone(), own: rule.text.when.is_own() };
+            let save = SaveAutomation { automation: Some(id), text: Automation { when, ..rule.text.clone() } };
+            let (toaster, said) = (toaster.clone(), say.t("Changed the feed’s URL.", "URL des Feeds geändert."));
+            Some(Callback::from(move |_: MouseEvent| toaster.run(save.clone(), said)))
+        }
+        _ => None,
+    };
     let toggle = {
         let (toaster, onopen) = (toaster.clone(), props.onopen.clone());
         let text = Automation { enabled: !rule.text.enabled, ..rule.text.clone() };
@@ -149,8 +168,10 @@ pub fn RuleCard(props: &Props) -> Html {
         let rule = rule.clone();
         items.push(MenuItem::new(texts.frame.delete, move || delete(&rule, &toaster, say)).icon(Icon::Trash).danger());
     }
-    let flood = html! {
-        if props.may && matches!(rule.trouble, Some(Trouble::Flood { .. })) {
+    let actions = html! {
+        if let Some(onclick) = take_feed {
+            <Button {onclick}>{ say.t("Use this feed", "Feed dieser Seite verwenden") }</Button>
+        } else if props.may && matches!(rule.trouble, Some(Trouble::Flood { .. })) {
             <Button busy={*busy} onclick={check.reform(|_: MouseEvent| FloodChoice::Skip)}>{ say.t("Skip them", "Überspringen") }</Button>
             <Button busy={*busy} onclick={check.reform(|_: MouseEvent| FloodChoice::Run)}>{ say.t("Run the rule", "Regel ausführen") }</Button>
         }
@@ -170,15 +191,17 @@ pub fn RuleCard(props: &Props) -> Html {
                     aria-label={name.clone()} disabled={!props.may} onclick={toggle}><span></span></button>
             </div>
             { sentence(&rule.text, &props.names, texts) }
-            if let Some(trouble) = &rule.trouble { <Notice tone={NoticeTone::Warn} actions={flood}>{ say.trouble(trouble) }</Notice> }
+            if let Some(trouble) = rule.trouble.as_ref().filter(|trouble| !matches!(trouble, Trouble::Setup { .. })) {
+                <Notice tone={NoticeTone::Warn} {actions}>{ say.trouble(trouble) }</Notice>
+            }
+            if !rule.problems.is_empty() { <Problems rule={rule.text.clone()} problems={rule.problems.clone()} {onlevel} {onqueue} /> }
+            { queue_dialog }
             if let Some(signed) = rule.sign_off.as_ref().filter(|_| on_autopilot) {
                 <p class="row sm rule-signed">
                     <Glyph icon={Icon::Signed} />
                     { format!("{} {}", say.t("Signed off for Autopilot", "Für den Autopiloten freigegeben"), clock.relative(signed.at)) }
                     if !signed.by.is_empty() { { format!(" · {}", signed.by) } }
                 </p>
-            } else if rule.level == Level::Off || (rule.text.makes_posts() && rule.level < Level::Draft) {
-                <p class="sm muted">{ say.promise(rule.level) }</p>
             }
             <div class="row wrap">
                 <span class="grow sm muted">{ status(rule, is_sample, &clock) }</span>

@@ -1,24 +1,32 @@
 //! The dialog that adds or edits one rule.
 
 use contract::accounts::ListAccounts;
-use contract::automations::{AutomationSaved, DryRunAutomation, SaveAutomation};
+use contract::automations::{
+    AutomationSaved, DryRunAutomation, ListAutomationProblems, ListAutomations, SaveAutomation,
+};
 use contract::personas::ListPersonas;
+use domain::automation::{Level, Trigger};
 use domain::document::automation::Automation;
 use domain::id::DocumentId;
 use serde_json::Value;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::choices::Names;
 use super::dry_run::DryRunResult;
 use super::form::{Form, explain, id_of};
 use super::kinds::{CONDITIONS, Family, STEPS, TRIGGERS};
-use super::level::LevelControl;
+use super::level::level_field;
 use super::part::{Part, number, shown};
+use super::problems::{Problems, level_for, use_new_queue};
+use super::save::save;
 use super::sentence::sentence;
+use super::targets::Targets;
 use super::words::Say;
-use crate::backend::use_query;
-use crate::components::{AccountChip, Button, Choices, Field, FormDialog, Icon, IconButton, Select, Switch, TextInput};
-use crate::frame::context::{Undoable, use_frame};
+use crate::backend::{call, use_query};
+use crate::components::{Button, Field, FormDialog, Icon, IconButton, Select, Switch, TextInput};
+use crate::frame::context::{Undoable, use_frame, use_program};
+use crate::frame::team::use_team;
 
 impl Undoable for AutomationSaved {
     fn undo(&self) -> Option<u64> {
@@ -54,7 +62,40 @@ pub fn Editor(props: &Props) -> Html {
     let form = use_state_eq(|| Form::of(&props.start));
     let tried = use_state_eq(|| false);
     let dry_run = use_state_eq(|| None::<Automation>);
-    let checked = form.rule();
+    let picked_level = use_state_eq(|| None::<Level>);
+    // the feed that couldn't be read when the rule was to be switched on
+    let bad_feed = use_state_eq(|| None::<Trigger>);
+    let saving = use_mut_ref(|| false);
+    let all = use_query(ListAutomations {}).data;
+    let manages = use_team().is_none_or(|team| team.role.may_manage_personas());
+    let is_sample = use_program().sample;
+    let (onqueue, queue_dialog) = use_new_queue();
+
+    let (head, mut preview) = (&form.head, form.preview());
+    let persona = personas.iter().map(|view| &view.persona).find(|persona| Some(persona.id) == head.persona);
+    let targets = Targets::new(head, persona, &accounts);
+    let offers_persona = manages && preview.makes_posts();
+    let needs_persona = offers_persona && head.persona.is_none();
+    let new_persona = targets.new_persona().filter(|_| needs_persona);
+    if head.persona.is_none() {
+        preview.accounts = new_persona.as_ref().map(|text| text.accounts.clone()).unwrap_or_default();
+    }
+    let stored = all.iter().flat_map(|all| &all.levels).find(|one| Some(one.persona) == head.persona);
+    // a persona's first rule proposes the level that it needs; a level that was chosen, or that other rules use, stays
+    let is_used = all
+        .iter()
+        .flat_map(|all| &all.automations)
+        .any(|rule| rule.text.persona == head.persona && rule.text.makes_posts());
+    let proposes = needs_persona || (offers_persona && !is_used && stored.is_some_and(|one| one.is_default));
+    let level = picked_level.or(proposes.then(|| level_for(&preview)));
+    let shown_level = level.or(stored.map(|one| one.level)).zip(all.as_ref().map(|all| all.policy.cap));
+    let onlevel = picked_level.setter().to_callback().reform(Some);
+    let problems =
+        use_query(ListAutomationProblems { text: Automation { name: String::new(), ..preview.clone() }, level })
+            .data
+            .unwrap_or_default();
+    let checked =
+        form.rule(new_persona.is_some()).map(|rule| Automation { accounts: preview.accounts.clone(), ..rule });
     let with_rule = |then: Callback<Automation>| {
         let (checked, tried) = (checked.clone(), tried.setter());
         Callback::from(move |()| match &checked {
@@ -66,15 +107,44 @@ pub fn Editor(props: &Props) -> Html {
         })
     };
     let (automation, onclose) = (props.automation, props.onclose.clone());
-    let onsave = with_rule(Callback::from(move |text: Automation| {
-        let (said, onclose) =
-            (say.t(format!("Saved “{}”.", text.name), format!("„{}“ gespeichert.", text.name)), onclose.clone());
-        toaster.run_then(SaveAutomation { automation, text }, said, move |saved| {
-            if saved.is_some() {
-                onclose.emit(());
+    let onsave = {
+        let (start, bad_feed, dry_run) = (props.start.clone(), bad_feed.clone(), dry_run.setter());
+        with_rule(Callback::from(move |text: Automation| {
+            if saving.replace(true) {
+                return;
             }
-        });
-    }));
+            let starts = text.enabled && !(start.enabled && start.when == text.when) && !is_sample;
+            let tries_feed =
+                starts && matches!(text.when, Trigger::Feed { .. }) && bad_feed.as_ref() != Some(&text.when);
+            let (toaster, onclose, persona) = (toaster.clone(), onclose.clone(), new_persona.clone());
+            let (saving, bad_feed, dry_run) = (saving.clone(), bad_feed.setter(), dry_run.clone());
+            spawn_local(async move {
+                if tries_feed && call(DryRunAutomation { automation, text: Some(text.clone()), level }).await.is_err() {
+                    bad_feed.set(Some(text.when.clone()));
+                    dry_run.set(Some(text));
+                } else {
+                    let said = say.t(format!("Saved “{}”.", text.name), format!("„{}“ gespeichert.", text.name));
+                    match save(SaveAutomation { automation, text }, persona, level).await {
+                        Ok(saved) => {
+                            toaster.done(said, &saved);
+                            onclose.emit(());
+                        }
+                        Err(error) => toaster.fail(&error),
+                    }
+                }
+                saving.replace(false);
+            });
+        }))
+    };
+    let onfeed = {
+        let (dry_run, rule) = (dry_run.setter(), checked.clone().ok());
+        change(&form, move |form, url: String| {
+            let when = Trigger::Feed { url, own: form.preview().when.is_own() };
+            form.when = serde_json::json!(when);
+            dry_run.set(rule.clone().map(|rule| Automation { when, ..rule }));
+            crate::platform::focus_id("rule-dry-run");
+        })
+    };
     let try_it = {
         let dry_run = dry_run.setter();
         with_rule(Callback::from(move |rule| dry_run.set(Some(rule))))
@@ -124,25 +194,18 @@ pub fn Editor(props: &Props) -> Html {
         onchange: change(&form, |form, when: Value| form.when = when),
         names: &props.names,
     };
-    let (head, preview) = (&form.head, form.preview());
-    let no_persona = (AttrValue::from(""), AttrValue::from(say.t("No persona", "Keine Persona")));
+    let none = if offers_persona { say.t("New persona", "Neue Persona") } else { say.t("No persona", "Keine Persona") };
+    let no_persona = (AttrValue::from(""), AttrValue::from(none));
     let options =
         personas.iter().map(|view| (view.persona.id.to_string().into(), view.persona.text.name.clone().into()));
     let options: Vec<(AttrValue, AttrValue)> = std::iter::once(no_persona).chain(options).collect();
-    let choose =
-        change(&form, |form, id: AttrValue| (form.head.persona, form.head.accounts) = (id.parse().ok(), Vec::new()));
-    let own = personas
-        .iter()
-        .find(|view| Some(view.persona.id) == head.persona)
-        .map(|view| view.persona.text.accounts.clone());
-    let own = own.unwrap_or_default();
-    let chosen = if head.accounts.is_empty() { &own } else { &head.accounts };
-    let chips = accounts.iter().filter(|view| own.contains(&view.account.id) && !view.account.removed).map(|view| {
-        let (id, on) = (view.account.id, chosen.contains(&view.account.id));
-        let next: Vec<_> = chosen.iter().copied().filter(|other| *other != id).chain((!on).then_some(id)).collect();
-        let onclick = change(&form, move |form, _: MouseEvent| form.head.accounts.clone_from(&next));
-        html! { <AccountChip key={id.to_string()} account={view.account.clone()} {on} {onclick} /> }
-    });
+    let choose = {
+        let picked_level = picked_level.setter();
+        change(&form, move |form, id: AttrValue| {
+            (form.head.persona, form.head.accounts) = (id.parse().ok(), Vec::new());
+            picked_level.set(None);
+        })
+    };
     let cap = |field: &'static str, label: &'static str, value: &Value, of: fn(&mut Form) -> &mut Value| {
         let oninput = change(&form, move |form, text: String| *of(form) = number(&text));
         html! {
@@ -154,7 +217,8 @@ pub fn Editor(props: &Props) -> Html {
     let title =
         if automation.is_some() { say.t("Edit rule", "Regel bearbeiten") } else { say.t("New rule", "Neue Regel") };
     html! {
-        <FormDialog {title} save_id="save-rule" changed={*form != Form::of(&props.start)} {onsave} onclose={props.onclose.clone()}>
+        <>
+        <FormDialog {title} save_id="save-rule" changed={*form != Form::of(&props.start) || picked_level.is_some()} {onsave} onclose={props.onclose.clone()}>
             <div class="rule-preview">{ sentence(&preview, &props.names, texts) }</div>
             <div class="rule-fields">
                 <Field id="rule-name" label="Name" error={error("name").map(AttrValue::from)}>
@@ -164,10 +228,10 @@ pub fn Editor(props: &Props) -> Html {
                     <Select id="rule-persona" {options} value={head.persona.map(|id| id.to_string()).unwrap_or_default()} onchange={choose} />
                 </Field>
             </div>
-            if let Some(persona) = head.persona { <LevelControl {persona} /> }
-            if preview.makes_posts() && own.len() > 1 {
-                <Choices class="field" label={say.t("Accounts", "Konten")}><div class="row wrap">{ for chips }</div></Choices>
+            if needs_persona || (preview.makes_posts() && persona.is_some()) {
+                { targets.draw(say, &change(&form, |form, accounts| form.head.accounts = accounts)) }
             }
+            if let Some((level, cap)) = shown_level { { level_field(level, level.min(cap), manages, say, &onlevel) } }
             <h3 class="rule-heading">{ say.t("When", "Wenn") }</h3>
             { when.draw(&TRIGGERS, say.t("Trigger", "Auslöser").to_owned(), Html::default(), error("when"), &clock) }
             <h3 class="rule-heading">{ say.t("If", "Falls") }</h3>
@@ -194,11 +258,15 @@ pub fn Editor(props: &Props) -> Html {
                 <span class="sm muted">{ say.t("Shows what it would have done in the last 30 days.", "Zeigt, was sie in den letzten 30 Tagen getan hätte.") }</span>
             </div>
             if let Some(text) = (*dry_run).clone().filter(|rule| checked.as_ref().is_ok_and(|now| now.version() == rule.version())) {
-                <DryRunResult request={DryRunAutomation { automation, text: Some(text) }} />
+                <DryRunResult request={DryRunAutomation { automation, text: Some(text), level }} problems={(*problems).clone()} {onfeed}
+                    unsaved={bad_feed.as_ref() == Some(&preview.when)} />
             }
+            <Problems rule={preview.clone()} problems={(*problems).clone()} {onlevel} {onqueue} />
             <Switch id="rule-enabled" label={say.t("Switch this rule on", "Diese Regel einschalten")} on={head.enabled}
                 hint={say.t("It starts with what happens from now on.", "Sie beginnt mit dem, was ab jetzt geschieht.")}
                 onchange={change(&form, |form, on: bool| form.head.enabled = on)} />
         </FormDialog>
+        { queue_dialog }
+        </>
     }
 }

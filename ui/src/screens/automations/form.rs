@@ -3,6 +3,7 @@
 use domain::automation::Caps;
 use domain::document::automation::Automation;
 use domain::document::{Body as _, FieldError, Problem};
+use domain::id::PersonaId;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
@@ -50,15 +51,17 @@ impl Form {
         }
     }
 
-    pub fn rule(&self) -> Result<Automation, FieldError> {
-        Automation {
+    /// `gets_persona`: saving creates the rule's persona, so it may lack one for now.
+    pub fn rule(&self, gets_persona: bool) -> Result<Automation, FieldError> {
+        let rule = Automation {
+            persona: self.head.persona.or(gets_persona.then(|| PersonaId::new(uuid::Uuid::nil()))),
             when: read("when", &self.when)?,
             conditions: read_all("conditions", &self.conditions)?,
             steps: read_all("steps", &self.steps)?,
             caps: Caps { per_day: read("caps.per_day", &self.per_day)?, waiting: read("caps.waiting", &self.waiting)? },
             ..self.head.clone()
-        }
-        .checked()
+        };
+        Ok(Automation { persona: self.head.persona, ..rule.checked()? })
     }
 }
 
@@ -70,7 +73,7 @@ pub fn id_of(field: &str) -> String {
 pub fn explain(error: &FieldError, texts: &Texts) -> String {
     let say = Say::of(texts);
     let sentence = match (error.field.split(['.', '[']).next().unwrap_or_default(), error.problem) {
-        ("persona", _) => say.t("Choose the persona that these posts are for.", "Wählen Sie die Persona für diese Beiträge."),
+        ("persona", _) => say.t("Choose the persona or the accounts that these posts are for.", "Wählen Sie die Persona oder die Konten für diese Beiträge."),
         ("caps", _) => say.t("Enter a number from 1 to 500.", "Geben Sie eine Zahl von 1 bis 500 ein."),
         _ if error.field == "when.url" => {
             say.t("Enter the feed’s URL, starting with https://.", "Geben Sie die URL des Feeds ein, mit https:// am Anfang.")

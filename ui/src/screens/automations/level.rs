@@ -40,15 +40,20 @@ pub fn LevelControl(props: &LevelProps) -> Html {
         let said = format!("{}: {}", say.t("Automation level", "Automatisierungsstufe"), say.level(level));
         toaster.run(SetAutomationLevel { persona, level }, said);
     });
-    let cap = say.level(own.effective);
+    level_field(own.level, own.effective, may, say, &onchange)
+}
+
+/// `effective` is `level` after the workspace's cap.
+pub fn level_field(level: Level, effective: Level, may: bool, say: Say, onchange: &Callback<Level>) -> Html {
+    let cap = say.level(effective);
     html! {
         <div class="field automation-level">
-            { control(say.t("This persona’s automation level", "Automatisierungsstufe dieser Persona"), own.level, !may, say, &onchange) }
+            { control(say.t("This persona’s automation level", "Automatisierungsstufe dieser Persona"), level, !may, say, onchange) }
             <p class="hint">
-                if own.effective < own.level {
+                if effective < level {
                     <b>{ say.t(format!("The workspace allows {cap} at most. "), format!("Das Profil erlaubt höchstens „{cap}“. ")) }</b>
                 }
-                { say.promise(own.effective) }
+                { say.promise(effective) }
             </p>
         </div>
     }
@@ -86,6 +91,9 @@ pub fn Limits(props: &LimitsProps) -> Html {
         <FormDialog title={say.t("Limits for all rules", "Grenzen für alle Regeln")} save_id="save-limits" {changed} {onsave} onclose={props.onclose.clone()}>
             <div class="field">
                 { control(say.t("Highest level for any persona", "Höchste Stufe für alle Personas"), *cap, false, say, &Callback::from(move |level| set_cap.set(level))) }
+                <dl class="rule-levels sm">
+                    { for Level::ALL.map(|level| html! { <><dt>{ say.level(level) }</dt><dd>{ say.promise(level) }</dd></> }) }
+                </dl>
             </div>
             <Field id="limit-account" label={say.t("Posts a day for each account, from all rules", "Beiträge pro Tag und Konto, aus allen Regeln")} {error}>
                 <TextInput id="limit-account" value={(*typed).clone()} oninput={move |text: String| set_typed.set(text)} />

@@ -1,13 +1,15 @@
 //! The run log.
 
-use contract::automations::ListAutomationRuns;
+use contract::automations::{ListAutomationRuns, RetryAutomationRun, RunView};
+use domain::automation::Outcome;
 use domain::id::DocumentId;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::choices::{Named, Names};
 use super::words::Say;
-use crate::backend::use_query;
-use crate::components::{Button, Look, Skeleton, To, view};
+use crate::backend::{call, use_query};
+use crate::components::{Button, Icon, Look, Skeleton, Status, To, view};
 use crate::frame::context::use_frame;
 use crate::route::Route;
 
@@ -45,10 +47,15 @@ pub fn RunLog(props: &Props) -> Html {
                     <div class="grow">
                         <div class="row">
                             <p class="rule-run-title grow">if let Some(route) = to { <To {route} class="text-link">{ title }</To> } else { { title } }</p>
-                            { say.outcome(run.outcome) }
+                            if let Some(status) = run.post_status.filter(|_| !matches!(run.outcome, Outcome::Stopped | Outcome::Failed)) {
+                                <Status {status} />
+                            } else {
+                                { say.outcome(run.outcome) }
+                            }
                         </div>
                         <p class="sm muted">{ say.why(run.why) }{ goes_on.unwrap_or_default() }</p>
                         if !run.detail.is_empty() { <p class="sm rule-text" dir="auto">{ &run.detail }</p> }
+                        if run.can_retry { <div class="rule-retry"><RetryButton run={run.clone()} /></div> }
                         <p class="xs muted">
                             <time title={clock.full(run.at)}>{ clock.relative(run.at) }</time>
                             if props.automation.is_none() && rule != "?" { { " · " }<bdi>{ rule }</bdi> }
@@ -70,4 +77,41 @@ pub fn RunLog(props: &Props) -> Html {
             </>
         }
     })
+}
+
+#[derive(Properties, PartialEq)]
+pub struct RetryProps {
+    pub run: RunView,
+}
+
+#[component]
+pub fn RetryButton(props: &RetryProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let (say, busy) = (Say::of(texts), use_state_eq(|| false));
+    let request = RetryAutomationRun { automation: props.run.automation, key: props.run.key.clone() };
+    let set_busy = busy.setter();
+    let onclick = move |_: MouseEvent| {
+        let (request, toaster, busy) = (request.clone(), toaster.clone(), set_busy.clone());
+        busy.set(true);
+        spawn_local(async move {
+            match call(request).await {
+                Ok(run) => {
+                    let stopped = matches!(run.outcome, Outcome::Stopped | Outcome::Failed);
+                    let result = if stopped {
+                        say.t("It stopped again.", "Wieder gestoppt.")
+                    } else {
+                        say.t("Ran it.", "Ausgeführt.")
+                    };
+                    toaster.say(format!("{result} {}", say.why(run.why)));
+                }
+                Err(error) => toaster.fail(&error),
+            }
+            busy.set(false);
+        });
+    };
+    let label = match props.run.outcome {
+        Outcome::Skipped => say.t("Run anyway", "Trotzdem ausführen"),
+        _ => say.t("Run again", "Erneut ausführen"),
+    };
+    html! { <Button icon={Icon::Refresh} busy={*busy} {onclick}>{ label }</Button> }
 }

@@ -10,8 +10,11 @@ mod kinds;
 mod level;
 mod log;
 mod part;
+mod problems;
+mod save;
 mod sentence;
 mod sign_off;
+mod targets;
 mod today;
 mod words;
 
@@ -125,10 +128,7 @@ pub fn AutomationsScreen() -> Html {
         let toaster = toaster.clone();
         Callback::from(move |_: MouseEvent| pause(!paused, &toaster, say))
     };
-    let runs_while = say.t(
-        "Rules run while Sendoff is open, or with sendoff serve.",
-        "Regeln laufen, solange Sendoff offen ist, oder mit sendoff serve.",
-    );
+    let runs_while = say.t("Rules run while Sendoff is open.", "Regeln laufen, solange Sendoff offen ist.");
     let body = view(&query, html! { <Skeleton rows=4 /> }, |all| {
         if all.automations.is_empty() {
             return html! {
@@ -204,7 +204,7 @@ fn dialog(open: &Open, all: &Automations, names: &Names, onopen: &Callback<Open>
         }
         Open::DryRun(id) => html! {
             <Dialog open=true wide=true reading=true title={titled(say.t("Dry run", "Probelauf"), id)} {onclose}>
-                <DryRunResult request={DryRunAutomation { automation: Some(*id), text: None }} />
+                <DryRunResult request={DryRunAutomation { automation: Some(*id), text: None, level: None }} />
             </Dialog>
         },
         Open::Log(id) => html! {

@@ -1,10 +1,11 @@
 //! The section of Today: posts that rules made, rules in trouble, and notifications.
 
-use contract::automations::{GetAutomationInbox, InboxPost};
+use contract::automations::{GetAutomationInbox, InboxPost, InboxTrouble, Trouble};
 use contract::posts::{DeletePost, SignOff, UnschedulePost};
 use domain::post::PostStatus;
 use yew::prelude::*;
 
+use super::log::RetryButton;
 use super::words::Say;
 use crate::backend::use_query;
 use crate::components::{Button, Glyph, Icon, Look, Notice, NoticeTone, Section, To};
@@ -22,10 +23,22 @@ pub fn AutomationsToday() -> Html {
     let inbox = use_query(GetAutomationInbox {}).data.unwrap_or_default();
     let may = use_may(domain::team::Permission::Write);
     let all = use_state_eq(|| false);
-    if inbox.posts.is_empty() && inbox.troubles.is_empty() && inbox.notices.is_empty() {
+    if inbox.posts.is_empty() && inbox.troubles.is_empty() && inbox.notices.is_empty() && inbox.stopped.is_empty() {
         return Html::default();
     }
-    let troubles = inbox.troubles.iter().map(|one| {
+    let stopped = inbox.stopped.iter().map(|run| {
+        let title = say.quoted(if run.title.is_empty() { &run.link } else { &run.title });
+        html! {
+            <Notice tone={NoticeTone::Warn} actions={html! { <RetryButton run={run.clone()} /> }}>
+                <b>{ say.t(format!("A rule stopped at {title}. "), format!("Eine Regel hat bei {title} gestoppt. ")) }</b>
+                { if run.detail.is_empty() { say.why(run.why) } else { run.detail.clone() } }
+            </Notice>
+        }
+    });
+    let is_listed = |one: &InboxTrouble| {
+        matches!(one.trouble, Trouble::Runs { .. }) && inbox.stopped.iter().any(|run| run.automation == one.automation)
+    };
+    let troubles = inbox.troubles.iter().filter(|one| !is_listed(one)).map(|one| {
         let actions = html! { <To route={Route::Automations} class="btn">{ say.t("Open rules", "Regeln öffnen") }</To> };
         html! { <Notice tone={NoticeTone::Warn} {actions}><b><bdi>{ &one.rule }</bdi>{ ": " }</b>{ say.trouble(&one.trouble) }</Notice> }
     });
@@ -46,6 +59,7 @@ pub fn AutomationsToday() -> Html {
         <Section title={say.t("From your automations", "Von Ihren Automatisierungen")} {note}>
             <div class="stack automation-inbox">
                 { for troubles }
+                { for stopped }
                 { posts.collect::<Html>() }
                 if more > 0 {
                     <div><Button look={Look::Quiet} onclick={move |_: MouseEvent| all.set(true)}>{ (texts.today.trouble_more)(more) }</Button></div>
@@ -85,6 +99,12 @@ fn card(post: &InboxPost, may: bool, clock: &Clock, toaster: &Toaster) -> Html {
             { for post.texts.iter().map(|text| html! { <p class="rule-text" dir="auto">{ text }</p> }) }
             <p class="sm muted rule-run-title">{ facts.collect::<Vec<_>>().join(" · ") }</p>
             if !post.autopilot && post.due_at.is_some() { <p class="sm muted">{ say.why(post.why) }</p> }
+            if post.no_queue {
+                <p class="sm">{ say.t(
+                    "There’s no queue for this post, so the rule picked the first free time. Open the post to change it.",
+                    "Für diesen Beitrag gibt es keine Warteschlange, daher hat die Regel die erste freie Zeit gewählt. Sie können sie im Beitrag ändern.",
+                ) }</p>
+            }
             <div class="attn-actions">
                 if may && post.autopilot { <Button icon={Icon::Hold} onclick={stop}>{ say.t("Stop", "Stoppen") }</Button> }
                 if may && !post.autopilot && post.due_at.is_some() {

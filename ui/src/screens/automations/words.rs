@@ -42,7 +42,7 @@ impl Say {
     /// What happens at this level.
     pub fn promise(self, level: Level) -> &'static str {
         self.pair(match level {
-            Level::Off => ["Rules do nothing for this persona.", "Regeln tun nichts für diese Persona."],
+            Level::Off => ["Rules do nothing.", "Regeln tun nichts."],
             Level::Suggest => [
                 "Rules save ideas and send notifications. They don’t write posts.",
                 "Regeln speichern Ideen und benachrichtigen. Sie schreiben keine Beiträge.",
@@ -81,6 +81,7 @@ impl Say {
         match trouble {
             Trouble::Check { sentence, .. } => format!("{} {sentence}", self.t("The last check failed.", "Die letzte Prüfung ist fehlgeschlagen.")),
             Trouble::Runs { sentence, .. } => format!("{} {sentence}", self.t("A step couldn’t be done.", "Ein Schritt war nicht möglich.")),
+            Trouble::Setup { sentence } => sentence.clone(),
             Trouble::Flood { items } => self.t(
                 format!("{items} items look new at once. The feed may have been rebuilt, so nothing was posted."),
                 format!("{items} Einträge sind auf einmal neu. Vielleicht wurde der Feed neu erzeugt, daher wurde nichts gepostet."),
@@ -138,6 +139,8 @@ pub const fn german(why: Why) -> &'static str {
         Why::ForeignLink => "Der Text des Modells enthielt einen unerlaubten Link oder eine Erwähnung.",
         Why::Expired => "Der Eintrag hat länger als sieben Tage gewartet.",
         Why::Error => "Ein Schritt ist fehlgeschlagen.",
+        Why::Repeat => "Der Eintrag scheint einen früheren zu wiederholen.",
+        Why::NoLink => "Die Vorlage braucht einen Link, aber der Feed nennt für diesen Eintrag keinen.",
         Why::Busy => "Ein anderes Gerät arbeitet daran.",
         Why::NotRunner => "Nur wem die Regel gehört oder ein Team-Publisher führt sie aus.",
     }

@@ -2,7 +2,7 @@
 
 use contract::reports::{
     DeleteReportPreset, ExportReport, ExportedReport, ListReportPresets, OpenReport, ReportFormat, ReportPresetSaved,
-    SaveReportPreset,
+    SaveReportAs, SaveReportPreset,
 };
 use domain::document::Body as _;
 use domain::document::report_preset::{ReportPeriod, ReportPreset};
@@ -111,10 +111,26 @@ pub fn ReportDialog(props: &Props) -> Html {
 
     if let Some(report) = &*done {
         let (path, done) = (report.path.clone(), done.setter());
+        let save_as = {
+            let (path, toaster, busy) = (path.clone(), toaster.clone(), busy.setter());
+            Callback::from(move |_: MouseEvent| {
+                let (path, toaster, busy) = (path.clone(), toaster.clone(), busy.clone());
+                busy.set(true);
+                spawn_local(async move {
+                    match call(SaveReportAs { path }).await {
+                        Ok(Some(copy)) => toaster.say((t.saved_as)(&copy)),
+                        Ok(None) => {}
+                        Err(error) => toaster.fail(&error),
+                    }
+                    busy.set(false);
+                });
+            })
+        };
         let footer = html! {
             <>
                 <Button look={Look::Quiet} onclick={Callback::from(move |_: MouseEvent| done.set(None))}>{ t.back }</Button>
                 <Button onclick={close}>{ texts.frame.done }</Button>
+                <Button id="report-save-as" icon={Icon::Download} busy={*busy} onclick={save_as}>{ t.save_as }</Button>
                 <Button id="report-open" look={Look::Go} icon={Icon::Link}
                     onclick={Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenReport { path: path.clone() }))}>{ t.open }</Button>
             </>

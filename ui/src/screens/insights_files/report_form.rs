@@ -2,6 +2,7 @@
 
 use contract::personas::ListPersonas;
 use contract::posts::{ImageSize, ImportImage};
+use contract::reports::GetReportDefaults;
 use domain::document::report_preset::{Paper, ReportPeriod, ReportPreset, Section};
 use domain::id::MediaId;
 use jiff::civil::Date;
@@ -12,13 +13,10 @@ use yew::prelude::*;
 use super::report_texts::TEXTS;
 use crate::backend::{call, use_query};
 use crate::components::{
-    Button, Choices, Field, Icon, IconButton, Picture, Select, Switch, TextArea, TextInput, pick_chip,
+    Button, Choices, DateField, Field, Icon, IconButton, Picture, Select, Switch, TextArea, TextInput, pick_chip,
 };
 use crate::files::{files_of, read_whole};
 use crate::frame::context::use_frame;
-
-/// Shown until the user picks a colour.
-const DEFAULT_COLOR: &str = "#2b55d9";
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Form {
@@ -47,6 +45,7 @@ fn change<T: 'static>(props: &Props, set: impl Fn(&mut Form, T) + 'static) -> Ca
 pub fn ReportForm(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let (t, Form { settings, days }) = (TEXTS.get(texts), &props.form);
+    let defaults = use_query(GetReportDefaults {}).data.unwrap_or_default();
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
     let personas =
         personas.iter().map(|view| (view.persona.id.to_string().into(), view.persona.text.name.clone().into()));
@@ -66,13 +65,12 @@ pub fn ReportForm(props: &Props) -> Html {
         }
     });
     let day = |id: &'static str, label: &'static str, value: Date, set: fn(&mut (Date, Date), Date)| {
-        let onchange = change(props, move |form, event: Event| {
-            let typed = event.target_unchecked_into::<HtmlInputElement>().value().parse();
-            if let Some((days, day)) = form.days.as_mut().zip(typed.ok()) {
+        let onchange = change(props, move |form, typed: String| {
+            if let Some((days, day)) = form.days.as_mut().zip(typed.parse().ok()) {
                 set(days, day);
             }
         });
-        html! { <Field {id} {label}><input {id} class="input" type="date" value={value.to_string()} {onchange} /></Field> }
+        html! { <Field {id} {label}><DateField {id} past=true value={value.to_string()} {onchange} /></Field> }
     };
     let sections = Section::ALL.into_iter().map(|section| {
         let on = settings.has(section);
@@ -107,10 +105,10 @@ pub fn ReportForm(props: &Props) -> Html {
                     <div class="row files-look">
                         <Field id="report-color" label={t.color}>
                             <input id="report-color" class="input files-color" type="color"
-                                value={if settings.color.is_empty() { DEFAULT_COLOR.to_owned() } else { settings.color.clone() }}
+                                value={if settings.color.is_empty() { defaults.color.clone() } else { settings.color.clone() }}
                                 onchange={change(props, |form, event: Event| form.settings.color = event.target_unchecked_into::<HtmlInputElement>().value())} />
                         </Field>
-                        <Logo logo={settings.logo} onchange={change(props, |form, logo: Option<MediaId>| form.settings.logo = logo)} />
+                        <Logo logo={settings.logo} brand={defaults.logo} onchange={change(props, |form, logo: Option<MediaId>| form.settings.logo = logo)} />
                         <Field id="report-paper" label={t.paper}>
                             <Select id="report-paper" options={papers} value={if settings.paper == Paper::Letter { "letter" } else { "a4" }}
                                 onchange={change(props, |form, key: AttrValue| form.settings.paper = if key == "letter" { Paper::Letter } else { Paper::A4 })} />
@@ -131,6 +129,8 @@ pub fn ReportForm(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct LogoProps {
     logo: Option<MediaId>,
+    /// The organisation's, which is used until the report has its own.
+    brand: Option<MediaId>,
     onchange: Callback<Option<MediaId>>,
 }
 
@@ -170,7 +170,14 @@ fn Logo(props: &LogoProps) -> Html {
                     <IconButton icon={Icon::Cross} label={t.remove_logo} onclick={props.onchange.reform(|_: MouseEvent| None)} />
                 </div>
             } else {
-                <Button icon={Icon::Image} onclick={choose}>{ t.choose_logo }</Button>
+                if let Some(media) = props.brand {
+                    <div class="row">
+                        <span class="files-logo"><Picture {media} alt={t.logo} size={ImageSize::Thumb} /></span>
+                        <IconButton icon={Icon::Image} label={t.choose_logo} onclick={choose} />
+                    </div>
+                } else {
+                    <Button icon={Icon::Image} onclick={choose}>{ t.choose_logo }</Button>
+                }
             }
         </Choices>
     }

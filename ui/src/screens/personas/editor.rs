@@ -124,13 +124,8 @@ pub fn PersonaEditor(props: &Props) -> Html {
             save.emit(());
         })
     };
-    let onfocusout = {
-        let (save, touched) = (save.clone(), touched.clone());
-        Callback::from(move |_: FocusEvent| {
-            touched.set(true);
-            save.emit(());
-        })
-    };
+    // leaving a field shows no error: its line would move the form between the press and the release of a click
+    let onfocusout = save.reform(|_: FocusEvent| ());
     let onkeydown = {
         let (save, touched) = (save.clone(), touched.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -147,7 +142,8 @@ pub fn PersonaEditor(props: &Props) -> Html {
     let at = |wanted: &[Fault]| {
         fault.filter(|fault| wanted.contains(fault)).map(|fault| AttrValue::from(fault_words(fault, texts)))
     };
-    let name_error = at(&[Fault::NoName, Fault::LongName]).filter(|_| *touched || fault == Some(Fault::LongName));
+    let name_error = at(&[Fault::NoName, Fault::LongName])
+        .filter(|_| *touched || now.persona.is_some() || fault == Some(Fault::LongName));
     let name = now.text.name.clone();
     let delete = now.persona.map(|id| {
         let name = name.clone();
@@ -162,19 +158,21 @@ pub fn PersonaEditor(props: &Props) -> Html {
             </Field>
             <Swatches value={now.text.color} onchange={choose.reform(|color| -> Choice { Rc::new(move |text| text.color = color) })} />
             </div>
-            <Field id="persona-voice" label={t.voice} hint={t.voice_hint} error={at(&[Fault::LongVoice])}>
-                <TextArea id="persona-voice" rows={5} value={now.text.voice.clone()} oninput={write(|text, value| text.voice = value)} placeholder={t.voice_example} />
-                { count(&now.text.voice) }
-            </Field>
-            if let Some(persona) = now.persona { <VoiceGuide {persona} /><PersonaAudiences {persona} /> }
-            <Field id="persona-audience" label={t.audience} hint={t.audience_hint} error={at(&[Fault::LongAudience])}>
-                <TextArea id="persona-audience" rows={2} value={now.text.audience.clone()} oninput={write(|text, value| text.audience = value)} placeholder={t.audience_example} />
-            </Field>
+            // above everything that the first save adds, so that the chips stay where they are
             <div class="field">
                 <span class="label" id="persona-accounts">{ t.accounts }</span>
                 <div class="acc" role="group" aria-labelledby="persona-accounts">{ accounts(props, &now, &choose, texts, &go) }</div>
                 <p class="hint">{ t.accounts_hint }</p>
             </div>
+            <Field id="persona-voice" label={t.voice} hint={t.voice_hint} error={at(&[Fault::LongVoice])}>
+                <TextArea id="persona-voice" rows={5} value={now.text.voice.clone()} oninput={write(|text, value| text.voice = value)} placeholder={t.voice_example} />
+                { count(&now.text.voice) }
+            </Field>
+            if let Some(persona) = now.persona { <VoiceGuide {persona} /> }
+            <Field id="persona-audience" label={t.audience} hint={t.audience_hint} error={at(&[Fault::LongAudience])}>
+                <TextArea id="persona-audience" rows={2} value={now.text.audience.clone()} oninput={write(|text, value| text.audience = value)} placeholder={t.audience_example} />
+            </Field>
+            if let Some(persona) = now.persona { <PersonaAudiences {persona} /> }
             if let Some(persona) = now.persona { <crate::screens::automations::LevelControl {persona} /> }
             { link_tags(&now, texts, &state, &redraw) }
             <div class="row form-foot">
@@ -259,6 +257,8 @@ fn fault_words(fault: Fault, texts: &'static Texts) -> &'static str {
 fn word(now: &Editing, texts: &'static Texts) -> &'static str {
     if now.is_busy() {
         texts.frame.saving
+    } else if now.persona.is_none() && now.fault() == Some(Fault::NoName) {
+        texts.personas.fault_name
     } else if now.has_failed() || (now.is_changed() && now.fault().is_some()) {
         texts.personas.unsaved
     } else if now.is_changed() {

@@ -144,7 +144,10 @@ pub fn PersonasScreen() -> Html {
             Chosen::Persona(id) => (id.to_string(), everyone.iter().find(|persona| persona.id == id).cloned()),
             Chosen::New { number, .. } => (format!("new-{number}"), None),
         };
-        let blank = PersonaText { color: free_color(&everyone), ..PersonaText::default() };
+        let all = known.iter().flat_map(|all| all.iter()).filter(|view| !view.account.removed);
+        let all: Vec<_> = all.map(|view| view.account.id).collect();
+        let accounts = if all.len() == 1 { all } else { Vec::new() };
+        let blank = PersonaText { color: free_color(&everyone), accounts, ..PersonaText::default() };
         html! {
             <fieldset class="whole" disabled={!may} key={key.clone()}><PersonaEditor {key} {start} {blank} personas={everyone.clone()} accounts={known.clone()} on_made={on_made} on_delete={delete} on_cancel={on_cancel} /></fieldset>
         }

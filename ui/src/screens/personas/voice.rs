@@ -46,7 +46,7 @@ static TEXTS: Localized<Texts> = Localized {
         examples_hint: "Posts that sound just like this persona. Clear one to remove it.",
         example: |number| format!("Example post {number}"),
         example_count: |count| counted(count, "post", "posts"),
-        audiences: "Audiences",
+        audiences: "Saved audiences",
         manage: "Manage audiences",
     },
     de: Texts {
@@ -63,7 +63,7 @@ static TEXTS: Localized<Texts> = Localized {
         examples_hint: "Beiträge, die genau wie diese Persona klingen. Leere ein Feld, um ihn zu entfernen.",
         example: |number| format!("Beispielbeitrag {number}"),
         example_count: |count| counted(count, "Beitrag", "Beiträge"),
-        audiences: "Zielgruppen",
+        audiences: "Gespeicherte Zielgruppen",
         manage: "Zielgruppen verwalten",
     },
 };

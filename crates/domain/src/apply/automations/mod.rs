@@ -10,7 +10,7 @@ use jiff::Timestamp;
 use super::approvals::organisation;
 use super::{Context, Decided, Halt, View};
 use crate::automation::{
-    Automate, Baseline, Item, Level, Managed, Operation, Outcome, Run, SeenKey, Standing, State, Why,
+    Automate, Baseline, Effect, Item, Level, Managed, Operation, Outcome, Run, SeenKey, Standing, State, Why,
 };
 use crate::document::automation::Automation;
 use crate::document::automation_level::AutomationLevel;
@@ -161,6 +161,10 @@ pub(super) fn apply(context: &Context, set: View<'_>, change: &Automate, mutatio
         Operation::Advance { run, step, effect } => {
             let stored = document(set, *run)?.ok_or(Reject::NotFound)?;
             let old = Run::read(stored).filter(|old| old.rule == change.rule).ok_or(Reject::NotFound)?;
+            if *effect == Effect::RESUME && old.ended_early() && old.step == *step {
+                let next = resume(set, current(set, rule()?, old.generation)?, old, now)?;
+                return Ok(vec![next.record(*run, stored.scope, stored.created_at, now)]);
+            }
             if !old.open || old.step != *step {
                 return Err(refuse(Why::Busy));
             }
@@ -174,6 +178,19 @@ pub(super) fn apply(context: &Context, set: View<'_>, change: &Automate, mutatio
 fn current<'a>(set: View<'_>, rule: &'a Rule, generation: u32) -> Decided<&'a Rule> {
     rule.runs_here(set)?;
     if rule.state.generation == generation { Ok(rule) } else { Err(refuse(Why::RuleChanged)) }
+}
+
+fn resume(set: View<'_>, rule: &Rule, run: Run, now: Timestamp) -> Decided<Run> {
+    rule.level(set)?;
+    if rule.text.plan() != run.plan {
+        return Err(refuse(Why::RuleChanged));
+    }
+    let outcome = match (run.post, run.idea) {
+        (Some(_), _) => Outcome::Drafted,
+        (None, Some(_)) => Outcome::Idea,
+        (None, None) => Outcome::Waiting,
+    };
+    Ok(Run { open: true, outcome, why: Why::Matched, detail: String::new(), attempts: 0, since: now, ..run })
 }
 
 fn invalid(field: &str) -> Halt {

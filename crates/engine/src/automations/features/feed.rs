@@ -14,22 +14,30 @@ pub(in crate::automations) async fn read(engine: &Engine, url: &str, cursor: &Va
     let read = read.map_err(|failure| Failure {
         sentence: if is_german(engine) { failure.german.to_owned() } else { failure.sentence },
         retry_after_s: failure.retry_after_s.unwrap_or(0),
+        content: failure.content,
     })?;
     let FeedRead::Read { feed, validators } = read else { return Ok(None) };
     let now = engine.now();
-    let item = |item: feeds::Item| Item {
-        keys: item.keys,
-        title: cut(&item.title, Item::TITLE_MAX),
-        summary: cut(&item.summary, Item::SUMMARY_MAX),
-        link: item.link.filter(|link| link.len() <= Item::LINK_MAX).unwrap_or_default(),
-        at: item.published.map_or(now, |published| published.min(now)),
-        labels: item.categories.iter().take(Item::LABELS_MAX).map(|label| cut(label, Item::TITLE_MAX)).collect(),
+    // feeds list their newest item first
+    let mut entries: Vec<feeds::Item> = feed.items.into_iter().rev().collect();
+    let at = |entry: &feeds::Item| entry.published.map_or(now, |published| published.min(now));
+    entries.sort_by_key(at);
+    let item = |entry: &feeds::Item| Item {
+        keys: entry.keys.clone(),
+        title: cut(&entry.title, Item::TITLE_MAX),
+        summary: cut(&entry.summary, Item::SUMMARY_MAX),
+        link: entry
+            .link
+            .iter()
+            .chain(&entry.fallback_link)
+            .find(|link| link.len() <= Item::LINK_MAX)
+            .cloned()
+            .unwrap_or_default(),
+        at: at(entry),
+        labels: entry.categories.iter().take(Item::LABELS_MAX).map(|label| cut(label, Item::TITLE_MAX)).collect(),
         ..Item::default()
     };
-    // feeds list their newest item first
-    let mut items: Vec<Item> = feed.items.into_iter().rev().map(item).collect();
-    items.sort_by_key(|item| item.at);
-    Ok(Some(Found { items, cursor: json!(validators) }))
+    Ok(Some(Found { items: entries.iter().map(item).collect(), entries, cursor: json!(validators) }))
 }
 
 /// One line without invisible characters.
