@@ -92,8 +92,7 @@ impl Zdump {
     /// `None`: this machine has no zones, which continuous integration does not accept.
     fn of(zone: &str) -> Option<Self> {
         if !Path::new("/usr/share/zoneinfo").join(zone).exists() {
-            assert!(std::env::var_os("CI").is_none(), "this machine has no zone {zone}");
-            println!("skipped: this machine has no zone {zone}");
+            suite::missing(format_args!("this machine has no zone {zone}"));
             return None;
         }
         let dumped = Command::new("zdump").args(["-v", "-c", "2020,2035", zone]).output().unwrap();

@@ -23,7 +23,13 @@ fn the_first_start_needs_no_pointer() {
     window.press(&[key::ENTER]);
     window.find("//dialog//*[contains(@class, 'field-error')]");
     hands.are_at("INPUT#connect-handle");
+    // a local server that isn't allowed, so the sign-in fails without a request to Bluesky
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    window.set("connect-server", &format!("https://{}", server.local_addr().unwrap()));
     window.type_keys("ada.example.invalid");
+    window.press(&[key::ENTER]);
+    hands.are_at("INPUT#connect-password");
+    window.type_keys("abcd-efgh-ijkl-mnop");
     window.press(&[key::ENTER]);
     hands.are_at("BUTTON#connect-again");
     window.press(&[key::ESCAPE]);

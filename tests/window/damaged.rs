@@ -1,4 +1,4 @@
-//! The disk has damaged Ada's database (ST-5).
+//! The disk has damaged Ada's database.
 
 use std::fs;
 

@@ -208,8 +208,7 @@ fn program() -> Option<PathBuf> {
         (false, _) => format!("no program at {}", program.display()),
         (true, None) => "no screen".to_owned(),
     };
-    assert!(std::env::var("CI").as_deref() != Ok("true"), "{missing}");
-    eprintln!("skipped: {missing}; cargo xtask test has both");
+    suite::missing(format_args!("{missing}; cargo xtask test has both"));
     None
 }
 

@@ -45,7 +45,7 @@ fn ada_writes_into_the_calendar_what_is_no_post() {
     window.find("//*[contains(@class, 'month')]//*[@class='day-head']");
     window.script(press, &[]);
     window.find("//*[@id='entry-title']").write("Oven repairs");
-    let first = window.script("return document.getElementById('entry-from').value", &[]);
+    let first = window.script("return document.querySelector('#entry-from ~ * input').value", &[]);
     let first: jiff::civil::Date = first.as_str().unwrap().parse().unwrap();
     let last = first.checked_add(jiff::Span::new().days(2)).unwrap();
     window.set("entry-to", &last.to_string());

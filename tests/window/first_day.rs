@@ -110,6 +110,9 @@ fn connect(window: &Window, desk: &Desk, network: &str, field: &str, entry: &str
     window.button("Connect an account").click();
     window.find(&format!("//*[contains(@class, 'network-choices')]//button[contains(., '{network}')]")).click();
     window.field(field).write(entry);
+    if network == "Bluesky" {
+        choose(window, "Browser");
+    }
     window.button("Continue in the browser").click();
     let row = format!("//li[contains(@class, 'account') and contains(., '{handle}') and contains(., '{network}')]");
     let found = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| window.find(&row)));

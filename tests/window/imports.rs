@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 use testkit::until;
-use testkit::window::{Window, key};
+use testkit::window::{Axe, Window, key};
 
 use crate::desk::Desk;
 
@@ -98,4 +98,64 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     window.find("//*[@id='import-undo']").click();
     window.see("Import undone");
     until("the post is gone", PATIENCE, || (posts(&window) == 0).then_some(()));
+}
+
+#[test]
+fn guesses_about_figures_are_shown_and_an_import_is_cancelled_or_undone() {
+    let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    window.resize(1280, 800);
+    for network in ["instagram", "tiktok"] {
+        window.call(
+            "add_by_hand",
+            &json!({ "network": network, "handle": "harbourbakery", "url": "", "premium": false }),
+        );
+    }
+    window.show("#/insights", "#import-metrics");
+    let open = || window.find("//*[@id='import-metrics']").click();
+    let import = || window.find("//*[@id='import-metrics-go'][not(@aria-busy='true')]").write(key::ENTER);
+    open();
+    window.see("also as ZIP files");
+    window.shot("figures-empty");
+    window.choose_file(
+        "import-file",
+        "Overview.csv",
+        include_str!("../headless/metrics/exports/files/tiktok-studio-no-year.csv"),
+    );
+    window.see("The dates in this file have no year.");
+    window.set("metrics-year", "2024");
+    window.see("2024-03-17 – 2024-03-19");
+
+    // holds the import between reading and storing
+    let lock = std::fs::File::create(desk.profile().join("metrics.lock")).unwrap();
+    lock.lock().unwrap();
+    import();
+    window.see("50%");
+    window.shot("figures-progress");
+    window.find("//*[@id='import-metrics-cancel']").click();
+    window.see("Import cancelled.");
+    drop(lock);
+
+    open();
+    window.see("also as ZIP files");
+    window.choose_file(
+        "import-file",
+        "March.csv",
+        include_str!("../headless/metrics/exports/files/meta-instagram-posts.csv"),
+    );
+    window.see("“03/18/2025 23:30” is read as");
+    window.shot("figures-preview");
+    import();
+    window.see("Imports on this computer");
+    axe.inspect(&window, "figures-imported");
+    window.shot("figures-imported");
+    window.press(&[key::SHIFT, key::TAB]);
+    window.press(&[key::ENTER]);
+    window.see("Undo this import?");
+    window.shot("figures-undo");
+    window.button("Undo import").write(key::ENTER);
+    window.see("The import was undone.");
+    assert_eq!(window.call("list_metrics_imports", &json!({})), json!([]));
 }

@@ -45,7 +45,7 @@ fn a_persona(window: &Window) {
 fn a_persona_without_a_name(window: &Window) {
     go(window, "Personas");
     window.button("New persona").click();
-    window.field("Audience").write("Children who bake.");
+    window.field("Who it speaks to").write("Children who bake.");
     go(window, "Accounts");
     until("it is stored under the usual name", PATIENCE, || {
         (persona(window, "New persona")?["audience"] == "Children who bake.").then_some(())

@@ -78,6 +78,9 @@ pub struct ApprovalView {
     /// The labels because of which somebody is asked, and which whoever looks cannot take away any more.
     #[serde(default)]
     pub kept_labels: BTreeSet<String>,
+    /// Nothing is left to send, so no decision can be made or withdrawn.
+    #[serde(default)]
+    pub is_closed: bool,
 }
 
 /// One step that a post needs.

@@ -3,6 +3,7 @@
 use domain::entry::Entry;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::analytics::ExternalPost;
 use crate::posts::{Filter, PostLine};
 use crate::queues::FreeSlot;
 use crate::rows::{Gathered, Known, Row, Written};
@@ -37,10 +38,19 @@ impl Calendar {
 pub struct CalendarDay {
     pub day: jiff::civil::Date,
     pub lines: Vec<PostLine>,
+    /// Posts that were made outside Sendoff, by time.
+    pub external: Vec<ExternalPost>,
     /// Times of queues that no post has taken, by time; only those ahead, and only while the filter asks for no text and no state.
     pub free: Vec<FreeSlot>,
     /// The clock changes on this day, by so many minutes.
     pub clock_change_min: i32,
+}
+
+impl CalendarDay {
+    /// With those made outside Sendoff.
+    pub const fn post_count(&self) -> usize {
+        self.lines.len() + self.external.len()
+    }
 }
 
 /// The calendar in JSON.
@@ -65,6 +75,8 @@ struct Read {
 struct Day<T, F> {
     day: jiff::civil::Date,
     posts: Vec<Row<T>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    external: Vec<ExternalPost>,
     free: F,
     clock_change_min: i32,
 }
@@ -75,7 +87,13 @@ impl Serialize for Calendar {
         let mut days = Vec::with_capacity(self.days.len());
         for day in &self.days {
             let posts = day.lines.iter().map(|line| shared.row(line)).collect();
-            days.push(Day { day: day.day, posts, free: day.free.as_slice(), clock_change_min: day.clock_change_min });
+            days.push(Day {
+                day: day.day,
+                posts,
+                external: day.external.clone(),
+                free: day.free.as_slice(),
+                clock_change_min: day.clock_change_min,
+            });
         }
         let (zone, entries) = (self.zone.as_str(), self.entries.as_slice());
         Table { zone, shared: shared.written(), days, entries }.serialize(serializer)
@@ -87,7 +105,13 @@ impl<'de> Deserialize<'de> for Calendar {
         let Read { zone, shared, days, entries } = Read::deserialize(deserializer)?;
         let day = |day: Day<String, Vec<FreeSlot>>| {
             let lines = day.posts.into_iter().map(|row| shared.line(row)).collect::<Result<_, D::Error>>()?;
-            Ok(CalendarDay { day: day.day, lines, free: day.free, clock_change_min: day.clock_change_min })
+            Ok(CalendarDay {
+                day: day.day,
+                lines,
+                external: day.external,
+                free: day.free,
+                clock_change_min: day.clock_change_min,
+            })
         };
         let days = days.into_iter().map(day).collect::<Result<_, D::Error>>()?;
         Ok(Self { zone, days, entries })
@@ -104,7 +128,13 @@ mod tests {
     use crate::rows::tests::line;
 
     fn calendar() -> Calendar {
-        let day = |day, lines, clock_change_min| CalendarDay { day, lines, free: Vec::new(), clock_change_min };
+        let day = |day, lines, clock_change_min| CalendarDay {
+            day,
+            lines,
+            external: Vec::new(),
+            free: Vec::new(),
+            clock_change_min,
+        };
         let days = vec![
             day(date(2026, 3, 29), (0..9).map(line).collect(), 60),
             day(date(2026, 3, 30), Vec::new(), 0),

@@ -26,8 +26,11 @@ pub struct GetBestTimes {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct BestTimes {
     pub zone: String,
-    /// How many posts were compared. A post counts once its figures cover its first 48 hours.
+    /// How many posts were compared. A post counts once its figures cover its first 48 hours. Replies don't count.
     pub posts: u32,
+    /// The same with a post's copies on several accounts counted once, as the statistics count them.
+    #[serde(default)]
+    pub distinct_posts: u32,
     /// About the time of day: `better` if `best` isn't empty, otherwise `unclear` or `too_few_posts`.
     pub finding: Finding,
     /// The same as a sentence in the user's language.
@@ -94,7 +97,7 @@ pub enum Finding {
     Worse,
     /// No clear difference yet.
     Unclear,
-    /// Fewer than eight posts have the feature, or fewer than eight don't.
+    /// Fewer than eight posts have the feature, or fewer than eight don't. Copies count once.
     TooFewPosts,
 }
 

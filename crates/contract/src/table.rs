@@ -90,7 +90,7 @@ macro_rules! commands {
             upcoming::GetUpcoming => upcoming::Upcoming, "get_upcoming", Reads[Program, Posts, Jobs, Accounts];
             posts::ListPosts => posts::Page, "list_posts", Reads[Posts, Jobs, Comments];
             posts::FindPosts => Vec<posts::Hit>, "find_posts", Reads[Posts, Jobs, Comments];
-            calendar::GetCalendar => calendar::Calendar, "get_calendar", Reads[Program, Posts, Jobs, Queues, Comments, Entries];
+            calendar::GetCalendar => calendar::Calendar, "get_calendar", Reads[Program, Metrics, Posts, Jobs, Queues, Comments, Entries];
             posts::GetPost => posts::PostView, "get_post", Reads[Posts, Jobs, Accounts];
             posts::FindRepeats => Vec<posts::Repeat>, "find_repeats", Reads[Posts, Jobs];
             posts::ListVersions => posts::Versions, "list_versions", Reads[Posts, Jobs];
@@ -122,13 +122,18 @@ macro_rules! commands {
             // analytics
             analytics::GetInsights => analytics::Insights, "get_insights", Reads[Program, Metrics, Accounts, Personas, Posts, Documents];
             analytics::GetPostMetrics => analytics::PostMetrics, "get_post_metrics", Reads[Program, Metrics, Jobs];
+            analytics::FindExternalPosts => Vec<analytics::ExternalPost>, "find_external_posts", Reads[Metrics, Accounts];
             analytics::CollectMetrics => analytics::Collected, "collect_metrics", Writes[Metrics];
             analytics::GetCollection => Vec<analytics::Collection>, "get_collection", Reads[Program, Metrics, Accounts, Jobs];
             analytics::SetCollection => (), "set_collection", Writes[Metrics];
             // reports, and figures from files
             metrics_import::ImportMetrics => metrics_import::MetricsImported, "import_metrics", Writes[];
+            metrics_import::ListMetricsImports => Vec<metrics_import::MetricsImport>, "list_metrics_imports", Reads[Metrics];
+            metrics_import::UndoMetricsImport => metrics_import::MetricsImportUndone, "undo_metrics_import", Writes[Metrics];
             reports::ExportReport => reports::ExportedReport, "export_report", Reads[];
             reports::OpenReport => (), "open_report", Reads[];
+            reports::SaveReportAs => Option<String>, "save_report_as", Reads[];
+            reports::GetReportDefaults => reports::ReportDefaults, "get_report_defaults", Reads[Documents, Team];
             reports::ListReportPresets => reports::ReportPresets, "list_report_presets", Reads[Documents];
             reports::SaveReportPreset => reports::ReportPresetSaved, "save_report_preset", Writes[Documents];
             reports::DeleteReportPreset => program::Saved, "delete_report_preset", Writes[Documents];
@@ -154,13 +159,15 @@ macro_rules! commands {
             // emoji: their names are in the language of the settings
             emoji::FindEmoji => Vec<emoji::EmojiView>, "find_emoji", Reads[Program];
             // automations
-            automations::ListAutomations => automations::Automations, "list_automations", Reads[Documents, Personas];
+            automations::ListAutomations => automations::Automations, "list_automations", Reads[Documents, Personas, Accounts, Queues, Posts, Assistant, Program];
+            automations::ListAutomationProblems => Vec<automations::RuleProblem>, "list_automation_problems", Reads[Documents, Personas, Accounts, Queues, Posts, Assistant, Program];
+            automations::RetryAutomationRun => automations::RunView, "retry_automation_run", Writes[Documents];
             automations::SaveAutomation => automations::AutomationSaved, "save_automation", Writes[Documents];
             automations::DeleteAutomation => program::Saved, "delete_automation", Writes[Documents];
             automations::SignOffAutomation => (), "sign_off_automation", Writes[Documents];
             automations::DryRunAutomation => automations::DryRun, "dry_run_automation", Reads[];
             automations::CheckAutomation => automations::AutomationView, "check_automation", Writes[Documents];
-            automations::ListAutomationRuns => Vec<automations::RunView>, "list_automation_runs", Reads[Documents];
+            automations::ListAutomationRuns => Vec<automations::RunView>, "list_automation_runs", Reads[Documents, Posts, Jobs];
             automations::PauseAutomations => automations::AutomationsPaused, "pause_automations", Writes[Documents, Posts, Jobs];
             automations::SetAutomationLevel => program::Saved, "set_automation_level", Writes[Documents];
             automations::SetAutomationPolicy => program::Saved, "set_automation_policy", Writes[Documents];
@@ -168,7 +175,7 @@ macro_rules! commands {
             automations::ExportAutomation => automations::RecipeFile, "export_automation", Reads[];
             automations::ImportAutomation => automations::AutomationSaved, "import_automation", Writes[Documents];
             automations::CreateAutomationWebhook => automations::WebhookUrl, "create_automation_webhook", Writes[];
-            automations::GetAutomationInbox => automations::Inbox, "get_automation_inbox", Reads[Documents, Posts, Jobs];
+            automations::GetAutomationInbox => automations::Inbox, "get_automation_inbox", Reads[Documents, Posts, Jobs, Personas, Accounts, Queues, Assistant, Program];
             // snippets
             language::DetectLanguage => language::DetectedLanguage, "detect_language", Reads[Program];
             cards::ReadCard => domain::post::Card, "read_card", Writes[];
@@ -261,7 +268,7 @@ macro_rules! commands {
             approvals::ListChains => approvals::Chains, "list_chains", Reads[Team];
             approvals::SaveChain => approvals::ChainSaved, "save_chain", Writes[Team, Posts];
             approvals::DeleteChain => program::Saved, "delete_chain", Writes[Team, Posts];
-            approvals::GetApproval => Option<approvals::ApprovalView>, "get_approval", Reads[Posts, Team];
+            approvals::GetApproval => Option<approvals::ApprovalView>, "get_approval", Reads[Posts, Jobs, Team];
             approvals::ListApprovals => approvals::Approvals, "list_approvals", Reads[Posts, Team];
             approvals::GetToApprove => approvals::ToApprove, "get_to_approve", Reads[Posts, Team];
             approvals::ReviewPosts => approvals::Reviewed, "review_posts", Writes[Posts];
@@ -278,6 +285,7 @@ macro_rules! commands {
             sso::AddEmailDomain => sso::EmailDomain, "add_email_domain", Writes[Team];
             sso::VerifyEmailDomain => sso::EmailDomain, "verify_email_domain", Writes[Team];
             sso::RemoveEmailDomain => (), "remove_email_domain", Writes[Team];
+            sso::NameMember => (), "name_member", Writes[Team, Program];
             // privacy
             privacy::ExportMyData => privacy::DataExported, "export_my_data", Reads[];
             privacy::DeleteMyAccount => (), "delete_my_account", Writes[Everything];
@@ -316,7 +324,7 @@ macro_rules! commands {
             guests::ExportAudit => guests::ExportedAudit, "export_audit", Reads[Team];
             // publishing
             publishing::GetJobLog => publishing::JobLog, "get_job_log", Reads[Jobs];
-            publishing::DecideJob => program::Saved, "decide_job", Writes[Posts, Jobs];
+            publishing::DecideJob => publishing::JobDecided, "decide_job", Writes[Posts, Jobs];
             publishing::SaveImages => publishing::SavedImages, "save_images", Reads[Media];
             publishing::SetPublishing => (), "set_publishing", Writes[Program, Jobs];
         }

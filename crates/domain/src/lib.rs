@@ -57,7 +57,7 @@ pub mod text;
 pub mod video;
 pub mod witness;
 
-pub use apply::{Authority, Context, Step, apply, asked_guests, content_violations, draft_bounds, inverse};
+pub use apply::{Authority, Context, Edition, Step, apply, asked_guests, content_violations, draft_bounds, inverse};
 pub use mutation::Mutation;
 pub use record::{Key, Record, WorkingSet, WriteSet};
 pub use reject::Reject;

@@ -258,6 +258,7 @@ impl Board {
             own_work: post.wrote(self.me),
             may_override: submitted && !standing.approval.lets_go() && me.is_some_and(|me| me.role.may_override()),
             decided,
+            is_closed: false,
             last_read: review.and_then(|review| review.last_read(self.me)).or(lately).cloned(),
             kept_labels: match post.sign_off.is_none() || manages {
                 true => BTreeSet::new(),

@@ -59,6 +59,8 @@ pub(crate) struct Done {
 /// What is written down beside a mutation.
 #[derive(Debug, Default)]
 pub(crate) struct Note {
+    /// Replaces the step's usual sentence in the job's log.
+    pub sentence: Option<&'static str>,
     /// The network's literal words, for the job's log.
     pub detail: String,
     /// The number of the mutation that this one takes back. For a batch of an import: the batch that it continues.
@@ -310,7 +312,7 @@ impl Engine {
     pub(crate) async fn mutate_noting(&self, mutation: Mutation, note: Note) -> Result<Done, ApiError> {
         match self.try_mutate(&mutation, note).await? {
             Ok(done) => Ok(done),
-            Err(reject) => Err(reject.into()),
+            Err(reject) => Err(Box::pin(self.explain(reject)).await),
         }
     }
 
@@ -412,7 +414,11 @@ fn commit(
             at: context.now,
             step: mutation.name().to_owned(),
             // the sentence is the first line; what the network literally said follows
-            detail: format!("{}\n{}", (words.step)(mutation, job), note.detail),
+            detail: format!(
+                "{}\n{}",
+                note.sentence.map_or_else(|| (words.step)(mutation, job), str::to_owned),
+                note.detail
+            ),
         })
         .collect();
     // what is taken back is an entry of its own, however soon it comes

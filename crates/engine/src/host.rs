@@ -404,6 +404,7 @@ pub(crate) async fn open(
     );
     if sample {
         engine.find_sample_team().await?;
+        engine.load_sample_assistant().await?;
     } else {
         engine.follow_pause(Origin::Shell).await?;
     }

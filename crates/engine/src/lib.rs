@@ -9,9 +9,6 @@ mod avatars;
 mod best_times;
 mod brand;
 mod connect;
-#[cfg(test)]
-#[path = "../../imaging/src/data.rs"]
-mod data;
 mod deep_link;
 mod dispatch;
 mod documents;

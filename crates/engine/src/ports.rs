@@ -129,6 +129,10 @@ pub trait Networks: Send + Sync + fmt::Debug {
         Err(FetchError::Unreachable("there is no network".to_owned()))
     }
 
+    /// Whether a call to this webhook is certain to be refused here. It contacts nobody.
+    fn forbids_webhook(&self, _url: &str) -> bool {
+        false
+    }
     /// Posts JSON to a rule's webhook, with an idempotency key, and returns the answer's status.
     ///
     /// # Errors
@@ -234,6 +238,14 @@ pub trait Opener: Send + Sync + fmt::Debug {
     /// No program took it.
     fn open_file(&self, _path: &std::path::Path) -> Result<(), String> {
         Err("Files can't be opened here.".to_owned())
+    }
+
+    /// Shows the system's "Save as" dialog with this file name, and blocks until it closes. `None` if the user cancelled.
+    ///
+    /// # Errors
+    /// There is no window.
+    fn ask_where_to_save(&self, _name: &str) -> Result<Option<PathBuf>, String> {
+        Err("“Save as” needs the desktop app. Copy the file instead.".to_owned())
     }
 }
 

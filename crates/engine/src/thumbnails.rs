@@ -29,7 +29,7 @@ pub(crate) fn data_url(image: &[u8]) -> String {
     format!("data:{mime};base64,{}", BASE64.encode(image))
 }
 
-fn first_media(draft: &Draft) -> Option<MediaId> {
+pub(crate) fn first_media(draft: &Draft) -> Option<MediaId> {
     let variants = draft.targets.iter().filter_map(|target| target.variant.as_ref());
     std::iter::once(&draft.base).chain(variants).flat_map(Content::media).next()
 }

@@ -4,10 +4,12 @@
 //! A feature creates its table in a migration, declares it as a [`Table`] beside its handlers, and keeps its queries there.
 
 mod batch;
+mod dump;
 
 use sea_orm::{ConnectionTrait as _, DbBackend, QueryResult, Statement, TryGetable};
 
 pub use self::batch::Batch;
+pub use self::dump::Dump;
 use crate::error::StoreError;
 use crate::store::Store;
 

@@ -1,5 +1,6 @@
 use std::cell::Cell;
 
+use contract::accounts::ListAccounts;
 use contract::pictures::{self, ListAvatars, RefreshAvatars};
 use domain::account::Account;
 use domain::id::AccountId;
@@ -21,8 +22,6 @@ pub struct AvatarProps {
     /// A badge on an account; without an account, the network's icon takes the place of the initial.
     #[prop_or_default]
     pub network: Option<Network>,
-    #[prop_or_default]
-    pub color: Option<PersonaColor>,
     #[prop_or_default]
     pub large: bool,
     /// The network's name isn't beside it, so the badge must say it.
@@ -57,17 +56,20 @@ pub fn use_avatar(account: Option<AccountId>) -> Option<pictures::Avatar> {
 pub fn Avatar(props: &AvatarProps) -> Html {
     let picture = use_avatar(props.account);
     let network = props.network.map(|network| format!("network-{}", network.wire()));
-    let ground = match (props.color, &network) {
-        (Some(color), _) => format!("persona-{}", color.wire()),
-        (None, Some(_)) if props.account.is_some() => "of-account".to_owned(),
-        (None, Some(network)) => network.clone(),
-        (None, None) => "plain".to_owned(),
+    // an account has one initial, whatever a screen calls it
+    let accounts = use_query_if((props.account.is_some() && picture.is_none()).then_some(ListAccounts {})).data;
+    let account = accounts.iter().flat_map(|list| list.iter()).find(|view| Some(view.account.id) == props.account);
+    let name = match account.map(|view| &view.account) {
+        Some(account) if account.profile.display_name.trim().is_empty() => account.full_handle(),
+        Some(account) => account.profile.display_name.clone(),
+        None => props.name.to_string(),
     };
+    let ground = if props.account.is_some() { "of-account" } else { network.as_deref().unwrap_or("plain") }.to_owned();
     let badge = props.network.filter(|_| props.account.is_some());
     let face = match (picture, props.network) {
         (Some(picture), _) => html! { <img src={picture.image} alt="" draggable="false" /> },
         (None, Some(network)) if badge.is_none() => html! { <span class="logos" data-logos={logo(network)} /> },
-        (None, _) => html! { { initial(&props.name) } },
+        (None, _) => html! { { initial(&name) } },
     };
     let label = props.network.filter(|_| props.labelled).map(Network::name);
     html! {

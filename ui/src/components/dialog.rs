@@ -1,9 +1,10 @@
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{HtmlDialogElement, Node};
+use web_sys::{Element, HtmlDialogElement, Node};
 use yew::prelude::*;
 
+use super::close_warning::CloseWarning;
 use super::{Icon, IconButton, use_steady};
 use crate::i18n::use_texts;
 use crate::platform;
@@ -26,9 +27,15 @@ pub struct DialogProps {
     /// There is something to read and nothing to press: the keys scroll it.
     #[prop_or_default]
     pub reading: bool,
-    /// Only its own buttons close it: something would be lost otherwise.
+    /// Closing it would lose something, so Escape and the cross ask first, and the backdrop does nothing.
     #[prop_or_default]
     pub sticky: bool,
+    /// It becomes sticky with the first input in any of its fields.
+    #[prop_or_default]
+    pub form: bool,
+    /// What a sticky dialog asks, if it isn't about unsaved changes.
+    #[prop_or_default]
+    pub warning: Option<AttrValue>,
     /// One field that is opened all day: it lies above the page without a veil, for which the web view would style and paint all of
     /// that anew. It keeps the focus like any other.
     #[prop_or_default]
@@ -69,23 +76,44 @@ pub fn Dialog(props: &DialogProps) -> Html {
             }
         });
     }
+    let (edited, asking) = (use_state_eq(|| false), use_state_eq(|| false));
+    let sticky = props.open && (props.sticky || *edited);
+    {
+        let (edited, asking) = (edited.setter(), asking.setter());
+        use_effect_with(sticky, move |sticky| {
+            if !sticky {
+                edited.set(false);
+                asking.set(false);
+            }
+        });
+    }
+    let oninput = props.form.then(|| Callback::from(move |_: InputEvent| edited.set(true)));
+    let is_asking = sticky && *asking;
+    let ask = asking.setter().to_callback();
+    // a second Escape goes back, so that pressing it twice discards nothing
+    let dismiss = if sticky { ask.reform(move |()| !is_asking) } else { props.onclose.clone() };
     let oncancel = {
-        let (onclose, sticky) = (props.onclose.clone(), props.sticky);
+        let (dismiss, node) = (dismiss.clone(), node.clone());
         Callback::from(move |event: Event| {
             // the state decides whether it is open, so it is closed by drawing it closed
             event.prevent_default();
-            if !sticky {
-                onclose.emit(());
+            // a file chooser that is cancelled sends the same event
+            if event.target_dyn_into::<Node>() == node.get() {
+                dismiss.emit(());
             }
         })
     };
     // a browser closes a dialog at the second Escape in a row whatever becomes of `cancel`, unless the key itself is taken
     let onkeydown = {
-        let (onclose, sticky, light) = (props.onclose.clone(), props.sticky, props.light);
+        let (dismiss, node, light) = (dismiss.clone(), node.clone(), props.light);
         Callback::from(move |event: KeyboardEvent| {
+            // not a key of a list, an input method or another dialog inside this one
+            let is_own = || {
+                let dialog = event.target_dyn_into::<Element>().and_then(|target| target.closest("dialog").ok()?);
+                dialog == node.cast() && !event.default_prevented() && !event.is_composing()
+            };
             match event.key().as_str() {
-                "Escape" if sticky => {}
-                "Escape" if light && !event.is_composing() => onclose.emit(()),
+                "Escape" if (sticky || light) && is_own() => dismiss.emit(()),
                 "Tab" if light => {}
                 _ => return,
             }
@@ -93,29 +121,27 @@ pub fn Dialog(props: &DialogProps) -> Html {
         })
     };
     let onclick = {
-        let (onclose, node, sticky) = (props.onclose.clone(), node.clone(), props.sticky);
+        let (onclose, node) = (props.onclose.clone(), node.clone());
         Callback::from(move |event: MouseEvent| {
             // the backdrop belongs to the dialog element itself; its content lies in elements of its own
-            let backdrop = event.target().is_some_and(|target| {
-                node.get().is_some_and(|node| js_sys::Object::is(target.as_ref(), node.as_ref()))
-            });
-            if backdrop && !sticky {
+            if !sticky && event.target_dyn_into::<Node>() == node.get() {
                 onclose.emit(());
             }
         })
     };
-    let close = props.onclose.reform(|_: MouseEvent| ());
+    let close = dismiss.reform(|_: MouseEvent| ());
     let has_footer = props.footer != Html::default();
     let body = props.open.then(|| {
         html! {
             <div class="dialog-frame">
                 <header class="dialog-head">
                     <h2>{ props.title.clone() }</h2>
-                    if !props.sticky {
-                        <IconButton icon={Icon::Cross} label={t.frame.close} onclick={close} />
-                    }
+                    <IconButton icon={Icon::Cross} label={t.frame.close} onclick={close} />
                 </header>
                 <div class="dialog-body" tabindex={props.reading.then_some("0")} autofocus={props.reading}>{ props.children.clone() }</div>
+                if is_asking {
+                    <CloseWarning text={props.warning.clone()} onback={ask.reform(|()| false)} onclose={props.onclose.clone()} />
+                }
                 if has_footer {
                     <footer class="dialog-foot">{ props.footer.clone() }</footer>
                 }
@@ -129,6 +155,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             aria-label={props.title.clone()}
             aria-modal={props.light.then_some("true")}
             {oncancel}
+            {oninput}
             {onkeydown}
             {onclick}
         >

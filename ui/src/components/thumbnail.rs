@@ -31,10 +31,15 @@ thread_local! {
 
 /// The post's thumbnail as far as it is known. `redraw` is used if another one arrives.
 pub fn thumbnail(line: &PostLine, redraw: &UseForceUpdateHandle) -> Option<AttrValue> {
+    thumbnail_of(line.post, line.version, redraw)
+}
+
+/// The same by id. With version 0 any cached thumbnail will do, which suits a published post.
+pub fn thumbnail_of(post: PostId, version: u32, redraw: &UseForceUpdateHandle) -> Option<AttrValue> {
     CACHE.with_borrow_mut(|cache| {
-        let known = cache.known.get(&line.post).cloned();
-        if known.as_ref().is_none_or(|(version, _)| *version != line.version) {
-            cache.wanted.push((line.post, line.version, redraw.clone()));
+        let known = cache.known.get(&post).cloned();
+        if known.as_ref().is_none_or(|(known, _)| version != 0 && *known != version) {
+            cache.wanted.push((post, version, redraw.clone()));
             if !std::mem::replace(&mut cache.is_fetching, true) {
                 spawn_local(fetch());
             }

@@ -13,6 +13,7 @@ use contract::program::{Program, Saved};
 use contract::queues::QueueSaved;
 use contract::series::SeriesStopped;
 use contract::snippets::SnippetSaved;
+use domain::id::MeasuredId;
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
@@ -176,15 +177,15 @@ impl Toaster {
         self.toasts.dispatch(Action::Say { text: text.into(), undo: answer.undo(), now: platform::now_ms() });
     }
 
-    /// What went wrong and what to do; stays until it is closed.
+    /// What went wrong and what to do; stays until it is closed or the screen is left.
     pub fn fail(&self, error: &ApiError) {
         let text = (self.texts.error)(error);
-        self.toasts.dispatch(Action::Fail { text, detail: error.detail.clone() });
+        self.toasts.dispatch(Action::Fail { text, detail: error.detail.clone(), now: platform::now_ms() });
     }
 
     /// A failure that no command answered.
     pub fn complain(&self, text: impl Into<String>) {
-        self.toasts.dispatch(Action::Fail { text: text.into(), detail: None });
+        self.toasts.dispatch(Action::Fail { text: text.into(), detail: None, now: platform::now_ms() });
     }
 
     /// Why something is not done, which stands on the screen as well; goes by itself.
@@ -194,7 +195,7 @@ impl Toaster {
 
     /// As [`Toaster::complain`], with what helps whoever looks for the cause.
     pub fn complain_of(&self, text: impl Into<String>, detail: String) {
-        self.toasts.dispatch(Action::Fail { text: text.into(), detail: Some(detail) });
+        self.toasts.dispatch(Action::Fail { text: text.into(), detail: Some(detail), now: platform::now_ms() });
     }
 
     /// Runs a command and says `text` with its undo, or what went wrong.
@@ -293,6 +294,10 @@ pub fn use_toaster() -> Toaster {
     #[expect(clippy::expect_used, reason = "the frame gives it to everything inside it")]
     use_context::<Toaster>().expect("a screen outside the frame")
 }
+
+/// Opens the results of a measured post over any screen.
+#[derive(Clone, Default, PartialEq)]
+pub struct OpenResult(pub Callback<MeasuredId>);
 
 /// A command that can run now.
 #[derive(Clone, PartialEq)]

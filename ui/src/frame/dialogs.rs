@@ -1,10 +1,12 @@
 //! What opens over every screen. The palette is not among them: whoever calls it goes on typing, so it is there from the beginning.
 
+use domain::id::MeasuredId;
 use yew::prelude::*;
 
 use super::shortcuts::Shortcuts;
-use crate::screens::export::{EverythingDialog, ExportDialog};
+use crate::screens::export::{BackupsDialog, EverythingDialog, ExportDialog};
 use crate::screens::import::ImportDialog;
+use crate::screens::insights::ResultDialog;
 use crate::screens::library::AddDialog;
 use crate::screens::queues::QueuesDialog;
 use crate::screens::series::SeriesDialog;
@@ -42,6 +44,9 @@ pub struct DialogsProps {
     pub template: Door,
     pub sync: Door,
     pub away: Door,
+    pub backups: Door,
+    pub result: Option<MeasuredId>,
+    pub on_result_closed: Callback<()>,
     /// An invitation that was followed by its link.
     pub invitation: Option<Invitation>,
     pub on_invitation_over: Callback<()>,
@@ -51,7 +56,11 @@ impl DialogsProps {
     pub fn any_is_open(&self) -> bool {
         let Self { shortcuts, import, export, everything, series, queues, snippets, template, sync, away, .. } = self;
         let doors = [shortcuts, import, export, everything, series, queues, snippets, template, sync, away];
-        self.invitation.is_some() || self.trash.is_open || doors.iter().any(|door| door.is_open)
+        self.invitation.is_some()
+            || self.trash.is_open
+            || self.backups.is_open
+            || self.result.is_some()
+            || doors.iter().any(|door| door.is_open)
     }
 }
 
@@ -69,6 +78,9 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         template,
         sync,
         away,
+        backups,
+        result,
+        on_result_closed,
         invitation,
         on_invitation_over,
     } = props.clone();
@@ -85,6 +97,8 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             <SyncDialog open={sync.is_open} onclose={sync.close} />
             if away.is_open { <BeAway onclose={away.close} /> }
             if let Some(invitation) = invitation { <JoinDialog {invitation} onclose={on_invitation_over} /> }
+            if backups.is_open { <BackupsDialog onclose={backups.close} /> }
+            if let Some(id) = result { <ResultDialog {id} onclose={on_result_closed} /> }
             <AddDialog />
             <Shortcuts open={shortcuts.is_open} onclose={shortcuts.close} />
         </>

@@ -1,10 +1,11 @@
+use contract::analytics::{ExternalPost, FindExternalPosts};
 use contract::posts::{FindPosts, Hit, SnippetPart};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::context::{Bound, Offers, use_clock};
+use super::context::{Bound, Offers, OpenResult, use_clock};
 use crate::backend::use_query_if;
-use crate::components::{Dialog, Glyph, Icon, Keys, Status, use_held, use_pace};
+use crate::components::{Dialog, Glyph, Icon, Keys, Status, network_icons, use_held, use_pace};
 use crate::i18n::use_texts;
 use crate::platform::{after_dialog, document, scroll_near};
 use crate::route::{Route, use_go};
@@ -49,6 +50,7 @@ struct PaletteListProps {
 enum Line {
     Command(Bound, AttrValue),
     Post(Hit),
+    External(ExternalPost),
 }
 
 impl Line {
@@ -56,6 +58,7 @@ impl Line {
         match self {
             Self::Command(_, title) => title.clone(),
             Self::Post(hit) => hit.line.title.clone().into(),
+            Self::External(post) => post.title.clone().into(),
         }
     }
 }
@@ -80,6 +83,8 @@ fn PaletteList(props: &PaletteListProps) -> Html {
     let request = (searched.chars().count() >= 2).then(|| FindPosts { text: searched.clone(), limit: POSTS_MAX });
     let asks = request.is_some();
     let posts = use_query_if(request);
+    let external = use_query_if(asks.then(|| FindExternalPosts { text: searched.clone(), limit: None }));
+    let OpenResult(open_result) = use_context().unwrap_or_default();
 
     let mut bounds: Vec<(Bound, AttrValue)> = props
         .offers
@@ -100,17 +105,20 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         commands.into_iter().partition(|(bound, _)| bound.cmd.scope() != Scope::Everywhere && !bound.cmd.is_step());
     let found_posts: Vec<Hit> =
         if typed.trim().is_empty() { Vec::new() } else { posts.data.map(|hits| hits.to_vec()).unwrap_or_default() };
+    let found_external = external.data.filter(|_| asks).map(|posts| posts.to_vec()).unwrap_or_default();
     // whoever looks for a post runs no command that some of its letters led to
     let guesses = !commands_named(&here, &everywhere, &typed);
-    let searches = asks && (posts.previous || posts.fetching && found_posts.is_empty());
+    let searches = asks
+        && (posts.previous || (posts.fetching || external.fetching || external.previous) && found_posts.is_empty());
     let awaits = guesses && (searches || typed.trim() != searched);
     let mut groups = [
         (t.frame.palette_here, here.into_iter().map(|(bound, title)| Line::Command(bound, title)).collect::<Vec<_>>()),
         (t.frame.palette_commands, everywhere.into_iter().map(|(bound, title)| Line::Command(bound, title)).collect()),
         (t.frame.palette_posts, found_posts.into_iter().map(Line::Post).collect()),
+        (t.frame.external, found_external.into_iter().map(Line::External).collect()),
     ];
     if guesses {
-        groups.rotate_right(1);
+        groups.rotate_right(2);
     }
     let groups: Vec<(&'static str, Vec<Line>)> = groups.into_iter().filter(|(_, lines)| !lines.is_empty()).collect();
     let lines: Vec<Line> = groups.iter().flat_map(|(_, lines)| lines.iter().cloned()).collect();
@@ -136,6 +144,10 @@ fn PaletteList(props: &PaletteListProps) -> Html {
                     });
                 }
                 Line::Post(hit) => go.emit(Route::Post { post: hit.line.post }),
+                Line::External(post) => {
+                    let open_result = open_result.clone();
+                    after_dialog(move || open_result.emit(post.id));
+                }
             }
         })
     };
@@ -146,7 +158,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         use_effect_with((*entered, awaits), move |(waits, awaits)| {
             if *waits && !awaits {
                 entered.set(false);
-                if let Some(post @ Line::Post(_)) = first {
+                if let Some(post @ (Line::Post(_) | Line::External(_))) = first {
                     run.emit(post);
                 }
             }
@@ -194,6 +206,14 @@ fn PaletteList(props: &PaletteListProps) -> Html {
                 _ if unseen.is_some() => Html::default(),
                 Line::Command(bound, title) => html! {
                     <><span class="cut grow">{ title.clone() }</span><Keys cmd={bound.cmd} /></>
+                },
+                Line::External(post) => html! {
+                    <>
+                        <bdi class="cut grow">{ &post.title }</bdi>
+                        if post.deleted { <span class="badge">{ t.frame.external_deleted }</span> }
+                        <time class="muted xs">{ t.time.short_day(clock.local(post.published_at).date(), clock.today()) }</time>
+                        { network_icons(&[post.network]) }
+                    </>
                 },
                 Line::Post(Hit { line, snippet }) => html! {
                     <>

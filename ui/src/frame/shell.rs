@@ -9,7 +9,7 @@ use yew_router::prelude::*;
 
 use super::changes::use_stepping;
 use super::commands::{FrameActions, leave_sample, quit_from_tray, use_frame_commands};
-use super::context::{Clock, Offers, Toaster, use_program, use_toaster};
+use super::context::{Clock, Offers, OpenResult, Toaster, use_program, use_toaster};
 use super::dialogs::{DialogsProps, use_door};
 use super::focus::use_focus_kept;
 use super::kept::KeptCalendar;
@@ -117,7 +117,12 @@ fn Frame(props: &FrameProps) -> Html {
     let go = use_go();
     use_farewell(&toaster, &go);
     let palette = use_door();
+    let result = use_state_eq(|| None);
+    let open_result = OpenResult(use_callback(result.setter(), |id, result| result.set(Some(id))));
     let dialogs = DialogsProps {
+        result: *result,
+        on_result_closed: use_callback(result.setter(), |(), result| result.set(None)),
+        backups: use_door(),
         shortcuts: use_door(),
         import: use_door(),
         export: use_door(),
@@ -141,6 +146,7 @@ fn Frame(props: &FrameProps) -> Html {
         import: dialogs.import.open.clone(),
         export: dialogs.export.open.clone(),
         everything: dialogs.everything.open.clone(),
+        backups: dialogs.backups.open.clone(),
         series: dialogs.series.open.clone(),
         trash: dialogs.trash.open.clone(),
         queues: dialogs.queues.open.clone(),
@@ -203,6 +209,7 @@ fn Frame(props: &FrameProps) -> Html {
     };
     html! {
         <KeptCalendar>
+        <ContextProvider<OpenResult> context={open_result}>
         <ContextProvider<IntakeHandle> context={intake}>
             <a class="skip" href="#screen" onclick={Callback::from(|event: MouseEvent| {
                 // the address behind # is the route's
@@ -222,6 +229,7 @@ fn Frame(props: &FrameProps) -> Html {
             <Palette open={palette.is_open} onclose={palette.close} offers={props.offers.clone()} />
             <Later wanted={dialogs.any_is_open()} part={Part::Dialogs(Box::new(dialogs))} />
         </ContextProvider<IntakeHandle>>
+        </ContextProvider<OpenResult>>
         </KeptCalendar>
     }
 }

@@ -38,9 +38,9 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     let waiting = use_to_approve().count;
     let list = |group: Group| {
         let offered = Entry::offered(Workspace { is_sample: program.sample, has_chains });
-        let entries = offered
-            .filter(|(_, item)| item.group == group)
-            .map(|(to, item)| entry(to, item, t, route, if to == Route::Approvals { waiting } else { 0 }));
+        let entries = offered.filter(|(_, item)| item.group == group).map(|(to, item)| {
+            entry(to, item, t, route, if to == Route::Approvals { waiting } else { 0 }, props.collapsed)
+        });
         html! { <ul class="nav">{ for entries }</ul> }
     };
     let toggle_label = if props.collapsed { t.frame.expand } else { t.frame.collapse };
@@ -54,7 +54,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
                 type="button"
                 class="new"
                 onclick={ let go = go.clone(); move |_: MouseEvent| go.emit(Route::Compose) }
-                title={t.frame.new_post}
+                title={props.collapsed.then_some(t.frame.new_post)}
             >
                 <Glyph icon={Icon::Plus} /><span>{ t.frame.new_post }</span><Keys cmd={Cmd::NewPost} />
             </button>
@@ -63,7 +63,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
                 <div class="side-group"><h2 class="cap">{ *CONTENT.get(t) }</h2>{ list(Group::Content) }</div>
                 <div class="side-group"><h2 class="cap">{ *WORKSPACE.get(t) }</h2>{ list(Group::Workspace) }</div>
                 // below the screens, so that none of them moves from under the pointer when a persona comes or goes
-                <Personas />
+                <Personas collapsed={props.collapsed} />
             </div>
             <div class="side-foot">{ list(Group::Footer) }</div>
             <SyncChip />
@@ -73,7 +73,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
 }
 
 /// `waiting`: so many things wait there for whoever looks.
-fn entry(to: Route, item: &Entry, t: &'static Texts, route: Route, waiting: u32) -> Html {
+fn entry(to: Route, item: &Entry, t: &'static Texts, route: Route, waiting: u32, collapsed: bool) -> Html {
     let here = match route {
         Route::Post { .. } => to == Route::Compose,
         Route::Audit | Route::Plan | Route::SingleSignOn | Route::Privacy => to == Route::Team,
@@ -81,7 +81,7 @@ fn entry(to: Route, item: &Entry, t: &'static Texts, route: Route, waiting: u32)
     };
     html! {
         <li key={to.to_path()}>
-            <To route={to} class={classes!("nav-link", here.then_some("on"))} {here} title={(item.title)(t)}>
+            <To route={to} class={classes!("nav-link", here.then_some("on"))} {here} title={collapsed.then(|| AttrValue::Static((item.title)(t)))}>
                 <Glyph icon={item.icon} />
                 <span class="grow">{ (item.title)(t) }</span>
                 if waiting > 0 {
@@ -95,9 +95,17 @@ fn entry(to: Route, item: &Entry, t: &'static Texts, route: Route, waiting: u32)
     }
 }
 
+/// A longer name may be cut off, so it gets a tooltip.
+const NAME_FITS: usize = 20;
+
+#[derive(Properties, PartialEq)]
+struct PersonasProps {
+    collapsed: bool,
+}
+
 /// The personas with their colours and how much of theirs is open.
 #[component]
-fn Personas() -> Html {
+fn Personas(props: &PersonasProps) -> Html {
     let t = use_texts();
     let personas = use_query(ListPersonas {});
     let calendar = use_calendar();
@@ -109,12 +117,14 @@ fn Personas() -> Html {
             <ul class="nav">
                 { for list.iter().map(|view| {
                     let id = view.persona.id;
+                    let name = &view.persona.text.name;
+                    let title = (props.collapsed || name.chars().count() > NAME_FITS).then(|| AttrValue::from(name.clone()));
                     let choose = { let calendar = calendar.dispatcher(); Callback::from(move |()| calendar.dispatch(Action::OnlyPersona(id))) };
                     html! {
                         <li key={id.to_string()}>
-                            <To route={Route::Calendar} class="nav-link" onclick={choose} title={view.persona.text.name.clone()}>
+                            <To route={Route::Calendar} class="nav-link" onclick={choose} {title}>
                                 <Dot color={view.persona.text.color} />
-                                <bdi class="cut grow">{ &view.persona.text.name }</bdi>
+                                <bdi class="cut grow">{ name }</bdi>
                                 if view.open_posts > 0 {
                                     <span class="n" aria-label={(t.frame.open_posts)(view.open_posts)}>{ view.open_posts }</span>
                                 }

@@ -1,11 +1,13 @@
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
+use yew_router::prelude::use_route;
 
 use super::context::Toaster;
 use crate::components::{Icon, IconButton, Keys};
 use crate::i18n::use_texts;
 use crate::platform;
+use crate::route::Route;
 use crate::state::keys::Cmd;
 use crate::state::toasts::{Action, Toast, Toasts, Tone};
 
@@ -43,6 +45,16 @@ pub fn ToastsView(props: &ToastsViewProps) -> Html {
             let timer = waiting
                 .then(|| Interval::new(250, move || dispatcher.dispatch(Action::Expire { now: platform::now_ms() })));
             move || drop(timer)
+        });
+    }
+    let route = use_route::<Route>();
+    {
+        let (dispatcher, before) = (props.toasts.dispatcher(), use_mut_ref(|| route));
+        use_effect_with(route, move |route| {
+            // a new post gets its own route when it is first saved
+            if !matches!((before.replace(*route), route), (Some(Route::Compose), Some(Route::Post { .. }))) {
+                dispatcher.dispatch(Action::LeftScreen { now: platform::now_ms() });
+            }
         });
     }
     let typing = use_typing();

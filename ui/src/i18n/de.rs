@@ -7,6 +7,7 @@ use contract::changes::ChangeKind;
 use contract::{ApiError, Code};
 use domain::job::{JobState, Reason};
 use domain::network::Network;
+use domain::network::descriptor::is_temporary;
 use domain::post::PostStatus;
 
 use self::command::command;
@@ -139,6 +140,13 @@ pub static DE: Texts = Texts {
         undone_that: |what| format!("Rückgängig gemacht: {what}"),
         redone_that: |what| format!("Wiederholt: {what}"),
         close: "Schließen",
+        close_unsaved: "Wenn Sie jetzt schließen, gehen Ihre Änderungen verloren.",
+        close_running: "Der Vorgang läuft noch. Schließen bricht ihn ab.",
+        close_shown_once: "Schon kopiert? Dies wird nur einmal angezeigt.",
+        keep_open: "Offen lassen",
+        close_anyway: "Trotzdem schließen",
+        external: "Außerhalb von Sendoff gepostet",
+        external_deleted: "Gelöscht",
         cancel: "Abbrechen",
         done: "Fertig",
         delete: "Löschen",
@@ -464,9 +472,15 @@ fn reason(reason: &Reason, state: JobState, network: Network) -> String {
                 "{name} akzeptiert die Anmeldung nicht mehr. Verbinden Sie das Konto neu und versuchen Sie es erneut."
             )
         }
+        Reason::NeverSent { detail } if is_temporary(network, detail) => {
+            format!("{name} konnte den Beitrag noch nicht annehmen.")
+        }
         Reason::NeverSent { .. } => format!("{name} war nicht erreichbar. Es wurde nichts gesendet."),
         Reason::RateLimited { .. } => {
             format!("{name} begrenzt gerade die Anfragen. Der Beitrag wird gesendet, sobald es wieder möglich ist.")
+        }
+        Reason::AnswerLost { .. } if state == JobState::Reconciling => {
+            format!("{name} hat den Beitrag noch nicht bestätigt.")
         }
         Reason::AnswerLost { .. } => format!("{name} hat nach dem Senden nicht mehr geantwortet."),
         Reason::Interrupted => "Sendoff wurde beendet, während der Beitrag unterwegs war.".into(),

@@ -1,6 +1,6 @@
 //! All words of the window, in a typed catalogue: a text that one language lacks does not compile.
 //!
-//! Here are the texts of the frame and of the whole program. A new screen keeps its own in a [`Localized`] and adds nothing here.
+//! Here are the texts of the frame and of the whole program. A new screen keeps its own in a [`Localized`]; older ones are listed here.
 
 mod de;
 mod delivery;

@@ -6,6 +6,7 @@ pub mod chains;
 pub mod comments;
 pub mod crop;
 pub mod current;
+pub mod date_format;
 pub mod fuzzy;
 pub mod hours;
 pub mod intake;

@@ -25,7 +25,8 @@ pub fn problems_first(lines: &[PostLine]) -> Vec<&PostLine> {
     lines
 }
 
-const fn urgency(status: PostStatus) -> u8 {
+/// Lower comes first.
+pub const fn urgency(status: PostStatus) -> u8 {
     match status {
         PostStatus::Unsure => 0,
         PostStatus::YourTurn | PostStatus::Failed | PostStatus::Missed => 1,

@@ -116,6 +116,11 @@ impl TimeWords {
         format!("{text} {}, {}", day.year(), time(at))
     }
 
+    /// "28 Nov 2026"
+    pub fn date(&self, day: Date) -> String {
+        format!("{} {}", self.dated(day, day), day.year())
+    }
+
     /// "28 Nov", with the year if it is another.
     fn dated(&self, day: Date, today: Date) -> String {
         let text = (self.day_month)(day.day(), pick(&self.months_short, month_index(day)));

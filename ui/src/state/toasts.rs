@@ -8,6 +8,8 @@ use yew::Reducible;
 pub const UNDO_MS: f64 = 10_000.0;
 /// How long a message without undo stays.
 pub const NOTE_MS: f64 = 6_000.0;
+/// An error that is younger than this at a change of screen came with that change.
+const UNREAD_MS: f64 = 300.0;
 /// More than these would cover what is being edited.
 const SHOWN_MAX: usize = 3;
 
@@ -25,8 +27,9 @@ pub struct Toast {
     /// What the other side literally said; shown on request.
     pub detail: Option<String>,
     pub undo: Option<u64>,
-    /// Milliseconds on the window's clock; errors stay until they are closed.
+    /// Milliseconds on the window's clock; errors stay until they are closed or the screen is left.
     pub until: Option<f64>,
+    since: f64,
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -45,6 +48,10 @@ pub enum Action {
     Fail {
         text: String,
         detail: Option<String>,
+        now: f64,
+    },
+    LeftScreen {
+        now: f64,
     },
     /// Why something was not done, which stands on the screen as well.
     PointOut {
@@ -71,16 +78,19 @@ impl Toasts {
                 // what stood in the way does no more
                 self.list.retain(|toast| toast.tone != Tone::Error || toast.until.is_none());
                 let lasts = if undo.is_some() { UNDO_MS } else { NOTE_MS };
-                self.add(Tone::Note, text, None, undo, Some(now + lasts));
+                self.add(Tone::Note, text, None, undo, now, Some(lasts));
             }
-            Action::Fail { text, detail } => {
+            Action::Fail { text, detail, now } => {
                 // the same complaint twice is one complaint
                 self.list.retain(|toast| toast.tone != Tone::Error || toast.text != text);
-                self.add(Tone::Error, text, detail, None, None);
+                self.add(Tone::Error, text, detail, None, now, None);
             }
             Action::PointOut { text, now } => {
                 self.list.retain(|toast| toast.tone != Tone::Error || toast.text != text);
-                self.add(Tone::Error, text, None, None, Some(now + NOTE_MS));
+                self.add(Tone::Error, text, None, None, now, Some(NOTE_MS));
+            }
+            Action::LeftScreen { now } => {
+                self.list.retain(|toast| toast.tone != Tone::Error || now - toast.since < UNREAD_MS)
             }
             Action::Close { id } => self.list.retain(|toast| toast.id != id),
             Action::Undone { undo } => self.list.retain(|toast| toast.undo != Some(undo)),
@@ -90,9 +100,25 @@ impl Toasts {
         self
     }
 
-    fn add(&mut self, tone: Tone, text: String, detail: Option<String>, undo: Option<u64>, until: Option<f64>) {
+    fn add(
+        &mut self,
+        tone: Tone,
+        text: String,
+        detail: Option<String>,
+        undo: Option<u64>,
+        since: f64,
+        lasts: Option<f64>,
+    ) {
         self.last += 1;
-        self.list.push(Toast { id: self.last, tone, text, detail, undo, until });
+        self.list.push(Toast {
+            id: self.last,
+            tone,
+            text,
+            detail,
+            undo,
+            until: lasts.map(|lasts| since + lasts),
+            since,
+        });
         if self.list.len() > SHOWN_MAX {
             // errors stay until they are read, as long as there are older notes that can go
             let note = self.list.iter().take(SHOWN_MAX).position(|toast| toast.tone == Tone::Note);
@@ -128,7 +154,7 @@ mod tests {
 
     #[test]
     fn messages_leave_and_errors_stay() {
-        let fail = Action::Fail { text: "no".into(), detail: None };
+        let fail = Action::Fail { text: "no".into(), detail: None, now: 0.0 };
         let toasts = Toasts::default().after(say("saved", None, 0.0)).after(fail.clone()).after(fail);
         assert_eq!(toasts.list.len(), 2);
         let toasts = toasts.after(Action::Expire { now: NOTE_MS });
@@ -145,7 +171,7 @@ mod tests {
 
     #[test]
     fn an_error_outlasts_the_messages_that_come_after_it() {
-        let fail = |text: &str| Action::Fail { text: text.into(), detail: None };
+        let fail = |text: &str| Action::Fail { text: text.into(), detail: None, now: 0.0 };
         let shown = |toasts: &Toasts| toasts.list.iter().map(|toast| toast.text.clone()).collect::<Vec<_>>();
         let toasts = Toasts::default().after(fail("no"));
         let toasts = (0..4_u32).fold(toasts, |toasts, n| toasts.after(say(&n.to_string(), None, 0.0)));
@@ -153,6 +179,14 @@ mod tests {
         let toasts = ["never", "not now"].into_iter().fold(toasts, |toasts, text| toasts.after(fail(text)));
         assert_eq!(shown(&toasts), ["no", "never", "not now"]);
         assert_eq!(shown(&toasts.after(say("4", None, 0.0))), ["never", "not now", "4"]);
+    }
+
+    #[test]
+    fn an_error_stays_on_its_screen_unless_it_came_with_leaving() {
+        let fail = |text: &str, now| Action::Fail { text: text.into(), detail: None, now };
+        let toasts = Toasts::default().after(fail("old", 0.0)).after(say("moved", Some(1), 0.0));
+        let toasts = toasts.after(fail("not saved", 1_990.0)).after(Action::LeftScreen { now: 2_000.0 });
+        assert_eq!(toasts.list.iter().map(|toast| toast.text.as_str()).collect::<Vec<_>>(), ["moved", "not saved"]);
     }
 
     #[test]

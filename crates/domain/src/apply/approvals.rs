@@ -180,14 +180,19 @@ fn step_bounds(step: &ChainStep) -> Result<(), Reject> {
     }
 }
 
+impl JobState {
+    /// Whether an approver's decision can still affect a delivery in this state.
+    pub const fn is_reviewable(self) -> bool {
+        !matches!(self, Self::Published | Self::Skipped | Self::Cancelled | Self::Sending | Self::Reconciling)
+    }
+}
+
 /// Something of it is still to come: what is said about it can change what happens.
 fn still_waits(set: View<'_>, post: &Post) -> Decided<()> {
     set.need(job_ids(post).map(Key::Job))?;
     for id in job_ids(post) {
-        match set.job(id)?.state {
-            JobState::Published | JobState::Skipped | JobState::Cancelled => {}
-            JobState::Sending | JobState::Reconciling => {}
-            _ => return Ok(()),
+        if set.job(id)?.state.is_reviewable() {
+            return Ok(());
         }
     }
     Err(Reject::AlreadySent.into())

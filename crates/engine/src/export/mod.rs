@@ -3,6 +3,7 @@
 pub(crate) mod audit;
 mod calendar;
 pub(crate) mod folder;
+mod logs;
 mod table;
 mod versions;
 
@@ -12,7 +13,7 @@ use std::sync::Arc;
 
 use contract::ApiError;
 use contract::export::{ExportFormat, ExportedPosts};
-use contract::program::Exported;
+use contract::program::{Exported, Settings};
 use domain::account::Account;
 use domain::comment::Comment;
 use domain::document::Document;
@@ -26,6 +27,7 @@ use domain::post::Post;
 use domain::queue::Queue;
 use domain::series::Series;
 use domain::snippet::Snippet;
+use domain::team::{Member, Organisation};
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use serde_json::json;
@@ -34,10 +36,21 @@ use store::{Order, PostFilter};
 use self::folder::Folder;
 pub(crate) use self::table::{original, rows as csv_rows};
 use crate::engine::Engine;
-use crate::errors::{internal, storage};
+use crate::errors::{internal, storage, storage_io};
 use crate::transfers::Transfer;
 
 const PAGE: u32 = 500;
+
+/// What "Export everything" doesn't hold. Settings and the user guide name the same.
+const LEFT_OUT: [&str; 7] = [
+    "Logins, app keys and the media bucket's settings",
+    "The assistant's setup, models and prompt log",
+    "Profile pictures",
+    "Collected trends, muted topics, dismissed recommendations and the items that rules skipped",
+    "The undo history, and deleted items other than posts",
+    "What only a team server stores, such as the audit log",
+    "Other workspaces",
+];
 
 /// Writes one file into a new folder in `documents`, and returns its path.
 pub(crate) async fn save(
@@ -76,6 +89,10 @@ struct Rest {
     ideas: Vec<Idea>,
     /// Where the ideas stand.
     boards: Vec<Board>,
+    settings: Settings,
+    /// With its roles and approval chains.
+    organisation: Option<Organisation>,
+    members: Vec<Member>,
 }
 
 /// A file as a document lists it.
@@ -159,11 +176,17 @@ impl Gathered {
             "documents": self.documents,
             "deliveries": self.jobs.values().flatten().collect::<Vec<_>>(),
         });
-        if let (Some(Rest { people, ideas, boards }), Some(document)) = (&self.rest, document.as_object_mut()) {
+        if let (Some(Rest { people, ideas, boards, settings, organisation, members }), Some(document)) =
+            (&self.rest, document.as_object_mut())
+        {
             document.extend([
                 ("people".to_owned(), json!(people)),
                 ("ideas".to_owned(), json!(ideas)),
                 ("boards".to_owned(), json!(boards)),
+                ("settings".to_owned(), json!(settings)),
+                ("organisation".to_owned(), json!(organisation)),
+                ("members".to_owned(), json!(members)),
+                ("left_out".to_owned(), json!(LEFT_OUT)),
             ]);
         }
         serde_json::to_vec_pretty(&document).map_err(|error| internal(&error))
@@ -174,7 +197,7 @@ fn by_id(media: impl Iterator<Item = Media>) -> BTreeMap<MediaId, Media> {
     media.map(|media| (media.id, media)).collect()
 }
 
-/// Everything that the person made: one document, the versions of all posts, and all files.
+/// The whole workspace except [`LEFT_OUT`].
 pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transfer>) -> Result<Exported, ApiError> {
     let store = &engine.store;
     let mut gathered = Gathered::of(engine, &PostFilter::default(), transfer).await?;
@@ -182,17 +205,29 @@ pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transf
         people: store.people().await.map_err(|error| storage(&error))?,
         ideas: store.ideas().await.map_err(|error| storage(&error))?,
         boards: store.boards().await.map_err(|error| storage(&error))?,
+        settings: engine.settings(),
+        organisation: engine.organisation().await,
+        members: store.members().await.map_err(|error| storage(&error))?,
     });
+    let trash = Gathered::of(engine, &PostFilter { deleted: true, ..PostFilter::default() }, transfer).await?;
     let now = engine.now();
     let folder = Folder::begin(documents, "sendoff-export", now).await?;
+    logs::write(engine, &folder, transfer).await?;
     let mut used = gathered.shown();
-    used.extend(versions::write(engine, &gathered.posts, &folder.path("versions.jsonl"), transfer).await?);
+    used.extend(trash.shown());
+    used.extend(
+        versions::write(engine, [&gathered.posts, &trash.posts], &folder.path("versions.jsonl"), transfer).await?,
+    );
     // after the versions: they may show a file that came while they were written
     let media = store.all_media().await.map_err(|error| storage(&error))?;
     gathered.media = by_id(media.into_iter().filter(|media| !media.deleted || used.contains(&media.id)));
     let (from, transfer, posts) = (engine.folder.clone(), Arc::clone(transfer), gathered.posts.len() as u64);
     let written = tokio::task::spawn_blocking(move || {
         let (files, missing) = folder.take_files(&from, gathered.media.values(), &transfer)?;
+        let deliveries: Vec<&Job> = trash.jobs.values().flatten().collect();
+        let deleted = json!({ "posts": trash.posts, "comments": trash.comments, "deliveries": deliveries });
+        crate::files::replace(&folder.path("trash.json"), format!("{deleted:#}").as_bytes())
+            .map_err(|error| storage_io(&error))?;
         let path = folder.finish("export.json", &gathered.document(now)?)?;
         Ok::<_, ApiError>(Exported { path, posts, files, missing })
     });

@@ -60,8 +60,9 @@ fn written(
     rows: impl Iterator<Item = impl AsRef<[String]>>,
 ) -> Result<Vec<u8>, ApiError> {
     for row in rows {
+        // one NUL makes other programs take the whole file for binary
         writer
-            .write_record(row.as_ref().iter().map(|value| harmless(value).into_owned()))
+            .write_record(row.as_ref().iter().map(|value| harmless(&value.replace('\0', "\u{fffd}")).into_owned()))
             .map_err(|error| internal(&error))?;
     }
     writer.into_inner().map_err(|error| internal(&error))
@@ -126,6 +127,12 @@ pub(crate) fn original(value: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_file_has_no_nul() {
+        let file = written(writer(Vec::new()), std::iter::once(["Rye\0bread".to_owned()])).unwrap();
+        assert_eq!(file, "Rye\u{fffd}bread\r\n".as_bytes());
+    }
 
     #[test]
     fn no_value_begins_a_formula_and_each_comes_back() {

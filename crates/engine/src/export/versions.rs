@@ -21,11 +21,11 @@ const PAGE: u64 = 200;
 /// Writes every text that the log has of these posts, the oldest first. Answers which files were shown in them.
 pub(super) async fn write(
     engine: &Engine,
-    posts: &[Post],
+    posts: [&[Post]; 2],
     path: &Path,
     transfer: &Transfer,
 ) -> Result<BTreeSet<MediaId>, ApiError> {
-    let posts: BTreeMap<PostId, &Post> = posts.iter().map(|post| (post.id, post)).collect();
+    let posts: BTreeMap<PostId, &Post> = posts.into_iter().flatten().map(|post| (post.id, post)).collect();
     let (mut shown, mut begun, mut seq) = (BTreeSet::new(), BTreeSet::new(), 0);
     let mut file = tokio::fs::File::from_std(crate::files::private(path).map_err(|error| storage_io(&error))?);
     loop {
@@ -53,6 +53,7 @@ pub(super) async fn write(
         }
         file.write_all(&lines).await.map_err(|error| storage_io(&error))?;
     }
+    file.flush().await.map_err(|error| storage_io(&error))?;
     file.sync_all().await.map_err(|error| storage_io(&error))?;
     Ok(shown)
 }

@@ -18,6 +18,7 @@ use domain::{Key, Mutation, Record, Reject};
 
 use crate::dispatch::{Call, Handle};
 use crate::engine::Note;
+use crate::errors::storage;
 
 impl Call {
     async fn known_post(&self, post: PostId) -> Result<Post, ApiError> {
@@ -76,7 +77,11 @@ impl Handle<GetApproval> for Call {
         let Some(board) = self.engine.board().await? else { return Ok(None) };
         let post = self.known_post(command.post).await?;
         let accounts = self.engine.accounts().await?;
-        let view = board.view(&post, &accounts);
+        let mut view = board.view(&post, &accounts);
+        let jobs = self.engine.store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;
+        if post.is_signed() && !jobs.iter().any(|job| job.state.is_reviewable()) {
+            view = ApprovalView { is_closed: true, asked: false, may_decide: false, may_override: false, ..view };
+        }
         Ok((view.approval != Approval::NotNeeded).then_some(view))
     }
 }

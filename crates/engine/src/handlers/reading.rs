@@ -75,12 +75,21 @@ impl Call {
         let day = |back: i64| today.checked_sub(Span::new().days(back)).map_err(|error| internal(&error));
         let (start, end) = (midnight(day(6)?, tz)?, midnight(next_day(today)?, tz)?);
         let times = self.engine.store.due_times(PostStatus::Published, start, end).await;
-        let times = times.map_err(|error| storage(&error))?;
-        // deleting a post afterwards does not change that it went out
-        let deleted = PostFilter { statuses: vec![PostStatus::Published], deleted: true, ..PostFilter::default() };
-        let deleted = self.engine.store.posts_between(start, end, &deleted).await.map_err(|error| storage(&error))?;
+        let mut times = times.map_err(|error| storage(&error))?;
+        // a post also went out if it reached only some of its accounts, or was deleted afterwards
+        let partly = PLANNED.into_iter().filter(|status| *status != PostStatus::Published).collect();
+        for (statuses, deleted) in [(partly, false), (PLANNED.to_vec(), true)] {
+            let (store, filter) = (&self.engine.store, PostFilter { statuses, deleted, ..PostFilter::default() });
+            for rows in store.posts_between(start, end, &filter).await.map_err(|error| storage(&error))?.chunks(1_000) {
+                let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
+                let mut jobs = store.jobs_of_posts(&ids).await.map_err(|error| storage(&error))?;
+                jobs.retain(|job| job.state == JobState::Published || job.remote().is_some());
+                let sent = rows.iter().filter(|row| jobs.iter().any(|job| job.post == row.id));
+                times.extend(sent.filter_map(|row| row.due_at));
+            }
+        }
         let mut counts = BTreeMap::<Date, u32>::new();
-        for at in times.into_iter().chain(deleted.iter().filter_map(|row| row.due_at)) {
+        for at in times {
             *counts.entry(tz.to_datetime(at).date()).or_default() += 1;
         }
         let count = |day: Date| DayCount { day, posts: counts.get(&day).copied().unwrap_or(0) };
@@ -242,6 +251,8 @@ impl Handle<GetCalendar> for Call {
         };
         let beside = self.engine.beside(&accounts).await?;
         let (mut rows, mut free) = (rows.into_iter().peekable(), free.into_iter().peekable());
+        let external = self.engine.external_posts(&wanted, (start, end), u32::MAX).await?;
+        let mut external = external.into_iter().rev().peekable();
         let mut calendar = Vec::new();
         let mut day = from;
         while day <= to {
@@ -252,9 +263,10 @@ impl Handle<GetCalendar> for Call {
                 lines.push(line(row, &beside));
             }
             let free = std::iter::from_fn(|| free.next_if(|slot| slot.at < ends)).collect();
+            let external = std::iter::from_fn(|| external.next_if(|post| post.published_at < ends)).collect();
             let before = tz.to_offset(midnight(day, &tz)?).seconds();
             let clock_change_min = (tz.to_offset(ends).seconds() - before) / 60;
-            calendar.push(CalendarDay { day, lines, free, clock_change_min });
+            calendar.push(CalendarDay { day, lines, external, free, clock_change_min });
             day = tomorrow;
         }
         let mut entries = self.entries_between(from, to).await?;

@@ -18,6 +18,7 @@ use wire::push::Opened;
 
 use crate::deep_link;
 use crate::dispatch::{Call, Handle};
+use crate::engine::Shared;
 use crate::errors::storage;
 use crate::teams::link::signed;
 use crate::teams::{self, KnownTeam, failure};
@@ -61,16 +62,17 @@ impl Call {
     }
 
     async fn line(&self, team: KnownTeam) -> Result<TeamLine, ApiError> {
-        let KnownTeam { organisation, server, name } = team;
+        let KnownTeam { organisation, server, name, role } = team;
+        let listed_role = role.unwrap_or(Role::Creator);
         let Some(engine) = self.host.teams().engine(organisation) else {
             let sync = contract::teams::Sync::Stuck;
-            let (role, own_role) = (Role::Creator, None);
+            let (role, own_role) = (listed_role, None);
             return Ok(TeamLine { organisation, server, name, role, own_role, sync, waiting: 0, attention: 0 });
         };
         let found = teams::name_of(&engine).await;
         let role = match engine.record(Key::Member(engine.person)).await {
             Ok(Record::Member(member)) => member.role,
-            _ => Role::Creator,
+            _ => listed_role,
         };
         let roles = engine.organisation().await.map(|organisation| organisation.roles).unwrap_or_default();
         let own_role = roles.into_iter().find(|own| role == Role::Own(own.id)).map(|own| own.name);
@@ -154,30 +156,41 @@ impl Call {
                 ApiError::new(Code::NotFound, "The server does not recognise you as a member of this organisation.")
             })
         })?;
-        let exchanges = Arc::clone(&engine);
-        self.host.spawn(async move {
+        self.first_sync(&engine).await?;
+        self.host.teams().show(Some(organisation)).await?;
+        Ok(TeamOpened { organisation })
+    }
+
+    /// A failure shows in the organisation's sync state.
+    async fn first_sync(&self, engine: &Shared) -> Result<(), ApiError> {
+        let exchanges = Arc::clone(engine);
+        let sync = Box::pin(async move {
             if let Some(team) = &exchanges.team
                 && let Err(error) = exchanges.exchange(team).await
             {
                 tracing::info!(%error, "the first exchange of an organisation did not come to its end");
             }
         });
-        // an empty window that fills up later would look like an empty organisation
-        engine.require_team()?.begun().await;
-        self.host.teams().show(Some(organisation)).await?;
-        Ok(TeamOpened { organisation })
+        if self.host.keeps_running() {
+            self.host.spawn(sync);
+            // an empty window that fills up later would look like an empty organisation
+            engine.require_team()?.begun().await;
+        } else {
+            // the process ends with this command
+            sync.await;
+        }
+        Ok(())
     }
 }
 
 impl Handle<OpenTeam> for Call {
     async fn handle(&self, command: OpenTeam) -> Result<(), ApiError> {
         self.engine.not_sample()?;
-        if let Some(organisation) = command.organisation
-            && self.host.teams().engine(organisation).is_none()
-            && let Some(team) = self.host.teams().teams().await?.iter().find(|team| team.organisation == organisation)
-        {
-            // it could not be opened at the start: what was in the way may be gone, and if not it is said
-            self.host.reopen_team(team).await?;
+        if let Some(organisation) = command.organisation {
+            let engine = self.host.find_team(organisation).await?;
+            if !engine.has_everything().await {
+                self.first_sync(&engine).await?;
+            }
         }
         self.host.teams().show(command.organisation).await
     }

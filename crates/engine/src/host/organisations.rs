@@ -4,14 +4,17 @@ use std::collections::BTreeMap;
 use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
 
-use contract::{ApiError, Origin, Tag};
+use contract::{ApiError, Code, Origin, Tag};
 use domain::id::OrganisationId;
 
 use super::Host;
-use crate::teams::{KnownTeam, notices};
+use crate::engine::Shared;
+use crate::teams::link::signed;
+use crate::teams::{KnownTeam, failure, notices};
 
 /// How often a running process looks for organisations that another one joined.
 const FOLLOW: Duration = Duration::from_secs(5);
+const ASK_SERVERS: Duration = Duration::from_secs(60);
 /// One that failed to open is tried again on every so many looks.
 const RETRY_EVERY: u64 = 12;
 
@@ -90,8 +93,64 @@ impl Host {
         false
     }
 
-    /// Opens organisations that another process joined, and retries those that failed to open.
+    /// Keeps the open organisations up to date for as long as the process runs.
     pub(super) async fn follow_teams(self) {
+        tokio::join!(self.follow_list(), self.follow_servers());
+    }
+
+    /// Adds the organisations that the user created or joined elsewhere.
+    async fn follow_servers(&self) {
+        self.0.ports.clock.sleep(FOLLOW).await;
+        loop {
+            for known in self.teams().servers().await.unwrap_or_default() {
+                if let Err(error) = Box::pin(self.discover(&known.server)).await {
+                    tracing::debug!(error.code = ?error.code, "a server wasn't asked for new organisations");
+                }
+            }
+            self.0.ports.clock.sleep(ASK_SERVERS).await;
+        }
+    }
+
+    async fn discover(&self, server: &str) -> Result<(), ApiError> {
+        let (known, link) = (self.teams().server(server).await?, self.teams().link(server).await?);
+        if link.is_signed_out() {
+            return Ok(());
+        }
+        let found = signed!(link, |access| link.server.organisations(access)).map_err(|error| failure(&error))?;
+        let (listed, mut seen) = (self.teams().teams().await?, self.teams().dropped().await?);
+        seen.extend(listed.iter().map(|team| team.organisation));
+        for membership in found {
+            if !seen.contains(&membership.id)
+                && let Some(engine) = self.teams().adopt(&known, &membership).await?
+            {
+                self.run_team(membership.id, engine);
+                self.0.own.announce(&[Tag::Team], Origin::Shell);
+            }
+        }
+        Ok(())
+    }
+
+    /// Opens an organisation, and asks the servers for it if it isn't on this computer yet.
+    pub(crate) async fn find_team(&self, organisation: OrganisationId) -> Result<Shared, ApiError> {
+        if self.teams().engine(organisation).is_none()
+            && let Some(team) = self.teams().teams().await?.iter().find(|team| team.organisation == organisation)
+        {
+            // it failed to open at the start, and the cause may be gone
+            self.reopen_team(team).await?;
+        }
+        let mut problem = None;
+        for known in self.teams().servers().await? {
+            if self.teams().engine(organisation).is_none() {
+                let found = Box::pin(self.find_teams(&known.server)).await;
+                problem = found.map_or_else(Some, |mut failed| failed.remove(&organisation)).or(problem);
+            }
+        }
+        let message = "This organisation is not on this computer, and you aren't its member on any server that you're signed in to.";
+        self.teams().engine(organisation).ok_or_else(|| problem.unwrap_or(ApiError::new(Code::NotFound, message)))
+    }
+
+    /// Opens organisations that another process joined, and retries those that failed to open.
+    async fn follow_list(&self) {
         for round in 1_u64.. {
             self.0.ports.clock.sleep(FOLLOW).await;
             for team in self.teams().teams().await.unwrap_or_default() {

@@ -22,6 +22,7 @@ impl Host {
         let _one = self.0.opening_sample.lock().await;
         self.remove_deleted_sample().await?;
         let engine = self.current_sample().await?;
+        engine.share_model_of(&self.0.own);
         if kind == SampleKind::Business && sample::is_empty(&engine).await? {
             self.copy_settings_to(&engine).await?;
             Box::pin(business::fill(&engine)).await?;

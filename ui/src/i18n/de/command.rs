@@ -110,6 +110,7 @@ pub fn command(cmd: Cmd) -> &'static str {
         Cmd::IdeaMoveLeft => "Idee eine Spalte nach links",
         Cmd::IdeaMoveRight => "Idee eine Spalte nach rechts",
         Cmd::IdeaDelete => "Idee löschen",
+        Cmd::ShowBackups => "Sicherungen (Backups): Daten sichern, wiederherstellen, umziehen",
         Cmd::ExportAll => "Alles exportieren",
         Cmd::OpenVault => "Tresor entsperren",
         Cmd::Quit => "Sendoff beenden",

@@ -64,7 +64,7 @@ impl May {
             reject: other(Verdict::Reject),
             hold: other(Verdict::Hold),
             override_: view.may_override,
-            withdraw: view.decided,
+            withdraw: view.decided.filter(|_| !view.is_closed),
         }
     }
 }
@@ -168,6 +168,7 @@ mod tests {
             may_override: false,
             decided,
             last_read: None,
+            is_closed: false,
             kept_labels: Default::default(),
         };
         let may = |approve, request, reject, withdraw| May {
@@ -182,6 +183,8 @@ mod tests {
         assert_eq!(May::of(&view(true, true, None)), may(true, true, true, None));
         let approved = Some(Verdict::Approve);
         assert_eq!(May::of(&view(false, true, approved)), may(false, true, true, approved));
+        let published = ApprovalView { is_closed: true, ..view(false, false, approved) };
+        assert_eq!(May::of(&published), may(false, false, false, None));
         let asked_for = Some(Verdict::RequestChanges);
         assert_eq!(May::of(&view(false, true, asked_for)), may(true, false, true, asked_for));
         assert_eq!(May::of(&view(false, true, None)), may(false, true, true, None), "others met the step");

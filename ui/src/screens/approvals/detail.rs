@@ -9,8 +9,9 @@ use contract::personas::PersonaView;
 use contract::posts::{GetPost, PostView};
 use domain::account::Account;
 use domain::id::{AccountId, PostId};
+use domain::network::Network;
 use domain::people::Persona;
-use domain::post::{Content, Image};
+use domain::post::{Content, Draft, Image};
 use yew::prelude::*;
 
 use super::decisions::{Cmds, Decisions};
@@ -18,7 +19,9 @@ use super::difference::Difference;
 use super::guests::GuestLinks;
 use super::said::Said;
 use crate::backend::use_query;
-use crate::components::{AccountChip, ApprovalSteps, Button, Dot, Icon, Look, Picture, Skeleton, Status, view};
+use crate::components::{
+    AccountChip, ApprovalSteps, Button, Dot, Icon, Look, Picture, Skeleton, Status, networks, view,
+};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::Texts;
 use crate::route::{Route, use_go};
@@ -101,14 +104,45 @@ fn Shown(props: &ShownProps) -> Html {
                     if !props.several { <Decisions post={id} title={title.clone()} view={approval.clone()} cmds={CMDS} {looked} onsay={props.onsay.clone()} onrefused={props.onrefused.clone()} /> }
                     <Button look={Look::Quiet} icon={Icon::Compose} keys={Cmd::ApprovalOpen} onclick={open}>{ t.open }</Button>
                 </div>
+                { full_text(draft, &props.accounts, texts) }
                 <Difference view={approval.clone()} post={post.clone()} />
                 <ApprovalSteps steps={Rc::new(approval.steps.clone())} asked={approval.asked} />
                 <GuestLinks post={id} said={Rc::new(approval.said.clone())} />
                 <Said said={Rc::new(approval.said.clone())} />
             }
-            <Readable post={post.clone()} accounts={props.accounts.clone()} color={persona.map(|persona| persona.text.color)} />
+            <Readable post={post.clone()} accounts={props.accounts.clone()} />
         </article>
     }
+}
+
+/// The text and the network's options, once per wording. A preview may fold the text or put it below a picture.
+fn full_text(draft: &Draft, accounts: &[Account], texts: &Texts) -> Html {
+    let mut wordings: Vec<(Vec<String>, Vec<Network>)> = Vec::new();
+    for account in
+        draft.targets.iter().filter_map(|target| accounts.iter().find(|account| account.id == target.account))
+    {
+        let Some(content) = draft.sent_to(account) else { continue };
+        let named = |name: &str, text: &str| (!text.trim().is_empty()).then(|| format!("{name}: {text}"));
+        let mut paragraphs = Vec::from_iter(named(texts.compose.warning, &content.content_warning));
+        paragraphs.extend(content.parts.iter().map(|part| part.text.clone()).filter(|text| !text.is_empty()));
+        let options = content.options.described(account.network, texts.code);
+        paragraphs.extend(options.iter().filter_map(|(label, value)| named(label, value)));
+        paragraphs.extend(named(texts.compose.first_comment, &content.first_comment));
+        match wordings.iter_mut().find(|(known, _)| *known == paragraphs) {
+            Some((_, networks)) => networks.push(account.network),
+            None if paragraphs.is_empty() => {}
+            None => wordings.push((paragraphs, vec![account.network])),
+        }
+    }
+    let cards = wordings.iter().map(|(paragraphs, sent_to)| {
+        html! {
+            <div class="card approval-text">
+                <h3 class="xs muted">{ networks(sent_to) }</h3>
+                { for paragraphs.iter().map(|text| html! { <p class="said-note" dir="auto">{ text }</p> }) }
+            </div>
+        }
+    });
+    cards.collect()
 }
 
 /// As whom, when, and who says that it should go out.
@@ -132,7 +166,6 @@ fn facts(props: &ShownProps, persona: Option<&Persona>, clock: &Clock) -> Html {
 struct ReadableProps {
     post: Rc<domain::post::Post>,
     accounts: Rc<Vec<Account>>,
-    color: Option<domain::people::PersonaColor>,
 }
 
 /// The whole of it, as each account gets it.
@@ -158,7 +191,7 @@ fn Readable(props: &ReadableProps) -> Html {
     html! {
         <>
             <div class="row wrap goes-to">{ for chips }</div>
-            <Preview accounts={Rc::new(targets)} shown={current} content={content.clone()} {when} {on_show} color={props.color} />
+            <Preview accounts={Rc::new(targets)} shown={current} content={content.clone()} {when} {on_show} />
             { images(&content, texts) }
         </>
     }

@@ -102,7 +102,7 @@ fn QueueRow(props: &RowProps) -> Html {
     let persona = props.personas.iter().flat_map(|list| list.iter()).find(|view| Some(view.persona.id) == line.persona);
     let steps = request.steps.join(", ");
     let by = (t.signed_by)(&request.by);
-    let about = if steps.is_empty() { by } else { format!("{steps} · {by}") };
+    let about = if steps.is_empty() { by } else { format!("{by} · {}", (t.waits_for)(&steps)) };
     let onclick = {
         let (on_select, on_pick) = (props.on_select.clone(), props.on_pick.clone());
         Callback::from(move |event: MouseEvent| {

@@ -74,7 +74,7 @@ pub fn NoteDialog(props: &Props) -> Html {
         Callback::from(move |text| note.set(text))
     };
     html! {
-        <Dialog open=true title={(t.ask_title)(props.verdict)} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true title={(t.ask_title)(props.verdict)} onclose={props.onclose.clone()} {footer}>
             <div class="stack" {onkeydown}>
                 <p><bdi><b>{ props.title.clone() }</b></bdi></p>
                 <p class="muted">{ (t.ask_what)(props.verdict) }</p>

@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use yew::prelude::*;
 
 use crate::backend::use_query;
-use crate::components::{Field, Select, TextInput};
+use crate::components::{DateField, Field, Select};
 use crate::frame::context::{Clock, use_frame};
 
 /// Days as they stand in their fields.
@@ -65,8 +65,8 @@ pub fn RangeFields(props: &Props) -> Html {
     html! {
         <div class="audit-range">
             <Field id="audit-person" label={t.who}><Select id="audit-person" {options} value={person} onchange={on_person} /></Field>
-            <Field id="audit-since" label={t.since}><TextInput id="audit-since" kind="date" value={props.chosen.since.clone()} oninput={on_since} /></Field>
-            <Field id="audit-until" label={t.until}><TextInput id="audit-until" kind="date" value={props.chosen.until.clone()} oninput={on_until} /></Field>
+            <Field id="audit-since" label={t.since}><DateField id="audit-since" past=true value={props.chosen.since.clone()} onchange={on_since} /></Field>
+            <Field id="audit-until" label={t.until}><DateField id="audit-until" past=true value={props.chosen.until.clone()} onchange={on_until} /></Field>
         </div>
     }
 }

@@ -11,6 +11,8 @@ pub fn action(what: &str) -> Option<Localized<&'static str>> {
         "provider_linked" => {
             ("linked their account to an identity provider", "hat das Konto mit einem Identitätsanbieter verknüpft")
         }
+        "joined_with_sso" => ("joined through single sign-on", "ist über Single Sign-on beigetreten"),
+        "name_member" => ("named a member", "hat einem Mitglied einen Namen gegeben"),
         "domain_added" => ("added an email domain", "hat eine E-Mail-Domain hinzugefügt"),
         "domain_verified" => ("verified an email domain", "hat eine E-Mail-Domain bestätigt"),
         "domain_removed" => ("removed an email domain", "hat eine E-Mail-Domain entfernt"),

@@ -9,6 +9,7 @@ use jiff::civil::Date;
 use yew::prelude::*;
 
 use super::entries::{Pressed, Strip};
+use super::external::External;
 use super::focus::{KeptFocus, POSTS, in_dialog};
 use super::use_calendar;
 use crate::components::{Dialog, PostRow};
@@ -53,7 +54,7 @@ pub fn DayDialog(props: &DayDialogProps) -> Html {
             }
         });
     }
-    let Some(CalendarDay { day, lines, .. }) = found else {
+    let Some(CalendarDay { day, lines, external, .. }) = found else {
         return html! { <Dialog open=false {title} onclose={props.onclose.clone()} wide=true class="day-dialog" /> };
     };
     let day = *day;
@@ -114,6 +115,9 @@ pub fn DayDialog(props: &DayDialogProps) -> Html {
                     }
                 }) }
             </ul>
+            if !external.is_empty() {
+                <ul class="card list">{ for external.iter().map(|post| html! { <External post={post.clone()} /> }) }</ul>
+            }
         </Dialog>
     }
 }

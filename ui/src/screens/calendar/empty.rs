@@ -62,7 +62,7 @@ pub struct EmptyNoteProps {
 /// The same, above days that stay in sight.
 #[component]
 pub fn EmptyNote(props: &EmptyNoteProps) -> Html {
-    if props.grid.calendar.days.iter().any(|day| !day.lines.is_empty()) {
+    if props.grid.calendar.days.iter().any(|day| day.post_count() > 0) {
         return Html::default();
     }
     html! { <div class="empty-over"><div class="card"><NothingHere /></div></div> }

@@ -3,10 +3,9 @@ use domain::entry::{Entry, EntryKind, EntryText};
 use domain::id::EntryId;
 use domain::people::PersonaColor;
 use jiff::civil::Date;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::components::{Button, Dialog, Field, Icon, Look, Segmented, Swatches, TextArea, TextInput};
+use crate::components::{Button, DateField, Dialog, Field, Icon, Look, Segmented, Swatches, TextArea, TextInput};
 use crate::frame::context::{Undoable, use_frame};
 
 impl Undoable for EntrySaved {
@@ -24,6 +23,8 @@ pub struct Form {
     title: String,
     from: String,
     to: String,
+    /// The last day as it was chosen, which a half-typed first day must not overwrite. Empty for an entry of one day.
+    chosen_to: String,
     color: PersonaColor,
     note: String,
 }
@@ -36,6 +37,7 @@ impl Form {
             title: String::new(),
             from: day.to_string(),
             to: day.to_string(),
+            chosen_to: String::new(),
             color: PersonaColor::Sun,
             note: String::new(),
         }
@@ -43,7 +45,21 @@ impl Form {
 
     pub fn of(entry: &Entry) -> Self {
         let EntryText { kind, title, from, to, color, note } = entry.text.clone();
-        Self { entry: Some(entry.id), kind, title, from: from.to_string(), to: to.to_string(), color, note }
+        let mut form = Self { entry: Some(entry.id), kind, title, color, note, ..Self::on(from) };
+        form.set_to(to.to_string());
+        form
+    }
+
+    fn set_from(&mut self, from: String) {
+        if !from.is_empty() {
+            self.to.clone_from(std::cmp::max(&from, &self.chosen_to));
+        }
+        self.from = from;
+    }
+
+    fn set_to(&mut self, to: String) {
+        self.chosen_to = if to == self.from { String::new() } else { to.clone() };
+        self.to = to;
     }
 
     /// What it says, or which field is wrong.
@@ -101,8 +117,6 @@ pub fn EntryForm(props: &EntryFormProps) -> Html {
             form.set(Some(next));
         })
     };
-    let typed =
-        |to: Callback<String>| to.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let save = {
         let (now, tried, toaster, onclose) = (now.clone(), tried.setter(), toaster.clone(), props.onclose.clone());
         let base = props.start.as_ref().and_then(|start| start.text().ok());
@@ -168,8 +182,8 @@ pub fn EntryForm(props: &EntryFormProps) -> Html {
                     <TextInput id="entry-title" value={now.title.clone()} oninput={change(|form, text| form.title = text)} autofocus=true wrong={no_title.is_some()} maxlength={200} onenter={save.clone()} />
                 </Field>
                 <div class="fields">
-                    <label>{ t.entry_from }<input type="date" id="entry-from" value={now.from.clone()} oninput={typed(change(|form, text| { if form.to == form.from || form.to < text { form.to.clone_from(&text); } form.from = text; }))} /></label>
-                    <label>{ t.entry_to }<input type="date" id="entry-to" value={now.to.clone()} oninput={typed(change(|form, text| form.to = text))} /></label>
+                    <label>{ t.entry_from }<DateField id="entry-from" value={now.from.clone()} onchange={change(Form::set_from)} /></label>
+                    <label>{ t.entry_to }<DateField id="entry-to" value={now.to.clone()} onchange={change(Form::set_to)} /></label>
                 </div>
                 if fault == Some(Fault::Days) { <p class="field-error" role="alert">{ t.entry_days_wrong }</p> }
                 <Swatches value={now.color} onchange={on_color} />
@@ -186,6 +200,20 @@ mod tests {
     use jiff::civil::date;
 
     use super::*;
+
+    #[test]
+    fn typing_the_first_day_keeps_a_chosen_last_day() {
+        let last_after_typing = |last: &str| {
+            let mut form = Form::on(date(2026, 12, 24));
+            form.set_to(last.into());
+            // "20", "20 Dec", "20 Dec 2", "20 Dec 2026"
+            for first in ["", "2027-12-20", "", "2026-12-20"] {
+                form.set_from(first.into());
+            }
+            form.to
+        };
+        assert_eq!(["2026-12-31", "2026-12-24"].map(last_after_typing), ["2026-12-31", "2026-12-20"]);
+    }
 
     #[test]
     fn an_entry_needs_a_title_and_days_in_their_order() {

@@ -7,7 +7,7 @@ use yew_router::Routable as _;
 
 use super::focus::element_id;
 use super::grid::{Acts, Mark};
-use crate::components::{Glyph, Icon, logos, networks, picks, sign, thumbnail, waits_for};
+use crate::components::{Glyph, Icon, logos, logos_up_to, networks, picks, sign, thumbnail, waits_for};
 use crate::frame::context::{Clock, use_clock};
 use crate::route::Route;
 use crate::state::current::Place;
@@ -40,6 +40,9 @@ pub fn Event(props: &EventProps) -> Html {
     let redraw = use_force_update();
     let is_tall = props.lines > 1;
     let image = (is_tall && !props.narrow).then(|| thumbnail(line, &redraw)).flatten();
+    // beside a thumbnail, a post of two lines is as short of room as in a narrow day
+    let is_tight = props.narrow || image.is_some() && props.lines == 2;
+    let icons = if is_tight { logos_up_to(&line.networks, 2) } else { logos(&line.networks) };
     let touch = move || {
         if touched.borrow_mut().post.replace(post).is_none() {
             redraw.force_update();
@@ -88,7 +91,7 @@ pub fn Event(props: &EventProps) -> Html {
             <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{}, {}", (t.status)(line.status), networks(&line.networks))}><path d={sign(line.status).path()} /></svg>
             <time>{ line.due_at.map(|due| clock.time(due)).unwrap_or_default() }</time>
             if is_tall {
-                <span class="ev-nets logos" aria-hidden="true" data-logos={logos(&line.networks)}>if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }</span>
+                <span class="ev-nets logos" aria-hidden="true" data-logos={icons}>if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }</span>
             }
             <bdi class={if props.lines > 2 { "ev-title" } else { "ev-title cut" }}>{ &line.title }</bdi>
             if let Some(src) = image { <img class="ev-thumb" {src} alt="" draggable="false" /> }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::empty::NothingHere;
 use super::entries::Strip;
+use super::external::External;
 use super::focus::element_id;
 use super::grid::{Grid, Mark};
 use super::month::clock_mark;
@@ -34,6 +35,7 @@ enum Row {
     Day(usize),
     Entry(usize, usize),
     Post(usize, usize),
+    External(usize, usize),
 }
 
 fn rows(calendar: &Calendar) -> Vec<Row> {
@@ -43,12 +45,17 @@ fn rows(calendar: &Calendar) -> Vec<Row> {
         let begins = |entry: &Entry| entry.text.from == content.day || (day == 0 && entry.is_on(content.day));
         let entries = calendar.entries.iter().enumerate().filter(|(_, entry)| begins(entry));
         let entries: Vec<Row> = entries.map(|(at, _)| Row::Entry(day, at)).collect();
-        if content.lines.is_empty() && entries.is_empty() {
+        if content.post_count() == 0 && entries.is_empty() {
             continue;
         }
         rows.push(Row::Day(day));
         rows.extend(entries);
-        rows.extend((0..content.lines.len()).map(|line| Row::Post(day, line)));
+        let own = content.lines.iter().enumerate().map(|(at, line)| (line.due_at, Row::Post(day, at)));
+        let external =
+            content.external.iter().enumerate().map(|(at, post)| (Some(post.published_at), Row::External(day, at)));
+        let mut posts: Vec<_> = own.chain(external).collect();
+        posts.sort_by_key(|(at, _)| *at);
+        rows.extend(posts.into_iter().map(|(_, row)| row));
     }
     rows
 }
@@ -63,7 +70,11 @@ pub fn List(props: &ListProps) -> Html {
     let rows = use_memo(grid.calendar.clone(), |calendar| rows(calendar));
     let layout = use_memo((grid.calendar.clone(), rem.to_bits()), {
         let rows = rows.clone();
-        move |_| Layout::new(rows.iter().map(|row| rem * if matches!(row, Row::Post(..)) { ROW } else { HEAD }))
+        move |_| {
+            Layout::new(
+                rows.iter().map(|row| rem * if matches!(row, Row::Post(..) | Row::External(..)) { ROW } else { HEAD }),
+            )
+        }
     });
     if rows.is_empty() {
         return html! { <NothingHere /> };
@@ -77,7 +88,9 @@ pub fn List(props: &ListProps) -> Html {
         let (calendar, rows, clock) = (grid.calendar.clone(), rows.clone(), clock.clone());
         Callback::from(move |index: usize| {
             let day = match rows.get(index) {
-                Some(Row::Day(day) | Row::Entry(day, _) | Row::Post(day, _)) => calendar.days.get(*day),
+                Some(Row::Day(day) | Row::Entry(day, _) | Row::Post(day, _) | Row::External(day, _)) => {
+                    calendar.days.get(*day)
+                }
                 None => None,
             };
             day.map(|day| heading(day, &clock)).unwrap_or_default()
@@ -94,6 +107,10 @@ pub fn List(props: &ListProps) -> Html {
                     day.zip(entry).map(|(day, entry)| html! {
                         <ul class="list-strip"><li><Strip entry={Rc::new(entry)} {day} pressed={grid.acts.pressed.clone()} whole=true /></li></ul>
                     })
+                }
+                Some(Row::External(day, at)) => {
+                    let post = grid.calendar.days.get(*day).and_then(|day| day.external.get(*at));
+                    post.map(|post| html! { <ul key={post.id.to_string()} class="list-line"><External post={post.clone()} /></ul> })
                 }
                 Some(Row::Post(day, line)) => {
                     let day_of = grid.calendar.days.get(*day).map(|day| day.day);
@@ -152,7 +169,7 @@ fn heading(day: &CalendarDay, clock: &Clock) -> Html {
             }
             { clock_mark(day, t) }
             <span class="grow"></span>
-            <span class="muted num">{ day.lines.len() }</span>
+            <span class="muted num">{ day.post_count() }</span>
         </h2>
     }
 }

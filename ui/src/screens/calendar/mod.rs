@@ -9,6 +9,7 @@ mod empty;
 mod entries;
 mod entry_form;
 mod event;
+mod external;
 mod filters;
 mod focus;
 mod free;
@@ -29,7 +30,7 @@ mod week_day;
 
 use std::rc::Rc;
 
-use contract::calendar::{Calendar, GetCalendar};
+use contract::calendar::{Calendar, CalendarDay, GetCalendar};
 use contract::personas::ListPersonas;
 use contract::posts::{Filter, PostLine};
 use domain::id::PostId;
@@ -309,7 +310,7 @@ pub fn CalendarScreen() -> Html {
     let count = match (in_drafts, &drafts.filter) {
         (true, Some(_)) => usize::try_from(drafts.total).ok(),
         (true, None) => None,
-        (false, _) => calendar.data.as_ref().map(|_| calendar_order.len()),
+        (false, _) => calendar.data.as_ref().map(|data| data.days.iter().map(CalendarDay::post_count).sum()),
     };
     html! {
         <>

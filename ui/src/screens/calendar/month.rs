@@ -3,6 +3,7 @@ use std::rc::Rc;
 
 use contract::calendar::{Calendar, CalendarDay};
 use domain::entry::Entry;
+use domain::post::PostStatus;
 use jiff::civil::Date;
 use yew::prelude::*;
 
@@ -10,13 +11,14 @@ use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
 use super::entries::{Strip, add_entry};
 use super::event::Event;
+use super::external::External;
 use super::free::Free;
 use super::grid::{Acts, Grid, Marks};
 use crate::components::{use_overflow, use_rem, use_size};
 use crate::i18n::use_texts;
 use crate::state::current::{Place, Seen, seen};
 use crate::state::keys::{Cmd, caps};
-use crate::state::month::{days, moved, problems_first, week_start};
+use crate::state::month::{days, moved, problems_first, urgency, week_start};
 
 /// In `rem`: one event with the gap below it, the day's number with its padding, and the names of the weekdays.
 const EVENT: f64 = 1.625;
@@ -183,14 +185,31 @@ fn DayCell(props: &DayCellProps) -> Html {
     let space = props.space - count(strips) * STRIP;
     let room = room(space);
     let current = props.marks.selected.and_then(|post| lines.iter().position(|line| line.post == post));
-    let Seen { skipped, shown } = seen(lines.len() + beside, room, current, *before.borrow());
+    let Seen { skipped, shown } = seen(content.post_count() + beside, room, current, *before.borrow());
     *before.borrow_mut() = skipped;
-    let shown = shown.min(lines.len().saturating_sub(skipped));
-    let hidden = lines.len() - shown + beside;
+    let posts = shown.min(content.post_count().saturating_sub(skipped));
+    let shown = posts.min(lines.len().saturating_sub(skipped));
+    let hidden = content.post_count() - posts + beside;
     let (lines_each, free) = match hidden {
-        0 => share(space, shown, content.free.len()),
-        _ => share(space - EVENT, shown, 0),
+        0 => share(space, posts, content.free.len()),
+        _ => share(space - EVENT, posts, 0),
     };
+    // keyed by position, so that an element is handed on to the next month's post
+    let own = lines.iter().copied().skip(skipped).take(shown).enumerate().map(|(key, line)| {
+        let (place, mark) = (Place { post: line.post, day: Some(day) }, props.marks.of(line.post));
+        let row = html! { <Event {key} line={line.clone()} {place} {mark} acts={acts.clone()} lines={lines_each} narrow={props.cramped} /> };
+        (urgency(line.status), line.due_at, row)
+    });
+    let usual = urgency(PostStatus::Published);
+    let external = content.external.iter().take(posts - shown).map(|post| {
+        let row = html! { <External key={post.id.to_string()} post={post.clone()} lines={lines_each} /> };
+        (usual, Some(post.published_at), row)
+    });
+    let slots = content.free.iter().take(free).map(|slot| {
+        (usual, Some(slot.at), html! { <Free key={format!("{} {}", slot.queue, slot.at)} slot={slot.clone()} /> })
+    });
+    let mut rows: Vec<_> = own.chain(external).chain(slots).collect();
+    rows.sort_by_key(|(urgency, at, _)| (*urgency, *at));
     let drop = on_drop(acts, day, &props.hover);
     // where the current post stands among them
     let more = match current {
@@ -199,7 +218,7 @@ fn DayCell(props: &DayCellProps) -> Html {
     };
     let key = || Cmd::CalendarDay.keys().iter().flat_map(|chord| caps(chord, false, t.frame.keys)).collect::<String>();
     let now = day == props.today;
-    let label = (t.calendar.day_posts)(&t.time.long_day(day, props.today), lines.len());
+    let label = (t.calendar.day_posts)(&t.time.long_day(day, props.today), content.post_count());
     html! {
         <div
             class={classes!("day", props.outside.then_some("out"), now.then_some("now"), props.over.then_some("over"))}
@@ -218,19 +237,7 @@ fn DayCell(props: &DayCellProps) -> Html {
             { for entries.into_iter().take(strips).map(|entry| html! {
                 <Strip key={format!("entry {}", entry.id)} entry={Rc::new(entry.clone())} {day} pressed={acts.pressed.clone()} />
             }) }
-            { for lines.iter().copied().skip(skipped).take(shown).map(|line| html! {
-                <Event
-                    line={line.clone()}
-                    place={Place { post: line.post, day: Some(day) }}
-                    mark={props.marks.of(line.post)}
-                    acts={acts.clone()}
-                    lines={lines_each}
-                    narrow={props.cramped}
-                />
-            }) }
-            { for content.free.iter().take(free).map(|slot| html! {
-                <Free key={format!("{} {}", slot.queue, slot.at)} slot={slot.clone()} />
-            }) }
+            { for rows.into_iter().map(|(.., row)| row) }
             if hidden > 0 {
                 <button
                     type="button"

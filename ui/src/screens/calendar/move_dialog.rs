@@ -1,10 +1,9 @@
 use domain::mutation::PostsChange;
 use domain::schedule::Fold;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::many::{DAYS, Many};
-use crate::components::{Button, Dialog, Look, TimeField, ZonePicker};
+use crate::components::{Button, DateField, Dialog, Look, TimeField, ZonePicker};
 use crate::frame::context::use_frame;
 use crate::screens::compose::{Choice, Edit, Reading, StayOn, explain};
 use crate::state::keys::Cmd;
@@ -39,8 +38,7 @@ pub fn MoveDialog(props: &MoveDialogProps) -> Html {
     };
     // applied to the latest choice: `chosen` may be a render behind
     let edit = Callback::from(move |edit| choice.set((*choice).clone().map(|latest| latest.edited(edit))));
-    let on_date =
-        edit.reform(|event: InputEvent| Edit::Date(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let on_date = edit.reform(Edit::Date);
     let on_time = edit.reform(Edit::Time);
     let on_zone = edit.reform(|zone: AttrValue| Edit::Zone(zone.to_string()));
     let on_fold = |fold: Fold| edit.reform(move |_: Event| Edit::Fold(fold));
@@ -86,7 +84,7 @@ pub fn MoveDialog(props: &MoveDialogProps) -> Html {
         <Dialog open=true {title} onclose={props.onclose.clone()} {footer}>
             <div class="move-dialog" {onkeydown}>
                 <div class="fields">
-                    <label>{ c.date }<input type="date" class="input" id="move-date" value={chosen.date.clone()} oninput={on_date} /></label>
+                    <label>{ c.date }<DateField id="move-date" value={chosen.date.clone()} onchange={on_date} /></label>
                     <label>{ c.time }<TimeField id="move-time" value={chosen.time.clone()} onchange={on_time} /></label>
                 </div>
                 <label for="move-zone">{ c.zone }</label>

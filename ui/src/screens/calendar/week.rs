@@ -58,8 +58,8 @@ pub fn Week(props: &WeekProps) -> Html {
                     <span>{ t.time.weekday_short(day.day) }</span>
                     <b>{ day.day.day() }</b>
                     { clock_mark(day, t) }
-                    if !day.lines.is_empty() && day.clock_change_min == 0 {
-                        <span class="week-count cut">{ (t.calendar.count)(day.lines.len()) }</span>
+                    if day.post_count() > 0 && day.clock_change_min == 0 {
+                        <span class="week-count cut">{ (t.calendar.count)(day.post_count()) }</span>
                     }
                     { add_entry(day.day, &grid.acts.pressed, t) }
                 </div>
@@ -77,7 +77,7 @@ pub fn Week(props: &WeekProps) -> Html {
             </span>
         }
     };
-    let is_empty = days.iter().all(|day| day.lines.is_empty());
+    let is_empty = days.iter().all(|day| day.post_count() == 0);
     html! {
         <div class={classes!("week-grid", scrolls.then_some("scrolls"))} ref={node}>
             <div class="week-head">

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use contract::analytics::ExternalPost;
 use contract::calendar::CalendarDay;
 use contract::personas::PersonaView;
 use contract::posts::PostLine;
@@ -12,6 +13,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::event::Event;
+use super::external::External;
 use super::free::Free;
 use super::grid::{Acts, Marks};
 use crate::components::Dot;
@@ -34,6 +36,7 @@ pub struct WeekDayProps {
 
 enum Item<'a> {
     Post(&'a PostLine),
+    External(&'a ExternalPost),
     Slot(&'a FreeSlot),
     Now,
 }
@@ -56,8 +59,10 @@ pub fn WeekDay(props: &WeekDayProps) -> Html {
     }
     let (date, is_today) = (props.day.day, props.day.day == clock.today());
     let posts = props.day.lines.iter().filter_map(|line| Some((line.due_at?, Item::Post(line))));
+    let external = props.day.external.iter().map(|post| (post.published_at, Item::External(post)));
     let slots = props.day.free.iter().map(|slot| (slot.at, Item::Slot(slot)));
-    let mut items: Vec<_> = posts.chain(slots).chain(is_today.then_some((clock.now, Item::Now))).collect();
+    let mut items: Vec<_> =
+        posts.chain(external).chain(slots).chain(is_today.then_some((clock.now, Item::Now))).collect();
     items.sort_by_key(|(at, _)| *at);
     let items: Vec<_> = items.into_iter().map(|(at, item)| (Row::of(at, &clock.zone), item)).collect();
 
@@ -141,7 +146,7 @@ pub fn WeekDay(props: &WeekDayProps) -> Html {
     html! {
         <section
             class="week-column"
-            aria-label={(t.calendar.day_posts)(&t.time.long_day(date, clock.today()), props.day.lines.len())}
+            aria-label={(t.calendar.day_posts)(&t.time.long_day(date, clock.today()), props.day.post_count())}
             aria-current={is_today.then_some("date")}
             onmouseleave={leave.reform(|_: MouseEvent| None)}
             ondragleave={leave.reform(|_: DragEvent| None)}
@@ -164,6 +169,7 @@ fn show(props: &WeekDayProps, item: &Item<'_>) -> Html {
     let line = match item {
         Item::Now => return html! { <i class="now-line" /> },
         Item::Slot(slot) => return html! { <Free slot={(*slot).clone()} /> },
+        Item::External(post) => return html! { <External post={(*post).clone()} lines={3_u8} /> },
         Item::Post(line) => *line,
     };
     let persona = line.persona.and_then(|id| {

@@ -37,6 +37,10 @@ pub fn ApprovalPanel(props: &Props) -> Html {
     let t = &texts.approvals;
     let view = &props.view;
     let unordered = use_unordered();
+    // a chain that was added after the post went out waits for nobody
+    if view.is_closed && !view.approval.lets_go() {
+        return Html::default();
+    }
     let looked = {
         let (sheet, post) = (props.sheet.clone(), props.post);
         Callback::from(move |()| {

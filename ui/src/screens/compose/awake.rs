@@ -48,9 +48,12 @@ mod tests {
             awake(&accounts, &goes_to, &EN.compose)
         };
         assert_eq!(says(&[1, 3]), "", "one that is always on, and a person");
-        assert_eq!(says(&[0, 3]), "Published by a colleague’s computer, which must be awake.");
-        assert_eq!(says(&[1, 2]), "@account3: published by this computer, which must be awake.");
+        assert_eq!(says(&[0, 3]), "Will be published by a colleague’s computer, which must be awake.");
+        assert_eq!(says(&[1, 2]), "@account3: will be published by this computer, which must be awake.");
         let both = says(&[0, 2]);
-        assert!(both.starts_with("@account1: published by a colleague") && both.contains(". @account3: "), "{both}");
+        assert!(
+            both.starts_with("@account1: will be published by a colleague") && both.contains(". @account3: "),
+            "{both}"
+        );
     }
 }

@@ -8,12 +8,14 @@ use domain::id::{AccountId, MediaId};
 use domain::link_tags::LinkTags;
 use domain::media::Media;
 use domain::network::Network;
+use domain::network::restrictions::warning;
 use domain::post::{Content, Draft, Outgoing};
 use domain::text::fix::without_link;
 use domain::text::{
     ImageFacts, Measure, NetworkRules, PartText, Rule, Violation, check, measure, measure_alt, together,
 };
 
+use super::audience::Wording;
 use super::edit::{Layer, own_text};
 
 pub type MediaById = BTreeMap<MediaId, Media>;
@@ -67,19 +69,20 @@ pub fn audience<'a>(draft: &Draft, layer: Layer, accounts: &'a [Account]) -> Vec
 
 /// Counters and problems of each part that `layer` shows, then of its first comment if there is one.
 pub fn part_checks(draft: &Draft, layer: Layer, accounts: &[Account], media: &MediaById) -> Vec<PartChecks> {
-    let groups = groups(&audience(draft, layer, accounts));
     let content = layer.content(draft);
+    let groups = groups(&audience(draft, layer, accounts), content);
     let tags = draft.link_tags.as_ref();
     content.outgoing().map(|part| one_part(content, part, tags, &groups, media)).collect()
 }
 
-fn groups<'a>(accounts: &[&'a Account]) -> Vec<Group<'a>> {
+fn groups<'a>(accounts: &[&'a Account], content: &Content) -> Vec<Group<'a>> {
     let mut different: Vec<&'a Account> = Vec::new();
     for account in accounts {
-        if !different
-            .iter()
-            .any(|known| known.network == account.network && known.profile.limits == account.profile.limits)
-        {
+        if !different.iter().any(|known| {
+            known.network == account.network
+                && known.profile.limits == account.profile.limits
+                && known.is_by_hand() == account.is_by_hand()
+        }) {
             different.push(account);
         }
     }
@@ -87,7 +90,10 @@ fn groups<'a>(accounts: &[&'a Account]) -> Vec<Group<'a>> {
     let name = |account: &Account| if account.is_by_hand() { account.full_handle() } else { account.host().to_owned() };
     let mut groups: Vec<Group<'a>> = different
         .iter()
-        .map(|account| Group { rules: account.rules(), server: several(account.network).then(|| name(account)) })
+        .map(|account| Group {
+            rules: account.rules().placed(&content.options),
+            server: several(account.network).then(|| name(account)),
+        })
         .collect();
     groups.sort_by(|one, other| (one.rules.network(), &one.server).cmp(&(other.rules.network(), &other.server)));
     groups
@@ -158,6 +164,20 @@ fn facts<'a>(image: &'a domain::post::Image, media: &'a BTreeMap<MediaId, Media>
 pub fn alt_gauge(draft: &Draft, layer: Layer, accounts: &[Account], alt: &str) -> Option<Measure> {
     let audience = audience(draft, layer, accounts);
     audience.iter().filter_map(|account| measure_alt(account.rules(), alt)).min_by_key(Measure::left)
+}
+
+/// Texts that keep a network's limit and may still be refused.
+pub fn doubts(draft: &Draft, accounts: &[Account], language: &str) -> Vec<Wording> {
+    let mut found = Vec::new();
+    for account in accounts {
+        let Some(content) = draft.sent_to(account) else { continue };
+        let layer = own_text(draft, account.id).map_or(Layer::Base, |_| Layer::Account(account.id));
+        for (at, part) in content.outgoing().enumerate() {
+            let doubt = warning(account, part.text, language).map(|sentence| Wording { place: (layer, at), sentence });
+            found.extend(doubt.filter(|doubt| !found.contains(doubt)));
+        }
+    }
+    found
 }
 
 /// One thing that keeps a post from being scheduled.

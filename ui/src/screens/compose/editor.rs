@@ -233,7 +233,7 @@ pub fn Editor(props: &Props) -> Html {
         (Some(coming), _) => Some((coming.layer, coming.part.min(parts.saturating_sub(1)))),
         (None, first) => first.map(|first| (first.layer, usize::try_from(first.part).unwrap_or(0))),
     };
-    let broken_options: Vec<_> = option_violations(&draft, &targets)
+    let broken_options: Vec<_> = option_violations(&draft, &targets, &media)
         .into_iter()
         .map(|(account, violation)| {
             (if outline.has_own_text(account.id) { Layer::Account(account.id) } else { Layer::Base }, violation)
@@ -276,6 +276,7 @@ pub fn Editor(props: &Props) -> Html {
     let readers = audience(&draft, layer, &every).into_iter().map(|account| account.id).collect::<Vec<_>>();
     let readers = use_memo(readers, Clone::clone);
     let wording = use_wording(&draft);
+    let wording = [wording, super::checks::doubts(&draft, &targets, texts.code)].concat();
     let waits = targets.iter().any(|account| !account.is_by_hand());
     let words = AttrValue::from(content.words());
     let awake = if (in_team || status.is_ahead()) && !is_locked(status) {
@@ -288,7 +289,7 @@ pub fn Editor(props: &Props) -> Html {
     let entries = content.parts.iter().enumerate().map(|(index, part)| {
         let alts = part.images.iter().map(|image| alt_gauge(&draft, layer, &every, &image.alt)).collect::<Vec<_>>();
         html! {
-            <PartEditor key={fields.number(index)} files={part.images.iter().map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} networks={networks.clone()}
+            <PartEditor key={fields.number(index)} files={part.images.iter().map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} networks={networks.clone()} options={content.options.clone()}
                  {index} count={parts} part={Rc::new(part.clone())} checks={checks.get(index).cloned().unwrap_or_default()} {alts} {network}
                 fitting={spots.iter().find(|spot| (spot.layer, spot.part) == (layer, index)).map(|spot| spot.fitting.clone()).unwrap_or_default()} {layer}
                 {locked} {waits} {manual} readers={readers.clone()} {inherited} passages={passages(&threads, &draft, whose, index)} uploads={uploads.of(layer, index, parts)} focus={wish.clone().filter(|focus| focus.part == index)} hands={hands.clone()} />
@@ -335,7 +336,7 @@ pub fn Editor(props: &Props) -> Html {
                 <aside class="insp" aria-label={t.inspector}>
                     <Deliveries {status} jobs={props.jobs.clone()} accounts={props.accounts.clone()} draft={draft.clone()} />
                     if let Some(post) = post.filter(|_| props.jobs.iter().any(|job| job.state == JobState::Published)) { <PostResults {post} /> }
-                    <Preview color={persona.map(|persona| persona.text.color)} content={preview} accounts={targets.clone()} shown={previewed} {when} {on_show} />
+                    <Preview content={preview} accounts={targets.clone()} shown={previewed} {when} {on_show} />
                     if !locked {
                         <CostBox draft={draft.clone()} accounts={targets.clone()} />
                         <Checklist options={broken_options} {wording} {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />

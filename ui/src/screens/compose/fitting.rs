@@ -69,6 +69,7 @@ pub fn fitting(draft: &Draft, layer: Layer, part: usize, accounts: &[Account], m
     // a comment is not asked for its images
     audience.retain(|account| part == 0 || account.network.has_threads());
     let mut found = Fitting::default();
+    let options = &layer.content(draft).options;
     let images = layer.content(draft).parts.get(part).map(|part| part.images.as_slice()).unwrap_or_default();
     let mut seen: Vec<MediaId> = Vec::new();
     for image in images.iter().filter_map(|image| media.get(&image.media)).filter(|media| media.video.is_none()) {
@@ -77,11 +78,11 @@ pub fn fitting(draft: &Draft, layer: Layer, part: usize, accounts: &[Account], m
         }
         seen.push(image.id);
         let mut needs: Vec<(AccountId, Plan)> = Vec::new();
-        for account in audience.iter().filter(|account| !fits(image, account.rules())) {
+        for account in audience.iter().filter(|account| !fits(image, account.rules().placed(options))) {
             if !found.networks.contains(&account.network) {
                 found.networks.push(account.network);
             }
-            match plan(image, &[account.rules()]) {
+            match plan(image, &[account.rules().placed(options)]) {
                 Ok(Some(plan)) => needs.push((account.id, plan)),
                 Ok(None) => {}
                 Err(unfit) if !found.unfit.contains(&unfit) => found.unfit.push(unfit),
@@ -106,7 +107,7 @@ pub fn fitting(draft: &Draft, layer: Layer, part: usize, accounts: &[Account], m
                 None => orders.push(order(plan, vec![goes_to])),
             }
         }
-        let rules: Vec<_> = audience.iter().map(|account| account.rules()).collect();
+        let rules: Vec<_> = audience.iter().map(|account| account.rules().placed(options)).collect();
         let apart = orders.iter().any(|order| order.layers != [layer]);
         if apart && let Ok(Some(plan)) = plan(image, &rules) {
             found.for_all.push(order(&plan, vec![layer]));

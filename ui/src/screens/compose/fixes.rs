@@ -55,7 +55,8 @@ pub fn repair(
     let outgoing = content.outgoing().nth(part)?;
     let (text, is_reply) = (outgoing.text, outgoing.is_reply);
     let audience = audience(draft, layer, accounts);
-    let rules: Vec<NetworkRules<'_>> = audience.iter().map(|account| account.rules()).collect();
+    let rules: Vec<NetworkRules<'_>> =
+        audience.iter().map(|account| account.rules().placed(&content.options)).collect();
     let (content_warning, images) = (content.content_warning.as_str(), known(outgoing, media));
     let room = Room { rules: &rules, content_warning, tags: draft.link_tags.as_ref(), images: &images, is_reply };
     let most = Content::PARTS_MAX.saturating_sub(content.parts.len().saturating_sub(1));
@@ -101,7 +102,10 @@ fn fewer_images(
     media: &MediaById,
     (part, outgoing): (usize, Outgoing<'_>),
 ) -> Option<Edit> {
-    let need = |account: &&Account| Some((Layer::Account(account.id), kept(account.rules(), outgoing, media)?));
+    let options = &layer.content(draft).options;
+    let need = |account: &&Account| {
+        Some((Layer::Account(account.id), kept(account.rules().placed(options), outgoing, media)?))
+    };
     let needs: Vec<(Layer, usize)> = audience.iter().filter_map(need).collect();
     let all = if layer == Layer::Base { draft.targets.len() } else { 1 };
     let shared = needs.iter().map(|(_, count)| *count).max().filter(|_| needs.len() == all);

@@ -153,7 +153,7 @@ pub fn use_hands(sheet: &Rc<Sheet>, layer: Layer, reach: &Reach<'_>) -> Hands {
                     let wanted = Reencode {
                         image,
                         name,
-                        room: VideoRoom::of(rules),
+                        room: VideoRoom::of(rules.map(|rules| rules.placed(&layer.content(draft).options))),
                         cut: fix == Fix::CutVideo,
                         layer: *layer,
                         part,

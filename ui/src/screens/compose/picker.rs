@@ -4,7 +4,6 @@ use contract::queues::NextSlots;
 use contract::series::SeriesView;
 use domain::schedule::{ClockMark, Fold, ScheduleError};
 use jiff::civil::DateTime;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::audience::AudienceTime;
@@ -13,7 +12,7 @@ use super::header::Belongs;
 use super::repeat::Repeat;
 use super::stay_on::StayOn;
 use crate::backend::use_query_if;
-use crate::components::{Button, Choices, Glyph, Icon, Look, Notice, NoticeTone, TimeField, ZonePicker};
+use crate::components::{Button, Choices, DateField, Glyph, Icon, Look, Notice, NoticeTone, TimeField, ZonePicker};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::Texts;
 use crate::screens::insights::BestTimeChoice;
@@ -52,18 +51,9 @@ const SLOTS_SHOWN: u32 = 3;
 pub fn Picker(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let t = &texts.compose;
-    let date = use_node_ref();
-    {
-        let date = date.clone();
-        use_effect_with((), move |()| {
-            if let Some(date) = date.cast::<HtmlInputElement>() {
-                let _ = date.focus();
-            }
-        });
-    }
+    use_effect_with((), |()| crate::platform::focus_id("schedule-date"));
     let choice = &props.choice;
-    let oninput =
-        props.on_edit.reform(|event: InputEvent| Edit::Date(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let on_date = props.on_edit.reform(Edit::Date);
     let on_time = props.on_edit.reform(Edit::Time);
     let on_zone = props.on_edit.reform(|zone: AttrValue| Edit::Zone(zone.to_string()));
     let on_fold = |fold: Fold| props.on_edit.reform(move |_: Event| Edit::Fold(fold));
@@ -125,7 +115,7 @@ pub fn Picker(props: &Props) -> Html {
         <div class="picker card" role="dialog" aria-label={t.when} {onkeydown}>
             <div class="quicks">{ for quicks }{ for free }{ for best }</div>
             <div class="fields">
-                <label>{ t.date }<input ref={date} type="date" id="schedule-date" value={choice.date.clone()} {oninput} /></label>
+                <label>{ t.date }<DateField id="schedule-date" value={choice.date.clone()} onchange={on_date} /></label>
                 <label>{ t.time }<TimeField id="schedule-time" value={choice.time.clone()} onchange={on_time} /></label>
             </div>
             <label for="schedule-zone">{ t.zone }</label>

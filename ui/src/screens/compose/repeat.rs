@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::choice::wall;
 use crate::backend::use_query_if;
-use crate::components::{Notice, NoticeTone, Select};
+use crate::components::{DateField, Notice, NoticeTone, Select};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
 use crate::state::rhythm::{Ends, Every, Rhythm, name, spoken};
@@ -88,7 +88,7 @@ pub fn Repeat(props: &Props) -> Html {
                 <div class="fields">
                     <div class="field"><label for="repeat-ends">{ t.ends }</label><Select id="repeat-ends" options={ends} value={end_key} onchange={on_ends} /></div>
                     if rhythm.ends == Ends::On {
-                        <label>{ t.last_day }<input type="date" id="repeat-last" value={rhythm.last.clone()} oninput={typed(change(|rhythm, text| rhythm.last = text.to_owned()))} /></label>
+                        <label>{ t.last_day }<DateField id="repeat-last" value={rhythm.last.clone()} onchange={change(|rhythm, text| rhythm.last = text.to_owned()).reform(|day: String| day.into())} /></label>
                     }
                     if rhythm.ends == Ends::After {
                         <label>{ t.count }<input type="number" id="repeat-count" min="1" max="1000" value={rhythm.count.clone()} oninput={typed(change(|rhythm, text| rhythm.count = text.to_owned()))} /></label>

@@ -8,6 +8,7 @@ use contract::library::FitImage;
 use contract::posts::{GetImage, ImageSize};
 use domain::media::{Fit, Media, Size};
 use domain::network::Network;
+use domain::network::options::Options;
 use domain::text::fit::shapes;
 use domain::text::{ImageFacts, NetworkRules, PartText, Rule, check};
 use gloo_timers::callback::Timeout;
@@ -36,6 +37,9 @@ pub struct Props {
     /// Those that the image goes to; empty: nobody in particular.
     #[prop_or_default]
     pub networks: Vec<Network>,
+    /// Those of its post, which may make it a story.
+    #[prop_or_default]
+    pub options: Options,
     pub ondone: Callback<Cropped>,
     pub onclose: Callback<()>,
 }
@@ -137,7 +141,7 @@ pub fn CropDialog(props: &Props) -> Html {
         html! {
             <>
                 <Stage src={(*src).clone()} {frame} onchange={set.clone()} onapply={apply.clone()} />
-                if let Some(frame) = frame { { beside(texts, frame, &props.networks, &props.media, &set) } }
+                if let Some(frame) = frame { { beside(texts, frame, props, &set) } }
             </>
         }
     };
@@ -169,9 +173,9 @@ pub fn CropDialog(props: &Props) -> Html {
 }
 
 /// Shapes to choose from, and what comes out.
-fn beside(texts: &'static Texts, frame: Frame, networks: &[Network], media: &Media, set: &Callback<Frame>) -> Html {
+fn beside(texts: &'static Texts, frame: Frame, props: &Props, set: &Callback<Frame>) -> Html {
     let t = &texts.crop;
-    let buttons = presets(frame.of, networks, t).into_iter().map(|(label, shape)| {
+    let buttons = presets(frame.of, &props.networks, t).into_iter().map(|(label, shape)| {
         let on = frame.shape == shape;
         let onclick = set.reform(move |_: MouseEvent| frame.shaped(shape));
         html! {
@@ -179,7 +183,7 @@ fn beside(texts: &'static Texts, frame: Frame, networks: &[Network], media: &Med
         }
     });
     let size = frame.rect.size;
-    let refused = refused(size, networks, media).into_iter().map(|(network, rule, measured, limit)| {
+    let refused = refused(size, props).into_iter().map(|(network, rule, measured, limit)| {
         html! { <li><b>{ network.name() }{ ": " }</b>{ (texts.compose.rule)(rule, network, measured, limit) }</li> }
     });
     let refused: Vec<Html> = refused.collect();
@@ -221,13 +225,15 @@ fn told((wide, tall): Shape) -> String {
 }
 
 /// What the networks would still not take about shape and width, each rule once.
-fn refused(size: Size, networks: &[Network], media: &Media) -> Vec<(Network, Rule, u32, u32)> {
+fn refused(size: Size, Props { networks, options, media, .. }: &Props) -> Vec<(Network, Rule, u32, u32)> {
     let Size { width, height } = size;
     let image = ImageFacts { bytes: 0, width, height, ..ImageFacts::of(media, "") };
     let part = PartText { images: &[image], ..PartText::default() };
     let about = [Rule::ImageTooTall, Rule::ImageTooWide, Rule::ImageWidth];
     let of = |network: &Network| {
-        let broken = check(NetworkRules::of(*network), part).into_iter().filter(|broken| about.contains(&broken.rule));
+        let broken = check(NetworkRules::of(*network).placed(options), part)
+            .into_iter()
+            .filter(|broken| about.contains(&broken.rule));
         broken.map(|broken| (broken.network, broken.rule, broken.measured, broken.limit)).collect::<Vec<_>>()
     };
     networks.iter().flat_map(of).collect()

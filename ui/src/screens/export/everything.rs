@@ -52,7 +52,7 @@ fn Open(props: &OpenProps) -> Html {
         </>
     };
     html! {
-        <Dialog open={*shown} title={texts.settings.export_do} onclose={Callback::noop()} sticky=true {footer}>
+        <Dialog open={*shown} title={texts.settings.export_do} onclose={Callback::from(|()| stop())} sticky=true warning={texts.frame.close_running} {footer}>
             <p>{ texts.settings.export_hint }</p>
         </Dialog>
     }

@@ -1,5 +1,6 @@
 //! Posts written to files: which ones, and for what.
 
+mod backups;
 mod everything;
 pub mod progress;
 pub mod texts;
@@ -11,6 +12,7 @@ use domain::post::PostStatus;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+pub use self::backups::BackupsDialog;
 pub use self::everything::EverythingDialog;
 use self::progress::{Progress, stop};
 use crate::backend::call;
@@ -131,18 +133,18 @@ fn Open(props: &OpenProps) -> Html {
         ExportFormat::Calendar => t.calendar_hint,
     };
     let cancel = match *busy {
-        true => Callback::from(|_: MouseEvent| stop()),
-        false => props.onclose.reform(|_: MouseEvent| ()),
+        true => Callback::from(|()| stop()),
+        false => props.onclose.clone(),
     };
     let footer = html! {
         <>
             if *busy { <Progress /> }
-            <Button onclick={cancel}>{ texts.frame.cancel }</Button>
+            <Button onclick={cancel.reform(|_: MouseEvent| ())}>{ texts.frame.cancel }</Button>
             <Button id="export-go" look={Look::Go} icon={Icon::Download} busy={*busy} onclick={export}>{ t.go }</Button>
         </>
     };
     html! {
-        <Dialog open=true title={t.title} onclose={props.onclose.clone()} sticky={*busy} {footer}>
+        <Dialog open=true title={t.title} onclose={cancel} sticky={*busy} warning={texts.frame.close_running} {footer}>
             <div class="stack">
                 <div class="field">
                     <span class="label">{ t.as_what }</span>

@@ -16,6 +16,9 @@ pub struct Props {
     /// It takes long already.
     #[prop_or_default]
     pub at_once: bool,
+    /// Its steps aren't files.
+    #[prop_or_default]
+    pub percent: bool,
 }
 
 /// Stands there as long as this window waits for a transfer.
@@ -42,7 +45,10 @@ pub fn Progress(props: &Props) -> Html {
     if all == 0 {
         return html! { <progress class="grow" aria-label={texts.export.reading} /> };
     }
-    let said = (texts.export.transferred)(done, all);
+    let said = match props.percent {
+        true => format!("{}%", 100 * u64::from(done.min(all)) / u64::from(all)),
+        false => (texts.export.transferred)(done, all),
+    };
     html! {
         <>
             <progress class="grow" max={all.to_string()} value={done.to_string()} aria-label={said.clone()} />

@@ -1,7 +1,7 @@
 //! Turns a page's Markdown into elements. No HTML string is involved, and HTML in the source is left out.
 
 use contract::program::OpenLink;
-use pulldown_cmark::{Event, HeadingLevel, Tag};
+use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
@@ -33,6 +33,25 @@ pub fn Article(props: &ArticleProps) -> Html {
     let source = PAGES.get(props.page).map_or("", |page| page.source);
     let mut writer = Writer { props, toaster: &toaster, headings: 0 };
     html! { <article class="help-article text" lang="en">{ writer.children(&mut parse(source), false) }</article> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ExcerptProps {
+    /// A page and a fragment, such as `networks.md#set-up-x`.
+    pub link: AttrValue,
+}
+
+/// One section of the manual without its heading, for other screens. It must not link to other sections.
+#[component]
+pub fn Excerpt(props: &ExcerptProps) -> Html {
+    let toaster = use_toaster();
+    let Some(Place { page, section }) = resolve(0, &props.link) else { return Html::default() };
+    let mut events = parse(PAGES.get(page).map_or("", |page| page.source));
+    events.by_ref().filter(|event| matches!(event, Event::End(TagEnd::Heading(_)))).nth(section);
+    let mut body = events.take_while(|event| !matches!(event, Event::Start(Tag::Heading { .. })));
+    let article = ArticleProps { page, onopen: Callback::noop() };
+    let mut writer = Writer { props: &article, toaster: &toaster, headings: 0 };
+    html! { <div class="help-article text sm" lang="en">{ writer.children(&mut body, false) }</div> }
 }
 
 struct Writer<'a> {

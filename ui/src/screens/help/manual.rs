@@ -19,6 +19,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "assistant.md",
         "automations.md",
         "server.md",
+        "publisher.md",
         "single-sign-on.md",
         "plans.md",
         "privacy.md",

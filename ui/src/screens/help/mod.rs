@@ -6,6 +6,7 @@ mod manual;
 use pulldown_cmark::HeadingLevel;
 use yew::prelude::*;
 
+pub use self::article::Excerpt;
 use self::article::{Article, heading_id, link};
 use self::manual::{PAGES, Place, search};
 use crate::components::{Bar, Button, Icon, Look, TextInput};

@@ -87,8 +87,10 @@ pub fn Choose(props: &Props) -> Html {
             }
         })
     };
+    // figures also come in ZIP archives
+    let more = if props.what.is_some() { ".zip" } else { ".json,application/json" };
     let field = html! {
-        <input ref={input} type="file" class="hidden" id="import-file" accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.json,text/csv,application/json" tabindex="-1" aria-hidden="true" {onchange} />
+        <input ref={input} type="file" class="hidden" id="import-file" accept={format!(".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,text/csv,{more}")} tabindex="-1" aria-hidden="true" {onchange} />
     };
     if props.again {
         return html! { <>{ field }<Button look={Look::Quiet} icon={Icon::Folder} onclick={open}>{ t.other_file }</Button></> };

@@ -125,8 +125,8 @@ fn Open(props: &OpenProps) -> Html {
         })
     };
     let cancel = match *busy {
-        true => Callback::from(|_: MouseEvent| stop()),
-        false => props.onclose.reform(|_: MouseEvent| ()),
+        true => Callback::from(|()| stop()),
+        false => props.onclose.clone(),
     };
     if let Some(imported) = &*done {
         return html! { <Done imported={imported.clone()} onclose={props.onclose.clone()} /> };
@@ -134,7 +134,7 @@ fn Open(props: &OpenProps) -> Html {
     let footer = html! {
         <>
             if *busy { <Progress /> }
-            <Button onclick={cancel}>{ texts.frame.cancel }</Button>
+            <Button onclick={cancel.reform(|_: MouseEvent| ())}>{ texts.frame.cancel }</Button>
             if table.is_some() {
                 <Button id="import-go" look={Look::Go} icon={Icon::Check} busy={*busy} disabled={good == 0} onclick={import}>{ (t.go)(good) }</Button>
             }
@@ -175,7 +175,7 @@ fn Open(props: &OpenProps) -> Html {
             </div>
         },
     };
-    html! { <Dialog open=true title={t.title} onclose={props.onclose.clone()} wide=true sticky={*busy} {footer}>{ body }</Dialog> }
+    html! { <Dialog open=true title={t.title} onclose={cancel} wide=true sticky={*busy} warning={texts.frame.close_running} {footer}>{ body }</Dialog> }
 }
 
 #[derive(Properties, PartialEq)]

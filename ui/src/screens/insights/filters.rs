@@ -9,13 +9,12 @@ use contract::personas::ListPersonas;
 use domain::metrics::Format;
 use domain::network::Network;
 use jiff::civil::Date;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::selection::{Range, Selection, Tab};
 use super::texts::TEXTS;
 use crate::backend::use_query;
-use crate::components::{Button, Look, Select, use_labels};
+use crate::components::{Button, DateField, Look, Select, use_labels};
 use crate::frame::context::use_clock;
 
 #[derive(Properties, PartialEq)]
@@ -150,14 +149,12 @@ pub fn PeriodPicker(props: &PeriodProps) -> Html {
     });
     let date = |id: &'static str, label: &'static str, value: Date, with: fn(Date, Date, Date) -> Range| {
         let onrange = onrange.clone();
-        let onchange = move |event: Event| {
-            // a year that is still being typed is no date yet
-            let typed = event.target_unchecked_into::<HtmlInputElement>().value().parse::<Date>();
-            if let Some(day) = typed.ok().filter(|day| day.year() >= 2000) {
+        let onchange = move |typed: String| {
+            if let Some(day) = typed.parse::<Date>().ok().filter(|day| day.year() >= 2000) {
                 onrange.emit(with(from, to, day));
             }
         };
-        html! { <input type="date" class="input" {id} aria-label={label} value={value.to_string()} {onchange} /> }
+        html! { <DateField {id} {label} past=true value={value.to_string()} {onchange} /> }
     };
     let oncompare = {
         let selection = selection.clone();

@@ -17,7 +17,6 @@ mod tiles;
 mod works;
 
 use contract::analytics::{Collection, Collector, GetCollection, Insights, Period};
-use domain::id::MeasuredId;
 use domain::metrics::{Source, Trouble};
 use yew::prelude::*;
 
@@ -27,15 +26,14 @@ use self::collection::{Sources, use_collect};
 use self::definitions::{DefinitionsDialog, Explained};
 use self::filters::{Filters, PeriodPicker};
 use self::overview::Overview;
-pub use self::post::PostResults;
-use self::post::ResultDialog;
+pub use self::post::{PostResults, ResultDialog};
 use self::posts::PostTable;
 use self::selection::{Selection, Tab, use_selection};
 use self::texts::TEXTS;
 use self::works::Works;
 use crate::backend::use_query;
 use crate::components::{Bar, Button, Empty, Glyph, Icon, IconButton, Look, Segmented, Skeleton, To, view};
-use crate::frame::context::{Bound, Clock, use_clock, use_commands, use_program};
+use crate::frame::context::{Bound, Clock, OpenResult, use_clock, use_commands, use_program};
 use crate::i18n::Localized;
 use crate::route::Route;
 use crate::screen::Entry;
@@ -51,6 +49,7 @@ const WORKS: Shortcut = Shortcut::new(Route::Insights, "4", ["What works", "Was 
 const SOURCES: Shortcut = Shortcut::new(Route::Insights, "5", ["Data sources", "Datenquellen"]);
 const COLLECT: Shortcut = Shortcut::new(Route::Insights, "r", ["Collect now", "Jetzt abrufen"]);
 const DEFINITIONS: Shortcut = Shortcut::new(Route::Insights, "d", ["Definitions", "Definitionen"]);
+const SEARCH: Shortcut = Shortcut::new(Route::Insights, "/", ["Search all posts", "Beiträge durchsuchen"]);
 
 const TABS: [(Tab, &Shortcut); 5] = [
     (Tab::Overview, &OVERVIEW),
@@ -61,7 +60,7 @@ const TABS: [(Tab, &Shortcut); 5] = [
 ];
 
 pub const ENTRY: Entry = Entry::new(Icon::Chart, |t| *TITLE.get(t), "n", ["Go to Insights", "Zur Statistik"])
-    .with_shortcuts(&[OVERVIEW, POSTS, AUDIENCE, WORKS, SOURCES, COLLECT, DEFINITIONS]);
+    .with_shortcuts(&[OVERVIEW, POSTS, AUDIENCE, WORKS, SOURCES, SEARCH, COLLECT, DEFINITIONS]);
 
 #[component]
 pub fn InsightsScreen() -> Html {
@@ -85,7 +84,7 @@ fn Screen(props: &ScreenProps) -> Html {
     let collection = use_query(GetCollection {});
     let (collecting, collect) = use_collect();
     let explained = use_state_eq(|| None::<Explained>);
-    let opened = use_state_eq(|| None::<MeasuredId>);
+    let OpenResult(onopen) = use_context().unwrap_or_default();
 
     let accounts = collection.data.clone().unwrap_or_default();
     let can_collect =
@@ -95,7 +94,7 @@ fn Screen(props: &ScreenProps) -> Html {
         let selection = selection.clone();
         select.reform(move |tab| Selection { tab, ..selection.clone() })
     };
-    let (explain, open) = (setter(&explained), setter(&opened));
+    let explain = setter(&explained);
     let offer = |shortcut: &'static Shortcut, run: Callback<()>| Bound { cmd: Cmd::Own(shortcut), run, title: None };
     let mut bound = Vec::from(TABS.map(|(tab, shortcut)| offer(shortcut, show.reform(move |()| tab))));
     bound.push(offer(&DEFINITIONS, explain.reform(|()| Some(Explained::All))));
@@ -115,7 +114,6 @@ fn Screen(props: &ScreenProps) -> Html {
         })
         && selection == Selection { tab: selection.tab, ..Selection::default() };
     let skeleton = html! { <Skeleton rows=5 /> };
-    let onopen = open.reform(Some);
     let body = match selection.tab {
         Tab::Sources if !accounts.is_empty() => {
             html! { <Sources accounts={accounts.clone()} {collecting} oncollect={collect} /> }
@@ -181,9 +179,6 @@ fn Screen(props: &ScreenProps) -> Html {
             </div>
             if let (Some(explained), Some(insights)) = (*explained, insights.data.clone()) {
                 <DefinitionsDialog {insights} {explained} onchange={explain} />
-            }
-            if let Some(id) = *opened {
-                <ResultDialog {id} onclose={open.reform(|()| None)} />
             }
         </>
     }

@@ -12,7 +12,7 @@ use super::posts::post_cell;
 use super::selection::Selection;
 use super::texts::TEXTS;
 use super::tiles::tiles;
-use crate::components::{Notice, Segmented, Select, Series, SeriesChart, SeriesKind, Unit};
+use crate::components::{Notice, Segmented, Select, Series, SeriesChart, SeriesKind, Unit, thumbnail_of};
 use crate::frame::context::use_clock;
 
 #[derive(Properties, PartialEq)]
@@ -39,9 +39,17 @@ pub fn Overview(props: &Props) -> Html {
             Selection { rank_by, ..selection.clone() }
         })
     };
+    let redraw = use_force_update();
     let list = |posts: &[PostResult], none: &'static str| {
         let rows = posts.iter().map(|post| {
-            html! { <li class="row">{ post_cell(post, true, &props.onopen, &clock) }<b class="num">{ ranked.unit().exact(ranked.of_post(post), texts) }</b></li> }
+            let image = post.measured.post.and_then(|post| thumbnail_of(post, 0, &redraw));
+            html! {
+                <li class="row">
+                    { post_cell(post, true, &props.onopen, &clock) }
+                    if let Some(src) = image { <img class="post-thumb" {src} alt="" draggable="false" /> }
+                    <b class="num">{ ranked.unit().exact(ranked.of_post(post), texts) }</b>
+                </li>
+            }
         });
         html! { if posts.is_empty() { <p class="card quiet-card">{ none }</p> } else { <ol class="card list ranked-posts">{ for rows }</ol> } }
     };

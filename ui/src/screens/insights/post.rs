@@ -3,18 +3,20 @@
 use std::rc::Rc;
 
 use contract::analytics::{Definition, GetPostMetrics, PostHistory, PostMetrics};
+use contract::posts::{CreatePost, GetPost};
 use contract::program::OpenLink;
 use domain::id::{MeasuredId, PostId};
-use domain::metrics::{PostReply, Source};
+use domain::metrics::{MeasuredPost, PostReply, Source};
+use domain::post::{Content, Draft, Target};
 use yew::prelude::*;
 
 use super::figures::{Figure, meaning, name, number};
 use super::texts::TEXTS;
-use crate::backend::use_query;
-use crate::components::{Avatar, Button, Dialog, Series, SeriesChart, Skeleton, To, Unit, view};
+use crate::backend::{use_query, use_query_if};
+use crate::components::{Avatar, Button, Dialog, Icon, Series, SeriesChart, Skeleton, To, Unit, view};
 use crate::frame::context::{Clock, Toaster, use_frame};
 use crate::i18n::use_texts;
-use crate::route::Route;
+use crate::route::{Route, use_go};
 
 /// The newest replies that are shown at first.
 const REPLIES_SHOWN: usize = 5;
@@ -54,13 +56,13 @@ pub fn ResultDialog(props: &DialogProps) -> Html {
         let index = metrics.results.iter().position(|history| history.result.measured.id == props.id)?;
         Some((metrics.clone(), index, &metrics.results.get(index)?.result.measured))
     });
-    let footer = shown
-        .as_ref()
-        .map(|(_, _, post)| (post.post, Some(&post.url).filter(|url| !url.is_empty() && post.deleted_at.is_none())));
-    let footer = footer.filter(|(post, url)| post.is_some() || url.is_some()).map(|(post, url)| html! {
+    let footer = shown.as_ref().map(|(_, _, measured)| html! {
         <>
-            if let Some(post) = post { <To route={Route::Post { post }} class="btn">{ t.open_post }</To> }
-            if let Some(url) = url { <Button onclick={open_link(url, &toaster, texts.compose.opened_in_browser)}>{ texts.frame.open_on_network }</Button> }
+            <Duplicate measured={(*measured).clone()} ondone={props.onclose.clone()} />
+            if let Some(post) = measured.post { <To route={Route::Post { post }} class="btn" onclick={props.onclose.clone()}>{ t.open_post }</To> }
+            if !measured.url.is_empty() && measured.deleted_at.is_none() {
+                <Button onclick={open_link(&measured.url, &toaster, texts.compose.opened_in_browser)}>{ texts.frame.open_on_network }</Button>
+            }
         </>
     });
     let body = view(&query, html! { <Skeleton /> }, |_| {
@@ -72,6 +74,44 @@ pub fn ResultDialog(props: &DialogProps) -> Html {
         }
     });
     html! { <Dialog open=true title={t.results} wide=true reading=true footer={footer.unwrap_or_default()} onclose={props.onclose.clone()}>{ body }</Dialog> }
+}
+
+#[derive(Properties, PartialEq)]
+struct DuplicateProps {
+    measured: MeasuredPost,
+    ondone: Callback<()>,
+}
+
+/// Starts a draft from the post. Of one that was made elsewhere, only the text is known.
+#[component]
+fn Duplicate(props: &DuplicateProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let (go, busy, measured) = (use_go(), use_state_eq(|| false), &props.measured);
+    let own = use_query_if(measured.post.map(|post| GetPost { post }));
+    let (draft, said) = match &own.data {
+        Some(view) => (view.post.draft.clone(), texts.compose.said_duplicated),
+        None => {
+            let targets = vec![Target { account: measured.account, variant: None }];
+            (
+                Draft { base: Content::text(&measured.text), targets, ..Draft::default() },
+                TEXTS.get(texts).text_duplicated,
+            )
+        }
+    };
+    let is_loading = measured.post.is_some() && own.error.is_none();
+    let disabled = *busy || own.data.is_none() && (is_loading || measured.text.is_empty());
+    let ondone = props.ondone.clone();
+    let onclick = move |_: MouseEvent| {
+        let (go, busy, ondone) = (go.clone(), busy.setter(), ondone.clone());
+        busy.set(true);
+        toaster.run_then(CreatePost { draft: draft.clone() }, said, move |written| {
+            ondone.emit(());
+            if let Some(written) = written {
+                go.emit(Route::Post { post: written.post });
+            }
+        });
+    };
+    html! { <Button id="duplicate-result" icon={Icon::Copy} {disabled} {onclick}>{ texts.compose.write_again }</Button> }
 }
 
 fn open_link(url: &str, toaster: &Toaster, said: &'static str) -> Callback<MouseEvent> {

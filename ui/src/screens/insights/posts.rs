@@ -2,16 +2,21 @@
 
 use contract::analytics::{GetInsights, PostResult, Sort};
 use domain::id::MeasuredId;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::SEARCH;
 use super::figures::{Figure, day_label, meaning};
 use super::texts::TEXTS;
 use crate::backend::use_query;
-use crate::components::{Avatar, Glyph, Icon, IconButton, Notice, Skeleton, view};
-use crate::frame::context::{Clock, use_clock};
+use crate::components::{Avatar, Glyph, Icon, IconButton, Keys, Notice, Skeleton, use_pace, view};
+use crate::frame::context::{Bound, Clock, use_clock, use_commands};
 use crate::i18n::grouped;
+use crate::platform;
+use crate::state::keys::Cmd;
 
 const PAGE: u32 = 50;
+const SEARCH_EVERY_MS: u32 = 200;
 /// Characters of a post's text that a row holds.
 const TEXT_SHOWN: usize = 160;
 
@@ -28,7 +33,10 @@ pub fn PostTable(props: &Props) -> Html {
     let (texts, t) = (clock.texts, TEXTS.get(clock.texts));
     let order = use_state_eq(|| (Sort::Published, false));
     let (sort, ascending) = *order;
-    let first_page = GetInsights { sort, ascending, limit: Some(PAGE), ..props.request.clone() };
+    let typed = use_state_eq(String::new);
+    let search = use_pace(&typed.trim().to_owned(), SEARCH_EVERY_MS);
+    use_commands(vec![Bound::new(Cmd::Own(&SEARCH), || platform::focus_id("insights-search"))]);
+    let first_page = GetInsights { search, sort, ascending, limit: Some(PAGE), ..props.request.clone() };
     // another period, filter or order begins at the first page
     let paged = use_state_eq(|| (first_page.clone(), 0_u32));
     let offset = if paged.0 == first_page { paged.1 } else { 0 };
@@ -50,15 +58,18 @@ pub fn PostTable(props: &Props) -> Html {
             </th>
         }
     };
-    view(&insights, html! { <Skeleton rows=6 /> }, |insights| {
+    let table = view(&insights, html! { <Skeleton rows=6 /> }, |insights| {
         // the totals may leave YouTube out
-        let all: u64 = insights.by_account.iter().map(|group| group.summary.posts).sum();
+        let all: u64 =
+            insights.found.unwrap_or_else(|| insights.by_account.iter().map(|group| group.summary.posts).sum());
         let definitions = &insights.definitions;
         if all == 0 {
-            return html! { <Notice>{ t.no_posts }</Notice> };
+            return html! { <Notice>{ if insights.found.is_some() { t.no_matches } else { t.no_posts } }</Notice> };
         }
-        let figures: Vec<Figure> =
-            Figure::ALL.into_iter().filter(|own| own.of(&insights.totals.summary).is_some()).collect();
+        let is_known = |own: &Figure| {
+            own.of(&insights.totals.summary).is_some() || insights.posts.iter().any(|post| own.of_post(post).is_some())
+        };
+        let figures: Vec<Figure> = Figure::ALL.into_iter().filter(is_known).collect();
         let headings = figures
             .iter()
             .map(|own| heading(own.sort(), own.short_name(definitions, texts), Some(meaning(definitions, own.key()))));
@@ -90,7 +101,23 @@ pub fn PostTable(props: &Props) -> Html {
                 </div>
             </>
         }
-    })
+    });
+    let oninput =
+        super::setter(&typed).reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let label = *SEARCH.title.get(texts);
+    html! {
+        <>
+            <div class="row wrap insights-search">
+                <span class="filter-text">
+                    <Glyph icon={Icon::Search} />
+                    <input id="insights-search" type="text" dir="auto" autocomplete="off" spellcheck="false" aria-label={label} placeholder={label} value={(*typed).clone()} {oninput} />
+                    <Keys cmd={Cmd::Own(&SEARCH)} />
+                </span>
+                if !first_page.search.is_empty() { <span class="sm muted">{ t.any_date }</span> }
+            </div>
+            { table }
+        </>
+    }
 }
 
 fn day(post: &PostResult, clock: &Clock) -> String {

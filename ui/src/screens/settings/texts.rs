@@ -65,6 +65,11 @@ pub struct Texts {
     pub misplaced: &'static str,
     pub misplaced_network: &'static str,
     pub misplaced_synced: fn(by: &str) -> String,
+    pub backups: &'static str,
+    pub backups_hint: &'static str,
+    pub backups_own_folder: &'static str,
+    pub backups_how: &'static str,
+    pub backup_topics: [(&'static str, &'static str); 3],
     pub export: &'static str,
     pub export_hint: &'static str,
     pub export_do: &'static str,
@@ -158,8 +163,26 @@ pub const EN: Texts = Texts {
         format!("{by} syncs the workspace folder, which can damage its database. Exclude the folder from syncing.")
     },
     export: "Export",
-    export_hint: "All your content in one folder: posts and their versions, ideas, personas, snippets, queues, calendar entries, comments, images and videos. Logins aren’t included.",
+    export_hint: "One folder with your posts, their versions, the trash, images, videos, ideas, personas, rules, settings and all figures from Insights. Left out: logins and keys, the assistant’s setup and log, profile pictures, collected trends, muted, dismissed and skipped items, the undo history, deleted items other than posts, the audit log and other workspaces.",
     export_do: "Export everything",
+    backups: "Backups",
+    backups_hint: "Sendoff copies its database once a day and keeps the last five copies on this computer.",
+    backups_own_folder: "For a full backup, switch to your own workspace and copy its folder instead. That one also holds your logins and organisations.",
+    backups_how: "How to back up or move",
+    backup_topics: [
+        (
+            "Automatic backups",
+            "While it runs, Sendoff copies its database once a day into “backups” in the workspace folder, and keeps the last five copies. If the database is damaged, it offers to restore the newest. These copies have no images or videos, and are lost if this disk fails.",
+        ),
+        (
+            "Back up everything",
+            "Pause publishing, so that a restored copy sends nothing twice. Quit Sendoff and copy the workspace folder to another disk: paste the path below into your file manager to find it. Unless you’re moving, start Sendoff again and resume publishing. “Export everything” in Settings gives you a readable copy, but doesn’t replace a backup.",
+        ),
+        (
+            "Restore, or move to another computer",
+            "Quit Sendoff and put your copy in place of the workspace folder. On another computer, unlock your logins with your passphrase or recovery key. Unschedule the posts that went out after you made the copy, then resume publishing.",
+        ),
+    ],
     sample: "Sample workspace",
     sample_open_hint: "A made-up coffee roaster with a team, posts and results, for trying things out. It is separate from your personal workspace.",
     sample_open: "Open the sample workspace",
@@ -242,8 +265,26 @@ pub const DE: Texts = Texts {
         )
     },
     export: "Export",
-    export_hint: "Alles, was Sie gemacht haben, in einem Ordner: Beiträge mit allen Fassungen, Ideen, Personas, Textbausteine, Warteschlangen, Kalendereinträge, Kommentare, Ihre Bilder und Videos. Anmeldungen bleiben draußen.",
+    export_hint: "Ein Ordner mit Beiträgen, Fassungen, Papierkorb, Bildern, Videos, Ideen, Personas, Regeln, Einstellungen und allen Zahlen der Statistik. Nicht enthalten: Anmeldungen und Schlüssel, Einrichtung und Protokoll des Assistenten, Profilbilder, gesammelte Trends, Ausgeblendetes und Übersprungenes, der Rückgängig-Verlauf, Gelöschtes außer Beiträgen, das Audit-Protokoll und andere Profile.",
     export_do: "Alles exportieren",
+    backups: "Sicherungen",
+    backups_hint: "Sendoff kopiert die Datenbank einmal am Tag und behält die letzten fünf Kopien auf diesem Computer.",
+    backups_own_folder: "Wechseln Sie für eine vollständige Sicherung in Ihr eigenes Profil und kopieren Sie dessen Ordner. Er enthält auch Ihre Anmeldungen und Organisationen.",
+    backups_how: "Sichern oder umziehen",
+    backup_topics: [
+        (
+            "Automatische Sicherungen",
+            "Solange Sendoff läuft, kopiert es die Datenbank einmal am Tag nach „backups“ im Profilordner und behält die letzten fünf Kopien. Ist die Datenbank beschädigt, bietet es die neueste an. Diese Kopien enthalten keine Bilder und Videos und gehen verloren, wenn dieser Datenträger ausfällt.",
+        ),
+        (
+            "Alles sichern",
+            "Pausieren Sie das Veröffentlichen, damit die Kopie später nichts doppelt sendet. Beenden Sie Sendoff und kopieren Sie den Profilordner (Pfad unten) auf einen anderen Datenträger. Wenn Sie nicht umziehen, starten Sie Sendoff danach und setzen Sie das Veröffentlichen fort. „Alles exportieren“ in den Einstellungen liefert eine lesbare Kopie, ersetzt aber keine Sicherung.",
+        ),
+        (
+            "Wiederherstellen oder umziehen",
+            "Beenden Sie Sendoff und ersetzen Sie den Profilordner durch Ihre Kopie. Auf einem anderen Computer entsperren Sie Ihre Anmeldungen mit Passphrase oder Wiederherstellungsschlüssel. Nehmen Sie Beiträge, die seit der Kopie erschienen sind, aus der Planung, bevor Sie fortsetzen.",
+        ),
+    ],
     sample: "Beispielprofil",
     sample_open_hint: "Eine erfundene Kaffeerösterei mit Team, Beiträgen und Ergebnissen, um alles auszuprobieren. Getrennt von Ihrem eigenen Profil.",
     sample_open: "Beispielprofil öffnen",

@@ -10,7 +10,7 @@ use jiff::{Span, Timestamp};
 use yew::prelude::*;
 
 use crate::backend::use_query;
-use crate::components::{Button, Dialog, Field, Look, Select, TextInput};
+use crate::components::{Button, DateField, Dialog, Field, Look, Select};
 use crate::frame::context::{Clock, use_frame};
 
 #[derive(Properties, PartialEq)]
@@ -76,14 +76,14 @@ pub fn AwayDialog(props: &Props) -> Html {
         deputies(&props.team).map(|member| (member.person.to_string().into(), member.name.clone().into())).collect();
     let error = (*tried && until.is_none()).then(|| AttrValue::from(t.away_day_wrong));
     html! {
-        <Dialog open=true title={t.away_title} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true title={t.away_title} onclose={props.onclose.clone()} {footer}>
             <div class="stack">
                 <p>{ if options.is_empty() { t.away_nobody } else { t.away_what } }</p>
                 <Field id="away-deputy" label={t.deputy}>
                     <Select id="away-deputy" {options} value={(*deputy).clone()} onchange={let deputy = deputy.setter(); Callback::from(move |key: AttrValue| deputy.set(key.to_string()))} />
                 </Field>
                 <Field id="away-last" label={t.away_last} {error}>
-                    <TextInput id="away-last" kind="date" value={(*last).clone()} oninput={let last = last.setter(); Callback::from(move |day| last.set(day))} />
+                    <DateField id="away-last" value={(*last).clone()} onchange={let last = last.setter(); Callback::from(move |day| last.set(day))} />
                 </Field>
             </div>
         </Dialog>

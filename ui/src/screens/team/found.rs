@@ -64,7 +64,7 @@ pub fn FoundDialog(props: &Props) -> Html {
         </>
     };
     html! {
-        <Dialog open=true title={t.found} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true title={t.found} onclose={props.onclose.clone()} {footer}>
             <div class="stack found">
                 <p class="muted">{ t.found_what }</p>
                 if let Some(error) = (*failed).clone() {

@@ -22,7 +22,7 @@ pub fn HandOver(props: &Props) -> Html {
         </>
     };
     html! {
-        <Dialog open=true title={(t.hand_over)(&props.email)} onclose={props.onclose.clone()} {footer} sticky=true>
+        <Dialog open=true title={(t.hand_over)(&props.email)} onclose={props.onclose.clone()} {footer} sticky=true warning={texts.frame.close_shown_once}>
             <div class="stack">
                 <p>{ t.hand_over_what }</p>
                 <p class="mono path">{ &props.link }</p>

@@ -98,7 +98,7 @@ pub fn InviteDialog(props: &Props) -> Html {
     let all = Role::ALL.into_iter().chain(props.own.iter().map(|own| Role::Own(own.id)));
     let roles = all.filter(|role| props.role.may_change(*role)).collect::<Vec<_>>();
     html! {
-        <Dialog open=true title={(t.invite_title)(&props.name)} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true title={(t.invite_title)(&props.name)} onclose={props.onclose.clone()} {footer}>
             <div class="stack invite">
                 if failed.as_ref().is_some_and(|error| error.code == Code::FactorNeeded) {
                     <Prove again={send.clone()} />

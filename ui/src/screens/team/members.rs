@@ -225,7 +225,7 @@ fn ChangeDialog(props: &ChangeProps) -> Html {
         </>
     };
     html! {
-        <Dialog open=true title={(t.change_title)(&props.member.name)} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true title={(t.change_title)(&props.member.name)} onclose={props.onclose.clone()} {footer}>
             <div class="stack">
                 <RoleFields roles={props.roles.clone()} own={props.own.clone()} role={*role} personas={(*personas).clone()} view_only={(*view_only).clone()} wrong={*tried && wrong}
                     on_view_only={let view_only = view_only.setter(); Callback::from(move |next| view_only.set(next))}

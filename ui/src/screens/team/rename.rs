@@ -40,7 +40,7 @@ pub fn RenameDialog(props: &Props) -> Html {
         </>
     };
     html! {
-        <Dialog open=true title={t.rename} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true title={t.rename} onclose={props.onclose.clone()} {footer}>
             <Field id="team-name" label={t.name_of_team} hint={t.found_name_hint} error={wrong.then(|| AttrValue::from(t.name_missing))}>
                 <TextInput id="team-name" value={(*typed).clone()} oninput={let typed = typed.setter(); Callback::from(move |text| typed.set(text))}
                     autofocus=true wrong={*wrong} onenter={save} maxlength={u32::try_from(Organisation::NAME_MAX).ok()} />

@@ -154,7 +154,7 @@ fn RoleDialog(props: &DialogProps) -> Html {
     };
     let title = if props.role.is_some() { t.role_edit } else { t.role_new };
     html! {
-        <Dialog open=true {title} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true form=true {title} onclose={props.onclose.clone()} {footer}>
             <div class="stack">
                 <Field id="role-name" label={t.role_name} hint={t.role_name_hint} error={(*tried && nameless).then(|| AttrValue::from(t.name_missing))}>
                     <TextInput id="role-name" value={(*name).clone()} oninput={let name = name.setter(); Callback::from(move |text| name.set(text))}

@@ -85,7 +85,7 @@ pub fn SignInDialog(props: &Props) -> Html {
     use_focus_on_step(area.clone(), std::mem::discriminant(&now.step));
     let sticky = matches!(now.step, Step::Browser { .. });
     html! {
-        <Dialog open=true title={t.sign_in} {onclose} {sticky} class={classes!("connect")}><div ref={area}>{ body }</div></Dialog>
+        <Dialog open=true title={t.sign_in} {onclose} {sticky} warning={texts.frame.close_running} class={classes!("connect")}><div ref={area}>{ body }</div></Dialog>
     }
 }
 

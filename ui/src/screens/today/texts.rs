@@ -49,6 +49,15 @@ pub struct Texts {
     pub there_url: &'static str,
     pub there_url_hint: &'static str,
     pub there_url_wrong: &'static str,
+    pub there_url_of_part: fn(usize) -> String,
+    pub there_url_use: &'static str,
+    pub add_link: &'static str,
+    pub found: &'static str,
+    pub found_and_stopped: &'static str,
+    pub part_unconfirmed: fn(part: usize, all: usize) -> String,
+    pub may_be_live: &'static str,
+    pub skip_rest: &'static str,
+    pub publish_rest: &'static str,
     pub again_title: &'static str,
     pub again_text: fn(account: &str) -> String,
     pub again_yes: &'static str,
@@ -110,13 +119,24 @@ pub const EN: Texts = Texts {
     said_again: "Publishing now",
     said_skip: "Skipped: it won’t be published",
     there_title: "Mark as posted",
-    there_text: "Sendoff will mark the post as posted and won’t send it again. For a thread, check that every part is there first.",
+    there_text: "Sendoff won’t send it again. Any remaining parts go out next, unless you skipped them.",
+    there_url_of_part: |part| format!("Link to part {part}"),
+    there_url_use: "If Sendoff can’t find the post, it needs the link to reply to it, collect its figures or take it down.",
+    add_link: "Add link",
+    found: "It has arrived after all, so it wasn’t sent again.",
+    found_and_stopped: "It has arrived after all and is live. Nothing more will be sent.",
+    part_unconfirmed: |part, all| format!("Part {part} of {all} is unconfirmed and may be live."),
+    may_be_live: "The post is unconfirmed and may be live.",
+    skip_rest: "Skip the rest",
+    publish_rest: "Publish the rest",
     there_url: "Link to the post",
     there_url_hint: "Paste the link so you can open the post from Sendoff later.",
     there_url_wrong: "The link must start with https://",
     again_title: "Send it again?",
     again_text: |account| {
-        format!("If the post is already on {account}, it will appear twice. Check the profile first.")
+        format!(
+            "Sendoff looks once more where it can. If the post is on {account} but isn’t found, it will appear twice. Check the profile first."
+        )
     },
     again_yes: "It wasn’t posted: send again",
     start_title: "Get started",
@@ -179,14 +199,23 @@ pub const DE: Texts = Texts {
     said_again: "Der Beitrag wird jetzt gesendet",
     said_skip: "Übersprungen: Der Beitrag wird nicht veröffentlicht",
     there_title: "Als veröffentlicht markieren",
-    there_text: "Sendoff markiert den Beitrag als veröffentlicht und sendet ihn nicht noch einmal. Sehen Sie bei einem Thread zuerst nach jedem Teil.",
+    there_text: "Sendoff sendet ihn nicht noch einmal. Weitere Teile folgen, sofern Sie sie nicht übersprungen haben.",
+    there_url_of_part: |part| format!("Link zu Teil {part}"),
+    there_url_use: "Findet Sendoff den Beitrag nicht, braucht es den Link, um zu antworten, Zahlen abzurufen oder ihn offline zu nehmen.",
+    add_link: "Link hinzufügen",
+    found: "Der Beitrag ist doch angekommen und wurde nicht erneut gesendet.",
+    found_and_stopped: "Der Beitrag ist doch angekommen und online. Es wird nichts mehr gesendet.",
+    part_unconfirmed: |part, all| format!("Teil {part} von {all} ist unbestätigt und vielleicht online."),
+    may_be_live: "Der Beitrag ist unbestätigt und vielleicht online.",
+    skip_rest: "Rest überspringen",
+    publish_rest: "Rest veröffentlichen",
     there_url: "Link zum Beitrag",
     there_url_hint: "Fügen Sie den Link ein, um den Beitrag später von hier zu öffnen.",
     there_url_wrong: "Der Link muss mit https:// beginnen",
     again_title: "Erneut senden?",
     again_text: |account| {
         format!(
-            "Wenn der Beitrag bei {account} schon erschienen ist, erscheint er doppelt. Sehen Sie zuerst im Profil nach."
+            "Sendoff sucht nach Möglichkeit noch einmal. Ist der Beitrag bei {account}, aber nicht zu finden, erscheint er doppelt. Sehen Sie zuerst im Profil nach."
         )
     },
     again_yes: "Nicht erschienen: erneut senden",

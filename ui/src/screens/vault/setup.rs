@@ -67,7 +67,7 @@ pub fn VaultSetup(props: &VaultSetupProps) -> Html {
         </>
     };
     html! {
-        <Dialog open={*asking} title={t.vault.make_title} sticky={*busy} onclose={cancel} {footer}>
+        <Dialog open={*asking} title={t.vault.make_title} sticky={*busy} warning={t.frame.close_running} onclose={cancel} {footer}>
             <p>{ t.vault.setup_text }</p>
             <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={submit} disabled={*busy} />
             if let Some(text) = &*failed {

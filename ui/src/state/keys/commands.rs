@@ -138,6 +138,7 @@ commands! {
     ShowQueues: Everywhere [];
     ShowSnippets: Everywhere [];
     ExportAll: Everywhere [];
+    ShowBackups: Everywhere [];
     OpenVault: Everywhere [];
     Quit: Everywhere [];
     // today

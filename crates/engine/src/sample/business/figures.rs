@@ -8,7 +8,7 @@ use super::accounts::Channel;
 use super::{Both, DAY_S, SEED, pick, posts};
 use crate::sample::metrics::{Groups, Subject};
 
-/// Older posts were made before the team used Sendoff, so only Insights has them.
+/// Older posts were made before the team used Sendoff.
 const PLANNED_DAYS: i64 = 36;
 const LINK_POST: Both = [
     "All our brew guides in one place: https://kestrellane.example/guides",

@@ -3,6 +3,7 @@
 use domain::id::MediaId;
 use domain::media::Media;
 use domain::network::Network;
+use domain::network::options::Options;
 use domain::post::Image;
 use domain::text::Measure;
 use wasm_bindgen::JsCast;
@@ -26,6 +27,7 @@ pub struct Props {
     pub files: Vec<Option<Media>>,
     /// Those that they go to.
     pub networks: Vec<Network>,
+    pub options: Options,
     pub locked: bool,
     pub on_change: Callback<Change>,
     /// One of them was cropped: its part, its place, which it was, and what it is now.
@@ -70,7 +72,7 @@ pub fn Images(props: &Props) -> Html {
                 on_cropped.emit((part, index, image, cropped.media));
             })
         };
-        Some(html! { <CropDialog {media} networks={props.networks.clone()} {ondone} onclose={close} /> })
+        Some(html! { <CropDialog {media} networks={props.networks.clone()} options={props.options.clone()} {ondone} onclose={close} /> })
     });
     let editor = open.filter(|_| !props.locked).and_then(|index| {
         let image = props.images.get(index)?.clone();

@@ -15,6 +15,7 @@ use std::rc::Rc;
 use domain::id::{AccountId, MediaId};
 use domain::media::Media;
 use domain::network::Network;
+use domain::network::options::Options;
 use domain::post::Part;
 use domain::text::{Fix, Measure, Rule};
 use wasm_bindgen::JsCast;
@@ -72,6 +73,7 @@ pub struct Props {
     pub files: Vec<Option<Media>>,
     /// Those that get this text.
     pub networks: Vec<Network>,
+    pub options: Options,
     /// The network whose way of marking links is shown in the text.
     pub network: Network,
     pub locked: bool,
@@ -159,7 +161,7 @@ pub fn PartEditor(props: &Props) -> Html {
             ondragleave={zone.ondragleave} ondrop={zone.ondrop}>
             <Paper {index} manual={props.manual} field={field.clone()} text={props.part.text.clone()} passages={props.passages.clone()} network={props.network} locked={props.locked} readers={props.readers.clone()}
                 described_by={format!("{described} part-{index}-problems")} hands={props.hands.clone()} />
-            <Images part={index} images={props.part.images.clone()} alts={props.alts.clone()} locked={props.locked} files={props.files.clone()} networks={props.networks.clone()} on_change={props.hands.change.clone()} on_cropped={props.hands.cropped.clone()} />
+            <Images part={index} images={props.part.images.clone()} alts={props.alts.clone()} locked={props.locked} files={props.files.clone()} networks={props.networks.clone()} options={props.options.clone()} on_change={props.hands.change.clone()} on_cropped={props.hands.cropped.clone()} />
             <LinkCard part={index} text={props.part.text.clone()} card={props.part.card.clone()} wanted={props.networks.contains(&Network::Bluesky) && props.part.images.is_empty() && !props.inherited}
                 locked={props.locked} on_change={props.hands.change.clone()} />
             { for props.uploads.iter().map(|upload| upload_line(upload, texts, &props.hands.dismiss)) }

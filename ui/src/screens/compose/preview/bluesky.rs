@@ -16,7 +16,7 @@ pub fn BlueskyPost(props: &PostProps) -> Html {
     let entries = props.content.parts.iter().enumerate().map(|(index, part)| {
         html! {
             <article class={classes!("pv-entry", (index + 1 < count).then_some("threaded"))} key={index}>
-                <div class="pv-side"><Avatar account={props.account.id} name={name.clone()} color={props.color} large=true /></div>
+                <div class="pv-side"><Avatar account={props.account.id} name={name.clone()} large=true /></div>
                 <div class="pv-body">
                     <div class="pv-head">
                         <b class="cut"><bdi>{ name.clone() }</bdi></b>

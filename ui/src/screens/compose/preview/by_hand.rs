@@ -32,7 +32,7 @@ pub fn ByHandPost(props: &PostProps) -> Html {
         };
         html! {
             <article class={classes!("pv-entry", (index + 1 < thread).then_some("threaded"))} key={index}>
-                <div class="pv-side"><Avatar account={account.id} name={name.clone()} color={props.color} network={account.network} large=true /></div>
+                <div class="pv-side"><Avatar account={account.id} name={name.clone()} network={account.network} large=true /></div>
                 <div class="pv-head">
                     <b class="cut"><bdi>{ name.clone() }</bdi></b>
                     <span class="muted when">{ props.when.clone() }</span>

@@ -29,7 +29,7 @@ pub fn MastodonPost(props: &PostProps) -> Html {
         html! {
             <article class={classes!("pv-entry", (index + 1 < count).then_some("threaded"))} key={index}>
                 <div class="pv-head">
-                    <span class="pv-square"><Avatar account={props.account.id} name={name.clone()} color={props.color} large=true /></span>
+                    <span class="pv-square"><Avatar account={props.account.id} name={name.clone()} large=true /></span>
                     <div class="grow">
                         <b class="cut"><bdi>{ name.clone() }</bdi></b>
                         <span class="muted cut handle" dir="ltr">{ props.account.full_handle() }</span>

@@ -11,7 +11,6 @@ use std::rc::Rc;
 use domain::account::Account;
 use domain::id::AccountId;
 use domain::network::Network;
-use domain::people::PersonaColor;
 use domain::post::{Content, Image, Part};
 use yew::prelude::*;
 
@@ -32,8 +31,6 @@ pub struct Props {
     /// When it goes out, as the network will say it; short.
     pub when: AttrValue,
     pub on_show: Callback<AccountId>,
-    /// The persona's mark stands for the picture that the account has on its network.
-    pub color: Option<PersonaColor>,
 }
 
 /// More tabs than this become a list.
@@ -83,7 +80,7 @@ pub fn Preview(props: &Props) -> Html {
                     <Select id="preview-account" {options} {value} {onchange} label={t.preview_account} />
                 }
             </div>
-            { post(account, &content, &props.when, props.color) }
+            { post(account, &content, &props.when) }
         </section>
     }
 }
@@ -94,10 +91,9 @@ pub struct PostProps {
     pub account: Account,
     pub content: Rc<Content>,
     pub when: AttrValue,
-    pub color: Option<PersonaColor>,
 }
 
-fn post(account: &Account, content: &Rc<Content>, when: &AttrValue, color: Option<PersonaColor>) -> Html {
+fn post(account: &Account, content: &Rc<Content>, when: &AttrValue) -> Html {
     let mut content = content.clone();
     if !account.is_by_hand() && !content.first_comment.trim().is_empty() {
         // there it is one more reply
@@ -105,7 +101,7 @@ fn post(account: &Account, content: &Rc<Content>, when: &AttrValue, color: Optio
         let text = std::mem::take(&mut whole.first_comment);
         whole.parts.push(Part { text, ..Part::default() });
     }
-    let props = PostProps { account: account.clone(), content, when: when.clone(), color };
+    let props = PostProps { account: account.clone(), content, when: when.clone() };
     match account.network {
         Network::Bluesky => html! { <BlueskyPost ..props /> },
         Network::Mastodon => html! { <MastodonPost key={account.id.to_string()} ..props /> },

@@ -27,7 +27,7 @@ pub const DE: Texts = Texts {
     sign_off: "Änderungen freigeben",
     change_time: "Zeit ändern",
     decide: "Entscheiden",
-    write_again: "In neuen Beitrag kopieren",
+    write_again: "Diesen Beitrag duplizieren",
     publish_now: "Jetzt veröffentlichen",
     publish_now_what: |accounts| {
         let to = if accounts == 1 { "ein Konto".to_owned() } else { format!("{accounts} Konten") };
@@ -330,8 +330,8 @@ pub const DE: Texts = Texts {
         let computer =
             if *by == PublishedBy::Elsewhere { "vom Rechner eines Teammitglieds" } else { "von diesem Rechner" };
         match accounts {
-            "" => format!("Veröffentlicht {computer}, der wach sein muss."),
-            some => format!("{some}: veröffentlicht {computer}, der wach sein muss."),
+            "" => format!("Wird {computer} veröffentlicht. Er muss dann wach sein."),
+            some => format!("{some}: wird {computer} veröffentlicht. Er muss dann wach sein."),
         }
     },
     // before it goes out
@@ -407,7 +407,6 @@ pub const DE: Texts = Texts {
     open_profile: "Profil öffnen",
     opened_in_browser: "Im Browser geöffnet",
     it_is_there: "Ist erschienen",
-    it_is_there_what: "Sie haben den Beitrag im Netzwerk gefunden. Er wird als veröffentlicht markiert und nicht noch einmal gesendet.",
     // by hand
     it_is_there_by_hand: "Er wird als veröffentlicht vermerkt.",
     by_hand_now: |network| {
@@ -426,9 +425,6 @@ pub const DE: Texts = Texts {
         _ => format!("{count} Bilder liegen in {folder}"),
     },
     open_network: |network| format!("{network} öffnen"),
-    link_of_post: "Link zum Beitrag",
-    link_of_post_hint: "Fügen Sie den Link ein, um den Beitrag später von hier zu öffnen.",
-    marked_there: "Als veröffentlicht markiert",
     not_there_send: "Nicht erschienen: erneut senden",
     publish_it_now: "Jetzt veröffentlichen",
     sent_again: "Wird jetzt veröffentlicht",

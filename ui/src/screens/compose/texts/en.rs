@@ -27,7 +27,7 @@ pub const EN: Texts = Texts {
     sign_off: "Confirm changes",
     change_time: "Reschedule",
     decide: "Decide",
-    write_again: "Copy to a new post",
+    write_again: "Duplicate this post",
     publish_now: "Publish now",
     publish_now_what: |accounts| {
         let to = if accounts == 1 { "one account".to_owned() } else { format!("{accounts} accounts") };
@@ -46,7 +46,7 @@ pub const EN: Texts = Texts {
     said_signed: "Changes confirmed",
     said_unscheduled: "Unscheduled",
     said_deleted: "Post deleted",
-    said_duplicated: "Copied to a new draft",
+    said_duplicated: "Duplicated as a new draft",
     // saving
     not_saved: "Not saved.",
     retried: "Your text is still here. Sendoff keeps trying to save it.",
@@ -324,8 +324,8 @@ pub const EN: Texts = Texts {
     awake: |by, accounts| {
         let computer = if *by == PublishedBy::Elsewhere { "a colleague’s computer" } else { "this computer" };
         match accounts {
-            "" => format!("Published by {computer}, which must be awake."),
-            some => format!("{some}: published by {computer}, which must be awake."),
+            "" => format!("Will be published by {computer}, which must be awake."),
+            some => format!("{some}: will be published by {computer}, which must be awake."),
         }
     },
     // before it goes out
@@ -404,7 +404,6 @@ pub const EN: Texts = Texts {
     open_profile: "Open profile",
     opened_in_browser: "Opened in your browser",
     it_is_there: "Mark as posted",
-    it_is_there_what: "You found the post on the network. It will be marked as posted and won’t be sent again.",
     // by hand
     it_is_there_by_hand: "It will be marked as posted.",
     by_hand_now: |network| format!("Post this on {network} now, then mark it as posted."),
@@ -421,9 +420,6 @@ pub const EN: Texts = Texts {
         _ => format!("{count} images saved to {folder}"),
     },
     open_network: |network| format!("Open {network}"),
-    link_of_post: "Link to the post",
-    link_of_post_hint: "Paste the link so you can open the post from Sendoff later.",
-    marked_there: "Marked as posted",
     not_there_send: "It wasn’t posted: send again",
     publish_it_now: "Publish now",
     sent_again: "Publishing now",

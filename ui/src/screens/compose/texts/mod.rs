@@ -317,7 +317,6 @@ pub struct Texts {
     pub open_profile: &'static str,
     pub opened_in_browser: &'static str,
     pub it_is_there: &'static str,
-    pub it_is_there_what: &'static str,
     // by hand
     pub it_is_there_by_hand: &'static str,
     pub by_hand_now: fn(&str) -> String,
@@ -328,9 +327,6 @@ pub struct Texts {
     pub save_images: fn(usize) -> String,
     pub images_saved: fn(usize, &str) -> String,
     pub open_network: fn(&str) -> String,
-    pub link_of_post: &'static str,
-    pub link_of_post_hint: &'static str,
-    pub marked_there: &'static str,
     pub not_there_send: &'static str,
     pub publish_it_now: &'static str,
     pub sent_again: &'static str,

@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result};
 use serde_json::json;
-use testkit::window::{Window, key};
+use testkit::window::Window;
 use testkit::{TeamServer, until};
 
 use super::{PATIENCE, settled};
@@ -12,13 +12,13 @@ use crate::{READY, Shots};
 pub fn take(shots: &Shots, server: &TeamServer) -> Result<()> {
     let window = &shots.window;
     shots.one("team-guest", || {
-        window.press(&[key::ESCAPE]);
+        window.discard();
         window.show("#/team", READY);
         window.press(&["n"]);
         window.find("//dialog[@open]//label[contains(., 'Guest')]").click();
         window.find("//*[@id='guest-name']");
     });
-    window.press(&[key::ESCAPE]);
+    window.discard();
     let email = TeamServer::address("clara");
     let guest = window.call("add_guest", &json!({ "email": email, "name": "Clara Voss", "personas": null }));
     settled(window);
@@ -85,11 +85,11 @@ pub fn take(shots: &Shots, server: &TeamServer) -> Result<()> {
         window.script("document.querySelector('.publishers').scrollIntoView({ block: 'center' })", &[]);
     });
     shots.one("team-role", || {
-        window.press(&[key::ESCAPE]);
+        window.discard();
         window.find("//*[@id='new-role']").click();
         window.find("//*[@id='role-name']").write("Legal");
     });
-    window.press(&[key::ESCAPE]);
+    window.discard();
     shots.one("team-accounts", || window.show("#/accounts", READY));
     window.call("import_image", &testkit::picture::upload("oven.png", 7));
     window.show("#/library", ".media-tile");

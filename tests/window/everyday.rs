@@ -1,0 +1,136 @@
+//! Closing dialogs, typing dates, finding old posts and working in a small window, in the sample business.
+
+use serde_json::json;
+use testkit::until;
+use testkit::window::{Window, key};
+
+use crate::desk::{Desk, PATIENCE};
+
+const CLOSED: &str = "!document.querySelector('dialog[open]')";
+
+fn holds(window: &Window, condition: &str) {
+    let code = format!(
+        "const all = selector => [...document.querySelectorAll(selector)], box = one => one.getBoundingClientRect(); return {condition}"
+    );
+    until(condition, PATIENCE, || (window.script(&code, &[]) == true).then_some(()));
+}
+
+fn sample(desk: &Desk) -> Window {
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.resize(1440, 900);
+    window.call("finish_welcome", &json!({}));
+    window.call("open_sample", &json!({}));
+    window.see("Guji is here");
+    window
+}
+
+#[test]
+fn escape_and_the_cross_ask_before_edits_are_lost() {
+    let Some(desk) = Desk::new() else { return };
+    let window = &sample(&desk);
+    window.show("#/calendar", ".day .ev");
+    window.press(&["e"]);
+    window.find("//*[@id='entry-title']").write("Fair");
+    window.find("//*[@id='entry-from']").click();
+    window.type_keys("3/4/2099");
+    holds(window, "all('#entry-from')[0].value == '3/4/2099' && all('.date-hint').length == 1");
+    window.shot("date-hint");
+    window.press(&[key::CONTROL, "a"]);
+    window.type_keys("3.4.2099");
+    window.press(&[key::UP]);
+    window.press(&[key::TAB]);
+    holds(window, "document.activeElement.id == 'entry-to' && all('#entry-from')[0].value == '4 Apr 2099'");
+    window.press(&[key::ESCAPE]);
+    holds(window, "document.activeElement.id == 'dialog-keep'");
+    window.shot("close-warning");
+    window.press(&[key::ESCAPE]);
+    holds(window, "document.activeElement.id == 'entry-to' && all('#entry-title')[0].value == 'Fair'");
+    window.find("//dialog[@open]//header/button").click();
+    window.button("Close anyway").click();
+    holds(window, CLOSED);
+
+    window.show("#/approvals", "#approve");
+    window.button("Request changes").click();
+    window.find("//dialog[@open]//textarea").write("Shorter");
+    window.press(&[key::ESCAPE]);
+    window.button("Close anyway").click();
+    holds(window, CLOSED);
+
+    window.command("backup");
+    window.see("keeps the last five copies");
+    window.shot("backups");
+    window.press(&[key::ESCAPE]);
+    window.show("#/ideas", ".idea");
+    window.button("Plan my week").click();
+    window.find("//*[@id='plan-persona']");
+    window.press(&[key::ESCAPE]);
+    holds(window, CLOSED);
+}
+
+#[test]
+fn a_post_made_elsewhere_is_found_and_duplicated() {
+    let Some(desk) = Desk::new() else { return };
+    let window = &sample(&desk);
+    window.show("#/insights", ".ranked-posts .post-thumb");
+    window.script("document.querySelector('.ranked-posts').scrollIntoView()", &[]);
+    window.shot("best-posts");
+    window.press(&["2"]);
+    window.find("//*[@id='insights-search']");
+    window.press(&["/"]);
+    window.type_keys("our guides place");
+    holds(
+        window,
+        "all('.post-cell').length > 0 && all('.post-cell').every(row => row.innerText.includes('brew guides'))",
+    );
+    window.shot("insights-search");
+    window.type_keys("xq");
+    window.see("No post with figures matches");
+
+    window.show("#/calendar", ".day .ev");
+    for _ in 0..2 {
+        window.command("Previous month");
+    }
+    for (view, selector) in [("Month", ".day"), ("Week", ".hour"), ("List", ".list-line")] {
+        window.button(view).click();
+        holds(window, &format!("all('{selector} .external').length > 0"));
+        window.shot(&format!("external-{view}"));
+    }
+
+    window.ask_the_palette("our brew guides place");
+    window.find("//*[@aria-label='Posted outside Sendoff']/*[@aria-selected='true']");
+    window.shot("palette-external");
+    window.press(&[key::ENTER]);
+    let duplicate = window.button("Duplicate this post");
+    window.shot("result");
+    duplicate.click();
+    holds(window, "all('textarea').some(field => field.value.startsWith('All our brew guides'))");
+    holds(window, CLOSED);
+}
+
+#[test]
+fn what_matters_is_in_sight_in_a_large_and_a_small_window() {
+    let Some(desk) = Desk::new() else { return };
+    let window = &sample(&desk);
+    let found = window.call("find_posts", &json!({ "text": "On pricing", "limit": 1 }));
+    for (width, height) in [(1440, 900), (900, 650)] {
+        window.resize(width, height);
+        window.show("#/approvals", ".approval-text");
+        window.shot(&format!("approvals-{width}"));
+        holds(window, "box(all('.approval-text')[0]).bottom < innerHeight");
+        window.show("#/calendar", ".day .ev");
+        window.shot(&format!("month-{width}"));
+        holds(
+            window,
+            "all('.ev-nets').every(icons => box(icons).width > 8 && box(icons).right <= box(icons.parentNode).right)",
+        );
+        holds(
+            window,
+            "all('.day:has(.free):not(:has(.failed, .changes_requested))').every(day => \
+            [...day.querySelectorAll('time')].every((time, at, times) => !at || times[at - 1].textContent <= time.textContent))",
+        );
+        window.show(&format!("#/compose/{}", found[0]["line"]["post"].as_str().unwrap()), ".approval");
+        window.shot(&format!("published-{width}"));
+        holds(window, "all('.decisions button').length == 0");
+    }
+}

@@ -1,0 +1,50 @@
+//! Posts that were made outside Sendoff. They open their results, and can't be moved or selected.
+
+use contract::analytics::ExternalPost;
+use domain::post::PostStatus;
+use yew::prelude::*;
+
+use crate::components::{Glyph, Icon, Status, logos, network_icons};
+use crate::frame::context::{OpenResult, use_clock};
+
+#[derive(Properties, PartialEq)]
+pub struct ExternalProps {
+    pub post: ExternalPost,
+    /// Its height in a month or a week. Without it, it is a row of a list.
+    #[prop_or_default]
+    pub lines: Option<u8>,
+}
+
+#[component]
+pub fn External(props: &ExternalProps) -> Html {
+    let clock = use_clock();
+    let (t, post, id) = (&clock.texts.frame, &props.post, props.post.id);
+    let OpenResult(open) = use_context().unwrap_or_default();
+    let onclick = open.reform(move |_: MouseEvent| id);
+    let time = if post.has_time { clock.time(post.published_at) } else { String::new() };
+    let title = if post.title.is_empty() { post.network.name() } else { post.title.as_str() };
+    let about = if post.deleted { format!("{} · {}", t.external, t.external_deleted) } else { t.external.to_owned() };
+    let Some(lines) = props.lines else {
+        return html! {
+            <li class="post-row">
+                <button type="button" class="post-link external" {onclick}>
+                    <span class="post-time sm"><time>{ time }</time></span>
+                    <span class="grow">
+                        <bdi class="post-title cut">{ title }</bdi>
+                        <span class="post-meta sm muted cut">{ about }{ network_icons(&[post.network]) }</span>
+                    </span>
+                    <Status status={PostStatus::Published} />
+                </button>
+            </li>
+        };
+    };
+    let class = classes!("ev", "published", "external", (lines > 1).then_some("tall"), (lines > 2).then_some("wraps"));
+    html! {
+        <button type="button" {class} tabindex="-1" title={format!("{title}\n{} · {about}", post.network.name())} {onclick}>
+            <Glyph icon={if post.deleted { Icon::Trash } else { Icon::Link }} />
+            <time>{ time }</time>
+            if lines > 1 { <span class="ev-nets logos" aria-hidden="true" data-logos={logos(&[post.network])} /> }
+            <bdi class={classes!("ev-title", (lines < 3).then_some("cut"))}>{ title }</bdi>
+        </button>
+    }
+}
