@@ -105,11 +105,14 @@ impl Look<'_> {
         window.button("Sign in").click();
         window.find("//*[contains(@class, 'field-error')]");
         self.at("signing in with nothing typed");
+        // without a server, the handle would be looked up at Bluesky
+        let forbidden = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        window.set("connect-server", &format!("https://{}", forbidden.local_addr().unwrap()));
         window.field("Handle").write("ada.example.invalid");
         window.find("//input[@id='connect-password']").write("abcd-efgh-ijkl-mnop");
         window.button("Sign in").click();
         window.find("//dialog[@open]//*[contains(@class, 'notice')]");
-        self.at("signing in at a server that is not there");
+        self.at("signing in at a server that is not allowed");
         window.find("//dialog[@open]//button[@aria-label='Close']").click();
     }
 

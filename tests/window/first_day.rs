@@ -127,11 +127,14 @@ struct Words {
 
 /// How Bluesky shows the link, which its facet has whole.
 const SHORT: &str = "example.org/bøker?utgave...";
+/// The editor fetches a preview of the first link, so that one stays on this machine. Mastodon counts it as plain text.
+const LOCAL: &str = "https://127.0.0.1/a";
+const LOCAL_SHORT: &str = "127.0.0.1/a";
 
 impl Words {
     fn new() -> Self {
         let link = format!("https://example.org/bøker?utgave=ny&n={}", testkit::people::unique());
-        Self { text: format!("Grüße aus Oslo 🇳🇴 👩‍👩‍👧 – mehr: {link} #Bücher"), link }
+        Self { text: format!("Grüße aus Oslo 🇳🇴 👩‍👩‍👧 – mehr: {LOCAL} {link} #Bücher"), link }
     }
 
     /// What a person calls letters: the flag is two code points, the family five.
@@ -140,7 +143,7 @@ impl Words {
     }
 
     fn on_bluesky(&self) -> String {
-        self.text.replace(&self.link, SHORT)
+        self.text.replace(&self.link, SHORT).replace(LOCAL, LOCAL_SHORT)
     }
 
     fn facet(&self, part: &str, kind: &str, name: &str, value: &str) -> Value {
@@ -161,7 +164,8 @@ impl Words {
         let plain: Vec<_> =
             facets.iter().map(|facet| json!({ "index": facet["index"], "features": facet["features"] })).collect();
         let link = self.facet(SHORT, "link", "uri", &self.link);
-        assert_eq!(plain, [link, self.facet("#Bücher", "tag", "tag", "Bücher")]);
+        let local = self.facet(LOCAL_SHORT, "link", "uri", LOCAL);
+        assert_eq!(plain, [local, link, self.facet("#Bücher", "tag", "tag", "Bücher")]);
     }
 
     fn is_on_mastodon(&self, mastodon: &Mastodon) {
@@ -206,7 +210,7 @@ fn type_in(window: &Window, field: &Element<'_>, text: &str) {
 /// A link counts as Bluesky shows it, and as 23 letters on Mastodon, whatever its length.
 fn counts(window: &Window, words: &Words) {
     let without = words.letters() - words.link.chars().count();
-    window.see(&format!("{} / 300", without + SHORT.chars().count()));
+    window.see(&format!("{} / 300", without + SHORT.chars().count() - "https://".len()));
     window.see(&format!("{} / 500", without + 23));
 }
 

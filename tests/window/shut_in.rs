@@ -206,7 +206,7 @@ fn what_others_wrote_is_only_ever_text() {
     window.call("save_persona", &json!({ "persona": null, "text": persona }));
     let mut posts = Vec::new();
     for name in NAMES {
-        let text = format!("{name} https://example.org/?q={name} @{name} #{name}");
+        let text = format!("{name} https://127.0.0.1/?q={name} @{name} #{name}");
         let part = json!({ "text": text, "images": [] });
         let base = json!({ "parts": [part, part], "content_warning": name, "visibility": "public" });
         let targets = json!([{ "account": account, "variant": null }]);
