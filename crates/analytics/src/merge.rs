@@ -98,6 +98,8 @@ pub fn demographics(stored: &[Demographic], new: &[Demographic]) -> Vec<Demograp
     let kept = stored.iter().filter(|old| all.iter().all(|group| group.dimension != old.dimension));
     let kept: Vec<Demographic> = kept.cloned().collect();
     all.extend(kept);
+    // a long list of cities must not push out the age groups
+    all.sort_by(|one, other| other.share.total_cmp(&one.share));
     all.truncate(Demographic::GROUPS_MAX);
     all.sort_by(|one, other| one.dimension.cmp(&other.dimension).then(other.share.total_cmp(&one.share)));
     all

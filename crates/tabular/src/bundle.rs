@@ -5,7 +5,7 @@ use std::io::{Cursor, Read};
 use zip::ZipArchive;
 
 use crate::workbook::damaged;
-use crate::{BYTES_MAX, Book, Error, Sheet, delimited, read};
+use crate::{BYTES_MAX, Book, Error, Row, Sheet, decode, delimited, read};
 
 /// Tables in one archive.
 const FILES_MAX: usize = 32;
@@ -15,14 +15,12 @@ const FILES_MAX: usize = 32;
 /// # Errors
 /// As [`read`]. The size limit holds for all files together.
 pub fn read_bundle(bytes: &[u8], encoding: Option<&str>) -> Result<Book, Error> {
-    let mut book = match read(bytes, encoding) {
+    match read_unwrapped(bytes, encoding) {
         Err(error @ Error::NotASpreadsheet { kind: Some("zip") }) => {
-            Some(unzip(bytes, encoding)?).filter(|book| !book.sheets.is_empty()).ok_or(error)?
+            Some(unzip(bytes, encoding)?).filter(|book| !book.sheets.is_empty()).ok_or(error)
         }
-        other => other?,
-    };
-    book.sheets.iter_mut().for_each(split_single_column);
-    Ok(book)
+        other => other,
+    }
 }
 
 fn unzip(bytes: &[u8], encoding: Option<&str>) -> Result<Book, Error> {
@@ -43,7 +41,7 @@ fn unzip(bytes: &[u8], encoding: Option<&str>) -> Result<Book, Error> {
         if content.len() > room || all.sheets.len() >= FILES_MAX {
             return Err(Error::TooLarge);
         }
-        let book = match read(&content, encoding) {
+        let book = match read_unwrapped(&content, encoding) {
             Err(Error::Empty) => Book { sheets: vec![Sheet::default()], charset: None },
             other => other?,
         };
@@ -61,11 +59,38 @@ fn unzip(bytes: &[u8], encoding: Option<&str>) -> Result<Book, Error> {
 }
 
 /// Where Excel expects semicolons, it opens a file with commas as one column, and saves it that way.
-fn split_single_column(sheet: &mut Sheet) {
-    if sheet.rows.iter().all(|row| row.width() == 1) && sheet.rows.iter().take(3).any(|row| row.get(0).contains(',')) {
-        let lines: Vec<&str> = sheet.rows.iter().map(|row| row.get(0)).collect();
-        if let Ok(split) = delimited::read(&lines.join("\n")) {
+fn read_unwrapped(bytes: &[u8], encoding: Option<&str>) -> Result<Book, Error> {
+    let mut book = read(bytes, encoding)?;
+    for sheet in book.sheets.iter_mut().filter(|sheet| is_wrapped(sheet)) {
+        let split = if book.charset.is_some() {
+            // the further lines of a text aren't quoted, so the first reading split them at their commas
+            let (text, _) = decode::decode(bytes, encoding)?;
+            delimited::read(&format!("sep=;\n{text}")).and_then(|saved| split_lines(&saved))
+        } else {
+            split_lines(sheet)
+        };
+        if let Ok(split) = split {
             sheet.rows = split.rows;
         }
     }
+    Ok(book)
+}
+
+/// One of the first cells has more fields than any row has cells.
+fn is_wrapped(sheet: &Sheet) -> bool {
+    let widest = sheet.rows.iter().map(Row::width).max().unwrap_or(0);
+    let mut head = sheet.rows.iter().take(3).take_while(|row| row.width() == 1);
+    // a title has spaces after its commas
+    head.any(|row| row.get(0).split(',').filter(|field| !field.starts_with(' ')).count() > widest)
+}
+
+fn split_lines(saved: &Sheet) -> Result<Sheet, Error> {
+    let (mut text, mut last) = (String::new(), None);
+    for row in &saved.rows {
+        // a blank line may be part of a text
+        let breaks = last.replace(row.line).map_or(0, |last| row.line.saturating_sub(last).clamp(1, 10));
+        text.extend((0..breaks).map(|_| '\n'));
+        text.push_str(&row.cells().collect::<Vec<_>>().join("; "));
+    }
+    delimited::read(&text)
 }

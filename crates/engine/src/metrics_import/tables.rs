@@ -137,7 +137,8 @@ fn headers(sheet: &Sheet) -> Vec<usize> {
         let (title, first) = (title(sheet, at), term(row.get(0)));
         let known = row.cells().map(term).filter(|term| !term.is_empty()).count();
         let next = sheet.rows.get(at + 1);
-        let lists_groups = is_dimension(term(title)) && next.is_some_and(|next| next.cells().any(is_number));
+        let lists_groups = is_dimension(term(title))
+            && next.is_some_and(|next| next.cells().any(|cell| cell.starts_with(char::is_numeric) || is_number(cell)));
         let is_titled = !title.is_empty() && row.filled() > 1 && is_one_of(first, "date age");
         // Meta's lists of pages or formats: a row of names and a row of numbers
         let is_list = !title.is_empty() && !found.is_empty() && next.is_some_and(|next| next.cells().all(is_number));
@@ -177,33 +178,37 @@ fn table<'a>(sheet: &'a Sheet, title: &'a str, header: &'a Row, rows: &'a [Row],
     let is_footnote = |row: &Row| row.width() == 1 && row.get(0).contains(' ') && !dates::looks_like_date(row.get(0));
     while rows.pop_if(|row| is_footnote(row)).is_some() {}
     let is_total = |row: &Row| {
-        let label = row.cells().find(|cell| !cell.is_empty()).unwrap_or_default();
+        let label = row.cells().find(|cell| cell.contains(char::is_alphabetic)).unwrap_or_default();
         term(label) == "total" && !row.cells().any(dates::looks_like_date)
     };
-    let total = match rows.first() {
-        Some(first) if is_total(first) => Some(rows.remove(0)),
-        _ => rows.pop_if(|last| is_total(last)),
-    };
+    let below = rows.pop_if(|last| is_total(last));
+    let total = rows.first().is_some_and(|first| is_total(first)).then(|| rows.remove(0)).or(below);
     let column = |at: &usize| {
         let values = rows.iter().map(|row| row.get(*at)).filter(|value| !super::cells::is_missing(value));
         let name = header.get(*at);
         Column { at: *at, name, term: term(name), field: None, values: values.take(20).collect() }
     };
     let mut columns: Vec<Column<'a>> = part.iter().map(column).collect();
-    let mut is_meta_daily = false;
+    let is_meta_daily = !title.is_empty() && name_by_title(&mut columns, title);
+    Table { sheet, title, header, rows, total, columns, is_meta_daily, is_of_other_network: false }
+}
+
+/// Names the columns of one of Meta's daily tables. Returns whether it is one.
+fn name_by_title<'a>(columns: &mut [Column<'a>], title: &'a str) -> bool {
     // older files have a name instead of "Primary", sometimes another figure's
-    if let [date, figure] = columns.as_mut_slice()
-        && !title.is_empty()
+    if let [date, figure] = &mut *columns
         && (figure.term == "primary"
             || (super::exports::network_in(title).is_some() && date.mostly(|day| day.contains("T0"))))
     {
-        (date.term, figure.name, is_meta_daily) = ("date", title, true);
-        figure.term = match term_of_title(title) {
-            "followers" | "subscribers" => "follows",
-            // those of the page, not of its posts
-            "likes" => "",
-            other => other,
-        };
+        (date.term, figure.term) = ("date", "primary");
     }
-    Table { sheet, title, header, rows, total, columns, is_meta_daily, is_of_other_network: false }
+    let Some(figure) = columns.iter_mut().find(|column| column.term == "primary") else { return false };
+    figure.name = title;
+    figure.term = match term_of_title(title) {
+        "followers" | "subscribers" => "follows",
+        // those of the page, not of its posts
+        "likes" => "",
+        other => other,
+    };
+    true
 }

@@ -31,6 +31,13 @@ fn an_archive_gives_its_tables_within_the_limits() {
 fn lines_that_excel_saved_as_one_column_are_split() {
     let book = read_bundle(b"\"Text,Views\"\n\"\"\"Rye, fresh\"\",12\"\n", None).unwrap();
     assert_eq!(book.sheets[0].rows[1].cells().collect::<Vec<_>>(), ["Rye, fresh", "12"]);
+
+    let paragraphs = b"\"ID,\"\"Post text\"\",Views\"\n\"7,\"\"Rye\"\n\nOnly 2,50 today\n\"#bread\"\",12\"\n";
+    let book = read_bundle(paragraphs, None).unwrap();
+    assert_eq!(book.sheets[0].rows[1].cells().collect::<Vec<_>>(), ["7", "Rye\n\nOnly 2,50 today\n#bread", "12"]);
+
+    let titled = b"Views, March 17, 2025\nDate;Views\n2025-03-17;4\n2025-03-18;5\n";
+    assert_eq!(read_bundle(titled, None), tabular::read(titled, None));
 }
 
 proptest! {

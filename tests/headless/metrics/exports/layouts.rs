@@ -241,3 +241,26 @@ fn a_date_column_with_an_unknown_name_is_suggested() {
     bakery.import(json!({ "table": table, "accept_suggestions": true }));
     assert_eq!(bakery.post("published_at figures/views"), json!(["2025-03-19T06:30:00Z", 1_500]));
 }
+
+#[test]
+fn exports_that_were_edited_in_a_spreadsheet_are_read() {
+    let bakery = Bakery::on("facebook");
+    let totals = bakery.table("Views,Date\n9,Total\n4,2025-03-17\n5,2025-03-18\n18,Sum");
+    assert_eq!(pick(&totals, "skipped days/new"), json!([0, 2]));
+    bakery.table("Views;;\nPrimary;Date;Notes\n30;2025-03-19T00:00:00;market day");
+    assert_eq!(bakery.totals("activity/views"), json!([39]));
+
+    // Excel took 3.5 and 1.2 for dates
+    let audience =
+        bakery.table("Age & gender;;\n;Women;Men\n18-24;03. Mai;01. Feb\n;;\nTop countries;;\nNorway;Sweden;\n90;10;");
+    assert_eq!(pick(&audience, "skipped problems/0/value demographics/new"), json!([2, "03. Mai", 2]));
+}
+
+#[test]
+fn long_breakdowns_leave_room_for_the_large_groups_of_others() {
+    let bakery = Bakery::on("youtube");
+    bakery.table("Viewer gender,Views (%)\nFemale,60\nMale,40");
+    let rows: Vec<String> = (0..1_000).map(|number| format!("Town {number},1")).collect();
+    bakery.table(&format!("City name,Views\n{}", rows.join("\n")));
+    assert_eq!(bakery.groups("gender"), json!([["Female", 0.6], ["Male", 0.4]]));
+}
