@@ -138,6 +138,7 @@ fn a_new_user_gets_from_a_home_page_to_a_post() {
     window.shot("rules-home-page");
     window.button("Use this feed").click();
     window.see("would have made 1 post from 1 item.");
+    window.see("There’s no queue. A post made now");
     window.shot("rules-dry-run");
     window.find("//*[@id='save-rule']").click();
     window.see("It was already there when the rule was switched on.");
@@ -173,6 +174,13 @@ fn a_new_user_gets_from_a_home_page_to_a_post() {
     window.button("Cancel").click();
     window.button("Edit").click();
     window.find("//*[@id='rule-name']").write(" 2");
+    // a queue is made without leaving the edited rule
+    window.find("//dialog[@open]//button[contains(., 'Create a queue')]").click();
+    window.find("//*[@id='queue-name']").write("Blog");
+    window.find("//*[@id='save-queue']").click();
+    until("the rule has a queue", PATIENCE, || {
+        window.look_for("//button[@id='save-queue' or contains(., 'Create a queue')]").is_none().then_some(())
+    });
     window.press(&[key::ESCAPE]);
     window.button("Keep open");
     window.shot("rules-escape");

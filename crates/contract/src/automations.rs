@@ -121,8 +121,6 @@ pub enum Trouble {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         feed: Option<String>,
     },
-    /// It is switched on, and has a problem that blocks it.
-    Setup { sentence: String },
     /// So many items are new at once that it waits for a decision (`check_automation`).
     Flood { items: u32 },
     /// Its last runs failed.
@@ -378,6 +376,16 @@ pub struct Inbox {
     /// Items of the last week that stopped or failed, and can be run again.
     #[serde(default)]
     pub stopped: Vec<RunView>,
+    /// Rules that are switched on, but can't work.
+    #[serde(default)]
+    pub blocked: Vec<BlockedRule>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BlockedRule {
+    pub automation: DocumentId,
+    pub rule: String,
+    pub problem: RuleProblem,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

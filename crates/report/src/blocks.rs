@@ -17,6 +17,8 @@ const LOGO: (f32, f32) = (130.0, 52.0);
 const PLOT_HEIGHT: f32 = 124.0;
 const CHART_HEIGHT: f32 = PLOT_HEIGHT + 20.0;
 const FIGURES_PER_ROW: usize = 4;
+/// As a share of the font size.
+const PARAGRAPH_GAP: f32 = 0.6;
 const PARAGRAPH_LINES_MAX: usize = 200;
 
 pub fn lay_out(report: &Report, fonts: &mut Fonts) -> Vec<Page> {
@@ -24,7 +26,7 @@ pub fn lay_out(report: &Report, fonts: &mut Fonts) -> Vec<Page> {
     title(&mut pages, fonts, report);
     for (at, block) in report.blocks.iter().enumerate() {
         match block {
-            Block::Heading(title) => heading(&mut pages, fonts, title, report.blocks.get(at + 1)),
+            Block::Heading(title) => heading(&mut pages, fonts, title, report.blocks.get(at + 1..).unwrap_or_default()),
             Block::Paragraph(text) => paragraph(&mut pages, fonts, text, BODY),
             Block::Note(text) => paragraph(&mut pages, fonts, text, SMALL),
             Block::KeyFigures(figures) => {
@@ -67,11 +69,12 @@ fn frame(page: &mut Page, fonts: &mut Fonts, report: &Report, number: &str) {
     page.push(Item::Text { x: width - MARGIN - number.width, y, line: number });
 }
 
-fn heading(pages: &mut Pages, fonts: &mut Fonts, title: &str, next: Option<&Block>) {
+fn heading(pages: &mut Pages, fonts: &mut Fonts, title: &str, next: &[Block]) {
     let lines = wrap(fonts, title, HEADING, pages.width, 2);
-    let start_of_next = match next {
+    let start_of_next = match next.first() {
         Some(Block::Chart(_)) => CHART_HEIGHT,
         Some(Block::Table(data)) => table::Layout::new(fonts, data, pages.width).start_height(),
+        Some(Block::Note(_)) => notes_height(fonts, next, pages.width),
         _ => 100.0,
     };
     pages.y += GAP;
@@ -80,13 +83,20 @@ fn heading(pages: &mut Pages, fonts: &mut Fonts, title: &str, next: Option<&Bloc
     pages.y = pages.put_lines(MARGIN, pages.y, lines) + GAP * 0.6;
 }
 
+/// The height of the notes at the start of `blocks`, which stay on one page with their heading.
+fn notes_height(fonts: &mut Fonts, blocks: &[Block], width: f32) -> f32 {
+    let notes = blocks.iter().map_while(|block| if let Block::Note(text) = block { Some(text) } else { None });
+    let parts = notes.flat_map(|text| text.lines());
+    parts.map(|part| height(&wrap(fonts, part, SMALL, width, PARAGRAPH_LINES_MAX)) + SMALL.size * PARAGRAPH_GAP).sum()
+}
+
 fn paragraph(pages: &mut Pages, fonts: &mut Fonts, text: &str, style: Style) {
     for part in text.lines().filter(|part| !part.trim().is_empty()) {
         for line in wrap(fonts, part, style, pages.width, PARAGRAPH_LINES_MAX) {
             pages.make_room(style.line_height());
             pages.y = pages.put_lines(MARGIN, pages.y, vec![line]);
         }
-        pages.y += style.size * 0.6;
+        pages.y += style.size * PARAGRAPH_GAP;
     }
 }
 

@@ -72,6 +72,18 @@ fn a_table_stays_with_its_heading_and_leaves_no_stray_rows() {
 }
 
 #[test]
+fn notes_stay_on_one_page_with_their_heading() {
+    for rows in (14..26).step_by(3) {
+        let mut report = with_posts((0..rows).map(|_| "Loaf".to_owned()));
+        report.blocks.push(Block::Heading("Definitions".to_owned()));
+        report.blocks.extend((0..15).map(|_| Block::Note("Term".to_owned())));
+        let read = text_of(&report::pdf(&report).unwrap());
+        let page = read.split('\u{c}').find(|page| page.contains("Definitions")).unwrap();
+        assert_eq!(page.matches("Term").count(), 15, "{read}");
+    }
+}
+
+#[test]
 fn a_long_text_is_cut_after_three_lines() {
     for long in ["rye ".repeat(2_000), "r".repeat(8_000)] {
         let read = text_of(&report::pdf(&with_posts([long])).unwrap());

@@ -41,7 +41,8 @@ fn an_article_for_a_persona_without_an_account_is_not_lost() {
     let Some((ada, mut blog, persona, account)) = begin("prepare") else { return };
     set_accounts(&ada, &persona, &[]);
     let rule = ada.rule(blog_rule(&persona, &blog.url()));
-    assert_eq!(ada.inbox()["troubles"][0]["trouble"]["kind"], "setup");
+    assert_eq!(ada.inbox()["blocked"][0]["problem"]["kind"], "no_accounts");
+    assert_eq!(ada.view(&rule)["trouble"], Value::Null, "callers of 0.2.0 know every kind of trouble");
     predicts(&ada, &mut blog, &rule, "Rye", "stopped/no_accounts");
     let dry = predicts(&ada, &mut blog, &rule, "Oat", "stopped/no_accounts");
     assert_eq!(json!([dry["posts"], dry["problems"][0]["kind"]]), json!([0, "no_accounts"]));
@@ -57,7 +58,7 @@ fn an_article_for_a_persona_without_an_account_is_not_lost() {
     assert_eq!(ada.check(&rule)["problems"][0]["kind"], "no_queue");
     assert_eq!((ada.fate(&rule, "Oat").as_str(), ada.post_count()), ("prepared/level_prepare", 2));
     let inbox = ada.inbox();
-    assert_eq!(json!([inbox["troubles"], inbox["stopped"], inbox["posts"][0]["no_queue"]]), json!([[], [], true]));
+    assert_eq!(json!([inbox["blocked"], inbox["stopped"], inbox["posts"][0]["no_queue"]]), json!([[], [], true]));
 
     let time = (testkit::scripted::now() + 9 * super::HOUR).strftime("%H:%M:00").to_string();
     let slots = [json!({ "time": time, "days": ["MO"] })];
@@ -141,7 +142,7 @@ fn a_forbidden_webhook_and_a_best_time_without_a_queue_are_named_beforehand() {
     assert_eq!([&problems[0]["kind"], &problems[1]["kind"]], ["private_webhook", "no_queue"]);
     ada.allows(&format!("127.0.0.1/32:{port}"));
     assert_eq!(ada.retries(&rule, "Rye")["outcome"], "prepared");
-    assert_eq!(ada.view(&rule)["trouble"], Value::Null);
+    assert_eq!(ada.inbox()["blocked"], json!([]));
 }
 
 on_both!(a_run_names_the_computer_that_it_waits_for_and_resumes_at_its_step, |server| {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::automations::{
-    GetAutomationInbox, Inbox, InboxNotice, InboxPost, InboxTrouble, ListAutomationRuns, RunView, Trouble,
+    BlockedRule, GetAutomationInbox, Inbox, InboxNotice, InboxPost, InboxTrouble, ListAutomationRuns, RunView, Trouble,
 };
 use domain::automation::{Outcome, Run, Step, Timing, Why};
 use domain::id::{DocumentId, PostId};
@@ -187,6 +187,9 @@ impl Handle<GetAutomationInbox> for Call {
         let stopped = lines(engine, &rules, stopped).await?;
         inbox.stopped = stopped.into_iter().filter(|line| line.can_retry).take(INBOX_STOPPED).collect();
         for view in views::views(engine, rules).await?.into_iter().filter(|view| view.text.enabled) {
+            if let Some(problem) = view.problems.into_iter().find(|problem| problem.blocks) {
+                inbox.blocked.push(BlockedRule { automation: view.id, rule: view.text.name.clone(), problem });
+            }
             match view.trouble {
                 Some(Trouble::Check { failures, feed: None, .. } | Trouble::Runs { failures, .. })
                     if failures < REPEATED => {}

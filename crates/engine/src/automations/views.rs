@@ -42,8 +42,7 @@ fn failing(run: &Run) -> Option<Trouble> {
     let is_stuck = run.open && matches!(run.why, Why::Error | Why::Waits) && !run.detail.is_empty();
     // a step that ended its run, or can't be done here, won't get better by itself
     let failures = if run.open && run.why == Why::Error { run.attempts } else { super::run::ATTEMPTS };
-    let is_lost = run.outcome == Outcome::Stopped && matches!(run.why, Why::NoAccounts | Why::Expired);
-    (run.outcome == Outcome::Failed || is_stuck || is_lost).then_some(Trouble::Runs { sentence, failures })
+    (run.outcome == Outcome::Failed || is_stuck).then_some(Trouble::Runs { sentence, failures })
 }
 
 pub(super) async fn views(engine: &Engine, rules: Vec<Rule>) -> Result<Vec<AutomationView>, ApiError> {
@@ -63,10 +62,7 @@ pub(super) async fn views(engine: &Engine, rules: Vec<Rule>) -> Result<Vec<Autom
         let lacks_url =
             is_active && rule.state.owner == engine.person && outside::lacks_url(engine, &rule.text).await?;
         let problems = Box::pin(problems::find(engine, &rule.text, rule.level, runs_here)).await?;
-        let blocking = problems.iter().find(|problem| problem.blocks && rule.text.enabled);
-        let setup = blocking.map(|problem| Trouble::Setup { sentence: problem.sentence.clone() });
-        let trouble =
-            check.trouble.or(setup).or_else(|| run.and_then(failing)).or(lacks_url.then_some(Trouble::WebhookMissing));
+        let trouble = check.trouble.or_else(|| run.and_then(failing)).or(lacks_url.then_some(Trouble::WebhookMissing));
         let owner = engine.name_of(rule.state.owner).await?.unwrap_or_default();
         views.push(AutomationView {
             id: rule.id,

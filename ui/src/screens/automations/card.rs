@@ -168,6 +168,7 @@ pub fn RuleCard(props: &Props) -> Html {
         let rule = rule.clone();
         items.push(MenuItem::new(texts.frame.delete, move || delete(&rule, &toaster, say)).icon(Icon::Trash).danger());
     }
+    let is_blocked = rule.problems.iter().any(|problem| problem.blocks);
     let actions = html! {
         if let Some(onclick) = take_feed {
             <Button {onclick}>{ say.t("Use this feed", "Feed dieser Seite verwenden") }</Button>
@@ -191,7 +192,7 @@ pub fn RuleCard(props: &Props) -> Html {
                     aria-label={name.clone()} disabled={!props.may} onclick={toggle}><span></span></button>
             </div>
             { sentence(&rule.text, &props.names, texts) }
-            if let Some(trouble) = rule.trouble.as_ref().filter(|trouble| !matches!(trouble, Trouble::Setup { .. })) {
+            if let Some(trouble) = rule.trouble.as_ref().filter(|trouble| !(is_blocked && matches!(trouble, Trouble::Runs { .. }))) {
                 <Notice tone={NoticeTone::Warn} {actions}>{ say.trouble(trouble) }</Notice>
             }
             if !rule.problems.is_empty() { <Problems rule={rule.text.clone()} problems={rule.problems.clone()} {onlevel} {onqueue} /> }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use contract::automations::{DryRun, DryRunAutomation, RuleProblem};
+use contract::automations::{DryRun, DryRunAutomation, ProblemKind, RuleProblem};
 use contract::{ApiError, Code};
 use domain::automation::Outcome;
 use wasm_bindgen_futures::spawn_local;
@@ -49,7 +49,7 @@ fn feed_error(error: &ApiError, props: &Props, retry: &Callback<()>, say: Say) -
         <Notice tone={NoticeTone::Bad} {actions}>
             <p><b>{ heading }</b></p>
             <p class="rule-run-title">{ &error.message }</p>
-            if props.unsaved { <p>{ say.t("The rule isn’t saved yet. Save again to keep this URL.", "Die Regel ist noch nicht gespeichert. Speichern Sie erneut, um diese URL zu behalten.") }</p> }
+            if props.unsaved { <p>{ say.t("The rule isn’t saved yet. To keep the URL that you entered, save again.", "Die Regel ist noch nicht gespeichert. Speichern Sie erneut, um die eingegebene URL zu behalten.") }</p> }
         </Notice>
     }
 }
@@ -124,7 +124,12 @@ pub fn DryRunResult(props: &Props) -> Html {
         <div class="stack dry-run">
             <p role="status"><b>{ summary }</b></p>
             if let Some(time) = result.next_time.map(|at| clock.moment(at)) {
-                <p class="sm muted">{ say.t(format!("A post made now would get this time: {time}."), format!("Ein Beitrag bekäme jetzt diese Zeit: {time}.")) }</p>
+                <p class="sm muted">
+                    if props.problems.iter().flatten().any(|problem| problem.kind == ProblemKind::NoQueue) {
+                        { say.t("There’s no queue. ", "Es gibt keine Warteschlange. ") }
+                    }
+                    { say.t(format!("A post made now would get this time: {time}."), format!("Ein Beitrag bekäme jetzt diese Zeit: {time}.")) }
+                </p>
             }
             { for result.problems.iter().filter(|_| props.problems.is_none()).map(|problem| html! {
                 <Notice tone={if problem.blocks { NoticeTone::Warn } else { NoticeTone::Info }}>{ problem.sentence.clone() }</Notice>

@@ -23,7 +23,12 @@ pub fn AutomationsToday() -> Html {
     let inbox = use_query(GetAutomationInbox {}).data.unwrap_or_default();
     let may = use_may(domain::team::Permission::Write);
     let all = use_state_eq(|| false);
-    if inbox.posts.is_empty() && inbox.troubles.is_empty() && inbox.notices.is_empty() && inbox.stopped.is_empty() {
+    if inbox.posts.is_empty()
+        && inbox.troubles.is_empty()
+        && inbox.notices.is_empty()
+        && inbox.stopped.is_empty()
+        && inbox.blocked.is_empty()
+    {
         return Html::default();
     }
     let stopped = inbox.stopped.iter().map(|run| {
@@ -36,11 +41,17 @@ pub fn AutomationsToday() -> Html {
         }
     });
     let is_listed = |one: &InboxTrouble| {
-        matches!(one.trouble, Trouble::Runs { .. }) && inbox.stopped.iter().any(|run| run.automation == one.automation)
+        matches!(one.trouble, Trouble::Runs { .. })
+            && (inbox.stopped.iter().any(|run| run.automation == one.automation)
+                || inbox.blocked.iter().any(|rule| rule.automation == one.automation))
     };
-    let troubles = inbox.troubles.iter().filter(|one| !is_listed(one)).map(|one| {
-        let actions = html! { <To route={Route::Automations} class="btn">{ say.t("Open rules", "Regeln öffnen") }</To> };
-        html! { <Notice tone={NoticeTone::Warn} {actions}><b><bdi>{ &one.rule }</bdi>{ ": " }</b>{ say.trouble(&one.trouble) }</Notice> }
+    let troubles =
+        inbox.troubles.iter().filter(|one| !is_listed(one)).map(|one| (&one.rule, say.trouble(&one.trouble)));
+    let blocked = inbox.blocked.iter().map(|one| (&one.rule, one.problem.sentence.clone()));
+    let troubles = blocked.chain(troubles).map(|(rule, sentence)| {
+        let actions =
+            html! { <To route={Route::Automations} class="btn">{ say.t("Open rules", "Regeln öffnen") }</To> };
+        html! { <Notice tone={NoticeTone::Warn} {actions}><b><bdi>{ rule }</bdi>{ ": " }</b>{ sentence }</Notice> }
     });
     let shown = if *all { inbox.posts.len() } else { SHOWN };
     let posts = inbox.posts.iter().take(shown).map(|post| card(post, may, &clock, &toaster));

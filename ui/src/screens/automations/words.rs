@@ -81,7 +81,6 @@ impl Say {
         match trouble {
             Trouble::Check { sentence, .. } => format!("{} {sentence}", self.t("The last check failed.", "Die letzte Prüfung ist fehlgeschlagen.")),
             Trouble::Runs { sentence, .. } => format!("{} {sentence}", self.t("A step couldn’t be done.", "Ein Schritt war nicht möglich.")),
-            Trouble::Setup { sentence } => sentence.clone(),
             Trouble::Flood { items } => self.t(
                 format!("{items} items look new at once. The feed may have been rebuilt, so nothing was posted."),
                 format!("{items} Einträge sind auf einmal neu. Vielleicht wurde der Feed neu erzeugt, daher wurde nichts gepostet."),
