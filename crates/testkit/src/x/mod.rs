@@ -160,7 +160,13 @@ impl X {
 
     /// What Prism objects to in the API requests since the last call. `None` if Prism isn't installed.
     pub fn violations(&self) -> Option<Vec<String>> {
-        let requests = std::mem::take(&mut self.state().unchecked);
+        let mut requests = std::mem::take(&mut self.state().unchecked);
+        // X requires an empty object here, but its specification lists no body
+        for request in &mut requests {
+            if request.path().ends_with("/finalize") && request.body == b"{}" {
+                request.body.clear();
+            }
+        }
         let prism = prism()?;
         Some(requests.iter().filter_map(|request| prism.check(request).err()).collect())
     }
