@@ -98,7 +98,7 @@ pub fn ImportDialog(props: &Props) -> Html {
     // Import turns into Done, so the focus stays on it
     let footer = html! {
         <>
-            if is_busy { <Progress percent=true /> }
+            if is_busy { <div class="row grow"><Progress percent=true /></div> }
             if done.is_none() { <Button id="import-metrics-cancel" onclick={close.clone()}>{ texts.frame.cancel }</Button> }
             if request.is_some() || done.is_some() {
                 <Button id="import-metrics-go" look={Look::Go} icon={Icon::Check} busy={is_busy} disabled={changes == 0_u64}

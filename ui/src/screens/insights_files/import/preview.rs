@@ -80,7 +80,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
             if !is_recognised { <Notice tone={NoticeTone::Warn}><p>{ t.unrecognised }</p></Notice> }
             if preview.needs_order { <Notice tone={NoticeTone::Warn}><p>{ t.needs_order }</p></Notice> }
             if preview.needs_order || !order.is_empty() {
-                <Segmented label={texts.import.order} options={orders} value={order} onchange={set_order} />
+                <div class="row"><Segmented label={texts.import.order} options={orders} value={order} onchange={set_order} /></div>
             }
             { for preview.notes.iter().map(|note| match note {
                 ReadingNote::SuggestedColumns | ReadingNote::PeriodFigures | ReadingNote::GuessedEncoding => {
