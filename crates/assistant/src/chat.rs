@@ -279,7 +279,7 @@ mod tests {
             let (address, connections) = (listener.local_addr().unwrap(), Connections::default());
             tokio::spawn(echo(listener, owner));
             let mut endpoint = connections.endpoint(&format!("http://{address}"), &[]).unwrap();
-            let policy = Policy::only(vec![Exception::host(address.ip(), address.port()).unwrap()]);
+            let policy = Policy::new(vec![Exception::host(address.ip(), address.port()).unwrap()]);
             endpoint.egress = Egress::with_resolver(policy, Arc::new(ToLoopback)).unwrap();
             endpoint.base.set_host(Some("studio.test")).unwrap();
             let endpoint = connections.identify(endpoint).await;

@@ -115,6 +115,19 @@ fn only_clear_intervals_are_coloured() {
 }
 
 #[test]
+fn one_very_uncertain_row_leaves_room_for_the_others() {
+    let row = |low, high, clear| Interval { label: String::new(), estimate: 0.4, low, high, clear };
+    let figure = intervals(CANVAS, &[row(0.1, 0.9, true), row(-0.5, 500.0, false)], &short);
+    let whiskers = figure.shapes.iter().filter_map(|shape| match shape {
+        Shape::Line { points, ink: Ink::Positive | Ink::Comparison, dashed, .. } => {
+            Some((points[1].x - points[0].x > CANVAS.width / 10.0, *dashed))
+        }
+        _ => None,
+    });
+    assert_eq!(whiskers.collect::<Vec<_>>(), [(true, false), (true, true)]);
+}
+
+#[test]
 fn a_long_row_label_is_cut() {
     let figure = ranking(CANVAS, &[("パン".repeat(40), 3.0)], &short);
     let (_, label) = labels(&figure, Anchor::Start)[0];

@@ -1,6 +1,6 @@
 //! The statistics on real histories: Facebook pages of Thai retailers, and one large Twitter account.
 //!
-//! `cargo xtask test -p analytics --lib backtest -- --nocapture` prints the figures in `docs/analytics.md`.
+//! `cargo xtask test --full -p analytics --lib backtest -- --nocapture` prints the figures in `docs/analytics.md`.
 
 use std::collections::BTreeMap;
 
@@ -92,10 +92,13 @@ fn predicting_each_post_from_the_hundred_before_beats_no_advice() {
         for posts in &accounts {
             let observed = observe(posts, &engagements(posts));
             let relative = relative_results(&engagements(posts));
+            let mut study = Study::of(&[]);
             for index in WINDOW..posts.len() {
                 let (before, next, at) = (index - WINDOW..index, &observed[index], posts[index].at);
-                let usual = mean(relative[before.clone()].iter().copied());
-                let study = Study { mean: usual, ..Study::of(&observed[before.clone()]) };
+                if index.is_multiple_of(suite::size(5, 1)) {
+                    study = Study::of(&observed[before.clone()]);
+                }
+                study.mean = mean(relative[before.clone()].iter().copied());
                 let same_cell =
                     |other: &usize| (posts[*other].at.weekday(), posts[*other].at.hour()) == (at.weekday(), at.hour());
                 let cell: Vec<f64> = before.filter(same_cell).map(|other| relative[other]).collect();
@@ -123,7 +126,7 @@ fn shuffled_histories_rarely_get_a_claim_and_a_doubled_block_often_does() {
     let mut seed = 35;
     for (name, accounts) in data_sets {
         let (mut runs, mut false_claims, mut found) = (0, 0, 0);
-        for posts in accounts.iter().flat_map(|posts| posts.windows(WINDOW).step_by(3)) {
+        for posts in accounts.iter().flat_map(|posts| posts.windows(WINDOW).step_by(suite::size(15, 3))) {
             let mut shuffled = engagements(posts);
             for last in (1..WINDOW).rev() {
                 shuffled.swap(last, below(&mut seed, last + 1));
@@ -145,6 +148,6 @@ fn shuffled_histories_rarely_get_a_claim_and_a_doubled_block_often_does() {
         println!(
             "{name}, {runs} shuffled histories: any claim in {false_claims:.1}%, a doubled block found in {found:.1}%"
         );
-        assert!(runs > 1_000 && false_claims <= 5.0 && found >= 35.0, "{name}");
+        assert!(runs > suite::size(200, 1_000) && false_claims <= 5.0 && found >= 35.0, "{name}");
     }
 }

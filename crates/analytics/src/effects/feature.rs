@@ -73,10 +73,15 @@ pub enum Length {
 
 impl Length {
     pub fn of(text: &str) -> Self {
-        match (graphemes::exceed(text, 99), graphemes::exceed(text, 199)) {
-            (false, _) => Self::Short,
-            (true, false) => Self::Medium,
-            (true, true) => Self::Long,
+        // finding graphemes takes longer than the statistics
+        let is_plain = text.is_ascii() && !text.contains('\r');
+        let exceeds = |limit| if is_plain { text.len() > limit } else { graphemes::exceed(text, limit) };
+        if exceeds(199) {
+            Self::Long
+        } else if exceeds(99) {
+            Self::Medium
+        } else {
+            Self::Short
         }
     }
 }
@@ -99,7 +104,9 @@ mod tests {
 
     #[test]
     fn length_counts_characters_as_people_see_them() {
-        let lengths = [99, 100, 199, 200].map(|count| Length::of(&"👩‍🍳".repeat(count)));
-        assert_eq!(lengths, [Length::Short, Length::Medium, Length::Medium, Length::Long]);
+        for letter in ["👩‍🍳", "a", "\r\n"] {
+            let lengths = [99, 100, 199, 200].map(|count| Length::of(&letter.repeat(count)));
+            assert_eq!(lengths, [Length::Short, Length::Medium, Length::Medium, Length::Long]);
+        }
     }
 }

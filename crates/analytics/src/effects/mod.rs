@@ -33,7 +33,7 @@ const FALSE_CLAIMS: f64 = 0.05;
 const CHANGES_MIN: usize = 8;
 /// The half width of the interval of a feature with too few posts, in standard errors.
 const Z_FEW_POSTS: f64 = 2.0;
-/// Shrinking moves an estimate by at most this many standard errors, so it stays inside its interval.
+/// Shrinking moves a clear difference by at most this many standard errors, so it stays inside its interval.
 const SHRINK_MAX: f64 = 1.5;
 /// The standard error of a difference about which the posts say nothing.
 const UNKNOWN_ERROR: f64 = 0.5;
@@ -118,8 +118,11 @@ impl Study {
             let z = threshold(feature.factor(), &compared);
             let (margin, finding) = usage.judge(difference, error, uncertainty.margin(z).hypot(z * unknown));
             // the usual post includes those with the feature
-            let [measured, error, margin] = [difference, error, margin].map(|value| value * (1.0 - usage.share));
-            let estimate = shrink(measured, error, noise.variance / feature.factor().prior_posts());
+            let others = 1.0 - usage.share;
+            let worth_posts = noise.variance / (error.powi(2) * others).max(f64::MIN_POSITIVE);
+            let prior_posts = feature.factor().prior_posts();
+            let estimate = shrink(difference, prior_posts / (prior_posts + worth_posts), error, finding);
+            let [estimate, measured, margin] = [estimate, difference, margin].map(|value| value * others);
             Effect { feature: (*feature).clone(), posts: usage.posts, estimate, measured, margin, finding }
         });
         Self { mean: mean(results.iter().copied()), effects: effects.collect() }
@@ -178,7 +181,8 @@ impl Usage {
     /// The margin to show and the finding. `margin` is the one that a claim must exceed.
     fn judge(&self, difference: f64, error: f64, margin: f64) -> (f64, Finding) {
         match difference {
-            _ if !self.has_enough_posts => (Z_FEW_POSTS * error, Finding::TooFewPosts),
+            // one viral post may be all of the difference
+            _ if !self.has_enough_posts => ((Z_FEW_POSTS * error).max(difference.abs() + error), Finding::TooFewPosts),
             // all of the difference may be the audience's
             _ if !self.alternates => (difference.abs() + Z_FEW_POSTS * error, Finding::Unclear),
             // with identical results, both sides are rounding errors
@@ -197,10 +201,10 @@ fn threshold(factor: Factor, compared: &[Factor]) -> f64 {
     normal::upper_quantile(FALSE_CLAIMS / 2.0 * share)
 }
 
-/// The posterior mean under a normal prior around zero, with limited translation.
-fn shrink(measured: f64, error: f64, prior_variance: f64) -> f64 {
-    let pull = error.powi(2) / (error.powi(2) + prior_variance).max(f64::MIN_POSITIVE);
-    measured - (measured.abs() * pull).min(SHRINK_MAX * error).copysign(measured)
+/// Takes the share `pull` off a difference. One that isn't clear has zero in its interval, and so needs no limit.
+fn shrink(difference: f64, pull: f64, error: f64, finding: Finding) -> f64 {
+    let limit = if matches!(finding, Finding::Better | Finding::Worse) { SHRINK_MAX * error } else { f64::INFINITY };
+    difference - (difference.abs() * pull).min(limit).copysign(difference)
 }
 
 /// The positions of `own` in the sorted `all`, each once.
@@ -272,6 +276,13 @@ mod tests {
     fn a_few_viral_posts_are_no_finding() {
         let study = Study::of(&posts(100, |index| (if index < 7 { 5.0 } else { 0.0 }, vec![Feature::Link(index < 7)])));
         assert!(study.effects.iter().all(|effect| effect.finding == Finding::TooFewPosts), "{study:?}");
+    }
+
+    #[test]
+    fn one_viral_post_hardly_moves_an_estimate() {
+        let study = Study::of(&posts(100, |index| (5.0 * f64::from(index == 50), vec![Feature::Link(index == 50)])));
+        let viral = &study.effects[1];
+        assert!(viral.measured > 4.0 && viral.estimate < 0.6 && viral.margin > viral.measured, "{viral:?}");
     }
 
     #[test]

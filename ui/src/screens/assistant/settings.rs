@@ -76,6 +76,8 @@ struct ChosenProps {
 fn Chosen(props: &ChosenProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = TEXTS.get(texts);
+    // in the sample, nobody expects "Turn off" to delete their real key
+    let can_forget = !use_program().sample;
     let testing = use_state_eq(|| false);
     let tested = use_state(|| None::<Result<ModelTested, ApiError>>);
     let test = {
@@ -106,7 +108,7 @@ fn Chosen(props: &ChosenProps) -> Html {
             <div class="row wrap">
                 <div class="grow"><p class="label assistant-name"><bdi>{ &props.model.name }</bdi></p><p class="hint">{ destination(&props.model, texts) }</p></div>
                 <Button id="test-model" busy={*testing} onclick={test}>{ t.test }</Button>
-                <Button id="forget-model" look={Look::Quiet} onclick={forget}>{ t.turn_off }</Button>
+                if can_forget { <Button id="forget-model" look={Look::Quiet} onclick={forget}>{ t.turn_off }</Button> }
             </div>
             { result }
         </div>
