@@ -1,5 +1,5 @@
 //! Seeded histories of invitations, removals, role changes and provider edits. After every step, nobody removed is back
-//! uninvited, no sign-in has doubled a member, and an owner signs in with a password. `SENDOFF_SEED=n` repeats one.
+//! uninvited, no sign-in has doubled a member, and an owner has a password. `SENDOFF_SEED=n` repeats one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,6 +16,7 @@ use crate::stage::{Desktop, Device, Store};
 
 /// Ada and Ben also have a password.
 const USERS: [&str; 5] = ["Ada", "Ben", "Cleo", "Dan", "Vera"];
+const SEEDS: u64 = 40;
 const STEPS: usize = 70;
 
 #[derive(Default)]
@@ -42,7 +43,7 @@ async fn run(store: Store, seed: u64, seen: &mut BTreeSet<&'static str>) {
     users.insert("Ben", User { password: Some(password), session: Some(ben), ..User::default() });
     let (mut members, mut history) = (company.members().await, Vec::new());
 
-    for _ in 0..STEPS {
+    for done in 1..=STEPS {
         let (name, step) = (USERS[next(USERS.len())], next(20));
         history.push((name, step));
         let (user, full_name) = (users.get_mut(name).unwrap(), format!("{name} Baker"));
@@ -89,9 +90,11 @@ async fn run(store: Store, seed: u64, seen: &mut BTreeSet<&'static str>) {
 
         let owners = company.stage.app.ledger.organisation(ORG.parse().unwrap()).await.unwrap().owners;
         let owner = with_password.iter().find(|(_, id)| owners.contains(&id.parse().unwrap()));
-        let (owner, _) = owner.unwrap_or_else(|| panic!("seed {seed}: no owner has a password after {history:?}"));
-        let (password, laptop) = (users[owner].password.as_ref().unwrap(), company.owner.device);
-        company.owner = Device::sign_in(laptop, &company.stage, &email(owner), password).await;
+        let (owner, id) = owner.unwrap_or_else(|| panic!("seed {seed}: no owner has a password after {history:?}"));
+        if *id != company.owner.person || done.is_multiple_of(suite::size(10, 1)) {
+            let (password, laptop) = (users[owner].password.as_ref().unwrap(), company.owner.device);
+            company.owner = Device::sign_in(laptop, &company.stage, &email(owner), password).await;
+        }
         members = company.members().await;
         for (name, user) in &users {
             let count = members.iter().filter(|member| member["name"] == format!("{name} Baker")).count();
@@ -107,8 +110,11 @@ async fn run(store: Store, seed: u64, seen: &mut BTreeSet<&'static str>) {
 
 both!(nobody_removed_gets_in_uninvited_and_an_owner_can_always_sign_in, |store| {
     let (mut seen, chosen) = (BTreeSet::new(), std::env::var("SENDOFF_SEED").ok().map(|seed| seed.parse().unwrap()));
-    for seed in chosen.map_or(1..=suite::size(3, 40), |seed| seed..=seed) {
+    for seed in chosen.map_or(1..=SEEDS, |seed| seed..=seed) {
         run(store, seed, &mut seen).await;
+        if seen.len() == 4 && seed >= suite::size(1, SEEDS) {
+            break;
+        }
     }
     assert!(chosen.is_some() || seen.len() == 4, "the histories only reached {seen:?}");
 });

@@ -89,11 +89,11 @@ impl Profile {
         merged(usual, &own)
     }
 
-    /// Everybody's last name is Baker. Vera is in the group `readers`, and the others are in `staff`.
+    /// Everybody's last name is Baker. Every Vera is in the group `readers`, and the others are in `staff`.
     pub fn reply(self, origin: &str, user: &str, asked: &Asked) -> Reply {
         let (client, scope) = (&asked["client_id"], &asked["scope"]);
         let (name, email) = (format!("{user} Baker"), format!("{user}@Bakery.example"));
-        let group = if user == "Vera" { "readers" } else { "staff" };
+        let group = if user.starts_with("Vera") { "readers" } else { "staff" };
         let person = json!({ "name": name, "email": email, "email_verified": true });
         let with = |more: Value| merged(person.clone(), &more);
         let twice = |claims: Value| (claims.clone(), claims);
@@ -103,7 +103,7 @@ impl Profile {
             Self::Entra => (
                 with(json!({
                     "sub": pairwise, "oid": format!("object-{user}"), "tid": "1111", "preferred_username": email,
-                    "email_verified": null, "roles": (user == "Vera").then_some([group]), "ver": "2.0",
+                    "email_verified": null, "roles": (group == "readers").then_some([group]), "ver": "2.0",
                 })),
                 json!({ "name": name, "email": email }),
             ),

@@ -19,12 +19,15 @@ fn claim<'a>(tested: &'a Value, name: &str) -> &'a Value {
 }
 
 both!(every_profile_gives_the_name_and_the_mapped_role, |store| {
+    let mut company = Company::new(store, Profile::Okta).await;
     for profile in Profile::ALL {
-        let mut company = Company::new(store, profile).await;
-        let vera = company.signs_in("Vera").await.unwrap();
-        assert_eq!([company.role(&vera).await, company.joins_as("Ben").await], ["viewer", "creator"], "{profile:?}");
-        assert_eq!(company.stage.me(&vera.access).await.1["display_name"], "Vera Baker", "{profile:?}");
-        assert_eq!(company.signs_in("Vera").await.unwrap().person, vera.person);
+        company.edits(profile, json!({})).await;
+        // new people for each provider; Google's mapping names an address
+        let user = if profile == Profile::Google { "Vera".to_owned() } else { format!("Vera{profile:?}") };
+        let (vera, ben) = (company.signs_in(&user).await.unwrap(), format!("Ben{profile:?}"));
+        assert_eq!([company.role(&vera).await, company.joins_as(&ben).await], ["viewer", "creator"], "{profile:?}");
+        assert_eq!(company.stage.me(&vera.access).await.1["display_name"], format!("{user} Baker"));
+        assert_eq!(company.signs_in(&user).await.unwrap().person, vera.person);
 
         let (path, reply) = (format!("/authorize/provider/{profile:?}"), |asked: &Asked| company.reply("Cleo", asked));
         let cleo = company.scripted.signs_in_with(&company.stage, &path, &reply).await.unwrap();
