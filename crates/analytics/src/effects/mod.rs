@@ -289,7 +289,8 @@ mod tests {
     fn evenings_get_no_credit_for_the_videos_posted_in_them() {
         let history = posts(300, |index| {
             let is_video = index % 3 == 0;
-            let is_evening = is_video != (index % 5 == 0);
+            // not 5: `noise` correlates with a period of 15
+            let is_evening = is_video != (index % 7 == 0);
             let format = if is_video { Format::Video } else { Format::Text };
             (f64::from(is_video), vec![Feature::Format(format), Feature::Block(if is_evening { 4 } else { 2 })])
         });
