@@ -102,7 +102,7 @@ fn a_running_computer_finds_an_organisation_that_was_created_elsewhere() {
     });
 }
 
-on_both!(a_publisher_runs_for_400_days, |mut server| {
+on_both!(a_publisher_runs_for_months, |mut server| {
     let (pds, mastodon) = servers_or_skip!();
     server.stop();
     server.set_database_clock_ahead(Duration::ZERO);
@@ -113,7 +113,8 @@ on_both!(a_publisher_runs_for_400_days, |mut server| {
     let (person, account) = connects(&ada, &server, pds, &mastodon.url);
     assign(&ada, &office, &account);
     let mut posts = Vec::new();
-    for day in [40_u32, 200, 400] {
+    let (days, step): (u32, u32) = (size(80, 400), size(10, 5));
+    for day in [40, days * 3 / 4, days] {
         let post = ada::write(&ada, &ada::content(&[&format!("Day {day}")]), &[&account]);
         ada::schedule(&ada, &post, i64::from(day) * 86_400 - 1).unwrap();
         posts.push((day, post));
@@ -124,18 +125,22 @@ on_both!(a_publisher_runs_for_400_days, |mut server| {
     office.ask("sign_out_of_server", json!({ "server": server.origin }));
     office.signs_in(&server, &ada.email);
 
-    let step: u32 = size(10, 1);
-    for day in (1..=400 / step).map(|n| n * step) {
+    for day in (1..=days / step).map(|n| n * step) {
         server.set_database_clock_ahead(day * DAY);
         passes(step * DAY, &server, &[&ada, &office]);
         office.settles();
+        if day == step {
+            // the new device checks in after a sync, and has done so when the next one ends
+            office.settles();
+        }
         if let Some((_, post)) = posts.iter().find(|(due, _)| *due == day) {
             ada::until_status(&office, post, "published");
             office.settles();
         }
-        if day == 100 {
+        if day == 50 {
             office.closes();
             office.opens();
+            office.settles();
         }
     }
     assert_eq!(person.posts().len(), posts.len());

@@ -206,6 +206,10 @@ impl Engine {
     /// Brings the sign-ins on this computer in line with what the organisation says: those that were entrusted to somebody else go,
     /// those that were entrusted to this computer come. Only while nothing waits for the server, which may still refuse it.
     pub(crate) async fn look_after_sign_ins(&self, team: &Team) -> Result<(), ApiError> {
+        // also while changes wait, which on a busy publisher can be after every sync
+        if let Err(error) = self.check_in(team).await {
+            tracing::info!(error.code = ?error.code, "the publisher checks in after the next sync");
+        }
         let Some(organisation) = self.organisation().await else { return Ok(()) };
         if self.store.pending_count().await.map_err(|error| storage(&error))? > 0 {
             return Ok(());
@@ -227,9 +231,6 @@ impl Engine {
         if taken.len() != before {
             self.keep_taken(&taken).await?;
         }
-        if let Some(publisher) = own {
-            self.check_in(team, publisher.id).await?;
-        }
         // what is left for this computer lies there before the organisation says so
         let (Some(publisher), false) = (own, mine.is_empty()) else { return Ok(()) };
         let as_of = Some(organisation.updated_at);
@@ -242,9 +243,12 @@ impl Engine {
     }
 
     /// Tells the server which device this publisher is, so that its session is extended. Signing out and in makes it a new device.
-    async fn check_in(&self, team: &Team, publisher: PublisherId) -> Result<(), ApiError> {
+    async fn check_in(&self, team: &Team) -> Result<(), ApiError> {
         let (link, hour) = (&team.link, self.now().as_second() / 3_600);
-        if team.checked_in.load(Ordering::Relaxed) != hour {
+        if team.checked_in.load(Ordering::Relaxed) != hour
+            && let Some(publisher) = self.publisher().await
+            && self.organisation().await.is_some_and(|found| found.publishers.iter().any(|one| one.id == publisher))
+        {
             let asked = signed!(link, |access| link.server.entrusted(access, team.organisation, publisher));
             asked.map_err(|error| failure(&error))?;
             team.checked_in.store(hour, Ordering::Relaxed);

@@ -2,6 +2,7 @@
 
 use axum::extract::State;
 use domain::account::Account;
+use domain::api::ApiScope;
 use domain::id::PostId;
 use domain::mutation::{PartKeys, When};
 use domain::post::PostStatus;
@@ -127,7 +128,7 @@ pub(crate) async fn publish_content(
             online: seen.map(|seen| seen.online),
             last_seen_at: seen.map(|seen| seen.at),
         };
-        sentences.push(sender.sentence(&account));
+        sentences.push(sender.sentence(&account, &caller));
         publishers.push(sender);
     }
     let reply = PublishReply { content: loaded.view_for(&caller), publishers, message: sentences.join(" ") };
@@ -145,8 +146,9 @@ const fn waiting_for(status: PostStatus) -> Option<&'static str> {
 }
 
 impl ContentSender {
-    fn sentence(&self, account: &Account) -> String {
-        let (name, handle) = (&self.name, account.full_handle());
+    fn sentence(&self, account: &Account, caller: &Caller) -> String {
+        let name = &self.name;
+        let handle = if caller.has(ApiScope::IdentitiesRead) { account.full_handle() } else { account.id.to_string() };
         match self.online {
             _ if self.kind == SenderKind::Manual => format!("A member has to post it to {handle} manually."),
             _ if !account.can_publish() => format!("{handle} must be reconnected before anything is published there."),
