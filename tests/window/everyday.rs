@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::until;
 use testkit::window::{Window, key};
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, choose};
 
 const CLOSED: &str = "!document.querySelector('dialog[open]')";
 
@@ -88,11 +88,12 @@ fn a_post_made_elsewhere_is_found_and_duplicated() {
     window.see("No post with figures matches");
 
     window.show("#/calendar", ".day .ev");
-    for _ in 0..2 {
+    // the list shows three months, and scrolls to today if that is among them
+    for _ in 0..3 {
         window.command("Previous month");
     }
     for (view, selector) in [("Month", ".day"), ("Week", ".hour"), ("List", ".list-line")] {
-        window.button(view).click();
+        choose(window, view);
         holds(window, &format!("all('{selector} .external').length > 0"));
         window.shot(&format!("external-{view}"));
     }

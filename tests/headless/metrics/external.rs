@@ -1,6 +1,5 @@
 //! Posts that Sendoff knows only from their figures: in search, in the calendar and in the export.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
 use serde_json::{Value, json};
@@ -99,9 +98,14 @@ fn the_export_holds_all_figures_and_the_trash() {
         );
     }
     let samples = read("insights-sample.jsonl");
-    let distinct = |key: fn(&Value) -> String| samples.iter().map(key).collect::<BTreeSet<_>>().len();
-    assert!(samples.len() > 1_000, "more than one page");
-    assert_eq!([distinct(Value::to_string), distinct(|row| row["id"].to_string())], [samples.len(), posts.len()]);
+    // at both ends, and where the first page ends
+    for id in [0, 999, 1_000, samples.len() - 1].map(|at| &samples[at]["id"]) {
+        let results = call("get_post_metrics", json!({ "id": id }))["results"].take();
+        let history = results.as_array().unwrap().iter().find(|history| history["result"]["id"] == *id).unwrap();
+        // a curve ends with the post's latest reading
+        let earlier = samples.iter().filter(|row| row["id"] == *id && row["at"] != history["result"]["read_at"]);
+        assert_eq!(earlier.count() + 1, history["curve"].as_array().unwrap().len());
+    }
     assert!(read("insights-replies.jsonl").iter().any(|row| row["data"][0]["text"].is_string()));
     assert!(read("delivery-log.jsonl")[0]["at"].as_str().unwrap().starts_with("20"));
     assert_eq!(read("trash.json")[0]["posts"][0]["id"], draft);

@@ -91,7 +91,7 @@ pub const DE: Texts = Texts {
     version_theirs_was: "Die frühere Fassung",
     version_now: "Was jetzt dasteht",
     in_review: "Der Beitrag wurde nach der Freigabe geändert. Er wird erst veröffentlicht, wenn die Änderungen freigegeben sind.",
-    locked_published: "Dieser Beitrag ist veröffentlicht und lässt sich hier nicht mehr ändern. Kopieren Sie ihn stattdessen in einen neuen.",
+    locked_published: "Dieser Beitrag ist veröffentlicht und lässt sich hier nicht mehr ändern. Duplizieren Sie ihn stattdessen.",
     locked_publishing: "Dieser Beitrag wird gerade gesendet und lässt sich nicht mehr ändern.",
     taken_part: "Teil entfernt.",
     taken_comment: "Erster Kommentar entfernt.",

@@ -91,7 +91,7 @@ pub const EN: Texts = Texts {
     version_theirs_was: "The earlier version",
     version_now: "Current version",
     in_review: "This post was edited. It won’t go out until the changes are confirmed.",
-    locked_published: "This post has been published and can’t be edited here. Copy it to a new post instead.",
+    locked_published: "This post has been published and can’t be edited here. Duplicate it instead.",
     locked_publishing: "This post is being published and can’t be edited.",
     taken_part: "Part removed.",
     taken_comment: "First comment removed.",
