@@ -96,18 +96,23 @@ fn on_platform(network: Network, with_link: bool) {
     }
 }
 
+/// Tries them all, so that one failure doesn't hide another.
+fn on_platforms(with_link: bool, except: &[Network]) {
+    let fails = |network: &Network| std::panic::catch_unwind(|| on_platform(*network, with_link)).is_err();
+    let networks = suite::size(&[Network::Facebook, Network::Threads, Network::Telegram][..], &NETWORKS[..]);
+    let failed: Vec<Network> =
+        networks.iter().copied().filter(|network| !except.contains(network)).filter(fails).collect();
+    assert!(failed.is_empty(), "{failed:?}");
+}
+
 #[test]
 fn a_link_identifies_the_post_on_each_platform() {
-    for network in &NETWORKS {
-        on_platform(*network, true);
-    }
+    on_platforms(true, &[]);
 }
 
 #[test]
 fn each_platform_that_can_be_asked_is_asked_before_sending_again() {
-    for network in NETWORKS.iter().filter(|network| **network != Network::Telegram) {
-        on_platform(*network, false);
-    }
+    on_platforms(false, &[Network::Telegram]);
 }
 
 #[test]

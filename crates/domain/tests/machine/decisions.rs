@@ -15,14 +15,15 @@ fn asks(job: &Job) -> bool {
 impl World {
     /// Presses any button, also the wrong one.
     pub fn decide(&mut self) -> Result<(), Broken> {
-        let takes_down = self.random.percent(25);
-        let is_offered = |job: &&Job| match takes_down {
-            true => job.may_be_live(),
-            false => asks(job) || job.is_late(self.shown()) || job.can_resume(),
-        };
+        let is_offered = |job: &&Job| asks(job) || job.is_late(self.shown()) || job.can_resume();
         let jobs: Vec<Job> = self.jobs().filter(is_offered).cloned().collect();
         let Some(job) = self.random.pick(&jobs).cloned() else { return Ok(()) };
-        if takes_down { self.take_down(job.id) } else { self.answer(&job) }
+        self.answer(&job)
+    }
+
+    pub fn take_down_what_is_going_out(&mut self) -> Result<(), Broken> {
+        let jobs: Vec<Job> = self.jobs().filter(|job| job.state.is_open() && job.may_be_live()).cloned().collect();
+        jobs.iter().try_for_each(|job| self.take_down(job.id))
     }
 
     fn answer(&mut self, job: &Job) -> Result<(), Broken> {

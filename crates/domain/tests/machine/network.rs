@@ -83,6 +83,8 @@ pub struct Network {
     wandering: Vec<Wandering>,
     /// Bad luck in percent; none at the end of a story.
     pub trouble: u64,
+    /// No request is answered, and posts arrive late.
+    pub is_down: bool,
     /// How long a key is known; other than [`REMEMBERED_MS`] only where a fault is planted.
     pub remembers_ms: i64,
     /// A request under a known key had other bytes.
@@ -117,12 +119,16 @@ impl Network {
             remembered: BTreeMap::new(),
             wandering: Vec::new(),
             trouble,
+            is_down: false,
             remembers_ms,
             rewritten: None,
         }
     }
 
     fn luck(&self, random: &mut Random) -> Luck {
+        if self.is_down {
+            return Luck::Late;
+        }
         if !random.percent(self.trouble) {
             return Luck::Fine;
         }
@@ -238,7 +244,7 @@ impl Network {
     /// What an adapter can find out about `part`, which was first sent at `ticket` in real time.
     pub fn look_up(&mut self, random: &mut Random, now: i64, part: &JobPart, ticket: i64, claims: &Claims) -> Lookup {
         let (key, request) = (part.key.as_str(), part.request.as_deref().unwrap());
-        if random.percent(self.trouble / 2) {
+        if self.is_down || random.percent(self.trouble / 2) {
             return Lookup::Unknown { detail: "no answer".to_owned() };
         }
         let listed = self.posts.iter().filter(|post| post.visible_from <= now && !post.deleted && !post.hidden);

@@ -22,10 +22,7 @@ impl World {
         let posts: Vec<Post> = self.posts().cloned().collect();
         let post = self.random.pick(&posts).cloned();
         let Some(post) = post.filter(|_| posts.len() >= POSTS_MAX || !self.random.percent(20)) else {
-            let post = PostId::new(self.fresh());
-            let draft = self.draft();
-            self.mutate(&Mutation::CreatePost { post, draft })?.ok();
-            return self.plan(post);
+            return self.schedule_new_post();
         };
         if post.deleted {
             let (as_draft, keys) = (self.random.percent(30), self.fresh_keys());
@@ -50,6 +47,13 @@ impl World {
             81..=84 => self.change_many(&post),
             _ => self.decide(),
         }
+    }
+
+    pub fn schedule_new_post(&mut self) -> Result<(), Broken> {
+        let post = PostId::new(self.fresh());
+        let draft = self.draft();
+        self.mutate(&Mutation::CreatePost { post, draft })?.ok();
+        self.plan(post)
     }
 
     /// Sees a post on the network whose answer is still missing, and deletes it there.

@@ -40,6 +40,10 @@ enum Task {
 }
 
 impl Publisher {
+    pub fn holds_ticket(&self) -> bool {
+        self.tasks.iter().any(|task| matches!(task, Task::Ticket(..)))
+    }
+
     pub fn sleeps(&self) -> bool {
         self.stalled > 0
     }
@@ -131,7 +135,7 @@ impl World {
                     self.start(number, Task::LookUp(job));
                 }
                 state if state.before_send() => self.waiting(number, job, first)?,
-                _ if job.recheck_at(None).is_some_and(|at| at <= now) && self.random.percent(5) => {
+                _ if job.recheck_at(None).is_some_and(|at| at <= now) && self.now % 10 == 0 => {
                     drop(self.look_again(&job)?)
                 }
                 _ => {}

@@ -144,6 +144,7 @@ fn settle(world: &mut World) -> Result<(), Broken> {
         }
     }
     run_to_rest(world)?;
+    interrupt_a_post(world)?;
     // every question has a way to a true end, after whatever answer
     world.pass(400_000);
     world.answer_all()?;
@@ -154,6 +155,42 @@ fn settle(world: &mut World) -> Result<(), Broken> {
         }
     }
     Err(world.broken("the user is asked again and again".to_owned()))
+}
+
+/// Interrupts one more post at one of its tickets, in ways that the random steps seldom reach.
+fn interrupt_a_post(world: &mut World) -> Result<(), Broken> {
+    if world.random.percent(50) {
+        return Ok(());
+    }
+    world.schedule_new_post()?;
+    for _ in 0..200 {
+        world.publish(0)?;
+        let is_over = !world.jobs().any(|job| job.state.is_open());
+        if is_over || (world.publishers[0].holds_ticket() && world.random.percent(50)) {
+            break;
+        }
+        if world.random.percent(20) {
+            let ms = until_next(world);
+            world.pass(ms);
+        }
+    }
+    match world.random.below(5) {
+        0 => {
+            world.take_down_what_is_going_out()?;
+            (0..10).try_for_each(|_| world.publish(0))?;
+        }
+        // the computer sleeps for hours with its ticket, and another takes over
+        1 => {
+            world.publishers.swap(0, 1);
+            run_to_rest(world)?;
+            world.pass(2 * 3_600_000);
+            (0..10).try_for_each(|_| world.publish(1))?;
+        }
+        _ => world.networks.values_mut().for_each(|network| network.is_down = true),
+    }
+    run_to_rest(world)?;
+    world.networks.values_mut().for_each(|network| network.is_down = false);
+    Ok(())
 }
 
 fn run_to_rest(world: &mut World) -> Result<(), Broken> {

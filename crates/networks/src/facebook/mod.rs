@@ -119,7 +119,10 @@ impl Platform for Facebook {
                 && accounts.iter().all(|(known, _)| known.id != profile.remote_id)
             {
                 let (id, access) = (profile.remote_id.clone(), Secret::new(token));
-                accounts.push((Session { id, access, app: None, ends_at: None, ..user.clone() }, profile));
+                accounts.push((
+                    Session { id, access, app: None, refresh: None, renew_at: None, ends_at: None, ..user.clone() },
+                    profile,
+                ));
             }
         }
         Ok(accounts)
