@@ -263,7 +263,14 @@ impl World {
                 self.signed.entry(post.id).or_default().push((sign_off.hash, post.draft.clone()));
             }
         }
-        if let Mutation::Unschedule { post } | Mutation::DropSeries { post, back: None, .. } = mutation {
+        // unscheduling doesn't answer an open question about what is out: only Skip stops that thread
+        let asks = |job: &Job| match job.state {
+            domain::job::JobState::Refused => job.is_live(),
+            state => state == domain::job::JobState::Unsure,
+        };
+        if let Mutation::Unschedule { post } | Mutation::DropSeries { post, back: None, .. } = mutation
+            && !self.jobs().any(|job| job.post == *post && asks(job))
+        {
             self.wanted.remove(post);
         }
         if let Mutation::ChangePosts { change: PostsChange::Unschedule, .. } | Mutation::PutBackPosts { .. } = mutation
