@@ -3,7 +3,7 @@
 use axum::extract::State;
 use domain::automation::Trigger;
 use domain::document::automation::Automation;
-use domain::id::{DocumentId, OrganisationId, PersonId};
+use domain::id::{DocumentId, OrganisationId};
 use domain::team::Right;
 use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
@@ -78,8 +78,8 @@ async fn rule(app: &App, org: OrganisationId, id: DocumentId) -> Result<(Automat
 }
 
 /// Only those who may edit a rule get its URL and its events.
-async fn may_edit(app: &App, org: OrganisationId, person: PersonId, id: DocumentId) -> Result<(), Error> {
-    let member = app.ledger.member(org, person).await.map_err(|fault| refused(&fault))?;
+async fn may_edit(app: &App, org: OrganisationId, signed: &Signed, id: DocumentId) -> Result<(), Error> {
+    let member = app.ledger.member(org, signed.person).await.map_err(|fault| refused(&fault))?;
     let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
     if !member.may(Right::Content, &organisation.roles) {
         return Err(Code::Forbidden.into());
@@ -98,7 +98,7 @@ pub(crate) async fn create(
     signed: Signed,
     Path2(org, id): Path2<OrganisationId, DocumentId>,
 ) -> Result<axum::Json<HookUrl>, Error> {
-    may_edit(&app, org, signed.person, id).await?;
+    may_edit(&app, org, &signed, id).await?;
     let token = Token::random(Kind::Hook)?;
     let hash = token.hash();
     let mut tx = app.database.write_in(org).await?;
@@ -119,7 +119,7 @@ pub(crate) async fn create(
     Ok(axum::Json(HookUrl { url: format!("{}/v1/hooks/{}", app.origin(), token.text()) }))
 }
 
-/// Starts a rule. The URL is the secret; it stops working when the member who created it may no longer edit the rule.
+/// Starts a rule. The URL is the secret; it stops working when the member who created it leaves.
 #[utoipa::path(post, path = "/v1/hooks/{hook}", tag = "organisations", operation_id = "receive_automation_webhook",
     params(("hook" = String, Path)), request_body = HookPayload, responses(
     (status = 202), (status = 404, body = Problem), (status = 409, body = Problem),
@@ -141,8 +141,7 @@ pub(crate) async fn receive(
     drop(tx);
     let (org, id, person) = found.ok_or(Code::NotFound)?;
     let org = OrganisationId::new(org);
-    let allowed = may_edit(&app, org, PersonId::new(person), DocumentId::new(id)).await;
-    allowed.map_err(|error| if error.code == Code::Forbidden { Code::NotFound.into() } else { error })?;
+    app.ledger.member(org, domain::id::PersonId::new(person)).await.map_err(|fault| refused(&fault))?;
     if !rule(&app, org, DocumentId::new(id)).await?.0.enabled {
         return Err(Error::with(Code::Conflict, "This rule is switched off."));
     }
@@ -215,7 +214,7 @@ pub(crate) async fn events(
     Path2(org, id): Path2<OrganisationId, DocumentId>,
     Query(query): Query<After>,
 ) -> Result<axum::Json<HookEvents>, Error> {
-    may_edit(&app, org, signed.person, id).await?;
+    may_edit(&app, org, &signed, id).await?;
     let mut tx = app.database.read_in(org).await?;
     let rows: Vec<(String, String, String, String, i64)> = on!(&mut tx, c => {
         sqlx::query_as(
