@@ -1,7 +1,7 @@
 //! How this program talks to SQLite: the settings of every connection, the one writer, the few readers.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use sea_orm::{DatabaseConnection, SqlxSqliteConnector};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
@@ -109,7 +109,15 @@ impl Writer {
             Some((name, value)) => options.pragma(name, value),
             None => options,
         };
-        let connection = single(options).await?;
+        // When two processes switch a new or restored database to WAL at once, SQLite refuses one without applying the busy
+        // timeout, to avoid a deadlock: https://www.sqlite.org/c3ref/busy_handler.html
+        let begun = Instant::now();
+        let connection = loop {
+            match single(options.clone()).await {
+                Err(StoreError::Busy) if begun.elapsed() < BUSY => {}
+                result => break result?,
+            }
+        };
         self.connection = Some(connection.clone());
         Ok(connection)
     }
@@ -229,6 +237,20 @@ mod tests {
         for bad in ["3.51.2", "3.50.4", "3.49.9", "3.44.5", "3.7.0", "", "x.y"] {
             assert!(!is_repaired(bad), "{bad}");
         }
+    }
+
+    #[tokio::test]
+    async fn the_switch_to_wal_waits_for_another_writer() {
+        let dir = tempfile::tempdir().unwrap();
+        let database = dir.path().join("new.db");
+        let mut other = options(&database).create_if_missing(true).connect().await.unwrap();
+        sqlx::raw_sql("CREATE TABLE t (a); BEGIN IMMEDIATE").execute(&mut other).await.unwrap();
+        let mut writer = Writer::new(database);
+        let mut connecting = std::pin::pin!(writer.connection());
+        let early = tokio::time::timeout(Duration::from_millis(300), &mut connecting).await;
+        assert!(early.is_err(), "it should still be waiting: {early:?}");
+        other.close().await.unwrap();
+        assert_settings(&connecting.await.unwrap()).await.unwrap();
     }
 
     #[tokio::test]
