@@ -93,7 +93,8 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     keep_picture(&window, "x-compose");
     window.button("Remove poll").click();
     window.find("//button[contains(., 'Add a part') or contains(., 'Add to thread')]").click();
-    window.field("Text of part 2").write(&format!("{words} orders https://example.com/rye"));
+    // the editor fetches a preview of the first link, so that one stays on this machine
+    window.field("Text of part 2").write(&format!("{words} orders https://127.0.0.1/a https://example.com/rye"));
     window.see("$0.215");
     window.see("2 posts, 1 with a link");
 

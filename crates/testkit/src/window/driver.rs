@@ -73,8 +73,10 @@ impl Window {
             suite::missing("Chromium is not installed");
             return None;
         }
+        // Chromium would otherwise contact Google for autofill, password checks and updates
+        let local_only = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1";
         // its sandbox does not work for root, as who tests run in containers
-        let arguments = ["--headless=new", "--no-sandbox", "--disable-gpu", "--window-size=800,1000"];
+        let arguments = ["--headless=new", "--no-sandbox", "--disable-gpu", "--window-size=800,1000", local_only];
         Some(Self::begin(Command::new(program), &json!({ "goog:chromeOptions": { "args": arguments } })))
     }
 
