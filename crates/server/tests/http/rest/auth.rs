@@ -63,7 +63,7 @@ both!(signing_in_asks_for_the_second_factor, |store| {
     // a token never counts as the second factor, and creating one needs it afresh
     let org = ada.send("POST /organizations", json!({ "name": "Bakery" })).await.id();
     let admin = ada.token_with(&org, &["organization:admin"]).await;
-    let invite = json!({ "email": address("eve"), "role": "owner" });
+    let invite = json!({ "email": address("eve"), "role": "administrator" });
     assert_eq!(
         admin.send(&format!("POST /organizations/{org}/members"), invite).await.is(403)["code"],
         "factor_needed"
