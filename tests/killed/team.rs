@@ -104,21 +104,16 @@ impl Team {
 
     /// Follows the whole log, with its chain of hashes, and judges it again from nothing, while no program serves it.
     pub async fn audit(&self) -> Audit {
-        match &self.postgres {
-            Some(addresses) => {
-                let store = PgStore::connect(addresses.serving.parse().unwrap(), 2).await.unwrap();
-                let audit = audit(self.organisation, &store).await;
-                store.close().await;
-                audit
-            }
-            None => {
-                let file = self.data().join(server::organisations::place::FILE);
-                let store = SqliteStore::open(&file).await.unwrap();
-                let audit = audit(self.organisation, &store).await;
-                store.close().await;
-                audit
-            }
-        }
+        let file = self.data().join(server::organisations::place::FILE);
+        let store: Arc<dyn OrgStore> = match &self.postgres {
+            Some(addresses) => Arc::new(PgStore::connect(addresses.serving.parse().unwrap(), 2).await.unwrap()),
+            None => Arc::new(SqliteStore::open(&file).await.unwrap()),
+        };
+        let keys = Keys::open(&self.data().join(keys::FILE), false).unwrap();
+        let store = keys::wrap::store(store, Some(keys), Vec::new());
+        let audit = audit(self.organisation, &store).await;
+        store.close().await;
+        audit
     }
 }
 

@@ -12,4 +12,6 @@ mod openapi;
 mod profile;
 mod release;
 mod rest;
+mod server_encryption;
+mod sign_offs;
 mod team;

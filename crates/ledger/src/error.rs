@@ -15,6 +15,10 @@ pub enum StoreError {
     /// A row that no build of this program wrote.
     #[error("the database holds what cannot be read")]
     Damaged,
+    #[error("the bytes of number {seq} can't be decrypted: they were changed or moved")]
+    DamagedEntry { seq: u64 },
+    #[error("the organisation's key can't be decrypted with this server key")]
+    Key,
     #[error("there is no such organisation")]
     Unknown,
     #[error("this was opened for reading")]
@@ -53,9 +57,12 @@ impl From<StoreError> for Fault {
             StoreError::Unknown => Self::AccessRevoked,
             StoreError::Busy | StoreError::Overtaken => Self::Unavailable { retry_after_s: 1 },
             StoreError::Full => Self::Busy { retry_after_s: 60 },
-            StoreError::Unavailable | StoreError::Damaged | StoreError::ReadOnly | StoreError::UnsafeRole => {
-                Self::Unavailable { retry_after_s: 5 }
-            }
+            StoreError::Unavailable
+            | StoreError::Damaged
+            | StoreError::DamagedEntry { .. }
+            | StoreError::Key
+            | StoreError::ReadOnly
+            | StoreError::UnsafeRole => Self::Unavailable { retry_after_s: 5 },
         }
     }
 }

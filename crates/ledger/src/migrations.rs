@@ -11,19 +11,21 @@ pub struct Step {
     pub up: &'static str,
 }
 
-pub const SQLITE: [Step; 3] = [
+pub const SQLITE: [Step; 4] = [
     Step { name: "m0001_ledger", up: include_str!("../sql/sqlite/m0001_ledger.sql") },
     Step { name: "m0002_quarantine_by_person", up: include_str!("../sql/sqlite/m0002_quarantine_by_person.sql") },
     Step { name: "m0003_log_by_post", up: include_str!("../sql/sqlite/m0003_log_by_post.sql") },
+    Step { name: "m0004_keys", up: include_str!("../sql/sqlite/m0004_keys.sql") },
 ];
 
-pub const POSTGRES: [Step; 6] = [
+pub const POSTGRES: [Step; 7] = [
     Step { name: "m0001_ledger", up: include_str!("../sql/postgres/m0001_ledger.sql") },
     Step { name: "m0002_quarantine_by_person", up: include_str!("../sql/postgres/m0002_quarantine_by_person.sql") },
     Step { name: "m0003_log_by_post", up: include_str!("../sql/postgres/m0003_log_by_post.sql") },
     Step { name: "m0004_post_without_pattern", up: include_str!("../sql/postgres/m0004_post_without_pattern.sql") },
     Step { name: "m0005_together", up: include_str!("../sql/postgres/m0005_together.sql") },
     Step { name: "m0006_erasure", up: include_str!("../sql/postgres/m0006_erasure.sql") },
+    Step { name: "m0007_keys", up: include_str!("../sql/postgres/m0007_keys.sql") },
 ];
 
 /// Brings a SQLite database up to date, in one transaction.
@@ -110,8 +112,7 @@ pub async fn grant_postgres(pool: &PgPool, role: &str) -> Result<(), StoreError>
     let sql = format!(
         "GRANT SELECT, INSERT, UPDATE ON ledger_org, ledger_row, ledger_scope, ledger_client TO \"{role}\"; \
          GRANT SELECT, INSERT ON ledger_log TO \"{role}\"; \
-         GRANT SELECT, INSERT, UPDATE, DELETE ON ledger_exit TO \"{role}\"; \
-         GRANT SELECT, INSERT, DELETE ON ledger_receipt, ledger_quarantine TO \"{role}\"; \
+         GRANT SELECT, INSERT, UPDATE, DELETE ON ledger_exit, ledger_receipt, ledger_quarantine TO \"{role}\"; \
          GRANT EXECUTE ON FUNCTION ledger_erase, ledger_destroy TO \"{role}\"; \
          GRANT SELECT ON ledger_migration TO \"{role}\""
     );

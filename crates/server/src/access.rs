@@ -42,23 +42,16 @@ struct Claims {
     exp: i64,
 }
 
-struct Verifying {
-    name: String,
-    key: DecodingKey,
-}
-
 /// Makes and reads the access tokens of one server.
 pub struct AccessTokens {
     issuer: String,
-    name: String,
-    sign: EncodingKey,
-    verify: Vec<Verifying>,
+    keys: Keys,
     validation: Validation,
 }
 
 impl std::fmt::Debug for AccessTokens {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("AccessTokens").field("issuer", &self.issuer).field("key", &self.name).finish_non_exhaustive()
+        f.debug_struct("AccessTokens").field("issuer", &self.issuer).field("keys", &self.keys).finish_non_exhaustive()
     }
 }
 
@@ -80,23 +73,15 @@ impl AccessTokens {
         PROVIDER.call_once(|| {
             let _ = ONLY_HS256.install_default();
         });
-        let (name, key) = keys.current(Use::AccessToken);
-        let verify = keys
-            .all(Use::AccessToken)
-            .map(|(name, key)| Ok(Verifying { name: name.to_owned(), key: DecodingKey::from_secret(key.as_slice())? }));
+        // fails at startup rather than at the first sign-in
+        EncodingKey::from_secret(keys.current(Use::AccessToken).1.as_slice())?;
         let mut validation = Validation::new(Algorithm::HS256);
         validation.set_audience(&[&issuer]);
         validation.set_issuer(&[&issuer]);
         validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
         // in `read`, by the server's own clock
         validation.validate_exp = false;
-        Ok(Self {
-            issuer,
-            validation,
-            name: name.to_owned(),
-            sign: EncodingKey::from_secret(key.as_slice())?,
-            verify: verify.collect::<JwtResult<_>>()?,
-        })
+        Ok(Self { issuer, validation, keys: keys.clone() })
     }
 
     /// # Errors
@@ -113,7 +98,8 @@ impl AccessTokens {
             iat: now,
             exp: now.saturating_add(LIFETIME),
         };
-        Ok(jsonwebtoken::encode(&self.header(&self.name), &claims, &self.sign)?.into())
+        let (name, key) = self.keys.current(Use::AccessToken);
+        Ok(jsonwebtoken::encode(&self.header(&name), &claims, &EncodingKey::from_secret(key.as_slice())?)?.into())
     }
 
     /// What a token says, if this server made it for itself and it has not expired. Whether its session still lives is for
@@ -123,12 +109,13 @@ impl AccessTokens {
             return None;
         }
         let header = jsonwebtoken::decode_header(token).ok()?;
-        let key = self.verify.iter().find(|key| Some(&key.name) == header.kid.as_ref())?;
+        let name = header.kid.as_deref()?;
+        let key = DecodingKey::from_secret(self.keys.named(name, Use::AccessToken)?.as_slice()).ok()?;
         // nothing beside these three: no jku, jwk, x5u, crit
-        if header != self.header(&key.name) {
+        if header != self.header(name) {
             return None;
         }
-        let claims = jsonwebtoken::decode::<Claims>(token, &key.key, &self.validation).ok()?.claims;
+        let claims = jsonwebtoken::decode::<Claims>(token, &key, &self.validation).ok()?.claims;
         let now = clock.now().as_second();
         let (made, ends) = (claims.iat, claims.exp);
         let in_time = made <= now.saturating_add(LEEWAY) && now < ends.saturating_add(LEEWAY);

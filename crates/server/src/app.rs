@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use ledger::Ledger;
+use ledger::{EncryptedStore, Ledger};
 
 use crate::access::AccessTokens;
 use crate::authorize::provider::Providers;
@@ -27,6 +27,8 @@ pub struct Shared {
     pub config: Config,
     pub database: Database,
     pub ledger: Ledger,
+    /// The ledger's store, which holds the organisations' keys.
+    pub store: EncryptedStore,
     pub keys: Keys,
     pub access_tokens: AccessTokens,
     pub clock: Arc<dyn Clock>,
@@ -82,10 +84,11 @@ impl App {
     pub fn new(
         config: Config,
         database: Database,
-        ledger: Ledger,
+        store: EncryptedStore,
         keys: Keys,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, AppError> {
+        let ledger = Ledger::new(Arc::new(store.clone()));
         let issuer = config.issuer();
         Ok(Self(Arc::new(Shared {
             access_tokens: AccessTokens::new(&keys, issuer.clone())?,
@@ -98,7 +101,7 @@ impl App {
             providers: Providers::new(&config)?,
             sso: crate::sso::Shared::new(&config)?,
             streams: Arc::new(tokio::sync::Semaphore::new(crate::organisations::bootstrap::STREAMS_MAX)),
-            files: Files::open(&config.media.place)?,
+            files: Files::open(&config.media.place, store.clone())?,
             stripe: config.stripe.as_ref().map(crate::plans::Stripe::new).transpose()?,
             uploads: Uploads::default(),
             lately: crate::organisations::sync::Lately::default(),
@@ -110,6 +113,7 @@ impl App {
             config,
             database,
             ledger,
+            store,
             keys,
             clock,
         })))

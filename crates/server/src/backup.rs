@@ -1,8 +1,8 @@
 //! A copy of a server's data while it runs.
 //!
 //! Each database is copied as it is at one moment, first the server's, then the ledgers': what the ledgers know more, the server finds
-//! again; the other way round it would remember what never was. Files of media lie beside them under the hash of their bytes, are never
-//! changed, and are copied last, by whatever copies files.
+//! again; the other way round it would remember what never was. Files of media lie beside them under the hash of their bytes, and are
+//! copied last, by whatever copies files. The ledgers hold the organisations' keys, so this order also gives every value its key.
 
 use std::fs::{self, File};
 use std::io;
@@ -18,7 +18,7 @@ use crate::{database, keys, organisations, start};
 /// Why there is no copy.
 #[derive(Debug, thiserror::Error)]
 pub enum BackupError {
-    #[error("the data is in PostgreSQL: use pg_dump, and keep the key file with the dump")]
+    #[error("the data is in PostgreSQL: use pg_dump, and back up the key file too")]
     Postgres,
     #[error("{0} is not empty: choose an empty or new folder")]
     NotEmpty(String),
@@ -28,15 +28,15 @@ pub enum BackupError {
     Sql(#[from] sqlx::Error),
 }
 
-/// Copies both databases and the key file into `to`, for its owner alone. The server may run meanwhile.
+/// Copies both databases, and the key file if asked, into `to`, for its owner alone. The server may run meanwhile.
 ///
 /// # Errors
 /// [`BackupError`]. What was copied until then stays.
-pub fn run<'a>(config: &'a Config, to: &'a Path) -> BoxFuture<'a, Result<(), BackupError>> {
-    Box::pin(copy(config, to))
+pub fn run<'a>(config: &'a Config, to: &'a Path, with_key: bool) -> BoxFuture<'a, Result<(), BackupError>> {
+    Box::pin(copy(config, to, with_key))
 }
 
-async fn copy(config: &Config, to: &Path) -> Result<(), BackupError> {
+async fn copy(config: &Config, to: &Path, with_key: bool) -> Result<(), BackupError> {
     if config.database_url.is_some() {
         return Err(BackupError::Postgres);
     }
@@ -53,6 +53,9 @@ async fn copy(config: &Config, to: &Path) -> Result<(), BackupError> {
         let copy = to.join(name);
         copy_database(&config.data.join(name), &copy).await?;
         File::open(&copy).and_then(|file| file.sync_all()).map_err(wrong(&copy))?;
+    }
+    if !with_key {
+        return Ok(());
     }
     let key: PathBuf = config.key_file.clone().unwrap_or_else(|| config.data.join(keys::FILE));
     let copy = to.join(keys::FILE);

@@ -155,13 +155,19 @@ pub enum Command {
     Machine(crate::machine::command::Arguments),
     /// Migrate the PostgreSQL schema to this version, as the tables' owner, then exit.
     Migrate,
-    /// Use a new key after the database's own was lost. Authenticator apps, webhooks and identity providers must be set up again.
+    /// Use a new key after the database's own was lost. Organisations stay unreadable without the lost key.
     ResetKey,
+    /// Check encryption at rest and rotate keys, whether or not the server is running. Prints the status as JSON.
+    #[command(subcommand)]
+    Key(crate::keys::command::KeyCommand),
     /// Back up the databases and the key file. Safe while the server is running. Copy media files yourself afterwards.
     Backup {
         /// An empty or new folder.
         #[arg(long)]
         to: PathBuf,
+        /// Leave out the key file, so that the backup alone reveals no content. Keep the key elsewhere.
+        #[arg(long)]
+        without_key: bool,
     },
     /// Check organisations' audit logs.
     #[command(subcommand)]

@@ -2,11 +2,15 @@
 //! own, derived from the one in the file.
 
 pub(crate) mod check;
+pub mod command;
+pub(crate) mod rotate;
+pub mod wrap;
 
 use std::fmt;
 use std::fs;
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, PoisonError, RwLock};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -25,6 +29,7 @@ const MOST: usize = 8;
 const BYTES: usize = 32;
 /// 32 random bytes have fewer different ones than this once in 10^13 draws; a typed text has fewer nearly always.
 const DIFFERENT: usize = 17;
+const NAME_BYTES: usize = 8;
 const NONCE: usize = 24;
 
 #[derive(Debug, thiserror::Error)]
@@ -41,9 +46,14 @@ pub enum KeyError {
     Count(String),
     #[error(
         "this database belongs to a key that isn't in {0}. Pass the original server.key with --key-file; all replicas \
-         share it. If that key is lost, run `sendoff-server reset-key`"
+         share it. Without it, the organisations' content can't be read. If that key is lost, run `sendoff-server reset-key`"
     )]
     Mismatch(String),
+    #[error(
+        "organisations are still encrypted under the server key {1}, which isn't in {0}. Put its line back, and run \
+         `sendoff-server key rewrap` before you remove it. If that key is lost, run `sendoff-server reset-key`"
+    )]
+    StillNeeded(String, String),
     #[error(transparent)]
     NoRandomness(#[from] NoRandomness),
 }
@@ -66,6 +76,8 @@ pub(crate) enum Use {
     FormerMember,
     /// Recognises a repeated request. Its body may hold a password, so a plain hash won't do.
     Request,
+    /// Wraps the keys that encrypt organisations' content.
+    OrganisationKeys,
 }
 
 impl Use {
@@ -79,6 +91,7 @@ impl Use {
             Self::Successor => b"sendoff-server/refresh-successor/1",
             Self::FormerMember => b"sendoff-server/former-member/1",
             Self::Request => b"sendoff-server/request/1",
+            Self::OrganisationKeys => b"sendoff-server/organisation-keys/1",
         }
     }
 }
@@ -88,17 +101,24 @@ struct Root {
     bytes: Zeroizing<[u8; BYTES]>,
 }
 
-/// All keys of a server.
-pub struct Keys {
+#[derive(Clone)]
+struct Roots {
     /// Signs and seals.
-    first: Root,
+    first: Arc<Root>,
     /// Verify and open what was made before the first one came into use.
-    older: Vec<Root>,
+    older: Vec<Arc<Root>>,
+}
+
+/// All keys of a server. Clones share them, and they follow the file when a key is added to it.
+#[derive(Clone)]
+pub struct Keys {
+    path: PathBuf,
+    roots: Arc<RwLock<Roots>>,
 }
 
 impl fmt::Debug for Keys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.roots().map(|root| &root.name)).finish()
+        f.debug_list().entries(self.names()).finish()
     }
 }
 
@@ -119,7 +139,7 @@ fn mac(key: &[u8; BYTES], parts: &[&[u8]]) -> [u8; 32] {
 impl Root {
     fn new(bytes: Zeroizing<[u8; BYTES]>) -> Self {
         let name = mac(&bytes, &[b"sendoff-server/key-name/1"]);
-        let name = name.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
+        let name = name.iter().take(NAME_BYTES).map(|byte| format!("{byte:02x}")).collect();
         Self { name, bytes }
     }
 
@@ -149,7 +169,7 @@ impl Keys {
         if readable_by_others(path).map_err(|error| KeyError::File(shown.clone(), error))? {
             return Err(KeyError::Readable(shown));
         }
-        Self::read(&text, &shown)
+        Ok(Self { path: path.to_owned(), ..Self::read(&text, &shown)? })
     }
 
     fn read(text: &str, shown: &str) -> Result<Self, KeyError> {
@@ -167,39 +187,82 @@ impl Keys {
             {
                 return Err(KeyError::Weak(shown.to_owned(), number));
             }
-            roots.push(Root::new(Zeroizing::new(bytes)));
+            roots.push(Arc::new(Root::new(Zeroizing::new(bytes))));
         }
         let mut roots = roots.into_iter();
         let Some(first) = roots.next() else { return Err(KeyError::Count(shown.to_owned())) };
-        let older: Vec<Root> = roots.collect();
+        let older: Vec<_> = roots.collect();
         if older.len() >= MOST {
             return Err(KeyError::Count(shown.to_owned()));
         }
-        Ok(Self { first, older })
+        Ok(Self { path: PathBuf::new(), roots: Arc::new(RwLock::new(Roots { first, older })) })
     }
 
-    fn roots(&self) -> impl Iterator<Item = &Root> {
-        std::iter::once(&self.first).chain(&self.older)
+    fn snapshot(&self) -> Roots {
+        self.roots.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    fn first(&self) -> Arc<Root> {
+        self.snapshot().first
+    }
+
+    fn roots(&self) -> Vec<Arc<Root>> {
+        let Roots { first, older } = self.snapshot();
+        std::iter::once(first).chain(older).collect()
+    }
+
+    /// The keys' public names, the current one first.
+    pub fn names(&self) -> Vec<String> {
+        self.roots().iter().map(|root| root.name.clone()).collect()
+    }
+
+    fn replace(&self, other: &Self) {
+        let roots = other.snapshot();
+        *self.roots.write().unwrap_or_else(PoisonError::into_inner) = roots;
+    }
+
+    /// Reads the file again, unless it lacks one of these keys. Another process may have rotated the key a moment ago.
+    fn load_added(&self) {
+        if let Ok(file) = Self::open(&self.path, false)
+            && self.names().iter().all(|name| file.names().contains(name))
+        {
+            self.replace(&file);
+        }
+    }
+
+    /// The first result that a key gives, counting keys that were just added to the file.
+    fn find<T>(&self, attempt: impl Fn(&Root) -> Option<T>) -> Option<T> {
+        let find = || self.roots().iter().find_map(|root| attempt(root));
+        find().or_else(|| {
+            self.load_added();
+            find()
+        })
     }
 
     /// The name and the derived key that signs and seals.
-    pub(crate) fn current(&self, purpose: Use) -> (&str, Zeroizing<[u8; 32]>) {
-        (self.first.name.as_str(), self.first.derive(purpose))
+    pub(crate) fn current(&self, purpose: Use) -> (String, Zeroizing<[u8; 32]>) {
+        let first = self.first();
+        (first.name.clone(), first.derive(purpose))
     }
 
-    /// Every name with its derived key, the current one first.
-    pub(crate) fn all(&self, purpose: Use) -> impl Iterator<Item = (&str, Zeroizing<[u8; 32]>)> {
-        self.roots().map(move |root| (root.name.as_str(), root.derive(purpose)))
+    /// The derived key with this name.
+    pub(crate) fn named(&self, name: &str, purpose: Use) -> Option<Zeroizing<[u8; 32]>> {
+        self.find(|root| (root.name == name).then(|| root.derive(purpose)))
+    }
+
+    /// Every derived key, the current one first.
+    pub(crate) fn all(&self, purpose: Use) -> impl Iterator<Item = Zeroizing<[u8; 32]>> {
+        self.roots().into_iter().map(move |root| root.derive(purpose))
     }
 
     /// A keyed hash of several parts, each with its length, under the current key.
     pub(crate) fn mac(&self, purpose: Use, parts: &[&[u8]]) -> [u8; 32] {
-        mac(&self.first.derive(purpose), parts)
+        mac(&self.first().derive(purpose), parts)
     }
 
     /// As [`Keys::mac`], under each key.
     pub(crate) fn macs(&self, purpose: Use, parts: &[&[u8]]) -> Vec<[u8; 32]> {
-        self.all(purpose).map(|(_, key)| mac(&key, parts)).collect()
+        self.all(purpose).map(|key| mac(&key, parts)).collect()
     }
 
     /// Encrypts for this server; `place` says where the result lies and must be the same when it is opened.
@@ -207,6 +270,7 @@ impl Keys {
     /// # Errors
     /// The system has no randomness to give.
     pub(crate) fn seal(&self, place: &[u8], plain: &[u8]) -> Result<Vec<u8>, NoRandomness> {
+        self.load_added();
         let (_, key) = self.current(Use::Seal);
         let nonce: [u8; NONCE] = random::bytes()?;
         let cipher = XChaCha20Poly1305::new_from_slice(key.as_slice()).map_err(|_| NoRandomness)?;
@@ -218,8 +282,8 @@ impl Keys {
     pub(crate) fn open_sealed(&self, place: &[u8], sealed: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         let (nonce, sealed) = sealed.split_at_checked(NONCE)?;
         let nonce: [u8; NONCE] = nonce.try_into().ok()?;
-        self.all(Use::Seal).find_map(|(_, key)| {
-            let cipher = XChaCha20Poly1305::new_from_slice(key.as_slice()).ok()?;
+        self.find(|root| {
+            let cipher = XChaCha20Poly1305::new_from_slice(root.derive(Use::Seal).as_slice()).ok()?;
             cipher.decrypt(&XNonce::from(nonce), Payload { msg: sealed, aad: place }).ok().map(Zeroizing::new)
         })
     }
@@ -240,12 +304,18 @@ fn create(path: &Path) -> Result<(), CreateError> {
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let written = options.open(path).and_then(|mut file| {
         file.write_all(line.as_bytes())?;
-        file.sync_all()
+        file.sync_all()?;
+        sync_folder(&fs::canonicalize(path)?)
     });
     match written {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(()),
         other => other.map_err(CreateError::File),
     }
+}
+
+/// Makes a new file's name survive a power cut, before anything is encrypted with its key.
+fn sync_folder(file: &Path) -> io::Result<()> {
+    file.parent().filter(|_| cfg!(unix)).map_or(Ok(()), |folder| fs::File::open(folder)?.sync_all())
 }
 
 /// Whether anybody but its owner may read or write the file. Elsewhere than on Unix the folder's own protection counts.

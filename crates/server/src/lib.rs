@@ -7,6 +7,7 @@ pub mod access;
 pub mod address;
 pub mod alerts;
 pub mod app;
+pub mod at_rest;
 pub mod authorize;
 pub mod automations;
 pub mod backup;

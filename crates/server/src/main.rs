@@ -51,8 +51,8 @@ async fn run(settings: Settings) -> ExitCode {
     };
     match command {
         None | Some(Command::Machine(_)) => {}
-        Some(Command::Backup { to }) => {
-            return done("backup failed", server::backup::run(&config, &to).await);
+        Some(Command::Backup { to, without_key }) => {
+            return done("backup failed", server::backup::run(&config, &to, !without_key).await);
         }
         Some(Command::Migrate) => {
             return done("migration failed", server::server::migrate(&config).await);
@@ -67,6 +67,11 @@ async fn run(settings: Settings) -> ExitCode {
         Some(Command::Plan(command)) => {
             let out = &mut std::io::stdout().lock();
             return done("command failed", plans::operator::run(config, Arc::new(SystemClock), &command, out).await);
+        }
+        Some(Command::Key(command)) => {
+            let out = &mut std::io::stdout().lock();
+            let ran = server::keys::command::run(config, Arc::new(SystemClock), &command, out).await;
+            return done("command failed", ran.map_err(|error| format!("{error:#}")));
         }
         Some(Command::Demo) => {
             let out = &mut std::io::stdout().lock();

@@ -107,6 +107,7 @@ pub fn run<'a>(
         }
         let app = server::beside(config, clock).await?;
         let done = work(&app, command, out).await;
+        app.ledger.store().close().await;
         app.database.close().await;
         done
     })

@@ -99,8 +99,8 @@ fn named(network: &str, kind: &str) -> Result<(Network, &'static str), Error> {
 }
 
 /// Binds encrypted keys to their row.
-fn place(org: OrganisationId, network: Network, kind: &str) -> Vec<u8> {
-    format!("organisation-app/{org}/{}/{kind}", network.wire()).into_bytes()
+pub(crate) fn place(org: OrganisationId, network: &str, kind: &str) -> Vec<u8> {
+    format!("organisation-app/{org}/{network}/{kind}").into_bytes()
 }
 
 /// Each app with its encrypted keys.
@@ -151,7 +151,8 @@ async fn save_app(
         None if network.needs_https_callback() => https_callback_url(app.config.https().then(|| app.origin())),
         None => callback_url(port),
     };
-    let sealed = app.keys.seal(&place(org, network, kind), Zeroizing::new(format!("{id}\n{secret}")).as_bytes())?;
+    let sealed =
+        app.keys.seal(&place(org, network.wire(), kind), Zeroizing::new(format!("{id}\n{secret}")).as_bytes())?;
 
     let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO organisation_app (organisation_id, network, kind, port, callback_url, sealed_keys, saved_at) \
@@ -204,7 +205,7 @@ async fn fetch_app_keys(
         if shared.network != network.wire() {
             continue;
         }
-        let plain = app.keys.open_sealed(&place(org, network, &shared.kind), &sealed);
+        let plain = app.keys.open_sealed(&place(org, network.wire(), &shared.kind), &sealed);
         let keys = plain.as_ref().and_then(|plain| std::str::from_utf8(plain).ok()?.split_once('\n'));
         let is_wanted = match &asked.client_id {
             Some(wanted) => keys.is_some_and(|(id, _)| id == wanted),

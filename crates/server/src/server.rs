@@ -9,8 +9,8 @@ use axum::extract::State;
 use axum::routing::get;
 use futures::future::BoxFuture;
 use http::{HeaderValue, header};
-use ledger::store::MemoryStore;
-use ledger::{Hub, Ledger};
+use ledger::Hub;
+use ledger::store::OrgStore;
 use rustls::ServerConfig;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer};
@@ -70,7 +70,8 @@ impl Server {
         let folder = start::take_folder(&config.data)?;
         let keys = keys::check::existing(&config)?;
         let (database, ledger) = open(&config, Arc::clone(&clock)).await?;
-        let keys = keys::check::matching(&config, &database, keys).await?;
+        let keys = keys::check::matching(&config, &database, ledger.as_ref(), keys).await?;
+        let store = keys::wrap::store(ledger, Some(keys.clone()), keys::wrap::lost(&database).await?);
         let socket = listen(config.listen)?;
         // port 0 means one of the system's choice, and addresses have to name it
         if config.listen.port() == 0
@@ -87,7 +88,7 @@ impl Server {
             None => None,
         };
         let proxies = config.proxies.clone();
-        let app = App::new(config, database, ledger, keys, clock)?;
+        let app = App::new(config, database, store, keys, clock)?;
         let (router, _) = router::assemble(&app, rows().into_iter().chain(crate::machine::rows(&app)).collect());
         let listener = Listener { socket, router, tls, proxies, bounds: Bounds::default() };
         let metrics = metrics.map(|socket| {
@@ -132,6 +133,8 @@ impl Server {
         let asking = tokio::spawn(guests::ask(self.app.clone()));
         let webhooks = tokio::spawn(crate::webhooks::run(self.app.clone()));
         let alerts = tokio::spawn(crate::alerts::run(self.app.clone()));
+        let encryption = tokio::spawn(crate::at_rest::jobs::run(self.app.clone()));
+        let key_file = tokio::spawn(keys::rotate::watch(self.app.clone()));
         let listening = self.app.clone();
         // other servers on the same database commit too
         let hub = tokio::spawn(async move { listening.ledger.hub().poll(listening.ledger.store(), Hub::POLL).await });
@@ -151,6 +154,8 @@ impl Server {
         asking.abort();
         webhooks.abort();
         alerts.abort();
+        encryption.abort();
+        key_file.abort();
         hub.abort();
         presence.abort();
         if let Some(metrics) = metrics {
@@ -184,7 +189,7 @@ pub fn rows() -> Vec<Row> {
 }
 
 /// Both databases, brought to this version where that is for the server to do.
-async fn open(config: &Config, clock: Arc<dyn Clock>) -> Result<(Database, Ledger), StartError> {
+async fn open(config: &Config, clock: Arc<dyn Clock>) -> Result<(Database, Arc<dyn OrgStore>), StartError> {
     let (migrations, now) = (all_migrations(), clock.now());
     let Some(address) = &config.database_url else {
         let database = Database::sqlite(&config.data, &migrations, now).await?;
@@ -197,7 +202,7 @@ async fn open(config: &Config, clock: Arc<dyn Clock>) -> Result<(Database, Ledge
 }
 
 /// Both databases as they are: nothing is made, and nothing is migrated.
-pub(crate) async fn open_to_read(config: &Config) -> Result<(Database, Ledger), StartError> {
+pub(crate) async fn open_to_read(config: &Config) -> Result<(Database, Arc<dyn OrgStore>), StartError> {
     let Some(address) = &config.database_url else {
         let database = Database::sqlite_to_read(&config.data).await?;
         return Ok((database, organisations::place::sqlite_to_read(&config.data).await?));
@@ -222,25 +227,13 @@ pub(crate) async fn set_up_if_new(config: &Config, clock: Arc<dyn Clock>) -> Res
         Some(_) => keys::check::create(config, &database).await.map(drop),
         None => Ok(()),
     };
-    ledger.store().close().await;
+    ledger.close().await;
     database.close().await;
     created.inspect(|()| tracing::info!(data = %config.data.display(), "a new data folder was set up"))
 }
 
-/// What handlers share, over the databases of a server that may run beside. That one hands over what is written down for the ledgers.
+/// What handlers share, over the databases of a server that may run beside. That server notices what is written to them.
 pub(crate) async fn beside(config: Config, clock: Arc<dyn Clock>) -> Result<App, StartError> {
-    let keys = Keys::open(config.key_file.as_ref().unwrap_or(&config.data.join(keys::FILE)), false)?;
-    let database = match &config.database_url {
-        Some(address) => Database::postgres(address, None, &all_migrations()).await?,
-        None => Database::sqlite_beside(&config.data, &all_migrations()).await?,
-    };
-    keys::check::verify(&config, &database, &keys).await?;
-    let no_ledger = Ledger::new(Arc::new(MemoryStore::default()));
-    Ok(App::new(config, database, no_ledger, keys, clock)?)
-}
-
-/// As [`beside`], with the ledgers. A running server notices what is written to them.
-pub(crate) async fn beside_with_ledger(config: Config, clock: Arc<dyn Clock>) -> Result<App, StartError> {
     let keys = Keys::open(config.key_file.as_ref().unwrap_or(&config.data.join(keys::FILE)), false)?;
     let (database, ledger) = match &config.database_url {
         Some(address) => (
@@ -253,8 +246,9 @@ pub(crate) async fn beside_with_ledger(config: Config, clock: Arc<dyn Clock>) ->
             (database, ledger)
         }
     };
-    keys::check::verify(&config, &database, &keys).await?;
-    Ok(App::new(config, database, ledger, keys, clock)?)
+    keys::check::verify(&config, &database, ledger.as_ref(), &keys).await?;
+    let store = keys::wrap::store(ledger, Some(keys.clone()), keys::wrap::lost(&database).await?);
+    Ok(App::new(config, database, store, keys, clock)?)
 }
 
 fn all_migrations() -> Vec<Migration> {
@@ -277,6 +271,7 @@ fn all_migrations() -> Vec<Migration> {
         tenant::MIGRATIONS,
         crate::metrics::MIGRATIONS,
         crate::inbox::MIGRATIONS,
+        crate::at_rest::MIGRATIONS,
     ]
     .concat();
     all.sort_by_key(|step| step.version);
@@ -308,8 +303,8 @@ pub fn reset_key(config: &Config, clock: Arc<dyn Clock>) -> BoxFuture<'_, Result
     Box::pin(async move {
         let _folder = start::take_folder(&config.data)?;
         let (database, ledger) = open(config, clock).await?;
-        let reset = keys::check::reset(config, &database).await;
-        ledger.store().close().await;
+        let reset = keys::check::reset(config, &database, ledger.as_ref()).await;
+        ledger.close().await;
         database.close().await;
         reset
     })

@@ -10,11 +10,13 @@ use std::path::Path;
 
 use domain::id::OrganisationId;
 use futures::future::LocalBoxFuture;
-use ledger::{Flaw, Ledger, StoreError};
+use ledger::store::OrgStore;
+use ledger::{Flaw, StoreError};
 use serde::{Deserialize, Serialize};
 use wire::hash::Digest;
 
 use crate::config::Config;
+use crate::keys::{check, wrap};
 use crate::organisations::found;
 use crate::server::{self, StartError};
 
@@ -83,6 +85,9 @@ async fn walk(config: &Config, wanted: Wanted<'_>, out: &mut dyn Write) -> Resul
         None => BTreeMap::new(),
     };
     let (database, ledger) = server::open_to_read(config).await?;
+    // A backup from an earlier version needs no key, and has no list of lost ones.
+    let (keys, lost) = (check::existing(config), wrap::lost(&database).await.unwrap_or_default());
+    let store = wrap::store(ledger, keys.as_ref().ok().cloned().flatten(), lost);
     let (mut all, mut wrong) = (0, 0);
     let founded = found::all(&database).await?;
     let mut histories: Vec<_> = founded.into_iter().map(|founded| (founded, heads.remove(&founded))).collect();
@@ -94,7 +99,10 @@ async fn walk(config: &Config, wanted: Wanted<'_>, out: &mut dyn Write) -> Resul
             writeln!(out, "{line}").map_err(VerifyError::Output)?;
             continue;
         }
-        let found = look(&ledger, organisation, before, wanted.judge).await?;
+        let found = match look(&store, organisation, before, wanted.judge).await {
+            Err(StoreError::Key) => return Err(keys.map_or_else(StartError::from, |_| check::mismatch(config)).into()),
+            found => found?,
+        };
         all += 1;
         wrong += usize::from(found.wrong.is_some());
         serde_json::to_writer(&mut *out, &found).map_err(|error| VerifyError::Output(error.into()))?;
@@ -123,12 +131,12 @@ fn read(file: &Path) -> Result<BTreeMap<OrganisationId, Found>, VerifyError> {
 }
 
 async fn look(
-    ledger: &Ledger,
+    store: &dyn OrgStore,
     organisation: OrganisationId,
     before: Option<Found>,
     judge: bool,
 ) -> Result<Found, StoreError> {
-    let mut tx = match ledger.store().read(organisation).await {
+    let mut tx = match store.read(organisation).await {
         Ok(tx) => tx,
         Err(StoreError::Unknown) => {
             // founding it begins with a note, and a server that ended just then has left no more than that
@@ -146,7 +154,8 @@ async fn look(
         looked = replayed.map(drop);
     }
     let mut wrong = match looked {
-        Err(Flaw::Store(error)) if error != StoreError::Damaged => return Err(error),
+        Err(Flaw::Store(StoreError::Damaged | StoreError::Overtaken)) => Some(StoreError::Damaged.to_string()),
+        Err(Flaw::Store(error)) if !matches!(error, StoreError::DamagedEntry { .. }) => return Err(error),
         Err(flaw) => Some(flaw.to_string()),
         Ok(()) => None,
     };

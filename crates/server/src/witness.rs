@@ -11,6 +11,8 @@ use uuid::Uuid;
 use wire::Fault;
 
 use crate::app::App;
+use crate::at_rest::columns::AUDIT_EVENT;
+use crate::at_rest::keyring_if_any;
 use crate::database::Tx;
 use crate::error::{Code, Error, one_line};
 use crate::{id, on};
@@ -32,6 +34,8 @@ pub(crate) async fn put(
 ) -> Result<(), Error> {
     let id = id::fresh(&*app.clock)?;
     let what = serde_json::to_string(what).map_err(|error| Error::internal("audit", &error))?;
+    let Some(keyring) = keyring_if_any(app, organisation).await? else { return Ok(()) };
+    let what = AUDIT_EVENT.encrypt(&keyring, id, &what)?;
     on!(tx, c => {
         sqlx::query("INSERT INTO witnessed (id, organisation_id, person_id, what, at) VALUES ($1, $2, $3, $4, $5)")
             .bind(id)
@@ -121,12 +125,17 @@ async fn round(app: &App) -> Result<usize, sqlx::Error> {
     drop(tx);
     let mut done = Vec::new();
     for row in rows {
-        let Ok(what) = serde_json::from_str::<Witnessed>(&row.what) else {
+        let (organisation, seen) = (OrganisationId::new(row.organisation_id), PersonId::new(row.person_id));
+        let Ok(keyring) = keyring_if_any(app, organisation).await else { continue };
+        let Some(what) = keyring.and_then(|keyring| AUDIT_EVENT.decrypt_or_skip(&keyring, row.id, &row.what)) else {
+            done.push(row.id);
+            continue;
+        };
+        let Ok(what) = serde_json::from_str::<Witnessed>(&what) else {
             // a newer server wrote it: that one hands it over
             continue;
         };
         let at = jiff::Timestamp::from_millisecond(row.at).unwrap_or_default();
-        let (organisation, seen) = (OrganisationId::new(row.organisation_id), PersonId::new(row.person_id));
         let member = match what.is_of_account() {
             true => app.ledger.member(organisation, seen).await.map(drop),
             false => Ok(()),

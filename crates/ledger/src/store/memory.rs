@@ -130,7 +130,7 @@ impl OrgStore for MemoryStore {
         if all.contains_key(&organisation) {
             return Ok(false);
         }
-        let head = Head { seq: 0, epoch, chain: Digest::default(), floor: 0, now: Timestamp::UNIX_EPOCH };
+        let head = Head { seq: 0, epoch, chain: Digest::default(), floor: 0, now: Timestamp::UNIX_EPOCH, keys: None };
         let state = State {
             head,
             rows: BTreeMap::new(),

@@ -3,7 +3,7 @@
 mod erase;
 mod found;
 mod guarded;
-mod json;
+pub(crate) mod json;
 mod memory;
 mod pool;
 mod postgres;
@@ -44,6 +44,8 @@ pub struct Head {
     pub floor: u64,
     /// The store's clock when the transaction began.
     pub now: Timestamp,
+    /// The organisation's wrapped keys ([`crate::EncryptedStore`]).
+    pub keys: Option<Vec<u8>>,
 }
 
 /// A record as it is stored.
@@ -129,15 +131,19 @@ pub struct LogRow {
 
 impl LogRow {
     /// The post in whose history it stands. SQLite's column says the same.
-    fn post(&self) -> Option<PostId> {
+    pub(crate) fn post(&self) -> Option<PostId> {
         const KINDS: [&str; 5] = ["create_post", "edit_draft", "restore_version", "schedule_post", "sign_off"];
-        #[derive(serde::Deserialize)]
-        struct Named {
-            post: PostId,
-        }
-        let body = KINDS.contains(&self.kind.as_str()).then_some(&self.body)?;
-        serde_json::from_str::<Named>(body).ok().map(|named| named.post)
+        KINDS.contains(&self.kind.as_str()).then_some(self.body.as_str()).and_then(post_in)
     }
+}
+
+/// The post that the body of a log entry names.
+pub(crate) fn post_in(body: &str) -> Option<PostId> {
+    #[derive(serde::Deserialize)]
+    struct Named {
+        post: PostId,
+    }
+    serde_json::from_str::<Named>(body).ok().map(|named| named.post)
 }
 
 /// A number of a client that added nothing to the log: it was refused, or was applied under another number.
@@ -218,6 +224,13 @@ pub struct QuarantineRow {
     pub received_at: Timestamp,
     /// [`wire::quarantine::Quarantine`] as JSON.
     pub body: String,
+}
+
+/// The connection of a transaction.
+#[derive(Debug)]
+pub enum Sql<'a> {
+    Sqlite(&'a mut sqlx::SqliteConnection),
+    Postgres(&'a mut sqlx::PgConnection),
 }
 
 /// A store of ledgers.
@@ -322,6 +335,11 @@ pub trait OrgTx: Send {
         Err(StoreError::ReadOnly)
     }
 
+    /// For the statements that manage encryption, which are the same on both databases. Only those two have a connection.
+    async fn sql(&mut self) -> Stored<Sql<'_>> {
+        Err(StoreError::ReadOnly)
+    }
+
     async fn commit(self: Box<Self>) -> Stored<()>;
 }
 
@@ -341,10 +359,11 @@ pub(crate) mod column {
     use super::{After, Head, Stored};
     use crate::error::StoreError;
 
-    /// Columns: all of [`Head`], in its order.
+    /// Columns: all of [`Head`], in its order, but `keys` by name. A backup from an earlier version lacks that one.
     pub(crate) fn head<R: Row>(row: &R) -> Stored<Head>
     where
         usize: ColumnIndex<R>,
+        &'static str: ColumnIndex<R>,
         i64: for<'r> Decode<'r, R::Database> + Type<R::Database>,
         Uuid: for<'r> Decode<'r, R::Database> + Type<R::Database>,
         Vec<u8>: for<'r> Decode<'r, R::Database> + Type<R::Database>,
@@ -355,6 +374,10 @@ pub(crate) mod column {
             chain: digest(&row.try_get::<Vec<u8>, _>(2)?)?,
             floor: number(row.try_get(3)?)?,
             now: instant(row.try_get(4)?)?,
+            keys: match row.try_get::<Option<Vec<u8>>, _>("keys") {
+                Err(sqlx::Error::ColumnNotFound(_)) => None,
+                keys => keys?,
+            },
         })
     }
 

@@ -26,8 +26,8 @@ use super::found::Wanted;
 use super::pool::postgres_pool;
 use super::together::{IDS_MAX, Together, written};
 use super::{
-    After, BatchWrite, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Stored,
-    StoredRow, column, guarded,
+    After, BatchWrite, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Sql,
+    Stored, StoredRow, column, guarded,
 };
 use crate::error::StoreError;
 
@@ -96,11 +96,11 @@ impl PgStore {
 
 /// The clock outside: inside it would be read before the wait for the lock.
 const LOCKED_HEAD: &str = "\
-    SELECT o.*, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint FROM (\
-    SELECT seq, epoch, chain, floor FROM ledger_org WHERE org_id = $1 FOR UPDATE) o";
+    SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, keys FROM (\
+    SELECT seq, epoch, chain, floor, keys FROM ledger_org WHERE org_id = $1 FOR UPDATE) o";
 
 const HEAD: &str = "\
-    SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint FROM ledger_org WHERE org_id = $1";
+    SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, keys FROM ledger_org WHERE org_id = $1";
 
 #[async_trait]
 impl OrgStore for PgStore {
@@ -533,6 +533,10 @@ impl OrgTx for PgTx {
 
     async fn destroy(&mut self) -> Stored<()> {
         super::erase::destroy_in_postgres(self.connection().await?).await
+    }
+
+    async fn sql(&mut self) -> Stored<Sql<'_>> {
+        self.connection().await.map(Sql::Postgres)
     }
 
     async fn commit(self: Box<Self>) -> Stored<()> {

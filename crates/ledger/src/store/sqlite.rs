@@ -27,8 +27,8 @@ use super::found::Wanted;
 use super::json::{ids_json, places_json};
 use super::together::{IDS_MAX, Together, written};
 use super::{
-    After, BatchWrite, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Stored,
-    StoredRow, column,
+    After, BatchWrite, ExitRow, Found, Head, Known, LogRow, OrgStore, OrgTx, Page, QuarantineRow, ScopeSum, Sql,
+    Stored, StoredRow, column,
 };
 use crate::Clock;
 use crate::error::StoreError;
@@ -56,6 +56,8 @@ fn options(file: &Path) -> SqliteConnectOptions {
         .pragma("cache_size", "-32768")
         // a statement that writes many rows keeps each page that it changes until its end, and would keep it in a file
         .pragma("temp_store", "MEMORY")
+        // leaves no copy of a replaced key in its page, and costs no extra write
+        .pragma("secure_delete", "FAST")
         .pragma("fullfsync", "1")
         .pragma("checkpoint_fullfsync", "1")
         .busy_timeout(BUSY)
@@ -565,6 +567,10 @@ impl OrgTx for SqliteTx {
 
     async fn destroy(&mut self) -> Stored<()> {
         super::erase::destroy_in_sqlite(self.within.connection().await?, self.org).await
+    }
+
+    async fn sql(&mut self) -> Stored<Sql<'_>> {
+        self.within.connection().await.map(Sql::Sqlite)
     }
 
     async fn commit(self: Box<Self>) -> Stored<()> {

@@ -9,9 +9,10 @@ use domain::mutation::Since;
 use domain::people::PersonaText;
 use domain::post::{Content, Draft, Part};
 use domain::team::{Personas, Role};
+use encryption::Key;
 use jiff::Timestamp;
-use ledger::store::{MemoryStore, OrgStore, SqliteStore};
-use ledger::{Admitted, Ledger};
+use ledger::store::{MemoryStore, OrgStore, SqliteStore, Stored};
+use ledger::{Admitted, EncryptedStore, KeyWrapper, Ledger};
 use uuid::Uuid;
 use wire::Fault;
 use wire::push::{Answer, Base, Envelope, Push, PushReply};
@@ -108,10 +109,26 @@ pub async fn memory() -> Option<Desk> {
     Some(Desk::over(Arc::new(store), None).await)
 }
 
+/// Encrypted, as the server uses it.
 pub async fn sqlite() -> Option<Desk> {
     let folder = tempfile::tempdir().unwrap();
     let store = SqliteStore::open(&folder.path().join("ledger.db")).await.unwrap();
+    let store = EncryptedStore::new(Arc::new(store), Arc::new(Unprotected));
     Some(Desk::over(Arc::new(store), Some(folder)).await)
+}
+
+/// Stores keys as they are. Protecting them is the server's job.
+#[derive(Debug)]
+struct Unprotected;
+
+impl KeyWrapper for Unprotected {
+    fn wrap_keys(&self, _: OrganisationId, keys: &[Key]) -> Stored<Vec<u8>> {
+        Ok(keys.iter().flat_map(|key| *key.as_bytes()).collect())
+    }
+
+    fn unwrap_keys(&self, _: OrganisationId, wrapped: &[u8]) -> Stored<Vec<Key>> {
+        Ok(wrapped.chunks(32).filter_map(Key::from_slice).collect())
+    }
 }
 
 pub async fn postgres() -> Option<Desk> {

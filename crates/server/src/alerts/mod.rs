@@ -121,7 +121,7 @@ pub(crate) async fn send(
     if let Some(email) = addresses::of_member(&mut tx, org, person).await? {
         let language = crate::people::language::of(&mut tx, person).await?;
         let letter = Letter::Alert { organisation: organisation.name.clone(), alert };
-        outbox::put_for(&mut tx, app, language, None, email, letter).await?;
+        outbox::put_for(&mut tx, app, Some(org), language, None, email, letter).await?;
     }
     tx.commit().await?;
     app.mail_waits.notify_one();

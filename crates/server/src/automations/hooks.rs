@@ -12,6 +12,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::app::App;
+use crate::at_rest::columns::{EVENT_LINK, EVENT_TEXT, EVENT_TITLE};
 use crate::database::Tenant;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2, Query};
@@ -161,6 +162,7 @@ pub(crate) async fn receive(
     let header = headers.get("idempotency-key").map(|key| String::from_utf8_lossy(key.as_bytes()).into_owned());
     let key =
         given.map(|id| id.to_string()).or(header).unwrap_or_else(|| serde_json::json!([title, text, link]).to_string());
+    let keyring = app.store.keyring(org).await?;
     let (key, now) = (random::base64url(&Sha256::digest(key)), app.clock.millis());
     let mut tx = app.database.write_in(org).await?;
     let (today, kept, last): (i64, i64, Option<i64>) = on!(&mut tx, c => {
@@ -183,6 +185,10 @@ pub(crate) async fn receive(
     if today >= PER_DAY || kept >= KEPT {
         return Err(Error::with(Code::TooManyRequests, "A rule takes 200 events a day, and 1,000 in 30 days."));
     }
+    let at = last.map_or(now, |last| now.max(last.saturating_add(1)));
+    let title = EVENT_TITLE.encrypt(&keyring, at, &title)?;
+    let text = EVENT_TEXT.encrypt(&keyring, at, &text)?;
+    let link = EVENT_LINK.encrypt(&keyring, at, &link)?;
     on!(&mut tx, c => {
         sqlx::query(
             "INSERT INTO automation_event (organisation_id, rule_id, key, title, text, link, at) \
@@ -194,7 +200,7 @@ pub(crate) async fn receive(
         .bind(title)
         .bind(text)
         .bind(link)
-        .bind(last.map_or(now, |last| now.max(last.saturating_add(1))))
+        .bind(at)
         .execute(c)
         .await?
         .rows_affected()
@@ -230,12 +236,16 @@ pub(crate) async fn events(
         .await?
     });
     let after = rows.last().filter(|_| rows.len() == PAGE).map(|(.., at)| *at);
-    let event = |(key, title, text, link, at)| HookEvent {
-        key,
-        title,
-        text,
-        link,
-        at: Timestamp::from_millisecond(at).unwrap_or_default(),
-    };
-    Ok(axum::Json(HookEvents { events: rows.into_iter().map(event).collect(), after }))
+    drop(tx);
+    let keyring = app.store.keyring(org).await?;
+    let events = rows.into_iter().filter_map(|(key, title, text, link, at)| {
+        Some(HookEvent {
+            key,
+            title: EVENT_TITLE.decrypt_or_skip(&keyring, at, &title)?,
+            text: EVENT_TEXT.decrypt_or_skip(&keyring, at, &text)?,
+            link: EVENT_LINK.decrypt_or_skip(&keyring, at, &link)?,
+            at: Timestamp::from_millisecond(at).unwrap_or_default(),
+        })
+    });
+    Ok(axum::Json(HookEvents { events: events.collect(), after }))
 }

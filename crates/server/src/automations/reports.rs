@@ -90,7 +90,8 @@ pub(crate) async fn email(
         let Some(email) = email else { continue };
         app.limits.mail_of_member(org, signed.person, AccountKey::of(&email))?;
         let language = crate::people::language::of_member(&mut tx, org, PersonId::new(person)).await?;
-        outbox::put_for(&mut tx, &app, language, None, email, Letter::Report { pdf: asked.pdf.clone() }).await?;
+        outbox::put_for(&mut tx, &app, Some(org), language, None, email, Letter::Report { pdf: asked.pdf.clone() })
+            .await?;
     }
     tx.commit().await?;
     app.mail_waits.notify_one();

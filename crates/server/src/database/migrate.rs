@@ -12,7 +12,7 @@ use super::{BACKUPS, DatabaseError};
 /// The oldest SQLite without the fault that resets a write-ahead log that is still needed.
 const SQLITE: (u32, u32, u32) = (3, 51, 3);
 /// How copies from before migrations are called, and how many of them are kept.
-const COPIES: (&str, usize) = ("before-", 5);
+pub(crate) const COPIES: (&str, usize) = ("before-", 5);
 
 /// One step of the schema, for both databases.
 #[derive(Debug, Clone, Copy)]

@@ -15,7 +15,7 @@ use secrecy::SecretString;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
 use sqlx::{ConnectOptions, PgPool, Postgres, Sqlite, SqlitePool, Transaction};
 
-pub(crate) use migrate::back_up;
+pub(crate) use migrate::{COPIES, back_up};
 pub use migrate::{Migration, OWN_MIGRATIONS};
 pub use tenant::Tenant;
 

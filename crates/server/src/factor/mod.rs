@@ -185,7 +185,7 @@ async fn is_code(tx: &mut Tx, app: &App, person: PersonId, typed: &str) -> Resul
     Ok(recovered)
 }
 
-fn place(person: PersonId) -> Vec<u8> {
+pub(crate) fn place(person: PersonId) -> Vec<u8> {
     [b"second-factor/", person.uuid().as_bytes().as_slice()].concat()
 }
 

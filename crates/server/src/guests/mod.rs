@@ -211,8 +211,16 @@ async fn send(
     let sent = links.len();
     if sent > 0 {
         let language = crate::people::language::of_member(&mut tx, organisation, guest).await?;
-        outbox::put_for(&mut tx, app, language, brand, email, Letter::Asked { links, still: why == Why::Reminded })
-            .await?;
+        outbox::put_for(
+            &mut tx,
+            app,
+            Some(organisation),
+            language,
+            brand,
+            email,
+            Letter::Asked { links, still: why == Why::Reminded },
+        )
+        .await?;
         tx.commit().await?;
         app.mail_waits.notify_one();
         app.witnessed.notify_one();

@@ -241,7 +241,8 @@ pub(crate) async fn send_code(
     });
     let language = crate::texts::active();
     people::set_language(&mut tx, link.organisation(), link.guest(), language).await?;
-    outbox::put_for(&mut tx, &app, language, brand, email, Letter::GuestCode { code }).await?;
+    outbox::put_for(&mut tx, &app, Some(link.organisation()), language, brand, email, Letter::GuestCode { code })
+        .await?;
     witness::put(&mut tx, &app, link.organisation(), link.guest(), &Witnessed::CodeSent { post: link.post() }).await?;
     tx.commit().await?;
     app.witnessed.notify_one();

@@ -1,5 +1,6 @@
 //! The shared inbox. It is stored beside the ledger, and filtered by the member's rights on every pull (ADR 128).
 
+pub(crate) mod labels;
 mod pull;
 mod push;
 

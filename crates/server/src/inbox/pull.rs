@@ -8,6 +8,7 @@ use uuid::Uuid;
 use wire::inbox::{ITEMS_MAX, InboxPage, PAGE_BYTES, PullInbox};
 
 use crate::app::App;
+use crate::at_rest::columns::INBOX_BODY;
 use crate::database::statement::{fetch_all, fetch_optional};
 use crate::error::{Error, Problem};
 use crate::extract::{Json, Path};
@@ -50,12 +51,14 @@ pub(crate) async fn pull_inbox(
         fetch_all!(&mut tx, sql, org.uuid(), from, ITEMS_MAX as i64, PAGE_BYTES as i64)?;
     drop(tx);
 
+    let keyring = app.store.keyring(org).await?;
     let last = rows.last().map_or(newest, |(seq, ..)| *seq);
     let visible = rows.iter().filter(|(_, account, subject, _)| {
         rights.sees(AccountId::new(*account), (subject != account).then_some(ConversationId::new(*subject)))
     });
+    let bodies = visible.map(|(seq, .., body)| INBOX_BODY.decrypt_or_skip(&keyring, seq, body));
     Ok(axum::Json(InboxPage {
-        items: visible.filter_map(|(.., body)| serde_json::from_str::<Value>(body).ok()).collect(),
+        items: bodies.filter_map(|body| serde_json::from_str::<Value>(&body?).ok()).collect(),
         cursor: format!("{epoch}.{view}.{last}"),
         more: last < newest,
         rights: after.is_none().then_some(rights),

@@ -6,10 +6,12 @@ use axum::extract::State;
 use domain::id::{AccountId, OrganisationId};
 use domain::inbox::{Mark, MarkValue};
 use domain::{Key, Record};
+use ledger::Keyring;
 use uuid::Uuid;
 use wire::inbox::{Body, ITEM_BYTES, ITEMS_MAX, InboxPushed, Item, PushInbox};
 
 use crate::app::App;
+use crate::at_rest::columns::INBOX_BODY;
 use crate::database::Tx;
 use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error, Problem};
@@ -71,6 +73,7 @@ pub(crate) async fn push_inbox(
     items.retain(|(item, _)| !unknown.contains(&item.account));
     reply.unknown_accounts = unknown.into_iter().collect();
 
+    let keyring = app.store.keyring(org).await?;
     let mut tx = app.database.write_in(org).await?;
     // the head's row stays locked until the commit, so that numbers become visible in order
     let sql = "INSERT INTO inbox_head (organisation_id, seq, bytes) VALUES ($1, 0, 0) \
@@ -79,7 +82,7 @@ pub(crate) async fn push_inbox(
     let (first, mut bytes) = head.unwrap_or_default();
     let mut seq = first;
     for (item, body) in &items {
-        if let Some(grown) = store(&mut tx, org, item, body, seq + 1).await? {
+        if let Some(grown) = store(&mut tx, org, &keyring, item, body, seq + 1).await? {
             (seq, bytes) = (seq + 1, bytes + grown);
         }
     }
@@ -95,8 +98,17 @@ pub(crate) async fn push_inbox(
 }
 
 /// Returns by how many bytes the inbox grew, or `None` if what is stored stays.
-async fn store(tx: &mut Tx, org: OrganisationId, item: &Item, body: &str, seq: i64) -> Result<Option<i64>, Error> {
+async fn store(
+    tx: &mut Tx,
+    org: OrganisationId,
+    keyring: &Keyring,
+    item: &Item,
+    body: &str,
+    seq: i64,
+) -> Result<Option<i64>, Error> {
     let (subject, key, bytes) = (item.owner(), item.body.key(), i64::try_from(body.len()).unwrap_or(0));
+    let body = INBOX_BODY.encrypt(keyring, seq, body)?;
+    let key = super::labels::stored_key(tx, org, keyring, subject, key).await?;
     let (at, writer) = match &item.body {
         Body::Message(message) => (message.at.as_millisecond(), None),
         Body::Erased { at, .. } => (at.as_millisecond(), None),

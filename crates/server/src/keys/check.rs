@@ -2,10 +2,14 @@
 
 use std::path::PathBuf;
 
-use super::{FILE, KeyError, Keys};
+use domain::id::OrganisationId;
+use ledger::store::OrgStore;
+
+use super::{FILE, KeyError, Keys, wrap};
 use crate::config::Config;
 use crate::database::statement::{count, execute, fetch_optional};
 use crate::database::{Database, DatabaseError};
+use crate::organisations::place::PlaceError;
 use crate::server::StartError;
 
 impl From<sqlx::Error> for StartError {
@@ -24,7 +28,7 @@ pub(crate) fn existing(config: &Config) -> Result<Option<Keys>, KeyError> {
     (config.key_file.is_some() || path.exists()).then(|| Keys::open(&path, false)).transpose()
 }
 
-fn mismatch(config: &Config) -> StartError {
+pub(crate) fn mismatch(config: &Config) -> StartError {
     KeyError::Mismatch(path(config).display().to_string()).into()
 }
 
@@ -38,30 +42,55 @@ pub(crate) async fn create(config: &Config, database: &Database) -> Result<Keys,
     Ok(Keys::open(&path(config), true)?)
 }
 
-/// For an operator's command, which would otherwise queue emails that no server can read. It records nothing.
-pub(crate) async fn verify(config: &Config, database: &Database, keys: &Keys) -> Result<(), StartError> {
+/// The organisations that need a key which is neither among `keys` nor given up, each with that key's name.
+async fn locked_out(
+    database: &Database,
+    inner: &dyn OrgStore,
+    keys: &Keys,
+) -> Result<Vec<(OrganisationId, String)>, StartError> {
+    let in_use = wrap::in_use(database, inner).await.map_err(PlaceError::from)?;
+    let known = [keys.names(), wrap::lost(database).await?].concat();
+    Ok(in_use.into_iter().filter(|(_, name)| !known.contains(name)).collect())
+}
+
+/// Refuses keys that can't read everything that is stored. It records nothing.
+pub(crate) async fn verify(
+    config: &Config,
+    database: &Database,
+    inner: &dyn OrgStore,
+    keys: &Keys,
+) -> Result<(), StartError> {
     let mut tx = database.read().await?;
     let known: Option<(String,)> = fetch_optional!(&mut tx, "SELECT name FROM server_key")?;
-    match known {
-        Some((known,)) if !keys.roots().any(|root| root.name == known) => Err(mismatch(config)),
-        _ => Ok(()),
+    drop(tx);
+    if known.is_some_and(|(known,)| !keys.names().contains(&known)) {
+        return Err(mismatch(config));
+    }
+    match locked_out(database, inner, keys).await?.pop() {
+        Some((_, name)) => Err(KeyError::StillNeeded(path(config).display().to_string(), name).into()),
+        None => Ok(()),
     }
 }
 
 /// Returns the keys if they include the one that the database was last served with, and records the one that signs.
-pub(crate) async fn matching(config: &Config, database: &Database, existing: Option<Keys>) -> Result<Keys, StartError> {
+pub(crate) async fn matching(
+    config: &Config,
+    database: &Database,
+    inner: &dyn OrgStore,
+    existing: Option<Keys>,
+) -> Result<Keys, StartError> {
     let keys = match existing {
         Some(keys) => keys,
         None => create(config, database).await?,
     };
-    let mut tx = database.write().await?;
-    let (name, origin) = (keys.first.name.as_str(), config.issuer());
+    verify(config, database, inner, &keys).await?;
+    let (mut tx, first) = (database.write().await?, keys.first());
+    let (name, origin) = (first.name.as_str(), config.issuer());
     // the update that changes nothing locks an existing row
     let sql = "INSERT INTO server_key (id, name, origin) VALUES (1, $1, $2) \
                ON CONFLICT (id) DO UPDATE SET name = server_key.name RETURNING name, origin";
     let known: Option<(String, String)> = fetch_optional!(&mut tx, sql, name, origin.as_str())?;
-    let (_, before) =
-        known.filter(|(known, _)| keys.roots().any(|root| root.name == *known)).ok_or_else(|| mismatch(config))?;
+    let (_, before) = known.filter(|(known, _)| keys.names().contains(known)).ok_or_else(|| mismatch(config))?;
     if before != origin && config.database_url.is_some() {
         tracing::warn!(%before, "the public URL has changed: replicas accept each other's tokens only with the same --public-url");
     }
@@ -70,10 +99,15 @@ pub(crate) async fn matching(config: &Config, database: &Database, existing: Opt
     Ok(keys)
 }
 
-/// Ties the database to this server's key, whichever key it had before.
-pub(crate) async fn reset(config: &Config, database: &Database) -> Result<(), StartError> {
+/// Ties the database to this server's key, whichever key it had before. Encrypted content stays, in case its key turns up.
+pub(crate) async fn reset(config: &Config, database: &Database, inner: &dyn OrgStore) -> Result<(), StartError> {
     let keys = Keys::open(&path(config), config.key_file.is_none())?;
-    let mut tx = database.write().await?;
-    execute!(&mut tx, "UPDATE server_key SET name = $1", keys.first.name.as_str())?;
+    let locked_out = locked_out(database, inner, &keys).await?;
+    let (mut tx, first) = (database.write().await?, keys.first());
+    for (organisation, name) in locked_out {
+        tracing::warn!(%organisation, "this organisation can't be read until the lost key is added to the key file");
+        execute!(&mut tx, "INSERT INTO lost_key (name) VALUES ($1) ON CONFLICT DO NOTHING", name)?;
+    }
+    execute!(&mut tx, "UPDATE server_key SET name = $1", first.name.as_str())?;
     Ok(tx.commit().await?)
 }

@@ -21,7 +21,7 @@ use crate::server::{self, Server};
 use crate::{database, random};
 
 /// In the data folder: marks it as a machine's, and holds the address of the last start.
-const ADDRESS_FILE: &str = "machine-address";
+pub(crate) const ADDRESS_FILE: &str = "machine-address";
 
 #[derive(Debug, Clone, Args)]
 pub struct Arguments {
@@ -72,6 +72,7 @@ pub fn run(
                     None => None,
                 };
                 let code = pairing::issue(&app, person, minutes).await.map_err(sentence)?;
+                app.ledger.store().close().await;
                 app.database.close().await;
                 eprintln!("This code works once, for {minutes} minutes:");
                 println!("{code}");
@@ -126,7 +127,7 @@ async fn configure(mut settings: Settings, arguments: &Arguments) -> anyhow::Res
     server::set_up_if_new(&config, Arc::new(SystemClock)).await?;
     let keys = Keys::open(config.key_file.as_ref().unwrap_or(&config.data.join(keys::FILE)), false)?;
     // from the oldest key, so that adding one doesn't unpair anybody
-    let derive = |purpose| keys.all(purpose).last().map(|(_, key)| key).context("the key file is empty");
+    let derive = |purpose| keys.all(purpose).last().context("the key file is empty");
     let (tls, fingerprint) = super::tls(&*derive(Use::MachineIdentity)?)?;
     let publisher = Publisher::new(&config.data, random::base64url(derive(Use::PublisherVault)?.as_slice()).into());
     let machine = Arc::new(Machine { address, fingerprint, tls: Arc::new(tls), publisher, paired: Default::default() });

@@ -114,6 +114,10 @@ async fn start(app: &App, machine: &Machine) -> anyhow::Result<Child> {
     let (publisher, id, person) =
         (&machine.publisher, machine.fingerprint.organisation(), machine.fingerprint.publisher());
     publisher.create_vault().await?;
+    // A full disk must not stop posts from going out. The next start tries again.
+    if let Err(error) = publisher.call("encrypt_workspace", json!({})).await {
+        eprintln!("The publisher's workspace isn't encrypted yet: {error:#}");
+    }
     let organisation = loop {
         match app.ledger.organisation(id).await {
             Ok(organisation) => break organisation,

@@ -1,10 +1,12 @@
 //! Mails that wait. Written in the transaction of what they tell of, so that neither is there without the other.
 
+use domain::id::OrganisationId;
 use locale::Language;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use crate::app::App;
+use crate::at_rest;
 use crate::brand::Branding;
 use crate::database::Tx;
 use crate::database::statement::fetch_optional;
@@ -48,19 +50,20 @@ struct Row {
 }
 crate::columns!(Row: id, sealed, attempts);
 
-fn place(id: Uuid) -> Vec<u8> {
+pub(crate) fn place(id: Uuid) -> Vec<u8> {
     [b"mail/", id.as_bytes().as_slice()].concat()
 }
 
 /// Keeps a mail until it is taken. Wake the sender after the commit.
 pub(crate) async fn put(tx: &mut Tx, app: &App, to: String, letter: Letter) -> Result<(), Error> {
-    put_for(tx, app, crate::texts::active(), None, to, letter).await
+    put_for(tx, app, None, crate::texts::active(), None, to, letter).await
 }
 
 /// As [`put`], for an email that is sent for an organisation. The language of the recipient's account overrides `language`.
 pub(crate) async fn put_for(
     tx: &mut Tx,
     app: &App,
+    org: Option<OrganisationId>,
     language: Option<Language>,
     brand: Option<Branding>,
     to: String,
@@ -80,8 +83,8 @@ pub(crate) async fn put_for(
     };
     let id = id::fresh(&*app.clock)?;
     let content = Content { to, letter, brand, language: language.map(|language| language.code().to_owned()) };
-    let plain = serde_json::to_vec(&content).map_err(|error| Error::internal("mail", &error))?;
-    let sealed = app.keys.seal(&place(id), &zeroize::Zeroizing::new(plain))?;
+    let plain = serde_json::to_string(&content).map_err(|error| Error::internal("mail", &error))?;
+    let sealed = at_rest::seal(app, org, &place(id), plain).await?;
     let now = app.clock.millis();
     on!(tx, c => {
         sqlx::query("INSERT INTO mail (id, sealed, next_at, expires_at) VALUES ($1, $2, $3, $4)")
@@ -129,14 +132,14 @@ pub(super) async fn claim(app: &App) -> Result<Vec<Waiting>, sqlx::Error> {
         tracing::warn!(count = expired, "emails expired before they could be sent");
         (0..expired).for_each(|_| app.metrics.mail("expired"));
     }
-    Ok(taken
-        .into_iter()
-        .map(|row| {
-            let content = app.keys.open_sealed(&place(row.id), &row.sealed);
-            let content = content.and_then(|plain| serde_json::from_slice::<Content>(&plain).ok());
-            Waiting { id: row.id, content, attempts: row.attempts }
-        })
-        .collect())
+    let mut waiting = Vec::new();
+    for row in taken {
+        // if the ledger doesn't answer, it is tried again when its claim ends
+        if let Ok(content) = at_rest::open(app, &place(row.id), &row.sealed).await {
+            waiting.push(Waiting { id: row.id, content, attempts: row.attempts });
+        }
+    }
+    Ok(waiting)
 }
 
 /// Taken by the mail server, or given up.

@@ -1,22 +1,26 @@
-//! Where the bytes lie: a folder, or a bucket of S3.
+//! Where the bytes lie: a folder, or a bucket of S3. Each file is encrypted with a key derived from its organisation's and its path.
 
+use std::io::{self, Read as _};
 use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
 use domain::id::{OrganisationId, PersonId};
-use futures::stream::BoxStream;
+use encryption::Key;
+use futures::TryStreamExt as _;
+use ledger::EncryptedStore;
 use object_store::aws::AmazonS3Builder;
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
-use object_store::{
-    GetOptions, GetRange, MultipartUpload, ObjectStore, ObjectStoreExt as _, PutPayload, Result as Stored,
-};
+use object_store::{ObjectStore, ObjectStoreExt as _, PutPayload, Result as Stored};
 use secrecy::ExposeSecret;
 use sha2::{Digest as _, Sha256};
 use wire::Digest;
 
+use super::cipher::{self, Chunks, Object, Writer};
 use crate::config::{MediaPlace, S3};
+
+const ALL: Range<u64> = 0..u64::MAX;
 
 /// Why there is no place for files.
 #[derive(Debug, thiserror::Error)]
@@ -25,7 +29,16 @@ pub struct FilesError(String);
 
 /// Files and parts of files.
 #[derive(Debug, Clone)]
-pub struct Files(Arc<dyn ObjectStore>);
+pub struct Files {
+    storage: Arc<dyn ObjectStore>,
+    folder: Option<std::path::PathBuf>,
+    keys: EncryptedStore,
+}
+
+/// Where all files and parts of an organisation are.
+pub(super) fn folders(org: OrganisationId) -> [String; 2] {
+    [format!("files/{org}"), format!("parts/{org}")]
+}
 
 /// A file of an organisation.
 pub(super) fn file(org: OrganisationId, sha256: &Digest) -> Path {
@@ -44,7 +57,7 @@ pub(super) fn part(org: OrganisationId, person: PersonId, sha256: &Digest, numbe
 impl Files {
     /// # Errors
     /// The folder cannot be made, or the settings of S3 are not usable.
-    pub fn open(place: &MediaPlace) -> Result<Self, FilesError> {
+    pub fn open(place: &MediaPlace, keys: EncryptedStore) -> Result<Self, FilesError> {
         let wrong = |error: &dyn std::fmt::Display| FilesError(error.to_string());
         match place {
             MediaPlace::Folder(folder) => {
@@ -52,45 +65,125 @@ impl Files {
                 crate::start::only_for_owner(folder).map_err(|error| wrong(&error))?;
                 // an answer says that it is there: it must survive a power cut
                 let files = LocalFileSystem::new_with_prefix(folder).map_err(|error| wrong(&error))?.with_fsync(true);
-                Ok(Self(Arc::new(files)))
+                Ok(Self { storage: Arc::new(files), folder: Some(folder.clone()), keys })
             }
-            MediaPlace::S3(s3) => s3_of(s3).map_err(|error| wrong(&error)),
+            MediaPlace::S3(s3) => Ok(Self { storage: s3_of(s3).map_err(|error| wrong(&error))?, folder: None, keys }),
         }
     }
 
-    pub(super) async fn put(&self, at: &Path, bytes: Bytes) -> Stored<()> {
-        self.0.put(at, PutPayload::from_bytes(bytes)).await.map(drop)
+    async fn keys(&self, org: OrganisationId, at: &Path) -> io::Result<Vec<Key>> {
+        Ok(self.keys.keyring(org).await.map_err(io::Error::other)?.file_keys(at.as_ref()))
     }
 
-    pub(super) async fn begin(&self, at: &Path) -> Stored<Box<dyn MultipartUpload>> {
-        self.0.put_multipart(at).await
+    async fn newest_key(&self, org: OrganisationId, at: &Path) -> io::Result<Key> {
+        Ok(self.keys(org, at).await?.into_iter().next().ok_or(encryption::Error::WrongKey)?)
     }
 
-    pub(super) async fn whole(&self, at: &Path) -> Stored<Bytes> {
-        self.0.get(at).await?.bytes().await
+    pub(super) async fn put(&self, org: OrganisationId, at: &Path, bytes: Bytes) -> io::Result<()> {
+        let encrypted = cipher::encrypt(self.newest_key(org, at).await?, bytes).await?;
+        Ok(self.storage.put(at, encrypted.into()).await.map(drop)?)
     }
 
-    pub(super) async fn stream(&self, at: &Path, range: Range<u64>) -> Stored<BoxStream<'static, Stored<Bytes>>> {
-        let options = GetOptions { range: Some(GetRange::Bounded(range)), ..GetOptions::default() };
-        Ok(self.0.get_opts(at, options).await?.into_stream())
+    pub(super) async fn put_empty(&self, at: &Path) -> Stored<()> {
+        self.storage.put(at, PutPayload::from_bytes(Bytes::new())).await.map(drop)
+    }
+
+    pub(super) async fn begin(&self, org: OrganisationId, at: &Path) -> io::Result<Writer> {
+        Writer::new(&self.newest_key(org, at).await?, self.storage.put_multipart(at).await?)
+    }
+
+    pub(super) async fn whole(&self, org: OrganisationId, at: &Path) -> io::Result<Bytes> {
+        let chunks: Vec<Bytes> = self.stream(org, at, ALL).await?.try_collect().await?;
+        Ok(chunks.concat().into())
+    }
+
+    pub(super) async fn stream(&self, org: OrganisationId, at: &Path, range: Range<u64>) -> io::Result<Chunks> {
+        let mut is_retry = false;
+        loop {
+            let object = Object::open(Arc::clone(&self.storage), at.clone()).await?;
+            match object.into_chunks(self.keys(org, at).await?, range.clone()).await {
+                // it may have been encrypted again since its header was read
+                Err(_) if !is_retry => is_retry = true,
+                chunks => return chunks,
+            }
+        }
+    }
+
+    pub(super) async fn is_missing(&self, at: &Path) -> bool {
+        matches!(self.storage.head(at).await, Err(object_store::Error::NotFound { .. }))
+    }
+
+    /// Encrypts an organisation's plain files, and with `older_too` those under an older key. Each is replaced atomically.
+    pub(crate) async fn encrypt_all(&self, org: OrganisationId, older_too: bool) -> io::Result<()> {
+        for folder in folders(org) {
+            for path in self.list(&folder).await? {
+                match self.encrypt(org, &path, older_too).await {
+                    Err(_) if self.is_missing(&path).await => {}
+                    Err(error) if encryption::Error::of(&error).is_some() => {
+                        tracing::error!(%path, "a damaged file was left as it is");
+                    }
+                    done => done?,
+                }
+            }
+            if let Some(folder) = self.folder.as_ref().map(|root| root.join(folder)).filter(|folder| folder.exists()) {
+                tokio::task::spawn_blocking(move || delete_plain_leftovers(&folder)).await??;
+            }
+        }
+        Ok(())
+    }
+
+    async fn encrypt(&self, org: OrganisationId, at: &Path, older_too: bool) -> io::Result<()> {
+        let object = Object::open(Arc::clone(&self.storage), at.clone()).await?;
+        let keys = self.keys(org, at).await?;
+        if object.is_encrypted() && (!older_too || keys.first().is_some_and(|key| object.opens_with(key))) {
+            return Ok(());
+        }
+        let mut chunks = object.into_chunks(keys, ALL).await?;
+        let mut writer = self.begin(org, at).await?;
+        let copy = async {
+            while let Some(chunk) = chunks.try_next().await? {
+                writer.write(chunk).await?;
+            }
+            // a file that was deleted meanwhile must not come back
+            self.storage.head(at).await?;
+            writer.complete().await
+        };
+        let copied = copy.await;
+        if copied.is_err() {
+            writer.abort().await;
+        }
+        copied
     }
 
     /// Everything in a folder and below it.
     pub(super) async fn list(&self, folder: &str) -> Stored<Vec<Path>> {
-        use futures::TryStreamExt as _;
-        self.0.list(Some(&Path::from(folder))).map_ok(|found| found.location).try_collect().await
+        self.storage.list(Some(&Path::from(folder))).map_ok(|found| found.location).try_collect().await
     }
 
     /// What is not there is deleted.
     pub(super) async fn delete(&self, at: &Path) -> Stored<()> {
-        match self.0.delete(at).await {
+        match self.storage.delete(at).await {
             Err(object_store::Error::NotFound { .. }) => Ok(()),
             other => other,
         }
     }
 }
 
-fn s3_of(s3: &S3) -> Stored<Files> {
+/// A write that a crash interrupted stays in the folder as `name#1`, which listings hide.
+fn delete_plain_leftovers(folder: &std::path::Path) -> io::Result<()> {
+    for entry in std::fs::read_dir(folder)? {
+        let (entry, mut start) = (entry?, [0; encryption::MAGIC.len()]);
+        if entry.file_name().to_string_lossy().contains('#')
+            && std::fs::File::open(entry.path()).and_then(|mut file| file.read_exact(&mut start)).is_ok()
+            && !encryption::is_encrypted(&start)
+        {
+            std::fs::remove_file(entry.path())?;
+        }
+    }
+    Ok(())
+}
+
+fn s3_of(s3: &S3) -> Stored<Arc<dyn ObjectStore>> {
     // object_store's HTTP client asks for the provider of the process; an error means that there is one
     let _ = rustls::crypto::ring::default_provider().install_default();
     let mut builder = AmazonS3Builder::new()
@@ -102,5 +195,5 @@ fn s3_of(s3: &S3) -> Stored<Files> {
         builder =
             builder.with_endpoint(endpoint.as_str().trim_end_matches('/')).with_allow_http(endpoint.scheme() == "http");
     }
-    Ok(Files(Arc::new(builder.build()?)))
+    Ok(Arc::new(builder.build()?))
 }

@@ -3,6 +3,7 @@
 //! The database says what is there; the bytes lie in a folder or in S3 ([`Files`]). What is offered is trusted in nothing: a part is
 //! hashed when it comes, the whole when it is put together, and its type is looked at in its bytes.
 
+mod cipher;
 mod files;
 mod public;
 mod read;
@@ -75,8 +76,8 @@ async fn may_send(app: &App, org: OrganisationId, signed: &Signed, file: &Digest
 
 /// The type of this name.
 fn kind(mime: &str) -> Option<MediaType> {
-    use MediaType::{Gif, Jpeg, Mkv, Mov, Mp4, Png, WebM, Webp};
-    [Jpeg, Png, Webp, Gif, Mp4, Mov, WebM, Mkv].into_iter().find(|kind| kind.mime() == mime)
+    use MediaType::{Gif, Jpeg, Mkv, Mov, Mp4, Pdf, Png, Srt, WebM, Webp};
+    [Jpeg, Png, Webp, Gif, Mp4, Mov, WebM, Mkv, Pdf, Srt].into_iter().find(|kind| kind.mime() == mime)
 }
 
 /// What the first bytes of a file say that it is.
@@ -88,7 +89,7 @@ fn sniffed(head: &[u8]) -> Option<MediaType> {
         (b"ftyp", _) if !known.is_some_and(|mime| mime.starts_with("image/")) => Some(MediaType::Mp4),
         // one without a brand is older than MP4
         (b"free" | b"skip" | b"wide", _) if known.is_none() => Some(MediaType::Mov),
-        _ => kind(known?),
+        _ => MediaType::of_attachment(head).or_else(|| kind(known?)),
     }
 }
 
@@ -111,7 +112,9 @@ mod tests {
         assert_eq!(sniffed(b"\0\0\0\x1cftypXAVC\x01\0\x1f\xffXAVCmp42iso2"), Some(MediaType::Mp4));
         assert_eq!(sniffed(b"\0\0\0\x08wide\0\0\x01\0moov"), Some(MediaType::Mov));
         assert_eq!(sniffed(b"\0\0\0\x18ftypheic\0\0\0\0mif1heic"), None);
-        for other in [&b"<svg xmlns='http://www.w3.org/2000/svg'/>"[..], b"<html>", b"%PDF-1.7", b"PK\x03\x04", b""] {
+        assert_eq!(sniffed(b"%PDF-1.7"), Some(MediaType::Pdf));
+        assert_eq!(sniffed(b"1\n00:00:01,000 --> 00:00:02,000\nRye"), Some(MediaType::Srt));
+        for other in [&b"<svg xmlns='http://www.w3.org/2000/svg'/>"[..], b"<html>", b"PK\x03\x04", b""] {
             assert_eq!(sniffed(other), None, "{other:?}");
         }
         assert_eq!(kind("image/svg+xml"), None);

@@ -1,5 +1,6 @@
 //! Giving a file, whole or a range of it, so that no browser takes it for a page.
 
+use std::io::ErrorKind;
 use std::ops::Range;
 
 use axum::body::Body;
@@ -60,11 +61,12 @@ pub(crate) async fn give(
             return Ok(response);
         }
     };
-    let bytes = app.files.stream(&files::file(org, &sha256), range.clone()).await;
-    let bytes = bytes.map_err(|error| match error {
+    let bytes = app.files.stream(org, &files::file(org, &sha256), range.clone()).await;
+    let bytes = bytes.map_err(|error| match error.kind() {
         // the database says that it is there: a fault of the server, not of who asks
-        object_store::Error::NotFound { .. } => Error::internal("media", &"a file is missing from its place"),
-        error => {
+        ErrorKind::NotFound => Error::internal("media", &"a file is missing from its place"),
+        ErrorKind::InvalidData | ErrorKind::UnexpectedEof => Error::internal("media", &error),
+        _ => {
             tracing::warn!(reason = %crate::error::one_line(&error.to_string()), "the place for media does not answer");
             Code::Busy.into()
         }
@@ -99,7 +101,7 @@ pub async fn lacks_newest(app: &App) -> Result<bool, sqlx::Error> {
     let path =
         newest.and_then(|(org, sha256)| Some(files::file(OrganisationId::new(org), &Digest(sha256.try_into().ok()?))));
     let Some(path) = path else { return Ok(false) };
-    Ok(matches!(app.files.stream(&path, 0..1).await, Err(object_store::Error::NotFound { .. })))
+    Ok(app.files.is_missing(&path).await)
 }
 
 fn set(response: &mut Response, name: http::HeaderName, value: &str) {

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use bytes::Bytes;
 use domain::Key;
 use domain::id::{MediaId, OrganisationId, PersonId};
 use ledger::StoreError;
@@ -66,7 +65,7 @@ pub(crate) async fn recheck(app: &App, org: OrganisationId, files: &BTreeSet<Med
 
 /// Deletes all files and unfinished uploads of an organisation.
 pub(crate) async fn delete_all(app: &App, org: OrganisationId) -> Result<(), Error> {
-    for folder in [format!("files/{org}"), format!("parts/{org}")] {
+    for folder in files::folders(org) {
         for path in app.files.list(&folder).await.map_err(|error| failed(&error))? {
             app.files.delete(&path).await.map_err(|error| failed(&error))?;
         }
@@ -110,7 +109,7 @@ pub(crate) async fn unmentioned(app: &App) -> Result<(), Error> {
 }
 
 pub(crate) async fn put_marker(app: &App, kind: &str, id: Uuid) -> Result<(), Error> {
-    app.files.put(&Path::from(format!("{MARKERS}/{kind}/{id}")), Bytes::new()).await.map_err(|error| failed(&error))
+    app.files.put_empty(&Path::from(format!("{MARKERS}/{kind}/{id}"))).await.map_err(|error| failed(&error))
 }
 
 /// The kind and id of every marker.

@@ -21,7 +21,7 @@ use wire::Digest;
 use wire::media::{Offer, PART_BYTES, SMALL_PART_BYTES, Standing, UNFINISHED_DAYS, part_size, parts_of};
 
 use super::table::{self, Begun, File, Upload};
-use super::{PART_MAX, files, kind, may_send, sniffed};
+use super::{files, kind, may_send, sniffed};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::{Code, Error, Problem};
@@ -88,7 +88,7 @@ impl Drop for OfPerson<'_> {
     }
 }
 
-fn stored(error: &object_store::Error) -> Error {
+fn stored(error: &dyn std::error::Error) -> Error {
     tracing::warn!(reason = %crate::error::one_line(&error.to_string()), "the place for media does not answer");
     Code::Busy.into()
 }
@@ -199,7 +199,7 @@ pub(crate) async fn part(
         return Err(Error::with(Code::WrongContent, "The part doesn't match its digest."));
     }
     let at = files::part(org, signed.person, &sha256, number, &hash);
-    app.files.put(&at, bytes).await.map_err(|error| stored(&error))?;
+    app.files.put(org, &at, bytes).await.map_err(|error| stored(&error))?;
     let mut tx = app.database.write_in(org).await?;
     if !table::add_part(&mut tx, &upload, number, &hash).await? {
         return Err(Code::NotFound.into());
@@ -291,14 +291,12 @@ pub(crate) async fn complete(
 /// Reads the parts once more, writes the file, and lets it count only if it is what was said.
 async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest)]) -> Result<(), Error> {
     let at = files::file(upload.org, &upload.sha256);
-    let mut out = app.files.begin(&at).await.map_err(|error| stored(&error))?;
+    let mut out = app.files.begin(upload.org, &at).await.map_err(|error| stored(&error))?;
     let written = async {
         let (mut hasher, mut size) = (Sha256::new(), 0_u64);
-        // S3 takes no small ones but the last
-        let mut together: Vec<Bytes> = Vec::new();
         for (number, hash) in parts {
             let from = files::part(upload.org, upload.person, &upload.sha256, *number, hash);
-            let bytes = app.files.whole(&from).await.map_err(|error| stored(&error))?;
+            let bytes = app.files.whole(upload.org, &from).await.map_err(|error| stored(&error))?;
             if *number == 0 && sniffed(&bytes) != kind(&file.mime) {
                 return Err(Error::with(Code::WrongContent, "The file doesn't match its declared type."));
             }
@@ -306,14 +304,7 @@ async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest
             let hashing = bytes.clone();
             let updated = tokio::task::spawn_blocking(move || hasher.chain_update(&hashing));
             hasher = updated.await.map_err(|error| Error::internal("hashing", &error))?;
-            together.push(bytes);
-            if together.iter().map(Bytes::len).sum::<usize>() >= PART_MAX {
-                let part = std::mem::take(&mut together).into_iter().collect();
-                out.put_part(part).await.map_err(|error| stored(&error))?;
-            }
-        }
-        if !together.is_empty() {
-            out.put_part(together.into_iter().collect()).await.map_err(|error| stored(&error))?;
+            out.write(bytes).await.map_err(|error| stored(&error))?;
         }
         let whole = Digest(hasher.finalize().into());
         if whole != upload.sha256 || size != file.bytes() {
@@ -331,8 +322,7 @@ async fn assemble(app: &App, upload: &Upload, file: &File, parts: &[(u32, Digest
             tx.commit().await?;
         }
         Err(error) => {
-            // what is left of it is a matter of the place; nothing refers to it
-            let _ = out.abort().await;
+            out.abort().await;
             if error.code == Code::WrongContent {
                 let mut tx = app.database.write_in(upload.org).await?;
                 table::end(&mut tx, upload).await?;

@@ -32,7 +32,7 @@ pub(crate) async fn store(
         return Err(Code::StorageFull.into());
     }
     drop(tx);
-    app.files.put(&files::file(org, &upload.sha256), bytes).await.map_err(|error| {
+    app.files.put(org, &files::file(org, &upload.sha256), bytes).await.map_err(|error| {
         tracing::warn!(reason = %one_line(&error.to_string()), "media storage is unavailable");
         Error::from(Code::Busy)
     })?;

@@ -16,6 +16,7 @@ use wire::metrics::{ITEM_BYTES, Item, PAGE_BYTES};
 
 use self::access::Access;
 use crate::app::App;
+use crate::at_rest::columns::METRIC_BODY;
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::Path2;
@@ -81,18 +82,24 @@ pub(crate) async fn claim_collection(
 /// The database doesn't answer.
 pub async fn of_post(app: &App, org: OrganisationId, post: PostId) -> Result<Vec<MeasuredPost>, Error> {
     let mut tx = app.database.read_in(org).await?;
-    let bodies: Vec<String> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT body FROM metric_item WHERE organisation_id = $1 AND post_id = $2 ORDER BY account_id")
+    let rows: Vec<(i64, String)> = on!(&mut tx, c => {
+        sqlx::query_as("SELECT seq, body FROM metric_item WHERE organisation_id = $1 AND post_id = $2 ORDER BY account_id")
             .bind(org.uuid())
             .bind(post.uuid())
             .fetch_all(c)
             .await?
     });
-    let measured = |body: &String| match serde_json::from_str::<Item>(body) {
+    drop(tx);
+    let keyring = app.store.keyring(org).await?;
+    let measured = |body: String| match serde_json::from_str::<Item>(&body) {
         Ok(Item::Post { post: measured, removed: false, .. }) => Some(MeasuredPost { post: Some(post), ..*measured }),
         _ => None,
     };
-    Ok(bodies.iter().filter_map(measured).collect())
+    Ok(rows
+        .iter()
+        .filter_map(|(seq, body)| METRIC_BODY.decrypt_or_skip(&keyring, seq, body))
+        .filter_map(measured)
+        .collect())
 }
 
 /// Deletes the posts and days from before `before`, or everything of the organisation. Returns how many items that were.

@@ -8,6 +8,7 @@ use wire::metrics::{ITEMS_MAX, MetricsPage, PAGE_BYTES, PullMetrics};
 
 use super::access::Access;
 use crate::app::App;
+use crate::at_rest::columns::METRIC_BODY;
 use crate::error::{Error, Problem};
 use crate::extract::{Json, Path};
 use crate::on;
@@ -57,9 +58,9 @@ pub(crate) async fn pull_metrics(
             break;
         }
     }
-    let rows: Vec<(Uuid, Option<Uuid>, String)> = on!(&mut tx, c => {
+    let rows: Vec<(Uuid, Option<Uuid>, i64, String)> = on!(&mut tx, c => {
         sqlx::query_as(
-            "SELECT account_id, post_id, body FROM metric_item \
+            "SELECT account_id, post_id, seq, body FROM metric_item \
              WHERE organisation_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq",
         )
         .bind(org.uuid())
@@ -70,12 +71,14 @@ pub(crate) async fn pull_metrics(
     });
     drop(tx);
 
-    let posts = rows.iter().filter_map(|(_, post, _)| post.map(PostId::new)).collect();
+    let keyring = app.store.keyring(org).await?;
+    let posts = rows.iter().filter_map(|(_, post, ..)| post.map(PostId::new)).collect();
     let personas = access.personas_of(&app, org, posts).await?;
-    let is_visible = |(account, post, _): &&(Uuid, Option<Uuid>, String)| {
+    let is_visible = |(account, post, ..): &&(Uuid, Option<Uuid>, i64, String)| {
         access.sees(AccountId::new(*account), post.and_then(|post| personas.get(&PostId::new(post)).copied()))
     };
-    let items = rows.iter().filter(is_visible).filter_map(|(.., body)| serde_json::from_str::<Value>(body).ok());
+    let bodies = rows.iter().filter(is_visible).map(|(.., seq, body)| METRIC_BODY.decrypt_or_skip(&keyring, seq, body));
+    let items = bodies.filter_map(|body| serde_json::from_str::<Value>(&body?).ok());
     Ok(axum::Json(MetricsPage {
         items: items.collect(),
         cursor: format!("{view}.{last}"),

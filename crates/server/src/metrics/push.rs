@@ -6,10 +6,12 @@ use axum::extract::State;
 use domain::id::{AccountId, OrganisationId, PostId};
 use domain::{Key, Record};
 use jiff::tz::TimeZone;
+use ledger::Keyring;
 use wire::metrics::{ITEM_BYTES, ITEMS_MAX, Item, MetricsPushed, PushMetrics};
 
 use super::access::Access;
 use crate::app::App;
+use crate::at_rest::columns::METRIC_BODY;
 use crate::database::Tx;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
@@ -61,6 +63,7 @@ pub(crate) async fn push_metrics(
     let personas = access.personas_of(&app, org, items.iter().filter_map(|(item, _)| post_of(item)).collect()).await?;
 
     let (epoch, now) = (id::fresh(&*app.clock)?, app.clock.millis());
+    let keyring = app.store.keyring(org).await?;
     let mut tx = app.database.write_in(org).await?;
     // the head's row stays locked until the commit, so that numbers become visible in order
     let (mut seq, mut bytes): (i64, i64) = on!(&mut tx, c => {
@@ -81,7 +84,7 @@ pub(crate) async fn push_metrics(
             continue;
         }
         seq += 1;
-        bytes += store(&mut tx, org, item, body, seq, now).await?;
+        bytes += store(&mut tx, org, &keyring, item, body, seq, now).await?;
         reply.stored += 1;
     }
     if bytes > BYTES_MAX {
@@ -108,8 +111,17 @@ fn post_of(item: &Item) -> Option<PostId> {
 }
 
 /// Returns by how many bytes the organisation's figures grew.
-async fn store(tx: &mut Tx, org: OrganisationId, item: &Item, body: &str, seq: i64, now: i64) -> Result<i64, Error> {
+async fn store(
+    tx: &mut Tx,
+    org: OrganisationId,
+    keyring: &Keyring,
+    item: &Item,
+    body: &str,
+    seq: i64,
+    now: i64,
+) -> Result<i64, Error> {
     let (account, key, bytes) = (item.account().uuid(), item.key(), i64::try_from(body.len()).unwrap_or(0));
+    let body = METRIC_BODY.encrypt(keyring, seq, body)?;
     let published_at = match item {
         Item::Post { post, .. } => Some(post.published_at.as_millisecond()),
         Item::Day { day, .. } => day.day.to_zoned(TimeZone::UTC).ok().map(|start| start.timestamp().as_millisecond()),

@@ -212,6 +212,7 @@ pub(crate) async fn invite(
     outbox::put_for(
         &mut tx,
         &app,
+        Some(org),
         language,
         brand,
         email.clone(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use ledger::store::{OrgStore, PgStore, SqliteStore};
-use ledger::{Clock, Ledger, StoreError};
+use ledger::{Clock, StoreError};
 use secrecy::SecretString;
 use sqlx::postgres::PgPoolOptions;
 
@@ -15,7 +15,7 @@ use crate::database::{self, Database, DatabaseError};
 /// The file in the data folder.
 pub const FILE: &str = "ledger.db";
 /// How copies from before migrations are called, and how many of them are kept: they can be large.
-const COPIES: (&str, usize) = ("ledger-before-", 2);
+pub(crate) const COPIES: (&str, usize) = ("ledger-before-", 2);
 const CONNECTIONS: u32 = 16;
 const PATIENCE: Duration = Duration::from_secs(5);
 
@@ -39,7 +39,11 @@ pub enum PlaceError {
 ///
 /// # Errors
 /// [`PlaceError`]; a file that is missing is not replaced by an empty one once there were organisations.
-pub async fn sqlite(folder: &Path, database: &Database, clock: Arc<dyn Clock>) -> Result<Ledger, PlaceError> {
+pub async fn sqlite(
+    folder: &Path,
+    database: &Database,
+    clock: Arc<dyn Clock>,
+) -> Result<Arc<dyn OrgStore>, PlaceError> {
     let file = folder.join(FILE);
     let founded = "SELECT count(*) FROM founded";
     let founded: i64 = ask!(database, c => sqlx::query_scalar(founded).fetch_one(c).await?);
@@ -50,23 +54,23 @@ pub async fn sqlite(folder: &Path, database: &Database, clock: Arc<dyn Clock>) -
     if let Some(step) = ledger::migrations::next_sqlite(&writer).await? {
         database::back_up(&writer, folder, COPIES, step.name, clock.now()).await?;
     }
-    Ok(over(SqliteStore::begin_with(writer, &file).await?.by(clock)))
+    Ok(Arc::new(SqliteStore::begin_with(writer, &file).await?.by(clock)))
 }
 
 /// As it lies in a folder, to be read.
 ///
 /// # Errors
 /// [`PlaceError`]; nothing is made where there is none.
-pub async fn sqlite_to_read(folder: &Path) -> Result<Ledger, PlaceError> {
+pub async fn sqlite_to_read(folder: &Path) -> Result<Arc<dyn OrgStore>, PlaceError> {
     let readers = database::to_read(&folder.join(FILE)).await?;
-    Ok(over(SqliteStore::over(readers.clone(), readers)))
+    Ok(Arc::new(SqliteStore::over(readers.clone(), readers)))
 }
 
 /// In PostgreSQL, as a role that owns nothing. `owner`: first brings the tables to this version, and lets that role work in them.
 ///
 /// # Errors
 /// [`PlaceError`].
-pub async fn postgres(address: &SecretString, owner: Option<&SecretString>) -> Result<Ledger, PlaceError> {
+pub async fn postgres(address: &SecretString, owner: Option<&SecretString>) -> Result<Arc<dyn OrgStore>, PlaceError> {
     let options = database::postgres::options(address, "sendoff-ledger")?;
     if let Some(owner) = owner {
         let as_owner = database::postgres::options(owner, "sendoff-migrations")?;
@@ -77,11 +81,7 @@ pub async fn postgres(address: &SecretString, owner: Option<&SecretString>) -> R
     }
     let pool = ledger::store::postgres_pool(options, CONNECTIONS).await?;
     ledger::migrations::check_postgres(&pool).await?;
-    Ok(over(PgStore::over(pool).await?))
-}
-
-fn over(store: impl OrgStore + 'static) -> Ledger {
-    Ledger::new(Arc::new(store))
+    Ok(Arc::new(PgStore::over(pool).await?))
 }
 
 #[cfg(test)]

@@ -78,7 +78,7 @@ const ORGANISATIONS: [Sample; 2] = [
 pub fn run(config: Config, clock: Arc<dyn Clock>, out: &mut dyn Write) -> LocalBoxFuture<'_, Result<(), PlanError>> {
     Box::pin(async move {
         server::set_up_if_new(&config, Arc::clone(&clock)).await?;
-        let app = server::beside_with_ledger(config, clock).await?;
+        let app = server::beside(config, clock).await?;
         let done = fill(&app, out).await;
         app.ledger.store().close().await;
         app.database.close().await;

@@ -74,7 +74,7 @@ pub fn run<'a>(
         if matches!(command, PlanCommand::Apply { .. }) {
             server::set_up_if_new(&config, Arc::clone(&clock)).await?;
         }
-        let app = server::beside_with_ledger(config, clock).await?;
+        let app = server::beside(config, clock).await?;
         let done = work(&app, command, out).await;
         app.ledger.store().close().await;
         app.database.close().await;

@@ -1,5 +1,7 @@
 //! Exports of an account and of an organisation, page by page, so that their size doesn't matter.
 
+use std::collections::btree_map::{BTreeMap, Entry};
+
 use axum::extract::State;
 use domain::admin::Action;
 use domain::id::{OrganisationId, PersonId};
@@ -14,6 +16,8 @@ use uuid::Uuid;
 use super::map::{TABLES, Table};
 use super::{DENIED, account, of_ledger};
 use crate::app::App;
+use crate::at_rest::columns::{self, RowId};
+use crate::at_rest::keyring_if_any;
 use crate::database::Tenant;
 use crate::error::{Error, Problem};
 use crate::extract::{Path, Query};
@@ -69,9 +73,17 @@ async fn table_rows(app: &App, subject: Subject, table: &Table, offset: u32) -> 
         return Ok(Vec::new());
     }
     let name = table.name;
-    let sql = format!("SELECT {columns} FROM {name} WHERE {key} = $1 ORDER BY {columns} LIMIT {ROWS} OFFSET {offset}");
+    let encrypted = |column: &str| columns::ALL.into_iter().find(|known| (known.table, known.name) == (name, column));
+    let bound_to = columns.split(", ").find_map(encrypted).map(|column| column.id);
+    let binding = bound_to.map(|id| format!(", organisation_id AS bound_org, {id} AS bound_id")).unwrap_or_default();
+    // an encrypted value's order changes with its key
+    let order: Vec<&str> =
+        columns.split(", ").map(|column| encrypted(column).map_or(column, |known| known.id)).collect();
+    let (count, order) = (order.len(), order.join(", "));
+    let sql =
+        format!("SELECT {columns}{binding} FROM {name} WHERE {key} = $1 ORDER BY {order} LIMIT {ROWS} OFFSET {offset}");
     let mut tx = app.database.read_in(tenant).await?;
-    let mut items = Vec::new();
+    let mut rows = Vec::new();
     on!(&mut tx, c => {
         for row in sqlx::query(AssertSqlSafe(sql)).bind(id).fetch_all(c).await? {
             let mut data = Map::new();
@@ -85,9 +97,29 @@ async fn table_rows(app: &App, subject: Subject, table: &Table, offset: u32) -> 
                     .or_else(|_| row.try_get::<Vec<u8>, _>(at).map(|hash| json!(wire::Digest::try_from(hash.as_slice()).ok())))?;
                 data.insert(column.to_owned(), value);
             }
-            items.push(json!({ "type": name, "data": data }));
+            let binding = match bound_to {
+                Some(_) => Some((OrganisationId::new(row.try_get(count)?), RowId::read(&row, count + 1)?)),
+                None => None,
+            };
+            rows.push((data, binding));
         }
     });
+    drop(tx);
+    let (mut items, mut keyrings) = (Vec::new(), BTreeMap::new());
+    for (mut data, binding) in rows {
+        if let Some((org, id)) = binding {
+            let keyring = match keyrings.entry(org) {
+                Entry::Occupied(known) => known.into_mut(),
+                Entry::Vacant(new) => new.insert(keyring_if_any(app, org).await?),
+            };
+            for (column, value) in &mut data {
+                if let (Some(column), Some(stored)) = (encrypted(column), value.as_str()) {
+                    *value = json!(keyring.as_ref().and_then(|keyring| column.decrypt_or_skip(keyring, id, stored)));
+                }
+            }
+        }
+        items.push(json!({ "type": name, "data": data }));
+    }
     Ok(items)
 }
 

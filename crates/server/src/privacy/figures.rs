@@ -6,6 +6,8 @@ use serde_json::Value;
 
 use super::scrub::Phrases;
 use crate::app::App;
+use crate::at_rest::columns::METRIC_BODY;
+use crate::at_rest::keyring_if_any;
 use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::error::Error;
 
@@ -42,8 +44,10 @@ pub(super) async fn scrub(app: &App, org: OrganisationId, phrases: &Phrases) -> 
         if items.is_empty() {
             return Ok(());
         }
+        let Some(keyring) = keyring_if_any(app, org).await? else { return Ok(()) };
         for (seq, body) in items {
             after = seq;
+            let Some(body) = METRIC_BODY.decrypt_or_skip(&keyring, seq, &body) else { continue };
             let Ok(mut item) = serde_json::from_str::<Value>(&body) else { continue };
             if phrases.scrub(&mut item) {
                 replace(app, org, seq, body.len(), &item.to_string()).await?;
@@ -60,6 +64,7 @@ async fn replace(app: &App, org: OrganisationId, seq: i64, old_bytes: usize, bod
     let sql = "UPDATE metric_head SET seq = seq + 1, bytes = bytes + $1 WHERE organisation_id = $2 RETURNING seq";
     let head: Option<(i64,)> = fetch_optional!(&mut tx, sql, grown, org.uuid())?;
     let Some((next,)) = head else { return Ok(()) };
+    let body = METRIC_BODY.encrypt(&app.store.keyring(org).await?, next, body)?;
     let sql = "UPDATE metric_item SET seq = $1, bytes = $2, body = $3 WHERE organisation_id = $4 AND seq = $5";
     if execute!(&mut tx, sql, next, bytes, body, org.uuid(), seq)? == 1 {
         tx.commit().await?;

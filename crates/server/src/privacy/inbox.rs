@@ -7,6 +7,8 @@ use uuid::Uuid;
 
 use super::scrub::Phrases;
 use crate::app::App;
+use crate::at_rest::columns::INBOX_BODY;
+use crate::at_rest::keyring_if_any;
 use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::error::Error;
 
@@ -57,8 +59,10 @@ pub(super) async fn scrub(
         if items.is_empty() {
             return Ok(());
         }
+        let Some(keyring) = keyring_if_any(app, org).await? else { return Ok(()) };
         for (seq, by, body) in items {
             after = seq;
+            let Some(body) = INBOX_BODY.decrypt_or_skip(&keyring, seq, &body) else { continue };
             let Ok(mut item) = serde_json::from_str::<Value>(&body) else { continue };
             let mut changed = phrases.scrub(&mut item);
             if let Some(Value::String(note)) = item.pointer_mut("/body/mark/value/text")
@@ -80,6 +84,7 @@ async fn replace(app: &App, org: OrganisationId, seq: i64, old_bytes: usize, bod
     let sql = "UPDATE inbox_head SET seq = seq + 1, bytes = bytes + $1 WHERE organisation_id = $2 RETURNING seq";
     let head: Option<(i64,)> = fetch_optional!(&mut tx, sql, bytes - old_bytes, org.uuid())?;
     let Some((next,)) = head else { return Ok(()) };
+    let body = INBOX_BODY.encrypt(&app.store.keyring(org).await?, next, body)?;
     let sql = "UPDATE inbox_item SET seq = $1, bytes = $2, body = $3 WHERE organisation_id = $4 AND seq = $5";
     if execute!(&mut tx, sql, next, bytes, body, org.uuid(), seq)? == 1 {
         tx.commit().await?;

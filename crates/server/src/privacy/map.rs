@@ -157,6 +157,9 @@ pub const TABLES: &[Table] = &[
     // operations
     Table::new("alert").of_person(PERSON, "").of_organisation(""),
     Table::new("server_key").exempt("names the server's key"),
+    Table::new("lost_key").exempt("names the server's lost keys"),
+    Table::new("encryption_job").of_organisation(""),
+    Table::new("encryption_cleanup").exempt("a flag"),
 ];
 
 /// Deletes a person's rows. The transaction must see all tenants.

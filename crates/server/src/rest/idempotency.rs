@@ -107,9 +107,8 @@ async fn claim(app: &App, hash: &[u8; 32], person: Uuid, prints: &[[u8; 32]]) ->
         return Err(Error::field(HEADER, "This key was already used for a different request."));
     }
     if let Some(sealed) = reply {
-        return Reply::open(app, hash, &sealed)
-            .map(Claim::Replay)
-            .ok_or_else(|| Error::internal("replay", &"unreadable"));
+        // its organisation may have been deleted, and the key with it
+        return crate::at_rest::open(app, hash, &sealed).await?.map(Claim::Replay).ok_or(Code::NotFound.into());
     }
     if locked_until > now {
         let busy = Error::with(Code::Conflict, "A request with this key is still in progress.").at(HEADER);
@@ -139,7 +138,7 @@ async fn remember(
             let headers = KEPT_HEADERS.into_iter().filter_map(kept).collect();
             let mut reply = Reply { status: parts.status.as_u16(), headers, body: text.to_owned(), role: None };
             reply.note_role(app, caller, path).await;
-            sealed = Some(reply.seal(app, hash)?);
+            sealed = Some(reply.seal(app, hash).await?);
         }
         body = Body::from(bytes);
     }

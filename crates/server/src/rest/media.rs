@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use axum::extract::{Request, State};
 use axum::response::Response;
+use bytes::Bytes;
 use domain::id::{MediaId, OrganisationId};
 use domain::media::{Media, MediaType};
 use domain::post::Content;
 use domain::team::Right;
-use domain::{Key, Mutation, Record};
+use domain::{Key, Mutation, Record, captions};
 use http::{HeaderMap, StatusCode};
 use imaging::{Decoders, Format, Problem as Flaw};
 use serde::{Deserialize, Serialize};
@@ -157,10 +158,12 @@ pub(crate) async fn download_media(
     crate::media::give(&app, org, id, &headers).await
 }
 
-/// Upload an image
+/// Upload a file
 ///
 /// The body is the file itself: JPEG, PNG, WebP or GIF, up to 30 MiB. HEIC and AVIF work if the server has ffmpeg. Location
 /// and camera data are removed. Uploading the same image again returns the existing file.
+///
+/// It also takes a PDF, which is stored unchecked, and captions as SubRip or WebVTT in UTF-8.
 #[utoipa::path(post, path = "/media", tag = "Media", params(UploadOptions),
     request_body(content = String, content_type = "application/octet-stream"), responses((status = 201, body = MediaFile)))]
 pub(crate) async fn upload_media(
@@ -182,14 +185,10 @@ pub(crate) async fn upload_media(
     let decoding = Arc::clone(&app.rest.uploads.decoding).acquire_owned().await.map_err(|_| Code::Busy)?;
     let taken = tokio::task::spawn_blocking(move || {
         let _decoding = decoding;
-        imaging::take_with(&bytes, false, &Decoders::find(on_path))
+        prepare(bytes)
     });
-    let taken = taken.await.map_err(|error| Error::internal("image", &error))?.map_err(|error| refusal(&error))?;
-    let kind = match taken.format {
-        Format::Jpeg => MediaType::Jpeg,
-        Format::Png => MediaType::Png,
-        Format::Gif => MediaType::Gif,
-    };
+    let taken = taken.await.map_err(|error| Error::internal("image", &error))??;
+    let kind = taken.kind;
     let media = Media {
         id: MediaId::of(&taken.bytes),
         kind,
@@ -209,12 +208,39 @@ pub(crate) async fn upload_media(
     };
     let id = media.id;
     // the bytes first, so that no desktop hears of a file that it can't fetch
-    crate::media::store(&app, org, caller.person(), (id, kind), taken.bytes.into()).await?;
+    crate::media::store(&app, org, caller.person(), (id, kind), taken.bytes).await?;
     write::apply(&app, &caller, org, &[Mutation::AddMedia { media }]).await?;
     let Some(Record::Media(media)) = records(&app, org, &[Key::Media(id)]).await?.pop() else {
         return Err(Code::NotFound.into());
     };
     Ok((StatusCode::CREATED, axum::Json(MediaFile::of(org, media))))
+}
+
+/// An upload in the form in which it is stored.
+struct Prepared {
+    kind: MediaType,
+    width: u32,
+    height: u32,
+    /// 0 for a PDF, whose pages the server doesn't count.
+    frames: u32,
+    bytes: Bytes,
+}
+
+fn prepare(bytes: Bytes) -> Result<Prepared, Error> {
+    if MediaType::of_attachment(&bytes) == Some(MediaType::Pdf) {
+        return Ok(Prepared { kind: MediaType::Pdf, width: 0, height: 0, frames: 0, bytes });
+    }
+    let text = str::from_utf8(&bytes).ok().filter(|text| text.len() <= captions::BYTES_MAX as usize);
+    if let Some(subrip) = text.and_then(|text| captions::normalize(text).ok()) {
+        return Ok(Prepared { kind: MediaType::Srt, width: 0, height: 0, frames: 1, bytes: subrip.into() });
+    }
+    let image = imaging::take_with(&bytes, false, &Decoders::find(on_path)).map_err(|error| refusal(&error))?;
+    let kind = match image.format {
+        Format::Jpeg => MediaType::Jpeg,
+        Format::Png => MediaType::Png,
+        Format::Gif => MediaType::Gif,
+    };
+    Ok(Prepared { kind, width: image.width, height: image.height, frames: image.frames, bytes: image.bytes.into() })
 }
 
 fn on_path(name: &str) -> Option<PathBuf> {
@@ -239,7 +265,10 @@ fn refusal(error: &imaging::Error) -> Error {
         | Flaw::Incompressible
         | Flaw::LongAnimation
         | Flaw::LargeAnimation => (Code::TooLarge, "This image is too large."),
-        _ => (Code::UnsupportedMediaType, "Send a JPEG, PNG, WebP or GIF file as the request body, not as a form."),
+        _ => (
+            Code::UnsupportedMediaType,
+            "Send a JPEG, PNG, WebP, GIF, PDF, SubRip or WebVTT file as the request body, not as a form.",
+        ),
     };
     Error::with(code, sentence).at("body")
 }

@@ -39,6 +39,7 @@ pub(crate) use login::{from_server_provider, to_server_provider};
 pub(crate) use members::{Account, rename};
 pub(crate) use owners::{may_erase_owner, push};
 pub use stored::has_provider;
+pub(crate) use stored::secret_place;
 
 use crate::app::App;
 use crate::config::Config;

@@ -214,7 +214,7 @@ pub(crate) async fn list_identity_providers(
     let mut tx = app.database.read_in(org).await?;
     let mut data = Vec::new();
     for provider in stored::providers(&mut tx, org).await? {
-        let last_test = report::latest(&mut tx, provider.id).await?;
+        let last_test = report::latest(&mut tx, &app, &provider).await?;
         data.push(IdentityProvider { last_test, ..view(&app, provider) });
     }
     Ok(axum::Json(IdentityProviders { data, next_cursor: None }))

@@ -4,13 +4,13 @@ use domain::admin::Action;
 use domain::id::PersonId;
 use domain::sso::{Claim, TestReport};
 use serde_json::{Map, Value};
-use uuid::Uuid;
 
 use super::admission::{self, Decision, Facts};
 use super::claims::{self, Identity};
 use super::record;
 use super::stored::{self, Provider};
 use crate::app::App;
+use crate::at_rest::columns::SSO_REPORT;
 use crate::database::Tx;
 use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error, one_line};
@@ -74,6 +74,7 @@ pub(super) async fn save(
     let mut report = TestReport { at: app.clock.now(), claims: Vec::new(), role, problem: decision.err().or(unread) };
     flatten("", claims, &mut report.claims);
     let json = serde_json::to_string(&report).map_err(|error| Error::internal("provider test", &error))?;
+    let json = SSO_REPORT.encrypt(&app.store.keyring(provider.org).await?, provider.id, &json)?;
 
     let mut tx = stored::lock(app, provider.org).await?;
     let sql = "UPDATE identity_provider SET tested_at = coalesce($1, tested_at) WHERE id = $2 AND revision = $3";
@@ -90,7 +91,10 @@ pub(super) async fn save(
     Ok(report)
 }
 
-pub(super) async fn latest(tx: &mut Tx, provider: Uuid) -> Result<Option<TestReport>, sqlx::Error> {
-    let found: Option<(String,)> = fetch_optional!(tx, "SELECT report FROM sso_test WHERE provider_id = $1", provider)?;
-    Ok(found.and_then(|(json,)| serde_json::from_str(&json).ok()))
+pub(super) async fn latest(tx: &mut Tx, app: &App, provider: &Provider) -> Result<Option<TestReport>, Error> {
+    let found: Option<(String,)> =
+        fetch_optional!(tx, "SELECT report FROM sso_test WHERE provider_id = $1", provider.id)?;
+    let Some((stored,)) = found else { return Ok(None) };
+    let json = SSO_REPORT.decrypt_or_skip(&app.store.keyring(provider.org).await?, provider.id, &stored);
+    Ok(json.and_then(|json| serde_json::from_str(&json).ok()))
 }

@@ -28,7 +28,7 @@ fn provider((id, org, settings, sealed_secret, revision, tested_at): Row) -> Res
 }
 
 /// Binds an encrypted client secret to its row.
-pub(super) fn secret_place(org: OrganisationId, id: Uuid) -> Vec<u8> {
+pub(crate) fn secret_place(org: OrganisationId, id: Uuid) -> Vec<u8> {
     format!("identity-provider/{org}/{id}").into_bytes()
 }
 

@@ -14,6 +14,7 @@ use uuid::Uuid;
 
 use super::send::secret_place;
 use crate::app::App;
+use crate::at_rest::columns::WEBHOOK_URL;
 use crate::database::Tx;
 use crate::database::statement::execute;
 use crate::error::{Code, Error};
@@ -88,9 +89,11 @@ async fn managed(app: &App, caller: &Caller, org: OrganisationId) -> Result<Vec<
     let sql = "SELECT webhook.id, url, events, enabled, orphaned, webhook.created_at, created_by, display_name FROM webhook \
                LEFT JOIN person ON person.id = created_by WHERE organisation_id = $1 ORDER BY webhook.id";
     let rows: Vec<Row> = on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_all(c).await?);
+    drop(tx);
+    let keyring = app.store.keyring(org).await?;
     let webhooks = rows.into_iter().map(|row| Webhook {
         id: row.id,
-        url: row.url,
+        url: WEBHOOK_URL.decrypt_or_skip(&keyring, row.id, &row.url).unwrap_or_default(),
         events: WebhookEvent::split(&row.events),
         enabled: row.enabled != 0,
         creator_id: row.created_by,
@@ -155,6 +158,7 @@ pub(crate) async fn create_webhook(
     // first, so that the webhook hears nothing about the past
     index::catch_up(&app, id).await?;
     let (secret, now) = (zeroize::Zeroizing::new(random::bytes::<32>()?), app.clock.millis());
+    let url = WEBHOOK_URL.encrypt(&app.store.keyring(id).await?, new_id.0, &url)?;
     let sealed = app.keys.seal(&secret_place(new_id.0), secret.as_slice())?;
     let mut tx = app.database.write_in(id).await?;
     on!(&mut tx, c => {
@@ -193,6 +197,8 @@ pub(crate) async fn update_webhook(
     let old = one(&app, &caller, id, webhook).await?;
     let url = update.url.map(|url| checked_url(&app, &url)).transpose()?;
     let takes_over = url.as_ref().is_some_and(|url| *url != old.url) || (update.enabled == Some(true) && !old.enabled);
+    let keyring = app.store.keyring(id).await?;
+    let url = url.map(|url| WEBHOOK_URL.encrypt(&keyring, webhook, &url)).transpose()?;
     let events = update.events.map(checked_events).transpose()?;
     // what happened before this change is reported, or not, by the old settings
     index::catch_up(&app, id).await?;

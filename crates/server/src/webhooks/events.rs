@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::app::App;
+use crate::at_rest::columns::WEBHOOK_PAYLOAD;
 use crate::database::Tx;
 use crate::error::{Code, Error};
 use crate::organisations::refused;
@@ -107,6 +108,7 @@ pub(super) async fn insert(
     id: Uuid,
     message: &Message,
 ) -> Result<(), Error> {
+    let payload = WEBHOOK_PAYLOAD.encrypt(&app.store.keyring(org).await?, id, &message.payload)?;
     on!(tx, c => {
         sqlx::query(
             "INSERT INTO webhook_delivery (id, organisation_id, webhook_id, event, payload, created_at, next_at) \
@@ -115,7 +117,7 @@ pub(super) async fn insert(
         )
         .bind(id)
         .bind(message.event)
-        .bind(&message.payload)
+        .bind(payload)
         .bind(app.clock.millis())
         .bind(message.webhook)
         .bind(org.uuid())

@@ -10,6 +10,7 @@ use uuid::Uuid;
 use super::endpoints::one;
 use super::events::{self, Message};
 use crate::app::App;
+use crate::at_rest::columns::WEBHOOK_PAYLOAD;
 use crate::error::{Code, Error};
 use crate::extract::{Path2, Path3, Query};
 use crate::on;
@@ -102,6 +103,11 @@ pub(crate) async fn list_webhook_deliveries(
     });
     let more = rows.len() > limit;
     rows.truncate(limit);
+    drop(tx);
+    let keyring = app.store.keyring(id).await?;
+    for row in &mut rows {
+        row.payload = WEBHOOK_PAYLOAD.decrypt_or_skip(&keyring, row.id, &row.payload).unwrap_or_default();
+    }
     let next_cursor = rows.last().filter(|_| more).map(|last| last.id.to_string());
     Ok(axum::Json(WebhookDeliveryList { data: rows.into_iter().map(WebhookDelivery::from).collect(), next_cursor }))
 }

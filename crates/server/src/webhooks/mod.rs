@@ -17,6 +17,7 @@ use tokio::task::{AbortHandle, JoinSet};
 use utoipa_axum::routes;
 use uuid::Uuid;
 
+pub(crate) use self::send::secret_place;
 use crate::app::App;
 use crate::database::{Database, Tenant};
 use crate::error::{Code, Error};

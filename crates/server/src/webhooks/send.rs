@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 use super::{AFTER_FAILURE, idle};
 use crate::app::App;
+use crate::at_rest::columns::{WEBHOOK_PAYLOAD, WEBHOOK_URL};
 use crate::database::Tenant;
 use crate::error::{Error, one_line};
 use crate::on;
@@ -40,7 +41,7 @@ struct Due {
 crate::columns!(Due: id, organisation_id, webhook_id, payload, attempts, url, sealed_secret);
 
 /// What a webhook's encrypted secret is bound to.
-pub(super) fn secret_place(webhook: Uuid) -> Vec<u8> {
+pub(crate) fn secret_place(webhook: Uuid) -> Vec<u8> {
     [b"webhook/".as_slice(), webhook.as_bytes()].concat()
 }
 
@@ -138,14 +139,18 @@ async fn attempt(app: App, due: Due) {
 /// The receiver's status, or why there is none. Redirects aren't followed.
 async fn post(app: &App, due: &Due) -> Result<u16, String> {
     let (id, timestamp) = (due.id.to_string(), app.clock.now().as_second());
+    let unreadable = |error| format!("the message can't be decrypted: {error}");
+    let keyring = app.store.keyring(OrganisationId::new(due.organisation_id)).await.map_err(unreadable)?;
+    let url = WEBHOOK_URL.decrypt(&keyring, due.webhook_id, &due.url).map_err(unreadable)?;
+    let payload = WEBHOOK_PAYLOAD.decrypt(&keyring, due.id, &due.payload).map_err(unreadable)?;
     let secret = app.keys.open_sealed(&secret_place(due.webhook_id), &due.sealed_secret);
-    let signature = secret.and_then(|secret| signature(&secret, &id, timestamp, &due.payload));
+    let signature = secret.and_then(|secret| signature(&secret, &id, timestamp, &payload));
     let signature = signature.ok_or("the signing secret can't be read: create the webhook again")?;
-    let request = egress::Request::post(&due.url)
+    let request = egress::Request::post(&url)
         .header("webhook-id", id)
         .header("webhook-timestamp", timestamp.to_string())
         .header("webhook-signature", signature)
-        .body("application/json", due.payload.clone().into_bytes())
+        .body("application/json", payload.into_bytes())
         .redirects(0)
         .timeout(TIMEOUT);
     app.rest.egress.send(request).await.map(|response| response.status).map_err(|error| one_line(&error.to_string()))

@@ -15,6 +15,8 @@ mod stage;
 #[allow(dead_code)]
 mod stripe;
 
+#[cfg(unix)]
+mod at_rest;
 mod backup;
 mod billing;
 mod branding;

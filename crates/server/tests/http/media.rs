@@ -26,7 +26,7 @@ fn picture(size: usize, seed: u8) -> Vec<u8> {
     bytes
 }
 
-fn sha256(bytes: &[u8]) -> String {
+pub fn sha256(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
@@ -34,12 +34,12 @@ fn part_of(bytes: &[u8], number: usize) -> &[u8] {
     bytes.chunks(PART_BYTES as usize).nth(number).unwrap()
 }
 
-async fn offer(stage: &Stage, who: &Desktop, bytes: &[u8], mime: &str) -> (u16, Value) {
+pub async fn offer(stage: &Stage, who: &Desktop, bytes: &[u8], mime: &str) -> (u16, Value) {
     let body = json!({ "sha256": sha256(bytes), "size": bytes.len(), "mime": mime });
     stage.call(Method::POST, &format!("/v1/orgs/{ORG}/media"), Some(&who.access), Some(body)).await
 }
 
-async fn put(stage: &Stage, who: &Desktop, name: &str, number: usize, part: &[u8], digest: &[u8]) -> u16 {
+pub async fn put(stage: &Stage, who: &Desktop, name: &str, number: usize, part: &[u8], digest: &[u8]) -> u16 {
     let digest = format!("sha-256=:{}:", STANDARD.encode(digest));
     let request = stage
         .http
@@ -51,17 +51,17 @@ async fn put(stage: &Stage, who: &Desktop, name: &str, number: usize, part: &[u8
     request.send().await.unwrap().status().as_u16()
 }
 
-async fn put_whole(stage: &Stage, who: &Desktop, bytes: &[u8]) {
+pub async fn put_whole(stage: &Stage, who: &Desktop, bytes: &[u8]) {
     for (number, part) in bytes.chunks(PART_BYTES as usize).enumerate() {
         assert_eq!(put(stage, who, &sha256(bytes), number, part, &Sha256::digest(part)).await, 204);
     }
 }
 
-async fn complete(stage: &Stage, who: &Desktop, name: &str) -> (u16, Value) {
+pub async fn complete(stage: &Stage, who: &Desktop, name: &str) -> (u16, Value) {
     stage.call(Method::POST, &format!("/v1/orgs/{ORG}/media/{name}/complete"), Some(&who.access), None).await
 }
 
-async fn get(stage: &Stage, who: &Desktop, name: &str, range: Option<&str>) -> reqwest::Response {
+pub async fn get(stage: &Stage, who: &Desktop, name: &str, range: Option<&str>) -> reqwest::Response {
     let mut request = stage.http.get(format!("{}/v1/orgs/{ORG}/media/{name}", stage.origin)).bearer_auth(&who.access);
     if let Some(range) = range {
         request = request.header("range", range);
@@ -350,3 +350,25 @@ both!(a_public_address_gives_one_file_for_an_hour_while_whoever_made_it_may, |st
     stage.clock.advance(std::time::Duration::from_mins(5));
     assert_eq!(status(&of_ada).await, 404);
 });
+
+#[tokio::test]
+async fn documents_and_captions_are_accepted_by_sync_and_the_api() {
+    let stage = Stage::new(Store::Sqlite).await;
+    let Some(ada) = stage.register(&address("ada"), PASSWORD).await else { return };
+    found(&stage, &ada).await;
+    for (mime, synced, posted) in [
+        ("application/pdf", "%PDF-1.7 rye", "%PDF-1.7 spelt"),
+        (
+            "application/x-subrip",
+            "1\n00:00:01,000 --> 00:00:02,000\nRye\n\n",
+            "WEBVTT\n\n00:01.000 --> 00:02.000\nSpelt\n",
+        ),
+    ] {
+        assert_eq!(offer(&stage, &ada, synced.as_bytes(), mime).await.0, 200);
+        put_whole(&stage, &ada, synced.as_bytes()).await;
+        assert_eq!(complete(&stage, &ada, &sha256(synced.as_bytes())).await.1["state"], "exists");
+        let request = stage.http.post(format!("{}/media", stage.origin)).bearer_auth(&ada.access).body(posted);
+        let file: Value = request.send().await.unwrap().json().await.unwrap();
+        assert_eq!(file["content_type"], mime, "{file}");
+    }
+}

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use domain::Mutation;
-use domain::id::{CommentId, PostId};
+use domain::id::{CommentId, OrganisationId, PostId};
+use ledger::store::Page;
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
+use server::at_rest::columns::{self, Column, RowId};
 use server::database::Tenant;
 use server::privacy::map::TABLES;
 use sqlx::{AssertSqlSafe, Connection as _, PgConnection, Row as _, SqliteConnection};
@@ -41,7 +43,7 @@ async fn schema(stage: &Stage) -> BTreeMap<String, Vec<String>> {
     tables
 }
 
-/// Every text and every blob in every table, the ledger's included, in lower case.
+/// Every text and every blob in every table, the ledger's included, also decrypted, in lower case.
 pub async fn dump(stage: &Stage) -> String {
     let mut all = String::new();
     macro_rules! add {
@@ -78,7 +80,28 @@ pub async fn dump(stage: &Stage) -> String {
             add!(table, &mut SqliteConnection::connect(&file).await.unwrap());
         }
     }
-    all.to_lowercase()
+    (all + &decrypted(stage).await.join("\n")).to_lowercase()
+}
+
+/// What each organisation's key opens.
+async fn decrypted(stage: &Stage) -> Vec<String> {
+    let (app, mut all) = (&stage.app, Vec::new());
+    let orgs: Vec<uuid::Uuid> = server::ask!(&app.database, c => sqlx::query_scalar("SELECT organisation_id FROM founded").fetch_all(c).await.unwrap());
+    for org in orgs.into_iter().map(OrganisationId::new) {
+        let (keyring, mut tx) = (app.store.keyring(org).await.unwrap(), app.database.read_in(org).await.unwrap());
+        for column @ Column { table, name, id } in columns::ALL {
+            let sql = AssertSqlSafe(format!("SELECT {id}, {name} FROM {table} WHERE organisation_id = $1"));
+            server::on!(&mut tx, c => for row in sqlx::query(sql).bind(org.uuid()).fetch_all(c).await.unwrap() {
+                all.push(column.decrypt(&keyring, RowId::read(&row, 0).unwrap(), row.get(1)).unwrap());
+            });
+        }
+        let mut tx = app.ledger.store().read(org).await.unwrap();
+        let scopes: Vec<_> = tx.sums().await.unwrap().into_iter().map(|(scope, _)| scope).collect();
+        all.extend(tx.rows_by_key(&scopes, None, Page::ALL).await.unwrap().into_iter().map(|row| row.data));
+        all.extend(tx.log(0, Page::ALL).await.unwrap().into_iter().map(|line| line.body));
+        all.extend(tx.quarantined(None, Page::ALL).await.unwrap().into_iter().map(|upload| upload.body));
+    }
+    all
 }
 
 both!(the_data_map_covers_every_table, |store| {
@@ -137,7 +160,7 @@ fn has_file(stage: &Stage, hash: &str) -> bool {
 }
 
 /// All pages of an export, in lower case.
-async fn export(stage: &Stage, who: &Desktop, path: &str) -> String {
+pub async fn export(stage: &Stage, who: &Desktop, path: &str) -> String {
     let (mut all, mut query) = (String::new(), String::new());
     loop {
         let (status, page) = call(stage, who, &format!("GET {path}{query}"), None).await;
@@ -281,9 +304,10 @@ async fn an_erasure_vouches_only_for_what_it_rewrote() {
 
     let file = format!("sqlite://{}", stage.app.config.data.join("ledger.db").display());
     let mut ledger = SqliteConnection::connect(&file).await.unwrap();
-    for (words, forged) in [("%Rye by%", r#"{"mutation":"leave"}"#), ("%Spelt%", ledger::BLANK)] {
-        let found = sqlx::query_as("SELECT seq, body FROM ledger_log WHERE body LIKE $1").bind(words);
-        let (seq, body): (i64, String) = found.fetch_one(&mut ledger).await.unwrap();
+    for (words, forged) in [("Rye by", r#"{"mutation":"leave"}"#), ("Spelt", ledger::BLANK)] {
+        let lines = stage.app.ledger.log_page(ORG.parse().unwrap(), 0).await.unwrap();
+        let line = lines.into_iter().find(|line| line.body.contains(words)).unwrap();
+        let (seq, body) = (line.seq.cast_signed(), line.body);
         for (body, intact) in [(forged, false), (body.as_str(), true)] {
             let set = sqlx::query("UPDATE ledger_log SET body = $1 WHERE seq = $2");
             set.bind(body).bind(seq).execute(&mut ledger).await.unwrap();
@@ -389,6 +413,7 @@ both!(an_organisation_is_deleted_after_its_grace_period, |store| {
     for table in TABLES.iter().filter(|table| table.organisation) {
         assert_eq!(stage.count(format!("SELECT count(*) FROM {}", table.name).leak()).await, 0, "{}", table.name);
     }
+    assert!(!stored.contains("enc1."), "nothing encrypted is left either");
     let nothing = json!({ "client": id(1), "mutations": [] });
     assert_eq!(call(&stage, &ada, &format!("POST /v1/orgs/{ORG}/quarantine"), Some(nothing)).await.0, 204);
     assert_eq!(call(&stage, &ada, "POST /v1/orgs", Some(json!({ "id": ORG, "name": "Again" }))).await.0, 404);

@@ -13,7 +13,7 @@ use sqlx::{Connection as _, Executor as _, PgConnection, SqliteConnection};
 use wire::hash::{row_hash, row_sum};
 
 use crate::both;
-use crate::organisations::{draft, found, id, push};
+use crate::organisations::{ORG, draft, found, id, push};
 use crate::stage::{PASSWORD, Stage, Store, address};
 
 /// A bakery that has written so many posts: the founding has the number 1.
@@ -53,7 +53,7 @@ fn wrong(stage: &Stage, words: &[&str]) -> Option<String> {
 }
 
 /// As somebody whom nothing binds.
-async fn tampers(stage: &Stage, sql: &str) {
+pub async fn tampers(stage: &Stage, sql: &str) {
     let sql = sqlx::AssertSqlSafe(sql.to_owned());
     match &stage.app.config.database_owner_url {
         Some(owner) => {
@@ -83,7 +83,7 @@ both!(what_was_changed_taken_out_or_swapped_is_named, |store| {
     // the database makes it of the others
     tampers(&stage, "ALTER TABLE was_ledger_log DROP COLUMN post").await;
     let acts = [
-        ("UPDATE ledger_log SET body = replace(body, 'Bread', 'Cakes') WHERE seq = 4", "the bytes of number 4"),
+        ("UPDATE ledger_log SET body = '{}' WHERE seq = 4", "the bytes of number 4"),
         ("UPDATE ledger_log SET at = at + 1 WHERE seq = 4", "the chain breaks at number 4"),
         (
             "UPDATE ledger_log SET chain = (SELECT chain FROM was_ledger_log WHERE seq = 3) WHERE seq = 4",
@@ -94,9 +94,10 @@ both!(what_was_changed_taken_out_or_swapped_is_named, |store| {
         (
             "UPDATE ledger_log SET seq = 99 WHERE seq = 4; UPDATE ledger_log SET seq = 4 WHERE seq = 5; \
              UPDATE ledger_log SET seq = 5 WHERE seq = 99",
-            "the chain breaks at number 4",
+            "the bytes of number 4 can't be decrypted",
         ),
-        ("UPDATE ledger_row SET data = replace(data, 'Bread', 'Cakes')", "a row is not what was hashed"),
+        ("UPDATE ledger_row SET data = '{}'", "a row is not what was hashed"),
+        ("UPDATE ledger_row SET data = (SELECT min(data) FROM was_ledger_row)", "cannot be read"),
         ("DELETE FROM ledger_row WHERE q = 4", "the sum of a scope"),
     ];
     for (act, named) in acts {
@@ -154,27 +155,25 @@ both!(a_log_that_was_cut_off_or_written_anew_is_named_by_who_knows_an_earlier_he
 async fn a_row_that_was_changed_with_all_its_hashes_is_found_by_judging_again() {
     let mut stage = Stage::new(Store::Sqlite).await;
     let Some(()) = bakery(&stage, 3).await else { return };
+    let key = domain::Key::Post(PostId::new(id(1_002)));
+    let rows = stage.app.ledger.rows_page(ORG.parse().unwrap(), None).await.unwrap();
+    let row = rows.into_iter().find(|row| row.key == key).unwrap();
+    let (scope, q, data) = (row.scope.to_string(), row.q, row.data);
     stage.stop().await;
     let file = stage.app.config.data.join(server::organisations::place::FILE);
     let mut database = SqliteConnection::connect(&format!("sqlite://{}", file.display())).await.unwrap();
-    let (scope, q, data): (String, i64, String) =
-        sqlx::query_as("SELECT scope, q, data FROM ledger_row WHERE q = 3 AND data LIKE '%Bread%'")
-            .fetch_one(&mut database)
-            .await
-            .unwrap();
     let sum: Vec<u8> = sqlx::query_scalar("SELECT sum FROM ledger_scope WHERE scope = $1")
         .bind(&scope)
         .fetch_one(&mut database)
         .await
         .unwrap();
     let forged = data.replace("Bread", "Cakes");
-    let key = domain::Key::Post(PostId::new(id(1_002)));
-    let of = |data: &str| row_sum(key, u64::try_from(q).unwrap(), &row_hash(data));
+    let of = |data: &str| row_sum(key, q, &row_hash(data));
     let sum = u128::from_le_bytes(sum.try_into().unwrap()).wrapping_sub(of(&data)).wrapping_add(of(&forged));
-    sqlx::query("UPDATE ledger_row SET data = $1, hash = $2 WHERE data = $3")
+    sqlx::query("UPDATE ledger_row SET data = $1, hash = $2 WHERE hash = $3")
         .bind(&forged)
         .bind(row_hash(&forged).0.as_slice())
-        .bind(&data)
+        .bind(row.hash.0.as_slice())
         .execute(&mut database)
         .await
         .unwrap();

@@ -26,7 +26,7 @@ pub(super) struct Part {
 
 /// Of those that are there.
 pub(super) async fn heads(database: impl PgExecutor<'_>, orgs: &[Uuid]) -> Stored<BTreeMap<Uuid, (Head, Version)>> {
-    let rows = sqlx::query("SELECT * FROM ledger_heads($1)").bind(orgs).fetch_all(database).await?;
+    let rows = sqlx::query("SELECT * FROM ledger_heads_with_keys($1)").bind(orgs).fetch_all(database).await?;
     rows.iter().map(|row| Ok((row.try_get(6)?, (column::head(row)?, row.try_get(5)?)))).collect()
 }
 

@@ -19,8 +19,9 @@ pub(super) struct Part {
     pub write: BatchWrite,
 }
 
+/// `o.*` adds `keys` where that column exists.
 const HEADS: &str = "\
-    SELECT o.seq, o.epoch, o.chain, o.floor, CAST(unixepoch('subsec') * 1000000 AS INTEGER), o.org_id \
+    SELECT o.seq, o.epoch, o.chain, o.floor, CAST(unixepoch('subsec') * 1000000 AS INTEGER), o.org_id, o.* \
     FROM json_each(?1) j CROSS JOIN ledger_org o ON o.org_id = unhex(j.value)";
 
 /// Of those that are there.

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::app::App;
+use crate::at_rest;
 use crate::database::statement::{execute, fetch_all};
 use crate::error::{Code, Error};
 use crate::rest::caller::Caller;
@@ -27,13 +28,9 @@ pub(super) struct Reply {
 }
 
 impl Reply {
-    pub(super) fn open(app: &App, hash: &[u8], sealed: &[u8]) -> Option<Self> {
-        serde_json::from_slice(&app.keys.open_sealed(hash, sealed)?).ok()
-    }
-
-    pub(super) fn seal(&self, app: &App, hash: &[u8]) -> Result<Vec<u8>, Error> {
-        let plain = serde_json::to_vec(self).map_err(|error| Error::internal("reply", &error))?;
-        Ok(app.keys.seal(hash, &zeroize::Zeroizing::new(plain))?)
+    pub(super) async fn seal(&self, app: &App, hash: &[u8]) -> Result<Vec<u8>, Error> {
+        let plain = serde_json::to_string(self).map_err(|error| Error::internal("reply", &error))?;
+        at_rest::seal(app, self.role.map(|(org, _)| org), hash, plain).await
     }
 
     /// The organisation whose data the body holds, and the post if it is one. An empty body holds nobody's.
@@ -93,13 +90,13 @@ pub(crate) async fn rewrite(
             return Ok(());
         }
         for (hash, sealed) in rows {
-            if let Some(mut reply) = Reply::open(app, &hash, &sealed)
+            if let Some(mut reply) = at_rest::open::<Reply>(app, &hash, &sealed).await?
                 && reply.role.is_none_or(|(about, _)| about == org)
                 && let Ok(mut body) = serde_json::from_str::<Value>(&reply.body)
                 && change(&mut body)
             {
                 reply.body = body.to_string();
-                let sealed = reply.seal(app, &hash)?;
+                let sealed = reply.seal(app, &hash).await?;
                 execute!(&mut tx, "UPDATE idempotency SET reply = $1 WHERE hash = $2", sealed, hash.as_slice())?;
             }
             after = hash;

@@ -105,6 +105,8 @@ both!(each_event_is_sent_once_and_its_signature_verifies, |store| {
     })
     .await;
     assert_eq!(receiver.got.lock().unwrap().len(), 2);
+    let encrypted = "SELECT count(*) FROM webhook, webhook_delivery WHERE url LIKE 'enc1.%' AND payload LIKE 'enc1.%'";
+    assert_eq!(stage.count(encrypted).await, 2);
 });
 
 both!(a_delivery_is_retried_across_a_restart_until_the_receiver_is_gone, |store| {

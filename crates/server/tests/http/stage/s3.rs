@@ -28,9 +28,14 @@ impl Drop for Bucket {
 }
 
 impl Bucket {
+    /// The folder that holds its objects.
+    pub fn path(&self) -> PathBuf {
+        self.folder.path().join(BUCKET)
+    }
+
     /// Files that lie in it.
     pub fn files(&self) -> usize {
-        let mut folders: Vec<PathBuf> = vec![self.folder.path().join(BUCKET)];
+        let mut folders: Vec<PathBuf> = vec![self.path()];
         let mut files = 0;
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap().map(Result::unwrap) {

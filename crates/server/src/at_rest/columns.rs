@@ -1,0 +1,140 @@
+//! The server's own columns that are encrypted with an organisation's key. Migration, rotation and exports follow this list.
+
+use std::fmt::{self, Display};
+
+use domain::id::OrganisationId;
+use ledger::{Keyring, StoreError};
+use sqlx::{AssertSqlSafe, ColumnIndex, Decode, Row, Type};
+use uuid::Uuid;
+
+use crate::app::App;
+use crate::on;
+
+/// Rows of one transaction. A value can be a megabyte.
+const PAGE: u32 = 50;
+
+#[derive(Debug, Clone, Copy)]
+pub struct Column {
+    pub table: &'static str,
+    pub name: &'static str,
+    /// The number or UUID that a value is bound to. Whoever changes it encrypts the value again.
+    pub id: &'static str,
+}
+
+pub const INBOX_BODY: Column = Column { table: "inbox_item", name: "body", id: "seq" };
+pub const METRIC_BODY: Column = Column { table: "metric_item", name: "body", id: "seq" };
+pub const EVENT_TITLE: Column = Column { table: "automation_event", name: "title", id: "at" };
+pub const EVENT_TEXT: Column = Column { name: "text", ..EVENT_TITLE };
+pub const EVENT_LINK: Column = Column { name: "link", ..EVENT_TITLE };
+pub const WEBHOOK_URL: Column = Column { table: "webhook", name: "url", id: "id" };
+pub const WEBHOOK_PAYLOAD: Column = Column { table: "webhook_delivery", name: "payload", id: "id" };
+pub const AUDIT_EVENT: Column = Column { table: "witnessed", name: "what", id: "id" };
+pub const SSO_REPORT: Column = Column { table: "sso_test", name: "report", id: "provider_id" };
+
+pub const ALL: [Column; 9] = [
+    INBOX_BODY,
+    METRIC_BODY,
+    EVENT_TITLE,
+    EVENT_TEXT,
+    EVENT_LINK,
+    WEBHOOK_URL,
+    WEBHOOK_PAYLOAD,
+    AUDIT_EVENT,
+    SSO_REPORT,
+];
+
+/// The value of a [`Column::id`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RowId {
+    Number(i64),
+    Uuid(Uuid),
+}
+
+impl RowId {
+    /// # Errors
+    /// The column has another type.
+    pub fn read<R: Row>(row: &R, at: usize) -> Result<Self, sqlx::Error>
+    where
+        usize: ColumnIndex<R>,
+        i64: for<'r> Decode<'r, R::Database> + Type<R::Database>,
+        Uuid: for<'r> Decode<'r, R::Database> + Type<R::Database>,
+    {
+        row.try_get(at).map(Self::Number).or_else(|_| row.try_get(at).map(Self::Uuid))
+    }
+}
+
+impl Display for RowId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Number(number) => number.fmt(f),
+            Self::Uuid(id) => id.fmt(f),
+        }
+    }
+}
+
+macro_rules! bind_id {
+    ($query:expr, $id:expr) => {
+        match $id {
+            Some(RowId::Number(number)) => $query.bind(number),
+            Some(RowId::Uuid(id)) => $query.bind(id),
+            None => $query,
+        }
+    };
+}
+
+impl Column {
+    fn place(&self, id: impl Display) -> String {
+        format!("{}/{}/{id}", self.table, self.name)
+    }
+
+    pub(crate) fn encrypt(&self, keyring: &Keyring, id: impl Display, plain: &str) -> Result<String, StoreError> {
+        keyring.encrypt(&self.place(id), plain)
+    }
+
+    /// # Errors
+    /// As [`Keyring::decrypt`].
+    pub fn decrypt(&self, keyring: &Keyring, id: impl Display, stored: &str) -> Result<String, StoreError> {
+        keyring.decrypt(&self.place(id), stored)
+    }
+
+    /// For a list or a queue that one damaged value must not block. `keyring` must not be older than `stored`.
+    pub(crate) fn decrypt_or_skip(&self, keyring: &Keyring, id: impl Display, stored: &str) -> Option<String> {
+        let place = self.place(id);
+        keyring
+            .decrypt(&place, stored)
+            .inspect_err(|_| tracing::error!(place, "a stored value can't be decrypted"))
+            .ok()
+    }
+
+    /// Brings the next rows under the newest key. Returns the last one's id, or `None` at the end.
+    pub(super) async fn reencrypt(
+        &self,
+        app: &App,
+        org: OrganisationId,
+        keyring: &Keyring,
+        after: Option<RowId>,
+    ) -> anyhow::Result<Option<RowId>> {
+        let Self { table, name, id } = *self;
+        let further = after.map(|_| format!("AND {id} > $2")).unwrap_or_default();
+        // The subquery keeps rows with the same id on one page.
+        let select = format!(
+            "SELECT {id}, {name} FROM {table} WHERE organisation_id = $1 AND {id} IN \
+             (SELECT {id} FROM {table} WHERE organisation_id = $1 {further} ORDER BY {id} LIMIT {PAGE}) ORDER BY {id}"
+        );
+        let update = format!("UPDATE {table} SET {name} = $1 WHERE {name} = $2 AND organisation_id = $3 AND {id} = $4");
+        let (mut tx, mut last) = (app.database.write_in(org).await?, None);
+        on!(&mut tx, c => {
+            let query = sqlx::query(AssertSqlSafe(select)).bind(org.uuid());
+            for row in bind_id!(query, after).fetch_all(&mut *c).await? {
+                let (id, old) = (RowId::read(&row, 0)?, row.try_get::<String, _>(1)?);
+                last = Some(id);
+                if let Some(new) = keyring.reencrypt(&self.place(id), &old)? {
+                    let query = sqlx::query(AssertSqlSafe(update.clone())).bind(new).bind(old).bind(org.uuid());
+                    bind_id!(query, last).execute(&mut *c).await?;
+                }
+            }
+        });
+        tx.commit().await?;
+        Ok(last)
+    }
+}

@@ -1,0 +1,135 @@
+//! The queue of organisations whose content is to be encrypted, for the first time or with a new key.
+//!
+//! Every step can be repeated and can run beside itself, so a claim only saves work.
+
+use std::time::{Duration, Instant};
+
+use anyhow::Context as _;
+use domain::id::OrganisationId;
+use futures::future::BoxFuture;
+use ledger::{Position, StoreError};
+use uuid::Uuid;
+
+use super::{cleanup, columns};
+use crate::app::App;
+use crate::database::statement::{count, execute, fetch_all, fetch_optional};
+use crate::database::{Database, Tenant};
+use crate::error::one_line;
+
+const POLL: Duration = Duration::from_secs(60);
+/// How long other servers leave a job alone, and when a failed one is tried again.
+const CLAIM_MS: i64 = 15 * 60 * 1000;
+/// For a step that doesn't get the organisation's lock in time.
+const ATTEMPTS: u32 = 10;
+
+pub(crate) async fn pause(time: Duration) {
+    let _ = tokio::time::timeout(time, std::future::pending::<()>()).await;
+}
+
+/// Queues a job that the caller is about to [`finish`]. If the caller is interrupted, a server does.
+pub(crate) async fn queue(app: &App, org: OrganisationId, generation: usize, media: bool) -> anyhow::Result<()> {
+    let sql = "INSERT INTO encryption_job (organisation_id, generation, media, due_at) VALUES ($1, $2, $3, $4) \
+               ON CONFLICT (organisation_id) DO UPDATE SET due_at = $4, media = encryption_job.media | $3, \
+               generation = CASE WHEN encryption_job.generation > $2 THEN encryption_job.generation ELSE $2 END";
+    let (generation, due_at) = (i64::try_from(generation)?, app.clock.millis().saturating_add(CLAIM_MS));
+    let mut tx = app.database.write_in(org).await?;
+    execute!(&mut tx, sql, org.uuid(), generation, i64::from(media), due_at)?;
+    Ok(tx.commit().await?)
+}
+
+/// The organisations that have a job.
+pub(crate) async fn pending(app: &App) -> Result<Vec<OrganisationId>, sqlx::Error> {
+    let mut tx = app.database.read_in(Tenant::All).await?;
+    let rows: Vec<(Uuid,)> = fetch_all!(&mut tx, "SELECT organisation_id FROM encryption_job ORDER BY due_at")?;
+    Ok(rows.into_iter().map(|(org,)| OrganisationId::new(org)).collect())
+}
+
+/// Does an organisation's job, if it has one.
+pub(crate) fn finish(app: &App, org: OrganisationId) -> BoxFuture<'_, anyhow::Result<()>> {
+    Box::pin(async move {
+        let mut tx = app.database.read_in(org).await?;
+        let sql = "SELECT generation, media FROM encryption_job WHERE organisation_id = $1";
+        let job: Option<(i64, i64)> = fetch_optional!(&mut tx, sql, org.uuid())?;
+        drop(tx);
+        let Some((generation, media)) = job else { return Ok(()) };
+        match encrypt(app, org, usize::try_from(generation)?, media != 0).await {
+            // It was deleted, or never fully created.
+            Err(error) if error.downcast_ref() == Some(&StoreError::Unknown) => {}
+            done => done.with_context(|| format!("organisation {org}"))?,
+        }
+        let mut tx = app.database.write_in(org).await?;
+        let sql = "DELETE FROM encryption_job WHERE organisation_id = $1 AND generation = $2 AND media = $3";
+        execute!(&mut tx, sql, org.uuid(), generation, media)?;
+        Ok(tx.commit().await?)
+    })
+}
+
+/// Rests after each step for as long as the step took, so that requests get their turn.
+async fn encrypt(app: &App, org: OrganisationId, generation: usize, media: bool) -> anyhow::Result<()> {
+    app.store.save_keys(org, generation).await?;
+    let (mut position, mut attempts) = (Position::START, 0);
+    while position != Position::End {
+        let began = Instant::now();
+        match app.store.reencrypt(org, position).await {
+            Err(StoreError::Busy) if attempts < ATTEMPTS => attempts += 1,
+            next => (position, attempts) = (next?, 0),
+        }
+        pause(began.elapsed()).await;
+    }
+    let keyring = app.store.keyring(org).await?;
+    for column in columns::ALL {
+        let (mut after, mut began) = (None, Instant::now());
+        while let Some(last) = column.reencrypt(app, org, &keyring, after).await? {
+            pause(began.elapsed()).await;
+            (after, began) = (Some(last), Instant::now());
+        }
+    }
+    crate::inbox::labels::hide_all(app, org, &keyring).await?;
+    app.files.encrypt_all(org, media).await.context("media storage")
+}
+
+pub(crate) async fn is_cleanup_pending(app: &App) -> Result<bool, sqlx::Error> {
+    let mut tx = app.database.read().await?;
+    Ok(count!(&mut tx, "SELECT count(*) FROM encryption_cleanup")? > 0)
+}
+
+/// After the last job of an upgrade, removes what is left of the plain text.
+pub(crate) async fn clean_up(app: &App) -> anyhow::Result<()> {
+    if is_cleanup_pending(app).await? && pending(app).await?.is_empty() {
+        cleanup::run(app).await?;
+        let mut tx = app.database.write().await?;
+        execute!(&mut tx, "DELETE FROM encryption_cleanup")?;
+        tx.commit().await?;
+        tracing::info!("all organisations' content is encrypted");
+    }
+    Ok(())
+}
+
+fn log_failure(done: anyhow::Result<()>) {
+    if let Err(error) = done {
+        tracing::warn!(reason = %one_line(&format!("{error:#}")), "encrypting stored content failed and is tried again later");
+    }
+}
+
+async fn round(app: &App, ignore_claims: bool) -> anyhow::Result<()> {
+    for org in pending(app).await? {
+        let (mut tx, now) = (app.database.write_in(org).await?, app.clock.millis());
+        let sql = "UPDATE encryption_job SET due_at = $1 WHERE organisation_id = $2 AND (due_at <= $3 OR $4)";
+        let claimed = execute!(&mut tx, sql, now.saturating_add(CLAIM_MS), org.uuid(), now, ignore_claims)? == 1;
+        tx.commit().await?;
+        if claimed {
+            log_failure(finish(app, org).await);
+        }
+    }
+    clean_up(app).await
+}
+
+/// Runs until it is dropped.
+pub(crate) async fn run(app: App) {
+    // SQLite has one server, so a claim at startup is from an interrupted run.
+    let mut ignore_claims = matches!(app.database, Database::Sqlite { .. });
+    loop {
+        log_failure(round(&app, std::mem::take(&mut ignore_claims)).await);
+        pause(POLL).await;
+    }
+}
