@@ -4,6 +4,14 @@ yes = Ja
 no = Nein
 choose = Wählen …
 
+## Bluesky
+
+bluesky-replies = Wer antworten darf
+bluesky-replies-nobody = Niemand
+bluesky-replies-mentioned = Erwähnte Konten
+bluesky-replies-following = Konten, denen Sie folgen
+bluesky-replies-followers = Ihre Follower
+
 ## Discord
 
 discord-mention-everyone = @everyone und Rollen benachrichtigen
@@ -12,6 +20,7 @@ discord-forum-title = Titel (Forum)
 ## Facebook
 
 facebook-reel = Video als Reel posten
+facebook-story = Als Story posten (ohne Text)
 
 ## Instagram
 
@@ -19,12 +28,19 @@ instagram-placement = Posten als
 instagram-placement-feed = Beitrag oder Reel
 instagram-placement-reel = Reel, nicht im Feed
 instagram-placement-story = Story (ohne Text)
+instagram-collaborators = Collab-Partner
+instagram-user-tags = Markierte Personen
+instagram-location = Ort
 
 ## LinkedIn
 
 linkedin-visibility = Wer es sehen darf (Profile)
 linkedin-visibility-anyone = Alle
 linkedin-visibility-connections = Nur Kontakte
+linkedin-document = PDF-Dokument
+linkedin-document-from-images = Bilder als PDF posten
+linkedin-document-title = Titel des Dokuments
+linkedin-captions = Englische Untertitel
 
 ## Pinterest
 
@@ -74,8 +90,6 @@ x-replies-following = Konten, denen Sie folgen
 x-replies-verified = Verifizierte Konten
 x-replies-mentioned = Nur erwähnte Konten
 x-replies-subscribers = Ihre Abonnenten
-x-poll = Umfrage
-x-poll-length = Dauer der Umfrage
 
 ## YouTube
 
@@ -86,9 +100,26 @@ youtube-privacy-private = Privat
 youtube-made-for-kids = Speziell für Kinder
 youtube-made-for-kids-no = Nein
 youtube-made-for-kids-yes = Ja
+youtube-thumbnail = Thumbnail
 youtube-synthetic = Veränderte oder synthetische Inhalte
 
 ## The length of a poll
 
 hours = { $count } h
 minutes = { $count } min
+days = { $count } Tage
+seconds = { $count } s
+
+## Fields of several networks
+
+poll = Umfrage
+poll-length = Dauer der Umfrage
+poll-question = Frage der Umfrage
+poll-multiple = Mehrfachauswahl erlauben
+quote = Zitierter Beitrag
+cover = Titelbild
+cover-frame = Standbild als Titelbild
+captions = Untertitel
+captions-language = Sprache der Untertitel
+paid-partnership = Bezahlte Partnerschaft
+ai = Als KI-Inhalt kennzeichnen

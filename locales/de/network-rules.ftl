@@ -1,7 +1,7 @@
 ## Before a post is scheduled. These end without a full stop.
 
 restricted-profile-comment = LinkedIn lässt Apps nur auf Unternehmensseiten kommentieren. Entfernen Sie für dieses Profil den ersten Kommentar und weitere Teile
-restricted-story-comment = Eine Instagram-Story hat keine Kommentare. Entfernen Sie den ersten Kommentar und weitere Teile
+restricted-story-comment = Eine { $network }-Story hat keine Kommentare. Entfernen Sie den ersten Kommentar und weitere Teile
 restricted-closed-comments = YouTube schaltet Kommentare bei privaten Videos und Videos für Kinder ab. Entfernen Sie den ersten Kommentar und weitere Teile
 restricted-comment-files = Bei { $network } werden weitere Teile zu Kommentaren, die keine Dateien haben können. Verschieben Sie die Dateien in den ersten Teil
 restricted-comment-image = Bei Facebook werden weitere Teile zu Kommentaren, die ein Bild und kein Video haben können
@@ -34,3 +34,27 @@ service-video-type = { $service } nimmt nur MP4-Videos an. Fügen Sie das Video 
 service-option = { $label }: { $service } kann das nicht an { $network } weitergeben. Ändern oder entfernen Sie es
 service-links = { $service } entfernt möglicherweise Links aus Beiträgen auf { $network }.
 service-alt-text = { $service } veröffentlicht Bilder ohne ihren Alternativtext.
+
+## People, places, quotes and files in options. These end without a full stop.
+
+option-usernames = { $label }: Geben Sie Benutzernamen wie @name ein, durch Kommas getrennt
+option-people = { $label }: { $network } erlaubt bis zu { $most } Personen
+option-place = { $label }: Fügen Sie den Link zur Seite des Ortes auf { $network } oder seine ID ein
+option-quote = { $label }: Fügen Sie den Link zu einem Beitrag auf { $network } ein
+option-file-type = { $label }: { $network } braucht eine Datei aus der Mediathek ({ $types })
+option-too-large = { $label }: { $network } erlaubt bis zu { $kilobytes } kB
+option-fixed-minutes = { $label }: { $network } erlaubt nur diese Minutenzahlen: { $choices }
+option-whole-seconds = { $label }: { $network } erlaubt nur ganze Sekunden
+option-text-too-long = { $label }: { $network } erlaubt { $limit } Zeichen
+option-duplicate = { $label }: { $network } erlaubt keinen Eintrag doppelt
+option-conflict = { $label }: { $network } erlaubt das nicht zusammen mit „{ $other }“
+option-needs-video = { $label }: Auf { $network } braucht das ein Video ohne weitere Dateien
+option-needs-images = { $label }: Auf { $network } braucht das Bilder und kein Video
+option-after-end = { $label }: Das Video endet vor diesem Bild. Wählen Sie für { $network } ein anderes
+not-an-image = Ein PDF oder Untertitel lassen sich nicht wie ein Bild anhängen. Fügen Sie die Datei in den Optionen des Netzwerks hinzu
+restricted-scheduled-story = Die Planung von Facebook kann keine Storys veröffentlichen. Lassen Sie unter „Konten“ Sendoff die Beiträge dieser Seite senden
+restricted-foreign-quote = Auf Threads kann Sendoff nur eigene Beiträge dieses Kontos per Link zitieren. Setzen Sie den Link stattdessen in den Text
+restricted-tags-without-image = In diesem Instagram-Beitrag lassen sich Personen nur auf einem Bild markieren. Fügen Sie ein Bild hinzu oder entfernen Sie die Personen
+restricted-carousel-collaborators = Postiz kann einem Instagram-Karussell keine Collab-Partner hinzufügen. Behalten Sie eine Datei oder entfernen Sie die Partner
+restricted-single-page = Postiz braucht mindestens zwei Bilder für ein PDF auf LinkedIn
+restricted-old-sign-in = Um auf Bluesky Antworten einzuschränken oder Untertitel hinzuzufügen, verbinden Sie dieses Konto unter „Konten“ neu

@@ -6,6 +6,14 @@ yes = Yes
 no = No
 choose = Choose…
 
+## Bluesky
+
+bluesky-replies = Who can reply
+bluesky-replies-nobody = Nobody
+bluesky-replies-mentioned = Accounts you mention
+bluesky-replies-following = Accounts you follow
+bluesky-replies-followers = Your followers
+
 ## Discord
 
 discord-mention-everyone = Let @everyone and roles notify
@@ -14,6 +22,7 @@ discord-forum-title = Title (forum channel)
 ## Facebook
 
 facebook-reel = Post the video as a reel
+facebook-story = Post as a story (no text)
 
 ## Instagram
 
@@ -21,12 +30,19 @@ instagram-placement = Post as
 instagram-placement-feed = Post or reel
 instagram-placement-reel = Reel, not shown in the feed
 instagram-placement-story = Story (no caption)
+instagram-collaborators = Collaborators
+instagram-user-tags = Tagged people
+instagram-location = Place
 
 ## LinkedIn
 
 linkedin-visibility = Who can see it (profiles)
 linkedin-visibility-anyone = Anyone
 linkedin-visibility-connections = Connections only
+linkedin-document = PDF document
+linkedin-document-from-images = Post the images as a PDF
+linkedin-document-title = Document title
+linkedin-captions = English captions
 
 ## Pinterest
 
@@ -76,8 +92,6 @@ x-replies-following = Accounts you follow
 x-replies-verified = Verified accounts
 x-replies-mentioned = Only accounts you mention
 x-replies-subscribers = Your subscribers
-x-poll = Poll
-x-poll-length = Poll length
 
 ## YouTube
 
@@ -88,6 +102,7 @@ youtube-privacy-private = Private
 youtube-made-for-kids = Made for kids
 youtube-made-for-kids-no = No
 youtube-made-for-kids-yes = Yes
+youtube-thumbnail = Thumbnail
 youtube-synthetic = Altered or synthetic content
 
 ## The length of a poll
@@ -96,3 +111,21 @@ youtube-synthetic = Altered or synthetic content
 hours = { $count } h
 # $count (Digits)
 minutes = { $count } min
+# $count (Digits)
+days = { $count } days
+# $count (Number)
+seconds = { $count } s
+
+## Fields of several networks
+
+poll = Poll
+poll-length = Poll length
+poll-question = Poll question
+poll-multiple = Allow multiple choices
+quote = Quoted post
+cover = Cover image
+cover-frame = Cover frame
+captions = Captions
+captions-language = Captions language
+paid-partnership = Paid partnership
+ai = Label as made with AI

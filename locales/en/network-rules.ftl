@@ -3,7 +3,8 @@
 ## Before a post is scheduled. These end without a full stop.
 
 restricted-profile-comment = LinkedIn only lets apps add comments on company pages. Remove the first comment and any further parts for this profile
-restricted-story-comment = An Instagram story can't have comments. Remove the first comment and any further parts
+# $network (String)
+restricted-story-comment = On { $network }, a story can't have comments. Remove the first comment and any further parts
 restricted-closed-comments = YouTube turns comments off for private videos and videos made for kids. Remove the first comment and any further parts
 # $network (String)
 restricted-comment-files = On { $network }, further parts become comments, which can't have files. Move the files to the first part
@@ -58,3 +59,41 @@ service-option = { $label }: { $service } can't pass this on to { $network }. Ch
 service-links = { $service } may remove links from posts on { $network }.
 # $service (String)
 service-alt-text = { $service } publishes images without their alt text.
+
+## People, places, quotes and files in options. These end without a full stop.
+
+# $label (String)
+option-usernames = { $label }: enter usernames, such as @name, separated by commas
+# $network (String), $label (String), $most (Digits)
+option-people = { $label }: { $network } allows up to { $most } people
+# $network (String), $label (String)
+option-place = { $label }: paste the link to the place's page on { $network }, or its ID
+# $network (String), $label (String)
+option-quote = { $label }: paste the link to a post on { $network }
+# $network (String), $label (String), $types (String)
+option-file-type = { $label }: { $network } needs a file from the library ({ $types })
+# $network (String), $label (String), $kilobytes (Number)
+option-too-large = { $label }: { $network } allows up to { $kilobytes } kB
+# $network (String), $label (String), $choices (String)
+option-fixed-minutes = { $label }: { $network } allows only these numbers of minutes: { $choices }
+# $network (String), $label (String)
+option-whole-seconds = { $label }: { $network } allows only whole seconds
+# $network (String), $label (String), $limit (Digits)
+option-text-too-long = { $label }: { $network } allows { $limit } characters
+# $network (String), $label (String)
+option-duplicate = { $label }: { $network } doesn't allow the same entry twice
+# $network (String), $label (String), $other (String)
+option-conflict = { $label }: { $network } doesn't allow this with “{ $other }”
+# $network (String), $label (String)
+option-needs-video = { $label }: on { $network }, this needs one video and no other files
+# $network (String), $label (String)
+option-needs-images = { $label }: on { $network }, this needs images and no video
+# $network (String), $label (String)
+option-after-end = { $label }: the video ends before this frame. Choose another one for { $network }
+not-an-image = A PDF or captions file can't be attached like an image. Add it in the network's options
+restricted-scheduled-story = Facebook's scheduler can't publish stories. In Accounts, let Sendoff send this page's posts
+restricted-foreign-quote = On Threads, Sendoff can only quote this account's own posts by their link. Put the link into the text instead
+restricted-tags-without-image = People can only be tagged on an image in this Instagram post. Add an image, or remove the tagged people
+restricted-carousel-collaborators = Postiz can't add collaborators to an Instagram carousel. Keep one file, or remove the collaborators
+restricted-single-page = Postiz needs at least two images to make a PDF for LinkedIn
+restricted-old-sign-in = To limit replies or add captions on Bluesky, reconnect this account in Accounts

@@ -67,13 +67,15 @@ fn it_passes_on_bluesky_and_mastodon_and_leaves_nothing() {
         json_of(&verify(&device, &format!("{network} --yes")), 0);
         let report = saved(&device);
         let posts = report["posts"].as_array().unwrap();
-        assert_eq!(posts.iter().map(|post| &post["kind"]).collect::<Vec<_>>(), ["text", "image", "carousel", "thread"]);
+        let mut kinds = vec!["text", "image", "carousel", "poll", "thread"];
+        kinds.retain(|kind| *kind != "poll" || network == "mastodon");
+        assert_eq!(posts.iter().map(|post| &post["kind"]).collect::<Vec<_>>(), kinds);
         for step in ["publish", "look_up", "measure", "delete"] {
             assert!(posts.iter().all(|post| post[step]["result"] == "passed"), "{report:#}");
         }
     }
-    assert_eq!((sent(), mastodon.statuses_with("Sendoff test").len(), person.posts().len()), (5, 0, 0));
-    assert_eq!(device.call("list_trash", json!({})).unwrap()["total"], 8);
+    assert_eq!((sent(), mastodon.statuses_with("Sendoff test").len(), person.posts().len()), (6, 0, 0));
+    assert_eq!(device.call("list_trash", json!({})).unwrap()["total"], 9);
 }
 
 #[test]

@@ -71,15 +71,57 @@ pub struct OptionView {
     /// Sendoff can't publish without it.
     #[serde(default)]
     pub required: bool,
+    /// It applies only while one of these options is set.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub only_with: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum Accepts {
-    Choice { choices: Vec<String> },
-    List { least: u32, most: u32, length: u32 },
-    Minutes { least: u32, most: u32, default: u32 },
-    Text { length: u32 },
+    Choice {
+        choices: Vec<String>,
+    },
+    List {
+        least: u32,
+        most: u32,
+        length: u32,
+    },
+    Minutes {
+        least: u32,
+        most: u32,
+        default: u32,
+    },
+    Text {
+        length: u32,
+    },
+    /// A list of these. The first can't be combined with the others.
+    Several {
+        choices: Vec<String>,
+    },
+    FixedMinutes {
+        choices: Vec<u32>,
+        default: u32,
+    },
+    /// A list of usernames.
+    People {
+        most: u32,
+    },
+    /// A place's id, or a link that contains it.
+    Place,
+    /// A link to a post.
+    Quote,
+    /// The id of a file in the library.
+    File {
+        types: Vec<domain::media::MediaType>,
+        bytes: u32,
+    },
+    /// Milliseconds into the video.
+    Frame {
+        step_ms: u32,
+    },
+    /// A two-letter code.
+    Language,
 }
 
 /// List prices in mills (thousandths of a US dollar).

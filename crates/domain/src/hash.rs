@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+use crate::document::contact::Contact;
 use crate::id::{AccountId, BadId, MediaId, parse_hex};
 use crate::link_tags::LinkTags;
 use crate::network::options::OptionValue;
@@ -35,7 +36,19 @@ impl ContentHash {
     /// a version it is the same on every desk, and no two texts have it. Targets count in the order of their ids.
     pub fn of_seen(draft: &Draft, at: Option<Timestamp>) -> Self {
         // taken apart by name, so that a new field cannot be forgotten here
-        let Draft { title, persona, base, targets, link_tags, labels, audience, assisted_by, reply_to } = draft;
+        let Draft {
+            title,
+            persona,
+            base,
+            targets,
+            link_tags,
+            mentions,
+            labels,
+            audience,
+            assisted_by,
+            edit_of,
+            reply_to,
+        } = draft;
         let mut writer = Canonical::new(b"sendoff/seen/1");
         writer.length(usize::from(at.is_some()));
         if let Some(at) = at {
@@ -76,7 +89,9 @@ impl ContentHash {
             writer.bytes(model.as_bytes());
             writer.bytes(&accepted.to_be_bytes());
         }
+        writer.mentions(mentions);
         writer.reply_to(reply_to.as_deref());
+        writer.edit_of(edit_of.as_deref());
         writer.finish()
     }
 
@@ -133,8 +148,32 @@ impl Canonical {
             self.bytes(account.uuid().as_bytes());
             self.content(draft.content_for(account)?);
         }
+        self.mentions(&draft.mentions);
         self.reply_to(draft.reply_to.as_deref());
+        self.edit_of(draft.edit_of.as_deref());
         Some(self.finish())
+    }
+
+    fn mentions(&mut self, contacts: &[Contact]) {
+        for Contact { name, handles, names } in contacts {
+            self.bytes(b"mention");
+            self.bytes(name.as_bytes());
+            for values in [handles, names] {
+                self.length(values.len());
+                for (network, value) in values {
+                    self.bytes(network.wire().as_bytes());
+                    self.bytes(value.as_bytes());
+                }
+            }
+        }
+    }
+
+    fn edit_of(&mut self, of: Option<&crate::edit::EditOf>) {
+        if let Some(of) = of {
+            self.bytes(b"edit of");
+            self.bytes(of.post.uuid().as_bytes());
+            self.length(of.part.into());
+        }
     }
 
     fn reply_to(&mut self, to: Option<&crate::reply::ReplyTo>) {
@@ -186,6 +225,11 @@ impl Canonical {
             self.bytes(first_comment.as_bytes());
         }
         for (network, key, value) in options.iter() {
+            // a version that doesn't know the field gets another hash, so it can't approve or send the post (ADR 132)
+            if let Some(version) = network.option(key).and_then(|spec| spec.since) {
+                self.bytes(b"since");
+                self.number(version.into());
+            }
             self.bytes(b"option");
             self.bytes(network.wire().as_bytes());
             self.bytes(key.as_bytes());

@@ -27,6 +27,9 @@ pub enum MediaType {
     WebM,
     /// Matroska.
     Mkv,
+    Pdf,
+    /// Captions, as [`crate::captions::normalize`] writes them.
+    Srt,
 }
 
 impl MediaType {
@@ -40,6 +43,8 @@ impl MediaType {
             Self::Mov => "video/quicktime",
             Self::WebM => "video/webm",
             Self::Mkv => "video/x-matroska",
+            Self::Pdf => "application/pdf",
+            Self::Srt => "application/x-subrip",
         }
     }
 
@@ -53,6 +58,8 @@ impl MediaType {
             Self::Mov => "mov",
             Self::WebM => "webm",
             Self::Mkv => "mkv",
+            Self::Pdf => "pdf",
+            Self::Srt => "srt",
         }
     }
 
@@ -67,6 +74,22 @@ impl MediaType {
             Self::Mov => "QuickTime",
             Self::WebM => "WebM",
             Self::Mkv => "Matroska",
+            Self::Pdf => "PDF",
+            Self::Srt => "SRT",
+        }
+    }
+
+    /// A file that only an option can refer to. It has no picture and no size in pixels.
+    pub const fn is_attachment(self) -> bool {
+        matches!(self, Self::Pdf | Self::Srt)
+    }
+
+    /// The type of a stored attachment, from its first 16 bytes.
+    pub fn of_attachment(head: &[u8]) -> Option<Self> {
+        match head {
+            [b'%', b'P', b'D', b'F', b'-', ..] => Some(Self::Pdf),
+            [b'1', b'\n', _, _, b':', _, _, b':', _, _, b',', ..] => Some(Self::Srt),
+            _ => None,
         }
     }
 
@@ -84,7 +107,7 @@ pub struct Media {
     pub width: u32,
     pub height: u32,
     pub bytes: u64,
-    /// Pictures of an animation; 1 for a still.
+    /// Pictures of an animation, or pages of a PDF; 1 for a still.
     #[serde(default = "one")]
     pub frames: u32,
     /// Of a video only.

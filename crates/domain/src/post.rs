@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::account::Account;
 use crate::approval::Review;
+use crate::document::contact::Contact;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, DocumentId, MediaId, PersonId, PersonaId, PostId};
 use crate::language::LanguageCode;
@@ -164,8 +165,13 @@ impl Content {
         self.outgoing().map(|outgoing| outgoing.text).collect::<Vec<_>>().join("\n")
     }
 
-    /// Every file that it names: images, videos, and the pictures of cards.
+    /// Every file that it names, including covers, documents and captions.
     pub fn media(&self) -> impl Iterator<Item = MediaId> {
+        self.pictures().chain(self.options.files())
+    }
+
+    /// Its images, videos, and the pictures of cards.
+    pub fn pictures(&self) -> impl Iterator<Item = MediaId> {
         self.parts.iter().flat_map(|part| {
             let picture = part.card.as_ref().and_then(|card| card.picture);
             part.images.iter().map(|image| image.media).chain(picture)
@@ -229,6 +235,9 @@ pub struct Draft {
     /// What its links tell about where a reader came from; those of the persona, unless they were turned off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link_tags: Option<LinkTags>,
+    /// Copies of the contacts that its texts [mention](crate::mentions) as `@Name`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentions: Vec<Contact>,
     /// What an organisation sorts its posts by, never published: "Campaign", "Paid partnership". At most [`Draft::LABELS_MAX`].
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub labels: BTreeSet<String>,
@@ -241,6 +250,9 @@ pub struct Draft {
     /// Set if it answers a message in the inbox. Only [`Mutation::Reply`](crate::Mutation::Reply) sets it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reply_to: Option<Box<crate::reply::ReplyTo>>,
+    /// Set if it edits a published post. Only [`Mutation::EditPublished`](crate::Mutation::EditPublished) sets it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edit_of: Option<Box<crate::edit::EditOf>>,
 }
 
 impl Draft {
@@ -281,21 +293,35 @@ impl Draft {
         Some(target.variant.as_ref().unwrap_or(&self.base))
     }
 
-    /// Exactly what `account` would get, its links with their tags; `None` if it is no target.
+    /// Exactly what `account` would get, with its link tags and mentions; `None` if it is no target.
     pub fn sent_to(&self, account: &Account) -> Option<Cow<'_, Content>> {
         let content = self.content_for(account.id)?;
-        Some(match &self.link_tags {
+        let tagged = match &self.link_tags {
             Some(tags) => tags.tagged(content, account.network),
             None => Cow::Borrowed(content),
-        })
+        };
+        Some(crate::mentions::render_content(tagged, &self.mentions, account.network))
     }
 
     /// Whether both lead to the same being sent, to whatever accounts: what is never published makes no difference.
     pub fn sends_the_same(&self, other: &Self) -> bool {
         // taken apart by name, so that a new field cannot be forgotten here
-        let Self { title: _, persona, base, targets, link_tags, labels: _, audience: _, assisted_by: _, reply_to } =
-            self;
+        let Self {
+            title: _,
+            persona,
+            base,
+            targets,
+            link_tags,
+            mentions,
+            labels: _,
+            audience: _,
+            assisted_by: _,
+            edit_of,
+            reply_to,
+        } = self;
         *reply_to == other.reply_to
+            && *edit_of == other.edit_of
+            && *mentions == other.mentions
             && (persona, base, targets, link_tags) == (&other.persona, &other.base, &other.targets, &other.link_tags)
     }
 
@@ -303,8 +329,15 @@ impl Draft {
     pub fn uses_newer_fields(&self) -> bool {
         let mut contents = std::iter::once(&self.base).chain(self.targets.iter().filter_map(|t| t.variant.as_ref()));
         self.audience.is_some()
+            || !self.mentions.is_empty()
             || !self.assisted_by.is_empty()
             || contents.any(|content| content.language.is_some() || !content.options.is_empty())
+    }
+
+    /// Whether it has an option that version 0.2.0 would ignore.
+    pub fn uses_newer_options(&self) -> bool {
+        let variants = self.targets.iter().filter_map(|target| target.variant.as_ref());
+        std::iter::once(&self.base).chain(variants).any(|content| content.options.has_newer_fields())
     }
 
     /// The title, or the heading of the text; empty for an empty post.

@@ -3,6 +3,7 @@
 
 use domain::Reject;
 use domain::account::Account;
+use domain::id::MediaId;
 use domain::job::Refusal;
 use domain::network::Network;
 use domain::network::descriptor::{DESCRIPTORS, TextKey};
@@ -37,8 +38,10 @@ const fn require_message(key: TextKey) {
 
 const _: () = const_for!(descriptor in DESCRIPTORS => const_for!(spec in descriptor.options => {
     require_message(spec.label);
-    if let OptionKind::Choice { unset, choices } = spec.kind {
+    if let OptionKind::Choice { unset, .. } = spec.kind {
         require_message(unset);
+    }
+    if let OptionKind::Choice { choices, .. } | OptionKind::Several { choices } = spec.kind {
         const_for!((_, label) in choices => require_message(*label));
     }
 }));
@@ -63,26 +66,70 @@ impl RulesTexts {
 
     /// Each value in effect as a label and a text.
     pub fn described(self, options: &Options, network: Network) -> Vec<(&'static str, String)> {
-        let describe = |spec: &'static OptionSpec| {
-            let value = options.effective(network, spec.key);
-            let text = match spec.kind {
-                OptionKind::Choice { choices, .. } => {
-                    let chosen = value?.text()?;
-                    self.label(choices.iter().find(|(key, _)| *key == chosen)?.1).to_owned()
-                }
-                OptionKind::Text { .. } => value?.text()?.trim().to_owned(),
-                OptionKind::List { .. } => value?.entries().join(" / "),
-                OptionKind::Minutes { .. } => {
-                    spec.only_with.map_or(value, |parent| options.effective(network, parent))?;
-                    match options.minutes(network, spec.key)? {
-                        minutes if minutes % 60 == 0 => self.root().options.hours(minutes / 60),
-                        minutes => self.root().options.minutes(minutes),
-                    }
-                }
-            };
-            Some((self.label(spec.label), text))
-        };
+        let describe = |spec: &OptionSpec| Some((self.label(spec.label), self.value(options, network, spec)?));
         network.options().iter().filter_map(describe).collect()
+    }
+
+    /// `None` if the option isn't in effect, and for a file, which is shown as itself.
+    pub fn value(self, options: &Options, network: Network, spec: &OptionSpec) -> Option<String> {
+        let (t, value) = (self.root().options, options.effective(network, spec.key));
+        Some(match spec.kind {
+            OptionKind::Choice { choices, .. } | OptionKind::Several { choices } => {
+                let name = |chosen| Some(self.label(choices.iter().find(|(key, _)| *key == chosen)?.1));
+                value?.selected().into_iter().map(name).collect::<Option<Vec<_>>>()?.join(", ")
+            }
+            OptionKind::Text { .. }
+            | OptionKind::Title { .. }
+            | OptionKind::Place
+            | OptionKind::Quote
+            | OptionKind::Language => value?.text()?.trim().to_owned(),
+            OptionKind::List { .. } => value?.entries().join(" / "),
+            OptionKind::People { .. } => format!("@{}", value?.people().join(", @")),
+            OptionKind::Frame { .. } => self.frame_time(value?.number()?),
+            OptionKind::File { .. } => return None,
+            OptionKind::Minutes { .. } | OptionKind::FixedMinutes { .. } => {
+                match options.minutes(network, spec.key).filter(|_| options.applies(network, spec))? {
+                    minutes if minutes > 1_440 && minutes % 1_440 == 0 => t.days(minutes / 1_440),
+                    minutes if minutes % 60 == 0 => t.hours(minutes / 60),
+                    minutes => t.minutes(minutes),
+                }
+            }
+        })
+    }
+
+    /// The label and id of each file in effect.
+    pub fn files(self, options: &Options, network: Network) -> Vec<(&'static str, MediaId)> {
+        let file = |spec: &OptionSpec| Some((self.label(spec.label), options.file(network, spec.key)?));
+        network.options().iter().filter_map(file).collect()
+    }
+
+    pub fn frame_time(self, at_ms: u32) -> String {
+        self.root().options.seconds(f64::from(at_ms) / 1_000.0)
+    }
+
+    /// The name of an entry of [`OptionSpec::excludes`].
+    fn excluded(self, network: Network, entry: &str) -> Option<&'static str> {
+        let Some((key, value)) = entry.split_once('=') else { return Some(self.label(network.option(entry)?.label)) };
+        let OptionKind::Choice { choices, .. } = network.option(key)?.kind else { return None };
+        Some(self.label(choices.iter().find(|(key, _)| *key == value)?.1))
+    }
+
+    fn invalid(self, kind: Option<&OptionKind>, network: &str, label: &str) -> String {
+        match kind {
+            Some(OptionKind::People { .. }) => self.option_usernames(label),
+            Some(OptionKind::Place) => self.option_place(network, label),
+            Some(OptionKind::Quote) => self.option_quote(network, label),
+            Some(OptionKind::File { types, .. }) => {
+                let types: Vec<_> = types.iter().map(|kind| kind.name()).collect();
+                self.option_file_type(network, label, &types.join(", "))
+            }
+            Some(OptionKind::FixedMinutes { choices, .. }) => {
+                let choices: Vec<_> = choices.iter().map(u32::to_string).collect();
+                self.option_fixed_minutes(network, label, &choices.join(", "))
+            }
+            Some(OptionKind::Frame { step_ms: 1_000 }) => self.option_whole_seconds(network, label),
+            _ => self.option_invalid(network, label),
+        }
     }
 
     /// Without a full stop.
@@ -91,7 +138,7 @@ impl RulesTexts {
         if let Some(what) = violation.restriction() {
             return self.restriction(what, network);
         }
-        let spec = violation.network.options().iter().find(|spec| spec.key == violation.key);
+        let spec = violation.network.option(&violation.key);
         let label = spec.map_or(violation.key.as_str(), |spec| self.label(spec.label));
         if let Some(service) = violation.service {
             return match (violation.problem, violation.key.as_str()) {
@@ -101,22 +148,39 @@ impl RulesTexts {
                 _ => self.service_option(service.name(), network, label),
             };
         }
+        let kind = spec.map(|spec| &spec.kind);
         match violation.problem {
             OptionProblem::Unknown => self.option_unknown(network, label),
-            OptionProblem::Invalid => self.option_invalid(network, label),
+            OptionProblem::Invalid if violation.key == OptionViolation::NOT_AN_IMAGE => self.not_an_image().to_owned(),
+            OptionProblem::Invalid => self.invalid(kind, network, label),
+            OptionProblem::Count { most, .. } if matches!(kind, Some(OptionKind::People { .. })) => {
+                self.option_people(network, label, most)
+            }
+            OptionProblem::TooLong { limit } if matches!(kind, Some(OptionKind::Title { .. })) => {
+                self.option_text_too_long(network, label, limit)
+            }
             OptionProblem::Count { least, most } => self.option_count(network, label, least, most),
             OptionProblem::TooLong { limit } => self.option_too_long(network, label, limit),
             OptionProblem::OutOfRange { least, most } => self.option_out_of_range(network, label, least, most),
             OptionProblem::Missing => self.option_missing(network, label),
             OptionProblem::FollowUps => self.option_follow_ups(network),
             OptionProblem::WithMedia => self.option_with_media(network, label),
+            OptionProblem::Duplicate => self.option_duplicate(network, label),
+            OptionProblem::Conflict { with } => {
+                let other = spec.and_then(|spec| self.excluded(violation.network, spec.excludes.get(with)?));
+                self.option_conflict(network, label, other.unwrap_or_default())
+            }
+            OptionProblem::NeedsVideo => self.option_needs_video(network, label),
+            OptionProblem::NeedsImages => self.option_needs_images(network, label),
+            OptionProblem::TooLarge { limit } => self.option_too_large(network, label, limit / 1_000),
+            OptionProblem::AfterEnd => self.option_after_end(network, label),
         }
     }
 
     fn restriction(self, what: Restricted, network: &str) -> String {
         match what {
             Restricted::ProfileComment => self.restricted_profile_comment().to_owned(),
-            Restricted::StoryComment => self.restricted_story_comment().to_owned(),
+            Restricted::StoryComment => self.restricted_story_comment(network),
             Restricted::ClosedComments => self.restricted_closed_comments().to_owned(),
             Restricted::CommentFiles => self.restricted_comment_files(network),
             Restricted::CommentImage => self.restricted_comment_image().to_owned(),
@@ -126,6 +190,12 @@ impl RulesTexts {
             Restricted::Links => self.restricted_links().to_owned(),
             Restricted::Title => self.restricted_title(network),
             Restricted::Brackets => self.restricted_brackets().to_owned(),
+            Restricted::ScheduledStory => self.restricted_scheduled_story().to_owned(),
+            Restricted::ForeignQuote => self.restricted_foreign_quote().to_owned(),
+            Restricted::TagsWithoutImage => self.restricted_tags_without_image().to_owned(),
+            Restricted::CarouselCollaborators => self.restricted_carousel_collaborators().to_owned(),
+            Restricted::SinglePage => self.restricted_single_page().to_owned(),
+            Restricted::OldSignIn => self.restricted_old_sign_in().to_owned(),
             Restricted::PrivatePartnership => self.restricted_private_partnership().to_owned(),
         }
     }

@@ -6,10 +6,12 @@ mod blocks;
 mod fonts;
 mod pages;
 mod paint;
+mod slides;
 mod table;
 mod text;
 mod workbook;
 
+pub use self::slides::slides;
 pub use self::workbook::{Sheet, Value, xlsx};
 
 /// Red, green and blue.

@@ -20,6 +20,9 @@ pub struct PictureProps {
 pub fn Picture(props: &PictureProps) -> Html {
     let query = use_query(GetImage { media: props.media, size: props.size });
     match (&query.data, &query.error) {
+        (Some(image), _) if let Some(file) = &image.attachment => {
+            html! { <span class="picture broken" title={file.name.clone()}>{ file.kind.name() }</span> }
+        }
         (Some(image), _) => match &image.film {
             Some(face) => film(face, image, &props.alt),
             None => picture(image, &props.alt),

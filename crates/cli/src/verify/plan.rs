@@ -94,7 +94,8 @@ fn parse_options(account: &Account, given: &[String]) -> Result<Options, ApiErro
         };
         options.set(network, key, Some(OptionValue::Text(value.to_owned())));
     }
-    match network.options().iter().find(|spec| spec.required && options.effective(network, spec.key).is_none()) {
+    let mut required = network.options().iter().filter(|spec| spec.required && options.applies(network, spec));
+    match required.find(|spec| options.effective(network, spec.key).is_none()) {
         Some(spec) => Err(bad_request(format!(
             "{} needs --option {}=VALUE. `sendoff call list_networks` lists the choices.",
             network.name(),
@@ -147,6 +148,9 @@ impl Writer<'_> {
         if kind == Kind::Poll {
             network.options().iter().find(|spec| spec.key == POLL).ok_or("Sendoff has no polls on this network.")?;
             content.options.set(network, POLL, Some(OptionValue::List(vec!["One".to_owned(), "Two".to_owned()])));
+            if let Some(spec) = network.option("poll_question") {
+                content.options.set(network, spec.key, Some(OptionValue::Text("One or two?".to_owned())));
+            }
         }
         let media = |id| files.iter().map(|file| &file.media).find(|media| media.id == id);
         if let Some(violation) = options::violations_with_files(self.account, &content, media).first() {

@@ -12,6 +12,7 @@ use crate::text::rulebook::Placement;
 mod bluesky;
 mod discord;
 mod facebook;
+mod fields;
 mod inbox;
 mod instagram;
 mod linkedin;
@@ -275,6 +276,10 @@ impl Network {
     pub fn options(self) -> &'static [OptionSpec] {
         self.descriptor().map_or(&[], |descriptor| descriptor.options)
     }
+
+    pub fn option(self, key: &str) -> Option<&'static OptionSpec> {
+        self.options().iter().find(|spec| spec.key == key)
+    }
 }
 
 #[cfg(test)]
@@ -291,7 +296,9 @@ mod tests {
             assert_eq!(descriptor.ways_back.is_empty(), descriptor.token.is_some(), "{:?}", descriptor.network);
             let keys: BTreeSet<&str> = descriptor.options.iter().map(|spec| spec.key).collect();
             assert_eq!(keys.len(), descriptor.options.len());
-            assert!(descriptor.options.iter().filter_map(|spec| spec.only_with).all(|key| keys.contains(key)));
+            assert!(descriptor.options.iter().flat_map(|spec| spec.only_with).all(|key| keys.contains(key)));
+            let mut excluded = descriptor.options.iter().flat_map(|spec| spec.excludes);
+            assert!(excluded.all(|entry| keys.contains(entry.split('=').next().unwrap())));
             let classes: &[DeliveryClass] = match descriptor.network.key_lifetime_s() {
                 None => &[DeliveryClass::Key],
                 Some(0) => &[DeliveryClass::ReadBack, DeliveryClass::Unconfirmable],

@@ -1,79 +1,20 @@
 //! A post's fields that only one network has, such as a poll on X. They are part of what is signed off.
 
+mod check;
+mod references;
+mod spec;
+mod typed;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+pub use self::check::{OptionProblem, OptionViolation, violations, violations_for, violations_with_files};
+pub use self::references::Quote;
+pub use self::spec::{Needs, OptionKind, OptionSpec};
+pub use self::typed::Poll;
 use super::Network;
-use super::descriptor::TextKey;
-use super::restrictions::Subject;
-use crate::account::Account;
-use crate::id::MediaId;
-use crate::media::Media;
-use crate::post::Content;
 use crate::reject::{Field, Reject};
-use crate::service::Service;
-
-/// One field of a network, as its descriptor declares it.
-#[derive(Debug, PartialEq, Eq)]
-pub struct OptionSpec {
-    pub key: &'static str,
-    pub label: TextKey,
-    pub kind: OptionKind,
-    /// The field only applies while the field with this key is set.
-    pub only_with: Option<&'static str>,
-    /// The post can't have both this and an image or video.
-    pub excludes_media: bool,
-    /// Sendoff can't publish without it. A person who posts manually doesn't need it.
-    pub required: bool,
-}
-
-impl OptionSpec {
-    pub const fn new(key: &'static str, label: TextKey, kind: OptionKind) -> Self {
-        Self { key, label, kind, only_with: None, excludes_media: false, required: false }
-    }
-
-    /// A choice between no, the default, and [`Options::YES`].
-    pub const fn flag(key: &'static str, label: TextKey) -> Self {
-        let choices = &[(Options::YES, TextKey("yes"))];
-        Self::new(key, label, OptionKind::Choice { unset: TextKey("no"), choices })
-    }
-
-    /// A choice that has no default.
-    pub const fn must_choose(key: &'static str, label: TextKey, choices: &'static [(&'static str, TextKey)]) -> Self {
-        Self::new(key, label, OptionKind::Choice { unset: TextKey("choose"), choices }).required()
-    }
-
-    #[must_use]
-    pub const fn required(self) -> Self {
-        Self { required: true, ..self }
-    }
-}
-
-#[derive(Debug, PartialEq, Eq)]
-pub enum OptionKind {
-    /// One of these values. `unset` names what happens without one.
-    Choice {
-        unset: TextKey,
-        choices: &'static [(&'static str, TextKey)],
-    },
-    /// From `least` to `most` texts of at most `length` characters. Blank ones don't count.
-    List {
-        least: u32,
-        most: u32,
-        length: u32,
-    },
-    Minutes {
-        least: u32,
-        most: u32,
-        default: u32,
-    },
-    /// One line of at most `length` characters. With `suggested`, `list_option_choices` offers the account's own values.
-    Text {
-        length: u32,
-        suggested: bool,
-    },
-}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged, expecting = "a text, a whole number or a list of texts")]
@@ -146,15 +87,27 @@ impl Options {
 
     /// The value, unless it is blank or belongs to a field that isn't set.
     pub fn effective(&self, network: Network, key: &str) -> Option<&OptionValue> {
-        let filled = |key| self.get(network, key).filter(|value| !value.is_blank());
-        let parent = network.options().iter().find(|spec| spec.key == key).and_then(|spec| spec.only_with);
-        filled(key).filter(|_| parent.is_none_or(|parent| filled(parent).is_some()))
+        let filled = self.get(network, key).filter(|value| !value.is_blank());
+        filled.filter(|_| network.option(key).is_none_or(|spec| self.applies(network, spec)))
+    }
+
+    /// False for a field that belongs to another one, which isn't set.
+    pub fn applies(&self, network: Network, spec: &OptionSpec) -> bool {
+        spec.only_with.is_empty() || spec.only_with.iter().any(|parent| self.effective(network, parent).is_some())
+    }
+
+    /// Whether it has a field that version 0.2.0 would ignore.
+    pub fn has_newer_fields(&self) -> bool {
+        self.iter().any(|(network, key, _)| network.option(key).is_some_and(|spec| spec.since.is_some()))
     }
 
     /// The chosen number of minutes, or the field's default.
     pub fn minutes(&self, network: Network, key: &str) -> Option<u32> {
-        let spec = network.options().iter().find(|spec| spec.key == key)?;
-        let OptionKind::Minutes { default, .. } = spec.kind else { return None };
+        let (OptionKind::Minutes { default, .. } | OptionKind::FixedMinutes { default, .. }) =
+            network.option(key)?.kind
+        else {
+            return None;
+        };
         Some(self.get(network, key).and_then(OptionValue::number).unwrap_or(default))
     }
 
@@ -172,7 +125,11 @@ impl Options {
     /// The texts that readers will see, such as a poll's choices.
     pub fn texts(&self) -> impl Iterator<Item = &String> {
         self.iter()
-            .filter(|(_, _, value)| matches!(value, OptionValue::List(_)))
+            .filter(|(network, key, value)| match network.option(key).map(|spec| &spec.kind) {
+                Some(OptionKind::Title { .. } | OptionKind::Quote) => true,
+                Some(OptionKind::Several { .. }) => false,
+                _ => matches!(value, OptionValue::List(_)),
+            })
             .flat_map(|(_, _, value)| value.texts())
     }
 
@@ -207,116 +164,6 @@ impl Options {
             at_most(value.texts().len(), Self::COUNT_MAX)?;
             value.texts().iter().try_for_each(|text| at_most(text.chars().count(), Self::TEXT_MAX))
         })
-    }
-}
-
-/// A field whose value the network would refuse.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OptionViolation {
-    pub network: Network,
-    pub key: String,
-    #[serde(flatten)]
-    pub problem: OptionProblem,
-    /// Set if the network would accept it, but this service can't carry it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub service: Option<Service>,
-}
-
-impl OptionViolation {
-    /// The keys for what a service can't carry besides options.
-    pub const FILES: &'static str = "files";
-    pub const VIDEO_TYPE: &'static str = "video_type";
-
-    pub(super) fn new(network: Network, key: &str, problem: OptionProblem) -> Self {
-        Self { network, key: key.to_owned(), problem, service: None }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(tag = "problem", rename_all = "snake_case")]
-pub enum OptionProblem {
-    /// The network has no such field.
-    Unknown,
-    /// The value has the wrong type, or isn't one of the choices.
-    Invalid,
-    Count {
-        least: u32,
-        most: u32,
-    },
-    TooLong {
-        limit: u32,
-    },
-    OutOfRange {
-        least: u32,
-        most: u32,
-    },
-    WithMedia,
-    Missing,
-    /// The post has a first comment or further parts, which the network's API can't add.
-    FollowUps,
-}
-
-/// What `network` would refuse in the options of `content`. Options apply to the first post of a thread.
-pub fn violations(network: Network, content: &Content) -> Vec<OptionViolation> {
-    let has_media = content.parts.first().is_some_and(|part| !part.images.is_empty());
-    let judge = |key: &str| {
-        let Some(spec) = network.options().iter().find(|spec| spec.key == key) else {
-            return Some(OptionProblem::Unknown);
-        };
-        let value = content.options.effective(network, key)?;
-        problem(&spec.kind, value).or((spec.excludes_media && has_media).then_some(OptionProblem::WithMedia))
-    };
-    let own = content.options.iter().filter(|(of, _, _)| *of == network);
-    own.filter_map(|(_, key, _)| Some(OptionViolation::new(network, key, judge(key)?))).collect()
-}
-
-/// As [`violations`], and what only binds an account that Sendoff publishes to itself.
-pub fn violations_for(account: &Account, content: &Content) -> Vec<OptionViolation> {
-    violations_with_files(account, content, |_| None)
-}
-
-/// As [`violations_for`], and what depends on the files that `media` knows.
-pub fn violations_with_files<'a>(
-    account: &Account,
-    content: &Content,
-    media: impl Fn(MediaId) -> Option<&'a Media>,
-) -> Vec<OptionViolation> {
-    let network = account.network;
-    let mut found = violations(network, content);
-    let Some(descriptor) = network.descriptor().filter(|_| !account.is_by_hand()) else { return found };
-    let missing = descriptor
-        .options
-        .iter()
-        .filter(|spec| spec.required && content.options.effective(network, spec.key).is_none());
-    found.extend(missing.map(|spec| OptionViolation::new(network, spec.key, OptionProblem::Missing)));
-    if !descriptor.follow_ups && content.outgoing().nth(1).is_some() {
-        found.push(OptionViolation::new(network, "first_comment", OptionProblem::FollowUps));
-    }
-    let media = content.media().filter_map(media).collect();
-    found.extend(Subject { account, content, media }.violations());
-    found
-}
-
-fn problem(kind: &OptionKind, value: &OptionValue) -> Option<OptionProblem> {
-    match (kind, value) {
-        (OptionKind::Choice { choices, .. }, OptionValue::Text(chosen)) => {
-            choices.iter().all(|(key, _)| key != chosen).then_some(OptionProblem::Invalid)
-        }
-        (&OptionKind::List { least, most, length }, OptionValue::List(_)) => {
-            let entries = value.entries();
-            if !(least as usize..=most as usize).contains(&entries.len()) {
-                return Some(OptionProblem::Count { least, most });
-            }
-            let long = entries.iter().any(|entry| entry.chars().count() > length as usize);
-            long.then_some(OptionProblem::TooLong { limit: length })
-        }
-        (&OptionKind::Minutes { least, most, .. }, OptionValue::Number(minutes)) => {
-            (!(least..=most).contains(minutes)).then_some(OptionProblem::OutOfRange { least, most })
-        }
-        (&OptionKind::Text { length, .. }, OptionValue::Text(text)) => (text.trim().chars().count() > length as usize
-            || text.contains(char::is_control))
-        .then_some(OptionProblem::Invalid),
-        _ => Some(OptionProblem::Invalid),
     }
 }
 

@@ -6,10 +6,12 @@ use std::collections::BTreeSet;
 
 use super::Network::{self, Facebook, Instagram, LinkedIn, Pinterest, Reddit, Threads, TikTok, X, YouTube};
 use super::options::OptionProblem::{self, FollowUps, Invalid};
-use super::options::{OptionValue, OptionViolation, Options};
+use super::options::{OptionValue, OptionViolation, Options, Quote};
 use crate::account::Account;
+use crate::id::MediaId;
 use crate::media::Media;
 use crate::post::{Content, Outgoing};
+use crate::service::Service;
 use crate::text::{PartText, Rule, measure, x};
 
 pub(super) struct Subject<'a> {
@@ -34,6 +36,12 @@ pub enum Restricted {
     Title,
     Brackets,
     PrivatePartnership,
+    ScheduledStory,
+    ForeignQuote,
+    TagsWithoutImage,
+    CarouselCollaborators,
+    SinglePage,
+    OldSignIn,
 }
 
 struct Restriction {
@@ -53,11 +61,11 @@ const RESTRICTIONS: &[Restriction] = &[
         is_broken: |post| post.has_comments() && post.account.profile.remote_id.starts_with("urn:li:person:"),
     },
     Restriction {
-        networks: &[Instagram],
+        networks: &[Instagram, Facebook],
         key: "story_comment",
         problem: FollowUps,
         what: Restricted::StoryComment,
-        is_broken: |post| post.has_comments() && post.is("placement", "story"),
+        is_broken: |post| post.has_comments() && post.content.options.is_story(post.account.network),
     },
     Restriction {
         networks: &[YouTube],
@@ -147,6 +155,62 @@ const RESTRICTIONS: &[Restriction] = &[
         what: Restricted::PrivatePartnership,
         is_broken: |post| post.is("commercial", "paid") && post.is("privacy", "SELF_ONLY"),
     },
+    Restriction {
+        networks: &[Facebook],
+        key: "scheduled_story",
+        problem: Invalid,
+        what: Restricted::ScheduledStory,
+        is_broken: |post| post.has("story") && post.account.remote_scheduling && post.account.service().is_none(),
+    },
+    // finding the id of another account's post needs a permission that Meta reviews
+    Restriction {
+        networks: &[Threads],
+        key: "foreign_quote",
+        problem: Invalid,
+        what: Restricted::ForeignQuote,
+        is_broken: |post| match post.content.options.quote(Threads) {
+            Some(Quote::Link { author, .. }) => !author.eq_ignore_ascii_case(&post.account.profile.handle),
+            _ => false,
+        },
+    },
+    Restriction {
+        networks: &[Instagram],
+        key: "tags_without_image",
+        problem: Invalid,
+        what: Restricted::TagsWithoutImage,
+        is_broken: |post| {
+            let files = post.first_files();
+            let tags_a_video = files.len() == 1 && post.account.service() != Some(Service::Buffer);
+            post.has("user_tags") && !files.is_empty() && !tags_a_video && files.iter().all(|file| file.kind.is_video())
+        },
+    },
+    Restriction {
+        networks: &[Instagram],
+        key: "carousel_collaborators",
+        problem: Invalid,
+        what: Restricted::CarouselCollaborators,
+        is_broken: |post| {
+            post.has("collaborators") && post.account.service() == Some(Service::Postiz) && post.first_files().len() > 1
+        },
+    },
+    Restriction {
+        networks: &[LinkedIn],
+        key: "single_page",
+        problem: Invalid,
+        what: Restricted::SinglePage,
+        is_broken: |post| {
+            post.has("document_from_images")
+                && post.account.service() == Some(Service::Postiz)
+                && post.first_files().len() == 1
+        },
+    },
+    Restriction {
+        networks: &[Network::Bluesky],
+        key: "old_sign_in",
+        problem: Invalid,
+        what: Restricted::OldSignIn,
+        is_broken: |post| (post.has("reply_control") || post.has("captions")) && post.account.lacks_post_scopes(),
+    },
 ];
 
 impl<'a> Subject<'a> {
@@ -178,15 +242,23 @@ impl<'a> Subject<'a> {
         self.content.options.get(self.account.network, key).and_then(OptionValue::text) == Some(value)
     }
 
+    fn has(&self, key: &str) -> bool {
+        self.content.options.effective(self.account.network, key).is_some()
+    }
+
+    pub fn file(&self, id: MediaId) -> Option<&'a Media> {
+        self.media.iter().copied().find(|file| file.id == id)
+    }
+
     fn has_comments(&self) -> bool {
         self.content.outgoing().nth(1).is_some()
     }
 
     fn files(&self, part: Outgoing<'_>) -> Vec<&'a Media> {
-        part.images.iter().filter_map(|image| self.media.iter().copied().find(|file| file.id == image.media)).collect()
+        part.images.iter().filter_map(|image| self.file(image.media)).collect()
     }
 
-    fn first_files(&self) -> Vec<&'a Media> {
+    pub fn first_files(&self) -> Vec<&'a Media> {
         self.content.outgoing().next().map(|part| self.files(part)).unwrap_or_default()
     }
 }

@@ -9,6 +9,7 @@
 )]
 
 mod bluesky;
+mod captions;
 mod check;
 mod data;
 mod fit;
@@ -16,6 +17,8 @@ mod fix;
 mod js;
 mod link;
 mod mastodon;
+mod mentions;
+mod options;
 mod properties;
 mod syntax;
 mod unicode;

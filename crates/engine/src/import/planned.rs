@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contract::import::{ImportRow, RowProblem};
 use domain::account::Account;
-use domain::id::{AccountId, MediaId};
+use domain::id::{AccountId, MediaId, PostId};
 use domain::media::Media;
 use domain::mutation::{ImportedPost, When};
 use domain::post::{Card, Draft, Image};
@@ -26,13 +26,15 @@ pub(crate) struct Planned {
     /// Where a file is still to come, its images name what stands for it in [`Files`].
     pub draft: Draft,
     pub at: Option<Timestamp>,
+    /// `None` gets a new one.
+    pub id: Option<PostId>,
 }
 
 /// Bytes around a post in the change that brings all of them in: the names of its fields, and its id.
 const AROUND: usize = 100;
 
 /// Characters of a row's text in the preview.
-const TEXT_SHOWN: usize = 300;
+pub(super) const TEXT_SHOWN: usize = 300;
 
 /// Splits an import into changes of at most [`ImportedPost::POSTS_MAX`] posts and `most` bytes each.
 pub(crate) fn batches(most: usize, planned: Vec<Planned>) -> Vec<Vec<Planned>> {
@@ -87,7 +89,7 @@ impl Planned {
         }
         let title = shortened(&draft.shown_title());
         let text = draft.base.parts.iter().take(1).flat_map(|part| part.text.chars()).take(TEXT_SHOWN).collect();
-        Self { row: ImportRow { line, title, text, accounts, when, problems }, draft, at }
+        Self { row: ImportRow { line, title, text, accounts, when, problems }, draft, at, id: None }
     }
 
     /// Its size in a change.
@@ -148,7 +150,11 @@ impl Planned {
         self.row.problems.extend(lost);
         let Draft { base, targets, .. } = &mut self.draft;
         let variants = targets.iter_mut().filter_map(|target| target.variant.as_mut());
-        for part in std::iter::once(base).chain(variants).flat_map(|content| &mut content.parts) {
+        let mut contents: Vec<_> = std::iter::once(base).chain(variants).collect();
+        for content in &mut contents {
+            content.options.replace_files(|old| Some(came.get(&old)?.as_ref().ok()?.id));
+        }
+        for part in contents.into_iter().flat_map(|content| &mut content.parts) {
             let picture = part.card.as_mut().and_then(|card| card.picture.as_mut());
             for media in part.images.iter_mut().map(|image| &mut image.media).chain(picture) {
                 if let Some(Ok(file)) = came.get(media) {

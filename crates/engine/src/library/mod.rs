@@ -50,7 +50,7 @@ impl Call {
         }
         // two at a time: each may take 256 MiB while it is decoded
         let place = self.host.image_places().acquire().await.map_err(|error| internal(&error))?;
-        let (folder, now) = (self.engine.folder.clone(), self.engine.now());
+        let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let decoders = images::decoders(&self.engine.ports);
         let taking = tokio::task::spawn_blocking(move || {
             let bytes = BASE64.decode(data.as_bytes()).map_err(|error| {
@@ -109,7 +109,11 @@ impl Handle<GetImage> for Call {
             (_, Some(Record::Media(media))) | (Some(media), _) => media,
             _ => return Err(gone()),
         };
-        let folder = self.engine.folder.clone();
+        if media.kind.is_attachment() {
+            let (mime, attachment) = (media.kind.mime().to_owned(), Some(Box::new(media)));
+            return Ok(ImageData { mime, data: String::new(), width: 0, height: 0, film: None, attachment });
+        }
+        let folder = self.engine.content_folder();
         // a video is never sent whole: its picture stands for it
         let video = media.kind.is_video();
         let size = if video && size == ImageSize::Full { ImageSize::Preview } else { size };
@@ -124,14 +128,18 @@ impl Handle<GetImage> for Call {
             (_, false) => "image/png",
         };
         let (width, height) = (media.width, media.height);
-        Ok(ImageData { mime: mime.to_owned(), data: BASE64.encode(bytes), width, height, film })
+        Ok(ImageData { mime: mime.to_owned(), data: BASE64.encode(bytes), width, height, film, attachment: None })
     }
 }
 
 impl Handle<ReadMedia> for Call {
     async fn handle(&self, command: ReadMedia) -> Result<MediaRead, ApiError> {
         let ReadMedia { name, data, keep_metadata } = command;
-        let Taken { media, first_only, .. } = self.take_in(name, data, keep_metadata).await?;
+        let Taken { media, first_only, .. } = if crate::attachments::is_attachment_name(&name) {
+            self.store_attachment(name, data).await?
+        } else {
+            self.take_in(name, data, keep_metadata).await?
+        };
         let known = self.shelved(media.id).await?.map(|known| known.name);
         self.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).keep(media.clone());
         Ok(MediaRead { media, known, first_only })
@@ -158,7 +166,7 @@ impl Handle<FitImage> for Call {
             return Err(ApiError::new(Code::BadRequest, "The crop area is outside the image. Choose another one."));
         }
         let asked = self.known(of).await?;
-        if asked.kind.is_video() {
+        if asked.kind.is_video() || asked.kind.is_attachment() {
             // it is never read whole, and no image is made of it
             return Err(BadFile::Unsupported.into());
         }
@@ -183,7 +191,7 @@ impl Handle<FitImage> for Call {
             _ => (asked, fit),
         };
         let place = self.host.image_places().acquire().await.map_err(|error| internal(&error))?;
-        let (folder, now) = (self.engine.folder.clone(), self.engine.now());
+        let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let making = tokio::task::spawn_blocking(move || {
             let bytes = images::load(&folder, source.id, ImageSize::Full)?.ok_or_else(gone)?;
             let taken = images::fit(&source, &bytes, &how, now)?;
@@ -287,7 +295,7 @@ impl Handle<ListMedia> for Call {
             kind: media.kind,
             width: media.width,
             height: media.height,
-            moves: media.frames > 1,
+            moves: media.frames > 1 && !media.kind.is_attachment(),
             video: media.video,
             alt: media.alt.clone(),
             uses: used(media),

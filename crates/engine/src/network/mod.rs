@@ -85,12 +85,23 @@ fn option(spec: &OptionSpec) -> OptionView {
         OptionKind::Choice { choices, .. } => {
             Accepts::Choice { choices: choices.iter().map(|(key, _)| (*key).to_owned()).collect() }
         }
-        OptionKind::Text { length, .. } => Accepts::Text { length },
+        OptionKind::Several { choices } => {
+            Accepts::Several { choices: choices.iter().map(|(key, _)| (*key).to_owned()).collect() }
+        }
+        OptionKind::Text { length, .. } | OptionKind::Title { length } => Accepts::Text { length },
+        OptionKind::FixedMinutes { choices, default } => Accepts::FixedMinutes { choices: choices.to_vec(), default },
+        OptionKind::People { most } => Accepts::People { most },
+        OptionKind::Place => Accepts::Place,
+        OptionKind::Quote => Accepts::Quote,
+        OptionKind::File { types, bytes } => Accepts::File { types: types.to_vec(), bytes },
+        OptionKind::Frame { step_ms } => Accepts::Frame { step_ms },
+        OptionKind::Language => Accepts::Language,
         OptionKind::List { least, most, length } => Accepts::List { least, most, length },
         OptionKind::Minutes { least, most, default } => Accepts::Minutes { least, most, default },
     };
     let label = network_texts::rules(locale::Language::English).label(spec.label).to_owned();
-    OptionView { key: spec.key.to_owned(), label, accepts, required: spec.required }
+    let only_with: Vec<String> = spec.only_with.iter().map(|key| (*key).to_owned()).collect();
+    OptionView { key: spec.key.to_owned(), label, accepts, required: spec.required && only_with.is_empty(), only_with }
 }
 
 impl Handle<ListOptionChoices> for Call {

@@ -45,7 +45,10 @@ impl Handle<SaveImages> for Call {
             return Err(Reject::NotFound.into());
         };
         let mut stored = Vec::new();
-        for id in images {
+        let pages = content.parts.first().map(|part| part.images.as_slice()).unwrap_or_default();
+        let document =
+            crate::attachments::document_from_images(engine, account.network, &content.options, pages).await?;
+        for id in images.into_iter().chain(content.options.files_for(account.network).collect::<Vec<_>>()) {
             let Record::Media(media) = engine.record(Key::Media(id)).await? else {
                 return Err(Reject::MediaMissing.into());
             };
@@ -53,7 +56,7 @@ impl Handle<SaveImages> for Call {
         }
         let stamp = engine.now().strftime("%Y-%m-%d-%H%M%S");
         let folder = self.host.documents().join(format!("sendoff-images-{stamp}"));
-        let from = engine.folder.clone();
+        let from = engine.content_folder();
         let written = tokio::task::spawn_blocking(move || -> Result<SavedImages, ApiError> {
             std::fs::create_dir_all(&folder).map_err(|error| storage_io(&error))?;
             let mut files = Vec::new();
@@ -62,6 +65,11 @@ impl Handle<SaveImages> for Call {
                 if !images::hand_out_within(&from, media, most, &folder.join(&name))? {
                     return Err(Reject::MediaMissing.into());
                 }
+                files.push(name);
+            }
+            if let Some(document) = document {
+                let name = format!("{}.pdf", files.len() + 1);
+                crate::files::replace(&folder.join(&name), &document).map_err(|error| storage_io(&error))?;
                 files.push(name);
             }
             Ok(SavedImages { folder: folder.display().to_string(), files })

@@ -12,6 +12,7 @@ use domain::id::JobId;
 use domain::job::{Job, plus};
 use domain::media::{Media, MediaType};
 use domain::network::descriptor::MediaTransport;
+use domain::network::options::Options;
 use domain::post::Image;
 use domain::{Key, Record};
 use networks::bucket::{Action, Bucket};
@@ -88,12 +89,8 @@ pub(super) async fn prepare(
     }
     let progress = Progress { engine, job, account };
     let report = |sent, total| progress.report(sent, total);
-    let mut help = MediaHelp {
-        public_urls: Vec::new(),
-        poster: poster(engine, input.images, images).await,
-        retries: super::temporary::retries(job, account.network),
-        progress: &report,
-    };
+    let retries = super::temporary::retries(job, account.network);
+    let mut help = MediaHelp { retries, progress: &report, ..extra_files(engine, account, &input, images).await? };
     if account.media_transport() != MediaTransport::Fetched || images.is_empty() {
         return adapter.prepare_with(credential, input, &help).await;
     }
@@ -102,6 +99,9 @@ pub(super) async fn prepare(
             return Err(PrepareError::BreaksRules { sentence: t.no_media_host(service.name()) });
         }
         help.public_urls = on_team_server(engine, images).await?;
+        if let Some(media) = input.options.cover(account.network).filter(|_| help.cover.is_some()) {
+            help.cover_url = on_team_server(engine, &[Image { media, alt: String::new() }]).await?.pop();
+        }
         return adapter.prepare_with(credential, input, &help).await;
     };
     if service.is_some() {
@@ -109,14 +109,18 @@ pub(super) async fn prepare(
         return adapter.prepare_with(credential, input, &help).await;
     }
     // the names are the same at each attempt, so an attempt that was killed leaves nothing behind for long
+    let files: Vec<ImageFile> = input.images.iter().chain(&help.cover).cloned().collect();
     let objects: Vec<String> = (0..)
-        .zip(input.images)
+        .zip(&files)
         .map(|(at, file): (u8, _)| format!("sendoff/{}-{at}.{}", job.id, file.kind.extension()))
         .collect();
     let prepared = async {
-        for (object, file) in objects.iter().zip(input.images) {
+        for (object, file) in objects.iter().zip(&files) {
             let put = Action::Put { bytes: &file.bytes, mime: file.kind.mime() };
             help.public_urls.push(engine.ports.networks.bucket(&bucket, object, put).await?);
+        }
+        if help.cover.is_some() {
+            help.cover_url = help.public_urls.pop();
         }
         adapter.prepare_with(credential, input, &help).await
     };
@@ -135,13 +139,28 @@ pub(super) async fn prepare_scheduled(
 ) -> Result<String, PrepareError> {
     let progress = Progress { engine, job, account };
     let report = |sent, total| progress.report(sent, total);
-    let poster = poster(engine, input.images, images).await;
-    let mut help = MediaHelp { public_urls: Vec::new(), poster, retries: 0, progress: &report };
+    let mut help = MediaHelp { progress: &report, ..extra_files(engine, account, &input, images).await? };
     if account.media_transport() == MediaTransport::Fetched && !images.is_empty() {
         let bucket = bucket::read(engine).await.ok().flatten().ok_or(PrepareError::StillProcessing)?;
         help.public_urls = host_until_due(engine, &bucket, job, &input).await?;
     }
     scheduler.prepare_scheduled(credential, input, &help).await
+}
+
+/// The files of the options, which apply to the first post only, and the video's still.
+async fn extra_files(
+    engine: &Engine,
+    account: &Account,
+    input: &PrepareInput<'_>,
+    images: &[Image],
+) -> Result<MediaHelp<'static>, PrepareError> {
+    let options = if input.reply.is_none() { input.options } else { Options::NONE };
+    let help = super::attachments::load(engine, account, options, images).await?;
+    let poster = match &help.cover {
+        Some(cover) => Some(cover.clone()),
+        None => poster(engine, input.images, images).await,
+    };
+    Ok(MediaHelp { poster, ..help })
 }
 
 /// Puts the files into the bucket for a service, which downloads them when the post goes out. Returns their URLs.
@@ -205,7 +224,7 @@ pub(super) async fn thumbnail(engine: &Engine, account: &Account, media: &Media)
     if !media.kind.is_video() || account.media_transport() != MediaTransport::InRequest {
         return None;
     }
-    let (folder, id) = (engine.folder.clone(), media.id);
+    let (folder, id) = (engine.content_folder(), media.id);
     let bytes = tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Thumb)).await.ok()?.ok()??;
     bytes.starts_with(b"\xff\xd8").then(|| bytes.into())
 }
@@ -213,7 +232,7 @@ pub(super) async fn thumbnail(engine: &Engine, account: &Account, media: &Media)
 /// The still of the first video, if ffmpeg made one.
 async fn poster(engine: &Engine, files: &[ImageFile], images: &[Image]) -> Option<ImageFile> {
     let (video, image) = files.iter().zip(images).find(|(file, _)| file.kind.is_video())?;
-    let (folder, id) = (engine.folder.clone(), image.media);
+    let (folder, id) = (engine.content_folder(), image.media);
     let bytes =
         tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Preview)).await.ok()?.ok()??;
     let kind = if bytes.starts_with(b"\xff\xd8") { MediaType::Jpeg } else { MediaType::Png };

@@ -6,6 +6,7 @@ mod pdf_font;
 mod pdf_layout;
 
 pub use self::html::{Page, page};
+pub use self::pdf::pages as pdf_pages;
 
 /// Why a file gives no text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

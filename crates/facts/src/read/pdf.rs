@@ -53,14 +53,28 @@ fn within_budget(id: ObjectId, object: &mut Object) -> Option<(ObjectId, Object)
     Some((id, object.clone()))
 }
 
-fn read(bytes: &[u8]) -> Result<String, Unreadable> {
+/// The number of pages, counted only as far as one more than can be read.
+///
+/// # Errors
+/// The file is damaged or needs a password.
+pub fn pages(bytes: &[u8]) -> Result<usize, Unreadable> {
+    BUDGET.set(Some(tabular::BYTES_MAX));
+    let count = || load(bytes).map(|document| document.page_iter().take(PAGES_MAX + 1).count());
+    std::panic::catch_unwind(count).unwrap_or(Err(Unreadable::Damaged))
+}
+
+fn load(bytes: &[u8]) -> Result<Document, Unreadable> {
     let options =
         LoadOptions { max_decompressed_size: Some(tabular::BYTES_MAX), ..LoadOptions::with_filter(within_budget) };
-    let document = match Document::load_mem_with_options(bytes, options) {
-        Ok(document) if !document.is_encrypted() => document,
-        Ok(_) | Err(lopdf::Error::InvalidPassword) => return Err(Unreadable::Encrypted),
-        Err(_) => return Err(Unreadable::Damaged),
-    };
+    match Document::load_mem_with_options(bytes, options) {
+        Ok(document) if !document.is_encrypted() => Ok(document),
+        Ok(_) | Err(lopdf::Error::InvalidPassword) => Err(Unreadable::Encrypted),
+        Err(_) => Err(Unreadable::Damaged),
+    }
+}
+
+fn read(bytes: &[u8]) -> Result<String, Unreadable> {
+    let document = load(bytes)?;
     let mut reader =
         Reader { document: &document, fonts: HashMap::new(), layout: Layout::default(), characters: 0, unknown: 0 };
     let mut pages = Vec::new();

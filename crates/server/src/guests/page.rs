@@ -111,6 +111,9 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
         @if !post.draft.assisted_by.is_empty() {
             p { (t.guests.assisted(&post.draft.models_since(None).join(", "))) }
         }
+        @if let Some(before) = post.draft.edit_of.as_ref().and_then(|of| of.before.values().next()) {
+            p.hint { (t.guests.published_text(before)) }
+        }
         (difference(post, *guest))
         @for (accounts, content) in versions(post, known) { (version(&accounts, &content, shown)) }
         (comments(shown))
@@ -122,6 +125,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
 
 fn request(post: &Post) -> String {
     match &post.schedule {
+        _ if post.id.is_edit() => current().guests.request_edit(SLOT),
         Some(schedule) => current().guests.request_scheduled(SLOT, &local(post, schedule.at)),
         None => current().guests.request(SLOT),
     }
@@ -178,6 +182,10 @@ fn version(accounts: &[&Account], content: &Content, shown: &Shown<'_>) -> Marku
                 @for (label, value) in network_texts::rules(t.language).described(&content.options, network) {
                     p.hint { (t.guests.option(label, network.name(), &value)) }
                 }
+                @for (label, id) in network_texts::rules(t.language).files(&content.options, network) {
+                    p.hint { (t.guests.option(label, network.name(), "")) }
+                    (file(id, "", shown))
+                }
             }
             @for outgoing in content.outgoing() { (part(&outgoing, shown)) }
         }
@@ -212,6 +220,7 @@ fn file(id: MediaId, alt: &str, shown: &Shown<'_>) -> Markup {
             Some(Media { kind, width, height, .. }) if kind.is_video() => {
                 video controls preload="metadata" src=(address) width=(width) height=(height) aria-label=(alt) {}
             }
+            Some(Media { kind, name, .. }) if kind.is_attachment() => p { a href=(address) { (name) } }
             Some(Media { width, height, .. }) => img src=(address) alt=(alt) width=(width) height=(height) loading="lazy";,
             None => p.hint { (current().guests.image_missing()) }
         }
@@ -274,6 +283,7 @@ fn beside_the_words(old: &Draft, new: &Draft) -> Vec<&'static str> {
         (differs(|old, new| old.options != new.options), t.guests.options_changed()),
         (other_parts, t.guests.thread_changed()),
         (old.link_tags != new.link_tags, t.guests.tracking_changed()),
+        (old.mentions != new.mentions, t.guests.mentions_changed()),
         (old.persona != new.persona, t.guests.persona_changed()),
         (differs(|old, new| old.language != new.language), t.guests.language_changed()),
     ]

@@ -110,14 +110,16 @@ pub(super) async fn invitation(mailbox: &Mailbox, email: &str) -> String {
     link
 }
 
-pub(super) async fn review(mailbox: &Mailbox, email: &str, verdict: &str) {
+pub(super) async fn review(mailbox: &Mailbox, email: &str, verdict: &str) -> String {
     let url: Url = link(mailbox, email, "/review/").parse().expect("an address");
     let mut tab = Tab { origin: url.origin().ascii_serialization(), cookies: BTreeMap::new() };
     let path = url.path();
     tab.post(&format!("{path}/code"), &[]).await;
     tab.post(&format!("{path}/prove"), &[("code", &code(mailbox, email))]).await;
+    let shown = tab.send(client().get(url.clone())).await.body;
     let page = tab.post(&format!("{path}/decide"), &[("verdict", verdict)]).await;
     assert!(page.headers.contains_key(LOCATION), "{}", page.body);
+    shown
 }
 
 /// Goes through single sign-on as `login`, from the URL that the program opened. Returns the link that leads back to the program, or

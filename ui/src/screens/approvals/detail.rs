@@ -22,7 +22,7 @@ use super::said::Said;
 use crate::backend::use_query;
 use crate::components::facts::FactWarnings;
 use crate::components::{
-    AccountChip, ApprovalSteps, Button, Dot, Icon, Look, Picture, Skeleton, Status, networks, view,
+    AccountChip, ApprovalSteps, Button, Dot, Icon, Look, Player, Skeleton, Status, networks, view,
 };
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::Texts;
@@ -108,8 +108,10 @@ fn Shown(props: &ShownProps) -> Html {
                     <Button look={Look::Quiet} icon={Icon::Compose} keys={Cmd::ApprovalOpen} onclick={open}>{ if id.is_reply() { texts.inbox_reply.open_conversation() } else { t.open() } }</Button>
                 </div>
                 if let Some(to) = &draft.reply_to { <RepliedTo to={ReplyTo::clone(to)} /> }
+                if let Some(of) = &draft.edit_of { { crate::screens::edits::difference(of.before.values(), &draft.base.words(), texts) } }
                 <FactWarnings draft={Rc::new(draft.clone())} />
                 { full_text(draft, &props.accounts, texts) }
+                { option_files(draft, &props.accounts, texts) }
                 <Difference view={approval.clone()} post={post.clone()} />
                 <ApprovalSteps steps={Rc::new(approval.steps.clone())} asked={approval.asked} />
                 <GuestLinks post={id} said={Rc::new(approval.said.clone())} />
@@ -150,11 +152,30 @@ fn full_text(draft: &Draft, accounts: &[Account], texts: &Texts) -> Html {
     cards.collect()
 }
 
+/// The covers, documents and captions of all accounts. The preview shows only one account at a time.
+fn option_files(draft: &Draft, accounts: &[Account], texts: &Texts) -> Html {
+    let mut all = std::collections::BTreeSet::new();
+    for account in accounts {
+        let Some(content) = draft.content_for(account.id) else { continue };
+        let files = network_texts::rules(texts.language).files(&content.options, account.network);
+        all.extend(files.into_iter().map(|(label, media)| (account.network, label, media)));
+    }
+    let cards = all.into_iter().map(|(network, label, media)| {
+        html! {
+            <div class="card approval-text">
+                <h3 class="xs muted">{ network.name() }{ " · " }{ label }</h3>
+                <crate::screens::networks::OptionFile {media} />
+            </div>
+        }
+    });
+    cards.collect()
+}
+
 /// As whom, when, and who says that it should go out.
 fn facts(props: &ShownProps, persona: Option<&Persona>, clock: &Clock) -> Html {
     let (texts, request) = (clock.texts, &props.request);
     let t = &texts.approvals;
-    let schedule = props.shown.post.schedule.as_ref().filter(|_| !props.shown.post.id.is_reply());
+    let schedule = props.shown.post.schedule.as_ref().filter(|_| props.shown.post.id.is_listed());
     let theirs = schedule.and_then(|schedule| clock.elsewhere(schedule.at, &schedule.zone));
     html! {
         <p class="sm muted approval-facts">
@@ -212,7 +233,7 @@ fn images(content: &Content, texts: &Texts) -> Html {
     let figures = all.iter().enumerate().map(|(index, image)| {
         html! {
             <figure>
-                <span class="uncut"><Picture media={image.media} alt={t.image_number(index + 1, all.len())} /></span>
+                <span class="uncut"><Player media={image.media} alt={t.image_number(index + 1, all.len())} /></span>
                 <figcaption class="sm" dir="auto">
                     if image.alt.trim().is_empty() { <span class="muted">{ t.alt_missing() }</span> } else { { &image.alt } }
                 </figcaption>

@@ -50,6 +50,8 @@ pub fn ByHand(props: &Props) -> Html {
         html! { <Button look={Look::Quiet} icon={Icon::Copy} onclick={toaster.copies(&image.alt)}>{ c.copy_alt(index + 1) }</Button> }
     });
     let images: usize = parts.iter().map(|part| part.images.len()).sum();
+    let options = &props.content.options;
+    let has_files = options.files_for(network).next().is_some() || options.is_on(network, "document_from_images");
     let save = {
         let (saving, toaster, job) = (saving.clone(), toaster.clone(), props.job);
         Callback::from(move |_: MouseEvent| {
@@ -57,6 +59,7 @@ pub fn ByHand(props: &Props) -> Html {
             let (saving, toaster) = (saving.clone(), toaster.clone());
             spawn_local(async move {
                 match call(SaveImages { job }).await {
+                    Ok(saved) if has_files => toaster.say(t.fields.files_saved(&saved.folder)),
                     Ok(saved) => toaster.say(c.images_saved(saved.files.len(), &saved.folder)),
                     Err(error) => toaster.fail(&error),
                 }
@@ -72,8 +75,8 @@ pub fn ByHand(props: &Props) -> Html {
     html! {
         <ol class="by-hand">
             <li>{ for texts.into_iter().map(copy) }{ for alts }</li>
-            if images > 0 {
-                <li><Button icon={Icon::Download} busy={*saving} onclick={save}>{ c.save_images(images) }</Button></li>
+            if images > 0 || has_files {
+                <li><Button icon={Icon::Download} busy={*saving} onclick={save}>{ if has_files { t.fields.save_files().to_owned() } else { c.save_images(images) } }</Button></li>
             }
             <li><Button icon={Icon::Link} onclick={open}>{ c.open_network(network.name()) }</Button></li>
             if !comments.is_empty() { <li>{ for comments.into_iter().map(copy) }</li> }

@@ -43,6 +43,8 @@ pub struct Hands {
     pub files: Callback<(usize, Vec<web_sys::File>)>,
     /// Images of the library for a part.
     pub shelf: Callback<(usize, Vec<MediaId>)>,
+    /// A file that the draft is about to refer to.
+    pub known: Callback<Media>,
     /// An upload is not wanted, or its failure was read.
     pub dismiss: Callback<u64>,
     /// The part that is being dragged.
@@ -216,7 +218,7 @@ pub fn use_hands(sheet: &Rc<Sheet>, layer: Layer, reach: &Reach<'_>) -> Hands {
         })
     };
     let files = {
-        let (toaster, texts) = (reach.toaster.clone(), use_texts());
+        let (known, toaster, texts) = (known.clone(), reach.toaster.clone(), use_texts());
         use_callback((sheet.clone(), layer), move |(part, files): (usize, Vec<web_sys::File>), (sheet, layer)| {
             uploads::take_in(files, sheet, (*layer, part), &known, toaster.clone(), texts);
         })
@@ -248,6 +250,7 @@ pub fn use_hands(sheet: &Rc<Sheet>, layer: Layer, reach: &Reach<'_>) -> Hands {
     });
     let dragged = (*use_memo((), |()| Rc::new(Cell::new(None)))).clone();
     Hands {
+        known,
         dragged,
         edit,
         change,

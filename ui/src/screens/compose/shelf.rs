@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use contract::library::{ListMedia, MediaFilter, MediaSort};
 use domain::id::MediaId;
+use domain::media::MediaType;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -17,6 +18,9 @@ use crate::state::shelf::{Choice, Way};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub open: bool,
+    /// Picks one file of these types, instead of any images and videos.
+    #[prop_or_default]
+    pub only: Option<&'static [MediaType]>,
     /// In the order in which they were chosen.
     pub onpick: Callback<Vec<MediaId>>,
     pub onclose: Callback<()>,
@@ -43,7 +47,11 @@ pub fn ShelfDialog(props: &Props) -> Html {
             }
         });
     }
-    let lines = use_memo(list.data.clone(), |list| list.as_ref().map(|list| list.lines.clone()).unwrap_or_default());
+    let only = props.only;
+    let lines = use_memo(list.data.clone(), |list| {
+        let is_wanted = |kind: MediaType| only.map_or(!kind.is_attachment(), |types| types.contains(&kind));
+        list.iter().flat_map(|list| &list.lines).filter(|line| is_wanted(line.kind)).cloned().collect::<Vec<_>>()
+    });
     let order: Rc<Vec<MediaId>> = use_memo(lines.clone(), |lines| lines.iter().map(|line| line.media).collect());
     let shown = current.filter(|current| order.contains(current));
     let chosen: Rc<BTreeSet<MediaId>> = Rc::new(picked.iter().copied().collect());
@@ -53,6 +61,7 @@ pub fn ShelfDialog(props: &Props) -> Html {
             let mut next = (*picked).clone();
             match next.iter().position(|other| *other == media) {
                 Some(at) => drop(next.remove(at)),
+                None if only.is_some() => next = vec![media],
                 None => next.push(media),
             }
             current.set(Some(media));
@@ -105,7 +114,7 @@ pub fn ShelfDialog(props: &Props) -> Html {
             }
         })
     };
-    let body = view(&list, html! { <Skeleton rows=4 /> }, |list| match (list.total, list.lines.is_empty()) {
+    let body = view(&list, html! { <Skeleton rows=4 /> }, |list| match (list.total, lines.is_empty()) {
         (0, _) => html! { <p class="muted">{ t.pick_empty() }</p> },
         (_, true) => html! { <p class="muted" role="status">{ t.nothing_found() }</p> },
         _ => html! {

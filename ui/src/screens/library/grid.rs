@@ -129,8 +129,11 @@ fn Tile(props: &TileProps) -> Html {
         })
     };
     let described = !line.alt.trim().is_empty();
-    let size =
-        if line.video.is_some() { line.kind.name().to_owned() } else { format!("{} × {}", line.width, line.height) };
+    let size = if line.video.is_some() || line.kind.is_attachment() {
+        line.kind.name().to_owned()
+    } else {
+        format!("{} × {}", line.width, line.height)
+    };
     html! {
         <button type="button" id={props.id.clone()} class={classes!("media-tile", props.current.then_some("current"), props.chosen.then_some("chosen"))}
             {onclick} tabindex={if props.stop { "0" } else { "-1" }} aria-pressed={props.chosen.to_string()} aria-current={props.current.then_some("true")}

@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::share::Share;
 use crate::backend::{call, use_query};
 use crate::components::{
-    Button, Field, Glyph, Icon, Look, Menu, MenuItem, Picture, Skeleton, Status, TextArea, TextInput, To, view,
+    Button, Field, Glyph, Icon, Look, Menu, MenuItem, Picture, Player, Skeleton, Status, TextArea, TextInput, To, view,
 };
 use crate::frame::context::use_frame;
 use crate::frame::team::{use_may, use_team};
@@ -192,8 +192,13 @@ fn Fields(props: &FieldsProps) -> Html {
     let facts = format!("{} · {} × {} · {}", media.kind.name(), media.width, media.height, t.size(media.bytes));
     html! {
         <div class="stack media-fields">
-            <div class="media-large"><Picture media={id} alt={media.alt.clone()} /></div>
-            <p class="xs muted num">{ facts }{ if media.frames > 1 { t.frames(media.frames) } else { String::new() } }</p>
+            <div class="media-large"><Player media={id} alt={media.alt.clone()} /></div>
+            if media.kind.is_attachment() {
+                <crate::screens::networks::OptionFile media={media.id} />
+                <p class="xs muted num">{ t.size(media.bytes) }</p>
+            } else {
+                <p class="xs muted num">{ facts }{ if media.frames > 1 { t.frames(media.frames) } else { String::new() } }</p>
+            }
             if let Some(video) = media.video { <p class="xs muted num" id="media-film">{ t.film(video) }</p> }
             <p class="xs muted">{ t.added_at(&clock.moment(media.created_at)) }</p>
             { origin(props, texts) }

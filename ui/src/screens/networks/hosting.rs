@@ -27,6 +27,26 @@ impl HostingTexts {
 
 const EXAMPLES: [&str; 5] = ["https://s3.eu-central-1.amazonaws.com", "eu-central-1", "", "", ""];
 
+pub fn bucket_fields(
+    t: HostingTexts,
+    id: &str,
+    typed: &[String; 5],
+    onchange: &Callback<[String; 5]>,
+    readonly: bool,
+) -> Html {
+    let fields = t.fields().into_iter().zip(EXAMPLES).zip(typed.iter()).enumerate().map(|(at, ((label, placeholder), value))| {
+        let (id, typed) = (format!("{id}-{at}"), typed.clone());
+        let oninput = onchange.reform(move |text: String| {
+            let mut next = typed.clone();
+            next.get_mut(at).into_iter().for_each(|field| field.clone_from(&text));
+            next
+        });
+        let kind = if at == 4 { "password" } else { "text" };
+        html! { <Field id={id.clone()} {label}><TextInput {id} {kind} {placeholder} value={value.clone()} {oninput} {readonly} /></Field> }
+    });
+    fields.collect()
+}
+
 #[component]
 pub fn BucketSettings() -> Html {
     let (texts, _, toaster) = use_frame();
@@ -44,16 +64,7 @@ pub fn BucketSettings() -> Html {
             </div>
         };
     }
-    let fields = t.fields().into_iter().zip(EXAMPLES).zip(typed.iter()).enumerate().map(|(at, ((label, placeholder), value))| {
-        let (id, typed) = (format!("bucket-{at}"), typed.clone());
-        let oninput = Callback::from(move |text: String| {
-            let mut next = (*typed).clone();
-            next.get_mut(at).into_iter().for_each(|field| field.clone_from(&text));
-            typed.set(next);
-        });
-        let kind = if at == 4 { "password" } else { "text" };
-        html! { <Field id={id.clone()} {label}><TextInput {id} {kind} {placeholder} value={value.clone()} {oninput} readonly={*busy} /></Field> }
-    });
+    let fields = bucket_fields(*t, "bucket", &typed, &typed.setter().to_callback(), *busy);
     let save = {
         let (typed, busy) = (typed.clone(), busy.setter());
         Callback::from(move |_: MouseEvent| {
@@ -80,7 +91,7 @@ pub fn BucketSettings() -> Html {
             <details class="own-server">
                 <summary id="bucket-add">{ t.add() }</summary>
                 <div class="stack">
-                    { for fields }
+                    { fields }
                     <div><Button id="bucket-save" busy={*busy} onclick={save}>{ t.save() }</Button></div>
                 </div>
             </details>

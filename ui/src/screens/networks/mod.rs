@@ -1,6 +1,9 @@
 //! The parts of other screens that a network's descriptor drives: app keys, options and costs.
 
 mod cost;
+mod field;
+mod file_field;
+mod frame_field;
 pub mod hosting;
 mod keys;
 mod options;
@@ -8,5 +11,7 @@ mod suggested;
 mod texts;
 
 pub use cost::{CostBox, MonthFact};
+pub use file_field::OptionFile;
+pub use frame_field::VideoFrame;
 pub use keys::AppKeysForm;
 pub use options::{NetworkOptions, option_id, option_violations};

@@ -1,4 +1,5 @@
-use super::{Address, DeliveryClass, Descriptor, Network, TextKey, Verified, WayBack};
+use super::{Address, DeliveryClass, Descriptor, Network, TextKey, Verified, WayBack, fields};
+use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     network: Network::Bluesky,
@@ -14,9 +15,29 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     key_lifetime_s: None,
     settles_after_s: 0,
     verified: Verified::RealServer,
-    options: &[],
+    options: OPTIONS,
     prices: None,
     carries_cards: true,
     inbox: Some(&super::inbox::BLUESKY),
     ..super::USUAL
 };
+
+const OPTIONS: &[OptionSpec] = &[
+    fields::QUOTE,
+    OptionSpec::new(
+        "reply_control",
+        TextKey("bluesky-replies"),
+        OptionKind::Several {
+            choices: &[
+                ("nobody", TextKey("bluesky-replies-nobody")),
+                ("mentioned", TextKey("bluesky-replies-mentioned")),
+                ("following", TextKey("bluesky-replies-following")),
+                ("followers", TextKey("bluesky-replies-followers")),
+            ],
+        },
+    )
+    .since(5),
+    // the lexicon allows 20,000 bytes of WebVTT, which has a header
+    fields::captions(19_000),
+    fields::CAPTIONS_LANGUAGE,
+];

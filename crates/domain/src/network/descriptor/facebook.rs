@@ -1,5 +1,6 @@
-use super::{Address, AppGuide, Descriptor, Network, TextKey, WayBack};
-use crate::network::options::OptionSpec;
+use super::{Address, AppGuide, Descriptor, Network, TextKey, WayBack, fields};
+use crate::media::MediaType::{Jpeg, Png};
+use crate::network::options::{Needs, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     network: Network::Facebook,
@@ -18,7 +19,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         labels: ["Valid OAuth Redirect URI", "App ID", "App secret"],
         ..super::USUAL_APP
     }),
-    placements: &[("reel", "yes", super::Placement::Reel)],
+    placements: &[("reel", "yes", super::Placement::Reel), ("story", "yes", super::Placement::Story)],
     options: OPTIONS,
     inbox: Some(&super::inbox::FACEBOOK),
     ..super::USUAL
@@ -32,4 +33,11 @@ const STEPS: &[TextKey] = &[
     TextKey("facebook-copy-keys"),
 ];
 
-const OPTIONS: &[OptionSpec] = &[OptionSpec::flag("reel", TextKey("facebook-reel"))];
+const OPTIONS: &[OptionSpec] = &[
+    OptionSpec::flag("reel", TextKey("facebook-reel")),
+    OptionSpec::flag("story", TextKey("facebook-story")).excludes(&["reel"]).since(5),
+    fields::cover(&[Jpeg, Png], 10_000_000).excludes(&["story"]),
+    fields::captions(200_000).excludes(&["story"]),
+    fields::CAPTIONS_LANGUAGE,
+    fields::AI.needs(Needs::Video).excludes(&["story"]),
+];

@@ -1,4 +1,5 @@
-use super::{Address, AppGuide, DeliveryClass, Descriptor, MediaTransport, Network, TextKey, WayBack};
+use super::{Address, AppGuide, DeliveryClass, Descriptor, MediaTransport, Network, TextKey, WayBack, fields};
+use crate::media::MediaType::Jpeg;
 use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -39,11 +40,26 @@ const STEPS: &[TextKey] = &[
     TextKey("instagram-copy-keys"),
 ];
 
-const OPTIONS: &[OptionSpec] = &[OptionSpec::new(
-    "placement",
-    TextKey("instagram-placement"),
-    OptionKind::Choice {
-        unset: TextKey("instagram-placement-feed"),
-        choices: &[("reel_only", TextKey("instagram-placement-reel")), ("story", TextKey("instagram-placement-story"))],
-    },
-)];
+const STORY: &[&str] = &["placement=story"];
+
+const OPTIONS: &[OptionSpec] = &[
+    OptionSpec::new(
+        "placement",
+        TextKey("instagram-placement"),
+        OptionKind::Choice {
+            unset: TextKey("instagram-placement-feed"),
+            choices: &[
+                ("reel_only", TextKey("instagram-placement-reel")),
+                ("story", TextKey("instagram-placement-story")),
+            ],
+        },
+    ),
+    OptionSpec::new("collaborators", TextKey("instagram-collaborators"), OptionKind::People { most: 3 })
+        .excludes(STORY)
+        .since(5),
+    OptionSpec::new("user_tags", TextKey("instagram-user-tags"), OptionKind::People { most: 20 }).since(5),
+    OptionSpec::new("location", TextKey("instagram-location"), OptionKind::Place).excludes(STORY).since(5),
+    fields::cover(&[Jpeg], 8_000_000).excludes(STORY),
+    fields::cover_frame(1).excludes(&["placement=story", "cover"]),
+    fields::AI,
+];

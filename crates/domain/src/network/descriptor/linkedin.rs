@@ -1,5 +1,7 @@
-use super::{Address, AppGuide, Descriptor, Network, TextKey, Verified, WayBack};
-use crate::network::options::{OptionKind, OptionSpec};
+use super::{Address, AppGuide, Descriptor, Network, TextKey, Verified, WayBack, fields};
+use crate::captions;
+use crate::media::MediaType::Pdf;
+use crate::network::options::{Needs, OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     network: Network::LinkedIn,
@@ -37,11 +39,31 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 const STEPS: &[TextKey] =
     &[TextKey("linkedin-create-app"), TextKey("linkedin-callback"), TextKey("linkedin-copy-keys")];
 
-const OPTIONS: &[OptionSpec] = &[OptionSpec::new(
-    "visibility",
-    TextKey("linkedin-visibility"),
-    OptionKind::Choice {
-        unset: TextKey("linkedin-visibility-anyone"),
-        choices: &[("CONNECTIONS", TextKey("linkedin-visibility-connections"))],
-    },
-)];
+const OPTIONS: &[OptionSpec] = &[
+    OptionSpec::new(
+        "visibility",
+        TextKey("linkedin-visibility"),
+        OptionKind::Choice {
+            unset: TextKey("linkedin-visibility-anyone"),
+            choices: &[("CONNECTIONS", TextKey("linkedin-visibility-connections"))],
+        },
+    ),
+    OptionSpec::new("document", TextKey("linkedin-document"), OptionKind::File { types: &[Pdf], bytes: 100_000_000 })
+        .needs(Needs::NoMedia)
+        .since(5),
+    OptionSpec::flag("document_from_images", TextKey("linkedin-document-from-images"))
+        .needs(Needs::Images)
+        .excludes(&["document"])
+        .since(5),
+    OptionSpec::new("document_title", TextKey("linkedin-document-title"), OptionKind::Title { length: 200 })
+        .only_with(&["document", "document_from_images"])
+        .required()
+        .since(5),
+    fields::poll(30).excludes(&["document"]),
+    OptionSpec::new("poll_question", TextKey("poll-question"), OptionKind::Title { length: 140 })
+        .only_with(&["poll"])
+        .required()
+        .since(5),
+    fields::poll_length(OptionKind::FixedMinutes { choices: &[1_440, 4_320, 10_080, 20_160], default: 10_080 }),
+    OptionSpec { label: TextKey("linkedin-captions"), ..fields::captions(captions::BYTES_MAX) },
+];

@@ -1,4 +1,5 @@
-use super::{Address, DeliveryClass, Descriptor, Network, TextKey, Verified, WayBack};
+use super::{Address, DeliveryClass, Descriptor, Network, TextKey, Verified, WayBack, fields};
+use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     network: Network::Mastodon,
@@ -15,9 +16,16 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     // gone may still wait in a proxy.
     settles_after_s: 180,
     verified: Verified::CompatibleServer,
-    options: &[],
+    options: OPTIONS,
     prices: None,
     carries_cards: false,
     inbox: Some(&super::inbox::MASTODON),
     ..super::USUAL
 };
+
+const OPTIONS: &[OptionSpec] = &[
+    // Mastodon's defaults; GoToSocial and Akkoma allow more
+    fields::poll(50),
+    fields::poll_length(OptionKind::Minutes { least: 5, most: 43_200, default: 1_440 }),
+    OptionSpec::flag("poll_multiple", TextKey("poll-multiple")).only_with(&["poll"]).since(5),
+];

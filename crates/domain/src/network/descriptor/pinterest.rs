@@ -1,4 +1,5 @@
-use super::{Address, AppGuide, Descriptor, MediaTransport, Network, TextKey, WayBack};
+use super::{Address, AppGuide, Descriptor, MediaTransport, Network, TextKey, WayBack, fields};
+use crate::media::MediaType::{Jpeg, Png};
 use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -29,4 +30,6 @@ const STEPS: &[TextKey] =
 const OPTIONS: &[OptionSpec] = &[
     OptionSpec::new("board", TextKey("pinterest-board"), OptionKind::Text { length: 180, suggested: true }).required(),
     OptionSpec::new("link", TextKey("pinterest-link"), OptionKind::Text { length: 1000, suggested: false }),
+    fields::cover(&[Jpeg, Png], 10_000_000),
+    fields::cover_frame(1_000).excludes(&["cover"]),
 ];

@@ -1,4 +1,4 @@
-use super::{Address, AppGuide, DeliveryClass, Descriptor, MediaTransport, Network, TextKey, WayBack};
+use super::{Address, AppGuide, DeliveryClass, Descriptor, MediaTransport, Network, TextKey, WayBack, fields};
 use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -36,14 +36,18 @@ const STEPS: &[TextKey] = &[
     TextKey("threads-copy-keys"),
 ];
 
-const OPTIONS: &[OptionSpec] = &[OptionSpec::new(
-    "reply_control",
-    TextKey("threads-replies"),
-    OptionKind::Choice {
-        unset: TextKey("threads-replies-everyone"),
-        choices: &[
-            ("accounts_you_follow", TextKey("threads-replies-following")),
-            ("mentioned_only", TextKey("threads-replies-mentioned")),
-        ],
-    },
-)];
+const OPTIONS: &[OptionSpec] = &[
+    OptionSpec::new(
+        "reply_control",
+        TextKey("threads-replies"),
+        OptionKind::Choice {
+            unset: TextKey("threads-replies-everyone"),
+            choices: &[
+                ("accounts_you_follow", TextKey("threads-replies-following")),
+                ("mentioned_only", TextKey("threads-replies-mentioned")),
+            ],
+        },
+    ),
+    fields::poll(25),
+    fields::QUOTE,
+];

@@ -1,4 +1,4 @@
-use super::{Address, AppGuide, Descriptor, MediaTransport, Network, TextKey, Verified, WayBack};
+use super::{Address, AppGuide, Descriptor, MediaTransport, Network, TextKey, Verified, WayBack, fields};
 use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -57,4 +57,5 @@ const OPTIONS: &[OptionSpec] = &[
         },
     ),
     OptionSpec::flag("ai", TextKey("tiktok-ai")),
+    fields::cover_frame(1).excludes(&["privacy=inbox"]),
 ];

@@ -1,8 +1,9 @@
 //! Option limits are those of `POST /2/tweets` in X's OpenAPI document, version 2.167.
 
-use super::{Address, AppGuide, DeliveryClass, Descriptor, Network, TextKey, Verified, WayBack};
+use super::{Address, AppGuide, DeliveryClass, Descriptor, Network, TextKey, Verified, WayBack, fields};
+use crate::captions;
 use crate::network::cost::Prices;
-use crate::network::options::{OptionKind, OptionSpec};
+use crate::network::options::{Needs, OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     network: Network::X,
@@ -44,10 +45,10 @@ const STEPS: &[TextKey] =
     &[TextKey("x-create-app"), TextKey("x-permissions"), TextKey("x-callback"), TextKey("x-copy-keys")];
 
 const OPTIONS: &[OptionSpec] = &[
-    OptionSpec {
-        key: "reply_settings",
-        label: TextKey("x-replies"),
-        kind: OptionKind::Choice {
+    OptionSpec::new(
+        "reply_settings",
+        TextKey("x-replies"),
+        OptionKind::Choice {
             unset: TextKey("x-replies-everyone"),
             choices: &[
                 ("following", TextKey("x-replies-following")),
@@ -56,24 +57,16 @@ const OPTIONS: &[OptionSpec] = &[
                 ("subscribers", TextKey("x-replies-subscribers")),
             ],
         },
-        only_with: None,
-        excludes_media: false,
-        required: false,
-    },
-    OptionSpec {
-        key: "poll",
-        label: TextKey("x-poll"),
-        kind: OptionKind::List { least: 2, most: 4, length: 25 },
-        only_with: None,
-        excludes_media: true,
-        required: false,
-    },
-    OptionSpec {
-        key: "poll_minutes",
-        label: TextKey("x-poll-length"),
-        kind: OptionKind::Minutes { least: 5, most: 10_080, default: 1_440 },
-        only_with: Some("poll"),
-        excludes_media: false,
-        required: false,
-    },
+    ),
+    OptionSpec::new("poll", TextKey("poll"), OptionKind::List { least: 2, most: 4, length: 25 }).needs(Needs::NoMedia),
+    OptionSpec::new(
+        "poll_minutes",
+        TextKey("poll-length"),
+        OptionKind::Minutes { least: 5, most: 10_080, default: 1_440 },
+    )
+    .only_with(&["poll"]),
+    fields::captions(captions::BYTES_MAX),
+    fields::CAPTIONS_LANGUAGE,
+    fields::PAID_PARTNERSHIP,
+    fields::AI,
 ];

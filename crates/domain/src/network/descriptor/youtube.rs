@@ -1,4 +1,6 @@
-use super::{Address, AppGuide, DeliveryClass, Descriptor, Network, TextKey, WayBack};
+use super::{Address, AppGuide, DeliveryClass, Descriptor, Network, TextKey, WayBack, fields};
+use crate::captions;
+use crate::media::MediaType::{Jpeg, Png};
 use crate::network::options::{OptionKind, OptionSpec};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -43,4 +45,8 @@ const OPTIONS: &[OptionSpec] = &[
         &[("no", TextKey("youtube-made-for-kids-no")), ("yes", TextKey("youtube-made-for-kids-yes"))],
     ),
     OptionSpec::flag("synthetic", TextKey("youtube-synthetic")),
+    OptionSpec { label: TextKey("youtube-thumbnail"), ..fields::cover(&[Jpeg, Png], 2_000_000) },
+    fields::captions(captions::BYTES_MAX),
+    fields::CAPTIONS_LANGUAGE,
+    fields::PAID_PARTNERSHIP,
 ];

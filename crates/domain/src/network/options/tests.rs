@@ -5,7 +5,7 @@ use uuid::Uuid;
 use super::*;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, MediaId};
-use crate::post::{Draft, Image, Target};
+use crate::post::{Content, Draft, Image, Target};
 
 fn with(options: Value) -> Content {
     Content { options: serde_json::from_value(options).unwrap(), ..Content::text("Rye or spelt?") }

@@ -2,6 +2,7 @@
 
 use super::Both;
 use super::accounts::Channel;
+use super::options::Extra;
 use super::personas::Persona;
 use super::photos::Photo::{self, Bags, Beans, Cherries, Cupping, Cups, Farm, Iced, Latte, PourOver, Roaster, Shop};
 use super::team::OFFER;
@@ -31,17 +32,18 @@ pub(super) struct Post {
     pub state: State,
     /// A colleague's question, and the author's answer.
     pub comments: Option<[Both; 2]>,
+    pub extra: Option<Extra>,
 }
 
 pub(super) const EVERGREEN: Both = ["Evergreen", "Dauerbrenner"];
 const TIPS: Both = ["Brew tips", "Tipps"];
-const ORIGIN: Both = ["Origin", "Ursprung"];
+pub(super) const ORIGIN: Both = ["Origin", "Ursprung"];
 
 /// On Instagram too if it has an image.
 pub(super) const fn shop(day: i64, photos: &'static [Photo], title: Both, text: Both) -> Post {
     let channels: &[Channel] = if photos.is_empty() { &[Channel::X] } else { &[Channel::Instagram, Channel::X] };
     let (persona, state) = (Persona::Shop, State::Approved);
-    Post { day, time: (8, 30), persona, channels, photos, title, text, label: None, state, comments: None }
+    Post { day, time: (8, 30), persona, channels, photos, title, text, label: None, state, comments: None, extra: None }
 }
 
 const fn wholesale(day: i64, photos: &'static [Photo], title: Both, text: Both) -> Post {
@@ -69,6 +71,10 @@ impl Post {
 
     pub(super) const fn label(self, label: Both) -> Self {
         Self { label: Some(label), ..self }
+    }
+
+    const fn with(self, extra: Extra) -> Self {
+        Self { extra: Some(extra), ..self }
     }
 
     const fn state(self, state: State) -> Self {
@@ -111,7 +117,7 @@ pub(super) const ALL: &[Post] = &[
     shop(0, &[Cupping], ["Free tasting", "Offene Verkostung"], ["Six coffees, one spoon, no experience needed. Our free tasting starts at 4 today in the roastery.", "Sechs Kaffees, ein Löffel, keine Vorkenntnisse. Unsere kostenlose Verkostung beginnt heute um 16 Uhr in der Rösterei."]).at(12, 30).everywhere(),
     shop(-2, &[Cherries], ["Something new", "Bald neu"], ["Twelve sacks from Ethiopia arrived this afternoon, and the whole roastery smells of peaches. More soon.", "Heute kamen zwölf Säcke aus Äthiopien an, und die ganze Rösterei duftet nach Pfirsich. Bald mehr dazu."]).at(18, 0),
     shop(1, &[Iced], ["Espresso tonic", "Espresso Tonic"], ["Ice, tonic, a double espresso on top. It sounds wrong until the first sip.", "Eis, Tonic, ein doppelter Espresso obendrauf. Klingt falsch, bis zum ersten Schluck."]).at(12, 30),
-    founder(2, &[], ["A week away", "Eine Woche weg"], ["I took my first full week off in six years. Nothing broke, and the team fixed two things I’d been getting in the way of.", "Zum ersten Mal seit sechs Jahren hatte ich eine ganze Woche frei. Nichts ging schief, und das Team hat zwei Dinge gelöst, bei denen ich im Weg stand."]),
+    founder(2, &[], ["A week away", "Eine Woche weg"], ["I took my first full week off in six years. Nothing broke, and the team fixed two things I’d been getting in the way of.", "Zum ersten Mal seit sechs Jahren hatte ich eine ganze Woche frei. Nichts ging schief, und das Team hat zwei Dinge gelöst, bei denen ich im Weg stand."]).with(Extra::Poll(["When was your last week off?", "Wann hatten Sie zuletzt eine Woche frei?"], ["This year|Last year|I can’t remember", "Dieses Jahr|Letztes Jahr|Weiß ich nicht mehr"])),
     shop(3, &[Bags], ["Guji is here", "Guji ist da"], ["Say hello to Guji, our new coffee from Ethiopia. It tastes of peach, jasmine and black tea.\n\n£11.50 for 250 g, in the café and online from today. We only have twelve sacks.", "Das ist Guji, unser neuer Kaffee aus Äthiopien. Er schmeckt nach Pfirsich, Jasmin und schwarzem Tee.\n\n12,90 € für 250 g, ab heute im Café und online. Es gibt nur zwölf Säcke."]).everywhere().label(OFFER).state(State::WaitsForMe)
         .comments(["Is the online shop ready for this?", "Ist der Onlineshop dafür bereit?"], ["Yes, the product page goes live at 8 that morning.", "Ja, die Produktseite geht an dem Morgen um 8 Uhr online."]),
     shop(4, &[PourOver], ["How to brew Guji", "Guji zubereiten"], ["Guji likes it hot and a little finer than usual: 15 g of coffee, 250 g of water, just off the boil. Let it cool a minute and the peach comes through.", "Guji mag es heiß und etwas feiner als sonst: 15 g Kaffee, 250 g Wasser, kurz nach dem Kochen. Eine Minute abkühlen lassen, dann kommt der Pfirsich."]).label(TIPS).state(State::WaitsForMe),
@@ -120,14 +126,14 @@ pub(super) const ALL: &[Post] = &[
     shop(8, &[Cups], ["Bring a friend", "Zu zweit"], ["Who got you into good coffee? Tag them. They’ve earned a cup.", "Wer hat dich zu gutem Kaffee gebracht? Markier die Person, sie hat sich eine Tasse verdient."]).at(17, 0),
     founder(9, &[Cherries], ["Buying from one farm", "Einer Finca treu"], ["Our worst harvest from Luz was in year three. We bought it anyway. She remembered that when bigger buyers came knocking.", "Im dritten Jahr war die Ernte von Luz schwach. Wir haben sie trotzdem gekauft. Daran hat sie gedacht, als größere Einkäufer anklopften."]).label(ORIGIN),
     shop(11, &[Beans], ["Light or dark?", "Hell oder dunkel?"], ["Dark roast doesn’t mean more caffeine. It means more roast. Choose by taste.", "Dunkle Röstung heißt nicht mehr Koffein, nur mehr Röstaroma. Entscheide nach Geschmack."]).label(TIPS),
-    wholesale(12, &[Cupping], ["Open roastery", "Offene Rösterei"], ["Planning to open a café? Visit our roastery, taste the range and bring your floor plan. The advice is free.", "Sie planen ein Café? Besuchen Sie unsere Rösterei, probieren Sie das Sortiment und bringen Sie Ihren Grundriss mit. Die Beratung ist kostenlos."]),
+    wholesale(12, &[Cupping, Roaster, Bags], ["Open roastery", "Offene Rösterei"], ["Planning to open a café? Visit our roastery, taste the range and bring your floor plan. The advice is free.", "Sie planen ein Café? Besuchen Sie unsere Rösterei, probieren Sie das Sortiment und bringen Sie Ihren Grundriss mit. Die Beratung ist kostenlos."]).with(Extra::Document(["A morning at our roastery", "Ein Vormittag in unserer Rösterei"])),
     shop(14, &[Bags], ["Subscriptions", "Das Kaffeeabo"], ["Never run out again. Subscriptions start at £9 a bag, and you can skip or cancel at any time.", "Nie wieder leere Dose: Das Abo gibt es ab 10 € pro Beutel. Pausieren und kündigen kannst du jederzeit."]).at(12, 30).label(OFFER),
-    shop(16, &[Shop], ["See you at the festival", "Auf zum Festival"], ["We’re at the coffee festival tomorrow, at stand 14. The café stays open as usual.", "Morgen sind wir beim Kaffeefestival an Stand 14. Das Café hat wie immer geöffnet."]).everywhere(),
+    shop(16, &[Shop], ["See you at the festival", "Auf zum Festival"], ["We’re at the coffee festival tomorrow, at stand 14. The café stays open as usual.", "Morgen sind wir beim Kaffeefestival an Stand 14. Das Café hat wie immer geöffnet."]).with(Extra::Collaborator("coffeefestival.example")).everywhere(),
     shop(19, &[], ["Water matters", "Das Wasser zählt"], ["Your coffee is 98% water. If your kettle is furry, a filter jug will do more than a new grinder.", "Dein Kaffee besteht zu 98 % aus Wasser. Ist der Wasserkocher verkalkt, bringt ein Filter mehr als eine neue Mühle."]).at(17, 0).label(TIPS),
-    founder(21, &[], ["One shop is enough", "Ein Laden reicht"], ["People keep asking when we’ll open a second café. We won’t. I’d rather help forty others be good than run two that are average.", "Oft werde ich nach dem zweiten Café gefragt. Es kommt keins. Ich helfe lieber vierzig anderen, gut zu sein, als zwei mittelmäßige zu führen."]),
+    founder(21, &[], ["One shop is enough", "Ein Laden reicht"], ["People keep asking when we’ll open a second café. We won’t. I’d rather help forty others be good than run two that are average.", "Oft werde ich nach dem zweiten Café gefragt. Es kommt keins. Ich helfe lieber vierzig anderen, gut zu sein, als zwei mittelmäßige zu führen."]).with(Extra::FollowersReply),
     shop(23, &[Roaster], ["First crack", "Das erste Knacken"], ["About nine minutes in, the beans start to pop like corn. Roasters call it first crack, and nobody is allowed to talk.", "Nach etwa neun Minuten knacken die Bohnen wie Popcorn. Ab dann darf am Röster niemand mehr reden."]),
     shop(26, &[Iced], ["Cold brew on tap", "Frisch vom Hahn"], ["Cold brew is now on tap. Bring a bottle and we’ll fill it.", "Cold Brew gibt es jetzt vom Hahn. Bring eine Flasche mit, wir füllen sie auf."]).at(12, 30),
     shop(29, &[Cherries], ["Washed or natural?", "Gewaschen oder nicht?"], ["Washed coffee is dried without its fruit and tastes clean. Natural coffee dries in the cherry and tastes of berries. Try both at the bar.", "Gewaschener Kaffee trocknet ohne Fruchtfleisch und schmeckt klar. In der Kirsche getrocknet, schmeckt er nach Beeren. Probier beides an der Theke."]).label(ORIGIN),
-    shop(0, &[Latte], ["Gift cards", "Gutscheine"], ["For the person who has every brewing gadget: our gift cards work in the café, online and for classes.", "Für alle, die schon jedes Kaffeegerät haben: Unsere Gutscheine gelten im Café, online und für Kurse."]).everywhere().state(State::Draft),
+    shop(0, &[Latte], ["Gift cards", "Gutscheine"], ["For the person who has every brewing gadget: our gift cards work in the café, online and for classes. Also sold at @Old Mill Bakery.", "Für alle, die schon jedes Kaffeegerät haben: Unsere Gutscheine gelten im Café, online und für Kurse. Auch bei @Bäckerei Mühle erhältlich."]).everywhere().state(State::Draft),
     founder(0, &[], ["Six years in", "Nach sechs Jahren"], ["Three things I’d tell myself on opening day. First, hire a bookkeeper before you buy a second grinder.", "Drei Dinge, die ich mir am Eröffnungstag raten würde. Erstens: erst die Buchhaltung, dann die zweite Mühle."]).state(State::Draft),
 ];

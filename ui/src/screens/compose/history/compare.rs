@@ -65,7 +65,19 @@ fn difference(old: Field, new: Field) -> Option<Changed> {
 fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
     // taken apart by name, here and below: what a sign-off covers cannot be forgotten where its reader is told what is new
     // the audience is never sent, and no chain asks for it
-    let Draft { title, persona, base, targets, link_tags, labels, audience: _, assisted_by: _, reply_to: _ } = draft;
+    let Draft {
+        title,
+        persona,
+        base,
+        targets,
+        link_tags,
+        mentions,
+        labels,
+        audience: _,
+        assisted_by: _,
+        edit_of: _,
+        reply_to: _,
+    } = draft;
     let name = |id: AccountId| names.accounts.get(&id).map_or(t.account_gone(), String::as_str);
     let persona = persona.map(|id| names.personas.get(&id).map_or(t.persona_gone(), String::as_str));
     let mut all = vec![
@@ -73,6 +85,7 @@ fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
         Field::text(t.persona(), persona.unwrap_or_default()),
         Field::text(t.accounts(), targets.iter().map(|target| name(target.account)).collect::<Vec<_>>().join("\n")),
         Field::text(t.link_tags(), link_tags.as_ref().map(written).unwrap_or_default()),
+        Field::text(t.root().contacts.mentions(), crate::screens::compose::mentioned::described(mentions)),
         Field::text(t.labels(), labels.iter().cloned().collect::<Vec<_>>().join(", ")),
     ];
     all.extend(content(base, t));
@@ -122,6 +135,9 @@ fn content(content: &Content, t: &ComposeTexts) -> Vec<Field> {
     for network in domain::network::Network::PUBLISHED {
         let described = network_texts::rules(t.root().language).described(options, network).into_iter();
         all.extend(described.map(|(label, text)| Field::text(format!("{} · {label}", network.name()), text)));
+        all.extend(network_texts::rules(t.root().language).files(options, network).into_iter().map(|(label, file)| {
+            Field { label: format!("{} · {label}", network.name()), text: String::new(), pictures: vec![file] }
+        }));
     }
     all
 }

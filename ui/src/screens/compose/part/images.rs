@@ -143,8 +143,8 @@ fn Tile(props: &TileProps) -> Html {
     };
     html! {
         <li class={classes!("tile", props.open.then_some("open"))}>
-            <button type="button" class="pic" onclick={on_open} {onkeydown} disabled={props.locked} aria-expanded={props.open.to_string()}
-                aria-label={format!("{}. {label}", t.image_number(number, props.count))}>
+            <button type="button" class="pic" onclick={on_open} {onkeydown} disabled={props.locked} aria-expanded={props.open.to_string()}>
+                <span class="visually-hidden">{ t.image_number(number, props.count) }{ ". " }</span>
                 <Picture media={props.image.media} alt="" />
                 if described || !props.locked {
                     <span class={classes!("alt", "cut", (!described).then_some("missing"))} dir="auto">{ label }</span>

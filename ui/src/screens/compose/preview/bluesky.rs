@@ -3,6 +3,7 @@
 use domain::network::Network;
 use yew::prelude::*;
 
+use super::options::embeds;
 use super::{PostProps, display_name, images, rich_text};
 use crate::components::Avatar;
 use crate::i18n::use_texts;
@@ -24,7 +25,8 @@ pub fn BlueskyPost(props: &PostProps) -> Html {
                         <span class="muted when">{ "· " }{ props.when.clone() }</span>
                     </div>
                     { rich_text(Network::Bluesky, &part.text, t.preview_empty()) }
-                    { images(&part.images, t.alt_badge()) }
+                    { images(&part.images, None, t.alt_badge()) }
+                    if index == 0 { { embeds(Network::Bluesky, &props.content, t.root()) } }
                     if let Some(card) = part.card.as_ref().filter(|_| part.images.is_empty()) { <div class="link-card">{ face(card) }</div> }
                     <footer aria-hidden="true"><span>{ t.bsky_reply() }</span><span>{ t.bsky_repost() }</span><span>{ t.bsky_like() }</span></footer>
                 </div>

@@ -1,10 +1,12 @@
 //! The networks that a person posts to by hand: what stands where, and how much readers see before they ask for more.
 
+use domain::id::MediaId;
 use domain::post::Image;
 use domain::text::{Rule, rulebook};
 use yew::prelude::*;
 
 use super::look::{Layout, Look};
+use super::options::embeds;
 use super::{PostProps, display_name, images, rich_text};
 use crate::components::{Avatar, Glyph, Icon};
 use crate::i18n::use_texts;
@@ -19,8 +21,9 @@ pub fn ByHandPost(props: &PostProps) -> Html {
     let parts = &props.content.parts;
     let thread = if account.network.has_threads() { parts.len() } else { 1 };
     let has_title = account.rules().row(Rule::TitleLength).is_some();
-    let own = props.content.options.iter().filter(|(network, _, _)| *network == account.network);
-    let choices: Vec<&str> = own.flat_map(|(_, _, value)| value.entries()).collect();
+    let options = &props.content.options;
+    let (is_story, cover) = (options.is_story(account.network), options.cover(account.network));
+    let is_paged = look.layout == Layout::Picture || is_story || options.is_on(account.network, "document_from_images");
     let entries = parts.iter().take(thread).enumerate().map(|(index, part)| {
         let (title, text) =
             if has_title && index == 0 { rulebook::first_line(&part.text) } else { ("", part.text.as_str()) };
@@ -39,15 +42,13 @@ pub fn ByHandPost(props: &PostProps) -> Html {
                 </div>
                 if !title.is_empty() { <p class="pv-title" dir="auto">{ title }</p> }
                 <div class="pv-words">
-                    if title.is_empty() || !text.is_empty() { { rich_text(account.network, &shown, t.preview_empty()) } }
-                    if above.is_some() {
+                    if !is_story && (title.is_empty() || !text.is_empty()) { { rich_text(account.network, &shown, t.preview_empty()) } }
+                    if !is_story && above.is_some() {
                         <button type="button" class="pv-fold" onclick={toggle} aria-expanded={opened.to_string()}>{ if *opened { t.preview_less() } else { t.preview_more() } }</button>
                     }
-                    if index == 0 && !choices.is_empty() {
-                        <ul class="pv-poll">{ for choices.iter().map(|choice| html! { <li dir="auto">{ *choice }</li> }) }</ul>
-                    }
+                    if index == 0 { { embeds(account.network, &props.content, t.root()) } }
                 </div>
-                <div class="pv-media">{ if look.layout == Layout::Picture { carousel(&part.images, t.alt_badge()) } else { images(&part.images, t.alt_badge()) } }</div>
+                <div class="pv-media">{ if is_paged { carousel(&part.images, cover, t.alt_badge()) } else { images(&part.images, cover, t.alt_badge()) } }</div>
                 <footer aria-hidden="true">{ for look.actions.iter().map(|icon| html! { <Glyph icon={*icon} /> }) }</footer>
             </article>
         }
@@ -57,7 +58,7 @@ pub fn ByHandPost(props: &PostProps) -> Html {
     });
     let comment = props.content.first_comment.trim();
     html! {
-        <div class={classes!("card", "pv", look.layout.class(), format!("pv-{}", account.network.wire()))}>
+        <div class={classes!("card", "pv", look.layout.class(), is_story.then_some("pv-story"), format!("pv-{}", account.network.wire()))}>
             { for entries }
             { for comments }
             if !comment.is_empty() {
@@ -68,13 +69,13 @@ pub fn ByHandPost(props: &PostProps) -> Html {
 }
 
 /// The first picture and how many there are, or the place that waits for one.
-fn carousel(all: &[Image], alt_word: &'static str) -> Html {
+fn carousel(all: &[Image], cover: Option<MediaId>, alt_word: &'static str) -> Html {
     let Some(first) = all.get(..1) else {
         return html! { <div class="pv-images pv-none"><Glyph icon={Icon::Image} /></div> };
     };
     html! {
         <>
-            { images(first, alt_word) }
+            { images(first, cover, alt_word) }
             if all.len() > 1 { <span class="pv-more num">{ format!("1/{}", all.len()) }</span> }
         </>
     }

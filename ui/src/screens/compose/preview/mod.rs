@@ -4,12 +4,13 @@ mod bluesky;
 mod by_hand;
 mod look;
 mod mastodon;
+mod options;
 pub mod rich;
 
 use std::rc::Rc;
 
 use domain::account::Account;
-use domain::id::AccountId;
+use domain::id::{AccountId, MediaId};
 use domain::network::Network;
 use domain::post::{Content, Image, Part};
 use yew::prelude::*;
@@ -18,7 +19,7 @@ use self::bluesky::BlueskyPost;
 use self::by_hand::ByHandPost;
 use self::mastodon::MastodonPost;
 use self::rich::{Kind, pieces};
-use crate::components::{Picture, Segmented, Select, use_behind_letters};
+use crate::components::{Player, Segmented, Select, use_behind_letters};
 use crate::i18n::use_texts;
 
 #[derive(Properties, PartialEq)]
@@ -81,6 +82,7 @@ pub fn Preview(props: &Props) -> Html {
                 }
             </div>
             { post(account, &content, &props.when) }
+            { self::options::details(account.network, &content, t.root()) }
         </section>
     }
 }
@@ -122,14 +124,14 @@ fn rich_text(network: Network, text: &str, nothing: &'static str) -> Html {
 }
 
 /// One to four images as the networks lay them out; more are counted.
-fn images(images: &[Image], alt_word: &'static str) -> Html {
+fn images(images: &[Image], poster: Option<MediaId>, alt_word: &'static str) -> Html {
     if images.is_empty() {
         return Html::default();
     }
     let shown = images.iter().take(4).map(|image| {
         html! {
             <span class="pv-image">
-                <Picture media={image.media} alt={image.alt.clone()} />
+                <Player media={image.media} alt={image.alt.clone()} {poster} />
                 if !image.alt.trim().is_empty() {
                     <span class="pv-alt" title={image.alt.clone()}>{ alt_word }</span>
                 }
