@@ -5,6 +5,7 @@ use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::id::AccountId;
 use domain::job::plus;
 use domain::network::Network;
+use domain::server::PdsLimits;
 use domain::service::Service;
 use jiff::Timestamp;
 
@@ -52,7 +53,11 @@ impl Channel {
             handle: pick(language, handle).to_owned(),
             display_name: pick(language, name).to_owned(),
             url: format!("https://{}.example/sample-{number}", network.name().to_lowercase()),
-            limits: if network == Network::Bluesky { Limits::Bluesky } else { Limits::Book { premium: false } },
+            limits: if network == Network::Bluesky {
+                Limits::Pds(PdsLimits { post_scopes: true, ..PdsLimits::default() })
+            } else {
+                Limits::Book { premium: false }
+            },
         };
         Account {
             id: self.id(),
