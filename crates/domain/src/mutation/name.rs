@@ -108,6 +108,7 @@ impl Mutation {
             Self::StopSeries { .. } => "stop_series",
             Self::ResumeSeries { .. } => "resume_series",
             Self::Reply(change) => change.name(),
+            Self::EditPublished(change) => change.name(),
             Self::Claim { .. } => "claim",
             Self::Prepare { .. } => "prepare",
             Self::BeginSend { .. } => "begin_send",

@@ -65,6 +65,7 @@ impl Mutation {
                 Written::Text(joined([&text.name, &text.voice, &text.audience]))
             }
             Self::WriteDocument(write) => Written::Text(write.words()),
+            Self::EditPublished(change) => Written::Text(change.text().to_owned()),
             Self::Reply(change) => drafts(change.draft().into_iter().collect()),
             Self::Automate(change) => drafts(change.draft().into_iter().collect()),
             // no catch-all: a new mutation must say whether it carries text

@@ -122,6 +122,7 @@ fn may(mutation: &Mutation, job: &Job, from: JobState, to: JobState) -> bool {
     let goes_on = matches!(to, Published | Scheduled | Refused);
     match mutation {
         Mutation::Claim { .. } => matches!(from, Scheduled | Claimed | Prepared) && to == Claimed,
+        Mutation::EditPublished(_) => (asks || from.before_send()) && to == Skipped,
         Mutation::HandOver { .. } => from == Scheduled && to == Handed,
         Mutation::Prepare { .. } => matches!(from, Claimed | Prepared) && to == Prepared,
         Mutation::BeginSend { .. } => from == Prepared && to == Sending,

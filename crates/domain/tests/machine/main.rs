@@ -15,6 +15,7 @@ mod by_hand;
 mod cases;
 mod decisions;
 mod desk;
+mod edits;
 mod essence;
 mod holds;
 mod invariants;

@@ -366,6 +366,12 @@ rejects! {
         let post = PostId::reply(domain::id::ConversationId::new(world.fresh()), 0);
         world.refuses(&Mutation::CreatePost { post, draft: Draft::default() })
     };
+    an_edit_after_an_unseen_one: EditedMeanwhile <- |world| crate::edits::refusal(world, 0);
+    an_edit_of_what_is_not_published: CannotEdit <- |world| crate::edits::refusal(world, 1);
+    a_post_with_the_id_of_an_edit: IsEdit <- |world| {
+        let post = PostId::new(world.fresh()).edit(0);
+        world.refuses(&Mutation::CreatePost { post, draft: Draft::default() })
+    };
     a_series_that_is_over: SeriesEnded <- |world| {
         world.weekly();
         let extend = world.extend(domain::series::Ahead { places: Vec::new(), complete: true });

@@ -162,7 +162,7 @@ fn the_upload_limit_of_a_pds_counts_and_older_versions_read_it() {
     assert_eq!(serde_json::to_value(&account.profile.limits).unwrap(), json!({ "network": "bluesky" }));
     assert_eq!(serde_json::from_value::<Limits>(json!({ "network": "bluesky" })).unwrap(), Limits::Bluesky);
     let images = account.rules().limit(Rule::ImageBytes);
-    account.profile.limits = Limits::of_pds(PdsLimits { upload_limit: Some(52_428_800), email_unverified: false });
+    account.profile.limits = Limits::of_pds(PdsLimits { upload_limit: Some(52_428_800), ..Default::default() });
     assert_eq!(
         (account.rules().limit(Rule::VideoBytes), account.rules().limit(Rule::ImageBytes)),
         (52_428_800, images)

@@ -206,7 +206,9 @@ impl World {
             Ok(writes) => writes,
             Err(reject) => return Ok(Err(reject)),
         };
-        for record in &writes {
+        // an applied edit also updates its post's deliveries, which take no step
+        let is_edit = is_about_edit(&writes);
+        for record in writes.iter().filter(|one| !matches!(one, Record::Job(job) if job.post.is_edit() != is_edit)) {
             let before = self.records.get(&record.key());
             if let Err(what) = invariants::step(before, record, mutation) {
                 return Err(self.broken(what));
@@ -256,7 +258,11 @@ impl World {
         );
         for record in writes {
             let Record::Post(post) = record else { continue };
-            let (true, Some(sign_off), Some(schedule)) = (signs, &post.sign_off, &post.schedule) else { continue };
+            let (true, Some(sign_off), Some(schedule)) =
+                (signs || is_about_edit(writes), &post.sign_off, &post.schedule)
+            else {
+                continue;
+            };
             // only what stands there is signed; a restored post that was not signed stays so
             if ContentHash::of(&post.draft, schedule.at) == Some(sign_off.hash) {
                 self.wanted.insert(post.id, (sign_off.hash, post.draft.clone()));
@@ -344,4 +350,8 @@ pub fn account(number: u128, kind: Kind) -> Account {
         sample: false,
         created_at: Timestamp::UNIX_EPOCH,
     }
+}
+
+fn is_about_edit(writes: &[Record]) -> bool {
+    writes.iter().any(|record| matches!(record, Record::Post(post) if post.id.is_edit()))
 }

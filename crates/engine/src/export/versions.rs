@@ -53,6 +53,13 @@ pub(super) async fn write(
         }
         file.write_all(&lines).await.map_err(|error| storage_io(&error))?;
     }
+    for post in posts.values() {
+        transfer.wanted()?;
+        for (edit, draft) in crate::edits::history(engine, post).await?.1 {
+            let line = json!({ "post": post.id, "at": edit.created_at, "by": edit.author, "draft": draft });
+            file.write_all(format!("{line}\n").as_bytes()).await.map_err(|error| storage_io(&error))?;
+        }
+    }
     file.flush().await.map_err(|error| storage_io(&error))?;
     file.sync_all().await.map_err(|error| storage_io(&error))?;
     Ok(shown)

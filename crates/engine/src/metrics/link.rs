@@ -43,25 +43,53 @@ impl Engine {
         except: &BTreeSet<PostId>,
     ) -> Result<Vec<Published>, ApiError> {
         let mut jobs = self.store.jobs_of_account(account, from, to).await.map_err(|error| storage(&error))?;
-        jobs.retain(|job| !job.post.is_reply());
+        jobs.retain(|job| job.post.is_listed());
         jobs.retain(|job| !except.contains(&job.post) && job.parts.first().is_some_and(|part| part.remote.is_some()));
         let mut published = Vec::new();
+        let Some(network) = self.accounts().await?.get(&account).map(|account| account.network) else {
+            return Ok(published);
+        };
         for jobs in jobs.chunks(500) {
             let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
             let posts = self.store.posts(&ids).await.map_err(|error| storage(&error))?;
             published.extend(jobs.iter().filter_map(|job| {
                 let (first, draft) = (job.parts.first()?, &posts.get(&job.post)?.draft);
                 let remote = first.remote.as_ref()?;
+                let part = draft.content_for(account).unwrap_or(&draft.base).parts.first()?;
+                let text = domain::mentions::render(&part.text, &draft.mentions, network).text.into_owned();
                 Some(Published {
                     post: job.post,
                     remote_id: remote.id.clone(),
                     url: remote.url.clone(),
                     at: whole_second(first.first_ticket_at.or(job.finished_at).unwrap_or(job.due_at)),
-                    part: draft.content_for(account).unwrap_or(&draft.base).parts.first()?.clone(),
+                    part: Part { text, ..part.clone() },
                 })
             }));
         }
         Ok(published)
+    }
+
+    /// The measured posts by their current id on the network, where an edit changes that id.
+    pub(super) async fn ids_after_edits(
+        &self,
+        account: AccountId,
+        measured: &BTreeMap<MeasuredId, MeasuredPost>,
+    ) -> Result<BTreeMap<String, MeasuredId>, ApiError> {
+        let mut ids = BTreeMap::new();
+        let Ok(Record::Account(known)) = self.record(Key::Account(account)).await else { return Ok(ids) };
+        if known.network.edit_rules().is_none_or(|rules| !rules.changes_id) {
+            return Ok(ids);
+        }
+        let linked: BTreeMap<PostId, MeasuredId> =
+            measured.values().filter_map(|one| Some((one.post?, one.id))).collect();
+        let posts: Vec<PostId> = linked.keys().copied().collect();
+        for posts in posts.chunks(500) {
+            for job in self.store.jobs_of_posts(posts).await.map_err(|error| storage(&error))? {
+                let remote = job.remote().filter(|remote| job.account == account && !remote.id.is_empty());
+                ids.extend(remote.map(|remote| remote.id.clone()).zip(linked.get(&job.post).copied()));
+            }
+        }
+        Ok(ids)
     }
 
     pub(crate) async fn format_of(&self, part: &Part) -> Format {

@@ -191,8 +191,12 @@ impl<'a> Writer<'a> {
             near.into_iter().chain(by_id).map(|post| (post.id, post)).collect();
         let (ids, known): (Vec<MeasuredId>, Vec<Clues<'_>>) =
             stored.values().map(|post| (post.id, clues(post))).unzip();
-        let found = matching::find(&wanted, &known, Links::Distinct).into_iter().zip(derived);
-        let ids = found.map(|(found, derived)| found.and_then(|at| ids.get(at).copied()).unwrap_or(derived)).collect();
+        let edited = self.engine.ids_after_edits(self.account, &stored).await?;
+        let found = matching::find(&wanted, &known, Links::Distinct).into_iter().zip(derived).zip(readings);
+        let ids = found.map(|((found, derived), reading)| {
+            found.and_then(|at| ids.get(at)).or_else(|| edited.get(&reading.remote_id)).copied().unwrap_or(derived)
+        });
+        let ids = ids.collect();
         Ok((stored, ids))
     }
 

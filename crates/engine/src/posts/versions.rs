@@ -140,6 +140,11 @@ impl Call {
                 })
             }
             (Entry::There { .. }, None) => None,
+            (Entry::Edit { edit }, _) => {
+                let (unedited, after) = crate::edits::history(&self.engine, &self.post(post).await?).await?;
+                let after = after.into_iter().map(|(edit, draft)| (edit.id, draft));
+                after.chain([(post, unedited)]).find(|(id, _)| *id == edit).map(|(_, draft)| draft)
+            }
         };
         draft.ok_or_else(|| ApiError::new(Code::NotFound, "This version does not exist."))
     }
@@ -241,6 +246,16 @@ impl Handle<ListVersions> for Call {
                 models,
                 marks,
             });
+            last = Some(draft);
+        }
+        let (unedited, edits) = crate::edits::history(&self.engine, &post).await?;
+        if last.is_none() && !edits.is_empty() {
+            let version = self.unlogged(&post, &unedited, Some(Entry::Edit { edit: post.id }), post.created_at).await;
+            versions.push(Version { marks: vec![Mark::Published], ..version });
+        }
+        for (edit, draft) in edits {
+            let version = self.unlogged(&edit, &draft, Some(Entry::Edit { edit: edit.id }), edit.created_at).await;
+            versions.push(Version { marks: vec![Mark::Edited], models: Vec::new(), ..version });
             last = Some(draft);
         }
         // of a post that came into the profile as a whole only what stands there now is known; and it may have come of two changes

@@ -7,13 +7,13 @@ use contract::program::Publishing;
 use domain::account::Account;
 use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
 use domain::network::descriptor::MediaTransport;
-use domain::post::{Content, Image, Post};
-use domain::text::{ImageFacts, Violation};
+use domain::post::{Image, Post};
 use domain::{Key, Mutation, Record, Reject};
 use fail::fail_point;
-use networks::{CallError, CardFile, Credential, ImageFile, PrepareError, PrepareInput, Reply};
+use networks::{CallError, Credential, ImageFile, PrepareError, Reply};
 use tokio::sync::Notify;
 
+use super::input::Input;
 use super::{Lane, files, look_up, notices, step, step_noting, team, temporary, unconfirmed, until};
 use crate::engine::{Engine, Note, Shared};
 use crate::images;
@@ -150,8 +150,11 @@ fn running(engine: &Engine) -> bool {
 
 /// What goes out next needs more time than images do.
 pub(super) async fn carries_video(engine: &Engine, job: &Job) -> bool {
-    let Some((post, _)) = load(engine, job).await else { return false };
+    let Some((post, account)) = load(engine, job).await else { return false };
     let content = post.draft.content_for(job.account);
+    if !job.begun() && content.is_some_and(|content| content.options.has_document(account.network)) {
+        return true;
+    }
     let outgoing = content.zip(job.next_part()).and_then(|(content, next)| content.outgoing().nth(next));
     for image in outgoing.map(|outgoing| outgoing.images).unwrap_or_default() {
         if let Ok(Record::Media(media)) = engine.record(Key::Media(image.media)).await
@@ -238,22 +241,22 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
         // it may have left before: the very same bytes again
         return step(engine, Mutation::Prepare { job: job.id, fence: job.fence, request: request.clone() }).await;
     }
-    let content = post.draft.sent_to(account)?;
-    let outgoing = content.outgoing().nth(next)?;
-    let obstacle = match &post.draft.reply_to {
-        _ if job.begun() => None,
-        Some(to) => Box::pin(crate::replies::delivery::obstacle(engine, job, account, to)).await.ok()?,
-        None => first_violation(engine, account, &content).await.map(|broken| broken.sentence()),
-    };
-    if let Some(detail) = obstacle {
+    if post.id.is_edit() {
+        let prepared = Box::pin(super::edit::prepare(engine, post, account, credential)).await;
+        return freeze(engine, job, account, credential, prepared).await;
+    }
+    if let Some(to) = post.draft.reply_to.as_ref().filter(|_| !job.begun())
+        && let Some(detail) = Box::pin(crate::replies::delivery::obstacle(engine, job, account, to)).await.ok()?
+    {
         stop(engine, job, Reason::BreaksRules { detail }, String::new()).await;
         return None;
     }
-    let images = match load_images(engine, account, outgoing.images).await {
-        Ok(images) => images,
+    let content = post.draft.sent_to(account)?;
+    let loaded = match Input::load(engine, (job, post, account), &content).await {
+        Ok(loaded) => loaded,
         // in a team it comes from the computer that added it
-        Err(reason) if engine.team.is_some() => {
-            release(engine, job, WAIT_FOR_ACCOUNT_S, reason, String::new()).await;
+        Err(Reason::MediaMissing) if engine.team.is_some() => {
+            release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::MediaMissing, String::new()).await;
             return None;
         }
         Err(reason) => {
@@ -261,20 +264,6 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
             return None;
         }
     };
-    // elsewhere the network reads the page itself; and a card without its picture is better than no post
-    let carries_cards = account.network.descriptor().is_some_and(|descriptor| descriptor.carries_cards);
-    let pictured = outgoing.card.filter(|_| carries_cards).and_then(|card| card.picture);
-    let picture = match pictured {
-        Some(media) => load_images(engine, account, &[Image { media, alt: String::new() }]).await.ok(),
-        None => None,
-    };
-    let picture = picture.and_then(|files| files.into_iter().next());
-    let card = outgoing.card.map(|card| CardFile {
-        url: &card.url,
-        title: &card.title,
-        description: &card.description,
-        picture: picture.as_ref(),
-    });
     let (root, parent) =
         (job.remote(), next.checked_sub(1).and_then(|n| job.parts.get(n)).and_then(|p| p.remote.as_ref()));
     let above = if post.id.is_follow_up() { crate::automations::replied_to(engine, job).await } else { None };
@@ -285,19 +274,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
     }
     let (root, parent) = above.as_ref().map_or((root, parent), |(top, last)| (Some(top), parent.or(Some(last))));
     let reply = root.zip(parent).map(|(root, parent)| Reply { root, parent });
-    let input = PrepareInput {
-        key: &part.key,
-        text: outgoing.text,
-        content_warning: &content.content_warning,
-        visibility: content.visibility,
-        language: content.language.or_else(|| networks::language::detect(&content.words())),
-        options: &content.options,
-        images: &images,
-        card,
-        reply,
-        now: engine.now(),
-        created_at: engine.now().max(job.due_at),
-    };
+    let (input, outgoing) = (loaded.for_adapter(&part.key, reply, engine.now()), loaded.outgoing);
     let adapter = engine.adapter_of(account).ok()?;
     let prepared = match (&post.draft.reply_to, adapter.inbox()) {
         (Some(to), Some(inbox)) => inbox.prepare_reply(credential, &to.target, input).await,
@@ -306,9 +283,21 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
         }),
         (None, _) => files::prepare(engine, (job, account), (&*adapter, credential), input, outgoing.images).await,
     };
+    let prepared = super::extras::remember(engine, job, &content.options, prepared).await;
+    freeze(engine, job, account, credential, prepared).await
+}
+
+/// Stores the request, or records why there is none.
+async fn freeze(
+    engine: &Engine,
+    job: &Job,
+    account: &Account,
+    credential: &Credential,
+    prepared: Result<String, PrepareError>,
+) -> Option<Job> {
     match prepared {
         Ok(request) => {
-            let plain = adapter.plain_mentions(&request);
+            let plain = engine.adapter_of(account).ok()?.plain_mentions(&request);
             let note = plain.iter().map(|handle| engine.texts().publisher.plain_mention(handle));
             let note = note.collect::<Vec<_>>().join(" ");
             step_noting(engine, Mutation::Prepare { job: job.id, fence: job.fence, request }, note).await
@@ -318,15 +307,6 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
             None
         }
     }
-}
-
-/// A server may allow less by now than when the post was signed off: a thread that it would refuse half way does not begin.
-async fn first_violation(engine: &Engine, account: &Account, content: &Content) -> Option<Violation> {
-    let known = engine.store.media(&content.media().collect::<Vec<_>>()).await.unwrap_or_default();
-    let broken = domain::content_violations(account, content, |image| {
-        Some(ImageFacts::of(known.iter().find(|media| media.id == image.media)?, &image.alt))
-    });
-    broken.into_iter().flat_map(|(_, violations)| violations).next()
 }
 
 async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Credential, error: PrepareError) {
@@ -369,9 +349,13 @@ async fn stop(engine: &Engine, job: &Job, reason: Reason, detail: String) {
 
 /// The files that go with the publishing request. They are loaded before the ticket, whose time is short.
 async fn files_of_request(engine: &Engine, job: &Job, post: &Post, account: &Account) -> Vec<ImageFile> {
-    let content = post.draft.content_for(account.id).filter(|_| account.media_transport() == MediaTransport::InRequest);
+    let has_files = account.media_transport() == MediaTransport::InRequest && !post.id.is_edit();
+    let content = post.draft.content_for(account.id).filter(|_| has_files);
     let outgoing = content.zip(job.next_part()).and_then(|(content, next)| content.outgoing().nth(next));
-    load_images(engine, account, outgoing.map(|outgoing| outgoing.images).unwrap_or_default()).await.unwrap_or_default()
+    let mut files = outgoing.map(|outgoing| outgoing.images.to_vec()).unwrap_or_default();
+    let cover = content.and_then(|content| content.options.cover(account.network));
+    files.extend(cover.map(|media| Image { media, alt: String::new() }));
+    load_images(engine, account, &files).await.unwrap_or_default()
 }
 
 pub(super) async fn load_images(
@@ -389,7 +373,7 @@ pub(super) async fn load_images(
         {
             tracing::info!(error.code = ?error.code, "a file of a team is not here yet");
         }
-        let (folder, most) = (engine.folder.clone(), domain::text::fit::bytes_on_delivery(&media, account.rules()));
+        let (folder, most) = (engine.content_folder(), domain::text::fit::bytes_on_delivery(&media, account.rules()));
         let loaded = tokio::task::spawn_blocking(move || {
             if media.kind.is_video() {
                 return images::on_disk(&folder, media.id).map(|file| (media, file));
@@ -492,6 +476,8 @@ async fn send(
     let adapter = engine.adapter_of(account).ok()?;
     let outcome = if engine.ports.clock.uptime().saturating_sub(asked) > START_WITHIN {
         Outcome::NeverSent { detail: engine.texts().publisher.asleep().to_owned() }
+    } else if job.post.is_edit() {
+        super::edit::send(&*adapter, credential, request, engine.now()).await
     } else {
         adapter.send_with(credential, request, &part.key, files, engine.now()).await
     };

@@ -18,7 +18,7 @@ impl Call {
         let (now, words) = (self.engine.now(), self.engine.texts().publisher);
         let open = self.engine.store.open_jobs(LOOKED_AT).await.map_err(|error| storage(&error))?;
         let mut late = Vec::new();
-        for job in open.into_iter().filter(|job| job.is_late(now) && !job.post.is_reply()) {
+        for job in open.into_iter().filter(|job| job.is_late(now) && job.post.is_listed()) {
             let Some(account) = accounts.get(&job.account).filter(|account| account.can_publish()) else { continue };
             let Record::Post(post) = self.engine.record(Key::Post(job.post)).await? else { continue };
             if !post.is_signed() || post.status.is_in_review() {

@@ -55,6 +55,9 @@ pub(super) async fn ask(
 ) -> Result<Lookup, ApiError> {
     let adapter = engine.adapter_of(account)?;
     let credential = engine.credential(account).await?;
+    if job.post.is_edit() {
+        return Ok(super::edit::look_up(&*adapter, &credential, request, engine.now()).await);
+    }
     let before = claims(engine, job, ticket).await?;
     let found = adapter.look_up_among(&credential, request, key, &before, ticket, engine.now()).await;
     if !matches!(found, Lookup::Found { .. }) {

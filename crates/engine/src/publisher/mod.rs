@@ -3,12 +3,16 @@
 //! One process publishes for a profile, held by a file lock; the fence in every job protects the database should that
 //! lock ever lie. Nothing here decides what may be sent: each step is a mutation, and the rulebook says yes or no.
 
+pub(crate) mod attachments;
 pub(crate) mod blocked;
 mod commands;
 pub(crate) mod decide;
 mod deliver;
+mod edit;
+pub(crate) mod extras;
 pub(crate) mod files;
 mod hand;
+mod input;
 mod late;
 mod locked;
 mod look_up;
@@ -18,6 +22,7 @@ mod once;
 mod outcome;
 mod recheck;
 pub(crate) mod remote_scheduling;
+pub(crate) mod restored;
 mod sentences;
 mod skew;
 pub(crate) mod take_down;
@@ -42,6 +47,7 @@ use crate::engine::{Engine, Note, Shared};
 use crate::errors::storage;
 pub(crate) use locked::watch_vault;
 use skew::Skew;
+pub(crate) use unconfirmed::would_be_allowed;
 use watch::{Seen, Watch};
 
 /// The longest the publisher sleeps: a machine that was suspended is noticed within this time.
@@ -175,6 +181,10 @@ async fn pause_for_clock(engine: &Shared, by_s: i64) {
 
 /// One look at everything that is open; answers when to look again.
 async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<Option<Timestamp>, ApiError> {
+    if restored::pending(engine).await?.is_some() {
+        return Ok(None);
+    }
+    let doubts = Box::pin(restored::stop_doubts(engine)).await?;
     let now = engine.now();
     // without a credential nothing is sent and nobody is asked; whoever opens the vault wakes the publisher
     let closed = engine.vault.require_open().err().map(|error| match error {
@@ -196,6 +206,7 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     } else if let Some(accounts) = &accounts {
         jobs.extend(team::signed_off_here(engine, accounts, until, now, &mut missed).await?);
     }
+    jobs.retain(|job| !doubts.contains_key(&job.id));
     // another computer of the team may be at work on what this process did not begin
     let first = first && engine.team.is_none();
     let mut next = jobs.iter().filter_map(|job| next_look(job, now)).min();
@@ -305,8 +316,8 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
     if !begun && team::waits_for_approval(engine, &job).await {
         return None;
     }
-    if job.post.is_reply() {
-        // someone is waiting for each reply, so late ones aren't spaced out
+    if !job.post.is_listed() {
+        // someone is waiting for each reply or edit, so late ones aren't spaced out
         if !begun && crate::replies::delivery::waits_for_earlier(engine, &job).await {
             return None;
         }

@@ -9,7 +9,7 @@ use crate::ports::{Notice, NoticeKind, Opens};
 use crate::texts::NoticesTexts;
 
 pub(super) async fn published(engine: &Engine, job: &Job) {
-    if engine.settings().notify_published && !job.post.is_reply() {
+    if engine.settings().notify_published && job.post.is_listed() {
         show(engine, job, NoticeKind::Published, |words| words.live()).await;
     }
 }
@@ -49,6 +49,18 @@ pub(super) async fn your_turn(engine: &Engine, job: &Job) {
 
 pub(super) async fn failed(engine: &Engine, job: &Job) {
     trouble(engine, job, NoticeKind::Failed, |words| words.failed()).await;
+}
+
+pub(super) fn incomplete(engine: &Engine, job: &Job, body: String) {
+    if engine.settings().notify_trouble {
+        engine.ports.notifier.show(Notice {
+            kind: NoticeKind::Failed,
+            title: engine.texts().notices.incomplete().to_owned(),
+            body,
+            opens: Opens::Post { post: job.post, job: Some(job.id), seen: None },
+            offer: None,
+        });
+    }
 }
 
 pub(super) fn clock_jumped(engine: &Engine, by_s: i64) {
@@ -99,9 +111,14 @@ async fn show(engine: &Engine, job: &Job, kind: NoticeKind, title: fn(NoticesTex
         Ok(Record::Post(post)) => super::naming::named(engine, &post, body),
         _ => body,
     };
+    let title = match job.state {
+        _ if !job.post.is_edit() => title(words),
+        JobState::Unsure => engine.texts().edits.title_unconfirmed(),
+        _ => engine.texts().edits.title_not_applied(),
+    };
     engine.ports.notifier.show(Notice {
         kind,
-        title: title(words).to_owned(),
+        title: title.to_owned(),
         body,
         opens: Opens::Post { post: job.post, job: Some(job.id), seen: None },
         offer: None,

@@ -15,7 +15,8 @@ impl PublisherTexts {
         match mutation {
             Mutation::SchedulePost { .. } => self.scheduled(),
             Mutation::Reply(change) if change.draft().is_some() => self.scheduled(),
-            Mutation::Reply(_) => self.unscheduled(),
+            Mutation::EditPublished(_) if job.state.is_open() => self.scheduled(),
+            Mutation::Reply(_) | Mutation::EditPublished(_) => self.unscheduled(),
             Mutation::SignOff { .. } => self.changes_confirmed(),
             Mutation::Unschedule { .. } | Mutation::DeletePost { .. } => self.unscheduled(),
             Mutation::RestorePost { .. } => self.scheduled_again(),
@@ -118,6 +119,9 @@ impl PublisherTexts {
 
     /// What a person must know about a delivery that needs them, and what to do.
     pub(crate) fn trouble(self, job: &Job, account: &Account) -> String {
+        if job.post.is_edit() {
+            return self.root().edits.trouble(job, account);
+        }
         if job.post.is_reply() {
             return self.root().replies.trouble(job, account);
         }
@@ -126,6 +130,7 @@ impl PublisherTexts {
         match job.state {
             JobState::Unsure => {
                 let reason = match (&job.cannot_confirm, &job.reason) {
+                    _ if job.remote_note == Some(RemoteNote::Restored) => self.root().backup.maybe_sent().to_owned(),
                     (Some(why), _) => self.cannot_confirm(network, &ended(why)),
                     _ if job.remote_note == Some(RemoteNote::Untraceable) => {
                         self.root().remote_scheduling.untraceable().to_owned()

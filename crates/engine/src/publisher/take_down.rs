@@ -20,6 +20,9 @@ const POLL: Duration = Duration::from_millis(100);
 /// one more part remains unconfirmed.
 pub(crate) async fn take_down(engine: &Engine, id: JobId, account: &Account) -> Result<bool, ApiError> {
     let job = current(engine, id).await?;
+    if job.post.is_edit() {
+        return Err(domain::Reject::IsEdit.into());
+    }
     if !job.may_be_live() && job.unconfirmed().is_none() {
         return Ok(false);
     }
@@ -64,6 +67,9 @@ pub(crate) async fn take_down(engine: &Engine, id: JobId, account: &Account) -> 
         job = current(engine, id).await?;
     }
     engine.mutate(taken_down).await?;
+    if job.post.is_listed() {
+        crate::edits::cancel_obsolete(engine, job.post).await?;
+    }
     let is_unconfirmed = job.unconfirmed().is_some();
     if is_unconfirmed && unanswered { Err(may_be_live(&job)) } else { Ok(is_unconfirmed) }
 }

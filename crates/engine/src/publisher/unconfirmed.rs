@@ -20,7 +20,7 @@ pub(super) async fn current(engine: &Engine, job: JobId) -> Result<Job, ApiError
 }
 
 /// Asks the rules without writing anything.
-pub(super) async fn would_be_allowed(engine: &Engine, mutation: &Mutation) -> Result<(), ApiError> {
+pub(crate) async fn would_be_allowed(engine: &Engine, mutation: &Mutation) -> Result<(), ApiError> {
     let (context, mut set) = (engine.context(), WorkingSet::default());
     loop {
         let step = match mutation.bound(&context, &set) {

@@ -1,4 +1,4 @@
-//! Replies share the table of posts. Their own values in its `deleted` column keep them out of every list and count of posts.
+//! Replies and edits share the table of posts. Their own values in its `deleted` column keep them out of every list and count of posts.
 
 use domain::id::{ConversationId, PostId};
 use domain::post::{Post, PostStatus};
@@ -10,11 +10,17 @@ use crate::table::post::TABLE;
 use crate::table::{from_json, to_json};
 
 const REPLY: i32 = 2;
-/// The column's values for the posts and the replies that aren't deleted.
-pub(super) const NOT_DELETED: [i32; 2] = [0, REPLY];
+const EDIT: i32 = 4;
+/// The column's values for the posts, replies and edits that aren't deleted.
+pub(super) const NOT_DELETED: [i32; 3] = [0, REPLY, EDIT];
 
 pub(super) fn deleted_column(post: &Post) -> i32 {
-    i32::from(post.deleted) + if post.draft.is_reply() { REPLY } else { 0 }
+    let kind = match &post.draft {
+        draft if draft.is_reply() => REPLY,
+        draft if draft.edit_of.is_some() => EDIT,
+        _ => 0,
+    };
+    kind + i32::from(post.deleted)
 }
 
 impl Store {
@@ -26,6 +32,16 @@ impl Store {
         let ids = PostId::replies(conversation);
         let values = vec![ids.start().to_string().into(), ids.end().to_string().into(), REPLY.into()];
         self.replies("SELECT id, data FROM post WHERE id BETWEEN ? AND ? AND +deleted >= ? ORDER BY id", values).await
+    }
+
+    /// A published post's edits, oldest first.
+    ///
+    /// # Errors
+    /// The database can't be read.
+    pub async fn edits_of(&self, post: PostId) -> Result<Vec<Post>, StoreError> {
+        let ids = post.edits();
+        let values = vec![ids.start().to_string().into(), ids.end().to_string().into(), EDIT.into()];
+        self.replies("SELECT id, data FROM post WHERE id BETWEEN ? AND ? AND +deleted = ? ORDER BY id", values).await
     }
 
     /// The oldest thousand replies that are neither sent nor discarded.

@@ -18,6 +18,10 @@ use crate::publisher::{deliver, look_up, notices, step};
 pub(super) async fn all(engine: &Engine, retries: &mut Retries) -> Result<(), ApiError> {
     let _guard = engine.remote_locks.following.lock().await;
     let Some((survey, copies)) = Survey::with_copies(engine).await? else { return Ok(()) };
+    // the copies still belong to the original
+    if crate::publisher::restored::pending(engine).await?.is_some() {
+        return Ok(());
+    }
     for one in copies.iter().filter(|one| survey.is_here(one.account.id)) {
         let Some(copy) = &one.job.remote_copy else { continue };
         let withdraw = survey.must_withdraw(one, copy);

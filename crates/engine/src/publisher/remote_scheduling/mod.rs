@@ -38,8 +38,8 @@ fn scheduler_name(account: &Account) -> &'static str {
     account.service().map_or(account.network.name(), |service| service.name())
 }
 
-/// Whether the team server, if there is one, knows the steps of schedulers. On an older one they would hold up every later change.
-pub(super) async fn server_supports(engine: &Engine) -> Result<bool, ApiError> {
+/// Whether the team server, if there is one, knows edits and the steps of schedulers. On an older one they would hold up every later change.
+pub(crate) async fn server_supports(engine: &Engine) -> Result<bool, ApiError> {
     let Some(team) = &engine.team else { return Ok(true) };
     let version = team.link.server.mutation_version().await.map_err(|error| crate::teams::link::failure(&error))?;
     Ok(version >= wire::push::REMOTE_SCHEDULING_VERSION)

@@ -4,18 +4,19 @@ use std::collections::BTreeSet;
 
 use contract::program::Publishing;
 use contract::{ApiError, Origin, Tag};
-use domain::job::{Job, JobState, Outcome, RemoteCopy, RemoteStep, plus};
+use domain::job::{Job, JobState, Outcome, Reason, RemoteCopy, RemoteStep, plus};
 use fail::fail_point;
-use networks::{CallError, CardFile, Credential, Detail, ImageFile, PrepareError, PrepareInput};
+use networks::{CallError, Credential, Detail, ImageFile, PrepareError};
 
 use super::survey::{Delivery, Survey};
 use super::watch::Retries;
 use super::{Retry, credential, follow, mutation, record, renew_if_refused, server_supports};
 use crate::engine::{Engine, Note};
 use crate::errors::storage;
-use crate::publisher::deliver::{START_WITHIN, load_images};
-use crate::publisher::files;
+use crate::publisher::deliver::START_WITHIN;
+use crate::publisher::input::Input;
 use crate::publisher::unconfirmed::{current, would_be_allowed};
+use crate::publisher::{files, restored};
 
 /// Only so many of the next posts are considered at a time.
 const CANDIDATES: u64 = 500;
@@ -30,9 +31,13 @@ pub(super) async fn all(engine: &Engine, retries: &mut Retries) -> Result<(), Ap
     if accounts.is_empty() || engine.vault.require_open().is_err() {
         return Ok(());
     }
+    if restored::pending(engine).await?.is_some() {
+        return Ok(());
+    }
+    let doubts = Box::pin(restored::stop_doubts(engine)).await?;
     let jobs = engine.store.jobs_to_look_at(Some(&accounts), plus(engine.now(), HORIZON_S), CANDIDATES).await;
     let mut jobs = jobs.map_err(|error| storage(&error))?;
-    jobs.retain(|job| job.state == JobState::Scheduled && job.remote_copy.is_none());
+    jobs.retain(|job| job.state == JobState::Scheduled && job.remote_copy.is_none() && !doubts.contains_key(&job.id));
     for one in survey.load(jobs).await? {
         let attempt = format!("{} {}", one.job.id, one.job.hash);
         if is_running(engine)
@@ -95,31 +100,21 @@ async fn prepare(
     key: &str,
 ) -> Result<(String, Vec<ImageFile>), Retry> {
     let content = post.draft.sent_to(account).ok_or(Retry::Post)?;
-    let outgoing = content.outgoing().next().ok_or(Retry::Post)?;
-    let images = load_images(engine, account, outgoing.images).await.map_err(|_| Retry::Post)?;
-    let input = PrepareInput {
-        key,
-        text: outgoing.text,
-        content_warning: &content.content_warning,
-        visibility: content.visibility,
-        language: content.language.or_else(|| networks::language::detect(&content.words())),
-        options: &content.options,
-        images: &images,
-        card: outgoing.card.map(|card| CardFile {
-            url: &card.url,
-            title: &card.title,
-            description: &card.description,
-            picture: None,
-        }),
-        reply: None,
-        now: engine.now(),
-        created_at: job.due_at,
-    };
     let adapter = engine.adapter_of(account)?;
     let scheduler = adapter.scheduler().ok_or(Retry::Post)?;
-    let prepared = files::prepare_scheduled(engine, (job, account), (scheduler, credential), input, outgoing.images);
-    let detail = match prepared.await {
-        Ok(request) => return Ok((request, images)),
+    let prepared = match Input::load(engine, (job, post, account), &content).await {
+        Ok(loaded) => {
+            let (input, images) = (loaded.for_adapter(key, None, engine.now()), loaded.outgoing.images);
+            let request =
+                files::prepare_scheduled(engine, (job, account), (scheduler, credential), input, images).await;
+            let request = crate::publisher::extras::remember(engine, job, &content.options, request).await;
+            request.map(|request| (request, loaded.images))
+        }
+        Err(Reason::BreaksRules { detail }) => Err(PrepareError::BreaksRules { sentence: detail }),
+        Err(_) => return Err(Retry::Post),
+    };
+    let detail = match prepared {
+        Ok(prepared) => return Ok(prepared),
         Err(PrepareError::Call(CallError::Refused { detail, .. })) => detail.into_string(),
         Err(PrepareError::BreaksRules { sentence }) => sentence,
         Err(PrepareError::Call(error)) => return Err(error.into()),

@@ -97,6 +97,8 @@ impl RemoteSchedulingTexts {
             RemoteStep::Absent { .. } => self.log_absent(),
             RemoteStep::Unknowable { .. } => self.untraceable(),
             RemoteStep::Abandon => self.log_abandoned(),
+            RemoteStep::Restored { found: Some(_) } => self.root().backup.found(),
+            RemoteStep::Restored { found: None } => self.root().backup.maybe_sent(),
         }
     }
 }

@@ -1,0 +1,13 @@
+title-not-applied = Eine Änderung wurde nicht übernommen
+title-unconfirmed = Eine Änderung ist unbestätigt
+waiting = Diese Änderung wartet. { $why }
+not-applied = Die Änderung wurde auf { $network } nicht übernommen. { $why }
+unconfirmed = Sendoff kann nicht feststellen, ob { $network } diese Änderung übernommen hat. Prüfen Sie den Beitrag dort.
+needs-publisher = Auf dem Computer, der für dieses Konto veröffentlicht, muss Sendoff 0.3 oder neuer laufen.
+paused = Das Veröffentlichen ist pausiert.
+sample = Änderungen im Beispiel werden nie gesendet.
+post-gone = Der Beitrag wurde entfernt oder ist nicht mehr gespeichert.
+not-direct = Dieses Konto ist nicht mehr direkt verbunden.
+restored = Sie stammt aus einer Sicherung, und der Beitrag kann sich seitdem geändert haben.
+follow-up = Eine Automatisierung hat dies unter einem anderen Beitrag veröffentlicht. Es lässt sich nicht erneut veröffentlichen.
+server-too-old = Der Server Ihres Teams braucht Sendoff 0.3 oder neuer, um veröffentlichte Beiträge zu bearbeiten.
