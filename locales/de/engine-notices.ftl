@@ -8,6 +8,7 @@ missed-many = Beiträge wurden nicht gesendet
 missed-count = { $count } Beiträge wurden nicht rechtzeitig gesendet. Nichts ist verloren: Entscheiden Sie, was daraus wird.
 your-turn = Zeit zu posten
 failed = Ein Beitrag wurde abgelehnt
+incomplete = Ein veröffentlichter Beitrag ist unvollständig
 paused = Veröffentlichung pausiert
 clock-jumped = Die Uhr dieses Computers geht womöglich { $minutes } Minuten falsch. Prüfen Sie die Zeit und setzen Sie dann die Veröffentlichung fort.
 restored = Dieses Profil wurde aus einer Sicherung wiederhergestellt, in der fehlt, was seitdem veröffentlicht wurde. Prüfen Sie Ihre Konten und setzen Sie dann die Veröffentlichung fort.

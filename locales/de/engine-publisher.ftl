@@ -41,6 +41,9 @@ check-failed-retrying = Das Netzwerk konnte nicht geprüft werden. Sendoff prüf
 found-later = Netzwerk erneut geprüft: Der Beitrag ist da.
 identified = Der Beitrag wurde im Netzwerk zugeordnet.
 plain-mention = @{ $handle } wurde nicht gefunden und wird als einfacher Text gesendet; niemand wird benachrichtigt.
+without-cover = Das Video ist online, aber ohne sein Titelbild. Fügen Sie es auf { $network } hinzu.
+without-captions = Das Video ist online, aber ohne seine Untertitel. Fügen Sie sie auf { $network } hinzu.
+without-tags = Der Beitrag ist online, aber die Personen wurden nicht markiert. Markieren Sie sie auf { $network }.
 
 ## Why a post didn’t go out
 

@@ -13,6 +13,7 @@ missed-many = Posts were not sent
 missed-count = { $count } posts were not sent on time. Reschedule, publish or skip them.
 your-turn = Time to post
 failed = A post was rejected
+incomplete = A published post is incomplete
 paused = Publishing is paused
 # $minutes (Digits)
 clock-jumped = This computer's clock may be off by { $minutes } minutes. Check the time, then resume publishing.

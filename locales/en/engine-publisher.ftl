@@ -50,6 +50,12 @@ found-later = Checked the network again: the post is there.
 identified = Identified the post on the network.
 # $handle (String)
 plain-mention = @{ $handle } couldn't be looked up, so it goes out as plain text and nobody is notified.
+# $network (String)
+without-cover = The video is live, but its cover couldn't be added. Add it on { $network }.
+# $network (String)
+without-captions = The video is live, but its captions couldn't be added. Add them on { $network }.
+# $network (String)
+without-tags = The post is live, but its people couldn't be tagged. Tag them on { $network }.
 
 ## Why a post didn’t go out
 

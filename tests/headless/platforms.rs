@@ -1,7 +1,15 @@
 //! The ten networks that only run as scripted servers: connect, publish, read figures and take down.
 
+mod campaigns;
 mod chats;
 mod connection_check;
+mod edits;
+mod extras;
+mod field_look_ups;
+mod field_requests;
+mod mentions;
+mod open_networks;
+mod previews;
 mod refusals;
 mod schedulers;
 mod sign_ins;
@@ -355,26 +363,10 @@ fn without_a_way_to_look_a_post_up_the_user_is_asked() {
 
 #[test]
 fn a_real_s3_server_accepts_the_signed_urls() {
-    use hyper_util::rt::{TokioExecutor, TokioIo};
-
-    let (runtime, folder) = (tokio::runtime::Runtime::new().unwrap(), tempfile::tempdir().unwrap());
-    std::fs::create_dir(folder.path().join("media")).unwrap();
-    let mut service = s3s::service::S3ServiceBuilder::new(s3s_fs::FileSystem::new(folder.path()).unwrap());
-    service.set_auth(s3s::auth::SimpleAuth::from_single("test-key", "test-secret"));
-    let (service, socket) = (service.build(), runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).unwrap());
-    let port = socket.local_addr().unwrap().port();
-    runtime.spawn(async move {
-        while let Ok((stream, _)) = socket.accept().await {
-            let (server, service) =
-                (hyper_util::server::conn::auto::Builder::new(TokioExecutor::new()), service.clone());
-            tokio::spawn(async move { server.serve_connection(TokioIo::new(stream), service).await.is_ok() });
-        }
-    });
-    let studio = Studio::new();
-    studio.ask("change_settings", json!({ "settings": { "private_servers": [format!("127.0.0.1/32:{port}")] } }));
-    let bucket = |secret: &str| json!({ "endpoint": format!("http://127.0.0.1:{port}"), "region": "us-east-1", "name": "media", "key_id": "test-key", "secret": secret });
-    let refused = studio.app.call("save_bucket", bucket("wrong-secret")).unwrap_err();
+    let (s3, studio) = (crate::s3::S3::start(), Studio::new());
+    studio.ask("change_settings", s3.exception());
+    let refused = studio.app.call("save_bucket", s3.bucket("wrong-secret")).unwrap_err();
     assert!(refused.answer.to_string().contains("SignatureDoesNotMatch"), "{refused:?}");
-    studio.ask("save_bucket", bucket("test-secret"));
+    studio.ask("save_bucket", s3.bucket("test-secret"));
     assert_eq!(studio.ask("get_media_host", json!({}))["bucket"]["name"], "media");
 }

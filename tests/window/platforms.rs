@@ -176,3 +176,36 @@ fn the_connect_dialog_says_what_it_takes_and_compose_follows_the_placement() {
     });
     window.shot("connect-story");
 }
+
+#[test]
+fn a_delivery_says_what_the_post_went_out_without() {
+    let (Some(axe), Some(mut desk)) = (Axe::installed(), Desk::new()) else { return };
+    let servers = [Platform::start(Facebook)];
+    let refusal = testkit::scripted::Response::new(400, servers[0].error("The image is too small"));
+    servers[0].state().refusals.push(("/thumbnails", refusal));
+    desk.patient_browser();
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    set_up(&window, &servers);
+    sign_in(&window, &servers[0]);
+    let video = testkit::film::BREAD;
+    let upload = window.call("begin_video", &json!({ "name": "bread.mp4", "bytes": video.len() }))["upload"].take();
+    let data = base64::engine::general_purpose::STANDARD.encode(video);
+    window.call("append_video", &json!({ "upload": upload, "offset": 0, "data": data }));
+    let media = window.call("finish_video", &json!({ "upload": upload }))["media"]["id"].take();
+    window.call("add_media", &json!({ "media": [media], "folder": "" }));
+    let base = json!({
+        "parts": [{ "text": "Rye is back", "images": [{ "media": media, "alt": "" }] }],
+        "content_warning": "",
+        "visibility": "public",
+        "options": { "facebook": { "cover": window.call("import_image", &picture::upload("cover.png", 1))["id"] } },
+    });
+    let targets = json!([{ "account": window.call("list_accounts", &json!({}))[0]["account"]["id"] }]);
+    let post = window.call("create_post", &json!({ "draft": { "title": "", "base": base, "targets": targets } }));
+    window.call("publish_now", &json!({ "post": post["post"], "read": post["version"] }));
+
+    window.show(&format!("#/compose/{}", post["post"].as_str().unwrap()), "#deliveries");
+    window.find("//*[@id='deliveries']//li[contains(., 'Published') and contains(., 'Add it on Facebook')]");
+    window.see("The image is too small");
+    axe.inspect(&window, "incomplete");
+}

@@ -9,6 +9,7 @@
 //! stripe-venv/                  localstripe, and Stripe's library for its request types
 //! schemathesis-venv/            schemathesis, which asks the server for everything that its document names
 //! standardwebhooks-venv/        the official library that verifies webhook signatures
+//! meta-venv/                    Meta's SDK, whose types check our requests
 //! oidc/                         oidc-provider, an identity provider
 //! pouchdb/start.mjs             express-pouchdb, beside which the server is measured
 //! prism/                        Prism, which checks requests against a network's OpenAPI document
@@ -55,6 +56,7 @@ pub fn install() -> Result<()> {
     python(&sources.join("stripe"), &folder().join("stripe-venv"), "localstripe")?;
     python(&sources.join("schemathesis"), &folder().join("schemathesis-venv"), "schemathesis")?;
     python(&sources.join("standardwebhooks"), &folder().join("standardwebhooks-venv"), "Standard Webhooks library")?;
+    python(&sources.join("meta"), &folder().join("meta-venv"), "Meta's SDK")?;
     mastodon(&sources.join("mastodon"))?;
     llama::install(&sources.join("llama"))
 }

@@ -38,6 +38,9 @@ pub struct JobLog {
     pub entries: Vec<JobLogEntry>,
 }
 
+/// The step of an entry which says that the post is live without its cover, captions or tags.
+pub const INCOMPLETE: &str = "incomplete";
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JobLogEntry {
     pub at: Timestamp,

@@ -145,6 +145,13 @@ impl Account {
         }
     }
 
+    /// Whether this is a Bluesky login that must be renewed before it can limit replies or upload captions.
+    pub fn lacks_post_scopes(&self) -> bool {
+        (self.network, self.sign_in) == (Network::Bluesky, SignIn::OAuth)
+            && !self.sample
+            && !matches!(self.profile.limits, Limits::Pds(told) if told.post_scopes)
+    }
+
     /// The rules that a post for this account must keep.
     pub const fn rules(&self) -> NetworkRules<'_> {
         match &self.profile.limits {

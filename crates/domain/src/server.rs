@@ -42,4 +42,7 @@ pub struct PdsLimits {
     /// Bluesky hosts the account and takes no video from it until its email address is verified.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub email_unverified: bool,
+    /// The account's OAuth login may limit replies and upload captions.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub post_scopes: bool,
 }

@@ -46,14 +46,14 @@ const BUFFER: ServiceDescriptor = ServiceDescriptor {
     may_remove_links: &[],
     verified: Verified::Specification,
     networks: &[
-        (Network::X, &[]),
+        (Network::X, &["ai"]),
         (Network::LinkedIn, &[]),
         (Network::Threads, &[]),
-        (Network::Instagram, &["placement"]),
-        (Network::Facebook, &["reel"]),
-        (Network::TikTok, &["privacy=PUBLIC_TO_EVERYONE", "ai"]),
+        (Network::Instagram, &["placement", "user_tags", "location", "cover_ms", "ai"]),
+        (Network::Facebook, &["reel", "story"]),
+        (Network::TikTok, &["privacy=PUBLIC_TO_EVERYONE", "ai", "cover_ms"]),
         (Network::YouTube, &["privacy", "made_for_kids", "synthetic"]),
-        (Network::Pinterest, &["board", "link"]),
+        (Network::Pinterest, &["board", "link", "cover_ms"]),
     ],
     text_only: &[],
     only_mp4: false,
@@ -70,11 +70,11 @@ const POSTIZ: ServiceDescriptor = ServiceDescriptor {
     may_remove_links: &[Network::X],
     verified: Verified::Specification,
     networks: &[
-        (Network::X, &["reply_settings"]),
-        (Network::LinkedIn, &[]),
+        (Network::X, &["reply_settings", "ai", "paid_partnership"]),
+        (Network::LinkedIn, &["document_from_images"]),
         (Network::Threads, &[]),
-        (Network::Instagram, &["placement=story"]),
-        (Network::Facebook, &[]),
+        (Network::Instagram, &["placement=story", "collaborators"]),
+        (Network::Facebook, &["story"]),
         (
             Network::TikTok,
             &[
@@ -89,8 +89,8 @@ const POSTIZ: ServiceDescriptor = ServiceDescriptor {
                 "ai",
             ],
         ),
-        (Network::YouTube, &["privacy", "made_for_kids"]),
-        (Network::Pinterest, &["board", "link"]),
+        (Network::YouTube, &["privacy", "made_for_kids", "cover"]),
+        (Network::Pinterest, &["board", "link", "cover"]),
         (Network::Reddit, &["subreddit"]),
     ],
     // its specification and its server disagree about Reddit's media posts
@@ -156,7 +156,7 @@ impl Service {
 
     /// The keys of the options that are set and wouldn't reach the network.
     pub fn dropped_options(self, network: Network, options: &Options) -> Vec<&'static str> {
-        let keys = network.options().iter().filter(|spec| spec.only_with.is_none()).map(|spec| spec.key);
+        let keys = network.options().iter().filter(|spec| spec.only_with.is_empty()).map(|spec| spec.key);
         keys.filter(|key| {
             let value = options.effective(network, key).map(OptionValue::text);
             value.is_some_and(|value| !self.carries_option(network, key, value))

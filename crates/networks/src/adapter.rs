@@ -17,6 +17,7 @@ use url::Url;
 
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, PrepareError, RefreshError, TakeDownError};
+use crate::extras::Extra;
 use crate::inspection::Inspection;
 use crate::link::{LinkError, PostLink};
 use crate::reader::Reader;
@@ -40,6 +41,11 @@ pub trait Adapter: Send + Sync + fmt::Debug {
 
     /// `None` if other people's public posts can't be read.
     fn listener(&self) -> Option<&dyn crate::listener::Listener> {
+        None
+    }
+
+    /// `None` if published posts can't be edited.
+    fn editor(&self) -> Option<&dyn crate::editor::Editor> {
         None
     }
 
@@ -111,6 +117,14 @@ pub trait Adapter: Send + Sync + fmt::Debug {
     /// # Errors
     /// See [`CallError`].
     async fn avatar(&self, _credential: &Credential, _now: Timestamp) -> Result<Option<Vec<u8>>, CallError> {
+        Ok(None)
+    }
+
+    /// Downloads the first image of one of the account's posts, or its video's cover.
+    ///
+    /// # Errors
+    /// See [`CallError`].
+    async fn post_image(&self, _: &Credential, _remote_id: &str, _: Timestamp) -> Result<Option<Vec<u8>>, CallError> {
         Ok(None)
     }
 
@@ -204,6 +218,34 @@ pub trait Adapter: Send + Sync + fmt::Debug {
         _now: Timestamp,
     ) -> Result<Remote, LinkError> {
         Err(LinkError::Opaque)
+    }
+
+    /// Adds one of [`Extra::pending`] to the published post. Repeating it is harmless.
+    ///
+    /// # Errors
+    /// See [`CallError`]. The post stays published.
+    async fn add_extra(
+        &self,
+        _credential: &Credential,
+        _post: &Remote,
+        _extra: &Extra,
+        _help: &MediaHelp<'_>,
+        _now: Timestamp,
+    ) -> Result<(), CallError> {
+        Err(crate::inbox::not_offered())
+    }
+
+    /// The account's posts that were scheduled or published since then. `None` if its [`Reader`] is the best source.
+    ///
+    /// # Errors
+    /// The list couldn't be read to its end.
+    async fn own_posts(
+        &self,
+        _credential: &Credential,
+        _since: Timestamp,
+        _now: Timestamp,
+    ) -> Result<Option<Vec<crate::reader::OwnPost>>, CallError> {
+        Ok(None)
     }
 
     /// Removes one published post from the network. A post that is gone already counts as removed, so this may be repeated.
@@ -386,6 +428,8 @@ pub struct PrepareInput<'a> {
     /// The idempotency key the network will see. On Bluesky the record key, a TID.
     pub key: &'a str,
     pub text: &'a str,
+    /// The names in `text` to link, in order. LinkedIn and Facebook only.
+    pub mentions: &'a [domain::mentions::Linked],
     /// Empty for none. Mastodon only.
     pub content_warning: &'a str,
     /// Mastodon only.
@@ -410,6 +454,14 @@ pub struct MediaHelp<'a> {
     pub public_urls: Vec<String>,
     /// A still of the video.
     pub poster: Option<ImageFile>,
+    /// The video's cover, if the user chose an image.
+    pub cover: Option<ImageFile>,
+    /// Where the network can download the cover, if it fetches files.
+    pub cover_url: Option<String>,
+    /// A PDF, which is published in place of the images.
+    pub document: Option<ImageFile>,
+    /// The video's captions in SRT format.
+    pub captions: Option<String>,
     /// How often this part has failed, if the last failure was a temporary refusal.
     pub retries: u32,
     /// Is told how many bytes of a file are uploaded, and of how many.
@@ -417,7 +469,16 @@ pub struct MediaHelp<'a> {
 }
 
 impl MediaHelp<'static> {
-    pub const NONE: Self = Self { public_urls: Vec::new(), poster: None, retries: 0, progress: &|_, _| {} };
+    pub const NONE: Self = Self {
+        public_urls: Vec::new(),
+        poster: None,
+        cover: None,
+        cover_url: None,
+        document: None,
+        captions: None,
+        retries: 0,
+        progress: &|_, _| {},
+    };
 }
 
 impl fmt::Debug for MediaHelp<'_> {

@@ -116,6 +116,14 @@ pub struct Page {
     pub has_gaps: bool,
 }
 
+/// A post without its figures.
+#[derive(Debug, Clone)]
+pub struct OwnPost {
+    pub remote: domain::job::Remote,
+    pub at: Timestamp,
+    pub text: String,
+}
+
 /// Reading stops when half of a rate limit is used.
 fn pause_until(response: &Response, now: Timestamp) -> Option<Timestamp> {
     let number = |name: String| response.header(&name)?.trim().parse::<u64>().ok();

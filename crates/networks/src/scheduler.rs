@@ -63,11 +63,28 @@ pub trait RemoteScheduler: Send + Sync + fmt::Debug {
         now: Timestamp,
     ) -> Result<ScheduledStatus, CallError>;
 
+    /// Every post that waits for this account, whoever scheduled it. `None` if they can't be listed.
+    ///
+    /// # Errors
+    /// The list couldn't be read to its end.
+    async fn list(&self, _credential: &Credential, _now: Timestamp) -> Result<Option<Vec<WaitingPost>>, CallError> {
+        Ok(None)
+    }
+
     /// Removes a post that still waits. It never deletes a published post.
     ///
     /// # Errors
     /// See [`CallError`]. The post may still go out.
     async fn cancel(&self, credential: &Credential, id: &str, now: Timestamp) -> Result<Cancellation, CallError>;
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WaitingPost {
+    pub id: String,
+    pub text: String,
+    pub due_at: Timestamp,
+    /// Enough of its request for [`RemoteScheduler::status`].
+    pub request: String,
 }
 
 /// A request that was sent to a scheduler.

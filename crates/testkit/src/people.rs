@@ -105,7 +105,15 @@ impl BlueskyPerson {
     /// # Panics
     /// The server does not tell.
     pub fn posts(&self) -> Vec<Value> {
-        let query = [("repo", self.did.as_str()), ("collection", "app.bsky.feed.post"), ("limit", "100")];
+        self.records("app.bsky.feed.post")
+    }
+
+    /// As [`Self::posts`], of any collection.
+    ///
+    /// # Panics
+    /// The server doesn't list them.
+    pub fn records(&self, collection: &str) -> Vec<Value> {
+        let query = [("repo", self.did.as_str()), ("collection", collection), ("limit", "100")];
         let url = format!("{}/xrpc/com.atproto.repo.listRecords?reverse=true", self.pds);
         let listed = answer(client().get(url).query(&query));
         listed["records"].as_array().expect("records").clone()

@@ -1,5 +1,8 @@
 //! Publishing through Buffer and Postiz, against scripted servers.
 
+mod field_requests;
+mod importing;
+mod mentions;
 mod publishing;
 mod switching;
 

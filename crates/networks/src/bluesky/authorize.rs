@@ -249,6 +249,7 @@ impl Bluesky {
             client_id: flow.client_id.clone(),
             key: flow.key.to_secret(),
             ends_at: now.checked_add(SESSION_LIFETIME).unwrap_or(now),
+            post_scopes: scope::has_post_scopes(&tokens.scope),
         };
         let (tokens, granted) = (tokens.tokens, tokens.scope);
         let stored = Stored::new(who.pds, who.did, tokens, Some(grant), now);

@@ -245,7 +245,7 @@ impl Inbox for Bluesky {
         }
         let parent = Remote { id: target.id.clone(), url: String::new(), cid: target.cid.clone() };
         let reply = Some(Reply { root: target.root.as_ref().unwrap_or(&parent), parent: &parent });
-        self.freeze(&Stored::read(credential)?, PrepareInput { reply, ..input }).await
+        self.freeze(&Stored::read(credential)?, PrepareInput { reply, ..input }, None).await
     }
 
     async fn act(

@@ -45,6 +45,7 @@ impl Bluesky {
         Ok(Limits::of_pds(PdsLimits {
             upload_limit: bytes.and_then(|bytes| u32::try_from(bytes).ok()).filter(|bytes| *bytes > 0),
             email_unverified: self.is_hosted(stored) && email_confirmed == Some(false),
+            post_scopes: stored.grant.as_ref().is_some_and(|grant| grant.post_scopes),
         }))
     }
 

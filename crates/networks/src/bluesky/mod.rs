@@ -2,6 +2,7 @@
 
 mod authorize;
 mod chat;
+mod history;
 mod identity;
 mod inbox;
 mod limits;
@@ -12,9 +13,11 @@ mod moderate;
 mod password;
 mod people;
 mod publish;
+mod quote;
 mod record;
 mod scope;
 mod stored;
+mod threadgate;
 mod xrpc;
 
 use std::fmt;
@@ -31,9 +34,10 @@ use serde::Deserialize;
 use url::Url;
 
 use self::stored::Stored;
-use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
+use crate::adapter::{Adapter, Callback, Checked, MediaHelp, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::extras::Captions;
 use crate::inspection::Inspection;
 use crate::link::{LinkError, PostLink};
 use crate::oauth::dpop::Nonces;
@@ -185,6 +189,15 @@ impl Adapter for Bluesky {
         Some(self)
     }
 
+    async fn own_posts(
+        &self,
+        credential: &Credential,
+        since: Timestamp,
+        now: Timestamp,
+    ) -> Result<Option<Vec<crate::reader::OwnPost>>, CallError> {
+        self.history(&Stored::read(credential)?, since, now).await.map(Some)
+    }
+
     fn reader(&self) -> Option<&dyn crate::reader::Reader> {
         Some(self)
     }
@@ -262,7 +275,17 @@ impl Adapter for Bluesky {
     }
 
     async fn prepare(&self, credential: &Credential, input: PrepareInput<'_>) -> Result<String, PrepareError> {
-        self.freeze(&Stored::read(credential)?, input).await
+        self.prepare_with(credential, input, &MediaHelp::NONE).await
+    }
+
+    async fn prepare_with(
+        &self,
+        credential: &Credential,
+        input: PrepareInput<'_>,
+        help: &MediaHelp<'_>,
+    ) -> Result<String, PrepareError> {
+        let captions = Captions::of(Network::Bluesky, &input, help);
+        self.freeze(&Stored::read(credential)?, input, captions).await
     }
 
     async fn send(&self, credential: &Credential, request: &str, key: &str, now: Timestamp) -> Outcome {

@@ -8,13 +8,13 @@ use sha2::{Digest as _, Sha256};
 
 use super::record::COLLECTION;
 use super::stored::Stored;
+use super::threadgate::GATE;
 use super::{Bluesky, xrpc};
 use crate::error::{CallError, Detail};
 use crate::inbox::{Action, Target, not_offered};
 use crate::reader::{self, Fields as _};
 
 const PUT: &str = "com.atproto.repo.putRecord";
-const GATE: &str = "app.bsky.feed.threadgate";
 
 /// Derived from the subject, so a repeat writes the same record and an undo finds it. As a time, it is in the past.
 fn record_key(subject: &str) -> String {

@@ -10,7 +10,7 @@ use serde_json::json;
 use super::Bluesky;
 use super::record::COLLECTION;
 use super::stored::Stored;
-use super::xrpc;
+use super::{threadgate, xrpc};
 use crate::error::{CallError, Detail, TakeDownError};
 use crate::link::LinkError;
 use crate::reader::Fields as _;
@@ -56,20 +56,25 @@ impl Bluesky {
         let Some(address) = Address::read(request, key, stored) else {
             return Outcome::Refused { status: 0, detail: MIXED_UP.to_owned() };
         };
-        let Ok(url) = xrpc::method(&stored.pds, "com.atproto.repo.putRecord", &[]) else {
+        let (method, body, result) = match threadgate::writes(request) {
+            Some(writes) => (threadgate::APPLY_WRITES, writes, "/results/0"),
+            None => ("com.atproto.repo.putRecord", request.to_owned(), ""),
+        };
+        let Ok(url) = xrpc::method(&stored.pds, method, &[]) else {
             return Outcome::SignInRefused;
         };
         let put = Request::post(&url)
-            .body("application/json", request.as_bytes().to_vec())
+            .body("application/json", body.into_bytes())
             .timeout(wire::SEND_TIMEOUT)
             .fresh_connection();
         let response = match self.send_as(stored, ("POST", &url), put, now).await {
             Ok(response) => response,
             Err(failed) => return failed.into(),
         };
+        let written = |body: serde_json::Value| Written::deserialize(body.pointer(result)?).ok();
         match xrpc::judge(&response, now, stored) {
-            Verdict::Success => match response.json::<Written>() {
-                Ok(written) if written.uri == address.uri() && !written.cid.is_empty() => {
+            Verdict::Success => match response.json().map(written) {
+                Ok(Some(written)) if written.uri == address.uri() && !written.cid.is_empty() => {
                     Outcome::Published { remote: self.remote(&address, written.cid) }
                 }
                 Ok(_) => ambiguous(&Detail::new("the server answered for another record", &[])),
@@ -157,6 +162,11 @@ impl Bluesky {
             return Err(LinkError::OtherPost);
         }
         Ok(self.remote(&address, found.text("/cid").ok_or(LinkError::NotFound)?.to_owned()))
+    }
+
+    pub(super) fn remote_of(&self, stored: &Stored, rkey: &str, cid: &str) -> Remote {
+        let address = Address { repo: stored.did.clone(), collection: COLLECTION.to_owned(), rkey: rkey.to_owned() };
+        self.remote(&address, cid.to_owned())
     }
 
     /// A deleted record leaves its key free, so a repeat would bring the post back. A missing record was never written only if the

@@ -14,48 +14,82 @@ use super::Bluesky;
 use super::identity::read;
 use super::mentions::Mentioned;
 use super::stored::Stored;
-use super::xrpc;
+use super::{quote, threadgate, xrpc};
 use crate::adapter::{CardFile, ImageFile, PrepareInput, Reply};
 use crate::error::{CallError, PrepareError};
+use crate::extras::Captions;
+use crate::platform::refuse;
 use crate::wire;
 
 pub(super) const COLLECTION: &str = "app.bsky.feed.post";
+
+#[derive(Deserialize)]
+struct Uploaded {
+    blob: Value,
+}
 
 impl Bluesky {
     /// The body of `com.atproto.repo.putRecord`, complete. `swapRecord: null` means "only if nothing is there"; the same
     /// body again is a success that changes nothing (source: bluesky-social/atproto
     /// packages/pds/src/api/com/atproto/repo/putRecord.ts, read 2026-11). `validate` is left out: servers then check the
     /// record types they know.
-    pub(super) async fn freeze(&self, stored: &Stored, input: PrepareInput<'_>) -> Result<String, PrepareError> {
+    pub(super) async fn freeze(
+        &self,
+        stored: &Stored,
+        input: PrepareInput<'_>,
+        captions: Option<Captions<'_>>,
+    ) -> Result<String, PrepareError> {
         check(&input)?;
+        let gate = self.gate_write(stored, &input).await?;
+        if (gate.is_some() || captions.is_some()) && stored.grant.as_ref().is_some_and(|grant| !grant.post_scopes) {
+            return Err(refuse(
+                "This login can't limit replies or add captions. Reconnect the account, then publish this post.",
+            ));
+        }
+        let quoted = self.quoted(stored, &input).await?;
         let mentioned = self.resolve_mentions(stored, input.text, input.now).await?;
         let mut images = Vec::new();
         for image in input.images {
             images.push(self.upload(stored, image, input.now).await?);
+        }
+        if let (Some(captions), [Value::Object(video)]) = (captions, images.as_mut_slice()) {
+            video.insert("captions".to_owned(), json!([self.upload_captions(stored, captions, input.now).await?]));
         }
         let thumb = match input.card.and_then(|card| card.picture) {
             Some(picture) => self.upload(stored, picture, input.now).await?.get("image").cloned(),
             None => None,
         };
         let embed = embed(images).or_else(|| input.card.map(|card| external(card, thumb)));
-        let record = record(&input, &mentioned, embed);
-        let body = json!({
+        let record = record(&input, &mentioned, quote::embed(quoted, embed));
+        let mut body = json!({
             "repo": stored.did,
             "collection": COLLECTION,
             "rkey": input.key,
             "record": record,
             "swapRecord": null,
         });
+        if let Some((gate, fields)) = gate.zip(body.as_object_mut()) {
+            fields.insert(threadgate::FIELD.to_owned(), gate);
+        }
         Ok(body.to_string())
+    }
+
+    async fn upload_captions(
+        &self,
+        stored: &Stored,
+        captions: Captions<'_>,
+        now: Timestamp,
+    ) -> Result<Value, CallError> {
+        let url = xrpc::method(&stored.pds, "com.atproto.repo.uploadBlob", &[])?;
+        let request = Request::post(&url).body("text/vtt", domain::captions::to_vtt(captions.srt).into_bytes());
+        let response = self.send_as(stored, ("POST", &url), request, now).await?;
+        xrpc::judge_optional(&response, now, stored).call()?;
+        Ok(json!({ "lang": captions.language, "file": read::<Uploaded>(&response)?.blob }))
     }
 
     /// Uploads one image or video; the server names it by its content, so a second upload is the same blob. A video is worked on
     /// once the post is there, and shows some seconds later (docs.bsky.app/docs/tutorials/video, "Simple method", read 2026-11).
     async fn upload(&self, stored: &Stored, image: &ImageFile, now: Timestamp) -> Result<Value, PrepareError> {
-        #[derive(Deserialize)]
-        struct Answer {
-            blob: Value,
-        }
         if image.kind.is_video() {
             self.check_quota(stored, image.bytes.len(), now).await?;
         }
@@ -69,7 +103,7 @@ impl Bluesky {
             return Err(PrepareError::BreaksRules { sentence: sentence.to_owned() });
         }
         xrpc::judge(&response, now, stored).call()?;
-        let answer: Answer = read(&response)?;
+        let answer: Uploaded = read(&response)?;
         let aspect = json!({ "width": image.width.max(1), "height": image.height.max(1) });
         Ok(match image.kind.is_video() {
             true => json!({ "alt": image.alt, "video": answer.blob, "aspectRatio": aspect }),

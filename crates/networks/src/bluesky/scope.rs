@@ -2,6 +2,9 @@
 
 use url::form_urlencoded;
 
+use super::record::COLLECTION;
+use super::threadgate::GATE;
+
 /// Writing and deleting posts, uploading images and videos, asking for the video quota, and looking for people to mention.
 pub(super) const LEAST: &str = concat!(
     "atproto repo:app.bsky.feed.post?action=create&action=update&action=delete blob:image/* blob:video/mp4 ",
@@ -21,12 +24,15 @@ const INBOX: [&str; 8] = [
 ];
 /// Liking, hiding replies and blocking.
 const MODERATION: &str = "repo:app.bsky.feed.like repo:app.bsky.feed.threadgate repo:app.bsky.graph.block";
+const CAPTIONS: &str = "blob:text/vtt";
 /// For servers from before the fine-grained permissions: everything an app password may do.
 pub(super) const BROAD: &str = "atproto transition:generic";
 
 /// What a sign-in asks for first.
 pub(super) fn wanted() -> String {
-    INBOX.iter().fold(format!("{LEAST} {MODERATION}"), |scopes, method| format!("{scopes} rpc:{method}?aud=*"))
+    INBOX
+        .iter()
+        .fold(format!("{LEAST} {CAPTIONS} {MODERATION}"), |scopes, method| format!("{scopes} rpc:{method}?aud=*"))
 }
 
 /// Tried in turn if that is refused, as by an older server or for a published client document that lists fewer scopes.
@@ -42,22 +48,30 @@ pub(super) fn missing(granted: &str) -> Option<&'static str> {
     if granted.contains(&"transition:generic") {
         return None;
     }
-    if !["create", "update"].iter().all(|action| granted.iter().any(|scope| allows_posts(scope, action))) {
+    if !["create", "update"].iter().all(|action| granted.iter().any(|scope| allows_records(scope, COLLECTION, action)))
+    {
         return Some("writing posts");
     }
-    (!granted.iter().any(|scope| allows_images(scope))).then_some("uploading images")
+    (!granted.iter().any(|scope| allows_blobs(scope, "image/*"))).then_some("uploading images")
 }
 
-fn allows_posts(scope: &str, action: &str) -> bool {
+/// Whether the granted scopes allow a reply restriction and captions, which version 0.2.0 didn't ask for.
+pub(super) fn has_post_scopes(granted: &str) -> bool {
+    let any = |allows: fn(&str) -> bool| granted.split_ascii_whitespace().any(allows);
+    any(|scope| scope == "transition:generic")
+        || (any(|scope| allows_records(scope, GATE, "create")) && any(|scope| allows_blobs(scope, "text/vtt")))
+}
+
+fn allows_records(scope: &str, collection: &str, action: &str) -> bool {
     let Some(permission) = Permission::parse(scope, "repo", "collection") else { return false };
     let actions = permission.values("action");
-    let for_posts = permission.main.iter().any(|name| name == "*" || name == "app.bsky.feed.post");
-    for_posts && (actions.is_empty() || actions.contains(&action))
+    let is_named = permission.main.iter().any(|name| name == "*" || name == collection);
+    is_named && (actions.is_empty() || actions.contains(&action))
 }
 
-fn allows_images(scope: &str) -> bool {
+fn allows_blobs(scope: &str, mime: &str) -> bool {
     Permission::parse(scope, "blob", "accept")
-        .is_some_and(|permission| permission.main.iter().any(|kind| kind == "*/*" || kind == "image/*"))
+        .is_some_and(|permission| permission.main.iter().any(|kind| kind == "*/*" || kind == mime))
 }
 
 /// `kind:main?name=value&...` or `kind?main_name=main&...`
@@ -109,6 +123,11 @@ mod tests {
         ] {
             assert_eq!(missing(scopes), None, "{scopes}");
         }
+    }
+
+    #[test]
+    fn reply_restrictions_and_captions_need_more_than_the_least() {
+        assert_eq!([wanted().as_str(), BROAD, LEAST].map(has_post_scopes), [true, true, false]);
     }
 
     #[test]

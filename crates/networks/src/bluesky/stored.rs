@@ -38,6 +38,9 @@ pub(super) struct Grant {
     pub key: Secret,
     /// When the session as a whole ends.
     pub ends_at: Timestamp,
+    /// It may limit replies and upload captions.
+    #[serde(default)]
+    pub post_scopes: bool,
 }
 
 /// A pair of tokens as a server just gave it.

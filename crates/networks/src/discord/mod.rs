@@ -1,5 +1,6 @@
 //! A Discord channel, through a webhook or a bot (discord.com/developers/docs). A webhook's token is part of its URL.
 
+mod edit;
 mod inbox;
 mod permissions;
 
@@ -117,6 +118,10 @@ async fn history(
 impl Platform for Discord {
     fn network(&self) -> Network {
         NETWORK
+    }
+
+    fn editing(&self) -> Option<&dyn crate::platform::Editing> {
+        Some(self)
     }
 
     fn messaging(&self) -> Option<&dyn Messaging> {

@@ -73,7 +73,9 @@ impl Messaging for Facebook {
             None => None,
         };
         let parent = filled(&target.thread).unwrap_or(&target.id);
-        let body = present(json!({ "message": filled(input.text), "attachment_id": attachment }));
+        let body = present(
+            json!({ "message": filled(&super::mentions::message(input.text, &[])), "attachment_id": attachment }),
+        );
         Ok(Frozen::new(node(api, parent, "comments"), body, input.text).below(parent))
     }
 

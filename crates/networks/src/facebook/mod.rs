@@ -1,7 +1,11 @@
 //! Facebook Pages (developers.facebook.com/docs/pages-api).
 
+mod edit;
+mod extras;
 mod inbox;
+pub(crate) mod mentions;
 mod schedule;
+mod story;
 mod video;
 
 use async_trait::async_trait;
@@ -15,6 +19,7 @@ use serde_json::{Value, json};
 use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::credential::Secret;
 use crate::error::{CallError, PrepareError, TakeDownError};
+use crate::extras::Extra;
 use crate::inspection::Inspection;
 use crate::meta::{self, Insights, node};
 use crate::platform::{
@@ -100,8 +105,7 @@ async fn feed_post(api: &Client<'_>, input: &PrepareInput<'_>, is_scheduled: boo
         photos.push(json!({ "media_fbid": photo(api, file, is_scheduled).await? }));
     }
     let attached = (!photos.is_empty()).then_some(photos);
-    let body =
-        json!({ "message": filled(input.text), "link": input.card.map(|card| card.url), "attached_media": attached });
+    let body = json!({ "message": filled(&mentions::message(input.text, input.mentions)), "link": input.card.map(|card| card.url), "attached_media": attached });
     Ok(Frozen::new(node(api, &api.session.id, "feed"), present(body), input.text))
 }
 
@@ -109,6 +113,10 @@ async fn feed_post(api: &Client<'_>, input: &PrepareInput<'_>, is_scheduled: boo
 impl Platform for Facebook {
     fn network(&self) -> Network {
         NETWORK
+    }
+
+    fn editing(&self) -> Option<&dyn crate::platform::Editing> {
+        Some(self)
     }
 
     fn messaging(&self) -> Option<&dyn Messaging> {
@@ -168,10 +176,10 @@ impl Platform for Facebook {
         help: &MediaHelp<'_>,
     ) -> Result<Frozen, PrepareError> {
         match (input.reply, input.images) {
-            (None, [file]) if file.kind.is_video() && flag(input.options, NETWORK, "reel") => {
-                video::reel(api, file, input.text).await
+            _ if flag(input.options, NETWORK, "story") => story::prepare(api, input).await,
+            (None, [file]) if file.kind.is_video() => {
+                Ok(mentions::described(video::prepare(api, file, input, help).await?, input))
             }
-            (None, [file]) if file.kind.is_video() => video::upload(api, file, input.text, help).await,
             (None, _) => feed_post(api, input, false).await,
             (Some(reply), files) => {
                 let attachment = match files {
@@ -179,14 +187,19 @@ impl Platform for Facebook {
                     [file] if !file.kind.is_video() => Some(photo(api, file, false).await?),
                     _ => return Err(refuse("A Facebook comment can have one image at most.")),
                 };
-                let (root, body) =
-                    (parent_id(reply.root)?, json!({ "message": filled(input.text), "attachment_id": attachment }));
+                let (root, body) = (
+                    parent_id(reply.root)?,
+                    json!({ "message": filled(&mentions::message(input.text, input.mentions)), "attachment_id": attachment }),
+                );
                 Ok(Frozen::new(node(api, root, "comments"), present(body), input.text).below(root))
             }
         }
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {
+        if story::is_story(frozen) {
+            return story::publish(api, frozen).await;
+        }
         if !frozen.staged.is_empty() {
             return video::publish(api, frozen).await;
         }
@@ -194,6 +207,9 @@ impl Platform for Facebook {
     }
 
     async fn look_up(&self, api: &Client<'_>, frozen: &Frozen) -> Result<Evidence, CallError> {
+        if story::is_story(frozen) {
+            return story::look_up(api, frozen).await;
+        }
         if !frozen.staged.is_empty()
             && let Some(evidence) = video::look_up(api, &frozen.staged).await?
         {
@@ -206,6 +222,16 @@ impl Platform for Facebook {
         Ok(Evidence::Latest(posts.iter().filter_map(meta::seen).collect()))
     }
 
+    async fn add_extra(
+        &self,
+        api: &Client<'_>,
+        post: &Remote,
+        extra: &Extra,
+        help: &MediaHelp<'_>,
+    ) -> Result<(), CallError> {
+        extras::add(api, filled(&post.cid).unwrap_or(&post.id), extra, help).await
+    }
+
     fn scheduler(&self) -> Option<&dyn Scheduler> {
         Some(self)
     }
@@ -214,6 +240,10 @@ impl Platform for Facebook {
         // deleting a video also deletes its post
         let id = filled(&remote.cid).unwrap_or(&remote.id);
         Ok(api.remove(Request::delete(api.url(&node(api, id, "")))).await?)
+    }
+
+    async fn people(&self, api: &Client<'_>, typed: &str) -> Result<Vec<crate::adapter::Person>, CallError> {
+        mentions::search(api, typed).await
     }
 
     async fn account_figures(&self, api: &Client<'_>) -> Result<AccountReading, CallError> {

@@ -4,15 +4,16 @@ use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use domain::job::{Claims, Lookup, Outcome};
+use domain::post::Content;
 use egress::Request;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::{Facebook, POST_FIELDS, feed_post, link, video};
+use super::{Facebook, NETWORK, POST_FIELDS, feed_post, link, video};
 use crate::adapter::{MediaHelp, PrepareInput};
 use crate::error::{CallError, PrepareError};
 use crate::meta::{self, node};
-use crate::platform::{Client, Evidence, Frozen, Platform as _, Scheduler, ensure_not_imminent, id_at, remote, same};
+use crate::platform::{Client, Evidence, Frozen, Platform as _, Scheduler, ensure_not_imminent, id_at, remote};
 use crate::reader::{Fields as _, unexpected};
 use crate::scheduler::{Cancellation, ScheduledPost, ScheduledStatus};
 
@@ -83,7 +84,7 @@ async fn by_request(api: &Client<'_>, frozen: &Frozen, claims: &Claims) -> Resul
     }
     let posts = whole_list(api, "scheduled_posts", "id,message,scheduled_publish_time").await?;
     let is_equal = |one: &&Value| {
-        due_at(one) == due_at(&frozen.body) && same(one.text("/message").unwrap_or_default(), &frozen.text)
+        due_at(one) == due_at(&frozen.body) && frozen.could_show_as(one.text("/message").unwrap_or_default())
     };
     let id = posts.iter().filter(is_equal).filter_map(|one| id_at(one, "/id")).find(|id| !claims.taken.contains(id));
     Ok(id.map_or(ScheduledStatus::Absent, |id| ScheduledStatus::Waiting { id }))
@@ -94,6 +95,11 @@ impl Scheduler for Facebook {
     /// Meta's pages name 29 days for reels, and 30 days or more for the rest.
     fn lead_s(&self) -> RangeInclusive<i64> {
         10 * 60..=29 * 86_400
+    }
+
+    /// A story can't be scheduled, and Sendoff must be running to add a cover or captions when the video goes out.
+    fn carries(&self, content: &Content) -> bool {
+        ["story", "cover", "captions"].iter().all(|key| content.options.effective(NETWORK, key).is_none())
     }
 
     async fn prepare_scheduled(

@@ -4,10 +4,12 @@ use domain::job::{Lookup, Outcome, Remote};
 use egress::{Multipart, Request};
 use serde_json::{Value, json};
 
-use crate::adapter::{ImageFile, MediaHelp};
+use super::NETWORK;
+use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::error::{CallError, PrepareError};
+use crate::extras::Extra;
 use crate::meta::{self, node};
-use crate::platform::{Client, Evidence, Frozen, chunk, id_at, remote};
+use crate::platform::{Client, Evidence, Frozen, chunk, flag, id_at, remote};
 use crate::reader::{Fields as _, unexpected};
 use crate::wire;
 
@@ -18,12 +20,23 @@ fn wanted(answer: &Value) -> Option<(usize, usize)> {
     Some((id_at(answer, "/start_offset")?.parse().ok()?, id_at(answer, "/end_offset")?.parse().ok()?))
 }
 
-pub(super) async fn upload(
+pub(super) async fn prepare(
     api: &Client<'_>,
     file: &ImageFile,
-    text: &str,
+    input: &PrepareInput<'_>,
     help: &MediaHelp<'_>,
 ) -> Result<Frozen, PrepareError> {
+    let mut frozen = match flag(input.options, NETWORK, "reel") {
+        true => reel(api, file, input.text).await?,
+        false => upload(api, file, input.text, help).await?,
+    };
+    if let Some(finish) = frozen.body.as_object_mut().filter(|_| flag(input.options, NETWORK, "ai")) {
+        finish.insert("is_ai_generated".to_owned(), json!(true));
+    }
+    Ok(Frozen { extras: Extra::of_video(NETWORK, input, help), ..frozen })
+}
+
+async fn upload(api: &Client<'_>, file: &ImageFile, text: &str, help: &MediaHelp<'_>) -> Result<Frozen, PrepareError> {
     let (path, total) = (node(api, &api.session.id, "videos"), file.bytes.len());
     let mut answer = api.json(api.form(&path, &json!({ "upload_phase": "start", "file_size": total }))).await?;
     let (session, video) = id_at(&answer, "/upload_session_id")
@@ -51,9 +64,10 @@ pub(super) async fn upload(
     Ok(Frozen { staged: video, ..Frozen::new(path, finish, text) })
 }
 
-pub(super) async fn reel(api: &Client<'_>, file: &ImageFile, text: &str) -> Result<Frozen, PrepareError> {
-    let (path, total) = (node(api, &api.session.id, "video_reels"), file.bytes.len());
-    let started = api.json(api.form(&path, &json!({ "upload_phase": "start" }))).await?;
+/// Uploads a reel or a story, and returns the video's id.
+pub(super) async fn upload_whole(api: &Client<'_>, path: &str, file: &ImageFile) -> Result<String, CallError> {
+    let total = file.bytes.len();
+    let started = api.json(api.form(path, &json!({ "upload_phase": "start" }))).await?;
     let (video, url) =
         id_at(&started, "/video_id").zip(started.text("/upload_url")).ok_or_else(|| unexpected("upload URL"))?;
     let request = Request::post(url).header("authorization", format!("OAuth {}", api.session.access.expose()));
@@ -62,6 +76,12 @@ pub(super) async fn reel(api: &Client<'_>, file: &ImageFile, text: &str) -> Resu
         .header("file_size", total.to_string())
         .body("application/octet-stream", file.bytes.clone());
     api.call_unsigned(request.timeout(wire::upload_timeout(total))).await?;
+    Ok(video)
+}
+
+async fn reel(api: &Client<'_>, file: &ImageFile, text: &str) -> Result<Frozen, PrepareError> {
+    let path = node(api, &api.session.id, "video_reels");
+    let video = upload_whole(api, &path, file).await?;
     let finish =
         json!({ "upload_phase": "finish", "video_id": video, "video_state": "PUBLISHED", "description": text });
     Ok(Frozen { staged: video, ..Frozen::new(path, finish, text) })

@@ -1,22 +1,24 @@
 //! Instagram professional accounts, through the API with Instagram Login (developers.facebook.com/docs/instagram-platform).
 
 mod inbox;
+pub(crate) mod tags;
 
 use async_trait::async_trait;
 use domain::account::Profile;
-use domain::job::Outcome;
+use domain::job::{Outcome, Remote};
 use domain::metrics::{Figures, Format};
 use domain::network::Network::{self, Instagram as NETWORK};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::error::{CallError, PrepareError, RefreshError};
+use crate::extras::Extra;
 use crate::inspection::{Inspection, Permissions, Purpose};
-use crate::meta::containers::{Dialect, file_fields, joined};
+use crate::meta::containers::{Dialect, TAGS_FAILED, file_fields, joined};
 use crate::meta::{self, Insights, node};
 use crate::platform::{
-    Client, Evidence, Frozen, Messaging, OAuth, Platform, Problem, Session, filled, id_at, option, page, parent_id,
-    profile, reading, refuse, remote, segment,
+    Client, Evidence, Frozen, Messaging, OAuth, Platform, Problem, Session, filled, id_at, if_on, non_empty, option,
+    page, parent_id, profile, reading, refuse, remote, segment,
 };
 use crate::reader::{AccountReading, Ask, Fields as _, Page, unexpected};
 
@@ -44,8 +46,19 @@ const STORY: &str = "";
 #[derive(Debug)]
 pub(crate) struct Instagram;
 
+/// The fields of the container that is published, which a carousel's items can't have.
+fn post_fields(input: &PrepareInput<'_>) -> Map<String, Value> {
+    let fields = [
+        ("collaborators", json!(non_empty(input.options.people(NETWORK, "collaborators")))),
+        ("location_id", json!(input.options.location(NETWORK))),
+        ("is_ai_generated", json!(if_on(input.options, NETWORK, "ai"))),
+    ];
+    fields.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
 /// Instagram takes alt text only for images outside stories.
 fn fields(
+    input: &PrepareInput<'_>,
     file: &ImageFile,
     at: usize,
     help: &MediaHelp<'_>,
@@ -56,6 +69,7 @@ fn fields(
     if is_story || file.kind.is_video() {
         fields.remove("alt_text");
     }
+    fields.insert("user_tags".to_owned(), json!(tags::on_file(input, at, "username")));
     Ok(joined(fields, more))
 }
 
@@ -108,6 +122,13 @@ impl Platform for Instagram {
         Ok(found)
     }
 
+    /// Only a video has a `thumbnail_url`. Media with copyrighted material has no `media_url`.
+    async fn post_image_url(&self, api: &Client<'_>, remote_id: &str) -> Result<Option<String>, CallError> {
+        let post = meta::read(api, remote_id, "media_type,media_url,thumbnail_url").await?;
+        let image = post.text("/media_url").filter(|_| post.text("/media_type") != Some("VIDEO"));
+        Ok(post.text("/thumbnail_url").or(image).map(str::to_owned))
+    }
+
     async fn avatar_url(&self, api: &Client<'_>) -> Result<Option<String>, CallError> {
         Ok(meta::read(api, "me", "profile_picture_url").await?.text("/profile_picture_url").map(str::to_owned))
     }
@@ -130,25 +151,38 @@ impl Platform for Instagram {
             (Some(_), _) => {
                 return Err(refuse("An Instagram comment can't have files, and a story can't have comments."));
             }
-            (None, [file]) if is_story => fields(file, 0, help, true, json!({ "media_type": "STORIES" }))?,
+            (None, [file]) if is_story => fields(input, file, 0, help, true, json!({ "media_type": "STORIES" }))?,
             (None, _) if is_story => return Err(refuse("An Instagram story has exactly one image or video.")),
             (None, [file]) if file.kind.is_video() => {
-                let reel = json!({ "media_type": "REELS", "caption": caption, "share_to_feed": placement != Some("reel_only") });
-                fields(file, 0, help, false, reel)?
+                let reel = json!({
+                    "media_type": "REELS",
+                    "caption": caption,
+                    "share_to_feed": placement != Some("reel_only"),
+                    "cover_url": help.cover_url,
+                    "thumb_offset": input.options.cover_ms(NETWORK),
+                });
+                fields(input, file, 0, help, false, reel)?
             }
-            (None, [file]) => fields(file, 0, help, false, json!({ "caption": caption }))?,
+            (None, [file]) => fields(input, file, 0, help, false, json!({ "caption": caption }))?,
             (None, files) => {
                 let mut children = Vec::new();
                 for (at, file) in files.iter().enumerate() {
                     let item =
                         json!({ "is_carousel_item": true, "media_type": file.kind.is_video().then_some("VIDEO") });
-                    children.push(DIALECT.create(api, &fields(file, at, help, false, item)?).await?);
+                    children.push(DIALECT.create(api, &fields(input, file, at, help, false, item)?).await?);
                 }
                 json!({ "media_type": "CAROUSEL", "children": children.join(","), "caption": caption })
             }
         };
-        let container = DIALECT.create(api, &container).await?;
-        Ok(DIALECT.freeze(api, container, if is_story { STORY } else { input.text }, help).await)
+        let container = DIALECT.create(api, &joined(post_fields(input), container)).await?;
+        let frozen = DIALECT.freeze(api, container, if is_story { STORY } else { input.text }, help).await;
+        let tags = input.options.effective(NETWORK, "user_tags").map(|_| Extra::Tags);
+        Ok(Frozen { extras: tags.into_iter().collect(), ..frozen })
+    }
+
+    /// Tags can't be added later, so this only reports whether they were dropped.
+    async fn add_extra(&self, api: &Client<'_>, post: &Remote, _: &Extra, _: &MediaHelp<'_>) -> Result<(), CallError> {
+        if post.cid == TAGS_FAILED { Err(api.refusal(TAGS_FAILED)) } else { Ok(()) }
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {

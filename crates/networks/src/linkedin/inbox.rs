@@ -5,6 +5,7 @@ use domain::job::plus;
 use egress::Request;
 use serde_json::{Value, json};
 
+use super::mentions::as_names;
 use super::{LinkedIn, comments_path, is_page, millis, post, rest, unescape};
 use crate::adapter::PrepareInput;
 use crate::error::{CallError, PrepareError};
@@ -26,17 +27,6 @@ fn parts(urn: &str) -> Option<(String, &str)> {
 
 fn comment_urn(object: &str, id: &str) -> String {
     format!("urn:li:comment:({object},{id})")
-}
-
-/// A mention is written as `@[Name](urn:li:organization:1)`.
-fn with_plain_mentions(commentary: &str) -> String {
-    let mut pieces = commentary.split("@[");
-    let start = pieces.next().unwrap_or_default().to_owned();
-    let plain = |piece: &str| {
-        let (name, rest) = piece.split_once("](urn:")?;
-        Some(format!("@{name}{}", rest.split_once(')')?.1))
-    };
-    pieces.fold(start, |text, piece| text + &plain(piece).unwrap_or_else(|| format!("@[{piece}")))
 }
 
 /// `None` if it was deleted.
@@ -79,7 +69,7 @@ async fn mention(api: &Client<'_>, notification: &Value, urn: &str) -> Result<Me
     Ok(Message {
         is_own: author_id == api.session.id,
         target: Target { kind: MessageKind::Mention, id: urn.to_owned(), author_id, ..Target::default() },
-        text: found.text("/commentary").map_or_else(|| url.clone(), |text| unescape(&with_plain_mentions(text))),
+        text: found.text("/commentary").map_or_else(|| url.clone(), |text| unescape(&as_names(text, "@"))),
         url,
         at: millis(notification, "/lastModifiedAt").unwrap_or(api.now),
         ..Message::default()
@@ -168,7 +158,7 @@ mod tests {
         #[test]
         fn mentions_become_names_and_other_text_stays(around in r"[a-c é@\[\]()]{0,12}", name in "[A-Zé ]{1,9}") {
             let text = format!("{around}@[{name}](urn:li:organization:5){around}");
-            prop_assert_eq!(with_plain_mentions(&text), format!("{around}@{name}{around}"));
+            prop_assert_eq!(as_names(&text, "@"), format!("{around}@{name}{around}"));
             prop_assert_eq!(parts(&text), None);
         }
     }

@@ -1,7 +1,10 @@
 //! LinkedIn profiles and company pages, through the versioned REST API (learn.microsoft.com/linkedin).
 
+mod content;
+mod edit;
 mod inbox;
 mod media;
+pub(crate) mod mentions;
 
 use async_trait::async_trait;
 use domain::account::Profile;
@@ -16,8 +19,8 @@ use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::error::{CallError, PrepareError, TakeDownError};
 use crate::inspection::Inspection;
 use crate::platform::{
-    Class, Client, Evidence, Frozen, Messaging, OAuth, Platform, Problem, Seen, Session, data, filled, id_at, option,
-    page, parent_id, present, profile, reading, refuse, remote, segment,
+    Class, Client, Evidence, Frozen, Messaging, OAuth, Platform, Problem, Seen, Session, data, id_at, option, page,
+    parent_id, present, profile, reading, refuse, remote, segment,
 };
 use crate::reader::{AccountReading, Ask, Fields as _, Page, unexpected};
 
@@ -79,7 +82,7 @@ fn escape(text: &str) -> String {
 
 /// The commentary as readers see it. LinkedIn returns hashtags as `{hashtag|\#|rye}`.
 fn unescape(text: &str) -> String {
-    let (mut plain, text) = (String::new(), text.replace("{hashtag|\\#|", "#"));
+    let (mut plain, text) = (String::new(), mentions::as_names(text, "").replace("{hashtag|\\#|", "#"));
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
         plain.extend(if c == '\\' { chars.next() } else { Some(c).filter(|c| *c != '}') });
@@ -117,6 +120,10 @@ async fn latest(api: &Client<'_>, start: u64) -> Result<Vec<Value>, CallError> {
 impl Platform for LinkedIn {
     fn network(&self) -> Network {
         NETWORK
+    }
+
+    fn editing(&self) -> Option<&dyn crate::platform::Editing> {
+        Some(self)
     }
 
     fn messaging(&self) -> Option<&dyn Messaging> {
@@ -216,31 +223,14 @@ impl Platform for LinkedIn {
                 return Err(refuse("Sendoff can't add images to a LinkedIn comment."));
             }
             let root = parent_id(reply.root)?;
-            let body = json!({ "actor": author, "object": root, "message": { "text": input.text } });
+            let message = mentions::comment(&comments_path(api, root), input.text, input.mentions);
+            let body = json!({ "actor": author, "object": root, "message": message });
             return Ok(Frozen::new(comments_path(api, root), body, input.text).below(root));
         }
-        let mut files = Vec::new();
-        for file in input.images {
-            let alt = filled(&file.alt).filter(|_| !file.kind.is_video());
-            files.push(present(json!({ "id": media::upload(api, file, help).await?, "altText": alt })));
-        }
-        let content = match (files.as_slice(), input.card) {
-            ([], None) => Value::Null,
-            ([], Some(card)) => {
-                let thumbnail = match card.picture {
-                    Some(picture) => media::upload(api, picture, help).await.ok(),
-                    None => None,
-                };
-                let title = filled(card.title).unwrap_or(card.url);
-                json!({ "article": present(json!({ "source": card.url, "title": title, "description": filled(card.description), "thumbnail": thumbnail })) })
-            }
-            ([file], _) => json!({ "media": file }),
-            (files, _) => json!({ "multiImage": { "images": files } }),
-        };
-        media::settle(api, input).await;
+        let content = content::of(api, input, help).await?;
         let body = present(json!({
             "author": author,
-            "commentary": escape(input.text),
+            "commentary": mentions::commentary(input.text, input.mentions),
             "visibility": option(input.options, NETWORK, "visibility").filter(|_| !is_page(author)).unwrap_or("PUBLIC"),
             "distribution": { "feedDistribution": "MAIN_FEED", "targetEntities": [], "thirdPartyDistributionChannels": [] },
             "lifecycleState": "PUBLISHED",
@@ -270,7 +260,9 @@ impl Platform for LinkedIn {
             return Ok(Evidence::unknowable("LinkedIn doesn't let this kind of app read a member's posts."));
         }
         if !frozen.is_follow_up() {
-            return Ok(Evidence::Latest(latest(api, 0).await?.iter().filter_map(seen).collect()));
+            let posts = latest(api, 0).await?;
+            let alike = posts.iter().filter(|post| content::matches(&frozen.body, post));
+            return Ok(Evidence::Latest(alike.filter_map(seen).collect()));
         }
         let comment = |one: &Value| {
             let remote = Remote { id: id_at(one, "/id")?, ..post(&frozen.parent) };
@@ -289,6 +281,10 @@ impl Platform for LinkedIn {
         }
         let request = Request::delete(api.url(&format!("/rest/posts/{}", segment(&remote.id))));
         Ok(api.remove(rest(request).header("x-restli-method", "DELETE")).await?)
+    }
+
+    async fn people(&self, api: &Client<'_>, typed: &str) -> Result<Vec<crate::adapter::Person>, CallError> {
+        mentions::search(api, typed).await
     }
 
     async fn account_figures(&self, api: &Client<'_>) -> Result<AccountReading, CallError> {

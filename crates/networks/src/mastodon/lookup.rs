@@ -14,6 +14,7 @@ use super::stored::Stored;
 use super::{APP_NAME, Mastodon, html, read};
 use crate::error::{CallError, Detail};
 use crate::link::LinkError;
+use crate::reader::Fields as _;
 use crate::wire;
 
 /// Statuses on one page (the most that servers give) and pages: together far more than one person posts in an hour.
@@ -202,7 +203,7 @@ fn could_be(status: &Status, sent: &NewStatus) -> bool {
     let other_app = status.application.as_ref().is_some_and(|app| !app.name.is_empty() && app.name != APP_NAME);
     status.reblog.is_none()
         && !other_app
-        && status.poll.is_none()
+        && status.poll.is_some() == sent.poll.is_some()
         && status.visibility.as_deref().is_none_or(|shown| may_show_as(&sent.visibility, shown))
         && status.in_reply_to_id == sent.in_reply_to_id
         && status.media_attachments.len() == sent.media_ids.len()
@@ -220,6 +221,7 @@ fn same_settings(status: &Status, sent: &NewStatus) -> bool {
     let languages = status.language.as_deref().zip(sent.language.as_deref()).filter(|_| !is_from_here);
     status.visibility.as_ref().is_none_or(|shown| *shown == sent.visibility)
         && languages.is_none_or(|(shown, sent)| primary(shown) == primary(sent))
+        && status.poll.as_ref().is_none_or(|poll| sent.has_choices(poll.list("/options")))
         && (!sent.sensitive || status.sensitive != Some(false))
 }
 
@@ -246,6 +248,7 @@ fn look_alike(one: &NewStatus, other: &NewStatus) -> bool {
     html::comparable(&one.status) == html::comparable(&other.status)
         && html::comparable(&one.spoiler_text) == html::comparable(&other.spoiler_text)
         && (may_show_as(&one.visibility, &other.visibility) || may_show_as(&other.visibility, &one.visibility))
+        && one.poll.is_some() == other.poll.is_some()
         && (&one.in_reply_to_id, &one.media_ids) == (&other.in_reply_to_id, &other.media_ids)
 }
 
@@ -292,6 +295,7 @@ mod tests {
             visibility: "public".to_owned(),
             in_reply_to_id: None,
             scheduled_at: None,
+            poll: None,
         }
     }
 

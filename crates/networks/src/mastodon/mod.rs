@@ -1,6 +1,7 @@
 //! Mastodon and every other server that speaks its API.
 
 mod authorize;
+mod edit;
 mod html;
 mod inbox;
 mod inspect;
@@ -101,6 +102,10 @@ fn read<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
 impl Adapter for Mastodon {
     fn network(&self) -> Network {
         Network::Mastodon
+    }
+
+    fn editor(&self) -> Option<&dyn crate::editor::Editor> {
+        Some(self)
     }
 
     fn inbox(&self) -> Option<&dyn crate::inbox::Inbox> {

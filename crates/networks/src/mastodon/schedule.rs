@@ -24,7 +24,7 @@ use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::credential::Credential;
 use crate::error::{CallError, Detail, PrepareError};
 use crate::reader::{Fields as _, unexpected};
-use crate::scheduler::{Cancellation, RemoteScheduler, ScheduledPost, ScheduledStatus};
+use crate::scheduler::{Cancellation, RemoteScheduler, ScheduledPost, ScheduledStatus, WaitingPost};
 
 const PATH: &str = "/api/v1/scheduled_statuses";
 /// An account can have 300 scheduled statuses, and a page has 20.
@@ -47,6 +47,7 @@ impl Scheduled {
             && same(self.params.text("/text").unwrap_or_default(), &sent.status)
             && same(self.params.text("/spoiler_text").unwrap_or_default(), &sent.spoiler_text)
             && self.params.text("/visibility").is_none_or(|shown| shown == sent.visibility)
+            && self.params.pointer("/poll/options").is_none_or(|_| sent.has_choices(self.params.list("/poll/options")))
             && media == sent.media_ids.iter().map(String::as_str).collect()
     }
 }
@@ -70,17 +71,29 @@ impl Mastodon {
             };
         }
         let sent: NewStatus = serde_json::from_str(post.request).map_err(|_| unexpected("readable request"))?;
-        let mut before: Option<String> = None;
+        let is_ours = |one: &Scheduled| one.equals(&sent) && !post.claims.taken.contains(&one.id);
+        Ok(self.scheduled(stored, &is_ours, now).await?.into_iter().find(is_ours).map(|ours| ours.id))
+    }
+
+    /// The scheduled statuses, up to the page that has the wanted one.
+    async fn scheduled(
+        &self,
+        stored: &Stored,
+        is_wanted: &(dyn Fn(&Scheduled) -> bool + Sync),
+        now: Timestamp,
+    ) -> Result<Vec<Scheduled>, CallError> {
+        let (mut all, mut before) = (Vec::new(), None::<String>);
         for _ in 0..PAGES_MAX {
             let request = before.iter().fold(Request::get(stored.server.at(PATH)), |get, id| get.query("max_id", id));
-            let mut page: Vec<Scheduled> = read(&self.answer_to(stored, request, now).await?)?;
-            if let Some(ours) = page.iter().find(|one| one.equals(&sent) && !post.claims.taken.contains(&one.id)) {
-                return Ok(Some(ours.id.clone()));
-            }
+            let page: Vec<Scheduled> = read(&self.answer_to(stored, request, now).await?)?;
             // a server without paging sends the whole list again
-            let last = page.pop().map(|one| one.id);
+            let last = page.last().map(|one| one.id.clone());
             if last.is_none() || last == before {
-                return Ok(None);
+                return Ok(all);
+            }
+            all.extend(page);
+            if all.iter().any(is_wanted) {
+                return Ok(all);
             }
             before = last;
         }
@@ -148,6 +161,21 @@ impl RemoteScheduler for Mastodon {
             }
         }
         Ok(ScheduledStatus::Absent)
+    }
+
+    async fn list(&self, credential: &Credential, now: Timestamp) -> Result<Option<Vec<WaitingPost>>, CallError> {
+        let all = self.scheduled(&Stored::read(credential)?, &|_| false, now).await?;
+        let waiting = |Scheduled { id, scheduled_at, params, .. }| {
+            let text = params.text("/text").unwrap_or_default().to_owned();
+            let request = serde_json::json!({
+                "status": text,
+                "media_ids": params.list("/media_ids"),
+                "spoiler_text": params.text("/spoiler_text").unwrap_or_default(),
+                "visibility": params.text("/visibility").unwrap_or("public"),
+            });
+            WaitingPost { id, text, due_at: scheduled_at, request: request.to_string() }
+        };
+        Ok(Some(all.into_iter().map(waiting).collect()))
     }
 
     async fn cancel(&self, credential: &Credential, id: &str, now: Timestamp) -> Result<Cancellation, CallError> {

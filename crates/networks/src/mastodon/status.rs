@@ -1,6 +1,7 @@
 //! Makes, sends and reads statuses.
 
 use domain::job::{Outcome, Remote};
+use domain::network::Network;
 use egress::{Request, Response};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -32,9 +33,26 @@ pub(super) struct NewStatus {
     pub in_reply_to_id: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub scheduled_at: Option<Timestamp>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub poll: Option<NewPoll>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct NewPoll {
+    pub options: Vec<String>,
+    /// Seconds from publishing.
+    pub expires_in: u64,
+    pub multiple: bool,
 }
 
 impl NewStatus {
+    /// Whether these are the options of its poll: objects in a published status, texts in a scheduled one.
+    pub fn has_choices(&self, shown: &[serde_json::Value]) -> bool {
+        let shown = shown.iter().filter_map(|option| option.get("title").unwrap_or(option).as_str());
+        let sent = self.poll.iter().flat_map(|poll| &poll.options);
+        shown.map(super::html::comparable).eq(sent.map(|option| super::html::comparable(option)))
+    }
+
     pub fn frozen(&self) -> Result<String, PrepareError> {
         serde_json::to_string(self)
             .map_err(|_| PrepareError::BreaksRules { sentence: "The text cannot be sent.".into() })
@@ -141,6 +159,11 @@ impl Mastodon {
             language: input.language.map(|language| language.to_string()),
             in_reply_to_id: input.reply.map(|reply| reply.parent.id.clone()),
             scheduled_at: None,
+            poll: input.options.poll(Network::Mastodon).filter(|_| input.reply.is_none()).map(|poll| NewPoll {
+                options: poll.choices.into_iter().map(str::to_owned).collect(),
+                expires_in: u64::from(poll.minutes) * 60,
+                multiple: poll.multiple,
+            }),
         })
     }
 
@@ -167,6 +190,10 @@ impl Mastodon {
             .timeout(wire::SEND_TIMEOUT)
             .fresh_connection();
         let post = key.into_iter().fold(post, |post, key| post.header("idempotency-key", key));
+        self.send_once(stored, post, now).await
+    }
+
+    pub(super) async fn send_once(&self, stored: &Stored, post: Request, now: Timestamp) -> Result<Response, Outcome> {
         let response = match self.egress.send(post).await {
             Ok(response) => response,
             Err(error) if error.never_sent() => return Err(Outcome::NeverSent { detail: error.to_string() }),

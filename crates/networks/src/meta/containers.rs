@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use domain::account::Profile;
-use domain::job::{Lookup, Outcome, plus};
+use domain::job::{Lookup, Outcome, Remote, plus};
 use domain::metrics::Demographic;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -22,6 +22,14 @@ const RETRY_AFTER_S: i64 = 60 * 60;
 
 /// Pauses before asking again about a container that Meta doesn't see yet. They fit into one ticket.
 const PAUSES_S: [u64; 3] = [1, 3, 6];
+
+/// Instagram's `config_issue` for a post that it published without its tags. It is kept as the post's `cid`.
+pub(crate) const TAGS_FAILED: &str = "USER_TAGGING_FAILURE";
+
+fn published_post(body: &Value) -> Option<Remote> {
+    let lacks_tags = body.get("config_issue").is_some_and(|issue| issue.to_string().contains(TAGS_FAILED));
+    Some(Remote { cid: if lacks_tags { TAGS_FAILED } else { "" }.to_owned(), ..remote(&id_at(body, "/id")?, "") })
+}
 
 /// Not all of Meta's servers see a new container at once, even after one has called it finished.
 fn is_not_ready(detail: &str) -> bool {
@@ -120,7 +128,7 @@ impl Dialect {
     pub async fn publish(&self, api: &Client<'_>, frozen: &Frozen) -> Outcome {
         // a container can only be published once, so asking again is safe
         let attempts = when_ready(
-            || super::publish(api, frozen, |body| Some(remote(&id_at(body, "/id")?, ""))),
+            || super::publish(api, frozen, published_post),
             |outcome| matches!(outcome, Outcome::Refused { detail, .. } if is_not_ready(detail)),
         );
         let mut outcome = tokio::time::timeout(wire::SEND_TIMEOUT, attempts)
@@ -130,7 +138,7 @@ impl Dialect {
         if let Outcome::Published { remote: published } = &mut outcome
             && let Ok(post) = read(api, &published.id, "permalink").await
         {
-            *published = remote(&published.id, post.text("/permalink").unwrap_or_default());
+            published.url = remote(&published.id, post.text("/permalink").unwrap_or_default()).url;
         }
         outcome
     }

@@ -73,7 +73,7 @@ async fn boards(api: &Client<'_>) -> Result<Vec<(String, String)>, CallError> {
     Ok(boards)
 }
 
-async fn upload_video(api: &Client<'_>, file: &ImageFile) -> Result<Value, PrepareError> {
+async fn upload_video(api: &Client<'_>, file: &ImageFile, cover_ms: Option<u32>) -> Result<Value, PrepareError> {
     let started = api.json(api.post(&path("media")).json(&json!({ "media_type": "video" }))).await?;
     let (id, url) =
         id_at(&started, "/media_id").zip(started.text("/upload_url")).ok_or_else(|| unexpected("upload URL"))?;
@@ -88,17 +88,22 @@ async fn upload_video(api: &Client<'_>, file: &ImageFile) -> Result<Value, Prepa
         }
     })
     .await?;
-    Ok(json!({ "source_type": "video_id", "media_id": id, "cover_image_key_frame_time": 0 }))
+    Ok(
+        json!({ "source_type": "video_id", "media_id": id, "cover_image_key_frame_time": cover_ms.unwrap_or(0) / 1_000 }),
+    )
 }
 
 /// The frozen body with the images in it.
 async fn with_images(frozen: &Frozen, files: &[ImageFile]) -> Result<Value, PrepareError> {
     let mut images = Vec::new();
-    for file in files {
+    for file in files.iter().filter(|file| !file.kind.is_video()) {
         images.push((file.kind.mime(), STANDARD.encode(chunk(file, 0, file.bytes.len()).await?)));
     }
     let source = match images.as_slice() {
         [] => return Ok(frozen.body.clone()),
+        [(kind, data)] if let Some(video) = frozen.body.text("/media_source/media_id") => {
+            json!({ "source_type": "video_id", "media_id": video, "cover_image_content_type": kind, "cover_image_data": data })
+        }
         [(kind, data)] => json!({ "source_type": "image_base64", "content_type": kind, "data": data }),
         all => {
             let items: Vec<Value> =
@@ -153,7 +158,7 @@ impl Platform for Pinterest {
         &self,
         api: &Client<'_>,
         input: &PrepareInput<'_>,
-        _: &MediaHelp<'_>,
+        help: &MediaHelp<'_>,
     ) -> Result<Frozen, PrepareError> {
         let Some(first) = input.images.first().filter(|_| input.reply.is_none()) else {
             return Err(refuse("A pin needs an image or a video, and Pinterest doesn't let apps add comments."));
@@ -167,9 +172,18 @@ impl Platform for Pinterest {
                 "This account has no board \u{201c}{wanted}\u{201d}. Choose one of its boards."
             )));
         };
-        let video = if first.kind.is_video() { Some(upload_video(api, first).await?) } else { None };
+        let video = if first.kind.is_video() {
+            Some(upload_video(api, first, input.options.cover_ms(NETWORK)).await?)
+        } else {
+            None
+        };
         let (title, description) = first_line(input.text);
-        let files = if video.is_some() { 0 } else { input.images.len() };
+        let files = match (&video, &help.cover) {
+            (None, _) => input.images.len(),
+            // the cover follows the post's own files
+            (Some(_), Some(_)) => input.images.len() + 1,
+            (Some(_), None) => 0,
+        };
         let body = present(json!({
             "board_id": board,
             "title": filled(title),

@@ -17,6 +17,7 @@ use crate::adapter::{
 };
 use crate::credential::{Credential, Unreadable};
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::extras::Extra;
 use crate::inspection::Inspection;
 use crate::link::{LinkError, PostLink};
 use crate::reader::{AccountReading, Ask, Page, Read, Reader, Terms};
@@ -48,6 +49,11 @@ impl Api {
 impl Adapter for Api {
     fn network(&self) -> Network {
         self.platform.network()
+    }
+
+    fn editor(&self) -> Option<&dyn crate::editor::Editor> {
+        self.platform.editing()?;
+        Some(self)
     }
 
     fn inbox(&self) -> Option<&dyn crate::inbox::Inbox> {
@@ -107,6 +113,12 @@ impl Adapter for Api {
     async fn avatar(&self, credential: &Credential, now: Timestamp) -> Result<Option<Vec<u8>>, CallError> {
         let session = self.session(credential)?;
         let url = self.platform.avatar_url(&self.client(&session, now)).await?;
+        crate::avatar::download(&self.egress, &session.api, url.as_deref(), now).await
+    }
+
+    async fn post_image(&self, login: &Credential, id: &str, now: Timestamp) -> Result<Option<Vec<u8>>, CallError> {
+        let session = self.session(login)?;
+        let url = self.platform.post_image_url(&self.client(&session, now), id).await?;
         crate::avatar::download(&self.egress, &session.api, url.as_deref(), now).await
     }
 
@@ -220,11 +232,35 @@ impl Adapter for Api {
         super::identify::identify(&self.client(&self.session(credential)?, now), link, &frozen, sent_at).await
     }
 
+    async fn add_extra(
+        &self,
+        credential: &Credential,
+        post: &Remote,
+        extra: &Extra,
+        help: &MediaHelp<'_>,
+        now: Timestamp,
+    ) -> Result<(), CallError> {
+        self.platform.add_extra(&self.client(&self.session(credential)?, now), post, extra, help).await
+    }
+
     async fn take_down(&self, credential: &Credential, remote: &Remote, now: Timestamp) -> Result<(), TakeDownError> {
         if remote.id.is_empty() {
             return Err(TakeDownError::NotIdentified);
         }
         self.platform.delete(&self.client(&self.session(credential)?, now), remote).await
+    }
+
+    async fn find_people(
+        &self,
+        credential: &Credential,
+        typed: &str,
+        now: Timestamp,
+    ) -> Result<Vec<crate::adapter::Person>, CallError> {
+        match self.platform.people(&self.client(&self.session(credential)?, now), typed).await {
+            // most apps aren't allowed to search
+            Err(CallError::Refused { .. }) => Ok(Vec::new()),
+            found => found,
+        }
     }
 
     async fn option_choices(

@@ -26,7 +26,7 @@ pub(crate) struct Seen {
 
 impl Seen {
     fn could_be(&self, frozen: &Frozen, sent_at: Timestamp) -> bool {
-        self.at >= plus(sent_at, -BEFORE_S) && same(&self.text, &frozen.text)
+        self.at >= plus(sent_at, -BEFORE_S) && frozen.could_show_as(&self.text)
     }
 }
 
@@ -53,7 +53,7 @@ impl Evidence {
         let matching = posts.into_iter().filter(|post| post.could_be(frozen, sent_at));
         let is_twin = |_: &Remote, other: &str| {
             serde_json::from_str::<Frozen>(other)
-                .is_ok_and(|other| other.parent == frozen.parent && same(&other.text, &frozen.text))
+                .is_ok_and(|other| other.parent == frozen.parent && frozen.could_show_as(&other.text))
         };
         match claims.choose(matching.map(|post| post.remote).collect(), is_twin) {
             Lookup::Absent if is_published => {
@@ -66,14 +66,34 @@ impl Evidence {
     }
 }
 
+impl Frozen {
+    /// Whether a listed post's text could be this request's. Facebook puts a Page's current name in place of a mention, or nothing.
+    pub fn could_show_as(&self, shown: &str) -> bool {
+        let marked = ["message", "description"].iter().find_map(|field| self.body.get(field)?.as_str());
+        let marked = marked.filter(|marked| !self.text.contains(marked));
+        same(shown, &self.text) || marked.is_some_and(|marked| same_around_mentions(shown, marked))
+    }
+}
+
+fn same_around_mentions(shown: &str, marked: &str) -> bool {
+    let pieces: Vec<String> = crate::facebook::mentions::between(marked).into_iter().map(gist).collect();
+    let [first, middle @ .., last] = pieces.as_slice() else { return false };
+    let shown = gist(shown);
+    let inner = shown.strip_prefix(first.as_str()).and_then(|rest| rest.strip_suffix(last.as_str()));
+    inner.is_some_and(|inner| {
+        middle.iter().try_fold(inner, |rest, piece| Some(rest.split_once(piece.as_str())?.1)).is_some()
+    })
+}
+
+fn gist(text: &str) -> String {
+    let text = text.replace("&lt;", "").replace("&gt;", "").replace("&amp;", "");
+    let words = text.split_whitespace().filter(|word| !word.contains("://"));
+    words.flat_map(str::chars).filter(|c| c.is_alphanumeric()).collect()
+}
+
 /// Networks shorten links and change white space and escapes, so only the other letters and digits are compared. A text without any
 /// is compared whole.
 pub(crate) fn same(shown: &str, sent: &str) -> bool {
-    let gist = |text: &str| -> String {
-        let text = text.replace("&lt;", "").replace("&gt;", "").replace("&amp;", "");
-        let words = text.split_whitespace().filter(|word| !word.contains("://"));
-        words.flat_map(str::chars).filter(|c| c.is_alphanumeric()).collect()
-    };
     match gist(sent) {
         sent_gist if sent_gist.is_empty() => shown.trim() == sent.trim(),
         sent_gist => gist(shown) == sent_gist,

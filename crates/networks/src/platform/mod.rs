@@ -5,6 +5,7 @@
 mod adapter;
 mod client;
 pub(crate) mod data;
+mod edit;
 mod figures;
 mod identify;
 mod inbox;
@@ -27,6 +28,7 @@ use serde_json::Value;
 
 pub(crate) use self::adapter::Api;
 pub(crate) use self::client::{Class, Client, Problem, id_at, segment};
+pub(crate) use self::edit::Editing;
 pub(crate) use self::figures::{page, reading, shares};
 pub(crate) use self::inbox::{Messaging, Reading};
 pub(crate) use self::look_up::{Evidence, Seen, same};
@@ -35,6 +37,7 @@ pub(crate) use self::sign_in::{OAuth, Pkce};
 use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::credential::Secret;
 use crate::error::{CallError, ConnectError, PrepareError, RefreshError, TakeDownError};
+use crate::extras::Extra;
 use crate::inspection::Inspection;
 use crate::reader::{AccountReading, Ask, Page};
 use crate::server::Server;
@@ -85,6 +88,10 @@ pub(crate) trait Platform: fmt::Debug + Send + Sync + 'static {
     /// The URL of the account's profile picture, if it has one.
     async fn avatar_url(&self, api: &Client<'_>) -> Result<Option<String>, CallError>;
 
+    async fn post_image_url(&self, _api: &Client<'_>, _remote_id: &str) -> Result<Option<String>, CallError> {
+        Ok(None)
+    }
+
     /// Does all that publishes nothing.
     async fn prepare(
         &self,
@@ -98,6 +105,21 @@ pub(crate) trait Platform: fmt::Debug + Send + Sync + 'static {
 
     async fn look_up(&self, api: &Client<'_>, frozen: &Frozen) -> Result<Evidence, CallError>;
 
+    /// See [`Adapter::add_extra`](crate::Adapter::add_extra).
+    async fn add_extra(
+        &self,
+        _api: &Client<'_>,
+        _post: &Remote,
+        _extra: &Extra,
+        _help: &MediaHelp<'_>,
+    ) -> Result<(), CallError> {
+        Err(crate::inbox::not_offered())
+    }
+
+    fn editing(&self) -> Option<&dyn Editing> {
+        None
+    }
+
     fn messaging(&self) -> Option<&dyn Messaging> {
         None
     }
@@ -108,6 +130,11 @@ pub(crate) trait Platform: fmt::Debug + Send + Sync + 'static {
 
     async fn delete(&self, _api: &Client<'_>, _remote: &Remote) -> Result<(), TakeDownError> {
         Err(TakeDownError::NotOffered)
+    }
+
+    /// See [`Adapter::find_people`](crate::Adapter::find_people).
+    async fn people(&self, _api: &Client<'_>, _typed: &str) -> Result<Vec<crate::adapter::Person>, CallError> {
+        Ok(Vec::new())
     }
 
     /// The account's own values for a field of Compose.
@@ -187,6 +214,9 @@ pub(crate) struct Frozen {
     pub staged: String,
     /// How many files go with the request.
     pub files: usize,
+    /// What is left to do once the post is published.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub extras: Vec<Extra>,
     /// Set for a reply from the inbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub answers: Option<Box<crate::inbox::Target>>,
@@ -235,6 +265,15 @@ pub(crate) fn option<'a>(options: &'a Options, network: Network, key: &str) -> O
 
 pub(crate) fn flag(options: &Options, network: Network, key: &str) -> bool {
     option(options, network, key) == Some(Options::YES)
+}
+
+/// A flag for a field that is left out unless it is on.
+pub(crate) fn if_on(options: &Options, network: Network, key: &str) -> Option<bool> {
+    flag(options, network, key).then_some(true)
+}
+
+pub(crate) fn non_empty<T>(items: Vec<T>) -> Option<Vec<T>> {
+    Some(items).filter(|items| !items.is_empty())
 }
 
 /// An object without its null fields.

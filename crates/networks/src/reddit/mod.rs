@@ -1,5 +1,6 @@
 //! Reddit (reddit.com/dev/api). Refusals can come with status 200, and a post with media is accepted without an id.
 
+mod edit;
 mod inbox;
 mod submit;
 
@@ -65,6 +66,10 @@ fn seen(one: &Value) -> Option<Seen> {
 impl Platform for Reddit {
     fn network(&self) -> Network {
         NETWORK
+    }
+
+    fn editing(&self) -> Option<&dyn crate::platform::Editing> {
+        Some(self)
     }
 
     fn messaging(&self) -> Option<&dyn Messaging> {

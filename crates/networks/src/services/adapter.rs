@@ -66,9 +66,10 @@ impl ServiceAdapter {
         };
         let has_title = matches!(network, Network::Pinterest | Network::Reddit | Network::YouTube);
         let (title, text) = if has_title { first_line(input.text) } else { ("", input.text) };
+        let text = &api.provider.marked_up(network, text, input.mentions);
         let service_body =
             api.provider.prepare(&api, &NewPost { network, input, help, due_at, title, text, board }).await?;
-        serde_json::to_string(&Frozen { service_body, text: text.to_owned(), due_at })
+        serde_json::to_string(&Frozen { service_body, text: text.clone(), due_at })
             .map_err(|_| refuse("The text cannot be sent."))
     }
 

@@ -92,7 +92,7 @@ pub(super) async fn find(
 }
 
 /// Services shorten or remove links and change white space, so only the rest is compared.
-fn gist(text: &str) -> String {
+pub(super) fn gist(text: &str) -> String {
     let links = domain::text::x::urls(text);
     let is_kept = |(at, c): &(usize, char)| !c.is_whitespace() && !links.iter().any(|link| link.contains(at));
     text.char_indices().filter(is_kept).map(|(_, c)| c).collect()

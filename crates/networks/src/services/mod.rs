@@ -8,6 +8,7 @@ mod client;
 mod follow;
 mod postiz;
 mod quota;
+mod unpublished;
 
 use std::sync::Arc;
 
@@ -23,6 +24,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use self::client::Client;
+pub use self::unpublished::{Unpublished, UnpublishedPart};
 use crate::adapter::{Adapter, MediaHelp, PrepareInput, SignedIn};
 use crate::credential::{Credential, Secret};
 use crate::error::{CallError, PrepareError};
@@ -55,6 +57,11 @@ trait Provider: Sync {
     /// The ids and names of a Pinterest channel's boards.
     async fn boards(&self, api: &Client<'_>) -> Result<Vec<(String, String)>, CallError>;
 
+    /// The text to send, for a service that passes a network's markup on.
+    fn marked_up(&self, _network: Network, text: &str, _mentions: &[domain::mentions::Linked]) -> String {
+        text.to_owned()
+    }
+
     /// Uploads the files, and builds the body for [`Provider::create`].
     async fn prepare(&self, api: &Client<'_>, post: &NewPost<'_>) -> Result<Value, PrepareError>;
 
@@ -68,6 +75,9 @@ trait Provider: Sync {
     async fn post(&self, api: &Client<'_>, id: &str, since: Timestamp) -> Result<Option<ServicePost>, CallError> {
         Ok(self.posts(api, since).await?.into_iter().find(|post| post.id == id))
     }
+
+    /// The scheduled posts and drafts of all channels in the login's scope.
+    async fn unpublished(&self, api: &Client<'_>) -> Result<Vec<Unpublished>, CallError>;
 
     /// Removes a post from the service. A published one stays on the network.
     async fn delete(&self, api: &Client<'_>, id: &str) -> Result<(), CallError>;

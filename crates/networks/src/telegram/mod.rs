@@ -1,5 +1,6 @@
 //! Telegram channels and groups, through the Bot API (core.telegram.org/bots/api). The token is part of every URL.
 
+mod edit;
 mod inbox;
 
 use async_trait::async_trait;
@@ -96,6 +97,10 @@ fn single(file: &ImageFile) -> (&'static str, &'static str) {
 impl Platform for Telegram {
     fn network(&self) -> Network {
         NETWORK
+    }
+
+    fn editing(&self) -> Option<&dyn crate::platform::Editing> {
+        Some(self)
     }
 
     fn messaging(&self) -> Option<&dyn Messaging> {

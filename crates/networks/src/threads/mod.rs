@@ -1,6 +1,7 @@
 //! Threads (developers.facebook.com/docs/threads).
 
 mod inbox;
+mod quote;
 
 use async_trait::async_trait;
 use domain::account::Profile;
@@ -101,6 +102,13 @@ impl Platform for Threads {
         help: &MediaHelp<'_>,
     ) -> Result<Frozen, PrepareError> {
         let parent = input.reply.map(|reply| parent_id(reply.parent)).transpose()?;
+        let quoted = match input.options.quote(NETWORK).filter(|_| parent.is_none()) {
+            Some(quote) => Some(quote::id(api, quote).await?),
+            None => None,
+        };
+        let poll = input.options.poll(NETWORK).filter(|_| parent.is_none());
+        let poll: Option<Value> =
+            poll.map(|poll| ["option_a", "option_b", "option_c", "option_d"].into_iter().zip(poll.choices).collect());
         let (media_type, media) = match input.images {
             [] => ("TEXT", Map::new()),
             [file] => (kind(file), file_fields(file, 0, help)?),
@@ -119,7 +127,9 @@ impl Platform for Threads {
         let fields = json!({
             "media_type": media_type,
             "text": filled(input.text),
-            "link_attachment": input.card.map(|card| card.url),
+            "link_attachment": input.card.filter(|_| poll.is_none()).map(|card| card.url),
+            "poll_attachment": poll,
+            "quote_post_id": quoted,
             "reply_to_id": parent,
             "reply_control": option(input.options, NETWORK, "reply_control").filter(|_| parent.is_none()),
         });

@@ -18,7 +18,7 @@ use crate::error::{CallError, PrepareError};
 use crate::inspection::{AppMode, Inspection};
 use crate::platform::{
     Class, Client, Evidence, Frozen, OAuth, Pkce, Platform, Problem, Seen, chunk, data, flag, id_at, option, page,
-    profile, reading, refuse, remote, segment,
+    present, profile, reading, refuse, remote, segment,
 };
 use crate::reader::{AccountReading, Ask, Fields as _, Page, unexpected};
 use crate::wire;
@@ -91,7 +91,7 @@ async fn post_info(api: &Client<'_>, input: &PrepareInput<'_>, privacy: &str) ->
     if commercial == Some("paid") && privacy == "SELF_ONLY" {
         return Err(refuse("TikTok doesn't allow a paid partnership to be private."));
     }
-    Ok(json!({
+    Ok(present(json!({
         "title": input.text,
         "privacy_level": privacy,
         "disable_comment": off("comments", "comment_disabled"),
@@ -100,7 +100,8 @@ async fn post_info(api: &Client<'_>, input: &PrepareInput<'_>, privacy: &str) ->
         "brand_content_toggle": commercial == Some("paid"),
         "brand_organic_toggle": commercial == Some("own_brand"),
         "is_aigc": on("ai"),
-    }))
+        "video_cover_timestamp_ms": input.options.cover_ms(NETWORK),
+    })))
 }
 
 #[async_trait]
@@ -244,9 +245,8 @@ impl Platform for TikTok {
             return Ok(Page { has_gaps: true, ..Page::default() });
         }
         let fields = format!("id,create_time,video_description,{}", data::metric_names(NETWORK).join(","));
-        let body = crate::platform::present(
-            json!({ "max_count": 20, "cursor": ask.cursor.and_then(|cursor| cursor.parse::<i64>().ok()) }),
-        );
+        let body =
+            present(json!({ "max_count": 20, "cursor": ask.cursor.and_then(|cursor| cursor.parse::<i64>().ok()) }));
         let listed = api.json(api.post(&path("video/list")).query("fields", &fields).json(&body)).await?;
         let readings = listed.list("/data/videos").iter().map(|one| {
             let at = Timestamp::from_second(one.get("create_time")?.as_i64()?).ok()?;

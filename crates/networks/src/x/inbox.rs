@@ -306,7 +306,7 @@ impl Inbox for X {
         } else {
             let parent = platform::remote(&target.id, "");
             let reply = Some(Reply { root: &parent, parent: &parent });
-            let post = self.freeze(&credential.read()?, PrepareInput { reply, ..input }).await?;
+            let post = self.freeze(&credential.read()?, PrepareInput { reply, ..input }, None).await?;
             Frozen::new("/2/tweets", serde_json::from_str(&post).map_err(unsendable)?, "")
         };
         serde_json::to_string(&Frozen { answers: Some(Box::new(target.clone())), ..frozen }).map_err(unsendable)

@@ -182,6 +182,16 @@ impl X {
     }
 }
 
+/// Whether a post has this text, apart from the links that X shortens or adds and the mentions that it puts first.
+pub(super) fn has_text(post: &serde_json::Value, text: &str) -> bool {
+    Post::deserialize(post).is_ok_and(|post| {
+        let shown = post.note_post.unwrap_or(post.body).text;
+        let shown = shown.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+        let (words, sent) = (split(&shown).0, split(text).0);
+        words.strip_suffix(sent.as_slice()).is_some_and(|added| added.iter().all(|word| word.starts_with('@')))
+    })
+}
+
 fn compare(post: &Post, sent: &NewPost) -> Match {
     let keys = post.attachments.as_ref().and_then(|attached| attached.media_keys.as_deref()).unwrap_or_default();
     let ids = sent.media.as_ref().map(|media| media.media_ids.as_slice()).unwrap_or_default();

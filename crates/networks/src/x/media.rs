@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use domain::media::MediaType;
-use egress::{Multipart, Request};
+use egress::{Multipart, Request, Upload};
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::json;
@@ -12,6 +12,7 @@ use super::stored::Stored;
 use super::{Id, X, data};
 use crate::adapter::ImageFile;
 use crate::error::{CallError, Detail, PrepareError};
+use crate::extras::Captions;
 use crate::wire;
 
 /// Only one chunk is in memory at a time. X's samples use this size, and it has refused the documented 5 MB.
@@ -49,9 +50,10 @@ impl X {
         file: &ImageFile,
         now: Timestamp,
     ) -> Result<String, PrepareError> {
+        let content = (&file.bytes, file.kind.mime());
         let uploaded = match file.kind {
-            kind if kind.is_video() => self.upload_chunks(stored, file, "tweet_video", now).await?,
-            MediaType::Gif => self.upload_chunks(stored, file, "tweet_gif", now).await?,
+            kind if kind.is_video() => self.upload_chunks(stored, content, "tweet_video", now).await?,
+            MediaType::Gif => self.upload_chunks(stored, content, "tweet_gif", now).await?,
             kind => {
                 let form = Multipart::new().text("media_category", "tweet_image");
                 let form = form.file("media", format!("image.{}", kind.extension()), kind.mime(), file.bytes.clone());
@@ -71,22 +73,38 @@ impl X {
         Ok(id)
     }
 
+    pub(super) async fn add_captions(
+        &self,
+        stored: &Stored,
+        video: &str,
+        captions: Captions<'_>,
+        now: Timestamp,
+    ) -> Result<(), PrepareError> {
+        let file = Upload::from(captions.srt.to_owned());
+        let uploaded = self.upload_chunks(stored, (&file, "text/srt"), "subtitles", now).await?;
+        let (id, language) = (self.processed(stored, uploaded, now).await?, captions.language.to_uppercase());
+        let track = json!({ "id": id, "language_code": language, "display_name": language });
+        let body = json!({ "id": video, "media_category": "TweetVideo", "subtitles": track });
+        self.call(stored, Request::post(stored.api.at("/2/media/subtitles")).json(&body), now).await?;
+        Ok(())
+    }
+
     async fn upload_chunks(
         &self,
         stored: &Stored,
-        file: &ImageFile,
+        (bytes, mime): (&Upload, &str),
         category: &str,
         now: Timestamp,
     ) -> Result<Uploaded, PrepareError> {
         let at = |path: &str| Request::post(stored.api.at(&format!("/2/media/upload/{path}")));
-        let total = file.bytes.len();
+        let total = bytes.len();
         let size = CHUNK.max(total.div_ceil(CHUNKS_MAX));
-        let body = json!({ "media_type": file.kind.mime(), "total_bytes": total, "media_category": category });
+        let body = json!({ "media_type": mime, "total_bytes": total, "media_category": category });
         let Uploaded { id: Id(id), .. } = data(&self.call(stored, at("initialize").json(&body), now).await?)?;
         for (index, start) in (0..total).step_by(size).enumerate() {
             let unreadable =
                 |_| PrepareError::BreaksRules { sentence: "A file of this post cannot be read.".to_owned() };
-            let chunk = file.bytes.chunk(start, size).await.map_err(unreadable)?;
+            let chunk = bytes.chunk(start, size).await.map_err(unreadable)?;
             let form = Multipart::new().text("segment_index", index.to_string());
             let request =
                 at(&format!("{id}/append")).multipart(form.file("media", "chunk", "application/octet-stream", chunk));

@@ -1,6 +1,7 @@
 //! X, through API v2 and the user's own developer app. Shapes follow X's OpenAPI document, version 2.167.
 
 mod authorize;
+mod edit;
 mod inbox;
 mod judge;
 mod lookup;
@@ -19,9 +20,10 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use self::stored::Stored;
-use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, PrepareInput, SignedIn};
+use crate::adapter::{Adapter, Callback, Checked, MediaHelp, OAuthPending, OAuthStart, PrepareInput, SignedIn};
 use crate::credential::Credential;
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::extras::Captions;
 use crate::inspection::{AppMode, Inspection, Permissions};
 use crate::link::{LinkError, PostLink};
 
@@ -104,6 +106,10 @@ impl Adapter for X {
         Network::X
     }
 
+    fn editor(&self) -> Option<&dyn crate::editor::Editor> {
+        Some(self)
+    }
+
     fn inbox(&self) -> Option<&dyn crate::inbox::Inbox> {
         Some(self)
     }
@@ -159,7 +165,17 @@ impl Adapter for X {
     }
 
     async fn prepare(&self, credential: &Credential, input: PrepareInput<'_>) -> Result<String, PrepareError> {
-        self.freeze(&credential.read()?, input).await
+        self.prepare_with(credential, input, &MediaHelp::NONE).await
+    }
+
+    async fn prepare_with(
+        &self,
+        credential: &Credential,
+        input: PrepareInput<'_>,
+        help: &MediaHelp<'_>,
+    ) -> Result<String, PrepareError> {
+        let captions = Captions::of(Network::X, &input, help);
+        self.freeze(&credential.read()?, input, captions).await
     }
 
     async fn send(&self, credential: &Credential, request: &str, _key: &str, now: Timestamp) -> Outcome {

@@ -12,6 +12,8 @@ use super::stored::Stored;
 use super::{Id, WEB, X, data};
 use crate::adapter::PrepareInput;
 use crate::error::{CallError, Detail, PrepareError, TakeDownError};
+use crate::extras::Captions;
+use crate::platform::if_on;
 use crate::wire::{self, Verdict};
 
 /// The body of `POST /2/tweets`, as it is frozen, sent and later recognised.
@@ -27,6 +29,10 @@ pub(super) struct NewPost {
     pub poll: Option<Poll>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reply_settings: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paid_partnership: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub made_with_ai: Option<bool>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -57,7 +63,12 @@ fn id_of(remote: &Remote) -> Option<Id> {
 }
 
 impl X {
-    pub(super) async fn freeze(&self, stored: &Stored, input: PrepareInput<'_>) -> Result<String, PrepareError> {
+    pub(super) async fn freeze(
+        &self,
+        stored: &Stored,
+        input: PrepareInput<'_>,
+        captions: Option<Captions<'_>>,
+    ) -> Result<String, PrepareError> {
         let broken = |sentence: &str| PrepareError::BreaksRules { sentence: sentence.to_owned() };
         let mut post = NewPost { text: input.text.to_owned(), ..NewPost::default() };
         if let Some(reply) = input.reply {
@@ -67,6 +78,8 @@ impl X {
         } else {
             let option = |key| input.options.effective(Network::X, key);
             post.reply_settings = option("reply_settings").and_then(OptionValue::text).map(str::to_owned);
+            post.paid_partnership = if_on(input.options, Network::X, "paid_partnership");
+            post.made_with_ai = if_on(input.options, Network::X, "ai");
             let poll = option("poll").zip(input.options.minutes(Network::X, "poll_minutes"));
             post.poll = poll.map(|(choices, duration_minutes)| Poll {
                 options: choices.entries().into_iter().map(str::to_owned).collect(),
@@ -75,7 +88,11 @@ impl X {
         }
         let mut media_ids = Vec::new();
         for file in input.images {
-            media_ids.push(self.upload(stored, file, input.now).await?);
+            let id = self.upload(stored, file, input.now).await?;
+            if let Some(captions) = captions.filter(|_| file.kind.is_video()) {
+                self.add_captions(stored, &id, captions, input.now).await?;
+            }
+            media_ids.push(id);
         }
         post.media = (!media_ids.is_empty()).then_some(Media { media_ids });
         serde_json::to_string(&post).map_err(|_| broken("The text cannot be sent."))

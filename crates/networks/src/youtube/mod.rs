@@ -1,5 +1,7 @@
 //! YouTube, through the Data API. A video is uploaded as private; publishing only changes its visibility, which can be repeated.
 
+mod edit;
+mod extras;
 mod inbox;
 mod schedule;
 
@@ -14,9 +16,10 @@ use serde_json::{Value, json};
 
 use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
 use crate::error::{CallError, PrepareError, TakeDownError};
+use crate::extras::Extra;
 use crate::platform::{
     Class, Client, Evidence, Frozen, Messaging, OAuth, Pkce, Platform, Problem, Scheduler, Seen, chunk, data, flag,
-    id_at, option, page, parent_id, profile, reading, refuse, remote, segment,
+    id_at, option, page, parent_id, present, profile, reading, refuse, remote, segment,
 };
 use crate::reader::{self, AccountReading, Ask, Fields as _, Page, unexpected};
 use crate::wire;
@@ -74,10 +77,11 @@ async fn upload(
     help: &MediaHelp<'_>,
 ) -> Result<String, PrepareError> {
     let total = file.bytes.len();
+    let parts: Vec<&str> = resource.as_object().into_iter().flatten().map(|(part, _)| part.as_str()).collect();
     let start = api
         .post(&format!("/upload{}", path("videos")))
         .query("uploadType", "resumable")
-        .query("part", "snippet,status");
+        .query("part", &parts.join(","));
     let start =
         start.header("x-upload-content-length", total.to_string()).header("x-upload-content-type", file.kind.mime());
     let started = api.call(start.json(resource)).await?;
@@ -117,6 +121,10 @@ fn rejection(video: &Value) -> Option<String> {
 impl Platform for YouTube {
     fn network(&self) -> Network {
         NETWORK
+    }
+
+    fn editing(&self) -> Option<&dyn crate::platform::Editing> {
+        Some(self)
     }
 
     fn messaging(&self) -> Option<&dyn Messaging> {
@@ -173,10 +181,22 @@ impl Platform for YouTube {
             })
         };
         let (title, description) = first_line(input.text);
-        let resource = json!({ "snippet": { "title": title, "description": description, "categoryId": CATEGORY }, "status": status("private") });
+        let is_paid = flag(input.options, NETWORK, "paid_partnership");
+        let resource = present(json!({
+            "snippet": { "title": title, "description": description, "categoryId": CATEGORY },
+            "status": status("private"),
+            "paidProductPlacementDetails": is_paid.then(|| json!({ "hasPaidProductPlacement": true })),
+        }));
         let id = upload(api, file, &resource, help).await?;
+        // they are added while the video is private; what fails is tried again once it is published
+        let mut failed = Vec::new();
+        for extra in Extra::of_video(NETWORK, input, help) {
+            if extras::add(api, &id, &extra, help).await.is_err() {
+                failed.push(extra);
+            }
+        }
         let body = json!({ "id": id, "status": status(option(input.options, NETWORK, "privacy").unwrap_or("public")) });
-        Ok(Frozen { staged: id, ..Frozen::new(path("videos"), body, input.text) })
+        Ok(Frozen { staged: id, extras: failed, ..Frozen::new(path("videos"), body, input.text) })
     }
 
     async fn send(&self, api: &Client<'_>, frozen: &Frozen, _: &[ImageFile]) -> Outcome {
@@ -219,6 +239,16 @@ impl Platform for YouTube {
             }
             Some(_) => Lookup::Absent,
         }))
+    }
+
+    async fn add_extra(
+        &self,
+        api: &Client<'_>,
+        post: &Remote,
+        extra: &Extra,
+        help: &MediaHelp<'_>,
+    ) -> Result<(), CallError> {
+        extras::add(api, &post.id, extra, help).await
     }
 
     fn scheduler(&self) -> Option<&dyn Scheduler> {

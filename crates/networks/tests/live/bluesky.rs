@@ -30,7 +30,7 @@ async fn an_app_password_connects_the_account() {
         assert_eq!(signed_in.profile.remote_id, ada.did);
         assert_eq!(signed_in.profile.handle, ada.handle);
         assert_eq!(signed_in.profile.url, format!("https://bsky.app/profile/{}", ada.handle));
-        let told = domain::server::PdsLimits { upload_limit: Some(5 * 1024 * 1024), email_unverified: false };
+        let told = domain::server::PdsLimits { upload_limit: Some(5 * 1024 * 1024), ..Default::default() };
         assert_eq!(signed_in.profile.limits, Limits::Pds(told), "the default of a PDS");
         let checked = adapter.check(&stored(&signed_in.credential), now()).await.unwrap();
         assert_eq!(checked.profile, signed_in.profile);

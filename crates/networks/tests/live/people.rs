@@ -102,6 +102,7 @@ pub async fn answer(request: reqwest::RequestBuilder) -> Value {
 pub fn post<'a>(key: &'a str, text: &'a str) -> PrepareInput<'a> {
     PrepareInput {
         key,
+        mentions: &[],
         text,
         content_warning: "",
         options: domain::network::options::Options::NONE,

@@ -139,7 +139,7 @@ async fn bluesky_takes_a_video_within_the_servers_limit_and_the_accounts_quota()
         })
         .await;
         let (adapter, credential) = (hosted(&fake.url), bluesky_credential(&fake.url));
-        let told = PdsLimits { upload_limit: Some(52_428_800), email_unverified: true };
+        let told = PdsLimits { upload_limit: Some(52_428_800), email_unverified: true, post_scopes: false };
         assert_eq!(adapter.check(&credential, now()).await.unwrap().profile.limits, Limits::Pds(told));
         let films = [film("Loaves rise")];
         match (adapter.prepare(&credential, PrepareInput { images: &films, ..post(KEY, "Rye") }).await, refusal) {

@@ -1,6 +1,6 @@
 use domain::id::JobId;
 use sea_orm::entity::prelude::*;
-use sea_orm::{NotSet, QueryOrder, Set};
+use sea_orm::{DbBackend, NotSet, QueryOrder, QueryTrait, Set};
 
 use crate::error::StoreError;
 use crate::mutate::JobLogEntry;
@@ -30,21 +30,32 @@ mod row {
 /// Rows of one statement: far below the 32,766 values that SQLite binds.
 const ROWS: usize = 500;
 
+fn new_row(entry: &JobLogEntry) -> row::ActiveModel {
+    row::ActiveModel {
+        n: NotSet,
+        job: Set(entry.job.to_string()),
+        at: Set(micros(entry.at)),
+        step: Set(entry.step.clone()),
+        detail: Set(entry.detail.clone()),
+    }
+}
+
 pub(crate) async fn append(db: &impl ConnectionTrait, entries: &[JobLogEntry]) -> Result<(), StoreError> {
     for entries in entries.chunks(ROWS) {
-        let rows = entries.iter().map(|entry| row::ActiveModel {
-            n: NotSet,
-            job: Set(entry.job.to_string()),
-            at: Set(micros(entry.at)),
-            step: Set(entry.step.clone()),
-            detail: Set(entry.detail.clone()),
-        });
-        row::Entity::insert_many(rows).exec_without_returning(db).await?;
+        row::Entity::insert_many(entries.iter().map(new_row)).exec_without_returning(db).await?;
     }
     Ok(())
 }
 
 impl Store {
+    /// Logs something that changes no record.
+    ///
+    /// # Errors
+    /// Nothing was written.
+    pub async fn add_to_job_log(&self, entry: &JobLogEntry) -> Result<(), StoreError> {
+        self.execute(row::Entity::insert(new_row(entry)).build(DbBackend::Sqlite)).await.map(drop)
+    }
+
     /// What happened to a delivery, oldest first, in the order in which it was written whatever the clock said.
     ///
     /// # Errors

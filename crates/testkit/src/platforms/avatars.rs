@@ -37,6 +37,10 @@ pub(super) fn answer(network: Network, state: &State, request: &Request, path: &
             json!({ "picture": { "data": { "url": url } } })
         }
         (Network::Instagram, [_, "me"]) if fields == "profile_picture_url" => json!({ "profile_picture_url": url }),
+        (Network::Instagram, [_, id]) if fields.contains("thumbnail_url") => {
+            let video = format!("{}/cdn/reel.mp4", state.url);
+            json!({ "id": id, "media_type": "VIDEO", "media_url": video, "thumbnail_url": url })
+        }
         (Network::Threads, [_, "me"]) if fields == "threads_profile_picture_url" => {
             json!({ "threads_profile_picture_url": url })
         }

@@ -11,6 +11,8 @@ use crate::scripted::Request;
 
 /// Documented for this edge, but missing from the SDK's specification, which lists no file fields.
 const META_FILE_FIELDS: [&str; 1] = ["source"];
+/// Newer than the stored specification. [`super::meta_sdk`] checks it.
+const META_NEWER_FIELD: &str = "is_ai_generated";
 const INBOX_EDGES: [&str; 8] =
     ["comments", "likes", "tagged", "blocked", "conversations", "conversation", "mentions", "manage_reply"];
 /// PRAW sends these, in calls that weren't recorded.
@@ -102,7 +104,12 @@ fn youtube(spec: &Value, request: &Request) -> Result<(), String> {
     all_known(path, query(request).into_keys().collect(), |name| {
         method["parameters"].get(name).or(spec["parameters"].get(name)).is_some()
     })?;
-    fits_schema(spec, &method["request"], &request.json())
+    let body = super::attachments::related(request).map_or_else(|| request.json(), |(metadata, _)| metadata);
+    // a part that isn't named is ignored
+    all_known("`part`", names(&body), |name| {
+        name == "id" || request.parameter("part").split(',').any(|part| part == name)
+    })?;
+    fits_schema(spec, &method["request"], &body)
 }
 
 fn fits_schema(spec: &Value, reference: &Value, value: &Value) -> Result<(), String> {
@@ -125,6 +132,12 @@ fn graph_call(request: &Request) -> Option<(&str, &str, BTreeSet<String>)> {
 }
 
 fn meta(account: &Value, request: &Request) -> Option<Result<(), String>> {
+    let sent = names(&fields(request));
+    if request.path().split('/').count() == 3 && (sent.contains("message") || sent.contains("description")) {
+        let spec = read(if sent.contains("message") { "specs/meta/Post.json" } else { "specs/meta/AdVideo.json" })?;
+        let update = list(&spec["apis"]).iter().find(|api| api["name"] == "#update")?;
+        return Some(all_known("an edit", sent, |name| list(&update["params"]).iter().any(|one| one["name"] == name)));
+    }
     let (node, edge, sent) = graph_call(request)?;
     let is_page = list(&account["apis"]).iter().any(|api| api["endpoint"] == "feed");
     let spec = match (node, edge) {
@@ -137,8 +150,11 @@ fn meta(account: &Value, request: &Request) -> Option<Result<(), String>> {
     else {
         return Some(Err(format!("no {} {edge}", request.method)));
     };
-    let is_known =
-        |name: &str| META_FILE_FIELDS.contains(&name) || list(&api["params"]).iter().any(|known| known["name"] == name);
+    let is_known = |name: &str| {
+        META_FILE_FIELDS.contains(&name)
+            || name == META_NEWER_FIELD
+            || list(&api["params"]).iter().any(|known| known["name"] == name)
+    };
     Some(all_known(edge, sent, is_known))
 }
 

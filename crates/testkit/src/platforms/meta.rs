@@ -60,6 +60,9 @@ pub(super) fn graph(
             json!({ "data": [{ "quota_usage": state.quota_usage, "config": { "quota_total": 100, "quota_duration": 86_400 } }] })
         }
         ("GET", ["me", "businesses"]) if state.has_portfolio => json!({ "data": [{ "id": "40" }] }),
+        ("GET", ["pages", "search"]) if request.parameter("q") == "mill" => {
+            json!({ "data": [{ "id": "8", "name": "Mill" }] })
+        }
         ("GET", ["40", "owned_pages"]) => json!({ "data": [{ "id": "5", "name": "Bakery", "access_token": TOKEN }] }),
         ("GET", ["40", "client_pages"]) => {
             json!({ "data": [{ "id": "7", "name": "Mill", "access_token": TOKEN }, { "id": "8", "name": "No role" }] })
@@ -75,6 +78,10 @@ pub(super) fn graph(
         }
         ("GET", [_, "published_posts"]) => json!({ "data": state.list(false, |post| page_post(post, &asked)) }),
         ("GET", [id]) => show(state.posts.get(*id)?),
+        ("GET", [_, "threads"]) if asked == "id,permalink" => {
+            let linked = |post: &Post| json!({ "id": post.id, "permalink": format!("https://www.threads.com/@ada/post/C{}", post.id) });
+            json!({ "data": state.list(false, linked) })
+        }
         ("GET", [_, "media" | "threads"]) => json!({ "data": state.list(false, show) }),
         ("GET", [_, "comments" | "replies"]) => json!({ "data": state.list(true, show) }),
         ("GET", _) if state.retired_metric.is_some_and(|name| metrics.split(',').any(|asked| asked == name)) => {
@@ -100,7 +107,10 @@ pub(super) fn graph(
             json!({ "id": state.add(&words, text(&body["reply_to_id"]), body.clone(), false) })
         }
         ("POST", [_, "media_publish" | "threads_publish"]) => {
-            state.publish(text(&body["creation_id"])).then(|| json!({ "id": body["creation_id"] }))?
+            let issue = state.drops_tags.then_some("USER_TAGGING_FAILURE");
+            state
+                .publish(text(&body["creation_id"]))
+                .then(|| json!({ "id": body["creation_id"], "config_issue": issue }))?
         }
         ("POST", [_, "feed"]) => json!({ "id": state.add(&words, "", body.clone(), true) }),
         ("POST", [post, "comments"]) => json!({ "id": state.add(&words, post, body.clone(), true) }),

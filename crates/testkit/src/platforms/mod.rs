@@ -2,10 +2,13 @@
 //!
 //! They follow the networks' documentation as we read it. What judges the requests independently is in [`judges`].
 
+mod attachments;
 mod avatars;
 mod chats;
+mod edits;
 pub mod judges;
 mod meta;
+pub mod meta_sdk;
 mod pages;
 mod scheduler;
 mod videos;
@@ -84,6 +87,10 @@ pub struct State {
     pub refusals: Vec<(&'static str, Response)>,
     /// The account's profile picture. Set it after connecting.
     pub avatar: Option<Vec<u8>>,
+    /// Instagram: a post is published without its tags.
+    pub drops_tags: bool,
+    /// The covers, captions and documents that were accepted: each one's kind and content.
+    pub attachments: Vec<(&'static str, Vec<u8>)>,
     /// Set to serve the inbox's endpoints.
     pub mailbox: Option<crate::inboxes::Mailbox>,
     url: String,
@@ -310,6 +317,12 @@ fn answer(network: Network, state: &mut State, request: &Request) -> Response {
     if let Some(response) =
         state.mailbox.as_mut().and_then(|mailbox| crate::inboxes::answer(network, mailbox, request, route))
     {
+        return response;
+    }
+    if let Some(response) = attachments::answer(network, state, request, route) {
+        return response;
+    }
+    if let Some(response) = edits::answer(network, state, request, route) {
         return response;
     }
     let response = match network {

@@ -24,13 +24,21 @@ pub(super) fn linkedin(state: &mut State, request: &Request, route: Route<'_>) -
             json!({ "elements": [{ "role": "ADMINISTRATOR", "organization": PAGE }, { "role": "ANALYST", "organization": "urn:li:organization:6" }] })
         }
         ("GET", ["rest", "organizations", "5"]) => json!({ "localizedName": "Bakery", "vanityName": "bakery" }),
+        ("GET", ["rest", "organizations"]) if request.parameter("q") == "vanityName" => {
+            let found = (request.parameter("vanityName") == "old-mill")
+                .then(|| json!({ "id": 7, "localizedName": "Old Mill (UK)" }));
+            json!({ "elements": found.as_slice() })
+        }
         ("GET", ["rest", "networkSizes", PAGE]) => json!({ "firstDegreeSize": 120 }),
-        ("GET", ["rest", "images" | "videos", _]) => json!({ "status": "AVAILABLE" }),
+        ("GET", ["rest", "images" | "videos" | "documents", _]) => json!({ "status": "AVAILABLE" }),
         ("GET", ["rest", "posts"]) => {
-            json!({ "elements": state.list(false, |post| json!({ "id": urn(post), "commentary": post.text, "publishedAt": post.at.as_millisecond() })) })
+            json!({ "elements": state.list(false, |post| json!({ "id": urn(post), "commentary": post.text, "content": post.fields["content"], "publishedAt": post.at.as_millisecond() })) })
         }
         ("GET", ["rest", "organizationalEntityShareStatistics"]) => {
             json!({ "elements": state.list(false, |post| json!({ "share": urn(post), "totalShareStatistics": { "likeCount": 7, "impressionCount": 300 } })) })
+        }
+        ("POST", ["rest", "documents"]) => {
+            json!({ "value": { "uploadUrl": state.upload_url("document"), "document": format!("urn:li:document:{}", state.id()) } })
         }
         ("POST", ["rest", "images"]) => {
             json!({ "value": { "uploadUrl": state.upload_url("image"), "image": format!("urn:li:image:{}", state.id()) } })
@@ -38,7 +46,9 @@ pub(super) fn linkedin(state: &mut State, request: &Request, route: Route<'_>) -
         ("POST", ["rest", "videos"]) if action == "initializeUpload" => {
             state.video_bytes = body["initializeUploadRequest"]["fileSizeBytes"].as_u64()? as usize;
             let part = |first: usize| json!({ "uploadUrl": state.upload_url("part"), "firstByte": first, "lastByte": (first + PART).min(state.video_bytes) - 1 });
-            json!({ "value": { "video": "urn:li:video:1", "uploadToken": "", "uploadInstructions": (0..state.video_bytes).step_by(PART).map(part).collect::<Value>() } })
+            let captions =
+                (body["initializeUploadRequest"]["uploadCaptions"] == true).then(|| state.upload_url("captions"));
+            json!({ "value": { "video": "urn:li:video:1", "captionsUploadUrl": captions, "uploadToken": "", "uploadInstructions": (0..state.video_bytes).step_by(PART).map(part).collect::<Value>() } })
         }
         ("POST", ["rest", "videos"])
             if body["finalizeUploadRequest"]["uploadedPartIds"].as_array()?.len()

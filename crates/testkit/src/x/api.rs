@@ -35,13 +35,15 @@ pub(super) fn answer(state: &mut State, request: &Request) -> Response {
     }
     let answer = match route {
         ("GET", ["users", "me"]) => Some(data(
-            json!({ "id": USER_ID, "username": USERNAME, "name": "Harbour Bakery", "subscription_type": "None", "public_metrics": { "followers_count": state.followers } }),
+            json!({ "id": USER_ID, "username": USERNAME, "name": "Harbour Bakery", "subscription_type": if state.is_premium { "Premium" } else { "None" }, "public_metrics": { "followers_count": state.followers } }),
         )),
         ("GET", ["users", USER_ID, "tweets"]) => timeline(state, request),
         ("GET", ["users", USER_ID, "mentions"]) => Some(Response::new(
             200,
             json!({ "data": state.mentions, "meta": { "result_count": state.mentions.len() } }),
         )),
+        ("GET", ["tweets", id]) => super::edits::read(state, id),
+        ("POST", ["tweets"]) if request.json()["edit_options"].is_object() => super::edits::edit(state, request.json()),
         ("POST", ["tweets"]) => Some(create(state, request.json())),
         ("DELETE", ["tweets", id]) => {
             let before = state.posts.len();
@@ -86,6 +88,12 @@ fn media(state: &mut State, request: &Request, path: &[&str]) -> Option<Response
             let id = request.parameter("media_id");
             state.uploads.get_mut(&id)?.ready = true;
             data(json!({ "id": id, "processing_info": { "state": "succeeded", "progress_percent": 100 } }))
+        }
+        ("POST", ["subtitles"]) => {
+            let track = state.uploads.get(body["subtitles"]["id"].as_str()?);
+            let bytes = track.filter(|track| track.ready && track.category == "subtitles")?.bytes.clone();
+            state.uploads.get_mut(body["id"].as_str()?)?.captions = bytes;
+            data(json!({ "id": body["id"] }))
         }
         ("POST", ["metadata"]) => {
             state.uploads.get_mut(body["id"].as_str()?)?.alt =
@@ -134,7 +142,7 @@ fn create(state: &mut State, sent: Value) -> Response {
 }
 
 /// A post as a timeline shows it.
-fn shown(post: &Post) -> Value {
+pub(super) fn shown(post: &Post) -> Value {
     let mut urls = Vec::new();
     let mut shorten = |to: &str| {
         let short = format!("https://t.co/s{}", urls.len());

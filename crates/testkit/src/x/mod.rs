@@ -4,6 +4,7 @@
 //! official OpenAPI document. That document doesn't describe the OAuth endpoints.
 
 mod api;
+mod edits;
 mod oauth;
 
 use std::collections::BTreeMap;
@@ -32,6 +33,7 @@ pub struct Upload {
     pub category: String,
     pub bytes: Vec<u8>,
     pub chunks: usize,
+    pub captions: Vec<u8>,
     pub alt: Option<String>,
     total: usize,
     ready: bool,
@@ -57,6 +59,9 @@ pub struct State {
     pub replays: u32,
     /// Set to serve the inbox's endpoints.
     pub mailbox: Option<crate::inboxes::Mailbox>,
+    pub is_premium: bool,
+    /// The earlier versions of an edited post, by its latest id.
+    earlier: BTreeMap<String, Vec<Post>>,
     asked_scopes: String,
     callback: String,
     /// Authorization codes and their PKCE challenges.

@@ -111,6 +111,9 @@ fn Delivery(props: &DeliveryProps) -> Html {
         _ if job.remote_note == Some(RemoteNote::OldVersionPublished) => {
             Some(t.remote_scheduling.old_version_published().to_owned())
         }
+        _ if job.remote_note == Some(RemoteNote::Restored) && job.state == JobState::Unsure => {
+            Some(t.backup.maybe_sent().to_owned())
+        }
         _ if job.remote_note == Some(RemoteNote::Untraceable) && job.state == JobState::Unsure => {
             Some(t.remote_scheduling.untraceable().to_owned())
         }
@@ -163,6 +166,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
             if let Some(unconfirmed) = unconfirmed { <p class="sm">{ unconfirmed }</p> }
             if let Some(sentence) = sentence { <p class="sm">{ sentence }</p> }
             if let Some(words) = words.filter(|words| !words.is_empty()) { <p class="sm">{ t.delivery.server_says(words) }</p> }
+            if job.is_live() { <super::incomplete::Incomplete job={id} /> }
             if late { <p class="sm">{ t.delivery.late_why() }</p> }
             if let Some(at) = job.taken_down_at { <p class="sm">{ t.trash.taken_down_at(&clock.moment(at)) }</p> }
             <div class="row wrap">

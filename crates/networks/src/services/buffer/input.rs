@@ -4,6 +4,7 @@ use domain::network::Network;
 use serde_json::{Value, json};
 
 use crate::error::PrepareError;
+use crate::instagram::tags;
 use crate::platform::{filled, present, refuse};
 use crate::services::{NewPost, date_time};
 
@@ -14,13 +15,17 @@ pub(super) fn of(channel: &str, post: &NewPost<'_>) -> Result<Value, PrepareErro
     if post.help.public_urls.len() != post.input.images.len() {
         return Err(refuse("Buffer downloads files from a public URL, and this post's files have none."));
     }
-    let assets = post.input.images.iter().zip(&post.help.public_urls).map(|(file, url)| {
+    let assets = post.input.images.iter().zip(&post.help.public_urls).enumerate().map(|(at, (file, url))| {
         if file.kind.is_video() {
-            return json!({ "video": { "url": url } });
+            let metadata = post.input.options.cover_ms(post.network).map(|ms| json!({ "thumbnailOffset": ms }));
+            return json!({ "video": present(json!({ "url": url, "metadata": metadata })) });
         }
-        let metadata = filled(&file.alt).map(|alt| json!({ "altText": alt }));
+        let tags = tags::on_file(post.input, at, "handle").filter(|_| post.network == Network::Instagram);
+        let metadata = (tags.is_some() || filled(&file.alt).is_some())
+            .then(|| present(json!({ "altText": file.alt, "userTags": tags })));
         json!({ "image": present(json!({ "url": url, "metadata": metadata })) })
     });
+    let service = if post.network == Network::X { "twitter" } else { post.network.wire() };
     Ok(present(json!({
         "channelId": channel,
         "text": post.text,
@@ -28,7 +33,7 @@ pub(super) fn of(channel: &str, post: &NewPost<'_>) -> Result<Value, PrepareErro
         "schedulingType": "automatic",
         "mode": if post.due_at.is_some() { "customScheduled" } else { "shareNow" },
         "dueAt": post.due_at.map(date_time),
-        "metadata": metadata(post).map(|fields| json!({ post.network.wire(): present(fields) })),
+        "metadata": super::annotations::added_to(metadata(post), post).map(|fields| json!({ service: present(fields) })),
     })))
 }
 
@@ -42,8 +47,14 @@ fn metadata(post: &NewPost<'_>) -> Option<Value> {
                 _ if post.has_video() && post.input.images.len() == 1 => "reel",
                 _ => "post",
             };
-            json!({ "type": kind, "shouldShareToFeed": placement.is_none() })
+            json!({
+                "type": kind,
+                "shouldShareToFeed": placement.is_none(),
+                "geolocation": post.input.options.location(post.network).map(|id| json!({ "id": id })),
+                "isAiGenerated": post.flag("ai").then_some(true),
+            })
         }
+        Network::Facebook if post.flag("story") => json!({ "type": "story" }),
         Network::Facebook => {
             json!({ "type": if post.flag("reel") && post.has_video() { "reel" } else { "post" }, "linkAttachment": link })
         }
@@ -58,7 +69,7 @@ fn metadata(post: &NewPost<'_>) -> Option<Value> {
             "madeForKids": post.flag("made_for_kids"),
             "isAiGenerated": post.flag("synthetic"),
         }),
-        Network::TikTok if post.flag("ai") => json!({ "isAiGenerated": true }),
+        Network::TikTok | Network::X if post.flag("ai") => json!({ "isAiGenerated": true }),
         _ => return None,
     })
 }

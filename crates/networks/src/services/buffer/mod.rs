@@ -1,6 +1,8 @@
 //! Buffer's GraphQL API (developers.buffer.com). Most errors arrive with status 200.
 
+mod annotations;
 mod input;
+mod unpublished;
 
 use async_trait::async_trait;
 use domain::job::Outcome;
@@ -198,6 +200,10 @@ impl Provider for Buffer {
     async fn delete(&self, api: &Client<'_>, id: &str) -> Result<(), CallError> {
         let body = ask(api, DELETE, json!({ "id": id })).await?;
         id_at(&body, "/data/deletePost/id").map(drop).ok_or_else(|| unexpected("deleted post"))
+    }
+
+    async fn unpublished(&self, api: &Client<'_>) -> Result<Vec<super::Unpublished>, CallError> {
+        unpublished::read(api).await
     }
 
     async fn figures(&self, api: &Client<'_>, ask: Ask<'_>) -> Result<Page, CallError> {

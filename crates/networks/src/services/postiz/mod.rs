@@ -2,6 +2,7 @@
 
 mod content;
 mod settings;
+mod unpublished;
 
 use std::cmp::Reverse;
 
@@ -19,7 +20,7 @@ use crate::error::{CallError, PrepareError};
 use crate::platform::{Class, Problem, Seen, id_at, page, reading, remote, segment};
 use crate::reader::{Ask, Fields as _, Page, unexpected};
 use crate::server::Server;
-use crate::wire;
+use crate::{facebook, linkedin, mentions, wire};
 
 const HOSTED: &str = "api.postiz.com";
 /// The API's path on the back end itself, and behind the proxy of the standard container.
@@ -128,11 +129,23 @@ impl Provider for Postiz {
         Ok(body.list("/output").iter().map(|board| (string(board, "/id"), string(board, "/name"))).collect())
     }
 
+    /// Postiz escapes LinkedIn's markup except for mentions of companies, and none of Facebook's.
+    fn marked_up(&self, network: Network, text: &str, linked: &[domain::mentions::Linked]) -> String {
+        match network {
+            Network::LinkedIn if !linked.is_empty() || text.contains("](urn:li:organization") => {
+                mentions::marked_up(text, linked, mentions::without_markup, linkedin::mentions::link)
+            }
+            Network::Facebook => facebook::mentions::message(text, &[]),
+            _ => text.to_owned(),
+        }
+    }
+
     async fn prepare(&self, api: &Client<'_>, post: &NewPost<'_>) -> Result<Value, PrepareError> {
         // a video pin takes its cover as a second file
         let cover = post.help.poster.as_ref().filter(|_| post.network == Network::Pinterest && post.has_video());
+        let thumbnail = post.help.cover.as_ref().filter(|_| post.network == Network::YouTube);
         let mut files = Vec::new();
-        for file in post.input.images.iter().chain(cover) {
+        for file in post.input.images.iter().chain(cover).chain(thumbnail) {
             let name = format!("file.{}", file.kind.extension());
             let form = Multipart::new().file("file", name, file.kind.mime(), file.bytes.clone());
             let request = Request::post(url(api, "/upload")).multipart(form);
@@ -140,6 +153,7 @@ impl Provider for Postiz {
             let (id, path) = stored.text("/id").zip(stored.text("/path")).ok_or_else(|| unexpected("file"))?;
             files.push(json!({ "id": id, "path": path, "alt": file.alt }));
         }
+        let thumbnail = thumbnail.and_then(|_| files.pop());
         Ok(json!({
             "type": if post.due_at.is_some() { "schedule" } else { "now" },
             "date": date_time(post.input.created_at),
@@ -148,7 +162,7 @@ impl Provider for Postiz {
             "posts": [{
                 "integration": { "id": api.login.channel },
                 "value": [{ "content": content::encode(post.text), "image": files }],
-                "settings": settings::of(&api.login.kind, post),
+                "settings": settings::of(&api.login.kind, post, thumbnail.as_ref()),
             }],
         }))
     }
@@ -169,6 +183,10 @@ impl Provider for Postiz {
     /// The answer to a successful call is `{"error": true}`.
     async fn delete(&self, api: &Client<'_>, id: &str) -> Result<(), CallError> {
         api.json(Request::delete(url(api, &format!("/posts/{}", segment(id))))).await.map(drop)
+    }
+
+    async fn unpublished(&self, api: &Client<'_>) -> Result<Vec<super::Unpublished>, CallError> {
+        unpublished::read(api).await
     }
 
     async fn figures(&self, api: &Client<'_>, ask: Ask<'_>) -> Result<Page, CallError> {

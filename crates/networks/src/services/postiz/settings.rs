@@ -3,21 +3,37 @@
 use domain::network::Network;
 use serde_json::{Value, json};
 
-use crate::platform::{filled, present};
+use crate::platform::{filled, non_empty, present};
 use crate::services::NewPost;
 
-pub(super) fn of(kind: &str, post: &NewPost<'_>) -> Value {
+/// `thumbnail` is the uploaded cover of a YouTube video.
+pub(super) fn of(kind: &str, post: &NewPost<'_>, thumbnail: Option<&Value>) -> Value {
     present(match post.network {
-        Network::X => {
-            json!({ "__type": kind, "who_can_reply_post": post.option("reply_settings").unwrap_or("everyone") })
+        Network::X => json!({
+            "__type": kind,
+            "who_can_reply_post": post.option("reply_settings").unwrap_or("everyone"),
+            "made_with_ai": post.flag("ai").then_some(true),
+            "paid_partnership": post.flag("paid_partnership").then_some(true),
+        }),
+        Network::Instagram => {
+            let people = post.input.options.people(post.network, "collaborators");
+            json!({
+                "__type": kind,
+                "post_type": post.option("placement").unwrap_or("post"),
+                "collaborators": non_empty(people.iter().map(|name| json!({ "label": name })).collect()),
+            })
         }
-        Network::Instagram => json!({ "__type": kind, "post_type": post.option("placement").unwrap_or("post") }),
+        Network::LinkedIn if post.flag("document_from_images") => {
+            json!({ "__type": kind, "post_as_images_carousel": true, "carousel_name": post.option("document_title") })
+        }
+        Network::Facebook if post.flag("story") => json!({ "__type": kind, "post_type": "story" }),
         Network::Facebook => json!({ "__type": kind, "url": post.card_url() }),
         Network::YouTube => json!({
             "__type": kind,
             "title": post.title,
             "type": post.option("privacy").unwrap_or("public"),
             "selfDeclaredMadeForKids": post.option("made_for_kids"),
+            "thumbnail": thumbnail,
         }),
         Network::TikTok => json!({
             "__type": kind,
