@@ -189,8 +189,8 @@ fn update_original(set: View<'_>, applied: &Job) -> Decided {
         }
     }
     let mut post = touched(old, set.context().now);
-    post.draft.set_text_for(account, of.part, text);
     post.draft.add_mentions(&edit.draft.mentions);
+    post.draft.set_text_for(account, of.part, text);
     let mut jobs: Vec<Job> = jobs_of(set, old)?.into_iter().cloned().collect();
     let mut sends_the_same = true;
     for job in &mut jobs {

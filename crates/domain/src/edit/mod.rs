@@ -40,7 +40,7 @@ pub struct NewEdit {
     pub accounts: BTreeSet<AccountId>,
     pub part: u16,
     pub text: String,
-    /// Contacts that the post didn't mention before.
+    /// Contacts that the text names. The post's own copies take precedence.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mentions: Vec<Contact>,
     pub at: Timestamp,
@@ -111,10 +111,12 @@ impl Draft {
         }
     }
 
-    /// Adds those that it doesn't have by name.
+    /// Adds those that none of its texts names yet, so nothing that it says changes.
     pub fn add_mentions(&mut self, mentions: &[Contact]) {
         for mention in mentions {
-            if self.mentions.iter().all(|known| known.name != mention.name) {
+            if self.mentioned(std::slice::from_ref(mention)).is_empty()
+                && self.mentions.iter().all(|known| known.name != mention.name)
+            {
                 self.mentions.push(mention.clone());
             }
         }

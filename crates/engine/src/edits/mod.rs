@@ -59,13 +59,11 @@ impl Published {
     }
 }
 
-/// The contacts that a text names and that the post has no copy of.
-async fn new_mentions(engine: &Engine, draft: &Draft, text: &str) -> Result<Vec<Contact>, ApiError> {
+/// The contacts that a text names.
+async fn mentioned(engine: &Engine, text: &str) -> Result<Vec<Contact>, ApiError> {
     let contacts: Vec<Contact> = engine.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
     let typed = Draft { base: domain::post::Content::text(text), ..Draft::default() };
-    // what the published text had as plain text stays plain
-    let known = draft.mentioned(&contacts);
-    Ok(typed.mentioned(&contacts).into_iter().filter(|contact| !known.contains(contact)).cloned().collect())
+    Ok(typed.mentioned(&contacts).into_iter().cloned().collect())
 }
 
 /// A post's draft before its first applied edit, and after each.

@@ -9,7 +9,7 @@ use domain::post::{Draft, Target};
 use domain::schedule::Schedule;
 use domain::{Mutation, Reject};
 
-use super::{Published, new_mentions};
+use super::{Published, mentioned};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::publisher::take_down::take_down;
@@ -32,7 +32,7 @@ impl Handle<RepublishPost> for Call {
         let base = post.draft.text_for(account.id, command.part).and(post.draft.content_for(account.id)).cloned();
         let base = base.ok_or_else(|| refuse("This post has no such part. The first is 0."))?;
         let mut draft = Draft { base, targets: vec![Target { account: account.id, variant: None }], ..post.draft };
-        let mentions = new_mentions(engine, &draft, &command.text).await?;
+        let mentions = mentioned(engine, &command.text).await?;
         draft.add_mentions(&mentions);
         draft.set_text_for(account.id, command.part, &command.text);
         // derived, so that a repeated command can't publish a second copy

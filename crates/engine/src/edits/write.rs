@@ -9,7 +9,7 @@ use domain::id::AccountId;
 use domain::post::Post;
 use domain::{Key, Mutation, Record, Reject};
 
-use super::{Published, cancellation, new_mentions};
+use super::{Published, cancellation, mentioned};
 use crate::dispatch::{Call, Handle};
 use crate::engine::{Engine, Shared};
 use crate::publisher::remote_scheduling::server_supports;
@@ -34,7 +34,7 @@ impl Handle<EditPublishedPost> for Call {
                 after: command.revision.unwrap_or_else(|| revision(published.edits.last())),
                 accounts,
                 part: command.part,
-                mentions: new_mentions(engine, &published.post.draft, &command.text).await?,
+                mentions: mentioned(engine, &command.text).await?,
                 text: command.text,
                 at: engine.now(),
                 keys: engine.fresh_keys(1)?,
