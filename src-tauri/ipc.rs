@@ -105,6 +105,7 @@ fn repair(app: AppHandle, message: &InvokeMessage<Wry>, resolver: InvokeResolver
             crate::events::forward(&app, &host);
             // commands wait for the engine to start, but not for a repair
             app.state::<Shell>().happened.add(crate::events::everything_changed());
+            app.state::<Shell>().opened.notify_one();
             Ok(())
         }),
         Err(error) => resolver.reject(error),

@@ -12,6 +12,7 @@ mod events;
 mod instance;
 mod ipc;
 mod links;
+mod locked;
 mod navigation;
 mod notifications;
 mod program;

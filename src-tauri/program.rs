@@ -3,15 +3,16 @@
 use std::sync::Arc;
 
 use adapters::{computer_name, own_folder};
+use contract::vault::{RecoverVault, UnlockVault};
 use contract::{ApiError, Code};
 use engine::ports::{Place, Ports};
-use engine::{Host, Options, Repair};
+use engine::{Host, Launcher, Options, Repair};
 use serde::Deserialize;
 use serde_json::Value;
 use tokio::sync::watch;
 
 /// What a window may ask for when the profile did not open.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Remedy {
     /// Open it as it is: another program may have let go of it.
@@ -20,6 +21,10 @@ pub enum Remedy {
     RestoreBackup,
     /// Start with an empty profile; the damaged one stays beside it.
     SetAside,
+    /// Unlock an encrypted workspace.
+    Unlock(UnlockVault),
+    /// Unlock it with the recovery key.
+    Recover(RecoverVault),
 }
 
 /// The engine, shared by windows, tray and links. Starts once; commands that come earlier wait for it.
@@ -27,13 +32,21 @@ pub enum Remedy {
 pub struct Program {
     place: Place,
     ports: Ports,
+    launcher: Launcher,
     started: watch::Sender<Option<Result<Host, ApiError>>>,
     starting: tokio::sync::Mutex<()>,
 }
 
 impl Program {
     pub fn new(place: Place, ports: Ports) -> Arc<Self> {
-        Arc::new(Self { place, ports, started: watch::Sender::new(None), starting: tokio::sync::Mutex::new(()) })
+        let launcher = Launcher::new(&place, ports.clone());
+        Arc::new(Self {
+            place,
+            ports,
+            launcher,
+            started: watch::Sender::new(None),
+            starting: tokio::sync::Mutex::new(()),
+        })
     }
 
     /// Opens the profile and begins to publish.
@@ -52,7 +65,7 @@ impl Program {
             computer: computer_name(),
         };
         let started = match own_folder(&self.place.profile) {
-            Ok(()) => Host::start(options, self.ports.clone()).await,
+            Ok(()) => self.launcher.start(options).await,
             Err(error) => Err(no_folder(&error)),
         };
         if let Err(error) = &started {
@@ -72,6 +85,11 @@ impl Program {
             Ok(state) => state.clone().unwrap_or_else(|| Err(ended())),
             Err(_) => Err(ended()),
         }
+    }
+
+    /// Whether the workspace is encrypted and waits to be unlocked.
+    pub async fn is_locked(&self) -> bool {
+        self.host().await.is_err_and(|error| error.locked.is_some())
     }
 
     /// The engine if it runs at this moment.
@@ -99,13 +117,13 @@ impl Program {
         if self.host().await.is_ok() {
             return Err(ApiError::new(Code::BadRequest, "The workspace is open and doesn't need repair."));
         }
-        let repair = match remedy {
-            Remedy::Retry => None,
-            Remedy::RestoreBackup => Some(Repair::RestoreBackup),
-            Remedy::SetAside => Some(Repair::BeginAnew),
-        };
-        if let Some(how) = repair {
-            engine::repair(&self.place, &self.ports, how).await?;
+        match remedy {
+            // starting asks the keyring
+            Remedy::Retry | Remedy::Unlock(UnlockVault { passphrase: None }) => {}
+            Remedy::RestoreBackup => self.launcher.repair(Repair::RestoreBackup).await?,
+            Remedy::SetAside => self.launcher.repair(Repair::BeginAnew).await?,
+            Remedy::Unlock(command) => self.launcher.unlock(command).await?,
+            Remedy::Recover(command) => self.launcher.recover(command).await?,
         }
         self.start().await
     }

@@ -11,6 +11,9 @@ use crate::notifications::WindowNotifier;
 use crate::program::Program;
 use crate::tray::Tray;
 
+/// The last language, for the tray and notifications while the settings are locked.
+const LANGUAGE: &str = "language";
+
 /// What the parts of the shell share.
 pub struct Shell {
     pub program: Arc<Program>,
@@ -25,12 +28,15 @@ pub struct Shell {
     pub stays: Notify,
     /// The window has a page, in which a script can be run.
     pub page_begun: Notify,
+    /// A workspace that didn't open at the start is open now.
+    pub opened: Notify,
     language: Mutex<Language>,
     stopped: AtomicBool,
 }
 
 impl Shell {
     pub fn new(program: Arc<Program>, notifier: WindowNotifier, clock: Arc<dyn Clock>, folder: PathBuf) -> Self {
+        let language = std::fs::read_to_string(folder.join(LANGUAGE)).ok().and_then(|tag| Language::from_tag(&tag));
         Self {
             program,
             happened: Happened::default(),
@@ -40,7 +46,8 @@ impl Shell {
             tray: OnceLock::new(),
             stays: Notify::new(),
             page_begun: Notify::new(),
-            language: Mutex::default(),
+            opened: Notify::new(),
+            language: Mutex::new(language.unwrap_or_default()),
             stopped: AtomicBool::new(false),
         }
     }
@@ -54,7 +61,10 @@ impl Shell {
     }
 
     pub fn speak(&self, language: Language) {
-        *self.language.lock().unwrap_or_else(PoisonError::into_inner) = language;
+        let mut current = self.language.lock().unwrap_or_else(PoisonError::into_inner);
+        if std::mem::replace(&mut *current, language) != language {
+            let _ = std::fs::write(self.folder.join(LANGUAGE), language.code());
+        }
     }
 
     pub fn is_stopped(&self) -> bool {

@@ -111,6 +111,9 @@ fn set_up(
             if !arguments.hidden {
                 tauri::async_runtime::spawn(async move { ahead::answer(&starting).await });
             }
+        } else if program.is_locked().await {
+            tauri::async_runtime::spawn(crate::locked::warn(starting.clone(), arguments.hidden));
+            starting.state::<Shell>().opened.notified().await;
         }
         // only now somebody hears what a link leads to
         pending.follow(&program).await;

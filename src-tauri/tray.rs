@@ -101,7 +101,10 @@ pub fn refresh(app: &AppHandle) {
         let Some(tray) = shell.tray.get() else { return };
         // the icon is of the program and not of the profile that is shown
         let state = host.map(|host| (host.publishing(), host.vault()));
-        let look = Look::of(state, shell.texts().tray);
+        let mut look = Look::of(state, shell.texts().tray);
+        if shell.program.is_locked().await {
+            look.tooltip = shell.texts().tray.workspace_locked();
+        }
         if let Err(error) = tray.show(look, shell.texts().tray) {
             tracing::warn!(error.message = %error, "the tray icon does not show the state of publishing");
         }

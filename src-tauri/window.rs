@@ -123,6 +123,10 @@ pub fn close(window: &tauri::Window) {
         tracing::warn!(error.message = %error, "the window could not be hidden");
     }
     let shell = app.state::<Shell>();
+    if shell.program.running().is_none() {
+        tauri::async_runtime::spawn(crate::locked::warn(app.clone(), true));
+        return;
+    }
     let said = OpenOptions::new().write(true).create_new(true).open(shell.folder.join("said-it-keeps-running"));
     if said.is_ok() {
         let words = shell.texts().notices;

@@ -3,3 +3,5 @@ kept-title = Sendoff läuft weiter
 kept = Ihre Beiträge werden pünktlich veröffentlicht. Zum Beenden wählen Sie „Sendoff beenden“ in den Einstellungen.
 update-title = Sendoff { $version } ist verfügbar
 update = Sie können es in den Einstellungen unter Updates installieren.
+locked-title = Ihr Arbeitsbereich ist gesperrt
+locked = Geplante Beiträge gehen von diesem Computer erst hinaus, wenn Sie Sendoff öffnen und ihn entsperren.

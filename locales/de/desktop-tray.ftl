@@ -9,3 +9,4 @@ clock = Sendoff: Uhr verstellt; bis Sie die Zeit bestätigen, wird nichts veröf
 elsewhere = Sendoff: Dieses Profil wird von einem anderen Programm veröffentlicht
 sample = Sendoff: Beispielprofil, nichts wird veröffentlicht
 not-open = Sendoff: Das Profil ist nicht geöffnet
+workspace-locked = Sendoff: Arbeitsbereich gesperrt; bis Sie ihn entsperren, wird nichts veröffentlicht

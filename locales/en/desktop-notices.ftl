@@ -6,3 +6,5 @@ kept = Your posts will still go out on time. To stop, choose “Quit Sendoff” 
 # $version (String)
 update-title = Sendoff { $version } is available
 update = You can install it in Settings, under Updates.
+locked-title = Your workspace is locked
+locked = Scheduled posts can’t go out from this computer until you open Sendoff and unlock it.

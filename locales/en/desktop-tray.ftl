@@ -11,3 +11,4 @@ clock = Sendoff: the clock may be wrong; nothing is published until you confirm 
 elsewhere = Sendoff: another instance is publishing this workspace
 sample = Sendoff: sample workspace, nothing is published
 not-open = Sendoff: the workspace is not open
+workspace-locked = Sendoff: the workspace is locked; nothing is published until you unlock it

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::compare::differences;
+use crate::compare::{differences, differences_by};
 use crate::release;
 
 #[test]
@@ -25,5 +25,42 @@ fn the_vault_opens_by_passphrase_and_by_recovery_key() {
         assert_eq!(state("another passphrase"), "open");
         let file = release.json("profile/vault.json").to_string();
         assert!(file.contains(r#""memory_kib":65536"#) && file.contains(r#""passes":3"#), "{file}");
+    }
+}
+
+/// Encrypts a profile under a passphrase that is quick to check.
+fn encrypt(release: &release::Release, profile: &str, passphrase: &str) {
+    let request = json!({ "protection": { "protection": "passphrase", "passphrase": passphrase } }).to_string();
+    let mut protect = release.sendoff(profile, Some(passphrase));
+    release::output(protect.env("SENDOFF_TEST_CHEAP_VAULT", "1").args(["call", "protect_vault", &request])).unwrap();
+    assert_eq!(release.call(profile, Some(passphrase), "encrypt_workspace", &json!({}))["state"], "encrypted");
+    let mut grep = std::process::Command::new("grep");
+    let found = grep.args(["-rlaE", "SQLite format 3|CREATE TABLE"]).arg(release.path(profile)).output().unwrap();
+    assert_eq!(found.status.code(), Some(1), "{found:?}");
+}
+
+#[test]
+fn the_encrypted_profile_gives_the_recorded_replies() {
+    for release in release::all() {
+        let passphrase = release.fact("/passphrase");
+        encrypt(&release, "profile", passphrase);
+        let mut wrong = differences_by(&release, "profile-answers.json", |one| {
+            release.try_call("profile", Some(passphrase), one["command"].as_str().unwrap(), &one["request"])
+        });
+        // recorded with the vault locked
+        wrong.retain(|line| !line.contains("needs_passphrase"));
+        assert!(wrong.is_empty(), "since {}:\n{}", release.name, wrong.join("\n"));
+    }
+}
+
+#[test]
+fn an_encrypted_organisation_keeps_its_unsent_changes() {
+    for release in release::all() {
+        let passphrase = release.fact("/member/passphrase");
+        let waiting = |passphrase| release.call("member", passphrase, "get_team", &json!({}))["waiting"].take();
+        let before = waiting(None);
+        assert!(!before.as_array().unwrap().is_empty());
+        encrypt(&release, "member", passphrase);
+        assert_eq!(waiting(Some(passphrase)), before);
     }
 }

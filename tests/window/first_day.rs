@@ -72,7 +72,7 @@ fn files_with(folder: &Path, text: &str) -> String {
     String::from_utf8_lossy(&found.stdout).into_owned()
 }
 
-/// Chooses the language and appearance, and starts without a vault.
+/// Chooses the language and appearance, and starts.
 fn welcome(window: &Window) {
     window.see("Welcome to Sendoff");
     choose(window, "Deutsch");
@@ -85,10 +85,12 @@ fn welcome(window: &Window) {
     });
     window.button("Start writing").click();
     window.field("Text of part 1");
-    assert_eq!(window.call("get_program", &json!({}))["vault"], "missing");
+    until("the workspace is encrypted", crate::desk::PATIENCE, || {
+        (window.call("get_encryption", &json!({}))["state"] == "encrypted").then_some(())
+    });
 }
 
-/// The first sign-in created the vault in the keyring without a question. Follows the reminder, and returns the key.
+/// The welcome created the vault in the keyring without a question. Follows the reminder, and returns the key.
 fn save_the_recovery_key(window: &Window) -> String {
     let program = window.call("get_program", &json!({}));
     assert_eq!((&program["vault"], &program["passphrase"]), (&json!("unconfirmed"), &json!(false)));

@@ -20,6 +20,11 @@ fn an_open_vault_takes_a_passphrase_and_another_recovery_key() {
     window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
     window.call("finish_welcome", &json!({}));
 
+    window.see("Set up encryption");
+    window.shot("encryption-offer");
+    window.button("No thanks").click();
+    window.find("//body[not(.//a[.='Set up encryption'])]");
+
     go(&window, "Settings");
     window.find("//a[.='Passphrase and recovery key']").click();
     window.find("//summary[.='Change passphrase or keyring']").click();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use contract::program::{GetProgram, Program};
+use contract::program::{GetProgram, Program, Settings};
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use jiff::{SignedDuration, Timestamp};
@@ -12,11 +12,11 @@ use yew_router::prelude::*;
 use crate::backend::use_query;
 use crate::frame::Shell;
 use crate::frame::context::Clock;
-use crate::i18n::{Texts, group_digits_for, texts, use_loaded};
+use crate::i18n::{Texts, group_digits_for, last_used, texts, use_loaded};
 use crate::later::{Later, Part};
 use crate::platform;
 use crate::screens::start_error::StartErrorProps;
-use crate::state::{time, time_format};
+use crate::state::{time, time_format, unsent};
 
 /// How often times such as "in 3 min" are written anew, in milliseconds.
 const TICK_MS: u32 = 20_000;
@@ -34,7 +34,14 @@ pub fn App() -> Html {
 #[component]
 fn Gate() -> Html {
     let program = use_query(GetProgram {});
-    let settings = program.data.as_ref().map(|program| program.settings.clone()).unwrap_or_default();
+    // the settings of a locked workspace can't be read
+    let fallback = || Settings { language: last_used(), ..Settings::default() };
+    let settings = program.data.as_ref().map_or_else(fallback, |program| program.settings.clone());
+    use_effect_with(program.data.as_ref().is_some_and(|program| program.encrypted), |encrypted| {
+        if *encrypted {
+            unsent::stop_storing();
+        }
+    });
     let answered = program.data.is_some() || program.error.is_some();
     let loaded = use_loaded(answered.then_some(settings.language));
     let t = loaded.unwrap_or_else(|| texts(settings.language));

@@ -111,6 +111,9 @@ struct BenchArgs {
     /// The server for teams, on SQLite and on PostgreSQL
     #[arg(long, conflicts_with_all = ["dev", "growth", "approvals", "team"])]
     server: bool,
+    /// An encrypted workspace against a plain one, with 100,000 posts
+    #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server"])]
+    encryption: bool,
 }
 
 #[derive(Debug, Args)]
@@ -152,7 +155,12 @@ fn main() -> ExitCode {
         Command::Texts(args) => texts::run(&args),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {
-            let parts = [(args.growth, "growth"), (args.approvals, "approvals"), (args.team, "team")];
+            let parts = [
+                (args.growth, "growth"),
+                (args.approvals, "approvals"),
+                (args.team, "team"),
+                (args.encryption, "encryption"),
+            ];
             let part = parts.into_iter().find_map(|(wanted, name)| wanted.then_some(name));
             bench::run(args.dev, part)
         }

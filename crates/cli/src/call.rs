@@ -1,6 +1,7 @@
 use std::io::Read;
 
 use contract::accounts::StartConnect;
+use contract::edits::{EditPublishedPost, RepublishPost};
 use contract::library::ReadMedia;
 use contract::posts::PublishNow;
 use contract::program::OpenSample;
@@ -8,6 +9,7 @@ use contract::publishing::DecideJob;
 use contract::remote_scheduling::SyncRemoteSchedule;
 use contract::replies::{DecideReply, ReplyToConversation};
 use contract::teams::{GetTeams, OpenTeam, StartTeamSignIn};
+use contract::vault::{CreateVault, RecoverVault, UnlockVault};
 use contract::videos::BeginVideo;
 use contract::{Access, ApiError, Command, TABLE, Tag};
 use engine::ports::Place;
@@ -20,7 +22,7 @@ use crate::{publish, session, sign_in, unlock};
 /// Bytes of a request: an image of 30 MB as Base64, and more than enough for anything else.
 const LARGEST: u64 = 64 * 1024 * 1024;
 /// The number of a caller without a window.
-const CALLER: u64 = 0;
+pub const CALLER: u64 = 0;
 
 /// Runs one command.
 pub async fn run(place: Place, ask: bool, command: &str, request: Option<&str>) -> Outcome {
@@ -31,8 +33,9 @@ pub async fn run(place: Place, ask: bool, command: &str, request: Option<&str>) 
     };
     // these are the way out of a workspace that does not open
     let opened = match row.name {
-        GetTeams::NAME | OpenTeam::NAME => session::open_any(place, false).await,
-        _ => session::open(place, false).await,
+        GetTeams::NAME | OpenTeam::NAME => session::open_any(place, ask).await,
+        UnlockVault::NAME | RecoverVault::NAME => return unlock::call(place, row.name, body).await,
+        _ => session::open(place, ask).await,
     };
     let host = match opened {
         Ok(host) => host,
@@ -55,8 +58,7 @@ fn may_change_schedule(access: Access) -> bool {
 }
 
 async fn answer(host: &Host, ask: bool, name: &str, body: Value) -> Result<String, ApiError> {
-    // these open the vault themselves
-    if !["unlock_vault", "recover_vault", "create_vault"].contains(&name) {
+    if name != CreateVault::NAME {
         unlock::vault(host, ask).await?;
     }
     match name {
@@ -65,6 +67,8 @@ async fn answer(host: &Host, ask: bool, name: &str, body: Value) -> Result<Strin
         PublishNow::NAME => publish::call_publish_now(host, read_request(body)?).await,
         DecideJob::NAME => publish::call_decide_job(host, read_request(body)?).await,
         ReplyToConversation::NAME => crate::reply::call_reply(host, read_request(body)?).await,
+        EditPublishedPost::NAME => crate::edit::call_edit(host, read_request(body)?).await,
+        RepublishPost::NAME => crate::edit::call_republish(host, read_request(body)?).await,
         DecideReply::NAME => crate::reply::call_decide(host, read_request(body)?).await,
         _ => host.call(name, body, CALLER).await,
     }

@@ -87,7 +87,7 @@ pub async fn run(place: Place, ask_passphrase: bool, import: Import) -> Outcome 
         Ok(bytes) => bytes,
         Err(error) => return Outcome::Usage(format!("Couldn't read {}: {error}", import.file.display())),
     };
-    let host = match session::open(place, false).await {
+    let host = match session::open(place, ask_passphrase).await {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };

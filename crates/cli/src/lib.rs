@@ -5,6 +5,7 @@ mod call;
 mod completions;
 mod demo;
 mod describe;
+mod edit;
 mod import;
 mod mcp;
 mod media;
@@ -49,7 +50,7 @@ async fn run(arguments: Arguments) -> Outcome {
     };
     match task {
         Task::Post(arguments) => post::run(place, ask_passphrase, arguments).await,
-        Task::Media(task) => media::run(place, task).await,
+        Task::Media(task) => media::run(place, ask_passphrase, task).await,
         Task::Verify(arguments) => verify::run(place, ask_passphrase, arguments).await,
         Task::Commands => call::list(),
         Task::Describe { command } => describe::run(&command),

@@ -27,7 +27,7 @@ pub enum Task {
     /// Add images and videos to the library
     ///
     /// Accepts JPEG, PNG, WebP, GIF, HEIC and AVIF up to 30 MB, and MP4, QuickTime, WebM and Matroska up to 1 GB. If one file is
-    /// refused, none is added.
+    /// refused, none is added. PDF, SRT and WebVTT files can be added for the options `document` and `captions`.
     Add {
         /// The files to add
         #[arg(value_name = "FILE", required = true)]
@@ -44,12 +44,12 @@ pub enum Task {
     },
 }
 
-pub async fn run(place: Place, task: Task) -> Outcome {
+pub async fn run(place: Place, ask: bool, task: Task) -> Outcome {
     let Task::Add { files, alt, folder, keep_metadata } = task;
     if alt.len() > files.len() {
         return Outcome::Usage("There are more --alt texts than files.".to_owned());
     }
-    let host = match session::open(place, false).await {
+    let host = match session::open(place, ask).await {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };

@@ -59,7 +59,7 @@ pub async fn run(place: Place, ask: bool, mut arguments: Arguments) -> Outcome {
             Err(error) => return Outcome::Usage(format!("The text couldn't be read from standard input: {error}")),
         }
     }
-    let host = match session::open(place, false).await {
+    let host = match session::open(place, ask).await {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };

@@ -34,14 +34,14 @@ pub async fn call_decide(host: &Host, request: DecideReply) -> Result<String, Ap
     Ok(Value::Null.to_string())
 }
 
-async fn send(host: &Host, reply: PostId) -> Result<(), ApiError> {
+pub async fn send(host: &Host, reply: PostId) -> Result<(), ApiError> {
     let program = host.run(GetProgram {}).await?;
     if program.publishing == Publishing::Sample {
-        warn("Replies in the sample are never sent.");
+        warn("Replies and edits in the sample are never sent.");
     } else if program.publishing == Publishing::NotRunning
         && !matches!(program.vault, VaultState::Open | VaultState::Unconfirmed)
     {
-        warn("The reply is queued, because the vault is locked. It goes out when the app or `sendoff serve` runs.");
+        warn("It is queued, because the vault is locked. It goes out when the app or `sendoff serve` runs.");
     } else if program.publishing != Publishing::Elsewhere
         && let Some(warning) = publish::attempt(host, reply).await?.warning
     {

@@ -1,11 +1,13 @@
 use std::collections::BTreeMap;
 use std::io::Write;
+use std::time::Duration;
 
 use contract::program::GetProgram;
+use contract::vault::VaultState;
 use contract::{ApiError, Changed, Event, Origin, Tag};
 use domain::id::OrganisationId;
-use engine::Host;
 use engine::ports::Place;
+use engine::{Host, Options};
 use serde_json::json;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
@@ -13,22 +15,50 @@ use tokio::sync::broadcast::error::RecvError;
 use crate::outcome::{Outcome, warn};
 use crate::{session, unlock};
 
+const KEYRING_RETRY: Duration = Duration::from_secs(30);
+
 /// Publishes until the process is asked to end.
 pub async fn run(place: Place, ask: bool) -> Outcome {
     let profile = place.profile.display().to_string();
+    let mut ended = std::pin::pin!(async {
+        tokio::select! {
+            () = asked_to_end() => {}
+            () = stdin_closed(), if std::env::var_os("SENDOFF_EXIT_WITH_STDIN").is_some() => {}
+        }
+    });
     // an organisation that does not open is reported and retried, and must not stop the others from publishing
-    let host = match session::open_any(place, true).await {
+    let host = match open(place, ask, &mut ended).await {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };
     let events = host.events();
     let served = tokio::select! {
         served = serve(&host, events, &profile, ask) => served,
-        () = asked_to_end() => Outcome::Done,
-        () = stdin_closed(), if std::env::var_os("SENDOFF_EXIT_WITH_STDIN").is_some() => Outcome::Done,
+        () = ended => Outcome::Done,
     };
     host.shutdown().await;
     served
+}
+
+/// Waits for the keyring of an encrypted workspace: a service often starts before the user has signed in.
+async fn open(place: Place, ask: bool, mut ended: impl Future<Output = ()> + Unpin) -> Result<Host, ApiError> {
+    let (launcher, options) = session::prepare(place)?;
+    let (options, mut reported) = (Options { publish: true, ..options }, None);
+    loop {
+        let error = match unlock::workspace(&launcher, &options, ask).await {
+            Err(error) if matches!(error.locked, Some(VaultState::KeyringLocked | VaultState::KeyringUnavailable)) => {
+                error
+            }
+            opened => return opened,
+        };
+        if std::mem::replace(&mut reported, error.locked) != error.locked {
+            say(&json!({ "event": "locked", "error": error }));
+            warn(&error.message);
+        }
+        if tokio::time::timeout(KEYRING_RETRY, &mut ended).await.is_ok() {
+            return Err(error);
+        }
+    }
 }
 
 async fn serve(host: &Host, mut events: Receiver<Event>, profile: &str, ask: bool) -> Outcome {

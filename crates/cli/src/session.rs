@@ -1,7 +1,9 @@
 use adapters::SystemNotifier;
 use contract::{ApiError, Code};
 use engine::ports::{Place, Ports};
-use engine::{Host, Options};
+use engine::{Host, Launcher, Options};
+
+use crate::unlock;
 
 /// The ports of this machine, with a log in the profile.
 ///
@@ -18,12 +20,12 @@ pub fn ports(place: &Place) -> Result<Ports, ApiError> {
     })
 }
 
-/// Opens the profile in the workspace that the user chose last.
+/// Opens the profile in the workspace that the user chose last. `ask` allows a prompt for an encrypted one's passphrase.
 ///
 /// # Errors
 /// The profile or that workspace does not open.
-pub async fn open(place: Place, publish: bool) -> Result<Host, ApiError> {
-    let host = open_any(place, publish).await?;
+pub async fn open(place: Place, ask: bool) -> Result<Host, ApiError> {
+    let host = open_any(place, ask).await?;
     if let Err(mut error) = host.require_chosen_workspace() {
         host.shutdown().await;
         error.message.push_str(
@@ -38,11 +40,20 @@ pub async fn open(place: Place, publish: bool) -> Result<Host, ApiError> {
 ///
 /// # Errors
 /// The profile does not open.
-pub async fn open_any(place: Place, publish: bool) -> Result<Host, ApiError> {
-    let ports = ports(&place)?;
+pub async fn open_any(place: Place, ask: bool) -> Result<Host, ApiError> {
+    let (launcher, options) = prepare(place)?;
+    unlock::workspace(&launcher, &options, ask).await
+}
+
+/// What it takes to open the profile for a single task.
+///
+/// # Errors
+/// TLS cannot be set up, or the folder cannot be created.
+pub fn prepare(place: Place) -> Result<(Launcher, Options), ApiError> {
+    let launcher = Launcher::new(&place, ports(&place)?);
     adapters::own_folder(&place.profile).map_err(|error| {
         ApiError::new(Code::Storage, "The profile's folder couldn't be created.").with_detail(error.to_string())
     })?;
     let (version, computer) = (env!("CARGO_PKG_VERSION"), adapters::computer_name());
-    Host::start(Options { place, publish, version, computer }, ports).await
+    Ok((launcher, Options { place, publish: false, version, computer }))
 }

@@ -134,6 +134,14 @@ pub enum BadFile {
     LargeAnimation,
     #[error("Videos and animations cannot be cropped or converted to an image. Choose a still image.")]
     Moves,
+    #[error("This PDF is damaged or incomplete. Export it again, then add the new file.")]
+    DamagedPdf,
+    #[error("This PDF needs a password. Add a copy without one.")]
+    LockedPdf,
+    #[error("This PDF has more than 300 pages. Add a shorter one.")]
+    LongPdf,
+    #[error("These captions cannot be read. Add an SRT or WebVTT file of up to 1 MB, and check its times.")]
+    Captions,
 }
 
 /// The error reply of every command.
@@ -157,6 +165,12 @@ pub struct ApiError {
     /// Why pairing with an always-on machine, or moving there, failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub machine: Option<crate::machine::MachineProblem>,
+    /// Why a backup or a restore failed. The message is then in the user's language.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backup: Option<crate::backup::BackupProblem>,
+    /// Why an encrypted workspace is locked, when that is why it didn't open.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub locked: Option<crate::vault::VaultState>,
     /// What is wrong with what was typed or chosen, where that is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub input: Option<Box<BadInput>>,
@@ -179,6 +193,8 @@ impl ApiError {
             file: None,
             model: None,
             machine: None,
+            locked: None,
+            backup: None,
             input: None,
             detail: None,
             path: None,

@@ -149,6 +149,9 @@ pub struct Program {
     pub vault: VaultState,
     /// The vault asks for a passphrase at each start.
     pub passphrase: bool,
+    /// The workspace is encrypted, or being converted, and opens only with the vault.
+    #[serde(default)]
+    pub encrypted: bool,
     pub publishing: Publishing,
     pub now: Timestamp,
     /// The folder of this profile is no safe place for a database.
@@ -234,7 +237,11 @@ impl From<ChangeSettings> for SettingsRequest {
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct FinishWelcome {}
+pub struct FinishWelcome {
+    /// Encrypts the workspace if it is new and the system has a keyring. The window sets this.
+    #[serde(default)]
+    pub encrypt: bool,
+}
 
 /// Opens the sample profile beside the own one, making it first if need be.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]

@@ -91,6 +91,10 @@ impl Done {
 pub(crate) struct Engine {
     pub store: Store,
     pub vault: Arc<Vault>,
+    /// Reads and writes media and other content. Organisations share the personal workspace's.
+    pub files: encryption::Files,
+    /// Only that of the personal workspace is used.
+    pub encryption: Mutex<contract::at_rest::Encryption>,
     pub ports: Ports,
     pub folder: PathBuf,
     pub sample: bool,
@@ -122,6 +126,7 @@ pub(crate) struct Engine {
     /// Only that of the own profile is used.
     pub ai: crate::ai::State,
     pub facts: crate::facts::State,
+    pub backup: crate::backup::State,
     /// The first idempotency key, in microseconds, that this process did not use yet.
     next_key: Mutex<u64>,
     /// The newest entry of the log that this process wrote or has announced.
@@ -132,7 +137,7 @@ impl Engine {
     #[expect(clippy::too_many_arguments, reason = "the one place where a profile is put together")]
     pub(crate) fn new(
         store: Store,
-        vault: Vault,
+        vault: Arc<Vault>,
         ports: Ports,
         folder: PathBuf,
         sample: bool,
@@ -143,7 +148,9 @@ impl Engine {
     ) -> Self {
         Self {
             store,
-            vault: Arc::new(vault),
+            vault,
+            files: encryption::Files::default(),
+            encryption: Mutex::default(),
             ports,
             folder,
             sample,
@@ -171,6 +178,7 @@ impl Engine {
             transfers: Transfers::default(),
             ai: crate::ai::State::default(),
             facts: crate::facts::State::default(),
+            backup: crate::backup::State::default(),
             next_key: Mutex::new(0),
             last_seen: AtomicU64::new(0),
         }
@@ -182,6 +190,8 @@ impl Engine {
         Self {
             store,
             vault: Arc::clone(&own.vault),
+            files: own.files.clone(),
+            encryption: Mutex::default(),
             ports: own.ports.clone(),
             folder,
             sample: false,
@@ -205,6 +215,7 @@ impl Engine {
             transfers: Transfers::default(),
             ai: crate::ai::State::default(),
             facts: crate::facts::State::default(),
+            backup: crate::backup::State::default(),
             next_key: Mutex::new(0),
             last_seen: AtomicU64::new(0),
         }
@@ -239,6 +250,9 @@ impl Engine {
 
     /// A person pauses or resumes publishing, for all profiles and in every process.
     pub(crate) async fn set_paused(&self, paused: bool, origin: Origin) -> Result<(), ApiError> {
+        if !paused {
+            crate::publisher::restored::before_resuming(self).await?;
+        }
         let now = self.now();
         // with its time, so that it is news to another process that paused for its clock
         let setting = if paused { json!(now) } else { json!({ RESUMED: now }) };
@@ -419,7 +433,10 @@ fn commit(
         Record::Job(job) => Some(job),
         _ => None,
     });
+    // an applied edit also updates its post's deliveries, which took no step
+    let is_edit = jobs.clone().any(|job| job.post.is_edit());
     commit.job_log = jobs
+        .filter(|job| job.post.is_edit() == is_edit)
         .map(|job| JobLogEntry {
             job: job.id,
             at: context.now,

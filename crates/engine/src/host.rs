@@ -1,6 +1,7 @@
 //! The program without its window: the own profile, beside it at times the sample profile, and the commands of both.
 
 mod idle;
+mod launch;
 mod organisations;
 mod others;
 mod publishing;
@@ -11,7 +12,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
 
 use contract::program::{Publishing, Settings};
 use contract::vault::VaultState;
@@ -27,8 +28,8 @@ use tokio::task::{AbortHandle, JoinHandle};
 
 use crate::deep_link::{self, DeepLink, Invited, Return};
 use crate::dispatch::Call;
-use crate::engine::{Engine, PAUSED, Shared};
-use crate::errors::{self, internal, storage};
+use crate::engine::{Engine, Shared};
+use crate::errors::{internal, storage};
 use crate::locks::FileLock;
 use crate::ports::{Notice, NoticeKind, Opens, Place, Ports};
 use crate::teams::link::signed;
@@ -37,6 +38,7 @@ use crate::vault::Vault;
 use crate::{connect, publisher, settings, teams, zone};
 
 pub use self::idle::Idle;
+pub use self::launch::Launcher;
 use self::others::watch_log;
 pub(crate) use self::removed::forget_removed;
 
@@ -75,6 +77,9 @@ struct Inner {
     image_places: Arc<Semaphore>,
     tasks: Mutex<Vec<JoinHandle<()>>>,
     not_opened: Mutex<organisations::NotOpened>,
+    /// Held during [`Host::reopen`], which sets the successor.
+    reopening: tokio::sync::Mutex<()>,
+    successor: OnceLock<Host>,
 }
 
 /// The running program. Cheap to clone.
@@ -90,17 +95,31 @@ impl Host {
     /// # Errors
     /// The profile cannot be opened: the code says why, and nothing was changed.
     pub fn start(options: Options, ports: Ports) -> BoxFuture<'static, Result<Self, ApiError>> {
-        Box::pin(Self::open(options, ports))
+        Box::pin(async move { Launcher::new(&options.place, ports).start(options).await })
     }
 
-    async fn open(options: Options, ports: Ports) -> Result<Self, ApiError> {
+    /// Boxed, because a command can reopen the workspace.
+    fn open(
+        options: Options,
+        ports: Ports,
+        vault: Arc<Vault>,
+        events: broadcast::Sender<Event>,
+    ) -> BoxFuture<'static, Result<Self, ApiError>> {
+        Box::pin(Self::assemble(options, ports, vault, events))
+    }
+
+    async fn assemble(
+        options: Options,
+        ports: Ports,
+        vault: Arc<Vault>,
+        events: broadcast::Sender<Event>,
+    ) -> Result<Self, ApiError> {
         #[cfg(feature = "failpoints")]
         let ports = {
             crate::stop::where_asked();
             crate::stop::later(&ports)
         };
-        let (events, _) = broadcast::channel(EVENTS_KEPT);
-        let own = Box::pin(open(&options.place.profile, false, &ports, &events)).await?;
+        let own = Box::pin(open_with(&options.place.profile, vault, false, &ports, &events)).await?;
         let configured = ports.networks.configure(&settings::for_networks(&own.settings()));
         configured.map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
         let host = Self(Arc::new(Inner {
@@ -114,6 +133,8 @@ impl Host {
             image_places: Arc::new(Semaphore::new(2)),
             tasks: Mutex::default(),
             not_opened: Mutex::default(),
+            reopening: tokio::sync::Mutex::default(),
+            successor: OnceLock::new(),
         }));
         if own.sample {
             // no vault to unlock and nothing to publish
@@ -126,7 +147,8 @@ impl Host {
         let vault = Arc::clone(&own);
         host.spawn(async move {
             let unlocking = Arc::clone(&vault);
-            let done = tokio::task::spawn_blocking(move || unlocking.vault.unlock(None)).await;
+            let unlock = move || unlocking.vault.require_open().or_else(|_| unlocking.vault.unlock(None));
+            let done = tokio::task::spawn_blocking(unlock).await;
             if let Ok(Err(error)) = done {
                 tracing::info!(reason = %error, "the vault stays closed");
             }
@@ -150,6 +172,10 @@ impl Host {
         if host.keeps_running() {
             host.spawn(host.clone().follow_teams());
             host.spawn(crate::machine::resume(host.clone()));
+            host.spawn(crate::backup::run(host.clone()));
+            host.spawn(crate::at_rest::resume(host.clone()));
+        } else {
+            crate::at_rest::resume(host.clone()).await;
         }
         Ok(host)
     }
@@ -160,7 +186,10 @@ impl Host {
     /// # Errors
     /// Whatever the command answers; a panic in it becomes [`Code::Internal`].
     pub fn call<'a>(&'a self, name: &'a str, body: Value, caller: u64) -> BoxFuture<'a, Result<String, ApiError>> {
-        Box::pin(async move { self.open_call(caller).by_name(name, body).await })
+        Box::pin(async move {
+            drop(self.current().0.reopening.lock().await);
+            self.open_call(caller).by_name(name, body).await
+        })
     }
 
     /// Runs one command.
@@ -175,12 +204,12 @@ impl Host {
 
     /// Whether the person's posts go out, their organisations' among them: also while the sample is shown, which publishes nothing.
     pub fn publishing(&self) -> Publishing {
-        self.0.own.publishing()
+        self.teams().own().publishing()
     }
 
     /// The vault of the own profile, which holds for its organisations too.
     pub fn vault(&self) -> VaultState {
-        self.0.own.vault.state()
+        self.teams().own().vault.state()
     }
 
     /// Pauses or resumes publishing.
@@ -189,8 +218,8 @@ impl Host {
     /// This whole profile is a sample; the disk.
     pub fn pause(&self, paused: bool) -> BoxFuture<'_, Result<(), ApiError>> {
         Box::pin(async move {
-            self.0.own.not_sample()?;
-            self.0.own.set_paused(paused, Origin::Shell).await
+            self.teams().own().not_sample()?;
+            self.teams().own().set_paused(paused, Origin::Shell).await
         })
     }
 
@@ -215,7 +244,7 @@ impl Host {
     /// Shows what a notification leads to.
     pub fn lead_to(&self, opens: Opens) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            let own = &self.0.own;
+            let own = self.teams().own();
             match opens {
                 Opens::Window => {}
                 Opens::Post { post, seen, .. } => self.find_post(post, seen).await,
@@ -247,7 +276,7 @@ impl Host {
     /// Shows a post, in whichever profile it is. `seen`: what it said when the person was told of it.
     async fn find_post(&self, post: PostId, seen: Option<ContentHash>) {
         let shown = self.open_call(0).engine;
-        let others = std::iter::once(Arc::clone(&self.0.own)).chain(self.0.teams.engines());
+        let others = std::iter::once(Arc::clone(self.teams().own())).chain(self.teams().engines());
         let others = others.filter(|other| !Arc::ptr_eq(other, &shown));
         let (mut profile, mut changed) = (Profile::Shown, false);
         for engine in std::iter::once(Arc::clone(&shown)).chain(others) {
@@ -261,7 +290,7 @@ impl Host {
 
     /// Ends publishing, waits for what is being written and closes the profiles.
     pub fn shutdown(&self) -> BoxFuture<'_, ()> {
-        Box::pin(self.end())
+        Box::pin(self.current().end())
     }
 
     async fn end(&self) {
@@ -296,23 +325,24 @@ impl Host {
     }
 
     pub(crate) fn open_call(&self, caller: u64) -> Call {
-        let sample = self.0.sample.read().unwrap_or_else(PoisonError::into_inner).clone();
-        let engine = sample.or_else(|| self.0.teams.shown()).unwrap_or_else(|| Arc::clone(&self.0.own));
-        Call { host: self.clone(), engine, caller }
+        let host = self.current();
+        let sample = host.0.sample.read().unwrap_or_else(PoisonError::into_inner).clone();
+        let engine = sample.or_else(|| host.0.teams.shown()).unwrap_or_else(|| Arc::clone(&host.0.own));
+        Call { host: host.clone(), engine, caller }
     }
 
     /// Work that ends with the program.
     pub(crate) fn spawn(&self, work: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
         let task = tokio::spawn(work);
         let handle = task.abort_handle();
-        let mut tasks = self.0.tasks.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut tasks = self.current().0.tasks.lock().unwrap_or_else(PoisonError::into_inner);
         tasks.retain(|task| !task.is_finished());
         tasks.push(task);
         handle
     }
 
     pub(crate) fn teams(&self) -> &Teams {
-        &self.0.teams
+        &self.current().0.teams
     }
 
     pub(crate) fn computer(&self) -> &str {
@@ -363,7 +393,7 @@ impl Host {
 
     /// A sign-in at a network belongs to the profile in which it was begun.
     async fn finish_connect(&self, back: Return) {
-        let own = &self.0.own;
+        let own = self.teams().own();
         let waits = |engine: &Shared| engine.flows.waits_for(&back);
         let engine = self.teams().engines().into_iter().find(waits).unwrap_or_else(|| Arc::clone(own));
         connect::finish(&engine, back).await;
@@ -377,14 +407,23 @@ pub(crate) async fn open(
     ports: &Ports,
     events: &broadcast::Sender<Event>,
 ) -> Result<Shared, ApiError> {
-    let store = Store::open(folder, ports.clock.now()).await.map_err(|error| errors::open(&error))?;
+    open_with(folder, Launcher::of(folder, ports.clone()).ask_keyring().await?, sample, ports, events).await
+}
+
+async fn open_with(
+    folder: &Path,
+    vault: Arc<Vault>,
+    sample: bool,
+    ports: &Ports,
+    events: &broadcast::Sender<Event>,
+) -> Result<Shared, ApiError> {
+    let store = launch::open_store(folder, &vault, ports).await?;
     for warning in store.warnings() {
         tracing::warn!(?warning, "the profile lies in a questionable place");
     }
     // two first starts at once must not each make up a person
     let is_new = store.setting(PERSON).await.map_err(|error| storage(&error))?.is_none();
     let _one_process = if is_new { Some(FileLock::take(&folder.join("start.lock")).await?) } else { None };
-    let vault = Vault::load(folder, Arc::clone(&ports.keyring), Arc::clone(&ports.entropy)).map_err(errors::vault)?;
     let settings: Settings = settings::read(&store).await?;
     let sample = sample || store.setting(SAMPLE).await.map_err(|error| storage(&error))?.is_some();
     pause_if_restored(&store, ports, &settings).await?;
@@ -403,6 +442,7 @@ pub(crate) async fn open(
         publishing,
         events.clone(),
     );
+    engine.load_encryption()?;
     if sample {
         engine.find_sample_team().await?;
         engine.load_sample_assistant().await?;
@@ -422,11 +462,11 @@ pub(crate) async fn open(
 /// A restored database does not know what went out after its backup was made: nothing is published until a person has
 /// looked and resumed.
 async fn pause_if_restored(store: &Store, ports: &Ports, settings: &Settings) -> Result<(), ApiError> {
-    if store.setting(store::RESTORED).await.map_err(|error| storage(&error))?.is_none() {
-        return Ok(());
-    }
-    let since = serde_json::to_value(ports.clock.now()).map_err(|error| internal(&error))?;
-    store.put_setting(PAUSED, &since).await.map_err(|error| storage(&error))?;
+    let Some(mark) = store.setting(store::RESTORED).await.map_err(|error| storage(&error))? else { return Ok(()) };
+    let name = mark.get("backup").and_then(Value::as_str).unwrap_or_default();
+    let backup = Store::backups(store.dir()).unwrap_or_default().into_iter().find(|backup| backup.path.ends_with(name));
+    let made_at = backup.and_then(|backup| backup.made_at).unwrap_or_default();
+    publisher::restored::begin(store, made_at, false, ports.clock.now()).await?;
     store.delete_setting(store::RESTORED).await.map_err(|error| storage(&error))?;
     tracing::warn!("the profile was restored from a backup: publishing pauses");
     let words = crate::texts::texts(settings.language).notices;
@@ -467,20 +507,5 @@ pub enum Repair {
 /// # Errors
 /// There is no good backup, another process holds the profile, or the disk fails.
 pub fn repair<'a>(place: &'a Place, ports: &'a Ports, how: Repair) -> BoxFuture<'a, Result<(), ApiError>> {
-    Box::pin(mend(place, ports, how))
-}
-
-async fn mend(place: &Place, ports: &Ports, how: Repair) -> Result<(), ApiError> {
-    let now = ports.clock.now();
-    let done = match how {
-        Repair::RestoreBackup => Store::restore_backup(&place.profile, now).await.map(|_| ()),
-        Repair::BeginAnew => match Store::set_aside(&place.profile, now) {
-            Ok(_) | Err(store::OpenError::Missing) => Store::create_anew(&place.profile, now).await.map(drop),
-            Err(error) => Err(error),
-        },
-    };
-    done.map_err(|error| match error {
-        store::OpenError::NoBackup => ApiError::new(Code::NotFound, "No readable backup was found."),
-        other => errors::open(&other),
-    })
+    Box::pin(async move { Launcher::new(place, ports.clone()).repair(how).await })
 }

@@ -7,23 +7,30 @@
 //! Nothing here decides anything: rules live in `domain`, use cases in `engine`.
 
 pub mod bulk;
+mod dump;
 mod error;
 mod moving;
 mod mutate;
 mod open;
+mod readers;
 mod replica;
+mod retention;
 mod store;
 mod table;
 #[cfg(test)]
 mod tests;
 mod time;
 
+pub use dump::DumpLoader;
 pub use error::{Damage, OpenError, StoreError};
 pub use moving::MOVE;
 pub use mutate::{Commit, Committed, JobLogEntry, LogEntry};
 pub use open::backup::{BACKUPS_KEPT, Backup, RESTORED};
+pub use open::cipher::{DatabaseFiles, Form};
+pub use open::lock::Exclusive;
 pub use open::place::Warning;
 pub use replica::{Answer, Attention, ConfirmedRow, Exit, Pending, PendingEntry, Pulled, PulledRow, Replica, Taken};
+pub use retention::Expiry;
 pub use store::Store;
 pub use table::credential::Credential;
 pub use table::media::UsingPost;

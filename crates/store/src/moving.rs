@@ -12,8 +12,7 @@ use serde_json::{Value, json};
 
 use crate::error::StoreError;
 use crate::mutate::begin;
-use crate::open::connect;
-use crate::open::files::DATABASE;
+use crate::open::{cipher, connect, peek};
 use crate::store::Store;
 use crate::table::{self, from_json, to_json};
 
@@ -172,8 +171,10 @@ impl Store {
     /// Some tables may have been copied. It is safe to repeat.
     pub async fn copy_history(&self, backup: &Path) -> Result<(), StoreError> {
         let _one_writer = self.writer.lock().await;
-        let db = connect::single(connect::options(&self.dir.join(DATABASE))).await?;
-        db.execute_raw(statement("ATTACH ? AS source", [&backup.to_string_lossy()])).await?;
+        let db = connect::single(self.options()).await?;
+        let key = self.key();
+        let key = peek::key_for(backup, key.as_ref()).map_err(|_| StoreError::Io { code: 0 })?;
+        cipher::attach(&db, backup, "source", key).await?;
         for name in column(&db, history_tables("source")).await? {
             let columns = statement("SELECT '\"' || name || '\"' FROM pragma_table_info(?, 'source')", [&name]);
             let columns = column(&db, columns).await?.join(", ");

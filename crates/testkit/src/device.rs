@@ -56,18 +56,24 @@ pub struct Device {
     folder: TempDir,
     program: PathBuf,
     environment: Vec<(String, String)>,
+    always_unlocks: bool,
 }
 
 impl Device {
     pub fn new() -> Self {
         let folder = tempfile::Builder::new().prefix("sendoff-device-").tempdir().expect("a folder");
-        Self { folder, program: programs::sendoff().to_owned(), environment: Vec::new() }
+        Self { folder, program: programs::sendoff().to_owned(), environment: Vec::new(), always_unlocks: false }
     }
 
     /// Sets a variable for everything that is started from now on.
     pub fn set(&mut self, name: &str, value: &str) {
         self.unset(name);
         self.environment.push((name.to_owned(), value.to_owned()));
+    }
+
+    /// Every call gets the passphrase, as an encrypted workspace requires.
+    pub fn always_unlock(&mut self) {
+        self.always_unlocks = true;
     }
 
     pub fn unset(&mut self, name: &str) {
@@ -109,7 +115,7 @@ impl Device {
     /// It answered something that is no JSON.
     pub fn call(&self, command: &str, body: Value) -> Result<Value, Failure> {
         let mut call = self.command(&["call", command, "-"]);
-        if !NEED_THE_VAULT.contains(&command) {
+        if !self.always_unlocks && !NEED_THE_VAULT.contains(&command) {
             // opening it takes a while on purpose
             call.env_remove("SENDOFF_PASSPHRASE");
         }

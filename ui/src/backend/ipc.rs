@@ -130,13 +130,32 @@ pub enum Remedy {
 /// # Errors
 /// It still does not open.
 pub async fn repair_profile(how: Remedy) -> Result<(), ApiError> {
+    open_again(how).await
+}
+
+/// How to unlock an encrypted workspace, for which no command runs yet.
+#[derive(Debug, Clone, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Unlock {
+    #[serde(rename = "unlock")]
+    Vault(contract::vault::UnlockVault),
+    Recover(contract::vault::RecoverVault),
+}
+
+/// # Errors
+/// It stays locked, or doesn't open for another reason.
+pub async fn unlock_workspace(how: Unlock) -> Result<(), ApiError> {
+    open_again(how).await
+}
+
+async fn open_again(how: impl Serialize) -> Result<(), ApiError> {
     let body = serde_json::to_string(&Repair { how }).map_err(|error| misunderstanding(&error.to_string()))?;
     raw("repair_profile", &body).await.map(|_| ())
 }
 
 #[derive(Serialize)]
-struct Repair {
-    how: Remedy,
+struct Repair<T> {
+    how: T,
 }
 
 /// Ends the program.

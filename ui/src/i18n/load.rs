@@ -30,9 +30,13 @@ async fn load(language: Language) -> Option<()> {
     Some(())
 }
 
+pub fn last_used() -> Language {
+    platform::recall(LAST_USED).and_then(|code| Language::from_tag(&code)).unwrap_or_default()
+}
+
 /// Loads the language that was used last, so that the first screen needn't wait for the settings and then for its texts.
 pub fn preload() {
-    let language = platform::recall(LAST_USED).and_then(|code| Language::from_tag(&code)).unwrap_or_default();
+    let language = last_used();
     spawn_local(async move {
         load(language).await;
     });

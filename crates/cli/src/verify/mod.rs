@@ -50,7 +50,7 @@ pub struct Arguments {
 }
 
 pub async fn run(place: Place, ask: bool, arguments: Arguments) -> Outcome {
-    let host = match session::open(place, false).await {
+    let host = match session::open(place, ask).await {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };

@@ -32,7 +32,7 @@ impl Host {
     /// A workspace can't be read.
     pub fn hold_deliveries(&self) -> BoxFuture<'_, Result<Option<Idle>, ApiError>> {
         Box::pin(async move {
-            let own = &self.0.own;
+            let own = self.teams().own();
             for engine in self.teams().engines().iter().chain([own]) {
                 if has_post_due_soon(engine).await? {
                     return Ok(None);
@@ -44,7 +44,8 @@ impl Host {
 
     /// Whether the user turned on the daily check for updates. The sample's settings don't count.
     pub fn checks_for_updates(&self) -> bool {
-        !self.0.own.sample && self.0.own.settings().check_for_updates
+        let own = self.teams().own();
+        !own.sample && own.settings().check_for_updates
     }
 }
 

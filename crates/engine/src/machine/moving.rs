@@ -28,7 +28,7 @@ use crate::{images, metrics, teams};
 /// A setting of the machine's workspace: the personal one has been moved into it.
 pub(super) const MOVED: &str = "workspace_moved";
 /// The personal workspace as it was before the move. It is kept.
-const BACKUP: &str = "before-move.db";
+const BACKUP: &str = store::DatabaseFiles::BEFORE_MOVE;
 const POLL: Duration = Duration::from_millis(500);
 /// A small computer takes a while to create its vault.
 const PUBLISHER_POLLS: u32 = 180;

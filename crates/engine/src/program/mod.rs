@@ -31,6 +31,7 @@ impl Handle<GetProgram> for Call {
             zone: engine.zone(),
             vault: if engine.sample { VaultState::Sample } else { engine.vault.state() },
             passphrase: engine.vault.has_passphrase(),
+            encrypted: engine.is_encrypted(),
             publishing: self.host.publishing_state(engine),
             now: engine.now(),
             misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
@@ -70,7 +71,10 @@ impl Handle<ChangeSettings> for Call {
 }
 
 impl Handle<FinishWelcome> for Call {
-    async fn handle(&self, _: FinishWelcome) -> Result<(), ApiError> {
+    async fn handle(&self, command: FinishWelcome) -> Result<(), ApiError> {
+        if command.encrypt && !self.engine.sample {
+            crate::at_rest::encrypt_if_new(&self.host).await?;
+        }
         let value = serde_json::Value::Bool(true);
         self.engine.store.put_setting(WELCOMED, &value).await.map_err(|error| storage(&error))
     }

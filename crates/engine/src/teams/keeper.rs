@@ -96,7 +96,7 @@ impl Teams {
     }
 
     /// Keeps other tasks and other processes from changing the lists, and from opening or removing an organisation's profile.
-    async fn change(&self) -> Result<(FileLock, tokio::sync::MutexGuard<'_, ()>), ApiError> {
+    pub(crate) async fn change(&self) -> Result<(FileLock, tokio::sync::MutexGuard<'_, ()>), ApiError> {
         let task = self.changing.lock().await;
         Ok((FileLock::take(&self.own.folder.join("teams.lock")).await?, task))
     }
@@ -238,7 +238,9 @@ impl Teams {
         let folder = team::folder(&self.own, team.organisation);
         // a former membership, whose removal was interrupted
         team::remove_if_left(folder.clone()).await?;
-        let store = Box::pin(open_store(&folder, self.own.now())).await.map_err(|error| errors::open(&error))?;
+        let key = self.own.database_key()?;
+        let store =
+            Box::pin(open_store(&folder, self.own.now(), key.as_ref())).await.map_err(|error| errors::open(&error))?;
         is_theirs(&store, known.person).await?;
         let replica = store.replica().await.map_err(|error| storage(&error))?;
         match replica {
@@ -360,20 +362,20 @@ impl Teams {
 
 /// Opens the database of an organisation. One that is damaged or lost comes back from its newest backup, or begins anew: its server
 /// has whatever was sent, and the damaged files stay in the folder.
-async fn open_store(folder: &Path, now: Timestamp) -> Result<Store, OpenError> {
-    match Store::open(folder, now).await {
+async fn open_store(folder: &Path, now: Timestamp, key: Option<&encryption::Key>) -> Result<Store, OpenError> {
+    match Store::open_with_key(folder, now, key).await {
         Err(error @ (OpenError::Corrupt(_) | OpenError::Missing)) => {
             tracing::error!(%error, "the database of an organisation is replaced");
         }
         opened => return opened,
     }
-    match Store::restore_backup(folder, now).await {
-        Ok(_) => return Store::open(folder, now).await,
+    match Store::restore_backup_with_key(folder, now, key).await {
+        Ok(_) => return Store::open_with_key(folder, now, key).await,
         Err(OpenError::NoBackup) => {}
         Err(error) => return Err(error),
     }
     match Store::set_aside(folder, now) {
-        Ok(_) | Err(OpenError::Missing) => Store::create_anew(folder, now).await,
+        Ok(_) | Err(OpenError::Missing) => Store::create_anew_with_key(folder, now, key).await,
         Err(error) => Err(error),
     }
 }
@@ -404,9 +406,9 @@ mod tests {
         let damage = async |store: Store| {
             store.close().await;
             std::fs::write(folder.path().join("sendoff.db"), [0xaa_u8; 8_192]).unwrap();
-            open_store(folder.path(), now).await.unwrap()
+            open_store(folder.path(), now, None).await.unwrap()
         };
-        let store = open_store(folder.path(), now).await.unwrap();
+        let store = open_store(folder.path(), now, None).await.unwrap();
         store.put_setting("kept", &json!(true)).await.unwrap();
         store.backup(now).await.unwrap();
         let store = damage(store).await;

@@ -39,7 +39,7 @@ pub(crate) use team::Team;
 use crate::engine::Engine;
 
 /// Within the own profile, a folder for each organisation.
-const FOLDER: &str = "teams";
+pub(crate) const FOLDER: &str = "teams";
 
 /// The name of the organisation whose profile this is; empty before the first exchange.
 pub(crate) async fn name_of(engine: &Engine) -> String {

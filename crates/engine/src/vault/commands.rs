@@ -14,7 +14,7 @@ use crate::errors;
 use crate::sessions;
 use crate::vault::{Protect, Vault, VaultError};
 
-fn protect(protection: Protection) -> Protect {
+pub(crate) fn protect(protection: Protection) -> Protect {
     match protection {
         Protection::Keyring => Protect::Keyring,
         Protection::Passphrase { passphrase } => Protect::Passphrase(Zeroizing::new(passphrase.0)),
@@ -22,7 +22,7 @@ fn protect(protection: Protection) -> Protect {
 }
 
 /// The vault blocks: on the keyring, or on a slow hash. It must not hold a worker of the runtime.
-async fn blocking<R: Send + 'static>(
+pub(crate) async fn blocking<R: Send + 'static>(
     engine: &Arc<Engine>,
     work: impl FnOnce(&Vault) -> Result<R, VaultError> + Send + 'static,
 ) -> Result<R, ApiError> {

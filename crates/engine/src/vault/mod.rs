@@ -4,11 +4,13 @@
 //! States that look alike to a careless program are told apart here (no entry, locked, no keyring, refused, wrong key),
 //! and none of them ever makes a new key while a vault exists. A person can have it replaced; then it is set aside, not deleted.
 
+mod backup;
 mod commands;
 mod recovery;
 mod seal;
 #[cfg(test)]
 mod tests;
+mod workspace;
 
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -23,9 +25,12 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use zeroize::Zeroizing;
 
+pub(crate) use backup::BackupKeyFile;
+pub(crate) use commands::{blocking, protect};
 pub use recovery::BadRecoveryKey;
 pub use seal::DoesNotOpen;
 use seal::Key;
+pub(crate) use workspace::COPY;
 
 use crate::locks::FileLock;
 use crate::ports::{Entropy, Keyring, KeyringError, NoEntropy};
@@ -172,7 +177,8 @@ impl Vault {
     /// The vault is open or there is none, the keyring does not take the key, or the disk fails; then the old vault is as it was.
     pub fn replace(&self, protect: &Protect, now: Timestamp) -> Result<Zeroizing<String>, VaultError> {
         let _one = self.change()?;
-        if self.require_open().is_ok() {
+        // an encrypted workspace would be lost with its vault
+        if self.require_open().is_ok() || self.path.with_file_name(COPY).exists() {
             return Err(VaultError::Exists);
         }
         let (old, made) = (self.file()?, self.make(protect)?);
@@ -419,6 +425,10 @@ impl Vault {
     }
 
     fn keep(&self, file: &File) -> Result<(), VaultError> {
+        let copy = self.path.with_file_name(COPY);
+        if copy.exists() {
+            write_file(&copy, file)?;
+        }
         write_file(&self.path, file)?;
         self.lock().passphrase = file.passphrase.is_some();
         Ok(())
@@ -496,6 +506,13 @@ fn write_file(path: &Path, file: &File) -> Result<(), VaultError> {
 }
 
 fn read_file(path: &Path) -> Result<Option<File>, VaultError> {
+    match parse_file(path) {
+        Ok(Some(file)) => Ok(Some(file)),
+        lost => parse_file(&path.with_file_name(COPY))?.map_or(lost, |copy| Ok(Some(copy))),
+    }
+}
+
+fn parse_file(path: &Path) -> Result<Option<File>, VaultError> {
     match std::fs::read(path) {
         Ok(bytes) => {
             let file: File = serde_json::from_slice(&bytes).map_err(|_| VaultError::Damaged)?;

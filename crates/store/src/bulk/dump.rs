@@ -24,21 +24,21 @@ impl Store {
     /// # Errors
     /// The database can't be read.
     pub async fn dumps(&self) -> Result<Vec<Dump>, StoreError> {
-        let mut dumps = vec![self.dump("job_log", "delivery-log".to_owned(), 1_000_000).await?];
+        let mut dumps = vec![self.begin_dump("job_log", "delivery-log".to_owned(), 1_000_000).await?];
         let sql = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name GLOB 'bulk_metric_*' \
                    AND name NOT IN ('bulk_metric_unsent', 'bulk_metric_undone', 'bulk_metric_edit')";
         for row in self.bulk_query(sql, Vec::new()).await? {
             let table: String = row.get(0)?;
-            dumps.push(self.dump(&table, table.replace("bulk_metric_", "insights-"), 1).await?);
+            dumps.push(self.begin_dump(&table, table.replace("bulk_metric_", "insights-"), 1).await?);
         }
         for name in ["conversation", "message", "state"] {
-            dumps.push(self.dump(&format!("bulk_inbox_{name}"), format!("inbox-{name}"), 1).await?);
+            dumps.push(self.begin_dump(&format!("bulk_inbox_{name}"), format!("inbox-{name}"), 1).await?);
         }
         Ok(dumps)
     }
 
     /// `per_second` is the unit of the table's times.
-    async fn dump(&self, table: &str, name: String, per_second: u32) -> Result<Dump, StoreError> {
+    async fn begin_dump(&self, table: &str, name: String, per_second: u32) -> Result<Dump, StoreError> {
         let (mut fields, mut keys) = (Vec::new(), Vec::new());
         let sql = "SELECT name, pk FROM pragma_table_info(?1) ORDER BY pk = 0, pk, cid";
         for row in self.bulk_query(sql, vec![table.into()]).await? {

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use encryption::Key;
 use jiff::{SignedDuration, Timestamp};
 use sea_orm::{ConnectionTrait, Statement};
 
@@ -10,7 +11,7 @@ use crate::Store;
 use crate::error::{OpenError, StoreError};
 use crate::open::files::{self, BACKUP_LOCK, BACKUPS, COMPANIONS, DAMAGED, DATABASE, UNFINISHED, beside};
 use crate::open::lock::ProfileLock;
-use crate::open::peek::{Peek, peek};
+use crate::open::peek::{Peek, key_for, peek};
 use crate::open::{connect, migrate};
 
 /// How many backups are kept.
@@ -40,7 +41,7 @@ impl Store {
     /// The disk is full or fails, or the copy is not sound, and is not kept; [`OpenError::InUse`] while another one is made.
     pub async fn backup(&self, now: Timestamp) -> Result<PathBuf, OpenError> {
         let schema = migrate::known(&migrations::local::migrations());
-        make(&self.dir.join(DATABASE), &self.dir, schema, now).await
+        make(&self.dir.join(DATABASE), &self.dir, schema, now, || self.key()).await
     }
 
     /// As [`Store::backup`], if the newest one is more than a day away from `now`; `None` if none was due, or another
@@ -87,12 +88,21 @@ impl Store {
     /// # Errors
     /// [`OpenError::NoBackup`], in which case nothing was moved; [`OpenError::InUse`]; the disk.
     pub async fn restore_backup(dir: &Path, now: Timestamp) -> Result<Backup, OpenError> {
+        Self::restore_backup_with_key(dir, now, None).await
+    }
+
+    /// Like [`Store::restore_backup`]. With a key, encrypted backups count too.
+    ///
+    /// # Errors
+    /// As [`Store::restore_backup`].
+    pub async fn restore_backup_with_key(dir: &Path, now: Timestamp, key: Option<&Key>) -> Result<Backup, OpenError> {
+        connect::assert_engine().await?;
         let lock = ProfileLock::new(dir)?;
         lock.alone_soon()?;
         let known = migrate::known(&migrations::local::migrations());
         let unfinished = dir.join(UNFINISHED);
         for backup in Self::backups(dir)? {
-            match is_good(&backup.path, known).await {
+            match is_good(&backup.path, known, key).await {
                 Ok(()) => {}
                 Err(error) => {
                     tracing::warn!(store.error = %error, "a backup is not readable, trying the one before");
@@ -101,7 +111,7 @@ impl Store {
             }
             drop(files::make_private_file(&unfinished)?);
             fs::copy(&backup.path, &unfinished).map_err(OpenError::io(&unfinished))?;
-            mark_restored(&unfinished, &backup, now).await?;
+            mark_restored(&unfinished, &backup, now, key).await?;
             move_aside(dir, now)?;
             files::put_in_place(&unfinished, &dir.join(DATABASE), dir)?;
             files::keep_private(dir)?;
@@ -137,7 +147,14 @@ fn move_aside(dir: &Path, now: Timestamp) -> Result<Option<PathBuf>, OpenError> 
     Ok(Some(aside))
 }
 
-pub(crate) async fn make(database: &Path, dir: &Path, schema: u32, now: Timestamp) -> Result<PathBuf, OpenError> {
+/// `key` is called under the backup lock, which a conversion holds too.
+pub(crate) async fn make(
+    database: &Path,
+    dir: &Path,
+    schema: u32,
+    now: Timestamp,
+    key: impl FnOnce() -> Option<Key>,
+) -> Result<PathBuf, OpenError> {
     let folder = dir.join(BACKUPS);
     files::make_private_dir(&folder)?;
     let lock = ProfileLock::named(dir, BACKUP_LOCK)?;
@@ -149,9 +166,10 @@ pub(crate) async fn make(database: &Path, dir: &Path, schema: u32, now: Timestam
     let target = folder.join(format!("{number:05}-{}-v{schema}.db", stamp(now)));
     let unfinished = target.with_extension("db.new");
     files::make_private_file(&unfinished)?;
-    let copied = copy(database, &unfinished).await;
+    let key = key();
+    let copied = copy(database, &unfinished, key.as_ref()).await;
     let checked = match copied {
-        Ok(()) => connect::check(connect::still(&unfinished)).await,
+        Ok(()) => connect::check(connect::keyed(connect::still(&unfinished), key.as_ref())).await,
         Err(error) => Err(error.into()),
     };
     if let Err(error) = checked {
@@ -170,7 +188,7 @@ pub(crate) async fn make(database: &Path, dir: &Path, schema: u32, now: Timestam
 }
 
 /// What a process left behind that was ended in the middle of a backup.
-fn remove_unfinished(folder: &Path) -> Result<(), OpenError> {
+pub(crate) fn remove_unfinished(folder: &Path) -> Result<(), OpenError> {
     for entry in fs::read_dir(folder).map_err(OpenError::io(folder))? {
         let entry = entry.map_err(OpenError::io(folder))?;
         let path = entry.path();
@@ -182,8 +200,9 @@ fn remove_unfinished(folder: &Path) -> Result<(), OpenError> {
     Ok(())
 }
 
-async fn copy(from: &Path, to: &Path) -> Result<(), StoreError> {
-    let connection = connect::single(connect::options(from)).await?;
+/// SQLCipher encrypts the copy with the original's key.
+async fn copy(from: &Path, to: &Path, key: Option<&Key>) -> Result<(), StoreError> {
+    let connection = connect::single(connect::keyed(connect::options(from), key)).await?;
     let to = to.to_str().unwrap_or_default();
     let vacuum = Statement::from_sql_and_values(connection.get_database_backend(), "VACUUM INTO ?", [to.into()]);
     let copied = connection.execute_raw(vacuum).await;
@@ -192,17 +211,17 @@ async fn copy(from: &Path, to: &Path) -> Result<(), StoreError> {
     Ok(())
 }
 
-async fn is_good(backup: &Path, known: u32) -> Result<(), OpenError> {
-    match peek(backup)? {
+async fn is_good(backup: &Path, known: u32, key: Option<&Key>) -> Result<(), OpenError> {
+    match peek(backup, key).await? {
         Peek::Absent => return Err(OpenError::Missing),
         Peek::Database { schema } if schema > known => return Err(OpenError::NewerSchema { found: schema, known }),
         Peek::Database { .. } => {}
     }
-    connect::check(connect::still(backup)).await
+    connect::check(connect::keyed(connect::still(backup), key_for(backup, key)?)).await
 }
 
-async fn mark_restored(database: &Path, backup: &Backup, now: Timestamp) -> Result<(), OpenError> {
-    let connection = connect::single(connect::options(database)).await?;
+async fn mark_restored(database: &Path, backup: &Backup, now: Timestamp, key: Option<&Key>) -> Result<(), OpenError> {
+    let connection = connect::single(connect::keyed(connect::options(database), key_for(database, key)?)).await?;
     let name = backup.path.file_name().unwrap_or_default().to_string_lossy();
     let value = serde_json::json!({ "backup": name, "at": now }).to_string();
     let statement = Statement::from_sql_and_values(

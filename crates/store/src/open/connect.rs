@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
+use encryption::Key;
 use sea_orm::{DatabaseConnection, SqlxSqliteConnector};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
 use sqlx::{ConnectOptions, Connection, SqliteConnection};
@@ -11,7 +12,7 @@ use tokio::sync::OnceCell;
 use crate::error::{Damage, OpenError, StoreError};
 
 const READERS: u32 = 3;
-const BUSY: Duration = Duration::from_millis(5_000);
+pub(crate) const BUSY: Duration = Duration::from_millis(5_000);
 /// The log is cut back to this size once its content is in the database.
 const LOG_KEPT: u32 = 8 << 20;
 
@@ -33,6 +34,30 @@ pub(crate) fn options(database: &Path) -> SqliteConnectOptions {
         .disable_statement_logging()
 }
 
+/// Adds the key of an encrypted database. The result's `Debug` shows it, so never print options.
+pub(crate) fn keyed(options: SqliteConnectOptions, key: Option<&Key>) -> SqliteConnectOptions {
+    match key {
+        Some(key) => options.pragma("key", format!("\"{}\"", raw_key(key))),
+        None => options,
+    }
+}
+
+/// SQLCipher's notation for a key that it uses as it is. A passphrase would cost every connection a slow key derivation.
+pub(crate) fn raw_key(key: &Key) -> String {
+    let hex: String = key.derive("sendoff database").as_bytes().iter().map(|byte| format!("{byte:02x}")).collect();
+    format!("x'{hex}'")
+}
+
+/// The schema version and application id in a database's first page. Without `with_log`, no file is created or changed.
+pub(crate) async fn header(database: &Path, key: Option<&Key>, with_log: bool) -> Result<(i64, i64), OpenError> {
+    let options = SqliteConnectOptions::new().filename(database).read_only(true).immutable(!with_log);
+    let mut connection = keyed(options.disable_statement_logging(), key).connect().await.map_err(damaged)?;
+    let schema = sqlx::query_scalar("PRAGMA user_version").fetch_one(&mut connection).await;
+    let application = sqlx::query_scalar("PRAGMA application_id").fetch_one(&mut connection).await;
+    let _ = connection.close().await;
+    Ok((schema.map_err(damaged)?, application.map_err(damaged)?))
+}
+
 /// For a file that nobody changes: leaves no other file beside it.
 pub(crate) fn still(database: &Path) -> SqliteConnectOptions {
     options(database).read_only(true).immutable(true)
@@ -48,50 +73,54 @@ fn writing(database: &Path) -> SqliteConnectOptions {
         .pragma("cache_size", "-16000")
 }
 
-fn reading(database: &Path) -> SqliteConnectOptions {
-    options(database).pragma("query_only", "ON")
+fn reading(database: &Path, key: Option<&Key>) -> SqliteConnectOptions {
+    let options = keyed(options(database), key).pragma("query_only", "ON");
+    // KiB; the system's file cache doesn't spare a page its decryption
+    if key.is_some() { options.pragma("cache_size", "-48000") } else { options }
 }
 
-async fn pool(options: SqliteConnectOptions, connections: u32) -> Result<DatabaseConnection, StoreError> {
-    let pool = SqlitePoolOptions::new()
+fn pool(connections: u32) -> SqlitePoolOptions {
+    SqlitePoolOptions::new()
         // a file is there or it is not: asking each time costs as much as most reads
         .test_before_acquire(false)
         .max_connections(connections)
-        .min_connections(1)
         .idle_timeout(None)
         .max_lifetime(None)
-        .connect_with(options)
-        .await?;
-    Ok(SqlxSqliteConnector::from_sqlx_sqlite_pool(pool))
 }
 
 /// One connection as a pool of its own, which is what SeaORM takes.
 pub(crate) async fn single(options: SqliteConnectOptions) -> Result<DatabaseConnection, StoreError> {
-    pool(options, 1).await
+    Ok(SqlxSqliteConnector::from_sqlx_sqlite_pool(pool(1).connect_with(options).await?))
 }
 
-pub(crate) async fn readers(database: &Path) -> Result<DatabaseConnection, StoreError> {
-    pool(reading(database), READERS).await
+/// Connects on first use.
+pub(crate) fn readers(database: &Path, key: Option<&Key>) -> DatabaseConnection {
+    SqlxSqliteConnector::from_sqlx_sqlite_pool(pool(READERS).connect_lazy_with(reading(database, key)))
 }
 
 /// One that reads nothing but what SQLite tells it of the others.
-pub(crate) async fn watching(database: &Path) -> Result<DatabaseConnection, StoreError> {
-    single(reading(database)).await
+pub(crate) async fn watching(database: &Path, key: Option<&Key>) -> Result<DatabaseConnection, StoreError> {
+    single(reading(database, key)).await
 }
 
 /// The only connection that writes. Whoever holds it writes; everyone else waits for the lock around it.
 #[derive(Debug)]
 pub(crate) struct Writer {
     database: PathBuf,
+    key: Option<Key>,
+    /// It doesn't connect again.
+    pub(crate) retired: bool,
     connection: Option<DatabaseConnection>,
     #[cfg(test)]
     pub(crate) extra_pragma: Option<(&'static str, String)>,
 }
 
 impl Writer {
-    pub(crate) fn new(database: PathBuf) -> Self {
+    pub(crate) fn new(database: PathBuf, key: Option<Key>) -> Self {
         Self {
             database,
+            key,
+            retired: false,
             connection: None,
             #[cfg(test)]
             extra_pragma: None,
@@ -103,7 +132,10 @@ impl Writer {
         if let Some(connection) = &self.connection {
             return Ok(connection.clone());
         }
-        let options = writing(&self.database);
+        if self.retired {
+            return Err(StoreError::Busy);
+        }
+        let options = keyed(writing(&self.database), self.key.as_ref());
         #[cfg(test)]
         let options = match self.extra_pragma.clone() {
             Some((name, value)) => options.pragma(name, value),
@@ -140,7 +172,7 @@ impl Writer {
     }
 }
 
-/// Refuses a SQLite with the WAL-reset bug (3.7.0 to 3.51.2; repaired in 3.50.7 and 3.44.6) or without FTS5.
+/// Refuses a SQLite with the WAL-reset bug (3.7.0 to 3.51.2; repaired in 3.50.7 and 3.44.6) or without FTS5 or SQLCipher.
 /// Source: <https://www.sqlite.org/wal.html#walresetbug>, read 2026-11.
 pub(crate) async fn assert_engine() -> Result<(), OpenError> {
     // it is part of this program
@@ -161,8 +193,15 @@ async fn ask_engine() -> Result<(), OpenError> {
         .fetch_one(&mut connection)
         .await
         .map_err(StoreError::from)?;
+    // Both settings hold for the whole process, and so for attached databases. SQLCipher's log would go to standard error.
+    // SHA-256 is part of the file format: current processors compute it in hardware, unlike the default SHA-512.
+    let settings = "PRAGMA cipher_log_level = NONE; PRAGMA cipher_default_hmac_algorithm = HMAC_SHA256";
+    sqlx::query(settings).execute(&mut connection).await.map_err(StoreError::from)?;
+    // plain SQLite would ignore a key without an error
+    let cipher = sqlx::query("PRAGMA cipher_version").fetch_optional(&mut connection).await;
+    let encrypts = cipher.map_err(StoreError::from)?.is_some();
     let _ = connection.close().await;
-    if is_repaired(&version) && search { Ok(()) } else { Err(OpenError::OldEngine { found: version }) }
+    if is_repaired(&version) && search && encrypts { Ok(()) } else { Err(OpenError::OldEngine { found: version }) }
 }
 
 fn is_repaired(version: &str) -> bool {
@@ -217,8 +256,8 @@ async fn quick_check(connection: &mut SqliteConnection) -> Result<(), OpenError>
     said.map_or(Ok(()), |said| Err(OpenError::Corrupt(Damage::Check(said))))
 }
 
-fn damaged(error: sqlx::Error) -> OpenError {
-    match StoreError::from(error) {
+pub(crate) fn damaged(error: impl Into<StoreError>) -> OpenError {
+    match error.into() {
         StoreError::Corrupt => OpenError::Corrupt(Damage::Check("the structure cannot be read".to_owned())),
         StoreError::DiskFull => OpenError::DiskFull,
         other => OpenError::Store(other),
@@ -245,7 +284,7 @@ mod tests {
         let database = dir.path().join("new.db");
         let mut other = options(&database).create_if_missing(true).connect().await.unwrap();
         sqlx::raw_sql("CREATE TABLE t (a); BEGIN IMMEDIATE").execute(&mut other).await.unwrap();
-        let mut writer = Writer::new(database);
+        let mut writer = Writer::new(database, None);
         let mut connecting = std::pin::pin!(writer.connection());
         let early = tokio::time::timeout(Duration::from_millis(300), &mut connecting).await;
         assert!(early.is_err(), "it should still be waiting: {early:?}");

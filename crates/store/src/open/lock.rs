@@ -5,6 +5,7 @@
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io;
 use std::path::Path;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crate::error::OpenError;
@@ -19,7 +20,16 @@ pub(crate) struct ProfileLock {
 
 impl ProfileLock {
     pub(crate) fn new(dir: &Path) -> Result<Self, OpenError> {
-        Self::named(dir, LOCK)
+        let path = dir.join(LOCK);
+        match Self::named(dir, LOCK) {
+            Err(OpenError::Io { source, .. }) if source.kind() == io::ErrorKind::PermissionDenied && path.exists() => {}
+            opened => return opened,
+        }
+        // NFS grants an exclusive lock only on a file that is open for writing
+        bar_older_releases(dir, false);
+        let writable = Self::named(dir, LOCK);
+        bar_older_releases(dir, true);
+        writable.or_else(|_| Ok(Self { file: File::open(&path).map_err(OpenError::io(&path))? }))
     }
 
     pub(crate) fn named(dir: &Path, name: &str) -> Result<Self, OpenError> {
@@ -52,6 +62,10 @@ impl ProfileLock {
         }
     }
 
+    pub(crate) fn wait_alone(&self) -> Result<(), OpenError> {
+        self.file.lock().or_else(tolerate)
+    }
+
     /// Takes the profile together with others; waits while one has it alone, which is a matter of an upgrade.
     pub(crate) fn shared(&self) -> Result<(), OpenError> {
         self.file.lock_shared().or_else(tolerate)
@@ -67,6 +81,44 @@ impl Drop for ProfileLock {
     fn drop(&mut self) {
         // it goes with the last copy then
         let _ = self.release();
+    }
+}
+
+/// An open store's lock, held exclusively until this is dropped.
+#[derive(Debug)]
+pub struct Exclusive(Arc<ProfileLock>);
+
+impl Exclusive {
+    pub(crate) fn take(lock: Arc<ProfileLock>) -> Result<Self, OpenError> {
+        // Windows can't change a lock's kind in place
+        lock.release()?;
+        let exclusive = Self(lock);
+        exclusive.0.alone_soon()?;
+        Ok(exclusive)
+    }
+}
+
+impl Drop for Exclusive {
+    fn drop(&mut self) {
+        let _ = self.0.release();
+        if let Err(error) = self.0.shared() {
+            tracing::warn!(%error, "the profile's lock was lost");
+        }
+    }
+}
+
+/// Releases 0.1 and 0.2 take an encrypted database for a damaged one, and offer to start with an empty one. They open the lock file
+/// for writing before they move anything, so a read-only lock file stops them.
+pub(crate) fn bar_older_releases(dir: &Path, barred: bool) {
+    let path = dir.join(LOCK);
+    let Ok(mut permissions) = path.metadata().map(|file| file.permissions()) else { return };
+    if permissions.readonly() != barred {
+        #[cfg(unix)]
+        std::os::unix::fs::PermissionsExt::set_mode(&mut permissions, if barred { 0o400 } else { 0o600 });
+        #[cfg(not(unix))]
+        permissions.set_readonly(barred);
+        // some file systems have no permissions
+        let _ = std::fs::set_permissions(path, permissions);
     }
 }
 

@@ -78,12 +78,12 @@ async fn begin(connection: &DatabaseConnection) -> Result<DatabaseTransaction, S
     Ok(connection.begin_with_options(options).await?)
 }
 
-async fn version(transaction: &DatabaseTransaction) -> Result<u32, StoreError> {
+pub(crate) async fn version(transaction: &impl ConnectionTrait) -> Result<u32, StoreError> {
     let row = query(transaction, "PRAGMA user_version").await?;
     let version: i64 = row.map_or(Ok(0), |row| row.try_get_by_index(0))?;
     Ok(u32::try_from(version).unwrap_or(u32::MAX))
 }
 
-async fn query(transaction: &DatabaseTransaction, sql: &str) -> Result<Option<sea_orm::QueryResult>, DbErr> {
+async fn query(transaction: &impl ConnectionTrait, sql: &str) -> Result<Option<sea_orm::QueryResult>, DbErr> {
     transaction.query_one_raw(Statement::from_string(transaction.get_database_backend(), sql)).await
 }

@@ -1,6 +1,7 @@
 //! From a folder to an open store: look without touching, create or upgrade under a lock, check, connect.
 
 pub(crate) mod backup;
+pub(crate) mod cipher;
 pub(crate) mod connect;
 pub(crate) mod files;
 pub(crate) mod lock;

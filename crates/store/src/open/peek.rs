@@ -1,10 +1,13 @@
-//! Looks at a database without SQLite and without writing: what schema is it, and is it whole enough to open?
+//! Looks at a database without writing: what schema is it, and is it whole enough to open?
 
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
+use encryption::Key;
+
 use crate::error::{Damage, OpenError};
+use crate::open::connect;
 use crate::open::files::beside;
 use crate::open::wal::{self, be32};
 
@@ -20,17 +23,28 @@ pub(crate) enum Peek {
     Database { schema: u32 },
 }
 
+/// The key that a file needs: none if it is a plain database. Not for a database that this process has open, because closing a
+/// file drops the process's POSIX locks on it.
+pub(crate) fn key_for<'a>(database: &Path, key: Option<&'a Key>) -> Result<Option<&'a Key>, OpenError> {
+    let mut start = Vec::new();
+    if key.is_some() {
+        let read = File::open(database).and_then(|file| file.take(MAGIC.len() as u64).read_to_end(&mut start));
+        read.map_err(OpenError::io(database))?;
+    }
+    Ok(key.filter(|_| start != MAGIC))
+}
+
 /// # Errors
-/// The file is damaged in a way that shows from outside, belongs to another program, or cannot be read.
-pub(crate) fn peek(database: &Path) -> Result<Peek, OpenError> {
-    match look(database) {
+/// The file is damaged in a way that shows from outside, belongs to another program, or cannot be read. A wrong key looks like damage.
+pub(crate) async fn peek(database: &Path, key: Option<&Key>) -> Result<Peek, OpenError> {
+    match look(database, key).await {
         // another process may have been writing while we read; damage stays
-        Err(OpenError::Corrupt(Damage::Log)) => look(database),
+        Err(OpenError::Corrupt(Damage::Log | Damage::Check(_))) => look(database, key).await,
         seen => seen,
     }
 }
 
-fn look(database: &Path) -> Result<Peek, OpenError> {
+async fn look(database: &Path, key: Option<&Key>) -> Result<Peek, OpenError> {
     let mut file = match File::open(database) {
         Ok(file) => file,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Peek::Absent),
@@ -42,11 +56,17 @@ fn look(database: &Path) -> Result<Peek, OpenError> {
     }
     let mut header = Vec::with_capacity(HEADER);
     file.by_ref().take(HEADER as u64).read_to_end(&mut header).map_err(OpenError::io(database))?;
-    if !header.starts_with(MAGIC) {
+    let is_plain = header.starts_with(MAGIC);
+    if !is_plain && key.is_none() {
         return Err(OpenError::Corrupt(Damage::NotADatabase));
     }
     let log_path = beside(database, "-wal");
     let log = wal::read(&log_path).map_err(OpenError::io(log_path))?.map_err(OpenError::Corrupt)?.unwrap_or_default();
+    if !is_plain {
+        let (schema, application) = connect::header(database, key, log.first_page.is_some()).await?;
+        let schema = u32::try_from(schema).ok().filter(|_| application == i64::from(APPLICATION));
+        return schema.map(|schema| Peek::Database { schema }).ok_or(OpenError::Corrupt(Damage::Foreign));
+    }
     if !log.committed && is_cut_off(&header, length) {
         return Err(OpenError::Corrupt(Damage::Truncated));
     }

@@ -2,15 +2,16 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 
+use encryption::Key;
 use jiff::Timestamp;
 
 use crate::Store;
 use crate::error::OpenError;
 use crate::open::connect::{self, Writer};
 use crate::open::files::{self, BACKUPS, DAMAGED, DATABASE, MARKER, UNFINISHED, beside};
-use crate::open::lock::ProfileLock;
+use crate::open::lock::{ProfileLock, bar_older_releases};
 use crate::open::migrate::{self, Migrations};
-use crate::open::peek::{Peek, peek};
+use crate::open::peek::{Peek, key_for, peek};
 use crate::open::{backup, place, sound};
 
 impl Store {
@@ -23,39 +24,71 @@ impl Store {
         Self::open_with(dir, now, &migrations::local::migrations()).await
     }
 
+    /// Like [`Store::open`]. With a key, an encrypted database opens too, and a new one is encrypted.
+    ///
+    /// # Errors
+    /// As [`Store::open`]. A wrong or missing key is [`OpenError::Corrupt`], so the caller must rule that out.
+    pub async fn open_with_key(dir: &Path, now: Timestamp, key: Option<&Key>) -> Result<Self, OpenError> {
+        Self::open_keyed(dir, now, &migrations::local::migrations(), key).await
+    }
+
     /// Starts an empty profile although there was one here: for a person who decided to, after [`Store::set_aside`].
     /// Backups and what was set aside stay.
     ///
     /// # Errors
     /// [`OpenError::Exists`] while there is a database, and everything [`Store::open`] may say.
     pub async fn create_anew(dir: &Path, now: Timestamp) -> Result<Self, OpenError> {
+        Self::create_anew_with_key(dir, now, None).await
+    }
+
+    /// Like [`Store::create_anew`], and encrypted if there is a key.
+    ///
+    /// # Errors
+    /// As [`Store::create_anew`].
+    pub async fn create_anew_with_key(dir: &Path, now: Timestamp, key: Option<&Key>) -> Result<Self, OpenError> {
+        connect::assert_engine().await?;
         let migrations = migrations::local::migrations();
         let lock = ProfileLock::new(dir)?;
         lock.alone()?;
         if dir.join(DATABASE).exists() {
             return Err(OpenError::Exists);
         }
-        create(dir, now, &migrations).await?;
+        create(dir, now, &migrations, key).await?;
         lock.release()?;
-        Self::open_with(dir, now, &migrations).await
+        Self::open_keyed(dir, now, &migrations, key).await
     }
 
     pub(crate) async fn open_with(dir: &Path, now: Timestamp, migrations: &Migrations) -> Result<Self, OpenError> {
+        Self::open_keyed(dir, now, migrations, None).await
+    }
+
+    pub(crate) async fn open_keyed(
+        dir: &Path,
+        now: Timestamp,
+        migrations: &Migrations,
+        key: Option<&Key>,
+    ) -> Result<Self, OpenError> {
         connect::assert_engine().await?;
         let database = dir.join(DATABASE);
-        // before the first write, the lock file included
-        work_to_do(dir, migrate::known(migrations))?;
+        if key.is_some() && database.exists() {
+            // peeking takes SQLite then, which must not open a file that a conversion is replacing
+            wait_shared(ProfileLock::new(dir)?).await?;
+        } else {
+            // before the first write, the lock file included
+            work_to_do(dir, migrate::known(migrations), key).await?;
+        }
         files::make_private_dir(dir)?;
         files::keep_private(dir)?;
-        let (lock, checked_at) = settle(dir, now, migrations).await?;
-        let mut writer = Writer::new(database.clone());
+        let (lock, checked_at) = Box::pin(settle(dir, now, migrations, key)).await?;
+        let key = key_for(&database, key)?.cloned();
+        bar_older_releases(dir, key.is_some());
+        let mut writer = Writer::new(database, key.clone());
         connect::assert_settings(&writer.connection().await?).await?;
-        let readers = connect::readers(&database).await?;
         let warnings = place::warnings(dir);
         for warning in &warnings {
             tracing::warn!(store.warning = ?warning, "the profile lies in a place that databases do not like");
         }
-        Ok(Self::new(dir.to_owned(), writer, readers, warnings, lock, checked_at))
+        Ok(Self::new(dir.to_owned(), writer, key, warnings, lock, checked_at))
     }
 }
 
@@ -67,10 +100,10 @@ enum Work {
 }
 
 /// What stands between the files and an open store. Writes nothing.
-fn work_to_do(dir: &Path, known: u32) -> Result<Work, OpenError> {
+async fn work_to_do(dir: &Path, known: u32, key: Option<&Key>) -> Result<Work, OpenError> {
     // in this order: another process that creates the profile puts the database in place before anything else
     let had_profile = had_profile(dir);
-    match peek(&dir.join(DATABASE))? {
+    match peek(&dir.join(DATABASE), key).await? {
         Peek::Absent if had_profile => Err(OpenError::Missing),
         Peek::Absent => Ok(Work::Create),
         Peek::Database { schema } if schema > known => Err(OpenError::NewerSchema { found: schema, known }),
@@ -94,22 +127,27 @@ fn had_profile(dir: &Path) -> bool {
 
 /// Makes or upgrades the database with the profile to itself, checks it, and comes back holding it together with others. With the time
 /// of the last check.
-async fn settle(dir: &Path, now: Timestamp, migrations: &Migrations) -> Result<(ProfileLock, Timestamp), OpenError> {
+async fn settle(
+    dir: &Path,
+    now: Timestamp,
+    migrations: &Migrations,
+    key: Option<&Key>,
+) -> Result<(ProfileLock, Timestamp), OpenError> {
     let database = dir.join(DATABASE);
     let known = migrate::known(migrations);
     let lock = ProfileLock::new(dir)?;
     let mut checked_at = None;
     loop {
-        match work_to_do(dir, known)? {
+        match work_to_do(dir, known, key).await? {
             Work::None => {
                 let lock = wait_shared(lock).await?;
-                if work_to_do(dir, known)? != Work::None {
+                if work_to_do(dir, known, key).await? != Work::None {
                     return Err(OpenError::InUse);
                 }
                 // only now nobody replaces the database any more
                 checked_at = checked_at.or_else(|| sound::checked_at(dir, now));
                 if checked_at.is_none() {
-                    connect::check(connect::options(&database)).await?;
+                    connect::check(connect::keyed(connect::options(&database), key_for(&database, key)?)).await?;
                 }
                 leave_marker(dir, now)?;
                 return Ok((lock, checked_at.unwrap_or(now)));
@@ -119,14 +157,14 @@ async fn settle(dir: &Path, now: Timestamp, migrations: &Migrations) -> Result<(
                     // most likely another start of this version is doing the same; afterwards there is nothing to do
                     let waited = wait_shared(ProfileLock::new(dir)?).await?;
                     waited.release()?;
-                    if work_to_do(dir, known)? == work {
+                    if work_to_do(dir, known, key).await? == work {
                         return Err(OpenError::InUse);
                     }
                     continue;
                 }
-                match work_to_do(dir, known)? {
-                    Work::Create => create(dir, now, migrations).await?,
-                    Work::Upgrade { from } => upgrade(dir, from, now, migrations).await?,
+                match work_to_do(dir, known, key).await? {
+                    Work::Create => create(dir, now, migrations, key).await?,
+                    Work::Upgrade { from } => upgrade(dir, from, now, migrations, key).await?,
                     Work::None => {}
                 }
                 checked_at = Some(now);
@@ -142,14 +180,14 @@ async fn wait_shared(lock: ProfileLock) -> Result<ProfileLock, OpenError> {
 }
 
 /// Builds the whole database under another name first: there is never a half-made one under the real name.
-async fn create(dir: &Path, now: Timestamp, migrations: &Migrations) -> Result<(), OpenError> {
+async fn create(dir: &Path, now: Timestamp, migrations: &Migrations, key: Option<&Key>) -> Result<(), OpenError> {
     let unfinished = dir.join(UNFINISHED);
     for suffix in files::COMPANIONS {
         files::remove_if_there(&beside(&unfinished, suffix))?;
     }
     files::text_of(&unfinished)?;
     files::make_private_file(&unfinished)?;
-    let connection = connect::single(connect::options(&unfinished)).await?;
+    let connection = connect::single(connect::keyed(connect::options(&unfinished), key)).await?;
     let made = migrate::upgrade(&connection, migrations, now).await;
     let _ = connection.close().await;
     made?;
@@ -160,11 +198,19 @@ async fn create(dir: &Path, now: Timestamp, migrations: &Migrations) -> Result<(
 }
 
 /// An old database is checked and copied before it is changed.
-async fn upgrade(dir: &Path, from: u32, now: Timestamp, migrations: &Migrations) -> Result<(), OpenError> {
+async fn upgrade(
+    dir: &Path,
+    from: u32,
+    now: Timestamp,
+    migrations: &Migrations,
+    key: Option<&Key>,
+) -> Result<(), OpenError> {
     let database = dir.join(DATABASE);
-    connect::check(connect::options(&database)).await?;
-    backup::make(&database, dir, from, now).await?;
-    let connection = connect::single(connect::options(&database)).await?;
+    let key = key_for(&database, key)?;
+    let options = connect::keyed(connect::options(&database), key);
+    connect::check(options.clone()).await?;
+    backup::make(&database, dir, from, now, || key.cloned()).await?;
+    let connection = connect::single(options).await?;
     let done = migrate::upgrade(&connection, migrations, now).await;
     let _ = connection.close().await;
     done

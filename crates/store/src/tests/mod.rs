@@ -2,6 +2,7 @@
 
 mod damage;
 mod disk_full;
+mod encrypted;
 mod files;
 mod kill;
 mod logging;

@@ -31,6 +31,7 @@ use crate::screens::plan;
 
 pub use self::change::{Change, use_settings};
 pub use self::choices::{LanguageChoice, ThemeChoice, ZoneChoice};
+pub use self::servers::AddServer;
 
 /// The longest name of a person; the same as a persona's.
 const NAME_MAX: usize = Persona::NAME_MAX;
@@ -57,6 +58,7 @@ pub fn SettingsScreen() -> Html {
         ("servers", words.servers()),
         ("plan", t.plan.group()),
         ("data", words.data()),
+        ("retention", t.privacy.retention()),
         ("sample", words.sample()),
         ("updates", t.updates.title()),
         ("about", words.about()),
@@ -74,7 +76,7 @@ pub fn SettingsScreen() -> Html {
             <div class="settings">
                 <nav class="settings-nav" aria-label={words.sections()}>
                     <ul>
-                        { for sections.into_iter().filter(|(id, _)| !(team && *id == "sample")).map(|(id, name)| html! {
+                        { for sections.into_iter().filter(|(id, _)| !(team && matches!(*id, "retention" | "sample"))).map(|(id, name)| html! {
                             <li key={id}><a href={format!("#settings-{id}")} class="nav-link" onclick={jump(id)}>{ name }</a></li>
                         }) }
                     </ul>
@@ -93,6 +95,7 @@ pub fn SettingsScreen() -> Html {
                     <Group id="servers" title={words.servers()}><Servers settings={settings.clone()} change={change.clone()} /></Group>
                     <Group id="plan" title={t.plan.group()}><plan::PlanRows /></Group>
                     <Group id="data" title={words.data()}><Data /></Group>
+                    if !team { <Group id="retention" title={t.privacy.retention()}><crate::screens::privacy::PersonalRetention /></Group> }
                     // it is opened beside the own profile
                     if !team { <Group id="sample" title={words.sample()}><Sample /></Group> }
                     <Group id="updates" title={t.updates.title()}><updates::Updates {settings} {change} /></Group>
@@ -205,7 +208,8 @@ fn Vault() -> Html {
                     <To route={Route::Vault} class={classes!("btn", go)}>{ action }</To>
                 }
             </div>
-            <div class="setting"><p class="hint">{ t.vault.what() }</p></div>
+            if !program.sample { <crate::screens::vault::EncryptionSetting /> }
+            <div class="setting"><p class="hint">{ if program.encrypted { t.encryption.vault_holds() } else { t.vault.what() } }</p></div>
         </>
     }
 }

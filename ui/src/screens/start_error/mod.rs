@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::backend::{Remedy, repair_profile};
 use crate::components::{Button, Dialog, Glyph, Icon, Look};
 use crate::i18n::use_texts;
+use crate::screens::vault::Locked;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct StartErrorProps {
@@ -30,6 +31,9 @@ pub fn StartError(props: &StartErrorProps) -> Html {
     let working = use_state_eq(|| None::<Remedy>);
     let asking = use_state_eq(|| false);
     let failed = use_state_eq(|| None::<ApiError>);
+    if let Some(state) = error.locked {
+        return html! { <Locked {state} retry={props.retry.clone()} /> };
+    }
     let run = {
         let (working, asking, failed, retry) = (working.clone(), asking.setter(), failed.setter(), props.retry.clone());
         Callback::from(move |remedy: Remedy| {

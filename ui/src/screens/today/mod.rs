@@ -23,7 +23,7 @@ use self::chart::Week;
 use self::held::OnHold;
 use self::late::Late;
 pub use self::start::show_checklist;
-use self::start::{Checklist, RecoveryReminder, has_scheduled};
+use self::start::{Checklist, EncryptionOffer, RecoveryReminder, has_scheduled};
 use self::trouble::Troubles;
 use crate::backend::use_query;
 use crate::components::{Bar, Button, Icon, Look, PostRow, Section, Skeleton, To, use_first_frame, view};
@@ -143,6 +143,7 @@ fn Content(props: &ContentProps) -> Html {
                 if scheduled {
                     <Section title={t.today.week()}><Week days={today.published.clone()} /></Section>
                 }
+                <EncryptionOffer />
             </aside>
         </>
     }

@@ -13,6 +13,7 @@ use crate::platform;
 use crate::route::{Route, use_go};
 
 const REMEMBERED: &str = "sendoff.checklist";
+const ENCRYPTION_OFFER: &str = "sendoff.encryption-offer";
 const SHOWN: &str = "shown";
 const HIDDEN: &str = "hidden";
 
@@ -35,7 +36,7 @@ pub struct ChecklistProps {
     pub draft: Option<PostId>,
 }
 
-/// The first three things to do in one's own workspace.
+/// The first things to do in one's own workspace.
 #[component]
 pub fn Checklist(props: &ChecklistProps) -> Html {
     let (t, _, toaster) = use_frame();
@@ -45,11 +46,15 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     let connected = use_query(ListAccounts {}).data.is_some_and(|list| !list.is_empty());
     let redraw = use_force_update();
     let draft = props.draft.map_or(Route::Compose, |post| Route::Post { post });
-    let steps = [
+    let mut steps = vec![
         (props.written, Route::Compose, Icon::Compose, t.today.start_post(), t.today.start_post_text()),
         (connected, Route::Accounts, Icon::Accounts, t.today.start_account(), t.today.start_account_text()),
         (props.scheduled, draft, Icon::Clock, t.today.start_schedule(), t.today.start_schedule_text()),
     ];
+    if program.encrypted {
+        let saved = program.vault == VaultState::Open;
+        steps.push((saved, Route::Vault, Icon::Key, t.vault.key_title(), t.encryption.reminder()));
+    }
     let done = steps.iter().filter(|(done, ..)| *done).count();
     let complete = is_own && done == steps.len();
     use_effect_with(complete, |complete| {
@@ -106,8 +111,38 @@ pub fn RecoveryReminder() -> Html {
         if program.vault == VaultState::Unconfirmed {
             <Section title={t.vault.key()}>
                 <div class="card quiet-card stack">
-                    <p>{ t.vault.reminder_text() }</p>
+                    <p>{ if program.encrypted { t.encryption.reminder() } else { t.vault.reminder_text() } }</p>
                     <div><To id="save-key" route={Route::Vault} class="btn"><Glyph icon={Icon::Key} />{ t.vault.reminder_action() }</To></div>
+                </div>
+            </Section>
+        }
+    }
+}
+
+/// Offers encryption to a workspace whose recovery key is saved, until the user declines or has tried it.
+#[component]
+pub fn EncryptionOffer() -> Html {
+    let (t, ..) = use_frame();
+    let program = use_program();
+    let redraw = use_force_update();
+    use_effect_with(program.encrypted, |encrypted| {
+        if *encrypted {
+            platform::remember(ENCRYPTION_OFFER, HIDDEN);
+        }
+    });
+    let decline = move |_: MouseEvent| {
+        platform::remember(ENCRYPTION_OFFER, HIDDEN);
+        redraw.force_update();
+    };
+    html! {
+        if program.vault == VaultState::Open && !program.encrypted && platform::recall(ENCRYPTION_OFFER).is_none() {
+            <Section title={t.encryption.title()}>
+                <div class="card quiet-card stack">
+                    <p>{ t.encryption.offer() }</p>
+                    <div class="row wrap">
+                        <To route={Route::Vault} class="btn">{ t.encryption.offer_action() }</To>
+                        <Button look={Look::Quiet} onclick={decline}>{ t.encryption.offer_decline() }</Button>
+                    </div>
                 </div>
             </Section>
         }

@@ -2,7 +2,9 @@
 
 mod anew;
 mod confirm;
+mod encryption;
 mod key;
+mod locked;
 mod lost;
 mod make;
 mod open;
@@ -17,11 +19,14 @@ use contract::vault::{Secret, VaultState};
 use yew::prelude::*;
 
 use self::anew::ProtectAnew;
+pub use self::encryption::EncryptionSetting;
+pub use self::locked::Locked;
 use self::lost::Lost;
 use self::make::MakeVault;
 use self::open::{AskKeyring, Unlock};
 use self::recover::Recover;
 use self::renew::Renew;
+pub use self::protect::{Choice, Protect};
 pub use self::setup::VaultSetup;
 use self::unconfirmed::Unconfirmed;
 use crate::components::{Bar, Empty, Icon, To, use_focus_on_step};
@@ -41,7 +46,7 @@ pub fn VaultScreen() -> Html {
                 <div class="vault-column">
                     <VaultBody ondone={home} />
                     <footer class="vault-foot">
-                        <p class="hint">{ t.vault.what() }</p>
+                        <p class="hint">{ if program.encrypted { t.encryption.vault_holds() } else { t.vault.what() } }</p>
                         if program.vault.needs_opening() {
                             <p class="hint">{ t.vault.waiting() }</p>
                             <div><To route={Route::Today} class="btn quiet">{ t.vault.without() }</To></div>
@@ -111,6 +116,7 @@ fn VaultBody(props: &VaultBodyProps) -> Html {
                 <header class="vault-head"><h2>{ words.open_title() }</h2><p>{ words.open_text() }</p></header>
                 <ProtectAnew />
                 <Renew {onrenewed} />
+                <div class="card"><EncryptionSetting /></div>
             </>
         },
         VaultState::Sample => {

@@ -4,7 +4,7 @@ use yew::prelude::*;
 use super::anew::ProtectAnew;
 use super::confirm::Confirm;
 use super::renew::Renew;
-use crate::frame::context::use_frame;
+use crate::frame::context::{use_frame, use_program};
 
 #[derive(Properties, PartialEq)]
 pub struct UnconfirmedProps {
@@ -16,9 +16,11 @@ pub struct UnconfirmedProps {
 #[component]
 pub fn Unconfirmed(props: &UnconfirmedProps) -> Html {
     let (t, ..) = use_frame();
+    let program = use_program();
+    let text = if program.encrypted { t.encryption.unconfirmed() } else { t.vault.unconfirmed_text() };
     html! {
         <>
-            <header class="vault-head"><h2>{ t.vault.key_title() }</h2><p>{ t.vault.unconfirmed_text() }</p></header>
+            <header class="vault-head"><h2>{ t.vault.key_title() }</h2><p>{ text }</p></header>
             <Renew onrenewed={props.onrenewed.clone()} first=true />
             <details class="card vault-fold">
                 <summary>{ t.vault.confirm_title() }</summary>

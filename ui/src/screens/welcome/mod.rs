@@ -12,6 +12,7 @@ use crate::frame::context::use_frame;
 use crate::platform;
 use crate::route::{Route, use_go};
 use crate::screens::accounts::{Connect, ConnectDialog};
+use crate::screens::backup::RestoreDialog;
 use crate::screens::settings::{LanguageChoice, ThemeChoice, use_settings};
 use crate::screens::today::show_checklist;
 use crate::state::keys::Cmd;
@@ -25,6 +26,8 @@ pub fn WelcomeScreen() -> Html {
     let go = use_go();
     let (settings, change) = use_settings();
     let connecting = use_state_eq(|| false);
+    let restoring = use_state_eq(|| false);
+    let restore = restoring.setter().to_callback();
     use_effect_with((), |()| platform::focus_id(WRITE));
 
     // the route changes first, so the frame opens on it and keys typed meanwhile wait for the editor
@@ -36,7 +39,7 @@ pub fn WelcomeScreen() -> Html {
             go.emit(route);
             let (toaster, go) = (toaster.clone(), go.clone());
             spawn_local(async move {
-                if let Err(error) = call(FinishWelcome {}).await {
+                if let Err(error) = call(FinishWelcome { encrypt: true }).await {
                     go.emit(Route::Today);
                     toaster.fail(&error);
                 }
@@ -76,7 +79,8 @@ pub fn WelcomeScreen() -> Html {
                     { way("welcome-sample", Icon::Eye, t.sample(), t.sample_text(), &sample) }
                     <div class="row wrap">
                         <Button look={Look::Quiet} icon={Icon::Team} onclick={finish(Route::Team, None).reform(|_| ())}>{ t.join() }</Button>
-                        <Button look={Look::Quiet} icon={Icon::Table} onclick={finish(Route::Today, Some(Cmd::ImportPosts)).reform(|_| ())}>{ t.restore() }</Button>
+                        <Button look={Look::Quiet} icon={Icon::Table} onclick={finish(Route::Today, Some(Cmd::ImportPosts)).reform(|_| ())}>{ t.import() }</Button>
+                        <Button look={Look::Quiet} icon={Icon::Undo} onclick={restore.reform(|_| true)}>{ texts.backup.restore_title() }</Button>
                     </div>
                 </div>
                 <footer class="welcome-foot">
@@ -84,6 +88,7 @@ pub fn WelcomeScreen() -> Html {
                     <ThemeChoice value={settings.theme} onchange={on_theme} />
                 </footer>
             </div>
+            if *restoring { <RestoreDialog onclose={restore.reform(|()| false)} /> }
             if *connecting {
                 <ConnectDialog start={Connect::new()} onclose={connected} />
             }

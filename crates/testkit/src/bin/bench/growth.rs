@@ -12,7 +12,7 @@ use crate::{AT_REST, OURS_READY, machine, page, row, sample, wait};
 /// How many posts, and what a person should not have to wait longer for, in milliseconds.
 const SIZES: [(u32, &str); 3] = [(1_000, "< 50"), (10_000, "< 50"), (100_000, "< 100")];
 /// One of the sample for each round: the window remembers what it was told of the same words.
-const WORDS: [&str; 12] =
+pub const WORDS: [&str; 12] =
     ["bread", "light", "coffee", "morning", "window", "loaves", "water", "butter", "orange", "flour", "dough", "night"];
 /// What the web view takes for the elements of a month that are ready-made, as `growth.js` calls it.
 const LIMIT: &str = "the month: the web view alone";
@@ -54,7 +54,7 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
 }
 
 /// A long post that was written in several goes.
-fn with_history(window: &Window) -> Value {
+pub fn with_history(window: &Window) -> Value {
     let draft = |number: u32| {
         let sentence =
             |at: u32| format!("Sentence {at} of the bakery's long letter, in its version {}.", number * (at % 7));

@@ -5,6 +5,7 @@
 
 mod approvals;
 mod calls;
+mod encryption;
 mod facts;
 mod growth;
 mod machine;
@@ -38,6 +39,7 @@ fn main() -> Result<()> {
     match std::env::var("SENDOFF_BENCH").as_deref() {
         Ok("growth") => return growth::measure(&program, &sendoff, folder.path()),
         Ok("approvals") => return approvals::measure(&program, &empty, folder.path()),
+        Ok("encryption") => return encryption::measure(&program, &sendoff, folder.path()),
         Ok("team") => return team::measure(&program, folder.path()),
         _ => {}
     }

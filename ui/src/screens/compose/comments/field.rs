@@ -3,7 +3,7 @@ use yew::prelude::*;
 
 use crate::components::{Button, Look, TextArea};
 use crate::i18n::use_texts;
-use crate::platform;
+use crate::state::unsent;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -26,7 +26,7 @@ pub struct Props {
 
 /// What was begun under this name, if anything was.
 pub fn kept(name: &str) -> Option<String> {
-    platform::recall(name).filter(|text| !text.trim().is_empty())
+    unsent::get(name).filter(|text| !text.trim().is_empty())
 }
 
 /// Where a comment is written. Ctrl+Enter sends it, Escape gives it up.
@@ -52,7 +52,7 @@ pub fn CommentField(props: &Props) -> Html {
         let name = props.keep.clone();
         move |text: &str| {
             if let Some(name) = &name {
-                platform::remember(name, text);
+                unsent::keep(name, text);
             }
         }
     };

@@ -1,0 +1,77 @@
+//! Turns the workspace's encryption on and off.
+
+use contract::at_rest::{DecryptWorkspace, EncryptWorkspace, Encryption, EncryptionState, GetEncryption};
+use contract::vault::VaultState;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::backend::{call, use_query};
+use crate::components::{Button, Dialog, Look, Notice, NoticeTone};
+use crate::frame::context::{use_frame, use_program};
+
+#[component]
+pub fn EncryptionSetting() -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = &texts.encryption;
+    let program = use_program();
+    let status = use_query(GetEncryption {}).data;
+    let asking = use_state_eq(|| false);
+    let busy = use_state_eq(|| false);
+    let failed = use_state_eq(|| None::<String>);
+    let Some(&Encryption { state, percent }) = status.as_deref() else { return Html::default() };
+
+    let convert = |encrypt: bool| {
+        let (asking, busy, failed, toaster) = (asking.setter(), busy.setter(), failed.setter(), toaster.clone());
+        Callback::from(move |_: MouseEvent| {
+            asking.set(false);
+            busy.set(true);
+            failed.set(None);
+            let (busy, failed, toaster) = (busy.clone(), failed.clone(), toaster.clone());
+            spawn_local(async move {
+                let result = if encrypt { call(EncryptWorkspace {}).await } else { call(DecryptWorkspace {}).await };
+                match result {
+                    Ok(_) => toaster.say(if encrypt { t.turned_on() } else { t.turned_off() }),
+                    Err(error) => failed.set(Some(texts.error(&error))),
+                }
+                busy.set(false);
+            });
+        })
+    };
+    let ask = asking.setter().to_callback();
+    let (text, action, onclick) = match (state, percent) {
+        (EncryptionState::Plain, _) => (t.off(), t.turn_on(), ask.reform(|_: MouseEvent| true)),
+        (EncryptionState::Encrypted, _) => (t.on(), t.turn_off(), ask.reform(|_: MouseEvent| true)),
+        (EncryptionState::Encrypting, Some(_)) => (t.encrypting(), t.turn_on(), Callback::noop()),
+        (EncryptionState::Decrypting, Some(_)) => (t.decrypting(), t.turn_off(), Callback::noop()),
+        (_, None) => (t.interrupted(), t.resume(), convert(state == EncryptionState::Encrypting)),
+    };
+    let is_plain = state == EncryptionState::Plain;
+    let footer = html! {
+        <>
+            <Button look={Look::Quiet} onclick={ask.reform(|_: MouseEvent| false)}>{ texts.frame.cancel() }</Button>
+            <Button id="confirm-encryption" look={if is_plain { Look::Go } else { Look::Danger }} onclick={convert(is_plain)}>{ action }</Button>
+        </>
+    };
+    html! {
+        <div class="setting">
+            <div class="row">
+                <div class="grow"><span class="label">{ t.title() }</span><p class="hint">{ text }</p></div>
+                <Button id="encryption" busy={*busy || percent.is_some()} disabled={program.vault.needs_opening()} {onclick}>{ action }</Button>
+            </div>
+            if let Some(percent) = percent {
+                <div class="row"><progress class="grow" max="100" value={percent.to_string()} aria-label={text} /></div>
+            }
+            if let Some(text) = &*failed {
+                <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice>
+            }
+            <Dialog open={*asking} title={if is_plain { t.ask_on() } else { t.ask_off() }} onclose={ask.reform(|()| false)} {footer}>
+                if is_plain {
+                    <p>{ if program.passphrase { t.with_passphrase() } else { t.with_keyring() } }</p>
+                    <p>{ if program.vault == VaultState::Open { t.keep_key() } else { t.save_key() } }</p>
+                } else {
+                    <p>{ t.ask_off_text() }</p>
+                }
+            </Dialog>
+        </div>
+    }
+}
