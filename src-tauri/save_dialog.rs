@@ -23,6 +23,14 @@ impl Opener for WithDialog {
         self.system.open_file(path)
     }
 
+    fn ask_for_folder(&self) -> Result<Option<PathBuf>, String> {
+        let mut dialog = self.app.dialog().file();
+        if let Some(window) = self.app.webview_windows().values().next() {
+            dialog = dialog.set_parent(window);
+        }
+        dialog.blocking_pick_folder().map(|chosen| chosen.into_path().map_err(|error| error.to_string())).transpose()
+    }
+
     fn ask_where_to_save(&self, name: &str) -> Result<Option<PathBuf>, String> {
         let mut dialog = self.app.dialog().file().set_file_name(name);
         if let Some((_, extension)) = name.rsplit_once('.') {

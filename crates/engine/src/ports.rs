@@ -109,6 +109,19 @@ pub trait Networks: Send + Sync + fmt::Debug {
         Err(CallError::Blocked { detail: networks::Detail::default() })
     }
 
+    /// As [`Self::bucket`], but returns the response's body.
+    ///
+    /// # Errors
+    /// The bucket can't be reached, or refuses.
+    async fn bucket_fetch(
+        &self,
+        _bucket: &networks::bucket::Bucket,
+        _object: &str,
+        _action: networks::bucket::Action<'_>,
+    ) -> Result<Vec<u8>, CallError> {
+        Err(CallError::Blocked { detail: networks::Detail::default() })
+    }
+
     /// What a web page says of itself to whoever links to it.
     ///
     /// # Errors
@@ -255,6 +268,14 @@ pub trait Opener: Send + Sync + fmt::Debug {
     /// There is no window.
     fn ask_where_to_save(&self, _name: &str) -> Result<Option<PathBuf>, String> {
         Err("“Save as” needs the desktop app. Copy the file instead.".to_owned())
+    }
+
+    /// Shows the system's folder dialog, and blocks until it closes. `None` if the user cancelled.
+    ///
+    /// # Errors
+    /// There is no window.
+    fn ask_for_folder(&self) -> Result<Option<PathBuf>, String> {
+        Err("The folder dialog needs the desktop app. Enter the path instead.".to_owned())
     }
 }
 

@@ -75,6 +75,15 @@ impl Networks for SystemNetworks {
         networks::webhook::post(&self.egress, url, body, key).await
     }
 
+    async fn bucket_fetch(
+        &self,
+        bucket: &networks::bucket::Bucket,
+        object: &str,
+        action: networks::bucket::Action<'_>,
+    ) -> Result<Vec<u8>, CallError> {
+        networks::bucket::fetch(&self.egress, bucket, object, action).await
+    }
+
     async fn bucket(
         &self,
         bucket: &networks::bucket::Bucket,

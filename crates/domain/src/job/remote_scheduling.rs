@@ -52,6 +52,7 @@ pub enum RemoteNote {
     Declined { at: Timestamp, detail: String },
     OldVersionPublished,
     Untraceable,
+    Restored,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +108,10 @@ pub enum RemoteStep {
     },
     /// The user will check the scheduler themselves.
     Abandon,
+    /// This personal workspace was restored from a backup, and the original may have sent the post or handed it over.
+    Restored {
+        found: Option<Remote>,
+    },
 }
 
 impl RemoteChange {
@@ -124,6 +129,7 @@ impl RemoteChange {
             RemoteStep::Absent { .. } => "remote_absent",
             RemoteStep::Unknowable { .. } => "remote_unknowable",
             RemoteStep::Abandon => "remote_abandon",
+            RemoteStep::Restored { .. } => "remote_restored",
         }
     }
 
@@ -150,7 +156,7 @@ impl RemoteChange {
 impl Job {
     /// Schedulers don't publish replies, so a thread or a first comment can't be scheduled remotely.
     pub fn is_single_post(&self) -> bool {
-        self.parts.len() == 1 && !self.post.is_follow_up() && !self.post.is_reply()
+        self.parts.len() == 1 && !self.post.is_follow_up() && self.post.is_listed()
     }
 
     /// Whether a scheduler may have a copy that must not go out any more.
@@ -193,6 +199,7 @@ impl Job {
         let stale = Reject::JobIs { state: self.state };
         let declined = |detail: &String| Some(RemoteNote::Declined { at: now, detail: detail.clone() });
         let mut copy = match (self.remote_copy.take(), step) {
+            (_, RemoteStep::Restored { found }) if self.state.is_open() => return Ok(self.restored(found.clone(), now)),
             (Some(copy), _) if copy.key == key => copy,
             // nothing vouches for a copy without a ticket, so it is cancelled
             (None, RemoteStep::Accepted { copy }) => {
@@ -215,7 +222,10 @@ impl Job {
             }
             RemoteStep::NotSent if copy.id.is_none() => {}
             RemoteStep::Declined { detail } if copy.id.is_none() => self.remote_note = declined(detail),
-            RemoteStep::Begin { .. } | RemoteStep::NotSent | RemoteStep::Declined { .. } => return Err(stale),
+            RemoteStep::Begin { .. }
+            | RemoteStep::NotSent
+            | RemoteStep::Declined { .. }
+            | RemoteStep::Restored { .. } => return Err(stale),
             RemoteStep::Withdrawn => {}
             _ if self.remote().is_some() => {}
             RemoteStep::Published { remote } => return Ok(self.copy_published(&copy, remote.clone(), outdated, now)),
@@ -238,6 +248,20 @@ impl Job {
             RemoteStep::Abandon => self.lose_copy(&copy, now),
         }
         Ok(self)
+    }
+
+    /// Only a single post that was found counts as published. Nobody knows how far a thread got, so the user is asked.
+    fn restored(mut self, found: Option<Remote>, now: Timestamp) -> Self {
+        let sent_at = now.min(self.due_at);
+        if let Some(remote) = found.filter(|_| self.parts.len() == 1) {
+            return self.there(remote, sent_at);
+        }
+        for part in &mut self.parts {
+            part.first_ticket_at.get_or_insert(sent_at);
+        }
+        self.remote_note = Some(RemoteNote::Restored);
+        self.finish(JobState::Unsure, Reason::NotFoundAfterwards, now);
+        self
     }
 
     /// A service accepted the post and then failed to publish it.

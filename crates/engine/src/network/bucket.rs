@@ -19,8 +19,14 @@ pub(crate) async fn view(engine: &Engine) -> Result<Option<BucketView>, ApiError
 }
 
 pub(crate) async fn read(engine: &Engine) -> Result<Option<Bucket>, ApiError> {
-    let Some(BucketView { endpoint, region, name }) = view(engine).await? else { return Ok(None) };
-    let Some(AppKeys { client_id, client_secret: Some(secret) }) = keys::open(engine, NAME).await? else {
+    let Some(view) = view(engine).await? else { return Ok(None) };
+    with_keys(engine, view, NAME).await
+}
+
+/// Adds the keys that the vault keeps under `slot`.
+pub(crate) async fn with_keys(engine: &Engine, view: BucketView, slot: &str) -> Result<Option<Bucket>, ApiError> {
+    let BucketView { endpoint, region, name } = view;
+    let Some(AppKeys { client_id, client_secret: Some(secret) }) = keys::open(engine, slot).await? else {
         return Ok(None);
     };
     let key_id = secrecy::ExposeSecret::expose_secret(&client_id).to_owned();
@@ -42,6 +48,33 @@ pub(crate) async fn probe(engine: &Engine, bucket: &Bucket) -> Result<(), ApiErr
     Ok(())
 }
 
+pub(crate) fn parse(command: &SaveBucket) -> Result<Bucket, ApiError> {
+    let bad = |sentence: &str| ApiError::new(Code::BadRequest, sentence);
+    let endpoint = Server::parse(&command.endpoint)
+        .map_err(|_| bad("Enter the endpoint, such as https://s3.eu-central-1.amazonaws.com."))?;
+    let (name, region) =
+        (command.name.trim(), Some(command.region.trim()).filter(|region| !region.is_empty()).unwrap_or("auto"));
+    let is_name = |text: &str| {
+        (2..=63).contains(&text.len())
+            && text.starts_with(char::is_alphanumeric)
+            && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte))
+    };
+    if !is_name(name) || !is_name(region) {
+        return Err(bad("The bucket's name and region have only letters, digits, hyphens and dots."));
+    }
+    let (key_id, secret) = (command.key_id.0.trim(), command.secret.0.trim());
+    if [key_id, secret].iter().any(|key| key.is_empty() || !keys::is_key(key)) {
+        return Err(bad("Enter the access key ID and the secret access key, without spaces."));
+    }
+    Ok(Bucket {
+        endpoint: endpoint.origin().to_owned(),
+        region: region.to_owned(),
+        name: name.to_owned(),
+        key_id: key_id.to_owned(),
+        secret: secret.into(),
+    })
+}
+
 impl Handle<GetMediaHost> for Call {
     async fn handle(&self, _: GetMediaHost) -> Result<MediaHost, ApiError> {
         Ok(MediaHost { bucket: view(&self.engine).await?, team_server: https_team_server(&self.engine) })
@@ -52,29 +85,10 @@ impl Handle<SaveBucket> for Call {
     async fn handle(&self, command: SaveBucket) -> Result<(), ApiError> {
         let engine = &self.engine;
         engine.may_connect()?;
-        let bad = |sentence: &str| ApiError::new(Code::BadRequest, sentence);
-        let endpoint = Server::parse(&command.endpoint)
-            .map_err(|_| bad("Enter the endpoint, such as https://s3.eu-central-1.amazonaws.com."))?;
-        let (name, region) =
-            (command.name.trim(), Some(command.region.trim()).filter(|region| !region.is_empty()).unwrap_or("auto"));
-        let is_name = |text: &str| {
-            (2..=63).contains(&text.len())
-                && text.starts_with(char::is_alphanumeric)
-                && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte))
-        };
-        if !is_name(name) || !is_name(region) {
-            return Err(bad("The bucket's name and region have only letters, digits, hyphens and dots."));
-        }
-        let (key_id, secret) = (command.key_id.0.trim(), command.secret.0.trim());
-        if [key_id, secret].iter().any(|key| key.is_empty() || !keys::is_key(key)) {
-            return Err(bad("Enter the access key ID and the secret access key, without spaces."));
-        }
-        let view =
-            BucketView { endpoint: endpoint.origin().to_owned(), region: region.to_owned(), name: name.to_owned() };
-        let BucketView { endpoint, region, name } = view.clone();
-        let bucket = Bucket { endpoint, region, name, key_id: key_id.to_owned(), secret: secret.into() };
+        let bucket = parse(&command)?;
         probe(engine, &bucket).await?;
-        keys::seal(engine, NAME, key_id, secret).await?;
+        keys::seal(engine, NAME, &bucket.key_id, command.secret.0.trim()).await?;
+        let view = BucketView { endpoint: bucket.endpoint, region: bucket.region, name: bucket.name };
         engine.keeper().store.put_setting(NAME, &serde_json::json!(view)).await.map_err(|error| storage(&error))?;
         crate::machine::share_settings(engine).await
     }

@@ -119,14 +119,14 @@ pub(crate) async fn localhost_callback(engine: &Engine, network: Network) -> Res
     Ok(port(engine, network).await?.map(localhost_callback_url).filter(|url| saved.is_some_and(|saved| saved == *url)))
 }
 
-pub(super) async fn seal(engine: &Engine, name: &str, id: &str, secret: &str) -> Result<(), ApiError> {
+pub(crate) async fn seal(engine: &Engine, name: &str, id: &str, secret: &str) -> Result<(), ApiError> {
     let (keeper, account) = (engine.keeper(), slot(name));
     let sealed = keeper.vault.seal(account, Zeroizing::new(format!("{id}\n{secret}")).as_bytes()).map_err(vault)?;
     let row = store::Credential { account, sealed, key_version: 1, updated_at: keeper.now() };
     keeper.store.put_credential(&row).await.map_err(|error| storage(&error))
 }
 
-pub(super) async fn forget(engine: &Engine, name: &str) -> Result<(), ApiError> {
+pub(crate) async fn forget(engine: &Engine, name: &str) -> Result<(), ApiError> {
     engine.keeper().store.delete_credential(slot(name)).await.map(drop).map_err(|error| storage(&error))
 }
 

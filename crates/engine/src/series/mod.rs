@@ -24,7 +24,7 @@ pub(crate) async fn keep(engine: Shared) {
     }
 }
 
-async fn extend_all(engine: &Engine) -> Result<(), ApiError> {
+pub(crate) async fn extend_all(engine: &Engine) -> Result<(), ApiError> {
     let all = engine.store.all_series().await.map_err(|error| storage(&error))?;
     let mut changed = false;
     for series in all.into_iter().filter(|series| !series.ended) {

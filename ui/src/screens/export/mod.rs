@@ -1,6 +1,5 @@
 //! Posts written to files: which ones, and for what.
 
-mod backups;
 mod everything;
 pub mod progress;
 
@@ -11,7 +10,6 @@ use domain::post::PostStatus;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-pub use self::backups::BackupsDialog;
 pub use self::everything::EverythingDialog;
 use self::progress::{Progress, stop};
 use crate::backend::call;

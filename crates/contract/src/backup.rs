@@ -1,0 +1,195 @@
+//! Encrypted backups of a whole workspace in a folder or an S3 bucket, and restoring them.
+
+use domain::id::{AccountId, PostId};
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::media_host::{BucketView, SaveBucket};
+use crate::vault::{Protection, Secret};
+
+/// Backs up now, by default to the saved location. If none is saved, the given one is, for daily backups.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BackUpWorkspace {
+    /// An absolute path.
+    pub folder: Option<String>,
+    pub bucket: Option<SaveBucket>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupMade {
+    /// If nothing has changed, this is the previous snapshot.
+    pub snapshot: String,
+    pub at: Timestamp,
+    pub bytes_written: u64,
+    pub bytes_total: u64,
+    /// Media files that couldn't be read.
+    pub skipped_files: u32,
+}
+
+/// Tests and saves a location, or changes the schedule. Omitted fields keep their values.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SetUpBackups {
+    pub folder: Option<String>,
+    pub bucket: Option<SaveBucket>,
+    /// 1 to 720; 24 at first.
+    pub every_hours: Option<u32>,
+    /// 1 to 3,650; 30 at first.
+    pub keep_days: Option<u32>,
+}
+
+/// Forgets the location. The backups in it stay.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TurnOffBackups {}
+
+/// Restores the latest backup to a temporary folder, checks it and deletes it.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TestBackup {}
+
+/// Stops this process's backup, test or restore.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CancelBackup {}
+
+/// Opens the system's folder dialog.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ChooseBackupFolder {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetBackupStatus {}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupStatus {
+    pub plan: Option<BackupPlan>,
+    pub last_good: Option<BackupMade>,
+    pub tested_at: Option<Timestamp>,
+    /// Why the last backup or test failed.
+    pub problem: Option<String>,
+    /// A backup is more than two days overdue, the first one failed, or a test found damage.
+    pub needs_attention: bool,
+    pub progress: Option<BackupProgress>,
+    /// The time of the backup that this workspace was restored from, until `confirm_restore`.
+    pub restored_from: Option<Timestamp>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupPlan {
+    pub location: BackupLocation,
+    pub every_hours: u32,
+    pub keep_days: u32,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BackupLocation {
+    Folder(String),
+    Bucket(BucketView),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupProgress {
+    pub task: BackupTask,
+    pub percent: u8,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BackupTask {
+    Backup,
+    Test,
+    Restore,
+}
+
+/// The snapshots that a recovery key opens, newest first. By default, this computer's at the saved location.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListBackups {
+    pub folder: Option<String>,
+    pub bucket: Option<SaveBucket>,
+    #[serde(alias = "key")]
+    pub recovery_key: Option<Secret>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupSnapshot {
+    pub snapshot: String,
+    pub at: Timestamp,
+}
+
+/// Restores a backup into an empty workspace. Nothing is sent until `confirm_restore`.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RestoreWorkspace {
+    pub folder: Option<String>,
+    pub bucket: Option<SaveBucket>,
+    #[serde(alias = "key")]
+    pub recovery_key: Secret,
+    /// The newest by default.
+    pub snapshot: Option<String>,
+    /// By default the original's passphrase, or this computer's keyring if it had none.
+    pub protection: Option<Protection>,
+}
+
+/// Asks the networks what became of the waiting posts after the backup. Changes none of them.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CheckRestore {}
+
+/// Confirms that the original no longer publishes. Checks again, records the findings and resumes publishing.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ConfirmRestore {
+    /// The user has checked that the `unchecked` posts aren't published or scheduled elsewhere.
+    #[serde(default)]
+    pub send_unchecked: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestoredDelivery {
+    pub post: PostId,
+    pub account: AccountId,
+    pub handle: String,
+    /// The beginning of its text.
+    pub text: String,
+    pub finding: RestoreFinding,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RestoreFinding {
+    /// The original published it.
+    Published,
+    /// It was due, or something like it is on the network. The user decides.
+    Unconfirmed,
+    /// It isn't due yet, and nothing rules out that it was published early or handed over. The user decides.
+    Unchecked,
+    /// It goes out once, at its time.
+    Scheduled,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BackupProblem {
+    NoLocation,
+    BadFolder,
+    BadSchedule,
+    FolderMissing,
+    FolderFull,
+    FolderFailed,
+    BucketDown,
+    BucketRefused,
+    NoBackup,
+    WrongKey,
+    Damaged,
+    Incomplete,
+    Newer,
+    NotEmpty,
+    Busy,
+    Cancelled,
+    NotConfirmed,
+}

@@ -1,0 +1,77 @@
+title = Sicherungen
+off = Außerhalb dieses Computers ist noch nichts gesichert.
+none-yet = Auf diesem Computer wurde noch keine Sicherung abgeschlossen.
+last-good = Letzte erfolgreiche Sicherung: { $when } ({ $size }).
+tested = Wiederherstellung erfolgreich getestet: { $when }.
+not-tested = Sendoff testet die Wiederherstellung einmal pro Woche.
+skipped =
+    { $count ->
+        [one] { $count } Mediendatei auf diesem Computer ließ sich nicht lesen.
+       *[other] { $count } Mediendateien auf diesem Computer ließen sich nicht lesen.
+    }
+attention = Ihre neueste Arbeit ist nicht gesichert.
+set-up = Sicherungen einrichten
+manage = Sicherungen verwalten
+what = Sichern Sie täglich Ihre Beiträge, Medien, Anmeldungen und Organisationen. Sicherungen sind verschlüsselt und lassen sich mit Ihrem Wiederherstellungsschlüssel auf jedem Computer wiederherstellen.
+local-copies = Sendoff kopiert außerdem täglich seine Datenbank und behält die letzten fünf Kopien auf diesem Computer. Sie enthalten keine Medien und gehen mit diesem Datenträger verloren.
+sample = Das Beispiel wird nicht gesichert. Verlassen Sie es, um Sicherungen für Ihren eigenen Arbeitsbereich einzurichten.
+save-key = Speichern Sie Ihren Wiederherstellungsschlüssel. Ohne ihn lässt sich keine Sicherung wiederherstellen.
+location = Speicherort
+folder = Ordner
+bucket = S3-Bucket
+browse = Durchsuchen …
+folder-hint = Verwenden Sie ein externes Laufwerk, ein Netzlaufwerk oder einen Cloud-Ordner.
+start = Sicherung starten
+change = Ändern
+frequency = Häufigkeit
+frequency-hint = Sicherungen laufen, solange Sendoff geöffnet ist, und speichern nur Änderungen.
+every-hours =
+    { $count ->
+        [one] Stündlich
+       *[other] Alle { $count } Stunden
+    }
+every-days =
+    { $count ->
+        [one] Täglich
+       *[other] Alle { $count } Tage
+    }
+keep = Aufbewahrungsdauer
+keep-hint = Die letzten drei bleiben immer erhalten.
+days =
+    { $count ->
+        [one] { $count } Tag
+       *[other] { $count } Tage
+    }
+turn-off = Ausschalten
+test = Wiederherstellung testen
+back-up = Jetzt sichern
+backing-up = Wird gesichert …
+testing = Wiederherstellung wird getestet …
+restoring = Wird wiederhergestellt …
+restore-title = Sicherung wiederherstellen
+restore-what = Holen Sie Ihren Arbeitsbereich auf diesen Computer. Nichts wird veröffentlicht, bevor Sie ihn geprüft haben.
+restore-folder-hint = Der Ordner, in den Sie gesichert haben. Er enthält „sendoff-backup“.
+find = Sicherungen suchen
+back = Zurück
+snapshot = Sicherung
+snapshot-hint = Die neueste steht oben. Falls sie beschädigt ist, versuchen Sie eine frühere.
+restore = Wiederherstellen
+restored = Dieser Arbeitsbereich wurde aus einer Sicherung wiederhergestellt ({ $when }). Das Veröffentlichen ist pausiert, damit nichts doppelt erscheint.
+review = Prüfen und fortsetzen
+checking = Es wird geprüft, was nach der Sicherung veröffentlicht wurde …
+nothing-waiting = In Ihrem persönlichen Arbeitsbereich gibt es keine Beiträge, die Sendoff senden würde.
+found-published = Bereits veröffentlicht ({ $count })
+found-published-hint = Diese werden nicht erneut gesendet.
+found-scheduled = Noch ausstehend ({ $count })
+found-scheduled-hint = Diese erscheinen zur geplanten Zeit. Nehmen Sie aus der Planung, was Sie nach der Sicherung abgesagt haben.
+found-unconfirmed = Womöglich veröffentlicht ({ $count })
+found-unconfirmed-hint = Sie waren fällig, oder im Netzwerk gibt es etwas Ähnliches. Unter „Heute“ entscheiden Sie über jeden einzeln.
+found-unchecked = Nicht prüfbar ({ $count })
+found-unchecked-hint = Sie sind noch nicht fällig, wurden aber womöglich vorzeitig veröffentlicht oder an einen Planungsdienst, eine Organisation oder einen anderen Rechner übergeben. Verbinden Sie abgemeldete Konten zuerst neu.
+checked = Ich habe diese selbst geprüft: geplant lassen
+checked-hint = Andernfalls entscheiden Sie unter „Heute“ über jeden einzeln.
+stopped = Kein anderer Computer veröffentlicht diesen Arbeitsbereich
+stopped-hint = Pausieren Sie das Veröffentlichen auf dem alten Computer dauerhaft, falls es ihn noch gibt. Ist dieser Arbeitsbereich nach der Sicherung auf einen ständig laufenden Rechner umgezogen, setzen Sie nicht fort, sondern koppeln Sie einen neuen Arbeitsbereich damit.
+stay-paused = Pausiert lassen
+resume = Veröffentlichen fortsetzen
+maybe-sent = Dieser Beitrag stammt aus einer Sicherung und wurde seitdem womöglich veröffentlicht oder anderswo geplant.

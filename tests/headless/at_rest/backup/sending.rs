@@ -1,0 +1,175 @@
+//! A restored workspace never sends what the original has sent or may still send.
+
+use std::fs;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use testkit::gotosocial::GoToSocial;
+use testkit::{BlueskyPerson, until};
+
+use super::{Computer, Drive, PATIENCE, refused};
+use crate::ada::{self, Program};
+use crate::metrics::ask;
+use crate::servers_or_skip;
+
+fn scheduled(program: &impl Program, account: &str, texts: &[&str], ahead_s: i64) -> String {
+    let post = ada::write(program, &ada::content(texts), &[account]);
+    ada::schedule(program, &post, ahead_s).unwrap();
+    post
+}
+
+fn publish_now(program: &impl Program, post: &str) {
+    let read = ask(program, "get_post", json!({ "post": post }))["post"]["version"].take();
+    ask(program, "publish_now", json!({ "post": post, "read": read }));
+}
+
+fn reaches(program: &impl Program, post: &str, state: &str) -> Value {
+    until(state, PATIENCE, || ada::jobs(program, post).pop().filter(|job| job["state"] == state))
+}
+
+fn finding<'a>(all: &'a Value, post: &str) -> &'a str {
+    all.as_array().unwrap().iter().find(|one| one["post"] == post).unwrap()["finding"].as_str().unwrap()
+}
+
+#[test]
+fn nothing_that_the_original_published_on_a_real_pds_goes_out_again() {
+    let (pds, _) = servers_or_skip!();
+    let (old, person) = (Computer::with_vault(), BlueskyPerson::new(pds, "ada"));
+    ada::allow(&old, pds, &pds.url);
+    let account = ada::connect_bluesky(&old, &person);
+    ask(&old, "set_publishing", json!({ "paused": true }));
+    let due = scheduled(&old, &account, &["Rye returns"], 1);
+    let deleted = scheduled(&old, &account, &["Wrong price"], 1);
+    let thread = scheduled(&old, &account, &["Step one", "Step two"], 1);
+    let early = scheduled(&old, &account, &["Spelt today"], 3_600);
+    let later = scheduled(&old, &account, &["Closed Monday"], 3_600);
+    let [draft, unsent] =
+        ["New oven", "Hiring bakers"].map(|text| ada::write(&old, &ada::content(&[text]), &[&account]));
+    let drive = Drive::with_backup(&old);
+    ask(&old, "set_publishing", json!({ "paused": false }));
+    publish_now(&old, &early);
+    publish_now(&old, &draft);
+    for post in [&due, &deleted, &thread, &early, &draft] {
+        reaches(&old, post, "published");
+    }
+    ask(&old, "take_down_post", json!({ "post": deleted }));
+    old.app.end();
+
+    let new = Computer::restored(&drive);
+    refused(&new, "set_publishing", json!({ "paused": false }), "Stop the original");
+    let found = ask(&new, "check_restore", json!({}));
+    assert_eq!(
+        [&due, &early, &deleted, &thread, &later].map(|post| finding(&found, post)),
+        ["published", "published", "unconfirmed", "unconfirmed", "scheduled"]
+    );
+    assert_eq!(ask(&new, "confirm_restore", json!({})), found);
+    for post in [&draft, &later, &unsent] {
+        publish_now(&new, post);
+    }
+    for post in [&due, &early, &later, &unsent] {
+        reaches(&new, post, "published");
+    }
+    let [job, ..] = [&deleted, &thread, &draft].map(|post| reaches(&new, post, "unsure"));
+    let counts =
+        ["Rye", "Wrong", "Step", "Spelt", "Closed", "oven", "Hiring"].map(|word| person.posts_with(word).len());
+    assert_eq!(counts, [1, 0, 2, 1, 1, 1, 1]);
+
+    ask(&new, "decide_job", json!({ "job": job["id"], "decision": { "decision": "publish_now" } }));
+    reaches(&new, &deleted, "published");
+    assert_eq!(person.posts_with("Wrong").len(), 1);
+}
+
+fn hand_over(program: &impl Program, server: &GoToSocial, account: &str) {
+    ask(program, "set_remote_scheduling", json!({ "account": account, "enabled": true }));
+    ask(program, "sync_remote_schedule", json!({}));
+    assert_eq!(server.scheduled().len(), 1);
+}
+
+#[test]
+fn an_older_local_backup_takes_back_a_post_that_was_handed_over_later() {
+    let (laptop, server) = (super::super::laptop(), GoToSocial::start());
+    let (ground, clock) = (testkit::inside::Ground::default(), std::sync::Arc::new(testkit::HandClock::real()));
+    let start = || {
+        let app = testkit::inside::Inside::start(laptop.folder(), &ground, &clock).unwrap();
+        ask(&app, "unlock_vault", json!({ "passphrase": ada::PASSPHRASE }));
+        app
+    };
+    let app = start();
+    let account = server.connect(|command, body| ask(&app, command, body));
+    let post = scheduled(&app, &account, &["Rye is back."], 1_800);
+    app.end();
+    let (profile, now) = (laptop.profile(), engine::ports::Clock::now(&*clock));
+    fs::create_dir_all(profile.join("backups")).unwrap();
+    let copy = format!("backups/00009-{}-v29.db", now.strftime("%Y%m%dT%H%M%SZ"));
+    fs::copy(profile.join("sendoff.db"), profile.join(copy)).unwrap();
+    hand_over(&laptop, &server, &account);
+    testkit::block_on(store::Store::restore_backup(&profile, now)).unwrap();
+
+    let app = start();
+    ask(&app, "set_publishing", json!({ "paused": false }));
+    ask(&app, "sync_remote_schedule", json!({}));
+    publish_now(&app, &post);
+    reaches(&app, &post, "published");
+    server.publish_scheduled();
+    assert_eq!(server.thread("Rye"), ["Rye is back."]);
+    assert_eq!(
+        ada::steps(&app, &ada::jobs(&app, &post)[0]).iter().filter(|step| *step == "remote_withdrawn").count(),
+        1
+    );
+}
+
+#[test]
+fn a_restore_leaves_the_originals_remote_schedule_alone() {
+    let (old, server) = (Computer::with_vault(), GoToSocial::start());
+    let account = server.connect(|command, body| ask(&old, command, body));
+    let post = scheduled(&old, &account, &["Rye is back."], 1_800);
+    hand_over(&old, &server, &account);
+    let new = Computer::restored(&Drive::with_backup(&old));
+    ask(&new, "sync_remote_schedule", json!({}));
+    assert_eq!(server.scheduled().len(), 1);
+    assert_eq!(finding(&ask(&new, "confirm_restore", json!({})), &post), "scheduled");
+    ask(&new, "sync_remote_schedule", json!({}));
+    assert_eq!(server.scheduled().len(), 1);
+}
+
+#[test]
+fn recurring_posts_that_cannot_be_checked_wait_for_the_user() {
+    let (old, (server, proxy)) = (Computer::with_vault(), GoToSocial::behind_proxy());
+    let account = server.connect(|command, body| ask(&old, command, body));
+    let post = ada::write(&old, &ada::content(&["Open today."]), &[&account]);
+    let first =
+        (engine::ports::Clock::now(&*old.clock) + Duration::from_secs(3_600)).strftime("%Y-%m-%dT%H:%M:00").to_string();
+    let when = json!({ "local": first, "zone": "UTC", "fold": "first" });
+    ask(&old, "repeat_post", json!({ "post": post, "read": 1, "rule": "FREQ=DAILY;COUNT=2", "when": when }));
+    let drive = Drive::with_backup(&old);
+    let _offline = proxy.unplug();
+    for (send_unchecked, second) in [(false, "unsure"), (true, "scheduled")] {
+        let new = Computer::restored(&drive);
+        new.clock.sleep_through(Duration::from_secs(3_660));
+        let found = ask(&new, "confirm_restore", json!({ "send_unchecked": send_unchecked }));
+        let states = [0, 1].map(|nth| ada::jobs(&new, found[nth]["post"].as_str().unwrap())[0]["state"].take());
+        assert_eq!(states, ["unsure", second]);
+    }
+}
+
+#[test]
+fn a_rule_skips_what_the_original_may_have_handled() {
+    let Some(mut blog) = testkit::blog::Blog::start() else { return };
+    let old = Computer::with_vault();
+    blog.add("old", "Old", "Last week.", 100);
+    ask(&old, "change_settings", json!({ "settings": { "private_servers": [blog.exception()] } }));
+    let text = json!({ "name": "Blog", "enabled": true, "when": { "on": "feed", "url": blog.url() }, "steps": [{ "do": "save_idea" }] });
+    let rule = json!({ "automation": ask(&old, "save_automation", json!({ "text": text }))["automation"]["id"] });
+    ask(&old, "check_automation", rule.clone());
+    let drive = Drive::with_backup(&old);
+    blog.add("between", "Between", "The original saw this.", 0);
+    let new = Computer::restored(&drive);
+    ask(&new, "confirm_restore", json!({}));
+    ask(&new, "check_automation", rule.clone());
+    blog.add("after", "After", "News.", 0);
+    ask(&new, "check_automation", rule.clone());
+    let runs = ask(&new, "list_automation_runs", json!({ "automation": rule["automation"], "limit": 10 }));
+    let outcome =
+        |title: &str| runs.as_array().unwrap().iter().find(|run| run["title"] == title).unwrap()["outcome"].clone();
+    assert_eq!(["Between", "After"].map(outcome), ["skipped", "idea"]);
+}

@@ -1,0 +1,147 @@
+//! Backups: their settings, the notices on Today, and restoring one.
+
+mod location;
+mod restore;
+mod review;
+mod settings;
+
+use contract::backup::{BackupStatus, BackupTask, CancelBackup, GetBackupStatus};
+use contract::{ApiError, Code, Command};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+pub use self::restore::RestoreDialog;
+use self::review::ReviewDialog;
+pub use self::settings::BackupsDialog;
+use crate::backend::{call, use_query};
+use crate::components::{Button, Look, Notice, NoticeTone};
+use crate::frame::context::{Clock, use_frame};
+use crate::i18n::{BackupTexts, Texts};
+use crate::screens::settings::{AddServer, use_settings};
+
+#[derive(Properties, PartialEq)]
+pub struct DialogProps {
+    pub onclose: Callback<()>,
+}
+
+impl BackupTexts {
+    fn summary(self, status: &BackupStatus, clock: &Clock) -> String {
+        match (&status.plan, &status.last_good) {
+            (None, _) => self.off().to_owned(),
+            (_, None) => self.none_yet().to_owned(),
+            (_, Some(made)) => self.last_good(&clock.moment(made.at), &self.root().library.size(made.bytes_total)),
+        }
+    }
+}
+
+/// Runs a dialog's commands one at a time, and keeps the last error.
+#[derive(Clone)]
+struct Action {
+    busy: UseStateHandle<bool>,
+    error: UseStateHandle<Option<ApiError>>,
+}
+
+#[hook]
+fn use_action() -> Action {
+    Action { busy: use_state_eq(|| false), error: use_state(|| None) }
+}
+
+impl Action {
+    fn run<C: Command>(&self, command: C, then: impl FnOnce(C::Reply) + 'static) {
+        let Self { busy, error } = self.clone();
+        if *busy {
+            return;
+        }
+        busy.set(true);
+        error.set(None);
+        spawn_local(async move {
+            error.set(call(command).await.map(then).err());
+            busy.set(false);
+        });
+    }
+
+    fn notice(&self, texts: &Texts) -> Html {
+        self.error.as_ref().map_or_else(Html::default, |error| {
+            html! {
+                <Notice tone={NoticeTone::Bad}>
+                    <p>{ texts.error(error) }</p>
+                if error.code == Code::AddressNotAllowed { <AllowServer /> }
+                    if let Some(detail) = &error.detail {
+                        <details class="raw"><summary>{ texts.frame.details() }</summary><pre>{ detail }</pre></details>
+                    }
+                </Notice>
+            }
+        })
+    }
+}
+
+/// For a bucket on the local network. The welcome screen has no way to Settings.
+#[component]
+fn AllowServer() -> Html {
+    let (settings, change) = use_settings();
+    html! { <><AddServer {change} /><p class="mono">{ settings.private_servers.join(", ") }</p></> }
+}
+
+#[component]
+fn Progress() -> Html {
+    let (texts, _, toaster) = use_frame();
+    let status = use_query(GetBackupStatus {}).data;
+    let Some(progress) = status.and_then(|status| status.progress) else { return Html::default() };
+    let label = match progress.task {
+        BackupTask::Backup => texts.backup.backing_up(),
+        BackupTask::Test => texts.backup.testing(),
+        BackupTask::Restore => texts.backup.restoring(),
+    };
+    html! {
+        <div class="row">
+            <span role="status">{ label }</span>
+            <progress class="grow" aria-label={label} max="100" value={progress.percent.to_string()} />
+            <Button onclick={move |_: MouseEvent| toaster.run_quietly(CancelBackup {})}>{ texts.frame.cancel() }</Button>
+        </div>
+    }
+}
+
+/// The row in Settings.
+#[component]
+pub fn BackupsRow() -> Html {
+    let (texts, clock, _) = use_frame();
+    let (t, status) = (texts.backup, use_query(GetBackupStatus {}).data.unwrap_or_default());
+    let is_open = use_state_eq(|| false);
+    let show = is_open.setter().to_callback();
+    html! {
+        <div class="setting across">
+            <div class="grow">
+                <span class="label">{ t.title() }</span>
+                <p class="hint">{ t.summary(&status, &clock) }</p>
+                if let Some(problem) = &status.problem { <p>{ problem }</p> }
+            </div>
+            <Button id="backups" onclick={show.reform(|_: MouseEvent| true)}>{ if status.plan.is_some() { t.manage() } else { t.set_up() } }</Button>
+            if *is_open { <BackupsDialog onclose={show.reform(|()| false)} /> }
+        </div>
+    }
+}
+
+/// On Today: a restore that waits for its confirmation, or a backup that is old or damaged.
+#[component]
+pub fn BackupNotice() -> Html {
+    let (texts, clock, _) = use_frame();
+    let (t, status) = (texts.backup, use_query(GetBackupStatus {}).data.unwrap_or_default());
+    let (reviewing, managing) = (use_state_eq(|| false), use_state_eq(|| false));
+    let (review, manage) = (reviewing.setter().to_callback(), managing.setter().to_callback());
+    html! {
+        <>
+            if let Some(at) = status.restored_from {
+                <Notice tone={NoticeTone::Warn} actions={html! { <Button look={Look::Go} onclick={review.reform(|_: MouseEvent| true)}>{ t.review() }</Button> }}>
+                    <p>{ t.restored(&clock.full(at)) }</p>
+                </Notice>
+            } else if status.needs_attention {
+                <Notice tone={NoticeTone::Warn} actions={html! { <Button onclick={manage.reform(|_: MouseEvent| true)}>{ t.manage() }</Button> }}>
+                    <p><b>{ t.attention() }</b>{ " " }{ t.summary(&status, &clock) }</p>
+                    if let Some(problem) = &status.problem { <p>{ problem }</p> }
+                </Notice>
+            }
+            if *reviewing { <ReviewDialog onclose={review.reform(|()| false)} /> }
+            if *managing { <BackupsDialog onclose={manage.reform(|()| false)} /> }
+        </>
+    }
+}

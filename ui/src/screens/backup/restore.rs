@@ -1,0 +1,93 @@
+//! Finds the backups that a recovery key opens, and restores one.
+
+use contract::Code;
+use contract::backup::{BackupSnapshot, CancelBackup, ListBackups, RestoreWorkspace};
+use contract::vault::Secret;
+use yew::prelude::*;
+
+use super::location::{Location, LocationFields};
+use super::{DialogProps, Progress, use_action};
+use crate::components::{Button, Dialog, Field, Look, Select, TextInput};
+use crate::frame::context::use_frame;
+use crate::platform;
+use crate::route::{Route, use_go};
+use crate::screens::vault::{Choice, Protect};
+
+#[component]
+pub fn RestoreDialog(props: &DialogProps) -> Html {
+    let (texts, clock, toaster) = use_frame();
+    let (t, go, action) = (texts.backup, use_go(), use_action());
+    let (location, key) = (use_state_eq(Location::default), use_state_eq(String::new));
+    let (found, chosen) = (use_state_eq(Vec::<BackupSnapshot>::new), use_state_eq(|| None::<AttrValue>));
+    let choice = use_state_eq(Choice::default);
+    {
+        let choice = choice.setter();
+        use_effect_with(action.error.as_ref().map(|error| error.code), move |code| {
+            if matches!(code, Some(Code::KeyringUnavailable | Code::KeyringDenied)) {
+                choice.set(Choice { by_passphrase: true, ..Choice::default() });
+            }
+        });
+    }
+    use_effect_with(found.is_empty(), |is_first_step| {
+        platform::focus_id(if *is_first_step { "backup-folder" } else { "restore-snapshot" });
+    });
+    let selected = found.iter().find(|one| chosen.as_deref() == Some(one.snapshot.as_str())).or(found.first());
+    let snapshot = selected.map(|one| one.snapshot.clone());
+    let is_ready = if snapshot.is_some() { choice.protection().is_some() } else { !key.trim().is_empty() };
+    let submit = {
+        let (action, location, key, choice) = (action.clone(), location.clone(), key.clone(), choice.clone());
+        let (found, snapshot, onclose) = (found.setter(), snapshot.clone(), props.onclose.clone());
+        Callback::from(move |()| {
+            let (folder, bucket, recovery_key) = (location.folder(), location.bucket(), Secret(key.trim().to_owned()));
+            let (found, go, onclose) = (found.clone(), go.clone(), onclose.clone());
+            match snapshot.clone() {
+                _ if !is_ready => platform::focus_id("restore-key"),
+                None => action
+                    .run(ListBackups { folder, bucket, recovery_key: Some(recovery_key) }, move |all| found.set(all)),
+                snapshot => {
+                    let request =
+                        RestoreWorkspace { folder, bucket, recovery_key, snapshot, protection: choice.protection() };
+                    action.run(request, move |_| {
+                        onclose.emit(());
+                        go.emit(Route::Today);
+                    });
+                }
+            }
+        })
+    };
+    let busy = *action.busy;
+    let onclose = props.onclose.reform(move |()| {
+        if busy {
+            toaster.run_quietly(CancelBackup {});
+        }
+    });
+    let back = found.setter().to_callback().reform(|_: MouseEvent| Vec::new());
+    let footer = html! {
+        <>
+            if snapshot.is_some() { <Button look={Look::Quiet} disabled={busy} onclick={back}>{ t.back() }</Button> }
+            <Button id="restore-submit" look={Look::Go} {busy} disabled={!is_ready} onclick={submit.reform(|_: MouseEvent| ())}>
+                { if snapshot.is_some() { t.restore() } else { t.find() } }
+            </Button>
+        </>
+    };
+    let options: Vec<(AttrValue, AttrValue)> =
+        found.iter().map(|one| (one.snapshot.clone().into(), clock.full(one.at).into())).collect();
+    html! {
+        <Dialog open=true wide=true sticky={!key.is_empty()} title={t.restore_title()} {onclose} {footer}>
+            if let Some(value) = snapshot {
+                <Field id="restore-snapshot" label={t.snapshot()} hint={t.snapshot_hint()}>
+                    <Select id="restore-snapshot" {options} {value} onchange={chosen.setter().to_callback().reform(Some)} />
+                </Field>
+                <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={submit} disabled={busy} />
+            } else {
+                <p>{ t.restore_what() }</p>
+                <LocationFields {location} hint={t.restore_folder_hint()} onenter={submit.clone()} />
+                <Field id="restore-key" label={texts.vault.key()} hint={texts.vault.key_hint()}>
+                    <TextInput id="restore-key" class="mono" value={(*key).clone()} oninput={key.setter().to_callback()} onenter={submit} />
+                </Field>
+            }
+            <Progress />
+            { action.notice(texts) }
+        </Dialog>
+    }
+}
