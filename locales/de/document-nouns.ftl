@@ -11,3 +11,4 @@ saved-search = Gespeicherte Suche
 competitor = Wettbewerber
 trend-source = Trendquelle
 voice = Stimme
+contact = Kontakt

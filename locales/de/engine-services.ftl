@@ -19,3 +19,4 @@ single-posts-only = Sendoff kann über { $service } keine Threads oder ersten Ko
 no-media-host = { $service } lädt Dateien von einer öffentlichen URL. Fügen Sie in den Einstellungen einen S3-Bucket hinzu oder nutzen Sie einen Team-Server mit https-Adresse.
 cannot-delete = { $service } kann veröffentlichte Beiträge nicht löschen. Löschen Sie diesen bei { $network }.
 accepted = { $service } hat den Beitrag angenommen und noch nicht veröffentlicht.
+key-needed = Geben Sie Ihren API-Schlüssel für { $service } ein.

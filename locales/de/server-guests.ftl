@@ -58,3 +58,6 @@ note-empty = Beschreiben Sie, was anders werden soll.
 note-too-long = Verwenden Sie höchstens 2.000 Zeichen.
 already-published = Dieser Beitrag ist schon veröffentlicht.
 just-changed = Dieser Beitrag wurde gerade geändert. Laden Sie die Seite neu.
+request-edit = { $organisation } bittet Sie, einen neuen Text für einen bereits veröffentlichten Beitrag zu prüfen.
+published-text = Text vor dieser Änderung: { $text }
+mentions-changed = Die Erwähnungen wurden geändert.

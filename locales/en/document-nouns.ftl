@@ -13,3 +13,4 @@ saved-search = Saved search
 competitor = Competitor
 trend-source = Trend source
 voice = Voice
+contact = Contact

@@ -35,3 +35,5 @@ no-media-host = { $service } downloads files from a public URL. Add an S3 bucket
 cannot-delete = { $service } can't delete published posts. Delete this one on { $network }.
 # $service (String)
 accepted = { $service } accepted the post and hasn't published it yet.
+# $service (String)
+key-needed = Enter your API key for { $service }.

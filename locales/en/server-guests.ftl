@@ -72,3 +72,8 @@ note-empty = Describe what needs to change.
 note-too-long = Use 2,000 characters or fewer.
 already-published = This post has already been published.
 just-changed = This post was just changed. Reload the page.
+# $organisation (String)
+request-edit = { $organisation } asks you to review a new text for a post that is already published.
+# $text (String)
+published-text = Text before this edit: { $text }
+mentions-changed = Its mentions have changed.

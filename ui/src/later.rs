@@ -17,7 +17,9 @@ use crate::components::ErrorPanel;
 use crate::frame::{DialogsProps, Shortcuts};
 use crate::route::Route;
 use crate::screens;
-use crate::screens::export::{BackupsDialog, EverythingDialog, ExportDialog};
+use crate::screens::contacts::ContactsDialog;
+use crate::screens::backup::{BackupNotice, BackupsDialog};
+use crate::screens::export::{EverythingDialog, ExportDialog};
 use crate::screens::import::ImportDialog;
 use crate::screens::insights::ResultDialog;
 use crate::screens::library::AddDialog;
@@ -76,7 +78,7 @@ mod split {
 fn html_of(part: Part) -> Html {
     match part {
         Part::Screen(route) => screens::draw(route),
-        Part::Attention => html! { <><screens::plan::PlanNotice /><screens::team::AttentionCard /></> },
+        Part::Attention => html! { <><BackupNotice /><screens::plan::PlanNotice /><screens::team::AttentionCard /></> },
         Part::Automations => html! { <screens::automations::AutomationsToday /> },
         Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
         Part::Recommendations => html! { <screens::recommendations::Recommendations /> },
@@ -100,6 +102,7 @@ fn Dialogs(props: &DialogsProps) -> Html {
         series,
         trash,
         queues,
+        contacts,
         snippets,
         template,
         sync,
@@ -121,6 +124,7 @@ fn Dialogs(props: &DialogsProps) -> Html {
             <TemplateFinder open={template.is_open} onclose={template.close} onmanage={snippets.open} />
             <ImportDialog open={import.is_open} onclose={import.close} />
             <SyncDialog open={sync.is_open} onclose={sync.close} />
+            if contacts.is_open { <ContactsDialog onclose={contacts.close} /> }
             if away.is_open { <BeAway onclose={away.close} /> }
             if let Some(invitation) = invitation { <JoinDialog {invitation} onclose={on_invitation_over} /> }
             if backups.is_open { <BackupsDialog onclose={backups.close} /> }

@@ -58,13 +58,8 @@ fn unquoted(text: &str) -> &str {
 
 /// Splits a single paragraph at the end of the sentence nearest its middle.
 fn halved(text: &str) -> Option<String> {
-    let ends = text.match_indices(' ').map(|(at, _)| text.split_at(at)).filter(|(before, after)| {
-        // a short word or a number before the full stop may be "Dr." or "12."
-        let word = before.rsplit(' ').next().unwrap_or_default();
-        let is_word = word.chars().filter(|letter| letter.is_alphabetic()).count() > 4;
-        (word.ends_with(['!', '?']) || (word.ends_with('.') && is_word))
-            && after.trim_start().starts_with(char::is_uppercase)
-    });
+    let ends = meaning::sentences(text).into_iter().skip(1).filter_map(|next| text.get(..next.start)?.rfind(' '));
+    let ends = ends.map(|space| text.split_at(space));
     let (before, after) = ends.min_by_key(|(before, after)| before.len().abs_diff(after.len()))?;
     (!text.contains("\n\n")).then(|| format!("{before}\n\n{after}"))
 }
@@ -79,7 +74,8 @@ pub(crate) fn parts(brief: &Brief, target: &Target<'_>, answer: &str) -> Vec<Str
         Task::Hashtags => with_hashtags(&brief.text, answer).into_iter().collect(),
         Task::Thread => {
             let (content_warning, tags) = (brief.content_warning.as_str(), brief.link_tags.as_ref());
-            let room = Room { rules: &target.rules, content_warning, tags, images: &[], is_reply: false };
+            let room =
+                Room { rules: &target.rules, content_warning, tags, mentions: &[], images: &[], is_reply: false };
             let answer = answer.replace("\n---", "\n\n");
             let answer = if answer.contains("\n\n") { answer } else { answer.replace('\n', "\n\n") };
             let whole = with_tail(&halved(&answer).unwrap_or(answer), &tail.replace("\n\n", "\n"));

@@ -1,5 +1,6 @@
 //! People on the networks, by what is typed of their names.
 
+use domain::document::contact::Contact;
 use domain::id::AccountId;
 use domain::network::Network;
 use serde::{Deserialize, Serialize};
@@ -26,6 +27,9 @@ impl FindPeople {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PeopleFound {
     /// At most [`FindPeople::SHOWN`].
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub contacts: Vec<Contact>,
+    /// At most [`FindPeople::SHOWN`].
     pub people: Vec<PersonFound>,
     /// These could not be asked now.
     pub silent: Vec<Network>,
@@ -34,7 +38,7 @@ pub struct PeopleFound {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PersonFound {
     pub network: Network,
-    /// As it stands in a post, without the `@`.
+    /// As it stands in a post, without the `@`. From LinkedIn's and Facebook's search, the id for a contact.
     pub handle: String,
     /// What the person calls themselves; may be empty.
     pub name: String,

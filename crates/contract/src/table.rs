@@ -25,6 +25,9 @@ macro_rules! commands {
             vault::SaveRecoveryKey => vault::RecoveryKeySaved, "save_recovery_key", Writes[Vault];
             vault::UnlockVault => (), "unlock_vault", Writes[Vault];
             vault::RecoverVault => (), "recover_vault", Writes[Vault];
+            at_rest::EncryptWorkspace => at_rest::Encryption, "encrypt_workspace", Writes[Vault];
+            at_rest::DecryptWorkspace => at_rest::Encryption, "decrypt_workspace", Writes[Vault];
+            at_rest::GetEncryption => at_rest::Encryption, "get_encryption", Reads[Vault];
             vault::ReplaceVault => vault::RecoveryKey, "replace_vault", Writes[Vault, Accounts, Team];
             // accounts
             accounts::ListAccounts => Vec<accounts::AccountView>, "list_accounts", Reads[Accounts];
@@ -61,6 +64,18 @@ macro_rules! commands {
             media_host::ListUploads => Vec<media_host::UploadView>, "list_uploads", Reads[Uploads];
             network::GetPostCost => Vec<network::PostCost>, "get_post_cost", Reads[Posts, Accounts];
             network::ListCosts => Vec<network::MonthCost>, "list_costs", Reads[Program, Posts, Jobs, Accounts];
+            // backups
+            backup::GetBackupStatus => backup::BackupStatus, "get_backup_status", Reads[Backup, Program];
+            backup::SetUpBackups => (), "set_up_backups", Writes[Backup];
+            backup::TurnOffBackups => (), "turn_off_backups", Writes[Backup];
+            backup::ChooseBackupFolder => Option<String>, "choose_backup_folder", Writes[];
+            backup::BackUpWorkspace => backup::BackupMade, "back_up_workspace", Writes[Backup];
+            backup::TestBackup => backup::BackupSnapshot, "test_backup", Writes[Backup];
+            backup::CancelBackup => (), "cancel_backup", Writes[Backup];
+            backup::ListBackups => Vec<backup::BackupSnapshot>, "list_backups", Reads[];
+            backup::RestoreWorkspace => backup::BackupSnapshot, "restore_workspace", Writes[Everything];
+            backup::CheckRestore => Vec<backup::RestoredDelivery>, "check_restore", Reads[Vault];
+            backup::ConfirmRestore => Vec<backup::RestoredDelivery>, "confirm_restore", Writes[Everything];
             // the audience, and what works
             inbox_insights::GetInboxInsights => inbox_insights::InboxInsights, "get_inbox_insights", Reads[Program, Inbox, Accounts, Personas, Team];
             insights::GetAudience => insights::AudienceInsights, "get_audience", Reads[Program, Metrics, Accounts, Personas, Documents];
@@ -79,6 +94,10 @@ macro_rules! commands {
             facts::CheckFacts => facts::FactCheck, "check_facts", Reads[Documents];
             facts::ListOutdatedPosts => Vec<facts::OutdatedPost>, "list_outdated_posts", Reads[Documents, Posts, Personas];
             // audiences and voices
+            campaigns::ListCampaigns => campaigns::Campaigns, "list_campaigns", Reads[Documents];
+            campaigns::SaveCampaign => campaigns::CampaignSaved, "save_campaign", Writes[Documents];
+            campaigns::DeleteCampaign => program::Saved, "delete_campaign", Writes[Documents];
+            campaigns::GetCampaignResults => campaigns::CampaignResults, "get_campaign_results", Reads[Program, Documents, Metrics, Posts, Jobs, Accounts];
             audiences::ListAudiences => audiences::Audiences, "list_audiences", Reads[Documents];
             audiences::SaveAudience => audiences::AudienceSaved, "save_audience", Writes[Documents];
             audiences::DeleteAudience => program::Saved, "delete_audience", Writes[Documents];
@@ -115,7 +134,7 @@ macro_rules! commands {
             posts::ListPosts => posts::Page, "list_posts", Reads[Posts, Jobs, Comments];
             posts::FindPosts => Vec<posts::Hit>, "find_posts", Reads[Posts, Jobs, Comments];
             semantic_search::FindPostsByMeaning => semantic_search::RelatedPosts, "find_posts_by_meaning", Reads[Posts, Jobs];
-            calendar::GetCalendar => calendar::Calendar, "get_calendar", Reads[Program, Metrics, Posts, Jobs, Queues, Comments, Entries];
+            calendar::GetCalendar => calendar::Calendar, "get_calendar", Reads[Program, Metrics, Posts, Jobs, Queues, Comments, Entries, Documents];
             posts::GetPost => posts::PostView, "get_post", Reads[Posts, Jobs, Accounts];
             posts::FindRepeats => Vec<posts::Repeat>, "find_repeats", Reads[Posts, Jobs];
             posts::ListVersions => posts::Versions, "list_versions", Reads[Posts, Jobs];
@@ -128,6 +147,10 @@ macro_rules! commands {
             posts::CountPosts => std::collections::BTreeMap<domain::post::PostStatus, u64>, "count_posts", Reads[Posts, Jobs];
             posts::DeletePost => trash::PostDeleted, "delete_post", Writes[Posts, Jobs];
             trash::TakeDownPost => trash::TakenDown, "take_down_post", Writes[Posts, Jobs];
+            edits::EditPublishedPost => edits::PostEdited, "edit_published_post", Writes[Posts, Jobs];
+            edits::ListPostEdits => edits::PostEdits, "list_post_edits", Reads[Posts, Jobs, Accounts];
+            edits::CancelPostEdit => (), "cancel_post_edit", Writes[Posts, Jobs];
+            edits::RepublishPost => edits::Republished, "republish_post", Writes[Posts, Jobs];
             trash::ListTrash => trash::Trash, "list_trash", Reads[Posts, Jobs];
             trash::RestorePost => posts::Written, "restore_post", Writes[Posts, Jobs];
             posts::SchedulePost => posts::Written, "schedule_post", Writes[Posts, Jobs];
@@ -136,6 +159,9 @@ macro_rules! commands {
             posts::UnschedulePost => posts::Written, "unschedule_post", Writes[Posts, Jobs];
             zones::ListZoneChanges => Vec<zones::ZoneChange>, "list_zone_changes", Reads[Posts];
             many::ChangePosts => many::PostsChanged, "change_posts", Writes[Posts, Jobs];
+            instagram_grid::GetInstagramGrid => instagram_grid::InstagramGrid, "get_instagram_grid", Reads[Posts, Jobs, Accounts, Metrics];
+            instagram_grid::GetTileImage => Option<String>, "get_tile_image", Reads[Media, Vault];
+            instagram_grid::ReorderInstagramGrid => many::PostsChanged, "reorder_instagram_grid", Writes[Posts, Jobs];
             posts::ImportImage => posts::ImageTaken, "import_image", Writes[Media];
             pictures::GetThumbnails => pictures::Thumbnails, "get_thumbnails", Reads[Posts, Media];
             posts::GetImage => posts::ImageData, "get_image", Reads[Media];
@@ -164,6 +190,8 @@ macro_rules! commands {
             reports::DeleteReportPreset => program::Saved, "delete_report_preset", Writes[Documents];
             // services
             services::ListServices => Vec<services::ServiceView>, "list_services", Reads[];
+            service_import::PreviewServiceImport => service_import::ServiceImportPreview, "preview_service_import", Writes[];
+            service_import::ImportFromService => service_import::ImportedFromService, "import_from_service", Writes[Posts, Media];
             services::ListServiceChannels => Vec<services::ChannelView>, "list_service_channels", Writes[];
             services::ConnectService => Vec<accounts::Connected>, "connect_service", Writes[Accounts, Personas, Posts, Jobs];
             services::SwitchToManual => accounts::Connected, "switch_to_manual", Writes[Accounts, Posts, Jobs];
@@ -221,6 +249,9 @@ macro_rules! commands {
             // snippets
             language::DetectLanguage => language::DetectedLanguage, "detect_language", Reads[Program];
             cards::ReadCard => domain::post::Card, "read_card", Writes[];
+            contacts::ListContacts => contacts::Contacts, "list_contacts", Reads[Documents];
+            contacts::SaveContact => contacts::ContactSaved, "save_contact", Writes[Documents];
+            contacts::DeleteContact => program::Saved, "delete_contact", Writes[Documents];
             people::FindPeople => people::PeopleFound, "find_people", Reads[];
 
             snippets::ListSnippets => Vec<domain::snippet::Snippet>, "list_snippets", Reads[Snippets];
@@ -265,6 +296,8 @@ macro_rules! commands {
             library::ListMedia => library::MediaList, "list_media", Reads[Media, Posts];
             library::GetMedia => library::MediaView, "get_media", Reads[Media, Posts];
             library::ReadMedia => library::MediaRead, "read_media", Writes[];
+            playback::ReadVideo => playback::VideoChunk, "read_video", Reads[];
+            playback::GetVideoPreview => Option<String>, "get_video_preview", Reads[];
             videos::BeginVideo => videos::VideoBegun, "begin_video", Writes[];
             videos::AppendVideo => (), "append_video", Writes[];
             videos::FinishVideo => library::MediaRead, "finish_video", Writes[];
@@ -272,6 +305,10 @@ macro_rules! commands {
             videos::EncodeVideo => videos::Encoded, "encode_video", Writes[Media];
             videos::EncodeProgress => videos::EncodeState, "encode_progress", Reads[];
             videos::CancelEncode => (), "cancel_encode", Writes[];
+            attachments::ImportAttachment => attachments::FileAdded, "import_attachment", Writes[Media];
+            attachments::ExportAttachment => attachments::AttachmentExported, "export_attachment", Reads[Media];
+            attachments::GetVideoFrame => attachments::VideoFrame, "get_video_frame", Reads[];
+            attachments::SaveVideoFrame => attachments::FileAdded, "save_video_frame", Writes[Media];
             library::AddMedia => program::Saved, "add_media", Writes[Media];
             library::FitImage => library::ImageFitted, "fit_image", Writes[Media];
             library::EditMedia => program::Saved, "edit_media", Writes[Media];

@@ -108,6 +108,17 @@ impl PostId {
         Self(derived(hash))
     }
 
+    /// The id of a draft that was imported from a service, given the post's [stored id](crate::service::Service::stored_id).
+    ///
+    /// Derived, so that a post is imported once. `round` grows when the draft was deleted.
+    pub fn imported(original: &str, round: u32) -> Self {
+        let mut hash = Sha256::new();
+        hash.update(b"sendoff/imported/1");
+        hash.update(round.to_be_bytes());
+        hash.update(original.as_bytes());
+        Self(derived(hash))
+    }
+
     /// The id that a post of somebody's own profile has in an organisation.
     ///
     /// Derived, so that bringing it twice, or once more after a crash, brings it once. `round` grows when it was deleted there.

@@ -90,6 +90,12 @@ pub fn version_of(mutation: &Mutation) -> u16 {
     if is_about_replies(mutation) {
         return REPLIES_VERSION;
     }
+    if mutation.drafts().into_iter().any(Draft::uses_newer_options) {
+        return 5;
+    }
+    if mutation.drafts().into_iter().any(|draft| !draft.mentions.is_empty()) {
+        return 5;
+    }
     if mutation.drafts().into_iter().any(Draft::uses_newer_fields) {
         return 4;
     }
@@ -111,6 +117,8 @@ pub fn version_of(mutation: &Mutation) -> u16 {
             REMOTE_SCHEDULING_VERSION
         }
         Mutation::PutRole { role } if role.permissions.iter().any(|one| *one >= domain::team::Permission::Inbox) => 5,
+        Mutation::AddMedia { media } if media.kind.is_attachment() => 5,
+        Mutation::ImportMedia { media } if media.iter().any(|media| media.kind.is_attachment()) => 5,
         // a server lets an unknown kind wait whatever its version, so only new fields of a known kind need an arm
         _ => 1,
     }
@@ -119,7 +127,7 @@ pub fn version_of(mutation: &Mutation) -> u16 {
 fn is_about_replies(mutation: &Mutation) -> bool {
     let is_saved_reply = |text: &domain::snippet::SnippetText| text.kind == domain::snippet::SnippetKind::Reply;
     match mutation {
-        Mutation::Reply(_) => true,
+        Mutation::Reply(_) | Mutation::EditPublished(_) => true,
         Mutation::AddChain { text, .. } | Mutation::EditChain { text, .. } => text.replies,
         Mutation::AddSnippet { text, .. } | Mutation::EditSnippet { text, .. } => is_saved_reply(text),
         _ => false,

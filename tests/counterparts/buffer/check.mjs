@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 const { parse, print } = createRequire(resolve('package.json'))('graphql');
 const built = resolve('node_modules/@bufferapp/cli/built');
 
-/** @typedef {{ kind: string, fields?: Record<string, Output>, members?: Record<string, Output>, items?: Output }} Output */
+/** @typedef {{ kind: string, fields?: Record<string, Output>, shared?: Record<string, Output>, members?: Record<string, Output>, items?: Output }} Output */
 /** @typedef {{ type: string, enum?: unknown[], items?: Input, required?: string[], properties?: Record<string, Input> }} Input */
 
 const leaf = { kind: 'leaf' };
@@ -27,7 +27,7 @@ function* selections(set, type, path) {
     if (name === '__typename') continue;
     // the client lists no interfaces; Buffer's guide says that every error implements this one
     const members = { ...type.members, MutationError: type.members && object({ message: leaf }) };
-    yield* selections(one.selectionSet, (one.typeCondition ? members : type.fields)?.[name], `${path}.${name}`);
+    yield* selections(one.selectionSet, (one.typeCondition ? members : (type.fields ?? type.shared))?.[name], `${path}.${name}`);
   }
 }
 

@@ -53,6 +53,8 @@ def main() -> None:
             accounts=[
                 SeedAccount(username="ada", display_name="Ada", access_token="ada_token"),
                 SeedAccount(username="ben", display_name="Ben", access_token="ben_token"),
+                # a full handle is resolved only if it is on another server
+                SeedAccount(username="oldmill", domain="flour.example", display_name="Old Mill"),
             ]
         ),
     )

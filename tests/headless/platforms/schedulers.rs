@@ -79,6 +79,7 @@ impl Client {
     fn prepare(&self, text: &str) -> Result<String, PrepareError> {
         let input = PrepareInput {
             key: "key",
+            mentions: &[],
             text,
             content_warning: "",
             visibility: Visibility::Public,

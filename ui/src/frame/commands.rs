@@ -37,6 +37,7 @@ pub struct FrameActions {
     pub ask: Callback<()>,
     pub trash: Callback<()>,
     pub queues: Callback<()>,
+    pub contacts: Callback<()>,
     pub snippets: Callback<()>,
     pub template: Callback<()>,
     pub sync: Callback<()>,
@@ -78,6 +79,7 @@ pub fn use_frame_commands(actions: FrameActions) {
         Bound { cmd: Cmd::ShowTrash, run: actions.trash, title: None },
         Bound { cmd: Cmd::ShowQueues, run: actions.queues, title: None },
         Bound { cmd: Cmd::ShowSnippets, run: actions.snippets, title: None },
+        Bound { cmd: Cmd::ShowContacts, run: actions.contacts, title: None },
         Bound { cmd: Cmd::NewFromTemplate, run: actions.template, title: None },
         Bound { cmd: Cmd::ToggleSidebar, run: actions.sidebar, title: None },
     ]);

@@ -134,6 +134,7 @@ fn Frame(props: &FrameProps) -> Html {
         series: use_door(),
         trash: use_door(),
         queues: use_door(),
+        contacts: use_door(),
         snippets: use_door(),
         template: use_door(),
         sync: use_door(),
@@ -155,6 +156,7 @@ fn Frame(props: &FrameProps) -> Html {
         series: dialogs.series.open.clone(),
         trash: dialogs.trash.open.clone(),
         queues: dialogs.queues.open.clone(),
+        contacts: dialogs.contacts.open.clone(),
         snippets: dialogs.snippets.open.clone(),
         template: dialogs.template.open.clone(),
         sync: dialogs.sync.open.clone(),
@@ -249,6 +251,7 @@ fn use_title_and_focus(t: &'static Texts) {
     use_effect_with((route, t), move |(route, t)| {
         let name = match route {
             Route::Post { .. } => t.frame.compose(),
+            Route::InstagramGrid => t.instagram_grid.title(),
             Route::Audit => t.audit.title(),
             Route::SingleSignOn => t.sso.title(),
             Route::Privacy => t.privacy.title(),

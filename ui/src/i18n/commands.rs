@@ -37,6 +37,7 @@ impl Texts {
             Cmd::RedoLast => t.redo_last(),
             Cmd::NewPost => t.new_post(),
             Cmd::NewFromTemplate => t.new_from_template(),
+            Cmd::ShowContacts => t.show_contacts(),
             Cmd::ShowSnippets => t.show_snippets(),
             Cmd::ComposeComment => t.compose_comment(),
             Cmd::ComposeNextComment => t.compose_next_comment(),

@@ -12,6 +12,8 @@ impl super::DocumentNounsTexts {
             Kind::AutomationPause => self.automation_pause(),
             Kind::AutomationPolicy => self.automation_policy(),
             Kind::Brand => self.brand(),
+            Kind::Campaign => self.root().campaigns.campaign(),
+            Kind::Contact => self.contact(),
             Kind::Fact => self.fact(),
             Kind::ModelPolicy => self.model_policy(),
             Kind::ReportPreset => self.report_preset(),

@@ -16,7 +16,7 @@ use std::cell::Cell;
 use locale::Language;
 use yew::prelude::*;
 
-pub use load::{preload, use_loaded};
+pub use load::{last_used, preload, use_loaded};
 pub use rejects::problem;
 #[cfg(test)]
 pub use tests::german;
@@ -30,8 +30,10 @@ locale::texts! {
     audiences,
     audit,
     automations,
+    backup,
     bring,
     calendar,
+    campaigns,
     chains,
     chart,
     commands,
@@ -41,12 +43,16 @@ locale::texts! {
     compose_join,
     connect,
     connection_check,
+    contacts,
     crop,
     delivery,
     document_nouns,
+    edits,
+    encryption,
     errors,
     export,
     facts,
+    fields,
     frame,
     help,
     hosting,
@@ -56,6 +62,7 @@ locale::texts! {
     inbox_insights,
     inbox_reply,
     insights,
+    instagram_grid,
     library,
     limits,
     listening,
@@ -67,6 +74,7 @@ locale::texts! {
     organisation_apps,
     personas,
     plan,
+    player,
     privacy,
     queues,
     recommendations,
@@ -74,6 +82,7 @@ locale::texts! {
     reports,
     rhythm,
     series,
+    service_import,
     settings,
     snippets,
     sorting,

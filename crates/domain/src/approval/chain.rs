@@ -191,8 +191,13 @@ pub enum Condition {
 
 impl Condition {
     pub fn holds(&self, draft: &Draft) -> bool {
+        // a mention is published as a handle or a name that the text doesn't show
+        let mentioned = || draft.mentioned(&draft.mentions).into_iter();
         match self {
-            Self::HasLink => contents(draft).any(has_link),
+            Self::HasLink => {
+                let mut names = mentioned().flat_map(|contact| contact.names.values().chain([&contact.name]));
+                contents(draft).any(has_link) || names.any(|name| has_link(&Content::text(name)))
+            }
             Self::MoreAccountsThan(accounts) => draft.targets.len() > *accounts as usize,
             Self::Mentions(words) => {
                 let words: Vec<String> = words.iter().map(|word| folded(word)).collect();
@@ -200,7 +205,9 @@ impl Condition {
                     let forms = [folded(text), as_read(text)];
                     words.iter().any(|word| forms.iter().any(|text| stands_in(text, word)))
                 };
-                contents(draft).flat_map(texts).any(mentions)
+                let mut handles =
+                    mentioned().flat_map(|contact| contact.handles.keys().map(|on| contact.shown_on(*on)));
+                contents(draft).flat_map(texts).any(mentions) || handles.any(|handle| mentions(&handle))
             }
             Self::Labelled(labels) => has_label(draft, labels),
         }

@@ -82,6 +82,8 @@ types! {
     saved_search::SavedSearch, "saved_search";
     competitor::Competitor, "competitor";
     fact::Fact, "fact";
+    campaign::Campaign, "campaign";
+    contact::Contact, "contact";
 }
 
 /// Implemented by the table of types.

@@ -46,10 +46,12 @@ pub fn draft(base: &Draft, mine: &Draft, theirs: &Draft) -> MergedDraft {
         base: merge.content(&base.base, &mine.base, &theirs.base),
         targets: merge.targets(&base.base, &base.targets, &mine.targets, &theirs.targets),
         link_tags: merge.one(&base.link_tags, &mine.link_tags, &theirs.link_tags),
+        mentions: crate::mentions::merge(&base.mentions, &mine.mentions, &theirs.mentions),
         labels: labels(&base.labels, &mine.labels, &theirs.labels),
         audience: merge.one(&base.audience, &mine.audience, &theirs.audience),
         assisted_by: models(&base.assisted_by, &mine.assisted_by, &theirs.assisted_by),
         reply_to: theirs.reply_to.clone(),
+        edit_of: theirs.edit_of.clone(),
     };
     MergedDraft { draft, overlaps: merge.overlaps }
 }
@@ -138,6 +140,7 @@ pub fn holds(draft: &Draft, side: &Draft) -> bool {
     said.into_iter().all(|(word, times)| there.remove(&word).is_some_and(|found| found >= times))
         && side.persona == draft.persona
         && side.link_tags == draft.link_tags
+        && side.mentions.iter().all(|contact| draft.mentions.contains(contact))
         && side.audience == draft.audience
         && side.labels.is_subset(&draft.labels)
         && cards(side).all(|card| cards(draft).any(|other| other == card))

@@ -14,6 +14,7 @@ use super::check::{ImageFacts, Measure, PartText, Violation, measure, measure_al
 use super::rule::Rule;
 use super::rulebook::{NetworkRules, first_line};
 use super::{link, x};
+use crate::document::contact::Contact;
 use crate::link_tags::LinkTags;
 
 /// A repair of a broken rule.
@@ -99,6 +100,8 @@ pub struct Room<'a> {
     pub content_warning: &'a str,
     /// Make its links longer.
     pub tags: Option<&'a LinkTags>,
+    /// Count as each network writes them.
+    pub mentions: &'a [Contact],
     /// Stand with the first piece: beside images some networks take less.
     pub images: &'a [ImageFacts<'a>],
     /// The first piece stands below the post itself.
@@ -115,6 +118,7 @@ impl Room<'_> {
     fn keeps(self, text: &str, place: usize, asked: impl Fn(Rule) -> bool) -> bool {
         let keeps = |rules: &NetworkRules<'_>| {
             let text = self.tags.map_or(Cow::Borrowed(text), |tags| tags.tagged_text(text, rules.network()));
+            let text = crate::mentions::render(&text, self.mentions, rules.network()).text;
             let part = PartText {
                 text: &text,
                 content_warning: self.content_warning,
@@ -153,13 +157,13 @@ pub fn thread(text: &str, room: Room<'_>, numbered: bool, most: usize) -> Option
 /// The longest beginning of `text` that fits with an ellipsis behind it, whole words if there are any. `None` if not even the
 /// first character does.
 pub fn shorten(text: &str, room: Room<'_>) -> Option<String> {
-    shortened(text, |text| room.fits(text, 0))
+    shortened(text, room.mentions, |text| room.fits(text, 0))
 }
 
 /// The same of an image description.
 pub fn shorten_alt(alt: &str, rules: &[NetworkRules<'_>]) -> Option<String> {
     let fits = |measure: Measure| measure.left() >= 0;
-    shortened(alt, |alt| rules.iter().all(|rules| measure_alt(*rules, alt).is_none_or(fits)))
+    shortened(alt, &[], |alt| rules.iter().all(|rules| measure_alt(*rules, alt).is_none_or(fits)))
 }
 
 /// `text` with its first line ended where the title has to, at the end of a sentence or else of a word. No word is lost: the rest
@@ -171,7 +175,7 @@ pub fn shorten_title(text: &str, room: Room<'_>) -> Option<String> {
     if fits(title.len()) {
         return Some(text.to_owned());
     }
-    let (title, rest) = text.split_at_checked(best_end(title, fits)?)?;
+    let (title, rest) = text.split_at_checked(best_end(title, room.mentions, fits)?)?;
     Some(format!("{}\n{}", title.trim_end(), rest.trim_start()))
 }
 
@@ -193,7 +197,7 @@ pub fn untag_part(text: &str, rules: &[NetworkRules<'_>], is_reply: bool) -> Str
     text.char_indices().filter(|(at, _)| !signs.contains(at)).map(|(_, c)| c).collect()
 }
 
-fn shortened(text: &str, fits: impl Fn(&str) -> bool) -> Option<String> {
+fn shortened(text: &str, mentions: &[Contact], fits: impl Fn(&str) -> bool) -> Option<String> {
     if fits(text) {
         return Some(text.to_owned());
     }
@@ -206,7 +210,7 @@ fn shortened(text: &str, fits: impl Fn(&str) -> bool) -> Option<String> {
         format!("{kept}{gap}{ELLIPSIS}")
     };
     let by = |ends: &[usize]| last_that(ends, |end| fits(&written(end)));
-    let words: Vec<usize> = word_ends(text).collect();
+    let words: Vec<usize> = word_ends(text, mentions);
     let end = by(&words).or_else(|| by(&ends_outside_links(text)))?;
     Some(written(end))
 }
@@ -242,7 +246,7 @@ pub(super) fn cut(
         }
         let place = parts.len() + 1;
         let fits = |end: usize| room.fits(&written(place, rest.get(..end).unwrap_or_default().trim_end()), parts.len());
-        let end = if fits(rest.len()) { rest.len() } else { best_end(rest, fits)? };
+        let end = if fits(rest.len()) { rest.len() } else { best_end(rest, room.mentions, fits)? };
         let (piece, behind) = rest.split_at_checked(end)?;
         parts.push(written(place, piece.trim_end()));
         rest = behind.trim_start();
@@ -252,8 +256,8 @@ pub(super) fn cut(
 
 /// Where the first part of `text` ends: at the last end of a paragraph, else of a line, else of a sentence, unless that leaves
 /// less than a third of what there is room for, else at the last end of a word.
-fn best_end(text: &str, fits: impl Fn(usize) -> bool) -> Option<usize> {
-    let words: Vec<usize> = word_ends(text).collect();
+fn best_end(text: &str, mentions: &[Contact], fits: impl Fn(usize) -> bool) -> Option<usize> {
+    let words: Vec<usize> = word_ends(text, mentions);
     let longest = last_that(&words, &fits)?;
     let least = longest / 3;
     let within = |ends: &mut dyn Iterator<Item = usize>| {
@@ -270,11 +274,13 @@ fn best_end(text: &str, fits: impl Fn(usize) -> bool) -> Option<usize> {
     within(paragraphs).or_else(|| within(lines)).or_else(|| within(sentences)).or(Some(longest))
 }
 
-/// Where something that white space ends is over. Links, mentions and tags hold no white space.
-fn word_ends(text: &str) -> impl Iterator<Item = usize> {
+/// Where something that white space ends is over. Links, handles and tags hold no white space, but a contact's name may.
+fn word_ends(text: &str, mentions: &[Contact]) -> Vec<usize> {
+    let names = crate::mentions::find(text, mentions);
     let spaces = text.char_indices().filter(|(_, c)| c.is_whitespace()).map(|(at, _)| at);
-    let ends = spaces.chain([text.len()]);
+    let ends = spaces.filter(|at| !names.iter().any(|(name, _)| name.contains(at))).chain([text.len()]);
     ends.filter(move |end| text.get(..*end).is_some_and(|front| front.ends_with(|c: char| !c.is_whitespace())))
+        .collect()
 }
 
 /// The ends of the graphemes of a text without spaces. Half a link would lead somewhere else, so none lies within one.

@@ -63,8 +63,14 @@ mod tests {
     use super::*;
     use crate::text::NetworkRules;
 
-    const BLUESKY: Room<'static> =
-        Room { rules: &[NetworkRules::BLUESKY], content_warning: "", tags: None, images: &[], is_reply: false };
+    const BLUESKY: Room<'static> = Room {
+        rules: &[NetworkRules::BLUESKY],
+        content_warning: "",
+        tags: None,
+        mentions: &[],
+        images: &[],
+        is_reply: false,
+    };
 
     fn numbered(texts: &[&str], most: usize) -> Option<Vec<String>> {
         let parts: Vec<_> = texts.iter().map(|text| (*text, BLUESKY)).collect();

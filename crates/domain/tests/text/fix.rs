@@ -5,8 +5,14 @@ use domain::text::fix::{Room, shorten, shorten_alt, shorten_title, thread, untag
 use domain::text::mastodon::MastodonLimits;
 use domain::text::{ImageFacts, NetworkRules, PartText, check};
 
-const BLUESKY: Room<'static> =
-    Room { rules: &[NetworkRules::BLUESKY], content_warning: "", tags: None, images: &[], is_reply: false };
+const BLUESKY: Room<'static> = Room {
+    rules: &[NetworkRules::BLUESKY],
+    content_warning: "",
+    tags: None,
+    mentions: &[],
+    images: &[],
+    is_reply: false,
+};
 
 fn sentences(count: usize) -> String {
     (1..=count)

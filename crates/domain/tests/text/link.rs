@@ -149,7 +149,7 @@ fn the_short_form_shows_letters_as_typed_and_hides_no_possible_word() {
 #[test]
 fn shortening_never_leaves_half_a_link() {
     let rules = [NetworkRules::of(Network::Discord)];
-    let room = Room { rules: &rules, content_warning: "", tags: None, images: &[], is_reply: false };
+    let room = Room { rules: &rules, content_warning: "", tags: None, mentions: &[], images: &[], is_reply: false };
     let front = "あ".repeat(1_975);
     assert_eq!(shorten(&format!("{front}https://example.org/spring-menu。"), room), Some(format!("{front}…")));
 }

@@ -93,7 +93,7 @@ proptest! {
         let text = pieces.join(" ");
         let limits = MastodonLimits { max_characters: max, ..MastodonLimits::default() };
         let rules = [NetworkRules::BLUESKY, NetworkRules::Mastodon(&limits)];
-        let room = Room { rules: &rules, content_warning: "", tags: None, images: &[], is_reply: false };
+        let room = Room { rules: &rules, content_warning: "", tags: None, mentions: &[], images: &[], is_reply: false };
         let fits = |text: &str| count(text, &limits) <= max;
         if let Some(parts) = thread(&text, room, numbered, 25) {
             prop_assert!(parts.len() <= 25 && parts.iter().all(|part| fits(part)), "{text:?}: {parts:?}");

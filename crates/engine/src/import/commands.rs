@@ -63,6 +63,9 @@ impl Call {
         let media: BTreeMap<MediaId, Media> =
             media.into_iter().filter(|media| is_here(media.id)).map(|media| (media.id, media)).collect();
         plan.files.retain(|id, _| !media.contains_key(id));
+        for row in &mut plan.rows {
+            engine.tag_for_campaign(None, &mut row.draft).await?;
+        }
         plan.rows.iter_mut().for_each(|row| row.judge(&accounts, &media, &plan.files));
         let repeats = self.mark_repeats(&mut plan.rows, repeats).await?;
         // the server of a team limits the size of a change
@@ -72,7 +75,12 @@ impl Call {
         Ok(Judged { plan, accounts, media, repeats })
     }
 
-    async fn fetch(&self, files: Files, staging: &Arc<StagingFolder>, transfer: &Transfer) -> Result<Came, ApiError> {
+    pub(super) async fn fetch(
+        &self,
+        files: Files,
+        staging: &Arc<StagingFolder>,
+        transfer: &Transfer,
+    ) -> Result<Came, ApiError> {
         let engine = &self.engine;
         if engine.sample && files.values().any(|source| source.is_on_the_web()) {
             let sentence = "The sample profile fetches no files. Leave it to import posts with images.";
@@ -130,6 +138,28 @@ impl Call {
         Ok((got, failed))
     }
 
+    /// Adds the files that the posts use to the library, then writes the posts.
+    pub(super) async fn keep_import(
+        &self,
+        coming: Vec<Planned>,
+        came: Came,
+        staging: Arc<StagingFolder>,
+        transfer: &Transfer,
+    ) -> Result<Option<u64>, ApiError> {
+        let engine = &self.engine;
+        transfer.wanted()?;
+        let shown: BTreeSet<MediaId> = coming.iter().flat_map(|planned| planned.draft.images()).collect();
+        let shown: Vec<Media> = came.into_values().flatten().filter(|media| shown.contains(&media.id)).collect();
+        let (profile, files) = (engine.folder.clone(), shown.iter().map(|media| media.id).collect::<Vec<_>>());
+        let handing = tokio::task::spawn_blocking(move || staging.hand_over(&profile, &files));
+        handing.await.map_err(|error| internal(&error))??;
+        for media in shown {
+            engine.mutate(Mutation::AddMedia { media }).await?;
+        }
+        transfer.expect(0);
+        self.write_posts(coming, transfer).await
+    }
+
     /// Writes the posts in batches, so that the publisher gets its turn in between, and returns the number that undoes all of them.
     /// If a batch fails or the user cancels, the earlier ones are undone.
     async fn write_posts(&self, rows: Vec<Planned>, transfer: &Transfer) -> Result<Option<u64>, ApiError> {
@@ -158,7 +188,7 @@ impl Call {
         let engine = &self.engine;
         let mut posts = Vec::new();
         for planned in batch {
-            let post = PostId::new(engine.fresh_id()?);
+            let post = planned.id.map_or_else(|| engine.fresh_id().map(PostId::new), Ok)?;
             posts.push(ImportedPost { post, draft: planned.draft, when: planned.row.when });
         }
         let (keys, note) = (engine.fresh_keys(posts.len())?, Note { undoes: before, ..Note::default() });
@@ -200,7 +230,7 @@ impl Handle<ImportPosts> for Call {
         let asked = Asked { file, accounts, zone, repeats };
         let Judged { mut plan, accounts, mut media, .. } = self.judged(asked).await?;
         let all = plan.rows.len();
-        let staging = Arc::new(StagingFolder::new(&engine.folder, engine.fresh_id()?, engine.now()));
+        let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
         let came = self.fetch(wanted(&mut plan), &staging, &running.transfer).await?;
         media.extend(came.values().flatten().map(|media| (media.id, media.clone())));
         let mut rows: Vec<Planned> = plan.rows.into_iter().filter(Planned::comes_in).collect();
@@ -220,18 +250,8 @@ impl Handle<ImportPosts> for Call {
         }
         let (coming, failed): (Vec<Planned>, Vec<Planned>) = rows.into_iter().partition(Planned::comes_in);
         let failed = failed.into_iter().map(|planned| planned.row).collect();
-        running.transfer.wanted()?;
-        let shown: BTreeSet<MediaId> = coming.iter().flat_map(|planned| planned.draft.images()).collect();
-        let shown: Vec<Media> = came.into_values().flatten().filter(|media| shown.contains(&media.id)).collect();
-        let (profile, files) = (engine.folder.clone(), shown.iter().map(|media| media.id).collect::<Vec<_>>());
-        let handing = tokio::task::spawn_blocking(move || staging.hand_over(&profile, &files));
-        handing.await.map_err(|error| internal(&error))??;
-        for media in shown {
-            engine.mutate(Mutation::AddMedia { media }).await?;
-        }
         let (posts, left_out) = (count(coming.len()), count(all - coming.len()));
-        running.transfer.expect(0);
-        let undo = self.write_posts(coming, &running.transfer).await?;
+        let undo = self.keep_import(coming, came, staging, &running.transfer).await?;
         Ok(Imported { posts, left_out, failed, undo, cards, cards_failed })
     }
 }

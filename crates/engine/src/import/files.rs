@@ -22,10 +22,11 @@ use url::Url;
 use super::{StagingFolder, shortened};
 use crate::errors::{internal, storage_io};
 use crate::export::{FILES, file_name};
+use crate::files::Folder;
 use crate::images;
 use crate::ports::Networks;
 use crate::transfers::Transfer;
-use crate::videos::{self, Staged};
+use crate::videos::{self, Incoming};
 
 /// Files that come at once.
 pub(crate) const AT_ONCE: usize = 4;
@@ -43,6 +44,8 @@ pub(crate) type Came = BTreeMap<MediaId, Result<Media, RowProblem>>;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Source {
     Address(Url),
+    /// On a publishing service's own server, which may be a private one.
+    Service(Url),
     /// What stands for it is the name that its bytes had. `about`: what the export tells of it.
     Exported {
         kind: MediaType,
@@ -110,19 +113,19 @@ impl Source {
 
     fn is_video(&self) -> bool {
         match self {
-            Self::Address(url) => kind_of(url.path()).is_some_and(MediaType::is_video),
+            Self::Address(url) | Self::Service(url) => kind_of(url.path()).is_some_and(MediaType::is_video),
             Self::Exported { kind, .. } => kind.is_video(),
         }
     }
 
     pub fn is_on_the_web(&self) -> bool {
-        matches!(self, Self::Address(_))
+        matches!(self, Self::Address(_) | Self::Service(_))
     }
 
     /// What a person finds it by.
     fn shown(&self, id: MediaId) -> String {
         match self {
-            Self::Address(url) => shortened(url.as_str()),
+            Self::Address(url) | Self::Service(url) => shortened(url.as_str()),
             Self::Exported { about: Some(media), .. } => shortened(&media.name),
             Self::Exported { kind, about: None } => shortened(&file_name(id, *kind)),
         }
@@ -175,10 +178,15 @@ impl Fetching {
 
     async fn one(&self, id: MediaId, source: Source) -> Result<Result<Media, RowProblem>, ApiError> {
         let found = source.shown(id);
+        let services = self.networks.services().filter(|_| matches!(source, Source::Service(_)));
         let (name, bytes, about) = match source {
-            Source::Address(url) => {
+            Source::Address(url) | Source::Service(url) => {
                 let name = url.path_segments().and_then(|mut path| path.next_back()).unwrap_or_default().to_owned();
-                match self.networks.read_file(url.as_str(), images::FILE_MAX).await {
+                let read = match services {
+                    Some(services) => services.read_file(url.as_str(), images::FILE_MAX).await,
+                    None => self.networks.read_file(url.as_str(), images::FILE_MAX).await,
+                };
+                match read {
                     Ok(bytes) => (name, Got::Whole(bytes), None),
                     Err(error) => {
                         tracing::info!(reason = %error, "a file of an import did not come");
@@ -199,7 +207,7 @@ impl Fetching {
         let (staging, ffmpeg, now) = (Arc::clone(&self.staging), self.ffmpeg.clone(), self.now);
         let decoders = self.decoders.clone();
         let taking = tokio::task::spawn_blocking(move || {
-            take(staging.path(), id, &name, bytes, ffmpeg.as_deref(), &decoders, now)
+            take(staging.folder(), &name, bytes, ffmpeg.as_deref(), &decoders, now)
         });
         let taken = taking.await.map_err(|error| internal(&error))?;
         drop(place);
@@ -230,36 +238,40 @@ fn exported(documents: &Path, id: MediaId, kind: MediaType) -> Option<PathBuf> {
 
 /// Takes a file in as the library does: decoded, or looked through if it is a video. Blocks.
 fn take(
-    profile: &Path,
-    id: MediaId,
+    profile: &Folder,
     name: &str,
     got: Got,
     ffmpeg: Option<&Path>,
     decoders: &imaging::Decoders,
     now: Timestamp,
 ) -> Result<Media, ApiError> {
-    let made = videos::make_at(profile, id)?;
-    let written = match got {
-        Got::At(path, kind) if kind.is_video() => std::fs::copy(path, &made.0).map(drop),
-        Got::At(path, _) => {
+    let video = match got {
+        Got::At(path, kind) if kind.is_video() => {
+            Incoming::new(std::fs::File::open(path).map_err(|error| storage_io(&error))?, name.to_owned())
+        }
+        Got::At(path, kind) => {
             let mut bytes = Vec::new();
             // one more than are taken, so that a larger file is told from one that fits
             let file = std::fs::File::open(path).map(|file| file.take(images::FILE_MAX as u64 + 1));
             file.and_then(|mut file| file.read_to_end(&mut bytes)).map_err(|error| storage_io(&error))?;
+            if kind.is_attachment() {
+                let taken = crate::attachments::take(name, &bytes, now)?;
+                return images::store(profile, &taken).map(|()| taken.media);
+            }
             return image(profile, name, &bytes, decoders, now);
         }
         Got::Whole(bytes) => match image(profile, name, &bytes, decoders, now) {
-            Err(error) if error.file == Some(BadFile::Video) => crate::files::replace(&made.0, &bytes),
+            Err(error) if error.file == Some(BadFile::Video) => {
+                Incoming::new(std::io::Cursor::new(bytes), name.to_owned())
+            }
             taken => return taken,
         },
     };
-    written.map_err(|error| storage_io(&error))?;
-    let staged = Staged::made(made.0.clone(), name.to_owned(), Arc::default())?;
-    videos::take_in(staged, profile, ffmpeg, now)
+    videos::take_in(video, profile, ffmpeg, now)
 }
 
 fn image(
-    profile: &Path,
+    profile: &Folder,
     name: &str,
     bytes: &[u8],
     decoders: &imaging::Decoders,

@@ -9,6 +9,7 @@ mod files;
 mod names;
 mod planned;
 mod rows;
+mod service;
 mod staging;
 mod table;
 #[cfg(test)]

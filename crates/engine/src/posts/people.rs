@@ -6,6 +6,7 @@ use std::time::Duration;
 use contract::ApiError;
 use contract::people::{FindPeople, PeopleFound, PersonFound};
 use domain::account::Account;
+use domain::document::contact::Contact;
 use domain::network::Network;
 use domain::text::mention;
 use futures::future::join_all;
@@ -27,7 +28,13 @@ impl Handle<FindPeople> for Call {
         let chosen = command.accounts.iter().take(FindPeople::ACCOUNTS_MAX);
         let accounts: Vec<&Account> = chosen.filter_map(|id| all.get(id)).filter(|account| !account.removed).collect();
         let networks: BTreeSet<Network> = accounts.iter().map(|account| account.network).collect();
-        let mut found = PeopleFound { people: self.named(&typed, &networks).await?, silent: Vec::new() };
+        let mut contacts: Vec<Contact> =
+            self.engine.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
+        let people = if typed.contains(' ') { Vec::new() } else { self.named(&typed, &networks, &contacts).await? };
+        contacts.retain(|contact| contact.matches(&typed));
+        contacts.sort_by_cached_key(|contact| contact.name.to_lowercase());
+        contacts.truncate(FindPeople::SHOWN);
+        let mut found = PeopleFound { contacts, people, silent: Vec::new() };
         if command.ask && typed.chars().count() >= ASK_FROM {
             let (people, silent) = self.asked(&typed, &accounts).await;
             for person in people {
@@ -48,10 +55,18 @@ impl Handle<FindPeople> for Call {
 
 impl Call {
     /// Those whom posts name, the most named first.
-    async fn named(&self, typed: &str, networks: &BTreeSet<Network>) -> Result<Vec<PersonFound>, ApiError> {
+    async fn named(
+        &self,
+        typed: &str,
+        networks: &BTreeSet<Network>,
+        contacts: &[Contact],
+    ) -> Result<Vec<PersonFound>, ApiError> {
         let texts = self.engine.store.texts_with_mentions(TEXTS_MAX).await.map_err(|error| storage(&error))?;
         let mut counted = BTreeMap::<(Network, String), usize>::new();
-        for name in texts.iter().flat_map(|text| mention::names(text)) {
+        // `@Old Mill` names a contact, not the handle `old`
+        let written: Vec<String> = contacts.iter().map(|contact| format!("@{}", contact.name)).collect();
+        let no_handles: BTreeSet<&str> = written.iter().flat_map(|name| mention::names(name)).collect();
+        for name in texts.iter().flat_map(|text| mention::names(text)).filter(|name| !no_handles.contains(name)) {
             let name = name.to_lowercase();
             if name.starts_with(typed) && name != typed {
                 for network in networks.iter().filter(|network| mention::is_of(&name, **network)) {
@@ -70,9 +85,11 @@ impl Call {
         let engine = &self.engine;
         let mut servers = BTreeSet::new();
         let one_each = accounts.iter().filter(|account| {
+            // on LinkedIn, only a page's login may search
+            let is_page = account.profile.remote_id.starts_with("urn:li:organization:");
             account.can_publish()
                 && !account.is_by_hand()
-                && servers.insert((account.network, account.host().to_owned()))
+                && servers.insert((account.network, account.host().to_owned(), is_page))
         });
         let asked = one_each.map(|account| async move {
             let answer = async {
@@ -92,8 +109,10 @@ impl Call {
                 continue;
             };
             let person = |(handle, name)| PersonFound { network, handle, name, known: false };
-            people.extend(answer.into_iter().map(|found| (found.handle, found.name)).map(person));
+            people.extend(answer.into_iter().map(|found| (found.handle, found.name)).map(person).enumerate());
         }
-        (people, silent.into_iter().collect())
+        // each network's best match comes first, so that one network can't fill the list
+        people.sort_by_key(|(rank, _)| *rank);
+        (people.into_iter().map(|(_, person)| person).collect(), silent.into_iter().collect())
     }
 }

@@ -63,9 +63,11 @@ impl Handle<FollowRecommendation> for Call {
             Subject::EmptySlot { slot } => self.draft_for(slot.persona, &slot.accounts).await?,
             Subject::SilentAccount { account } => self.draft_for(None, &[account]).await?,
             Subject::PostAgain { account, persona, post, text } => {
+                let mut mentions = Vec::new();
                 let base = match post {
                     Some(post) => match self.engine.record(Key::Post(post)).await {
                         Ok(Record::Post(post)) => {
+                            mentions = post.draft.mentions;
                             let variant = post.draft.targets.into_iter().find(|target| target.account == account);
                             variant.and_then(|target| target.variant).unwrap_or(post.draft.base)
                         }
@@ -73,7 +75,7 @@ impl Handle<FollowRecommendation> for Call {
                     },
                     None => Content::text(text),
                 };
-                Draft { base, ..self.draft_for(persona, &[account]).await? }
+                Draft { base, mentions, ..self.draft_for(persona, &[account]).await? }
             }
             Subject::MoreLikeThis { account, persona, .. } => {
                 Draft { title: feeds::one_line(&title, Draft::TITLE_MAX), ..self.draft_for(persona, &[account]).await? }

@@ -182,7 +182,7 @@ async fn keep(
     painted: Vec<(Picture, Taken)>,
     then: Timestamp,
 ) -> Result<(BTreeMap<Picture, Media>, Vec<Media>), ApiError> {
-    let folder = engine.folder.clone();
+    let folder = engine.content_folder();
     let storing = tokio::task::spawn_blocking(move || {
         let (mut kept, mut made_of) = (BTreeMap::new(), Vec::new());
         for (picture, taken) in painted {
@@ -369,6 +369,8 @@ impl Story {
             audience: audiences::of(item.voice),
             labels: metrics::label(item).into_iter().collect(),
             reply_to: None,
+            edit_of: None,
+            mentions: Vec::new(),
             assisted_by: item.seed.is_multiple_of(16).then(|| ("Sample model".to_owned(), 1)).into_iter().collect(),
         }
     }

@@ -15,6 +15,7 @@ use crate::connect::parse_server;
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::errors::{self, storage};
+use crate::sessions::NoSession;
 
 impl Engine {
     /// The adapter that publishes for this account: its service's, or else its network's.
@@ -25,7 +26,7 @@ impl Engine {
         }
     }
 
-    fn services(&self, service: Service) -> Result<&Services, ApiError> {
+    pub(crate) fn services(&self, service: Service) -> Result<&Services, ApiError> {
         let unreachable = || ApiError::new(Code::Unreachable, self.texts().services.unreachable(service.name()));
         self.ports.networks.services().ok_or_else(unreachable)
     }
@@ -43,7 +44,27 @@ impl Engine {
         ApiError { message, ..errors::call(error) }
     }
 
-    async fn channels(
+    /// The channels of the key that a connected account uses, on `server` if one is given.
+    pub(crate) async fn connected_channels(
+        &self,
+        service: Service,
+        server: &str,
+    ) -> Result<Vec<(Channel, SignedIn)>, ApiError> {
+        let (server, accounts) = (parse_server(server)?, self.accounts().await?);
+        let key_needed = || ApiError::new(Code::BadRequest, self.texts().services.key_needed(service.name()));
+        let account = accounts.values().find(|account| {
+            let is_there = server.as_ref().is_none_or(|server| account.server == server.origin());
+            account.service() == Some(service) && account.can_publish() && is_there
+        });
+        let credential = self.credential(account.ok_or_else(key_needed)?).await.map_err(|error| match error {
+            NoSession::Reconnect => key_needed(),
+            NoSession::Later(error) => error,
+        })?;
+        let found = self.services(service)?.channels_of(&credential, self.now()).await;
+        found.map_err(|error| self.service_error(service, &error))
+    }
+
+    pub(crate) async fn channels(
         &self,
         service: Service,
         server: &str,

@@ -79,6 +79,10 @@ fn same_around_mentions(shown: &str, marked: &str) -> bool {
     let pieces: Vec<String> = crate::facebook::mentions::between(marked).into_iter().map(gist).collect();
     let [first, middle @ .., last] = pieces.as_slice() else { return false };
     let shown = gist(shown);
+    // names may be at most as long as the text that matches, or a short post would match many others
+    if shown.len() > 2 * pieces.iter().map(String::len).sum::<usize>() {
+        return false;
+    }
     let inner = shown.strip_prefix(first.as_str()).and_then(|rest| rest.strip_suffix(last.as_str()));
     inner.is_some_and(|inner| {
         middle.iter().try_fold(inner, |rest, piece| Some(rest.split_once(piece.as_str())?.1)).is_some()

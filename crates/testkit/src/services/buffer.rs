@@ -28,14 +28,15 @@ pub(super) fn answer(state: &mut State, request: &Request) -> Response {
     let body = request.json();
     let field =
         text(&body["query"]).split('{').nth(1).and_then(|rest| rest.split('(').next()).unwrap_or_default().trim();
-    let Some(data) = resolve(state, field, &body["variables"]["input"]) else { return error("NOT_FOUND", "Not found") };
+    let Some(data) = resolve(state, field, &body["variables"]) else { return error("NOT_FOUND", "Not found") };
     Response::new(200, json!({ "data": { field: data } }))
         .with("ratelimit", "\"15m\"; r=100; t=900".to_owned())
         .with("ratelimit", format!("\"30d\"; r={}; t=864000", QUOTA - state.used))
         .with("ratelimit-policy", format!("\"15m\"; q=100; w=900, \"30d\"; q={QUOTA}; w=2592000"))
 }
 
-fn resolve(state: &mut State, field: &str, input: &Value) -> Option<Value> {
+fn resolve(state: &mut State, field: &str, variables: &Value) -> Option<Value> {
+    let input = &variables["input"];
     Some(match field {
         "account" => json!({ "organizations": [{ "id": "org" }] }),
         "channels" | "posts" if input["organizationId"] != "org" => return None,
@@ -54,11 +55,14 @@ fn resolve(state: &mut State, field: &str, input: &Value) -> Option<Value> {
             let allows = |filter: &str, value: &Value| {
                 input["filter"][filter].as_array().is_none_or(|wanted| wanted.contains(value))
             };
-            let posts = state.posts.iter().rev().map(shown);
+            let posts =
+                state.posts.iter().rev().map(shown).chain(state.existing.iter().map(super::Existing::in_buffer));
             let posts =
                 posts.filter(|post| allows("channelIds", &post["channelId"]) && allows("status", &post["status"]));
             let edges: Vec<Value> = posts.map(|node| json!({ "node": node })).collect();
-            json!({ "edges": edges, "pageInfo": { "hasNextPage": false, "endCursor": null } })
+            let start: usize = text(&variables["after"]).parse().unwrap_or(0);
+            let end = edges.len().min(start + usize::try_from(variables["first"].as_u64()?).ok()?);
+            json!({ "edges": edges.get(start..end)?, "pageInfo": { "hasNextPage": end < edges.len(), "endCursor": end.to_string() } })
         }
         "deletePost" if state.delete(text(&input["id"])) => {
             json!({ "__typename": "DeletePostSuccess", "id": input["id"] })

@@ -1,6 +1,7 @@
 //! Scripted servers for the publishing services. They follow Buffer's guides and client, and Postiz's source code.
 
 mod buffer;
+mod existing;
 mod postiz;
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -10,6 +11,7 @@ use domain::service::Service;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
+pub use self::existing::Existing;
 use crate::Proxy;
 use crate::scripted::{self, Request, Response};
 
@@ -48,6 +50,7 @@ pub struct State {
     pub channels: Vec<Network>,
     pub disabled: Vec<Network>,
     pub posts: Vec<ServicePost>,
+    pub existing: Vec<Existing>,
     /// Those to the API.
     pub requests: Vec<Request>,
     /// The paths of the objects in the bucket.
@@ -169,6 +172,11 @@ fn answer(service: Service, state: &mut State, request: &Request) -> Response {
             _ => {}
         }
         return Response::new(200, json!({}));
+    }
+    match request.path().strip_prefix("/uploads/") {
+        Some("loaf.png") => return Response::file(crate::picture::png(40, 40, 1)),
+        Some(_) => return Response::new(404, Value::Null),
+        None => {}
     }
     state.requests.push(request.clone());
     match service {

@@ -4,7 +4,7 @@ use domain::network::Network;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::{KEY, PostState, ServicePost, State, items, text};
+use super::{Existing, KEY, PostState, ServicePost, State, items, text};
 use crate::prism::Prism;
 use crate::scripted::{self, Request, Response};
 
@@ -15,6 +15,10 @@ pub(super) fn error(status: u16, message: &str) -> Response {
 }
 
 pub(super) fn answer(state: &mut State, request: &Request) -> Response {
+    if let Some(id) = request.path().strip_prefix("/api/public/posts/") {
+        let post = state.existing.iter().find(|post| post.id == id);
+        return Response::new(200, post.map_or_else(|| json!([]), Existing::in_postiz_preview));
+    }
     let Some(path) = request.path().strip_prefix(BASE) else {
         return Response::new(307, Value::Null).with("location", "/auth".to_owned());
     };
@@ -44,7 +48,8 @@ pub(super) fn answer(state: &mut State, request: &Request) -> Response {
                 return error(400, "Invalid date");
             };
             let posts = state.posts.iter().filter(|post| (start..=end).contains(&post.due_at));
-            json!({ "posts": posts.map(shown).collect::<Vec<_>>() })
+            let existing = state.existing.iter().filter(|post| (start..=end).contains(&post.postiz_date()));
+            json!({ "posts": posts.map(shown).chain(existing.map(Existing::in_postiz_list)).collect::<Vec<_>>() })
         }
         ("DELETE", ["posts", id]) if state.delete(id) => json!({ "error": true }),
         ("DELETE", ["posts", _]) => return error(500, "Internal server error"),

@@ -165,7 +165,7 @@ pub fn AccountsScreen() -> Html {
     html! {
         <>
             <Bar title={texts.frame.accounts()} {sub}>
-                if !living.is_empty() { { connect_button.clone() } }
+                if !living.is_empty() { <crate::screens::contacts::ContactsButton />{ connect_button.clone() } }
             </Bar>
             <div class="accounts-screen">{ list }</div>
             if let Some(start) = (*connecting).clone() {

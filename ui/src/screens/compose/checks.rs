@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::account::Account;
 use domain::id::{AccountId, MediaId};
-use domain::link_tags::LinkTags;
 use domain::media::Media;
 use domain::network::Network;
 use domain::post::{Content, Draft, Outgoing};
@@ -70,8 +69,7 @@ pub fn audience<'a>(draft: &Draft, layer: Layer, accounts: &'a [Account]) -> Vec
 pub fn part_checks(draft: &Draft, layer: Layer, accounts: &[Account], media: &MediaById) -> Vec<PartChecks> {
     let content = layer.content(draft);
     let groups = groups(&audience(draft, layer, accounts), content);
-    let tags = draft.link_tags.as_ref();
-    content.outgoing().map(|part| one_part(content, part, tags, &groups, media)).collect()
+    content.outgoing().map(|part| one_part(content, part, draft, &groups, media)).collect()
 }
 
 fn groups<'a>(accounts: &[&'a Account], content: &Content) -> Vec<Group<'a>> {
@@ -101,7 +99,7 @@ fn groups<'a>(accounts: &[&'a Account], content: &Content) -> Vec<Group<'a>> {
 fn one_part(
     content: &Content,
     part: Outgoing<'_>,
-    tags: Option<&LinkTags>,
+    draft: &Draft,
     groups: &[Group<'_>],
     media: &MediaById,
 ) -> PartChecks {
@@ -109,7 +107,9 @@ fn one_part(
     let mut checks = PartChecks { is_comment: part.is_comment, ..PartChecks::default() };
     for group in groups {
         let network = group.rules.network();
-        let said = tags.map_or(Cow::Borrowed(part.text), |tags| tags.tagged_text(part.text, network));
+        let said =
+            draft.link_tags.as_ref().map_or(Cow::Borrowed(part.text), |tags| tags.tagged_text(part.text, network));
+        let said = domain::mentions::render(&said, &draft.mentions, network).text;
         let content_warning = content.content_warning.as_str();
         let text = PartText { text: &said, content_warning, images: &images, is_reply: part.is_reply };
         for measure in measure(group.rules, text) {

@@ -35,6 +35,7 @@ pub enum Edit {
     },
     /// What its links tell; `None`: nothing.
     LinkTags(Option<LinkTags>),
+    Mention(super::mentioned::MentionEdit),
     /// Adds the label, or takes it away.
     Label(String),
     /// The audience that it is written for.
@@ -243,6 +244,7 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
             }
             None
         }
+        Edit::Mention(edit) => edit.apply(draft),
         Edit::Toggle(account) => toggle(draft, account),
         Edit::Restore { at, target } => {
             if draft.content_for(target.account).is_none() {

@@ -25,6 +25,7 @@ use super::approval::ApprovalPanel;
 use super::assist::{Assistant, Subject, VoiceHints};
 use super::audience::{AudienceBox, use_wording};
 use super::awake::awake;
+use super::campaign::{CampaignBox, use_tagging};
 use super::checklist::Checklist;
 use super::checks::{Blocker, MediaById, alt_gauge, audience, blockers, part_checks};
 use super::comments::CommentsBox;
@@ -42,6 +43,7 @@ use super::join::{JoinOffer, joinable};
 use super::labels::LabelsBox;
 use super::language::LanguageField;
 use super::leaving::use_confirm_on_leave;
+use super::mentioned::MentionsBox;
 use super::merge_review::{self, MergeReview};
 use super::notices::Notices;
 use super::options::Options;
@@ -276,6 +278,7 @@ pub fn Editor(props: &Props) -> Html {
     let manual = !targets.is_empty() && audience(&draft, layer, &every).iter().all(|account| account.is_by_hand());
     let readers = audience(&draft, layer, &every).into_iter().map(|account| account.id).collect::<Vec<_>>();
     let readers = use_memo(readers, Clone::clone);
+    let tagging = use_tagging(props.sheet.clone(), props.personas.clone(), hands.edit.clone());
     let wording = use_wording(&draft);
     let wording = [wording, super::checks::doubts(&draft, &targets, network_texts::rules(texts.language))].concat();
     let waits = targets.iter().any(|account| !account.is_by_hand());
@@ -293,7 +296,7 @@ pub fn Editor(props: &Props) -> Html {
             <PartEditor key={fields.number(index)} files={part.images.iter().map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} networks={networks.clone()} options={content.options.clone()}
                  {index} count={parts} part={Rc::new(part.clone())} checks={checks.get(index).cloned().unwrap_or_default()} {alts} {network}
                 fitting={spots.iter().find(|spot| (spot.layer, spot.part) == (layer, index)).map(|spot| spot.fitting.clone()).unwrap_or_default()} {layer}
-                {locked} {waits} {manual} readers={readers.clone()} {inherited} passages={passages(&threads, &draft, whose, index)} uploads={uploads.of(layer, index, parts)} focus={wish.clone().filter(|focus| focus.part == index)} hands={hands.clone()} />
+                {locked} {waits} {manual} contacts={draft.mentions.clone()} readers={readers.clone()} {inherited} passages={passages(&threads, &draft, whose, index)} uploads={uploads.of(layer, index, parts)} focus={wish.clone().filter(|focus| focus.part == index)} hands={hands.clone()} />
         }
     });
     html! {
@@ -305,6 +308,9 @@ pub fn Editor(props: &Props) -> Html {
                 <div class="compose-main">
                     if let Some(merge) = props.merge.clone() { <div class="notices"><MergeReview sheet={sheet.clone()} {merge} {locked} /></div> }
                     <Notices sheet={sheet.clone()} series={props.series.clone()} {signed} held={props.held} />
+                    if let Some(job) = props.jobs.iter().find(|job| job.can_be_taken_down() || job.is_out()) {
+                        <crate::screens::edits::PublishedPost post={job.post} draft={draft.clone()} {reads_only} />
+                    }
                     if reads_only { <div class="notices"><Notice>{ texts.approvals.reads_only() }</Notice></div> }
                     if let Some((post, view)) = post.zip(asked) { <div class="notices"><ApprovalPanel sheet={sheet.clone()} {post} title={draft.shown_title()} {view} /></div> }
                     <AccountsRow accounts={props.accounts.clone()} outline={outline.clone()} {locked} on_edit={hands.edit.clone()} />
@@ -312,7 +318,7 @@ pub fn Editor(props: &Props) -> Html {
                     if !locked { <JoinOffer sheet={sheet.clone()} accounts={joinable(&draft, layer, &targets)} hands={hands.clone()} /> }
                     { for entries }
                     if has_comment {
-                        <FirstComment {manual} text={content.first_comment.clone()} place={parts} passages={passages(&threads, &draft, whose, parts)} checks={checks.get(parts).cloned().unwrap_or_default()} {locked}
+                        <FirstComment {manual} readers={readers.clone()} text={content.first_comment.clone()} place={parts} passages={passages(&threads, &draft, whose, parts)} checks={checks.get(parts).cloned().unwrap_or_default()} {locked}
                             focus={wish.clone().filter(|focus| focus.part == parts)} hands={hands.clone()} on_remove={off_comment} />
                     }
                     <div class="row wrap">
@@ -328,9 +334,10 @@ pub fn Editor(props: &Props) -> Html {
                     <Assisted models={draft.models_since(None)} />
                     <LanguageField text={words.clone()} chosen={content.language} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
                     <Options text={words} warning={content.content_warning.clone()} visibility={content.visibility} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
-                    <MediaHostWarning accounts={targets.clone()} has_files={content.media().next().is_some()} />
+                    <MediaHostWarning accounts={targets.clone()} has_files={content.pictures().next().is_some()} />
                     <NetworkOptions networks={networks.clone()} accounts={targets.clone()} options={content.options.clone()} {locked}
-                        violations={targets.iter().flat_map(|account| domain::network::options::violations_for(account, content)).collect::<Vec<_>>()}
+                        violations={targets.iter().flat_map(|account| domain::network::options::violations_with_files(account, content, |id| media.get(&id))).collect::<Vec<_>>()}
+                        files={content.parts.iter().take(1).flat_map(|part| &part.images).filter_map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} on_media={hands.known.clone()}
                         on_set={hands.change.reform(|(network, key, value)| Change::Option { network, key, value })} />
                     if let Some(taken) = (*taken).clone() { <TakenBar sheet={sheet.clone()} {taken} fresh={*fresh} {on_over} /> }
                 </div>
@@ -340,6 +347,7 @@ pub fn Editor(props: &Props) -> Html {
                     if !is_locked(status) { <FactWarnings draft={draft.clone()} /> }
                     <Preview content={preview} accounts={targets.clone()} shown={previewed} {when} {on_show} />
                     if !locked {
+                        <MentionsBox draft={draft.clone()} accounts={targets.clone()} on_edit={hands.edit.clone()} />
                         <CostBox draft={draft.clone()} accounts={targets.clone()} />
                         <Checklist options={broken_options} {wording} {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />
                     }
@@ -349,9 +357,10 @@ pub fn Editor(props: &Props) -> Html {
                     if let Some(post) = post {
                         <CommentsBox {post} {threads} accounts={every.clone()} {layer} part={current_part.clone()} hands={hands.clone()} />
                     }
-                    <PersonaBox personas={props.personas.clone()} accounts={every.clone()} persona={draft.persona} link_tags={draft.link_tags.clone()} {locked} on_edit={hands.edit.clone()} />
+                    <PersonaBox personas={props.personas.clone()} accounts={every.clone()} persona={draft.persona} link_tags={draft.link_tags.clone()} {locked} on_edit={tagging.clone()} />
+                    <CampaignBox draft={draft.clone()} kept={kept.clone()} at={*time} {locked} on_edit={tagging.clone()} />
                     <AudienceBox persona={draft.persona} audience={draft.audience} {locked} on_edit={hands.edit.clone()} />
-                    <LabelsBox labels={Rc::new(draft.labels.clone())} {kept} {locked} on_edit={hands.edit.clone()} />
+                    <LabelsBox labels={Rc::new(draft.labels.clone())} {kept} {locked} on_edit={tagging} />
                     if let Some(idea) = props.idea.clone() { <IdeaBox {idea} /> }
                 </aside>
             </div>

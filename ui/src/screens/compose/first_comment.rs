@@ -1,7 +1,9 @@
 //! The first comment: what the same account says below the post as soon as it is out.
 
 use std::ops::Range;
+use std::rc::Rc;
 
+use domain::id::AccountId;
 use domain::post::Content;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
@@ -11,6 +13,7 @@ use super::checks::PartChecks;
 use super::edit::Change;
 use super::hands::Hands;
 use super::insert::{self, ENTERED};
+use super::part::mentions::use_mentions;
 use super::part::{Caret, Counter, Focus, fix_buttons, problem_lines};
 use crate::components::{Glyph, Icon, IconButton};
 use crate::i18n::use_texts;
@@ -29,6 +32,8 @@ pub struct Props {
     pub manual: bool,
     /// It asks for the focus.
     pub focus: Option<Focus>,
+    /// The accounts that get this text.
+    pub readers: Rc<Vec<AccountId>>,
     pub hands: Hands,
     pub on_remove: Callback<()>,
 }
@@ -51,15 +56,20 @@ pub fn FirstComment(props: &Props) -> Html {
             }
         });
     }
-    let oninput = props.hands.change.reform(|event: InputEvent| {
+    let mentions = use_mentions(props.place, &props.readers, &props.hands.edit);
+    let (look, for_mentions, (onkeyup, onclick, onblur)) = (mentions.look(), mentions.key(), mentions.follow_caret());
+    let oninput = props.hands.change.reform(move |event: InputEvent| {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
-        Change::FirstComment(field.map(|field| field.value()).unwrap_or_default())
+        Change::FirstComment(field.inspect(&look).map(|field| field.value()).unwrap_or_default())
     });
     let onkeydown = {
         let on_remove = props.on_remove.clone();
         Callback::from(move |event: KeyboardEvent| {
             let field = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
-            if event.key() == "Backspace" && field.is_some_and(|field| field.value().is_empty()) {
+            if !event.is_composing() && for_mentions(&event) {
+                event.prevent_default();
+                event.stop_propagation();
+            } else if event.key() == "Backspace" && field.is_some_and(|field| field.value().is_empty()) {
                 event.prevent_default();
                 event.stop_propagation();
                 on_remove.emit(());
@@ -92,8 +102,10 @@ pub fn FirstComment(props: &Props) -> Html {
                 <div class="mirror" dir="auto" aria-hidden="true">{ for pieces }{ "\u{200b}" }</div>
                 <textarea ref={field} rows="1" dir="auto" spellcheck="true" value={props.text.clone()} placeholder={t.first_comment_hint()} readonly={props.locked}
                     aria-label={t.first_comment()} aria-describedby="first-comment-says first-comment-problems" data-part={place.to_string()}
-                    maxlength={Content::TEXT_MAX.to_string()} {oninput} {onkeydown} {onfocus} />
+                    maxlength={Content::TEXT_MAX.to_string()} {oninput} {onkeydown} {onfocus} {onkeyup} {onclick} {onblur}
+                    aria-autocomplete="list" aria-controls={mentions.list_id()} aria-activedescendant={mentions.active_id()} />
             </div>
+            { mentions.view() }
             if broken {
                 <div role="status"><ul class="problems" id="first-comment-problems">{ for problem_lines(&props.checks, texts) }</ul></div>
                 if !props.locked {

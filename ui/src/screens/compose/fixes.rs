@@ -58,7 +58,14 @@ pub fn repair(
     let rules: Vec<NetworkRules<'_>> =
         audience.iter().map(|account| account.rules().placed(&content.options)).collect();
     let (content_warning, images) = (content.content_warning.as_str(), known(outgoing, media));
-    let room = Room { rules: &rules, content_warning, tags: draft.link_tags.as_ref(), images: &images, is_reply };
+    let room = Room {
+        rules: &rules,
+        content_warning,
+        tags: draft.link_tags.as_ref(),
+        mentions: &draft.mentions,
+        images: &images,
+        is_reply,
+    };
     let most = Content::PARTS_MAX.saturating_sub(content.parts.len().saturating_sub(1));
     let change = match fix {
         Fix::Thread => Change::Rewrite { part, texts: thread(text, room, false, most)? },

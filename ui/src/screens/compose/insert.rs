@@ -61,7 +61,7 @@ pub fn at_caret(part: usize, text: impl FnOnce(&Place) -> String) {
 pub fn complete(part: usize, typed: &str, text: &str) {
     let Some(field) = field(part) else { return };
     let before = place(&field).before;
-    if domain::text::mention::at_end(&before) == Some(typed) {
+    if before.strip_suffix(typed).is_some_and(|start| start.ends_with('@')) {
         let end = units(&before);
         write(&field, (end.saturating_sub(units(typed)), end), &format!("{text} "));
     }

@@ -6,6 +6,7 @@ mod assist;
 mod audience;
 mod awake;
 mod by_hand;
+mod campaign;
 mod checklist;
 mod checks;
 mod choice;
@@ -21,6 +22,7 @@ mod hands;
 mod header;
 mod history;
 mod idea;
+mod incomplete;
 mod insert;
 mod inserts;
 mod jobs;
@@ -28,6 +30,7 @@ mod join;
 mod labels;
 mod language;
 mod leaving;
+mod mentioned;
 mod merge_review;
 mod notices;
 mod options;
@@ -87,7 +90,7 @@ use crate::route::{Route, use_replace};
 use crate::state::keys::Shortcut;
 use crate::state::snippets::signed_base;
 
-pub const SHORTCUTS: &[Shortcut] = &[assist::OPEN, assist::ACCEPT, join::JOIN];
+pub const SHORTCUTS: &[Shortcut] = &[assist::OPEN, assist::ACCEPT, join::JOIN, super::edits::EDIT];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

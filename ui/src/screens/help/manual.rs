@@ -11,14 +11,19 @@ macro_rules! pages {
 pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
     let sources = pages![
         "user-guide.md",
+        "editing.md",
+        "mentions.md",
         "inbox.md",
         "inbox-replies.md",
         "inbox-sorting.md",
         "inbox-data.md",
         "networks.md",
+        "post-options.md",
         "services.md",
         "remote-scheduling.md",
         "import.md",
+        "campaigns.md",
+        "previews.md",
         "analytics.md",
         "reports.md",
         "trends.md",
@@ -33,6 +38,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "publisher.md",
         "single-sign-on.md",
         "plans.md",
+        "backup.md",
         "privacy.md",
         "command-line.md",
         "mcp.md"

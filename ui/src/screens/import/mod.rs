@@ -3,6 +3,8 @@
 pub mod file;
 mod questions;
 mod rows;
+mod service;
+mod service_posts;
 mod texts;
 
 use std::rc::Rc;
@@ -12,12 +14,14 @@ use contract::changes::Undo;
 use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, Imported, Layout, PreviewImport};
 use contract::{ApiError, Code};
 use domain::id::AccountId;
+use domain::service::Service;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use self::file::{Choose, Table};
 use self::questions::Questions;
 use self::rows::{Failed, Rows};
+use self::service::ServiceImport;
 use crate::backend::{call, use_query};
 use crate::components::{
     AccountChip, Button, Dialog, Icon, Look, Notice, NoticeTone, Segmented, Select, Skeleton, Switch, ZonePicker,
@@ -64,10 +68,11 @@ fn Open(props: &OpenProps) -> Html {
     let wish = use_state_eq(move || Wish { zone: zone.to_string(), ..Wish::default() });
     let cards = use_state_eq(|| false);
     // the sample never goes online
-    let offers_cards = !use_program().sample;
+    let goes_online = !use_program().sample;
     let preview = use_state(|| None::<Result<Rc<ImportPreview>, ApiError>>);
     let busy = use_state_eq(|| false);
     let done = use_state(|| None::<Imported>);
+    let service = use_state_eq(|| None::<Service>);
     {
         // an answer to an earlier question is not shown
         let (preview, turn) = (preview.setter(), use_mut_ref(|| 0_u32));
@@ -105,7 +110,7 @@ fn Open(props: &OpenProps) -> Html {
     let shown = preview.as_ref().and_then(|answer| answer.as_ref().ok()).cloned();
     let good = shown.as_ref().map_or(0, |preview| preview.good);
     let import = {
-        let (table, wish, cards) = (table.clone(), (*wish).clone(), *cards && offers_cards);
+        let (table, wish, cards) = (table.clone(), (*wish).clone(), *cards && goes_online);
         let (busy, done, toaster) = (busy.clone(), done.setter(), toaster.clone());
         Callback::from(move |_: MouseEvent| {
             let Some(table) = table.as_ref() else { return };
@@ -128,6 +133,13 @@ fn Open(props: &OpenProps) -> Html {
         true => Callback::from(|()| stop()),
         false => props.onclose.clone(),
     };
+    if let Some(service) = *service {
+        return html! { <ServiceImport {service} onclose={props.onclose.clone()} /> };
+    }
+    let services = Service::ALL.map(|one| {
+        let onclick = service.setter().to_callback().reform(move |_: MouseEvent| Some(one));
+        html! { <Button {onclick}>{ texts.service_import.title(one.name()) }</Button> }
+    });
     if let Some(imported) = &*done {
         return html! { <Done imported={imported.clone()} onclose={props.onclose.clone()} /> };
     }
@@ -141,7 +153,12 @@ fn Open(props: &OpenProps) -> Html {
         </>
     };
     let body = match (&*table, &*preview) {
-        (None, _) => html! { <Choose {on_table} /> },
+        (None, _) => html! {
+            <div class="stack">
+                <Choose {on_table} />
+                if goes_online { <div class="row wrap">{ for services }</div> }
+            </div>
+        },
         (Some(table), answer) => html! {
             <div class="stack import">
                 <div class="row wrap">
@@ -157,7 +174,7 @@ fn Open(props: &OpenProps) -> Html {
                                 <Meaning preview={preview.clone()} wish={(*wish).clone()} on_wish={on_wish.clone()} />
                             }
                             { for preview.notes.iter().map(|note| html! { <p class="sm muted">{ t.note(note) }</p> }) }
-                            if preview.links > 0 && offers_cards {
+                            if preview.links > 0 && goes_online {
                                 <Switch id="import-cards" label={t.cards(preview.links)} hint={t.cards_hint()} on={*cards}
                                     onchange={let cards = cards.setter(); Callback::from(move |on| cards.set(on))} />
                             }

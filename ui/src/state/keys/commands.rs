@@ -177,6 +177,7 @@ commands! {
     ShowTrash: Everywhere [];
     ShowQueues: Everywhere [];
     ShowSnippets: Everywhere [];
+    ShowContacts: Everywhere [];
     ExportAll: Everywhere [];
     ShowBackups: Everywhere [];
     OpenVault: Everywhere [];

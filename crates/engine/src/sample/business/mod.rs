@@ -5,10 +5,14 @@
 mod accounts;
 mod ask;
 mod automations;
+mod campaigns;
+mod contacts;
+mod edits;
 mod facts;
 mod figures;
 mod inbox;
 mod listening;
+mod options;
 mod personas;
 mod photos;
 mod planning;
@@ -52,14 +56,14 @@ pub(crate) fn organisation() -> OrganisationId {
 /// Fills an empty workspace, in the language and zone of its settings. Returns the number of posts.
 pub(crate) async fn fill(engine: &Engine) -> Result<usize, ApiError> {
     engine.store.put_setting(SAMPLE, &json!(true)).await.map_err(|error| storage(&error))?;
-    let (folder, language, now) = (engine.folder.clone(), engine.settings().language, engine.now());
+    let (folder, language, now) = (engine.content_folder(), engine.settings().language, engine.now());
     let storing = tokio::task::spawn_blocking(move || photos::store(&folder, language, plus(now, -200 * DAY_S)));
     let library = storing.await.map_err(|error| internal(&error))??;
     let (mut records, mut sample) = Builder::new(engine, library)?;
     sample.build()?;
     let (written, job_log) = sample.history.take();
     records.extend(written);
-    let posts = records.iter().filter(|record| matches!(record, Record::Post(_))).count();
+    let posts = records.iter().filter(|record| matches!(record, Record::Post(post) if post.id.is_listed())).count();
     super::commit(engine, records, job_log, now, posts).await?;
     engine.find_sample_team().await?;
     Box::pin(trends::fill(engine, language)).await?;
@@ -126,8 +130,10 @@ impl Builder {
         let began = plus(self.now, -200 * DAY_S);
         self.add_team(began)?;
         self.add_personas(began)?;
+        self.add_contacts(began)?;
         self.add_facts()?;
         self.add_planning(began)?;
+        self.add_campaign(began)?;
         self.add_trend_sources(began)?;
         self.add_listening(began)?;
         for post in posts::ALL {

@@ -47,6 +47,7 @@ impl Builder {
             self.comment(id, author, plus(created, 3 * HOUR_S), answer, Some(asked))?;
         }
         self.approve_and_publish(id, post, plus(created, 3 * HOUR_S))?;
+        self.edit_if_chosen(id, post)?;
         Ok(id)
     }
 
@@ -98,6 +99,7 @@ impl Builder {
         let images: Vec<Image> = photos.map(|media| Image { media: media.id, alt: media.alt.clone() }).collect();
         let content = |text| Content {
             parts: vec![Part { text, images: images.clone(), ..Part::default() }],
+            options: self.options(post.extra),
             ..Content::default()
         };
         let text = self.text(post.text);
@@ -111,13 +113,15 @@ impl Builder {
             persona: Some(post.persona.id()),
             targets: post.channels.iter().map(target).collect(),
             base: content(text.clone()),
+            mentions: Some(self.bakery()).into_iter().filter(|contact| text.contains(&contact.name)).collect(),
             audience: Some(post.persona.audience()),
+            link_tags: (post.label == Some(super::posts::ORIGIN)).then(|| self.campaign().tagged(None)),
             labels: post.label.map(|label| self.text(label)).into_iter().collect(),
             ..Draft::default()
         }
     }
 
-    fn approve(&mut self, post: PostId, by: Person, at: Timestamp, note: Both) -> Result<(), Reject> {
+    pub(super) fn approve(&mut self, post: PostId, by: Person, at: Timestamp, note: Both) -> Result<(), Reject> {
         let (read, note) = (self.history.post(post).ok_or(Reject::NotFound)?.version, self.text(note));
         self.act_as(by);
         self.history.step(at, Mutation::Review { post, read, seen: None, verdict: Verdict::Approve, note })

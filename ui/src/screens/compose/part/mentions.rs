@@ -3,7 +3,11 @@
 use std::rc::Rc;
 
 use contract::people::{FindPeople, PeopleFound, PersonFound};
+use domain::document::Body as _;
+use domain::document::contact::Contact;
 use domain::id::AccountId;
+use domain::mentions::{Style, being_typed};
+use domain::network::Network;
 use domain::text::mention;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -11,8 +15,10 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::backend::call;
-use crate::i18n::use_texts;
+use crate::i18n::{Texts, use_texts};
+use crate::screens::compose::edit::Edit;
 use crate::screens::compose::insert;
+use crate::screens::compose::mentioned::MentionEdit;
 
 /// Typing pauses this long before the networks are asked, in milliseconds.
 const QUIET_MS: u32 = 250;
@@ -24,11 +30,51 @@ pub struct Mentions {
     found: UseStateHandle<(String, PeopleFound)>,
     at: UseStateHandle<usize>,
     part: usize,
+    on_edit: Callback<Edit>,
+    texts: &'static Texts,
+}
+
+/// One entry of the list.
+struct Suggestion {
+    /// What follows the `@`.
+    text: String,
+    about: String,
+    source: &'static str,
+    /// `None` for a handle, which is only text.
+    edit: Option<MentionEdit>,
+}
+
+impl Suggestion {
+    fn of_contact(contact: &Contact, texts: &Texts) -> Self {
+        let (about, edit) = (listed(contact.handles.keys()), Some(MentionEdit::Use(contact.clone())));
+        Self { text: contact.name.clone(), about, source: texts.contacts.contact(), edit }
+    }
+
+    fn of_person(person: &PersonFound, texts: &Texts) -> Option<Self> {
+        let (PersonFound { network, handle, name, known }, source) = (person.clone(), person.network.name());
+        if Style::of(network) == Style::Linked && !known {
+            let page =
+                Contact { name, handles: [(network, handle.clone())].into(), ..Contact::default() }.checked().ok()?;
+            return Some(Self {
+                text: page.name.clone(),
+                about: handle,
+                source,
+                edit: Some(MentionEdit::AddHandles(page)),
+            });
+        }
+        let about = if known && name.trim().is_empty() { texts.compose.people_known().to_owned() } else { name };
+        Some(Self { text: handle, about, source, edit: None })
+    }
+}
+
+fn listed<'a>(networks: impl Iterator<Item = &'a Network>) -> String {
+    networks.map(|network| network.name()).collect::<Vec<_>>().join(", ")
 }
 
 /// `accounts`: those that get the text.
 #[hook]
-pub fn use_mentions(part: usize, accounts: &Rc<Vec<AccountId>>) -> Mentions {
+pub fn use_mentions(part: usize, accounts: &Rc<Vec<AccountId>>, on_edit: &Callback<Edit>) -> Mentions {
+    let texts = use_texts();
     let typed = use_state_eq(|| None::<String>);
     let found = use_state_eq(<(String, PeopleFound)>::default);
     let at = use_state_eq(|| 0_usize);
@@ -43,7 +89,7 @@ pub fn use_mentions(part: usize, accounts: &Rc<Vec<AccountId>>) -> Mentions {
                 let (typed, accounts) = (typed.clone(), accounts.to_vec());
                 move |ask: bool| {
                     let (turn, found) = (turn.clone(), found.clone());
-                    let Some(text) = typed.clone().filter(|_| !accounts.is_empty()) else {
+                    let Some(text) = typed.clone() else {
                         found.set(<(String, PeopleFound)>::default());
                         return;
                     };
@@ -59,38 +105,67 @@ pub fn use_mentions(part: usize, accounts: &Rc<Vec<AccountId>>) -> Mentions {
                 }
             };
             ask(false);
-            let later = typed.is_some().then(|| Timeout::new(QUIET_MS, move || ask(true)));
+            // words after a space may be the post itself, so they never leave this computer
+            let is_handle =
+                typed.as_ref().is_some_and(|typed| typed.is_ascii() && !typed.contains(char::is_whitespace));
+            let later = is_handle.then(|| Timeout::new(QUIET_MS, move || ask(true)));
             move || drop(later)
         });
     }
-    Mentions { typed, found, at, part }
+    Mentions { typed, found, at, part, on_edit: on_edit.clone(), texts }
 }
 
 impl Mentions {
-    fn people(&self) -> &[PersonFound] {
+    fn people(&self) -> Vec<Suggestion> {
         // what was found for other letters is not what Enter shall take
-        if self.typed.as_ref() == Some(&self.found.0) { &self.found.1.people } else { &[] }
+        if self.typed.as_ref() != Some(&self.found.0) {
+            return Vec::new();
+        }
+        let contacts = self.found.1.contacts.iter().map(|contact| Suggestion::of_contact(contact, self.texts));
+        let people = self.found.1.people.iter().filter_map(|person| Suggestion::of_person(person, self.texts));
+        contacts.chain(people).take(FindPeople::SHOWN).collect()
+    }
+
+    fn choose(&self, suggestion: &Suggestion) -> Callback<()> {
+        let (text, edit) = (suggestion.text.clone(), suggestion.edit.clone());
+        let (part, typed, on_edit, close) =
+            (self.part, self.found.0.clone(), self.on_edit.clone(), self.typed.setter());
+        Callback::from(move |()| {
+            insert::complete(part, &typed, &text);
+            if let Some(edit) = edit.clone() {
+                on_edit.emit(Edit::Mention(edit));
+            }
+            close.set(None);
+        })
     }
 
     /// The field's text or caret changed.
     pub fn look(&self) -> impl Fn(&HtmlTextAreaElement) + use<> {
         let typed = self.typed.setter();
         move |field| {
-            let before = insert::place(field).before;
-            typed.set(mention::at_end(&before).map(str::to_owned));
+            let before = if field.read_only() { String::new() } else { insert::place(field).before };
+            typed.set(mention::at_end(&before).or_else(|| being_typed(&before)).map(str::to_owned));
         }
     }
 
-    pub fn close(&self) -> Callback<()> {
-        let typed = self.typed.setter();
-        Callback::from(move |()| typed.set(None))
+    /// The field's `onkeyup`, `onclick` and `onblur`.
+    pub fn follow_caret(&self) -> (Callback<KeyboardEvent>, Callback<MouseEvent>, Callback<FocusEvent>) {
+        let look = self.look();
+        let moved = Callback::from(move |field: HtmlTextAreaElement| look(&field));
+        let onclick = moved.reform(|event: MouseEvent| event.target_unchecked_into());
+        let onkeyup = Callback::from(move |event: KeyboardEvent| {
+            // only what moves the caret: Escape has just closed the list
+            if event.key().starts_with("Arrow") || matches!(event.key().as_str(), "Home" | "End") {
+                moved.emit(event.target_unchecked_into());
+            }
+        });
+        (onkeyup, onclick, self.typed.setter().to_callback().reform(|_| None))
     }
 
     /// Takes a key if the list is open and the key is meant for it.
     pub fn key(&self) -> impl Fn(&KeyboardEvent) -> bool + use<> {
         let (count, at, set) = (self.people().len(), *self.at, self.at.setter());
-        let (typed, part) = ((*self.typed).clone(), self.part);
-        let chosen = self.people().get(at).cloned();
+        let choose = self.people().get(at).map(|suggestion| self.choose(suggestion)).unwrap_or_default();
         let close = self.typed.setter();
         move |event| {
             let plain = !(event.ctrl_key() || event.alt_key() || event.meta_key() || event.shift_key());
@@ -101,12 +176,7 @@ impl Mentions {
                 "ArrowDown" => set.set((at + 1) % count),
                 "ArrowUp" => set.set((at + count - 1) % count),
                 "Escape" => close.set(None),
-                "Enter" | "Tab" => {
-                    if let (Some(person), Some(typed)) = (&chosen, &typed) {
-                        insert::complete(part, typed, &person.handle);
-                    }
-                    close.set(None);
-                }
+                "Enter" | "Tab" => choose.emit(()),
                 _ => return false,
             }
             true
@@ -122,62 +192,28 @@ impl Mentions {
     pub fn active_id(&self) -> Option<AttrValue> {
         (!self.people().is_empty()).then(|| format!("people-{}-{}", self.part, *self.at).into())
     }
-}
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub part: usize,
-    pub typed: AttrValue,
-    pub found: PeopleFound,
-    pub at: usize,
-    pub onclose: Callback<()>,
-}
-
-impl Mentions {
     pub fn view(&self) -> Html {
-        match &*self.typed {
-            Some(typed) if *typed == self.found.0 => html! {
-                <PeopleList part={self.part} typed={typed.clone()} found={self.found.1.clone()} at={*self.at} onclose={self.close()} />
-            },
-            _ => Html::default(),
-        }
-    }
-}
-
-#[component]
-pub fn PeopleList(props: &Props) -> Html {
-    let t = &use_texts().compose;
-    let part = props.part;
-    if props.found.people.is_empty() {
-        return Html::default();
-    }
-    let lines = props.found.people.iter().enumerate().map(|(place, person)| {
-        let (typed, handle, close) = (props.typed.clone(), person.handle.clone(), props.onclose.clone());
-        // the field keeps the focus
-        let onmousedown = Callback::from(move |event: MouseEvent| {
-            event.prevent_default();
-            insert::complete(part, &typed, &handle);
-            close.emit(());
-        });
-        let about = match (person.name.trim(), person.known) {
-            ("", true) => t.people_known().to_owned(),
-            (name, _) => name.to_owned(),
-        };
-        html! {
-            <li key={format!("{}-{}", person.network.name(), person.handle)} id={format!("people-{part}-{place}")} role="option"
-                aria-selected={(place == props.at).to_string()} class={(place == props.at).then_some("on")} {onmousedown}>
-                <b class="cut" dir="ltr">{ "@" }{ &person.handle }</b>
-                <bdi class="cut muted grow">{ about }</bdi>
-                <span class="xs muted">{ person.network.name() }</span>
-            </li>
-        }
-    });
-    html! {
-        <div class="people"><div class="people-list">
-            <ul id={format!("people-{part}")} role="listbox" aria-label={t.people()}>{ for lines }</ul>
-            if !props.found.silent.is_empty() {
-                <p class="xs muted">{ t.people_silent(&props.found.silent.iter().map(|network| network.name()).collect::<Vec<_>>().join(", ")) }</p>
+        let (t, part, at, silent) = (&self.texts.compose, self.part, *self.at, &self.found.1.silent);
+        let people = self.people();
+        let lines = people.iter().enumerate().map(|(place, suggestion)| {
+            // the field keeps the focus
+            let onmousedown = self.choose(suggestion).reform(|event: MouseEvent| event.prevent_default());
+            html! {
+                <li id={format!("people-{part}-{place}")} role="option" aria-selected={(place == at).to_string()} class={(place == at).then_some("on")} {onmousedown}>
+                    <b class="cut" dir="ltr">{ "@" }{ &suggestion.text }</b>
+                    <bdi class="cut muted grow">{ &suggestion.about }</bdi>
+                    <span class="xs muted">{ suggestion.source }</span>
+                </li>
             }
-        </div></div>
+        });
+        html! {
+            if !people.is_empty() {
+                <div class="people"><div class="people-list">
+                    <ul id={format!("people-{part}")} role="listbox" aria-label={t.people()}>{ for lines }</ul>
+                    if !silent.is_empty() { <p class="xs muted">{ t.people_silent(&listed(silent.iter())) }</p> }
+                </div></div>
+            }
+        }
     }
 }

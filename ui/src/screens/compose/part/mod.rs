@@ -5,13 +5,14 @@ mod caret;
 mod drag;
 mod fields;
 mod images;
-mod mentions;
+pub mod mentions;
 mod paper;
 mod ring;
 
 use std::ops::Range;
 use std::rc::Rc;
 
+use domain::document::contact::Contact;
 use domain::id::{AccountId, MediaId};
 use domain::media::Media;
 use domain::network::Network;
@@ -88,6 +89,8 @@ pub struct Props {
     pub uploads: Vec<Upload>,
     /// The accounts that get this text.
     pub readers: Rc<Vec<AccountId>>,
+    /// The contacts that the draft mentions.
+    pub contacts: Vec<Contact>,
     pub focus: Option<Focus>,
     pub hands: Hands,
 }
@@ -159,7 +162,7 @@ pub fn PartEditor(props: &Props) -> Html {
         <section class={classes!("card", "part", broken.then_some("broken"), zone.over.class(), props.inherited.then_some("inherited"))}
             ref={section.clone()} aria-label={t.part_label(index + 1, props.count)} ondragenter={zone.ondragenter} ondragover={zone.ondragover}
             ondragleave={zone.ondragleave} ondrop={zone.ondrop}>
-            <Paper {index} manual={props.manual} field={field.clone()} text={props.part.text.clone()} passages={props.passages.clone()} network={props.network} locked={props.locked} readers={props.readers.clone()}
+            <Paper {index} contacts={props.contacts.clone()} manual={props.manual} field={field.clone()} text={props.part.text.clone()} passages={props.passages.clone()} network={props.network} locked={props.locked} readers={props.readers.clone()}
                 described_by={format!("{described} part-{index}-problems")} hands={props.hands.clone()} />
             <Images part={index} images={props.part.images.clone()} alts={props.alts.clone()} locked={props.locked} files={props.files.clone()} networks={props.networks.clone()} options={props.options.clone()} on_change={props.hands.change.clone()} on_cropped={props.hands.cropped.clone()} />
             <LinkCard part={index} text={props.part.text.clone()} card={props.part.card.clone()} wanted={props.networks.contains(&Network::Bluesky) && props.part.images.is_empty() && !props.inherited}

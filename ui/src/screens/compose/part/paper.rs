@@ -4,6 +4,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use domain::document::contact::Contact;
 use domain::id::AccountId;
 use domain::network::Network;
 use wasm_bindgen::JsCast;
@@ -35,6 +36,8 @@ pub struct Props {
     pub described_by: String,
     /// The accounts that get this text.
     pub readers: Rc<Vec<AccountId>>,
+    /// The contacts that the draft mentions.
+    pub contacts: Vec<Contact>,
     pub hands: Hands,
 }
 
@@ -42,7 +45,7 @@ pub struct Props {
 pub fn Paper(props: &Props) -> Html {
     let t = &use_texts().compose;
     let index = props.index;
-    let mentions = use_mentions(index, &props.readers);
+    let mentions = use_mentions(index, &props.readers, &props.hands.edit);
     use_caret_kept(&props.field, &props.text);
     let oninput = {
         let (on_change, look) = (props.hands.change.clone(), mentions.look());
@@ -97,26 +100,7 @@ pub fn Paper(props: &Props) -> Html {
         }
         index
     });
-    // the caret may stand somewhere else by now
-    let oncaret = {
-        let look = mentions.look();
-        Callback::from(move |event: Event| {
-            if let Some(field) = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok()) {
-                look(&field);
-            }
-        })
-    };
-    let onkeyup = {
-        let oncaret = oncaret.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            // only what moves the caret: Escape has just closed the list
-            if event.key().starts_with("Arrow") || matches!(event.key().as_str(), "Home" | "End") {
-                oncaret.emit(event.into());
-            }
-        })
-    };
-    let onclick = oncaret.reform(|event: MouseEvent| event.into());
-    let onblur = mentions.close().reform(|_: FocusEvent| ());
+    let (onkeyup, onclick, onblur) = mentions.follow_caret();
     let placeholder = if index == 0 {
         t.write_here()
     } else if props.manual {
@@ -124,7 +108,7 @@ pub fn Paper(props: &Props) -> Html {
     } else {
         t.write_reply()
     };
-    let pieces = overlay(marked(props.network, &props.text), &props.passages);
+    let pieces = overlay(highlighted(props), &props.passages);
     let pieces = pieces.into_iter().map(|(kind, in_passage, text)| match (kind, in_passage) {
         (Kind::Plain, false) => html! { { text } },
         (Kind::Plain, true) => html! { <span class="passage">{ text }</span> },
@@ -143,6 +127,18 @@ pub fn Paper(props: &Props) -> Html {
             { mentions.view() }
         </>
     }
+}
+
+/// A contact's whole name is highlighted, and the rest by the network's rules.
+fn highlighted(props: &Props) -> Vec<(Kind, &str)> {
+    let (mut pieces, mut done) = (Vec::new(), 0);
+    for (range, _) in domain::mentions::find(&props.text, &props.contacts) {
+        pieces.extend(marked(props.network, props.text.get(done..range.start).unwrap_or_default()));
+        done = range.end;
+        pieces.extend(props.text.get(range).map(|name| (Kind::Mention, name)));
+    }
+    pieces.extend(marked(props.network, props.text.get(done..).unwrap_or_default()));
+    pieces
 }
 
 /// Characters before the caret, if there is text behind it.
