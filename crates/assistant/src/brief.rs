@@ -32,6 +32,8 @@ pub struct Brief {
     pub source: Source,
     /// Passages of the persona's facts that the result may draw on.
     pub facts: Vec<String>,
+    /// The name and the brief of the post's campaign.
+    pub campaign: String,
     pub style: Style,
     /// The language of the result, if it is known.
     pub language: Option<LanguageCode>,
@@ -62,6 +64,7 @@ impl Brief {
             instruction: String::new(),
             source: Source::default(),
             facts: Vec::new(),
+            campaign: String::new(),
             style: Style::default(),
             language: None,
             max_characters: None,

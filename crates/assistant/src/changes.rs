@@ -35,7 +35,7 @@ pub(crate) fn find(brief: &Brief, answer: &str) -> Changes {
     let source = cut(&format!("{}\n{}", brief.source.title, brief.source.text), SOURCE_MAX);
     let (facts, style) = (brief.facts.join("\n"), &brief.style);
     let audience = style.audience.as_ref().map_or("", |audience| &audience.name);
-    let persona = [&style.name, &style.audience_notes, audience].join("\n");
+    let persona = [&style.name, &style.audience_notes, audience, &brief.campaign].join("\n");
     let material = match brief.task {
         Task::Draft => vec![&brief.text, &source, &brief.instruction, &facts, &persona],
         Task::Reply => vec![&brief.instruction, &facts, &persona],

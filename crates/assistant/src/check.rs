@@ -107,9 +107,15 @@ fn is_off_topic(brief: &Brief, answer: &str) -> bool {
     let body = brief.body_and_tail().0;
     let material = match brief.task {
         Task::Translate | Task::AltText | Task::Review | Task::Reply => return false,
-        Task::Draft => {
-            [body, &brief.instruction, &brief.source.title, &brief.source.text, &brief.facts.join("\n")].join("\n")
-        }
+        Task::Draft => [
+            body,
+            &brief.instruction,
+            &brief.source.title,
+            &brief.source.text,
+            &brief.facts.join("\n"),
+            &brief.campaign,
+        ]
+        .join("\n"),
         _ => body.to_owned(),
     };
     let changes_language = (brief.detect_language)(&material) != brief.language && brief.language.is_some();
@@ -178,7 +184,8 @@ fn changed_references(brief: &Brief, text: &str) -> Vec<Problem> {
     // a source, or a message from someone else, may supply no link or mention
     let written = if brief.task == Task::Reply { "" } else { &brief.text };
     let own = format!("{written}\n{}\n{}", brief.instruction, brief.source.link);
-    let (said, allowed) = (References::of(text), References::of(&format!("{own}\n{}", brief.facts.join("\n"))));
+    let (said, allowed) =
+        (References::of(text), References::of(&format!("{own}\n{}\n{}", brief.facts.join("\n"), brief.campaign)));
     let required = match brief.task {
         Task::Draft => References::of(&own),
         task if task.rewrites() => References::of(&brief.text),

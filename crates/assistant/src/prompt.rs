@@ -122,6 +122,7 @@ fn system(brief: &Brief, budget: usize) -> String {
     add("Do", &style.voice.dos.join("; "), 600);
     add("Don't", &style.voice.donts.join("; "), 600);
     add("Never use these phrases", &brief.banned().cloned().collect::<Vec<_>>().join("; "), 500);
+    add("Campaign", &brief.campaign, 1_500);
     match &style.audience {
         Some(audience) => {
             add("Audience", &format!("{}. {}", audience.name, audience.description), 800);

@@ -27,6 +27,9 @@ pub struct SuggestText {
     /// Whose voice and posts go into the prompt.
     pub persona: Option<PersonaId>,
     pub audience: Option<DocumentId>,
+    /// Its brief goes into the prompt of a draft. By default it is the campaign of `post`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub campaign: Option<DocumentId>,
     /// The result must fit these accounts and `networks`. Without either, it must fit the persona's accounts.
     pub accounts: Vec<AccountId>,
     pub networks: Vec<Network>,

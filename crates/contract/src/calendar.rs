@@ -4,6 +4,7 @@ use domain::entry::Entry;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::analytics::ExternalPost;
+use crate::campaigns::Campaigns;
 use crate::posts::{Filter, PostLine};
 use crate::queues::FreeSlot;
 use crate::rows::{Gathered, Known, Row, Written};
@@ -25,6 +26,8 @@ pub struct Calendar {
     pub days: Vec<CalendarDay>,
     /// What stands on any of the days beside the posts, by the first day of each.
     pub entries: Vec<Entry>,
+    /// Those that run on any of the days, the earliest first.
+    pub campaigns: Campaigns,
 }
 
 impl Calendar {
@@ -60,6 +63,8 @@ struct Table<'a> {
     shared: Written<'a>,
     days: Vec<Day<&'a str, &'a [FreeSlot]>>,
     entries: &'a [Entry],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    campaigns: &'a Campaigns,
 }
 
 /// The same, as it is read.
@@ -69,6 +74,8 @@ struct Read {
     shared: Known,
     days: Vec<Day<String, Vec<FreeSlot>>>,
     entries: Vec<Entry>,
+    #[serde(default)]
+    campaigns: Campaigns,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -96,13 +103,13 @@ impl Serialize for Calendar {
             });
         }
         let (zone, entries) = (self.zone.as_str(), self.entries.as_slice());
-        Table { zone, shared: shared.written(), days, entries }.serialize(serializer)
+        Table { zone, shared: shared.written(), days, entries, campaigns: &self.campaigns }.serialize(serializer)
     }
 }
 
 impl<'de> Deserialize<'de> for Calendar {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let Read { zone, shared, days, entries } = Read::deserialize(deserializer)?;
+        let Read { zone, shared, days, entries, campaigns } = Read::deserialize(deserializer)?;
         let day = |day: Day<String, Vec<FreeSlot>>| {
             let lines = day.posts.into_iter().map(|row| shared.line(row)).collect::<Result<_, D::Error>>()?;
             Ok(CalendarDay {
@@ -114,7 +121,7 @@ impl<'de> Deserialize<'de> for Calendar {
             })
         };
         let days = days.into_iter().map(day).collect::<Result<_, D::Error>>()?;
-        Ok(Self { zone, days, entries })
+        Ok(Self { zone, days, entries, campaigns })
     }
 }
 
@@ -140,7 +147,7 @@ mod tests {
             day(date(2026, 3, 30), Vec::new(), 0),
             day(date(2026, 3, 31), (9..12).map(line).collect(), 0),
         ];
-        Calendar { zone: "Europe/Berlin".to_owned(), days, entries: Vec::new() }
+        Calendar { zone: "Europe/Berlin".to_owned(), days, entries: Vec::new(), campaigns: Vec::new() }
     }
 
     #[test]

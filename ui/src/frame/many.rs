@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use contract::instagram_grid::ReorderInstagramGrid;
 use contract::many::{ChangePosts, PostsChanged};
 use contract::queues::QueuePosts;
 use domain::id::PostId;
@@ -79,6 +80,12 @@ impl Toaster {
             with_the_rest(texts, done, asked, answer)
         };
         self.settle(command, text, then);
+    }
+
+    /// Exchanges the times of these posts, so that the first goes out last.
+    pub fn reorder_posts(&self, posts: Vec<PostId>, done: String) {
+        let (texts, asked) = (self.texts, posts.len());
+        self.run_saying(ReorderInstagramGrid { posts }, move |answer| with_the_rest(texts, done, asked, answer));
     }
 
     /// Published posts were deleted with others.

@@ -19,7 +19,7 @@ const STEP_BACK_MS: u32 = 500;
 
 impl Call {
     /// The video and its frame as a PNG.
-    async fn video_frame(&self, id: MediaId, at_ms: u32, width: u32) -> Result<(Media, Vec<u8>), ApiError> {
+    pub(crate) async fn video_frame(&self, id: MediaId, at_ms: u32, width: u32) -> Result<(Media, Vec<u8>), ApiError> {
         let media = super::fetch(&self.engine, id).await?;
         let video = media.video.ok_or_else(|| ApiError::new(Code::BadRequest, "This file isn't a video."))?;
         if u64::from(at_ms) >= video.duration_ms {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use contract::analytics::{Group, Insights, Interval, Point};
+use contract::campaigns::CampaignResults;
 use contract::inbox_insights::InboxInsights;
 use domain::document::report_preset::{ReportPreset, Section};
 use domain::id::PostId;
@@ -28,6 +29,7 @@ pub(super) struct Content<'a> {
     pub demographics: &'a [(String, Vec<Demographic>)],
     pub pictures: &'a BTreeMap<PostId, Picture>,
     pub inbox: &'a InboxInsights,
+    pub campaigns: &'a [CampaignResults],
 }
 
 impl Content<'_> {
@@ -53,6 +55,8 @@ impl Content<'_> {
         let written =
             summary.into_iter().flat_map(|(text, model)| [Block::Paragraph(text), Block::Note(t.written_by(&model))]);
         section(t.summary(), note.into_iter().chain(written).collect());
+        let with_charts = self.settings.has(Section::Charts);
+        section(t.root().campaigns.title(), super::campaigns::blocks(self.campaigns, with_charts, t));
         for kind in Section::ALL.into_iter().filter(|kind| self.settings.has(*kind)) {
             match kind {
                 // older releases couldn't read a preset that named a section for the inbox

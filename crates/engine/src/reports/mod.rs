@@ -1,5 +1,6 @@
 //! The commands of reports and their presets.
 
+mod campaigns;
 mod content;
 mod figures;
 mod inbox;

@@ -17,7 +17,7 @@ use jiff::tz::TimeZone;
 use report::{Logo, Picture, Report, Rgb};
 
 use super::content::Content;
-use super::{inbox, sheets};
+use super::{campaigns, inbox, sheets};
 use crate::engine::Engine;
 use crate::errors::{internal, storage};
 use crate::images;
@@ -118,13 +118,17 @@ impl Renderer<'_> {
         if self.insights.totals.summary.posts > u64::from(POSTS_MAX) {
             self.warnings.push(t.too_many(&t.count(POSTS_MAX.into())));
         }
-        let inbox = if is_workbook { inbox::sheets(&self.inbox().await?, t) } else { Vec::new() };
+        let mut more = Vec::new();
+        if is_workbook {
+            more = inbox::sheets(&self.inbox().await?, t);
+            more.extend(campaigns::sheet(&self.engine.reported_campaigns(period, &self.filter).await?, t));
+        }
         let (insights, zone, is_sample) = (self.insights.clone(), self.zone.clone(), self.is_sample());
         let writing = tokio::task::spawn_blocking(move || {
             let posts = sheets::posts(&posts, &insights, &zone, t);
             if is_workbook {
                 let mut all = sheets::all(posts, &insights, is_sample, t);
-                all.extend(inbox);
+                all.extend(more);
                 return report::xlsx(&all).map_err(|error| internal(&error));
             }
             let rows = posts.rows.iter().map(|row| row.iter().map(report::Value::plain).collect::<Vec<_>>());
@@ -141,6 +145,7 @@ impl Renderer<'_> {
             demographics.extend(groups.map(|groups| (format!("{} {}", account.network.name(), account.name), groups)));
         }
         let (pictures, inbox) = (self.pictures().await?, self.inbox().await?);
+        let campaigns = engine.reported_campaigns(self.insights.period, &self.filter).await?;
         let content = Content {
             t,
             settings,
@@ -149,6 +154,7 @@ impl Renderer<'_> {
             demographics: &demographics,
             pictures: &pictures,
             inbox: &inbox,
+            campaigns: &campaigns,
         };
         let mut summary = None;
         if settings.summary && !content.is_empty() {
@@ -177,7 +183,7 @@ impl Renderer<'_> {
             paper: if settings.paper == Paper::Letter { report::Paper::Letter } else { report::Paper::A4 },
             blocks: content.blocks(summary),
         };
-        let (folder, own_logo, brand_logo) = (engine.folder.clone(), settings.logo, brand.and_then(|brand| brand.logo));
+        let (folder, own_logo, brand_logo) = (engine.content_folder(), settings.logo, brand.and_then(|brand| brand.logo));
         let writing = tokio::task::spawn_blocking(move || {
             let wants_logo = own_logo.is_some() || brand_logo.is_some();
             let bytes = own_logo.map_or(brand_logo, |id| images::load(&folder, id, ImageSize::Full).ok().flatten());
@@ -195,7 +201,7 @@ impl Renderer<'_> {
     async fn pictures(&self) -> Result<BTreeMap<PostId, Picture>, ApiError> {
         let ids: Vec<PostId> = self.insights.posts.iter().filter_map(|post| post.measured.post).collect();
         let posts = self.engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
-        let folder = self.engine.folder.clone();
+        let folder = self.engine.content_folder();
         let decoding = tokio::task::spawn_blocking(move || {
             let pictures = posts.values().filter_map(|post| {
                 let bytes = images::load(&folder, first_media(&post.draft)?, ImageSize::Thumb).ok()??;

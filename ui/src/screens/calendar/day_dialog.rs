@@ -8,6 +8,7 @@ use domain::id::PostId;
 use jiff::civil::Date;
 use yew::prelude::*;
 
+use super::campaigns;
 use super::entries::{Pressed, Strip};
 use super::external::External;
 use super::focus::{KeptFocus, POSTS, in_dialog};
@@ -87,6 +88,7 @@ pub fn DayDialog(props: &DayDialogProps) -> Html {
     let stop = state.selected.and_then(|place| order.find(place.post)).or(order.entry());
     html! {
         <Dialog open=true {title} onclose={props.onclose.clone()} wide=true class="day-dialog">
+            { for props.calendar.iter().flat_map(|calendar| campaigns::lanes(calendar, day)).flatten().map(|campaign| campaigns::row(campaign, &props.pressed, t)) }
             if !entries.is_empty() {
                 <ul class="list-strip">
                     { for entries.into_iter().map(|entry| html! {

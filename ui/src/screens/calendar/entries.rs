@@ -16,6 +16,7 @@ use crate::i18n::Texts;
 pub enum Pressed {
     Entry(Rc<Entry>),
     Day(Date),
+    Campaign(Box<crate::screens::campaigns::Editing>),
 }
 
 const fn sign(kind: EntryKind) -> Icon {

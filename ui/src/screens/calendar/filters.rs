@@ -8,6 +8,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::by_audience::AudienceFilter;
+use super::campaigns::CampaignsMenu;
 use super::focus::VIEW;
 use super::use_calendar;
 use crate::backend::use_query;
@@ -16,6 +17,8 @@ use crate::components::{
 };
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
+use crate::screens::campaigns::Editing;
+use crate::screens::instagram_grid::GridButton;
 use crate::state::calendar::{Action, View};
 use crate::state::keys::Cmd;
 
@@ -26,6 +29,7 @@ pub struct FiltersProps {
     pub personas: Option<Rc<Vec<PersonaView>>>,
     /// Explains the signs.
     pub onlegend: Callback<()>,
+    pub oncampaign: Callback<Editing>,
     /// Shows what comes again.
     pub onseries: Callback<()>,
     pub ontrash: Callback<()>,
@@ -183,6 +187,8 @@ pub fn Filters(props: &FiltersProps) -> Html {
                 if let Some(count) = props.count {
                     <span class="muted sm num" role="status">{ t.calendar.count(count) }</span>
                 }
+                <GridButton />
+                <CampaignsMenu onopen={props.oncampaign.clone()} />
                 <IconButton icon={Icon::Trash} label={t.trash.title()} onclick={props.ontrash.reform(|_: MouseEvent| ())} />
                 <IconButton icon={Icon::Repeat} label={t.series.title()} onclick={props.onseries.reform(|_: MouseEvent| ())} />
                 <IconButton icon={Icon::Help} label={t.calendar.legend()} onclick={props.onlegend.reform(|_: MouseEvent| ())} />

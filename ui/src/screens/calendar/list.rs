@@ -5,6 +5,7 @@ use contract::personas::PersonaView;
 use domain::entry::Entry;
 use yew::prelude::*;
 
+use super::campaigns;
 use super::empty::NothingHere;
 use super::entries::Strip;
 use super::external::External;
@@ -33,6 +34,7 @@ pub struct ListProps {
 #[derive(Clone, Copy)]
 enum Row {
     Day(usize),
+    Campaign(usize, usize),
     Entry(usize, usize),
     Post(usize, usize),
     External(usize, usize),
@@ -44,7 +46,10 @@ fn rows(calendar: &Calendar) -> Vec<Row> {
         // several days are one row here, on the first of them that is shown
         let begins = |entry: &Entry| entry.text.from == content.day || (day == 0 && entry.is_on(content.day));
         let entries = calendar.entries.iter().enumerate().filter(|(_, entry)| begins(entry));
-        let entries: Vec<Row> = entries.map(|(at, _)| Row::Entry(day, at)).collect();
+        let starts = calendar.campaigns.iter().map(|campaign| campaign.text.from).enumerate();
+        let starts = starts.filter(|(_, from)| *from == content.day || (day == 0 && *from < content.day));
+        let entries = entries.map(|(at, _)| Row::Entry(day, at));
+        let entries: Vec<Row> = starts.map(|(at, _)| Row::Campaign(day, at)).chain(entries).collect();
         if content.post_count() == 0 && entries.is_empty() {
             continue;
         }
@@ -88,9 +93,13 @@ pub fn List(props: &ListProps) -> Html {
         let (calendar, rows, clock) = (grid.calendar.clone(), rows.clone(), clock.clone());
         Callback::from(move |index: usize| {
             let day = match rows.get(index) {
-                Some(Row::Day(day) | Row::Entry(day, _) | Row::Post(day, _) | Row::External(day, _)) => {
-                    calendar.days.get(*day)
-                }
+                Some(
+                    Row::Day(day)
+                    | Row::Campaign(day, _)
+                    | Row::Entry(day, _)
+                    | Row::Post(day, _)
+                    | Row::External(day, _),
+                ) => calendar.days.get(*day),
                 None => None,
             };
             day.map(|day| heading(day, &clock)).unwrap_or_default()
@@ -101,6 +110,9 @@ pub fn List(props: &ListProps) -> Html {
         Callback::from(move |index: usize| {
             match rows.get(index) {
                 Some(Row::Day(day)) => grid.calendar.days.get(*day).map(|day| heading(day, &clock)),
+                Some(Row::Campaign(_, at)) => {
+                    grid.calendar.campaigns.get(*at).map(|campaign| campaigns::row(campaign, &grid.acts.pressed, t))
+                }
                 Some(Row::Entry(day, at)) => {
                     let day = grid.calendar.days.get(*day).map(|day| day.day);
                     let entry = grid.calendar.entries.get(*at).cloned();

@@ -1,6 +1,7 @@
 //! The calendar: what goes out when, as a month, a week or a list; and the drafts that have no time yet.
 
 mod by_audience;
+mod campaigns;
 mod commands;
 mod day_dialog;
 mod drafts;
@@ -63,6 +64,7 @@ use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::kept::{CalendarHandle, use_calendar};
 use crate::platform;
 use crate::route::use_go;
+use crate::screens::campaigns::{CampaignForm, Editing};
 use crate::screens::series::SeriesDialog;
 use crate::screens::trash::{DeleteDialog, TrashDialog};
 use crate::state::calendar::{Action, CalendarState, View};
@@ -88,6 +90,8 @@ pub fn CalendarScreen() -> Html {
     let series = use_state_eq(|| false);
     let moving = use_state_eq(|| false);
     let writing = use_state_eq(|| None::<Form>);
+    let campaign = use_state_eq(|| None::<Editing>);
+    let edit_campaign = campaign.setter().to_callback();
     let filter = use_paced_filter(&state.filter);
     let (from, to) = state.range(today);
     let in_drafts = state.view == View::Drafts;
@@ -151,12 +155,11 @@ pub fn CalendarScreen() -> Html {
     let focus = use_kept_focus(state.turn, selected.map(|place| place.post), is_shown);
 
     let pressed = {
-        let writing = writing.setter();
-        use_callback((), move |pressed: Pressed, ()| {
-            writing.set(Some(match pressed {
-                Pressed::Entry(entry) => Form::of(&entry),
-                Pressed::Day(day) => Form::on(day),
-            }));
+        let (writing, campaign) = (writing.setter(), campaign.setter());
+        use_callback((), move |pressed: Pressed, ()| match pressed {
+            Pressed::Entry(entry) => writing.set(Some(Form::of(&entry))),
+            Pressed::Day(day) => writing.set(Some(Form::on(day))),
+            Pressed::Campaign(editing) => campaign.set(Some(*editing)),
         })
     };
 
@@ -240,6 +243,8 @@ pub fn CalendarScreen() -> Html {
     if !in_drafts {
         let (pressed, day) = (pressed.clone(), selected.and_then(|place| place.day).unwrap_or(state.day(today)));
         commands.push(Bound::new(Cmd::CalendarEntry, move || pressed.emit(Pressed::Day(day))));
+        let run = edit_campaign.reform(move |()| Some(Editing::starting(day)));
+        commands.push(Bound { cmd: Cmd::Own(&texts::NEW_CAMPAIGN), run, title: None });
         if let Some(at) = proposed(line.as_ref().and_then(|line| line.due_at), day, &clock) {
             let write_at = write_at.clone();
             commands.push(Bound::new(Cmd::Own(&texts::NEW_AT), move || write_at.emit(at)));
@@ -307,7 +312,7 @@ pub fn CalendarScreen() -> Html {
     html! {
         <>
             <Head />
-            <Filters {count} personas={personas.clone()} onlegend={set_legend(true)} ontrash={show_trash.reform(|()| true)} onseries={let series = series.setter(); Callback::from(move |()| series.set(true))} />
+            <Filters {count} oncampaign={edit_campaign.reform(Some)} personas={personas.clone()} onlegend={set_legend(true)} ontrash={show_trash.reform(|()| true)} onseries={let series = series.setter(); Callback::from(move |()| series.set(true))} />
             if several {
                 <PickedBar many={many.clone()} personas={personas.clone()} onmove={set_moving(true)} onnone={let state = state.dispatcher(); Callback::from(move |()| state.dispatch(Action::PickNone))} />
             }
@@ -318,6 +323,7 @@ pub fn CalendarScreen() -> Html {
             <MoveDialog open={*moving} {many} onclose={set_moving(false)} />
             if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
             <EntryForm start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} />
+            if let Some(start) = (*campaign).clone() { <CampaignForm {start} onclose={edit_campaign.reform(|()| None)} /> }
             if *legend { <Legend open=true onclose={set_legend(false)} /> }
         </>
     }

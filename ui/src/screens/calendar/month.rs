@@ -2,11 +2,14 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use contract::calendar::{Calendar, CalendarDay};
+use domain::document::Typed;
+use domain::document::campaign::Campaign;
 use domain::entry::Entry;
 use domain::post::PostStatus;
 use jiff::civil::Date;
 use yew::prelude::*;
 
+use super::campaigns::{lanes, segment};
 use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
 use super::entries::{Strip, add_entry};
@@ -144,6 +147,10 @@ impl DayOf {
         self.calendar.days.get(self.index)
     }
 
+    fn lanes(&self) -> Vec<Option<&Typed<Campaign>>> {
+        self.content().map(|content| lanes(&self.calendar, content.day)).unwrap_or_default()
+    }
+
     fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.content().into_iter().flat_map(|content| self.calendar.entries_on(content.day))
     }
@@ -152,7 +159,9 @@ impl DayOf {
 impl PartialEq for DayOf {
     fn eq(&self, other: &Self) -> bool {
         (Rc::ptr_eq(&self.calendar, &other.calendar) && self.index == other.index)
-            || (self.content() == other.content() && self.entries().eq(other.entries()))
+            || (self.content() == other.content()
+                && self.entries().eq(other.entries())
+                && self.lanes() == other.lanes())
     }
 }
 
@@ -180,9 +189,11 @@ fn DayCell(props: &DayCellProps) -> Html {
     let Some(content) = props.of.content() else { return Html::default() };
     let (day, lines) = (content.day, problems_first(&content.lines));
     let entries: Vec<_> = props.of.entries().collect();
-    let strips = entries.len().min(STRIPS_MAX);
-    let beside = entries.len() - strips;
-    let space = props.space - count(strips) * STRIP;
+    let lanes = props.of.lanes();
+    let bars = lanes.len().min(STRIPS_MAX);
+    let strips = entries.len().min(STRIPS_MAX - bars);
+    let beside = entries.len() - strips + lanes.iter().skip(bars).flatten().count();
+    let space = props.space - count(bars + strips) * STRIP;
     let room = room(space);
     let current = props.marks.selected.and_then(|post| lines.iter().position(|line| line.post == post));
     let Seen { skipped, shown } = seen(content.post_count() + beside, room, current, *before.borrow());
@@ -235,6 +246,7 @@ fn DayCell(props: &DayCellProps) -> Html {
                 { clock_mark(content, t) }
                 { add_entry(day, &acts.pressed, t) }
             </div>
+            { for lanes.into_iter().take(bars).map(|campaign| segment(campaign, day, &acts.pressed, t)) }
             { for entries.into_iter().take(strips).map(|entry| html! {
                 <Strip key={format!("entry {}", entry.id)} entry={Rc::new(entry.clone())} {day} pressed={acts.pressed.clone()} />
             }) }

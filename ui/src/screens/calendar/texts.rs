@@ -3,12 +3,14 @@ use domain::post::PostStatus;
 
 use crate::i18n::CalendarTexts;
 use crate::route::Route;
+use crate::screens::instagram_grid::OPEN_GRID;
 use crate::state::keys::Shortcut;
 
 pub const EARLIER: Shortcut = Shortcut::new(Route::Calendar, ",", |t| t.calendar.move_earlier()).step();
 pub const LATER: Shortcut = Shortcut::new(Route::Calendar, ".", |t| t.calendar.move_later()).step();
 pub const NEW_AT: Shortcut = Shortcut::new(Route::Calendar, "i", |t| t.calendar.write_for_day());
-pub const SHORTCUTS: &[Shortcut] = &[NEW_AT, EARLIER, LATER];
+pub const NEW_CAMPAIGN: Shortcut = Shortcut::new(Route::Calendar, "m", |t| t.campaigns.add());
+pub const SHORTCUTS: &[Shortcut] = &[NEW_AT, EARLIER, LATER, NEW_CAMPAIGN, OPEN_GRID];
 
 impl CalendarTexts {
     pub fn no_post_matches(&self, typed: Option<&str>) -> String {

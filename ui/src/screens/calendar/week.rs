@@ -9,6 +9,7 @@ use jiff::civil::{Date, Time};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::campaigns::{lanes, segment};
 use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
 use super::entries::{Strip, add_entry};
@@ -63,6 +64,7 @@ pub fn Week(props: &WeekProps) -> Html {
                     }
                     { add_entry(day.day, &grid.acts.pressed, t) }
                 </div>
+                { for lanes(&grid.calendar, day.day).into_iter().map(|campaign| segment(campaign, day.day, &grid.acts.pressed, t)) }
                 { for grid.calendar.entries_on(day.day).map(|entry| html! {
                     <Strip key={format!("entry {}", entry.id)} entry={Rc::new(entry.clone())} day={day.day} pressed={grid.acts.pressed.clone()} />
                 }) }

@@ -13,6 +13,7 @@ use super::selection::Selection;
 use super::tiles::tiles;
 use crate::components::{Notice, Segmented, Select, Series, SeriesChart, SeriesKind, Unit, thumbnail_of};
 use crate::frame::context::use_clock;
+use crate::screens::campaigns::CampaignsSection;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -58,6 +59,7 @@ pub fn Overview(props: &Props) -> Html {
             if !has_posts { <Notice>{ t.no_posts() }</Notice> }
             { tiles(insights, &props.onexplain, texts) }
             <OverTime insights={insights.clone()} compare={props.selection.compare} />
+            <CampaignsSection period={insights.period} persona={props.selection.filter.persona} label={props.selection.filter.label.clone()} />
             if has_posts {
                 <Breakdown insights={insights.clone()} />
                 <div class="insights-grid">

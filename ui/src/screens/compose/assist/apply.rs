@@ -35,7 +35,12 @@ pub fn images(content: &Content) -> Vec<(usize, usize, MediaId)> {
 }
 
 impl Asked {
-    pub fn new(subject: &Subject, wishes: &Wishes, signature: Option<&str>) -> Self {
+    pub fn new(
+        subject: &Subject,
+        wishes: &Wishes,
+        signature: Option<&str>,
+        campaign: Option<domain::id::DocumentId>,
+    ) -> Self {
         let (pipeline, layer, task) = (subject.sheet.pipeline(), subject.layer, wishes.task);
         let draft = pipeline.draft();
         let content = layer.content(draft);
@@ -53,6 +58,7 @@ impl Asked {
             instruction: wishes.instruction.clone(),
             source: wishes.source(),
             persona: draft.persona,
+            campaign,
             audience: wishes.audience.filter(|_| task == Task::Adapt).or(draft.audience),
             accounts: accounts.iter().map(|account| account.id).collect(),
             language: match task {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use contract::ApiError;
 use contract::assistant::{PreviewPrompt, Source, SuggestText, Suggestions, Task};
+use contract::campaigns::ListCampaigns;
 use contract::models::GetAssistant;
 use contract::snippets::ListSnippets;
 use domain::snippet::Snippet;
@@ -55,6 +56,7 @@ pub fn Panel(props: &Props) -> Html {
     let subject = &props.subject;
     let assistant = use_query(GetAssistant {}).data;
     let snippets = use_query(ListSnippets {}).data.unwrap_or_default();
+    let campaigns = use_query(ListCampaigns {}).data.unwrap_or_default();
     let wishes = use_state_eq(|| first_wishes(subject, texts.language));
     let stage = use_state_eq(|| Stage::Idle);
     let model = assistant.as_ref().and_then(|assistant| assistant.model.clone());
@@ -65,7 +67,9 @@ pub fn Panel(props: &Props) -> Html {
             let signature = Snippet::signature_of(&snippets, persona).map(|own| own.text.first());
             let is_plain_tone = wishes.task == Task::Tone && wishes.instruction.trim().is_empty();
             let instruction = if is_plain_tone { t.usual_tone().to_owned() } else { wishes.instruction.clone() };
-            Asked::new(&subject, &Wishes { instruction, ..wishes.clone() }, signature)
+            let campaign =
+                campaigns.iter().find(|own| own.text.includes(subject.sheet.pipeline().draft())).map(|own| own.id);
+            Asked::new(&subject, &Wishes { instruction, ..wishes.clone() }, signature, campaign)
         })
     };
     let run = {

@@ -1,0 +1,123 @@
+//! Campaigns: their commands, and the UTM tag of a post that joins one.
+
+mod results;
+
+use std::cmp::Reverse;
+
+use contract::campaigns::{CampaignSaved, Campaigns, DeleteCampaign, ListCampaigns, SaveCampaign};
+use contract::posts::Filter;
+use contract::program::Saved;
+use contract::{ApiError, Code};
+use domain::document::campaign::{self, Campaign};
+use domain::document::{Body as _, Typed};
+use domain::id::{DocumentId, PostId};
+use domain::post::{Draft, PostStatus};
+use domain::{Key, Record, Reject};
+use jiff::civil::Date;
+
+use crate::dispatch::{Call, Handle};
+use crate::engine::Engine;
+use crate::errors::storage;
+
+impl Handle<ListCampaigns> for Call {
+    async fn handle(&self, _: ListCampaigns) -> Result<Campaigns, ApiError> {
+        self.engine.campaigns().await
+    }
+}
+
+impl Handle<SaveCampaign> for Call {
+    async fn handle(&self, command: SaveCampaign) -> Result<CampaignSaved, ApiError> {
+        let SaveCampaign { campaign: id, mut text, base } = command;
+        let all = self.engine.campaigns().await?;
+        let stored = all.iter().find(|stored| Some(stored.id) == id).map(|stored| &stored.text);
+        if let Some(stored) = stored.filter(|_| text.label.trim().is_empty()) {
+            text.label.clone_from(&stored.label);
+        }
+        let text = text.checked().map_err(|error| Reject::Field { error })?;
+        if let Some(persona) = text.persona {
+            self.engine.record(Key::Persona(persona)).await?;
+        }
+        if let Some(other) = all.iter().find(|other| Some(other.id) != id && other.text.shares_posts_with(&text)) {
+            let sentence =
+                format!("The campaign \"{}\" already uses this label. Choose another label.", other.text.name);
+            return Err(ApiError::new(Code::BadRequest, sentence));
+        }
+        let (campaign, undo) = self.engine.save_document(id, &text, base.as_ref()).await?;
+        Ok(CampaignSaved { campaign, undo })
+    }
+}
+
+impl Handle<DeleteCampaign> for Call {
+    async fn handle(&self, command: DeleteCampaign) -> Result<Saved, ApiError> {
+        self.engine.delete_document::<Campaign>(command.campaign).await
+    }
+}
+
+impl Engine {
+    async fn campaigns(&self) -> Result<Campaigns, ApiError> {
+        let mut campaigns = self.documents::<Campaign>().await?;
+        campaigns.sort_by_key(|campaign| Reverse(campaign.text.from));
+        Ok(campaigns)
+    }
+
+    /// The bars of a calendar, the earliest first.
+    pub(crate) async fn campaigns_between(&self, from: Date, to: Date, filter: &Filter) -> Result<Campaigns, ApiError> {
+        let (mut campaigns, words) = (self.campaigns().await?, filter.text.to_lowercase());
+        campaigns.retain(|Typed { text, .. }| {
+            text.overlaps(from, to)
+                && (filter.personas.is_empty() || text.persona.is_none_or(|own| filter.personas.contains(&own)))
+                && (filter.labels.is_empty() || filter.labels.contains(&text.label))
+                && words.split_whitespace().all(|word| text.name.to_lowercase().contains(word))
+        });
+        campaigns.reverse();
+        Ok(campaigns)
+    }
+
+    /// The name and brief of this campaign, or else of the post's, for a prompt. Empty if there is none.
+    pub(crate) async fn campaign_brief(
+        &self,
+        id: Option<DocumentId>,
+        post: Option<PostId>,
+    ) -> Result<String, ApiError> {
+        let campaign = match id {
+            Some(id) => self.document::<Campaign>(id).await?,
+            None => {
+                let posts = self.store.posts(post.as_slice()).await.map_err(|error| storage(&error))?;
+                self.campaigns()
+                    .await?
+                    .into_iter()
+                    .find(|own| posts.values().any(|post| own.text.includes(&post.draft)))
+            }
+        };
+        Ok(campaign.map(|Typed { text, .. }| format!("{}. {}", text.name, text.brief)).unwrap_or_default())
+    }
+
+    /// Adds or removes a campaign's UTM tag if the draft joins or leaves one. `post` is absent for a new post.
+    pub(crate) async fn tag_for_campaign(&self, post: Option<PostId>, draft: &mut Draft) -> Result<(), ApiError> {
+        if post.is_none() && draft.labels.is_empty() {
+            return Ok(());
+        }
+        let campaigns = self.campaigns().await?;
+        if campaigns.is_empty() {
+            return Ok(());
+        }
+        let mut before = Draft::default();
+        if let Some(post) = post {
+            match self.record(Key::Post(post)).await? {
+                Record::Post(post) if post.status != PostStatus::Published => before = post.draft,
+                _ => return Ok(()),
+            }
+        }
+        // a script may send its own draft again, without the tags that were added here
+        if draft.link_tags.is_none()
+            && campaigns.iter().any(|own| own.text.includes(&before) && own.text.includes(draft))
+        {
+            draft.link_tags.clone_from(&before.link_tags);
+        }
+        let personas = self.store.personas().await.map_err(|error| storage(&error))?;
+        let persona = personas.iter().find(|persona| Some(persona.id) == draft.persona);
+        let usual = persona.and_then(|persona| persona.text.link_tags.as_ref());
+        draft.link_tags = campaign::link_tags(&campaigns, &before, draft, usual);
+        Ok(())
+    }
+}

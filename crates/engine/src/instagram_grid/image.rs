@@ -1,0 +1,55 @@
+//! The picture of one tile.
+
+use contract::ApiError;
+use contract::instagram_grid::{GetTileImage, TileImage};
+use contract::posts::ImageSize;
+use domain::id::{AccountId, MediaId};
+
+use crate::dispatch::{Call, Handle};
+use crate::thumbnails::data_url;
+use crate::{errors, images};
+
+/// Pixels of the longer side.
+const SIDE: u32 = 480;
+
+impl Handle<GetTileImage> for Call {
+    async fn handle(&self, command: GetTileImage) -> Result<Option<String>, ApiError> {
+        let image = match command.image {
+            TileImage::Library { media } => self.stored_tile(media, None).await?,
+            TileImage::Frame { media, at_ms } => self.stored_tile(media, Some(at_ms)).await?,
+            TileImage::Network { account, remote_id } => self.downloaded_tile(account, &remote_id).await?,
+        };
+        Ok(image.as_deref().map(data_url))
+    }
+}
+
+impl Call {
+    /// Without ffmpeg, a video's stored still stands in for the frame.
+    async fn stored_tile(&self, id: MediaId, at_ms: Option<u32>) -> Result<Option<Vec<u8>>, ApiError> {
+        if let Some(at_ms) = at_ms
+            && let Ok((_, frame)) = self.video_frame(id, at_ms, SIDE).await
+        {
+            return self.decoding(move || images::thumbnail(&frame, SIDE).map(Some)).await;
+        }
+        crate::attachments::fetch(&self.engine, id).await?;
+        let folder = self.engine.content_folder();
+        self.decoding(move || images::load(&folder, id, ImageSize::Preview)).await
+    }
+
+    async fn downloaded_tile(&self, account: AccountId, remote_id: &str) -> Result<Option<Vec<u8>>, ApiError> {
+        let engine = &self.engine;
+        let account = engine.instagram_account(Some(account)).await?;
+        // a picture is no reason to ask for the vault's password
+        if engine.sample || account.is_by_hand() || engine.vault.require_open().is_err() {
+            return Ok(None);
+        }
+        let logins = engine.store.all_credentials().await.map_err(|error| errors::storage(&error))?;
+        if !logins.iter().any(|login| login.account == account.id) {
+            return Ok(None);
+        }
+        let (credential, adapter) = (engine.credential_if_soon(&account).await?, engine.adapter_of(&account)?);
+        let image =
+            adapter.post_image(&credential, remote_id, engine.now()).await.map_err(|error| errors::call(&error))?;
+        self.decoding(move || image.map(|image| images::thumbnail(&image, SIDE)).transpose()).await
+    }
+}

@@ -1,0 +1,15 @@
+title = Kampagnen
+campaign = Kampagne
+starts = Beginn
+ends = Ende
+measure = Kennzahl
+result = Ergebnis
+goal = Ziel
+progress = Erreicht
+posts = Beiträge
+engagements = Interaktionen
+views = Aufrufe
+clicks = Linkklicks
+running-total = Laufende Summe
+running-total-and-goal = Laufende Summe · gestrichelt: Ziel
+note = Gesamtzahlen der Kampagnenbeiträge auf den Konten dieses Berichts, vom Beginn der Kampagne bis zum Ende des Zeitraums.

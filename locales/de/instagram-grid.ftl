@@ -1,0 +1,11 @@
+title = Instagram-Raster
+account = Instagram-Konto
+back = Zurück zum Kalender
+hint = Ziehen Sie einen geplanten Beitrag, oder drücken Sie Umschalt und eine Pfeiltaste. Die Beiträge tauschen ihre Zeiten, auf allen ihren Konten.
+older = Ältere Beiträge anzeigen
+empty = Noch keine Beiträge
+no-account = Noch kein Instagram-Konto
+empty-text = Planen Sie Beiträge für Instagram, um zu sehen, wie Ihr Profil aussehen wird.
+write = Beitrag schreiben
+cannot-move = Nur geplante Beiträge können den Platz tauschen. Einen bearbeiteten Beitrag müssen Sie zuerst bestätigen.
+same-time = Diese Beiträge haben dieselbe Zeit. Verschieben Sie einen, um die Reihenfolge festzulegen.

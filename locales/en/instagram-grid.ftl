@@ -1,0 +1,11 @@
+title = Instagram grid
+account = Instagram account
+back = Back to calendar
+hint = Drag a planned post, or press Shift and an arrow key. The posts exchange their times, on all of their accounts.
+older = Show older posts
+empty = No posts yet
+no-account = No Instagram account yet
+empty-text = Schedule posts for Instagram to see how your profile will look.
+write = Write a post
+cannot-move = Only planned posts can change places. If you edited one, confirm it first.
+same-time = These posts have the same time. Reschedule one to set their order.
