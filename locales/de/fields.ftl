@@ -30,3 +30,4 @@ pages =
         [one] { $count } Seite
        *[other] { $count } Seiten
     }
+unavailable = Für { $network } über { $service } nicht verfügbar: { $options }.

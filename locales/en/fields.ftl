@@ -35,3 +35,5 @@ pages =
         [one] { $count } page
        *[other] { $count } pages
     }
+# $network (String), $service (String), $options (String)
+unavailable = Not available for { $network } through { $service }: { $options }.

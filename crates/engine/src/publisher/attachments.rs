@@ -17,7 +17,9 @@ pub(super) async fn load(
     options: &Options,
     images: &[Image],
 ) -> Result<MediaHelp<'static>, PrepareError> {
-    Box::pin(read_all(engine, account, options, images)).await.map_err(|_| match engine.team {
+    Box::pin(read_all(engine, account, options, images)).await.map_err(|error| match engine.team {
+        _ if error.retry => PrepareError::StillProcessing,
+        _ if error.reject.is_none() => PrepareError::BreaksRules { sentence: error.message },
         // the computer that added the file may still be uploading it
         Some(_) => PrepareError::StillProcessing,
         None => PrepareError::BreaksRules { sentence: engine.texts().publisher.file_missing().to_owned() },

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::field::field;
 use crate::components::{Button, Icon, Look};
-use crate::i18n::use_texts;
+use crate::i18n::{Texts, use_texts};
 
 pub fn option_id(network: Network, key: &str) -> String {
     format!("option-{}-{key}", network.wire())
@@ -67,6 +67,15 @@ impl Props {
             && self.accounts.iter().any(|account| account.network == network && account.carries_option(key))
     }
 
+    /// Names the options that aren't offered because of the account's service.
+    fn unavailable(&self, network: Network, texts: &Texts) -> Option<String> {
+        let service = self.accounts.iter().find(|account| account.network == network)?.service()?;
+        let specs =
+            network.options().iter().filter(|spec| spec.only_with.is_empty() && !self.carries(network, spec.key));
+        let labels: Vec<_> = specs.map(|spec| network_texts::rules(texts.language).label(spec.label)).collect();
+        (!labels.is_empty()).then(|| texts.fields.unavailable(network.name(), service.name(), &labels.join(", ")))
+    }
+
     /// Whether it makes sense to set the option in this post.
     fn offers(&self, network: Network, spec: &OptionSpec) -> bool {
         let has_files = match spec.needs {
@@ -94,7 +103,8 @@ pub fn NetworkOptions(props: &Props) -> Html {
     let has_more = |network: &Network| {
         network.options().iter().any(|spec| spec.folded && spec.only_with.is_empty() && props.offers(*network, spec))
     };
-    let has_more = !props.locked && networks.iter().any(has_more);
+    let unavailable: Vec<_> = networks.iter().filter_map(|network| props.unavailable(*network, texts)).collect();
+    let has_more = !props.locked && (networks.iter().any(has_more) || !unavailable.is_empty());
     let sections = networks.into_iter().filter_map(|network| {
         let nothing_set = props.options.iter().all(|(of, _, _)| of != network);
         let is_set = |key: &&str| props.options.get(network, key).is_some();
@@ -135,6 +145,7 @@ pub fn NetworkOptions(props: &Props) -> Html {
             if has_more {
                 <div class="more-options">
                     <Button id="more-options" look={Look::Quiet} {icon} title={texts.fields.more_hint()} onclick={move |_: MouseEvent| setter.set(!is_open)}>{ words }</Button>
+                    if is_open { <>{ for unavailable.iter().map(|text| html! { <p class="hint">{ text }</p> }) }</> }
                 </div>
             }
             <>{ for sections }</>
