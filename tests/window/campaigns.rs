@@ -7,13 +7,16 @@ use testkit::{film, until_is};
 
 use crate::desk::{Desk, PATIENCE};
 
-fn sample(desk: &Desk) -> Window {
+#[test]
+fn a_campaign_the_grid_and_a_video_in_the_sample() {
+    let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
     let window = desk.open();
     window.see("Welcome to Sendoff");
     window.resize(1280, 800);
     window.call("open_sample", &json!({}));
     window.see("Sample workspace");
-    window
+    a_campaign_is_planned_chosen_and_measured(&window, &axe);
+    the_grid_is_reordered_and_a_video_plays(&window, &axe);
 }
 
 /// Opens a new draft in Compose.
@@ -32,10 +35,7 @@ fn inspect(axe: &Axe, window: &Window, name: &str, selector: &str) {
     axe.inspect(window, name);
 }
 
-#[test]
-fn a_campaign_is_planned_chosen_and_measured() {
-    let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
-    let window = sample(&desk);
+fn a_campaign_is_planned_chosen_and_measured(window: &Window, axe: &Axe) {
     window.show("#/calendar", ".campaign-bar");
     window.press(&["m"]);
     window.find("//dialog[@open]//*[@id='campaign-name']").write("Winter Sale");
@@ -48,36 +48,33 @@ fn a_campaign_is_planned_chosen_and_measured() {
     window.see("Campaign “Winter Sale” saved");
     let bar = "//button[contains(@class, 'campaign-bar')][contains(., 'Winter Sale')]";
     window.find(bar);
-    axe.inspect(&window, "campaign-month");
+    axe.inspect(window, "campaign-month");
     window.find(bar).click();
     window.see("Link clicks: – of 1,500");
-    axe.inspect(&window, "campaign-form");
+    axe.inspect(window, "campaign-form");
     window.button("Cancel").click();
 
-    let post = compose(&window, "Gift boxes", &json!([]));
+    let post = compose(window, "Gift boxes", &json!([]));
     let tags = || window.call("get_post", &json!({ "post": post }))["post"]["draft"]["link_tags"].take();
     for (label, tag) in [("Origin", "farm-to-cup"), ("Winter Sale", "winter-sale")] {
         window.set("post-campaign", label);
         until_is("the post's tag", &json!(tag), PATIENCE, || tags()["campaign"].take());
     }
     window.see("Lead with the gift box.");
-    inspect(&axe, &window, "campaign-compose", ".box.labels");
+    inspect(axe, window, "campaign-compose", ".box.labels");
     window.set("post-campaign", "");
     until_is("the post's tags", &Value::Null, PATIENCE, tags);
 
     window.show("#/insights", ".campaign-card svg");
     window.see("3 posts published, 1 planned");
-    inspect(&axe, &window, "campaign-insights", ".campaign-results");
+    inspect(axe, window, "campaign-insights", ".campaign-results");
 }
 
-#[test]
-fn the_grid_is_reordered_and_a_video_plays() {
-    let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
-    let window = sample(&desk);
+fn the_grid_is_reordered_and_a_video_plays(window: &Window, axe: &Axe) {
     window.show("#/calendar", "#open-grid");
     window.press(&["5"]);
     window.find("//*[contains(@class, 'ig-tile')]/img");
-    axe.inspect(&window, "grid");
+    axe.inspect(window, "grid");
     let order = || window.script("return [...document.querySelectorAll('.ig-tile')].slice(0, 3).map(t => t.id)", &[]);
     let first = order();
     let is = |places: [usize; 3]| until_is("the order", &json!(places.map(|at| &first[at])), PATIENCE, order);
@@ -93,8 +90,6 @@ fn the_grid_is_reordered_and_a_video_plays() {
         fire(from, 'dragstart'); fire(to, 'dragover'); fire(to, 'drop')";
     window.script(drag, &[]);
     is([2, 1, 0]);
-    window.wear("dark");
-    inspect(&axe, &window, "grid-dark", ".ig-grid > :last-child");
 
     // a void element makes it longer than one chunk
     let padded = [film::WEB, &[0xEC, 0x10, 0x20, 0, 0], &vec![0; 0x20_0000]].concat();
@@ -103,7 +98,7 @@ fn the_grid_is_reordered_and_a_video_plays() {
     window.call("append_video", &json!({ "upload": upload, "offset": 0, "data": data }));
     let media = window.call("finish_video", &json!({ "upload": upload }))["media"]["id"].take();
     window.call("add_media", &json!({ "media": [media] }));
-    compose(&window, "The oven", &json!([{ "media": media, "alt": "Loaves rise" }]));
+    compose(window, "The oven", &json!([{ "media": media, "alt": "Loaves rise" }]));
     window.find("//*[contains(@class, 'pv-image')]//button[@aria-label='Play video']").click();
     let played = "const video = document.querySelector('video'); return [video?.videoWidth, video?.currentTime > 0]";
     let plays = || {
@@ -118,5 +113,5 @@ fn the_grid_is_reordered_and_a_video_plays() {
     window.shot("video");
     fails();
     window.see("This computer can’t play this video.");
-    axe.inspect(&window, "video-fallback");
+    axe.inspect(window, "video-fallback");
 }

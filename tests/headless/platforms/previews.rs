@@ -122,8 +122,9 @@ fn in_a_team_campaigns_sync_and_reordered_posts_need_approval_again() {
 }
 
 #[test]
-fn a_video_is_read_in_chunks() {
+fn an_encrypted_video_is_read_in_chunks_or_as_a_small_copy() {
     let studio = Studio::new();
+    studio.ask("encrypt_workspace", json!({}));
     let padded = [film::BREAD, &3_000_008_u32.to_be_bytes(), b"free", &vec![0; 3_000_000]].concat();
     let media = add_video(&studio.app, &padded)["media"].take();
     let first = studio.ask("read_video", json!({ "media": media }));
@@ -132,4 +133,6 @@ fn a_video_is_read_in_chunks() {
     let bytes = [first, last].map(|chunk| STANDARD.decode(chunk["data"].as_str().unwrap()).unwrap()).concat();
     assert_eq!(json!(MediaId::of(&bytes)), media);
     assert_eq!(studio.ask("read_video", json!({ "media": media, "offset": u64::MAX }))["data"], "");
+    let copy = studio.ask("get_video_preview", json!({ "media": media }));
+    assert!(copy.as_str().unwrap().starts_with("data:video/webm;base64,GkXf"));
 }

@@ -193,7 +193,7 @@ fn DayCell(props: &DayCellProps) -> Html {
     let bars = lanes.len().min(STRIPS_MAX);
     let strips = entries.len().min(STRIPS_MAX - bars);
     let beside = entries.len() - strips + lanes.iter().skip(bars).flatten().count();
-    let space = props.space - count(bars + strips) * STRIP;
+    let space = props.space - count(bars) * EVENT - count(strips) * STRIP;
     let room = room(space);
     let current = props.marks.selected.and_then(|post| lines.iter().position(|line| line.post == post));
     let Seen { skipped, shown } = seen(content.post_count() + beside, room, current, *before.borrow());

@@ -95,7 +95,7 @@ pub fn CampaignBox(props: &Props) -> Html {
         }
     });
     html! {
-        <section class="box">
+        <section class="box campaign-box">
             <div class="box-head"><h2>{ t.campaign() }</h2></div>
             <Select id="post-campaign" {options} {value} {onchange} {disabled} label={t.campaign()} />
             { for details }
