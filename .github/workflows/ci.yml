@@ -29,6 +29,8 @@ jobs:
     timeout-minutes: 150
     env:
       CARGO_INCREMENTAL: "0"
+      # Git Bash's own Perl can't configure OpenSSL for SQLCipher; only Windows builds it
+      OPENSSL_SRC_PERL: C:/Strawberry/perl/bin/perl.exe
       RUSTUP_TOOLCHAIN: "1.95"
     steps:
       - name: Keep line endings as they are committed

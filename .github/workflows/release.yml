@@ -45,6 +45,8 @@ jobs:
     container: ${{ matrix.container }}
     timeout-minutes: 240
     env:
+      # Git Bash's own Perl can't configure OpenSSL for SQLCipher; only Windows builds it
+      OPENSSL_SRC_PERL: C:/Strawberry/perl/bin/perl.exe
       # an ad hoc signature; macOS calls a download without any signature damaged
       APPLE_SIGNING_IDENTITY: "-"
     steps:

@@ -1,6 +1,6 @@
 title = Sicherungen
 off = Außerhalb dieses Computers ist noch nichts gesichert.
-none-yet = Auf diesem Computer wurde noch keine Sicherung abgeschlossen.
+none-yet = Von diesem Computer gibt es noch keine intakte Sicherung.
 last-good = Letzte erfolgreiche Sicherung: { $when } ({ $size }).
 tested = Wiederherstellung erfolgreich getestet: { $when }.
 not-tested = Sendoff testet die Wiederherstellung einmal pro Woche.

@@ -82,7 +82,6 @@ version-theirs-was = Die frühere Fassung
 version-now = Was jetzt dasteht
 in-review = Der Beitrag wurde nach der Freigabe geändert. Er wird erst veröffentlicht, wenn die Änderungen freigegeben sind.
 on-hold = Angehalten: Der Beitrag behält seine Zeit und erscheint erst, wenn Sie ihn fortsetzen.
-locked-published = Dieser Beitrag ist veröffentlicht und lässt sich hier nicht mehr ändern. Duplizieren Sie ihn stattdessen.
 locked-publishing = Dieser Beitrag wird gerade gesendet und lässt sich nicht mehr ändern.
 taken-part = Teil entfernt.
 taken-comment = Erster Kommentar entfernt.

@@ -90,6 +90,10 @@ file-unsupported = Diese Art von Bild wird nicht unterstützt. Fügen Sie ein JP
 file-unknown = Diese Datei kann Sendoff nicht verwenden. Fügen Sie ein JPEG, PNG, WebP oder GIF hinzu.
 file-incompressible = Dieses Bild lässt sich für die Netzwerke nicht klein genug machen. Fügen Sie ein kleineres hinzu.
 file-long-animation = Diese Animation hat mehr als 500 Bilder. Kürzen Sie sie und fügen Sie sie erneut hinzu.
+file-captions = Diese Untertitel sind nicht lesbar. Fügen Sie eine SRT- oder WebVTT-Datei bis 1 MB hinzu und prüfen Sie ihre Zeitangaben.
+file-long-pdf = Dieses PDF hat mehr als 300 Seiten. Fügen Sie ein kürzeres hinzu.
+file-locked-pdf = Dieses PDF verlangt ein Passwort. Fügen Sie eine Kopie ohne Passwort hinzu.
+file-damaged-pdf = Dieses PDF ist beschädigt oder unvollständig. Exportieren Sie es erneut und fügen Sie die neue Datei hinzu.
 file-moves = Was sich bewegt, lässt sich nicht zuschneiden und nicht in ein Bild umwandeln. Wählen Sie ein Bild, das sich nicht bewegt.
 file-large-animation = Diese Animation ist zu groß. Verkleinern oder kürzen Sie sie und fügen Sie sie erneut hinzu.
 

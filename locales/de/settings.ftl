@@ -61,10 +61,6 @@ folder-hint = Beiträge, Bilder und Sicherungen. Alles bleibt auf diesem Compute
 misplaced = Der Profilordner liegt an einem unsicheren Ort
 misplaced-network = Der Profilordner liegt auf einem Netzlaufwerk, wo seine Datenbank beschädigt werden kann. Beenden Sie Sendoff, verschieben Sie den Ordner auf ein Laufwerk dieses Computers und starten Sie Sendoff mit --profile und dem neuen Ordner.
 misplaced-synced = { $by } synchronisiert den Profilordner, was seine Datenbank beschädigen kann. Nehmen Sie den Ordner von der Synchronisierung aus.
-backups = Sicherungen
-backups-hint = Sendoff kopiert die Datenbank einmal am Tag und behält die letzten fünf Kopien auf diesem Computer.
-backups-own-folder = Wechseln Sie für eine vollständige Sicherung in Ihr eigenes Profil und kopieren Sie dessen Ordner. Er enthält auch Ihre Anmeldungen und Organisationen.
-backups-how = Sichern oder umziehen
 export = Export
 export-hint = Ein Ordner mit Beiträgen, Fassungen, Papierkorb, Bildern, Videos, Ideen, Personas, Regeln, Einstellungen und allen Zahlen der Statistik. Nicht enthalten: Anmeldungen und Schlüssel, Einrichtung und Protokoll des Assistenten, Profilbilder, gesammelte Trends, Ausgeblendetes und Übersprungenes, der Rückgängig-Verlauf, Gelöschtes außer Beiträgen, das Audit-Protokoll und andere Profile.
 export-do = Alles exportieren
@@ -79,12 +75,3 @@ version = Sendoff { $version }
 licence = Freie Software unter der GNU Affero General Public License, Version 3 oder neuer.
 font = Schrift: Inter, unter der SIL Open Font License 1.1.
 quit-hint = Ein geschlossenes Fenster ist nur ausgeblendet, und Beiträge erscheinen weiter pünktlich. Nach dem Beenden veröffentlicht dieser Computer bis zum nächsten Start nichts.
-
-## Backups
-
-backup-daily = Automatische Sicherungen
-backup-daily-how = Solange Sendoff läuft, kopiert es die Datenbank einmal am Tag nach „backups“ im Profilordner und behält die letzten fünf Kopien. Ist die Datenbank beschädigt, bietet es die neueste an. Diese Kopien enthalten keine Bilder und Videos und gehen verloren, wenn dieser Datenträger ausfällt.
-backup-full = Alles sichern
-backup-full-how = Pausieren Sie das Veröffentlichen, damit die Kopie später nichts doppelt sendet. Beenden Sie Sendoff und kopieren Sie den Profilordner (Pfad unten) auf einen anderen Datenträger. Wenn Sie nicht umziehen, starten Sie Sendoff danach und setzen Sie das Veröffentlichen fort. „Alles exportieren“ in den Einstellungen liefert eine lesbare Kopie, ersetzt aber keine Sicherung.
-backup-restore = Wiederherstellen oder umziehen
-backup-restore-how = Beenden Sie Sendoff und ersetzen Sie den Profilordner durch Ihre Kopie. Auf einem anderen Computer entsperren Sie Ihre Anmeldungen mit Passphrase oder Wiederherstellungsschlüssel. Nehmen Sie Beiträge, die seit der Kopie erschienen sind, aus der Planung, bevor Sie fortsetzen.

@@ -7,4 +7,4 @@ connect-text = Bluesky und Mastodon gehen sofort. Für X, LinkedIn, Instagram un
 sample = Beispiel ansehen
 sample-text = Ein erfundener Betrieb zum Ausprobieren. Nichts wird veröffentlicht.
 join = Einem Team beitreten
-restore = Beiträge importieren oder wiederherstellen
+import = Beiträge importieren

@@ -1,6 +1,6 @@
 title = Backups
 off = Nothing is backed up outside this computer yet.
-none-yet = No backup has finished on this computer yet.
+none-yet = There is no good backup of this computer yet.
 # $when (String), $size (String)
 last-good = Last good backup: { $when } ({ $size }).
 # $when (String)

@@ -95,7 +95,6 @@ version-theirs-was = The earlier version
 version-now = Current version
 in-review = This post was edited. It won’t go out until the changes are confirmed.
 on-hold = On hold. It keeps its scheduled time but won’t go out until you resume it.
-locked-published = This post has been published and can’t be edited here. Duplicate it instead.
 locked-publishing = This post is being published and can’t be edited.
 taken-part = Part removed.
 taken-comment = First comment removed.

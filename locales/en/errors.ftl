@@ -97,6 +97,10 @@ file-unsupported = This type of image is not supported. Add a JPEG, PNG, WebP or
 file-unknown = Sendoff cannot use this file. Add a JPEG, PNG, WebP or GIF.
 file-incompressible = This image cannot be made small enough for the networks. Add a smaller one.
 file-long-animation = This animation has more than 500 frames. Make it shorter and add it again.
+file-captions = These captions cannot be read. Add an SRT or WebVTT file of up to 1 MB, and check its times.
+file-long-pdf = This PDF has more than 300 pages. Add a shorter one.
+file-locked-pdf = This PDF needs a password. Add a copy without one.
+file-damaged-pdf = This PDF is damaged or incomplete. Export it again, then add the new file.
 file-moves = Videos and animations cannot be cropped or converted to an image. Choose a still image.
 file-large-animation = This animation is too large. Make it smaller or shorter and add it again.
 

@@ -63,10 +63,6 @@ misplaced = The workspace folder is in an unsafe place
 misplaced-network = The workspace folder is on a network drive, which can damage its database. Quit Sendoff, move the folder to a local disk, and start Sendoff with --profile and the new folder.
 # $by (String)
 misplaced-synced = { $by } syncs the workspace folder, which can damage its database. Exclude the folder from syncing.
-backups = Backups
-backups-hint = Sendoff copies its database once a day and keeps the last five copies on this computer.
-backups-own-folder = For a full backup, switch to your own workspace and copy its folder instead. That one also holds your logins and organisations.
-backups-how = How to back up or move
 export = Export
 export-hint = One folder with your posts, their versions, the trash, images, videos, ideas, personas, rules, settings and all figures from Insights. Left out: logins and keys, the assistant’s setup and log, profile pictures, collected trends, muted, dismissed and skipped items, the undo history, deleted items other than posts, the audit log and other workspaces.
 export-do = Export everything
@@ -82,12 +78,3 @@ version = Sendoff { $version }
 licence = Free software under the GNU Affero General Public License, version 3 or later.
 font = Typeface: Inter, under the SIL Open Font License 1.1.
 quit-hint = Closing the window only hides it, and posts still go out on time. If you quit, this computer publishes nothing until you start Sendoff again.
-
-## Backups
-
-backup-daily = Automatic backups
-backup-daily-how = While it runs, Sendoff copies its database once a day into “backups” in the workspace folder, and keeps the last five copies. If the database is damaged, it offers to restore the newest. These copies have no images or videos, and are lost if this disk fails.
-backup-full = Back up everything
-backup-full-how = Pause publishing, so that a restored copy sends nothing twice. Quit Sendoff and copy the workspace folder to another disk: paste the path below into your file manager to find it. Unless you’re moving, start Sendoff again and resume publishing. “Export everything” in Settings gives you a readable copy, but doesn’t replace a backup.
-backup-restore = Restore, or move to another computer
-backup-restore-how = Quit Sendoff and put your copy in place of the workspace folder. On another computer, unlock your logins with your passphrase or recovery key. Unschedule the posts that went out after you made the copy, then resume publishing.

@@ -7,4 +7,4 @@ connect-text = Bluesky and Mastodon connect right away. For X, LinkedIn, Instagr
 sample = Explore the sample workspace
 sample-text = Try everything in a made-up business. Nothing gets published.
 join = Join a team
-restore = Import or restore posts
+import = Import posts

@@ -54,3 +54,9 @@ fn people_are_offered_for_the_networks_that_a_post_goes_to() {
     assert_eq!(found(&laptop, "cor", &[&bluesky], false), []);
     laptop.end();
 }
+
+pub fn write_mentioning(app: &Inside, base: &Value, accounts: &[&str], contact: &Value) -> String {
+    let targets: Value = accounts.iter().map(|account| json!({ "account": account, "variant": null })).collect();
+    let draft = json!({ "title": "", "persona": null, "base": base, "targets": targets, "mentions": [contact] });
+    app.call("create_post", json!({ "draft": draft })).unwrap()["post"].as_str().unwrap().to_owned()
+}

@@ -308,8 +308,9 @@ impl Look<'_> {
         let last = "(//dialog[@open]//*[@role='option'])[last()]";
         let name = window.find(last).attribute("aria-label");
         window.press(&[key::UP]);
-        assert!(!name.is_empty());
-        window.find(&format!("{last}[@aria-selected='true'][contains(., \"{name}\")]"));
+        // the rest of its name changes when the last change has loaded
+        assert!(name.starts_with("Undo"), "{name}");
+        window.find(&format!("{last}[@aria-selected='true'][contains(., 'Undo')]"));
         window.type_keys("cal");
         self.at("the palette with something typed");
         // it has no veil, and keeps the focus all the same

@@ -15,14 +15,14 @@ use crate::teams::{Judge, Person, founds_the_bakery};
 const PATIENCE: Duration = Duration::from_secs(60);
 
 /// Ben, whose program has no window here.
-struct Ben {
+pub struct Ben {
     inside: Inside,
-    email: String,
+    pub email: String,
     _folder: TempDir,
 }
 
 impl Ben {
-    fn new(server: &TeamServer) -> Self {
+    pub fn new(server: &TeamServer) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let clock = Arc::new(HandClock::real());
         let inside = Inside::start(folder.path(), &Ground::default(), &clock).expect("Ben's program starts");
@@ -36,11 +36,11 @@ impl Ben {
         ben
     }
 
-    fn call(&self, command: &str, body: Value) -> Value {
+    pub fn call(&self, command: &str, body: Value) -> Value {
         self.inside.call(command, body).unwrap_or_else(|failure| panic!("Ben: {command}: {}", failure.message))
     }
 
-    fn joins(&self, server: &TeamServer) {
+    pub fn joins(&self, server: &TeamServer) {
         let begun = self.call("start_team_sign_in", json!({ "server": server.origin, "come_back": null }));
         self.inside.link(&server.registers(begun["url"].as_str().unwrap(), "Ben", &self.email));
         let code = server.follows_invitation(&self.email);

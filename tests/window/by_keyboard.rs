@@ -35,7 +35,7 @@ fn the_first_start_needs_no_pointer() {
     window.press(&[key::ESCAPE]);
     hands.are_at("BUTTON#welcome-connect");
 
-    hands.press("Import or restore posts");
+    hands.press("Import posts");
     window.find("//dialog[@open][contains(@aria-label, 'Import')]");
     window.press(&[key::ESCAPE]);
     window.find("//nav//a[@aria-current='page'][contains(., 'Today')]");

@@ -28,6 +28,14 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
         Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
     ada.settles_in(&server);
     window.resize(1280, 900);
+    // The personal workspace has the same form as the organisation below.
+    window.show("#/settings", "#keep-posts");
+    window.set("keep-posts", "90");
+    click(&window, "preview-retention");
+    click(&window, "confirm-yes");
+    window.see("Saved the retention periods.");
+    window.shot("personal-retention");
+    assert_eq!(ada.call("get_privacy", json!({}))["retention"]["posts_days"], 90);
     crate::teams::founds_the_bakery(&ada, &server, &judge);
     let organisation = ada.call("get_team", json!({}))["organisation"].take();
     let Some(provider) = IdentityProvider::start(&mut server, organisation.as_str().unwrap()) else { return };

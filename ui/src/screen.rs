@@ -97,6 +97,7 @@ macro_rules! screens {
                     type Screen = $component;
                     yew::html! { <Screen /> }
                 })+
+                Route::Post { post } if post.is_edit() => yew::html! { <edits::OpenEdit {post} /> },
                 Route::Post { post } if post.is_reply() => yew::html! { <inbox::OpenReply {post} /> },
                 Route::Post { post } => yew::html! { <compose::ComposeScreen post={Some(post)} /> },
                 // the frame draws these itself

@@ -6,12 +6,14 @@ use std::collections::BTreeSet;
 use std::process::Command;
 
 /// What the program is built from, by Debian's names.
-pub const BUILD: &[&str] = &["libayatana-appindicator3-dev", "libdbus-1-dev", "libwebkit2gtk-4.1-dev", "pkg-config"];
+pub const BUILD: &[&str] =
+    &["libayatana-appindicator3-dev", "libdbus-1-dev", "libssl-dev", "libwebkit2gtk-4.1-dev", "pkg-config"];
 
 /// What the suite needs on top: the real window without a screen, a session bus, a keyring, notifications, deep links, the
 /// zones of the world, what videos are re-encoded with, the server's other database, and what the servers that the tests talk
 /// to are built from.
 pub const TEST: &[&str] = &[
+    "age",
     "dbus-daemon",
     "chromium",
     "chromium-driver",
@@ -41,7 +43,7 @@ pub const TEST: &[&str] = &[
 ];
 
 /// What the Windows executables are linked with.
-pub const WINDOWS: &[&str] = &["gcc-mingw-w64-x86-64"];
+pub const WINDOWS: &[&str] = &["gcc-mingw-w64-x86-64", "make", "perl"];
 
 /// Sees to it that the system packages are there: installs them where that is allowed, else says what to do.
 pub fn ensure(packages: &[&str]) -> Result<()> {
@@ -109,14 +111,14 @@ fn install(packages: &[&str]) -> Result<()> {
 
 /// Linux without dpkg: the compiler's own way of finding libraries decides, and the names are given for the two usual families.
 fn elsewhere_on_linux() -> Result<()> {
-    let libraries = ["webkit2gtk-4.1", "dbus-1"];
+    let libraries = ["webkit2gtk-4.1", "dbus-1", "libcrypto"];
     if libraries.iter().all(|name| succeeds(Command::new("pkg-config").args(["--exists", name]))) {
         return Ok(());
     }
     bail!(
         "this needs system packages that you have to install. Run one of:\n\n    \
-         Fedora: sudo dnf install webkit2gtk4.1-devel libayatana-appindicator-gtk3 dbus-devel pkgconf gcc\n    \
-         Arch:   sudo pacman -S --needed webkit2gtk-4.1 libayatana-appindicator dbus pkgconf base-devel\n"
+         Fedora: sudo dnf install webkit2gtk4.1-devel libayatana-appindicator-gtk3 dbus-devel openssl-devel pkgconf gcc\n    \
+         Arch:   sudo pacman -S --needed webkit2gtk-4.1 libayatana-appindicator dbus openssl pkgconf base-devel\n"
     )
 }
 

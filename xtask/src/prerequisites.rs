@@ -12,6 +12,11 @@ pub fn for_building() -> Result<()> {
     if cfg!(target_os = "macos") && !crate::process::succeeds(Command::new("xcode-select").arg("-p")) {
         bail!("the compiler of macOS is missing. Run:\n\n    xcode-select --install\n");
     }
+    if cfg!(windows) && !on_path("perl") {
+        bail!(
+            "Perl is missing, which builds the database's encryption. Run:\n\n    winget install StrawberryPerl.StrawberryPerl\n"
+        );
+    }
     if cfg!(windows) && !windows_has_webview() {
         bail!(
             "the WebView2 runtime is missing (Windows 11 has it, Windows 10 may not). Run:\n\n    \

@@ -10,8 +10,18 @@ use std::path::PathBuf;
 /// Only the full suite builds this package.
 const FULL_ONLY: &str = "loro-comparison";
 /// Packages whose tests use system programs: PostgreSQL, ffmpeg, a keyring, a session bus.
-const NEED_SYSTEM: &[&str] =
-    &["adapters", "engine", "ledger", "networks", "report", "sendoff", "sendoff-cli", "server", "testkit"];
+const NEED_SYSTEM: &[&str] = &[
+    "adapters",
+    "encryption",
+    "engine",
+    "ledger",
+    "networks",
+    "report",
+    "sendoff",
+    "sendoff-cli",
+    "server",
+    "testkit",
+];
 /// Packages whose tests talk to the servers that [`counterparts`] installs.
 const NEED_SERVERS: &[&str] = &["networks", "server", "testkit"];
 const PROPTEST_SEED: &str = "PROPTEST_RNG_SEED";

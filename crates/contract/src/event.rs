@@ -39,10 +39,12 @@ pub enum Tag {
     Uploads,
     /// The state of the desktop app's update.
     Update,
+    /// The state and progress of backups.
+    Backup,
 }
 
 impl Tag {
-    pub const ALL: [Self; 22] = [
+    pub const ALL: [Self; 23] = [
         Self::Program,
         Self::Vault,
         Self::Accounts,
@@ -65,6 +67,7 @@ impl Tag {
         Self::Presence,
         Self::Uploads,
         Self::Update,
+        Self::Backup,
     ];
 }
 

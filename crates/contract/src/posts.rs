@@ -238,6 +238,8 @@ pub enum Entry {
     Here(u64),
     /// Its number in the log of the organisation.
     There { server: u64 },
+    /// An edit after publishing. The post's own id names the text before the first one.
+    Edit { edit: PostId },
 }
 
 /// What was typed within a minute is one version, and so is whatever was restored.
@@ -271,6 +273,7 @@ pub enum Mark {
     Scheduled,
     SignedOff,
     Published,
+    Edited,
 }
 
 /// What a version said; the newest where `entry` is none.
@@ -414,6 +417,9 @@ pub struct ImageData {
     /// It is the picture of a video.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub film: Option<FilmFace>,
+    /// Set for a PDF or captions, which have no picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub attachment: Option<Box<Media>>,
 }
 
 /// What a video is shown with: its picture, if there is one, is only one of its first.

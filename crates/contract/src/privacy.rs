@@ -49,7 +49,7 @@ pub struct ProveFactorAt {
     pub server: String,
 }
 
-/// The open organisation's retention periods, and whether it is about to be deleted. Any member can ask.
+/// The open workspace's retention periods, and whether its organisation is about to be deleted. Any member can ask.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetPrivacy {}
@@ -79,6 +79,7 @@ pub struct Expired {
 }
 
 /// Sets the retention periods. The server applies them within the hour, and then daily. For owners; asks for the second factor.
+/// A personal workspace applies them at once, and then daily.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SetRetention {

@@ -1,7 +1,12 @@
 //! Erasure and retention, as far as both the team server and its clients know about them.
 
+use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use crate::id::PostId;
+use crate::job::{Job, JobState};
+use crate::media::Media;
+use crate::post::{Post, PostStatus};
 use crate::team::Member;
 
 /// The name of a member who deleted their account.
@@ -15,7 +20,7 @@ impl Member {
     }
 }
 
-/// How many days an organisation keeps each kind of data. `None` keeps it for ever.
+/// How many days a workspace keeps each kind of data. `None` keeps it for ever.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Retention {
@@ -47,6 +52,64 @@ impl Retention {
         let invalid = |days: u32| !(Self::DAYS_MIN..=Self::DAYS_MAX).contains(&days);
         fields.into_iter().find(|(_, days)| days.is_some_and(invalid)).map(|(field, _)| field)
     }
+}
+
+/// Data from before these times has expired.
+#[derive(Debug, Clone, Copy)]
+pub struct Cutoffs {
+    pub posts: Option<Timestamp>,
+    pub figures: Option<Timestamp>,
+    pub audit: Option<Timestamp>,
+    pub messages: Option<Timestamp>,
+}
+
+impl Cutoffs {
+    /// A reply is kept as long as messages are.
+    fn of_post(&self, post: PostId) -> Option<Timestamp> {
+        if post.is_reply() { self.messages } else { self.posts }
+    }
+
+    pub fn of(retention: Retention, now: Timestamp) -> Self {
+        let cutoff = |days: Option<u32>| {
+            now.checked_sub(SignedDuration::from_hours(24 * i64::from(days.filter(|_| !retention.hold)?))).ok()
+        };
+        let Retention { posts_days, figures_days, audit_days, messages_days, .. } = retention;
+        Self {
+            posts: cutoff(posts_days),
+            figures: cutoff(figures_days),
+            audit: cutoff(audit_days),
+            messages: cutoff(messages_days),
+        }
+    }
+
+    pub fn removes_post(&self, post: &Post) -> bool {
+        (post.deleted || post.status == PostStatus::Published) && expired(post.updated_at, self.of_post(post.id))
+    }
+
+    pub fn protects(&self, job: &Job) -> bool {
+        job.finished_at.is_some_and(|at| !expired(at, self.of_post(job.post)))
+    }
+
+    /// The library keeps its files until somebody deletes them.
+    pub fn removes_file(&self, media: &Media) -> bool {
+        media.deleted && expired(media.created_at, self.posts)
+    }
+}
+
+fn expired(at: Timestamp, cutoff: Option<Timestamp>) -> bool {
+    cutoff.is_some_and(|cutoff| at < cutoff)
+}
+
+impl Job {
+    /// Whether the delivery is unfinished or in doubt. Its post is then never erased.
+    pub fn may_still_go_out(&self) -> bool {
+        self.state.is_open() || self.state.before_send() || self.state == JobState::Unsure || self.remote_copy.is_some()
+    }
+}
+
+/// Everything in a JSON text that has the form of an id or a file's hash.
+pub fn ids_in(text: &str) -> impl Iterator<Item = &str> {
+    text.split('"').filter(|word| matches!(word.len(), 36 | 64))
 }
 
 /// Why the server erased something.

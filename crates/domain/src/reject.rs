@@ -204,4 +204,10 @@ pub enum Reject {
     ConversationChanged,
     #[error("this is a reply: manage it in the inbox")]
     IsReply,
+    #[error("this post can't be edited on {}: {why}", .network.name())]
+    CannotEdit { network: crate::network::Network, why: crate::edit::Obstacle },
+    #[error("this post has an edit that you haven't seen, so yours wasn't saved")]
+    EditedMeanwhile,
+    #[error("this is an edit: manage it on the published post")]
+    IsEdit,
 }

@@ -19,7 +19,7 @@ pub enum Scope {
     Persona(PersonaId),
     /// What is a person's own.
     Person(PersonId),
-    /// Replies to messages in the inbox. Clients before version 0.3 don't get these.
+    /// Replies to messages in the inbox, and edits of published posts. Clients before version 0.3 don't get these.
     Replies(Option<PersonaId>, Privacy),
 }
 
@@ -93,6 +93,7 @@ impl Post {
     pub const fn scope(&self) -> Scope {
         match &self.draft.reply_to {
             Some(to) => Scope::Replies(self.draft.persona, to.privacy()),
+            None if self.draft.edit_of.is_some() => Scope::Replies(self.draft.persona, Privacy::Public),
             None => Scope::of(self.draft.persona),
         }
     }

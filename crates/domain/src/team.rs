@@ -328,6 +328,7 @@ impl Mutation {
             | Self::EditSeries { .. }
             | Self::StopSeries { .. }
             | Self::ResumeSeries { .. }
+            | Self::EditPublished(_)
             | Self::Decide { .. } => Right::Content,
             Self::Claim { .. }
             | Self::Prepare { .. }

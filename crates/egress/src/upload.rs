@@ -1,10 +1,10 @@
 //! A request body that may be too large to hold in memory.
 
-use std::io::{self, SeekFrom};
-use std::path::PathBuf;
+use std::io::{self, Read, Seek, SeekFrom};
+use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
-use tokio::io::{AsyncReadExt, AsyncSeekExt};
+use encryption::{Files, Reader};
 
 use crate::error::EgressError;
 
@@ -17,7 +17,16 @@ pub enum Upload {
         path: PathBuf,
         len: usize,
     },
+    /// Like `File`, for a workspace's file, which may be encrypted.
+    Stored {
+        path: PathBuf,
+        len: usize,
+        files: Files,
+    },
 }
+
+/// How much of a file is read at a time while it is sent.
+const PIECE: usize = 256 * 1024;
 
 const UNREADABLE: EgressError = EgressError::BadRequest { reason: "a file cannot be read" };
 
@@ -26,7 +35,7 @@ impl Upload {
     pub fn len(&self) -> usize {
         match self {
             Upload::Bytes(bytes) => bytes.len(),
-            Upload::File { len, .. } => *len,
+            Upload::File { len, .. } | Upload::Stored { len, .. } => *len,
         }
     }
 
@@ -44,29 +53,48 @@ impl Upload {
         let end = start.saturating_add(most).min(self.len());
         match self {
             Upload::Bytes(bytes) => Ok(bytes.slice(start..end)),
-            Upload::File { path, .. } => {
-                let mut file = tokio::fs::File::open(path).await?;
-                file.seek(SeekFrom::Start(start as u64)).await?;
-                let mut chunk = vec![0; end - start];
-                file.read_exact(&mut chunk).await?;
-                Ok(chunk.into())
-            }
+            Upload::File { path, .. } | Upload::Stored { path, .. } => Ok(read(self.open(path)?, start, end).await?.0),
         }
     }
 
     pub(crate) fn body(&self) -> Result<reqwest::Body, EgressError> {
-        match self {
-            Upload::Bytes(bytes) => Ok(bytes.clone().into()),
-            Upload::File { path, len } => {
-                let file = std::fs::File::open(path).map_err(|_| UNREADABLE)?;
-                // a server would wait for ever for the rest of a file that is too short
-                if !file.metadata().is_ok_and(|data| data.len() == *len as u64) {
-                    return Err(UNREADABLE);
-                }
-                Ok(tokio::fs::File::from_std(file).into())
+        let (mut file, len) = match self {
+            Upload::Bytes(bytes) => return Ok(bytes.clone().into()),
+            Upload::File { path, len } | Upload::Stored { path, len, .. } => {
+                (self.open(path).map_err(|_| UNREADABLE)?, *len)
             }
+        };
+        // a server would wait for ever for the rest of a file that is too short
+        if !file.size().is_ok_and(|size| size == len as u64) {
+            return Err(UNREADABLE);
+        }
+        let pieces = futures::stream::try_unfold((file, 0), move |(file, start): (Reader, usize)| async move {
+            if start == len {
+                return io::Result::Ok(None);
+            }
+            let end = len.min(start.saturating_add(PIECE));
+            let (piece, file) = read(file, start, end).await?;
+            Ok(Some((piece, (file, end))))
+        });
+        Ok(reqwest::Body::wrap_stream(pieces))
+    }
+
+    fn open(&self, path: &Path) -> io::Result<Reader> {
+        match self {
+            Upload::Stored { files, .. } => files.open(path),
+            Upload::Bytes(_) | Upload::File { .. } => std::fs::File::open(path).map(Reader::Plain),
         }
     }
+}
+
+async fn read(mut file: Reader, start: usize, end: usize) -> io::Result<(Bytes, Reader)> {
+    tokio::task::spawn_blocking(move || {
+        let mut bytes = vec![0; end - start];
+        file.seek(SeekFrom::Start(start as u64))?;
+        file.read_exact(&mut bytes)?;
+        Ok((bytes.into(), file))
+    })
+    .await?
 }
 
 impl std::fmt::Debug for Upload {

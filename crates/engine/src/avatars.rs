@@ -18,6 +18,7 @@ use serde_json::json;
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::errors::{self, internal, storage, storage_io};
+use crate::files::Folder;
 use crate::images;
 use crate::thumbnails::{data_url, shrink};
 
@@ -42,8 +43,8 @@ fn due_setting(account: AccountId) -> String {
 ///
 /// # Errors
 /// It isn't an image, or can't be written.
-pub(crate) fn store(folder: &Path, account: AccountId, image: &[u8]) -> Result<(), ApiError> {
-    images::write(&downloaded(folder, account), &shrink(image)?)
+pub(crate) fn store(folder: &Folder, account: AccountId, image: &[u8]) -> Result<(), ApiError> {
+    images::write(folder, &downloaded(folder, account), &shrink(image)?)
 }
 
 /// Deletes the pictures of an account that was removed.
@@ -62,8 +63,9 @@ fn delete(path: &Path) -> Result<(), ApiError> {
     }
 }
 
-fn load(folder: &Path, account: AccountId) -> Option<Avatar> {
-    let read = |path, chosen| Some(Avatar { account, image: data_url(&std::fs::read(path).ok()?), chosen });
+fn load(folder: &Folder, account: AccountId) -> Option<Avatar> {
+    let read =
+        |path: PathBuf, chosen| Some(Avatar { account, image: data_url(&folder.files.read(&path).ok()?), chosen });
     read(chosen(folder, account), true).or_else(|| read(downloaded(folder, account), false))
 }
 
@@ -110,7 +112,7 @@ impl Call {
         let credential = engine.credential_if_soon(account).await?;
         let adapter = engine.adapter_of(account)?;
         let image = adapter.avatar(&credential, engine.now()).await.map_err(|error| errors::call(&error))?;
-        let (folder, id) = (engine.folder.clone(), account.id);
+        let (folder, id) = (engine.content_folder(), account.id);
         self.decoding(move || match image {
             Some(image) => store(&folder, id, &image),
             None => delete(&downloaded(&folder, id)),
@@ -124,7 +126,7 @@ impl Handle<ListAvatars> for Call {
     async fn handle(&self, _: ListAvatars) -> Result<Avatars, ApiError> {
         let accounts = self.engine.current_accounts().await?;
         let due = !self.engine.avatars_due(&accounts).await?.is_empty();
-        let folder = self.engine.folder.clone();
+        let folder = self.engine.content_folder();
         let loading = tokio::task::spawn_blocking(move || {
             accounts.iter().filter_map(|account| load(&folder, account.id)).collect::<Vec<_>>()
         });
@@ -161,7 +163,8 @@ impl Handle<RefreshAvatars> for Call {
 impl Handle<SetAvatar> for Call {
     async fn handle(&self, command: SetAvatar) -> Result<(), ApiError> {
         let account = self.engine.current_account(command.account).await?;
-        let (path, now) = (chosen(&self.engine.folder, account.id), self.engine.now());
+        let folder = self.engine.content_folder();
+        let (path, now) = (chosen(&folder, account.id), self.engine.now());
         let Some(data) = command.data else { return delete(&path) };
         // four letters carry three bytes
         if data.len() / 4 * 3 > images::FILE_MAX + 3 {
@@ -173,7 +176,7 @@ impl Handle<SetAvatar> for Call {
             })?;
             // as for a post's image, which turns a photo upright
             let taken = images::take("avatar", &bytes, false, now)?;
-            images::write(&path, &shrink(&taken.preview)?)
+            images::write(&folder, &path, &shrink(&taken.preview)?)
         })
         .await
     }

@@ -1,5 +1,7 @@
 //! Small files beside the database: replaced whole or not at all, readable by their owner alone.
 
+mod content;
+
 use std::fs::{File, OpenOptions};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
@@ -7,6 +9,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime};
 
 use jiff::Timestamp;
+
+pub(crate) use self::content::{Folder, content_files, remove_unfinished};
 
 /// Writes `bytes` beside `path`, makes them durable, then takes the name over.
 ///

@@ -2,7 +2,7 @@
 
 mod convert;
 
-use std::io::Read;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use contract::ApiError;
@@ -16,6 +16,7 @@ use sha2::{Digest, Sha256};
 pub(crate) use self::convert::thumbnail;
 pub(crate) use self::convert::{Taken, animation_ms, decoders, fit, for_network, take, take_with};
 use crate::errors::storage_io;
+use crate::files::Folder;
 
 /// Pixels of the longer side of what a grid shows.
 const THUMB_SIDE: u32 = 320;
@@ -35,86 +36,138 @@ pub(crate) fn path(folder: &Path, id: MediaId, size: ImageSize) -> PathBuf {
 ///
 /// # Errors
 /// What the disk says.
-pub(crate) fn store(folder: &Path, taken: &Taken) -> Result<(), ApiError> {
+pub(crate) fn store(folder: &Folder, taken: &Taken) -> Result<(), ApiError> {
     for (bytes, size) in [(&taken.bytes, ImageSize::Full), (&taken.preview, ImageSize::Preview)] {
         let path = path(folder, taken.media.id, size);
-        if !path.exists() {
-            write(&path, bytes)?;
+        if !bytes.is_empty() && !path.exists() {
+            write(folder, &path, bytes)?;
         }
     }
     Ok(())
 }
 
-pub(crate) fn write(path: &Path, bytes: &[u8]) -> Result<(), ApiError> {
-    if let Some(shelf) = path.parent() {
-        std::fs::create_dir_all(shelf).map_err(|error| storage_io(&error))?;
+pub(crate) fn write(folder: &Folder, path: &Path, bytes: &[u8]) -> Result<(), ApiError> {
+    folder.files.write(path, bytes).map_err(|error| storage_io(&error))
+}
+
+/// Opens a stored file, to read it without holding it in memory.
+pub(crate) fn open(folder: &Folder, id: MediaId) -> io::Result<encryption::Reader> {
+    folder.files.open(&path(folder, id, ImageSize::Full))
+}
+
+/// Whether the error means that a stored file is gone or damaged.
+fn is_lost(error: &io::Error) -> bool {
+    error.kind() == io::ErrorKind::NotFound || encryption::Error::of(error).is_some()
+}
+
+/// Deletes a stored file and its previews.
+pub(crate) async fn remove(folder: &Path, id: MediaId) -> Result<(), ApiError> {
+    for size in [ImageSize::Full, ImageSize::Preview, ImageSize::Thumb] {
+        match tokio::fs::remove_file(path(folder, id, size)).await {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(storage_io(&error)),
+            _ => {}
+        }
     }
-    crate::files::replace(path, bytes).map_err(|error| storage_io(&error))
+    Ok(())
 }
 
 /// Moves a file that is whole to its place.
 ///
 /// # Errors
 /// What the disk says.
-pub(crate) fn put(from: &Path, to: &Path) -> std::io::Result<()> {
+pub(crate) fn put(folder: &Folder, from: &Path, to: &Path) -> std::io::Result<()> {
     let shelf = to.parent().unwrap_or(to);
     std::fs::create_dir_all(shelf)?;
     std::fs::rename(from, to)?;
     #[cfg(unix)]
     std::fs::File::open(shelf)?.sync_all()?;
-    Ok(())
+    // encryption may have been turned on or off since it was written
+    folder.files.convert(to).map(drop)
 }
 
 /// Reads a stored image; `None` if it is gone or no longer what its name says.
 ///
 /// # Errors
 /// What the disk says.
-pub(crate) fn load(folder: &Path, id: MediaId, size: ImageSize) -> Result<Option<Vec<u8>>, ApiError> {
-    match std::fs::read(path(folder, id, size)) {
+pub(crate) fn load(folder: &Folder, id: MediaId, size: ImageSize) -> Result<Option<Vec<u8>>, ApiError> {
+    match folder.files.read(&path(folder, id, size)) {
         Ok(bytes) if size != ImageSize::Full || MediaId::of(&bytes) == id => Ok(Some(bytes)),
         Ok(_) => Ok(None),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound && size == ImageSize::Thumb => thumb(folder, id),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
+        Err(error) if is_lost(&error) && size == ImageSize::Thumb => thumb(folder, id),
+        Err(error) if is_lost(&error) => Ok(None),
         Err(error) => Err(storage_io(&error)),
     }
 }
 
 /// A stored file that is streamed from disk when it is sent; `None` if it is gone or damaged.
-pub(crate) fn on_disk(folder: &Path, id: MediaId) -> Option<networks::Upload> {
-    let path = path(folder, id, ImageSize::Full);
-    let len = std::fs::metadata(&path).ok()?.len().try_into().ok()?;
-    (hash_of(&path).ok()? == id).then_some(networks::Upload::File { path, len })
+pub(crate) fn on_disk(folder: &Folder, id: MediaId) -> Option<networks::Upload> {
+    let mut hashing = Hashing::new(io::sink());
+    let len = io::copy(&mut open(folder, id).ok()?, &mut hashing).ok()?;
+    (hashing.id() == id).then(|| upload(folder, id, len))
 }
 
-/// Keeps a file that came from elsewhere and lies at `from`, under the name that its bytes have; false if it is another file.
+/// Like [`on_disk`], without checking the file.
+pub(crate) fn upload(folder: &Folder, id: MediaId, len: u64) -> networks::Upload {
+    let (path, len) = (path(folder, id, ImageSize::Full), len.try_into().unwrap_or(usize::MAX));
+    networks::Upload::Stored { path, len, files: folder.files.clone() }
+}
+
+/// Stores a file that came from elsewhere in `parts`. Returns false if a part is lost or the content isn't that of `id`.
 ///
 /// # Errors
 /// What the disk says; an image that cannot be decoded.
-pub(crate) fn adopt(folder: &Path, id: MediaId, kind: MediaType, from: &Path) -> Result<bool, ApiError> {
-    if hash_of(from).map_err(|error| storage_io(&error))? != id {
+pub(crate) fn adopt(
+    folder: &Folder,
+    id: MediaId,
+    kind: MediaType,
+    parts: impl IntoIterator<Item = io::Result<encryption::Reader>>,
+) -> Result<bool, ApiError> {
+    let copy = |to: &mut dyn Write| {
+        let mut hashing = Hashing::new(to);
+        parts.into_iter().try_for_each(|part| io::copy(&mut part?, &mut hashing).map(drop))?;
+        if hashing.id() == id { Ok(()) } else { Err(io::Error::from(encryption::Error::Damaged)) }
+    };
+    let place = path(folder, id, ImageSize::Full);
+    if !kind.mime().starts_with("image/") {
+        return unless_lost(folder.files.write_with(&place, |file| copy(file)));
+    }
+    let mut bytes = Vec::new();
+    if !unless_lost(copy(&mut bytes))? {
         return Ok(false);
     }
-    if !kind.is_video() {
-        let bytes = std::fs::read(from).map_err(|error| storage_io(&error))?;
-        write(&path(folder, id, ImageSize::Preview), &thumbnail(&bytes, PREVIEW_SIDE)?)?;
-    }
-    let place = path(folder, id, ImageSize::Full);
-    if let Some(shelf) = place.parent() {
-        std::fs::create_dir_all(shelf).map_err(|error| storage_io(&error))?;
-    }
-    std::fs::rename(from, place).map_err(|error| storage_io(&error))?;
-    Ok(true)
+    keep_look(folder, id, &bytes)?;
+    write(folder, &place, &bytes).map(|()| true)
 }
 
-/// The name that a file has by its bytes. A video is never whole in memory.
-fn hash_of(file: &Path) -> std::io::Result<MediaId> {
-    let (mut hash, mut file) = (Sha256::new(), std::fs::File::open(file)?);
-    let mut chunk = vec![0; 256 * 1024];
-    loop {
-        match file.read(&mut chunk)? {
-            0 => return Ok(MediaId::from_digest(hash.finalize().into())),
-            read => hash.update(chunk.get(..read).unwrap_or_default()),
-        }
+fn unless_lost(copied: io::Result<()>) -> Result<bool, ApiError> {
+    match copied {
+        Err(error) if !is_lost(&error) => Err(storage_io(&error)),
+        copied => Ok(copied.is_ok()),
+    }
+}
+
+/// Computes the id of what is written through it.
+pub(crate) struct Hashing<W>(Sha256, W);
+
+impl<W> Hashing<W> {
+    pub fn new(inner: W) -> Self {
+        Self(Sha256::new(), inner)
+    }
+
+    pub fn id(self) -> MediaId {
+        MediaId::from_digest(self.0.finalize().into())
+    }
+}
+
+impl<W: Write> Write for Hashing<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.1.write_all(bytes)?;
+        self.0.update(bytes);
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.1.flush()
     }
 }
 
@@ -122,13 +175,9 @@ fn hash_of(file: &Path) -> std::io::Result<MediaId> {
 ///
 /// # Errors
 /// What the disk says.
-pub(crate) fn hand_out(folder: &Path, id: MediaId, kind: MediaType, to: &Path) -> Result<bool, ApiError> {
+pub(crate) fn hand_out(folder: &Folder, id: MediaId, kind: MediaType, to: &Path) -> Result<bool, ApiError> {
     if kind.is_video() {
-        return match std::fs::copy(path(folder, id, ImageSize::Full), to) {
-            Ok(_) => Ok(true),
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(false),
-            Err(error) => Err(storage_io(&error)),
-        };
+        return unless_lost(open(folder, id).and_then(|video| encryption::Files::default().write(to, video)));
     }
     let Some(bytes) = load(folder, id, ImageSize::Full)? else { return Ok(false) };
     crate::files::replace(to, &bytes).map_err(|error| storage_io(&error))?;
@@ -139,7 +188,7 @@ pub(crate) fn hand_out(folder: &Path, id: MediaId, kind: MediaType, to: &Path) -
 ///
 /// # Errors
 /// What the disk says.
-pub(crate) fn hand_out_within(folder: &Path, media: Media, most: Option<u32>, to: &Path) -> Result<bool, ApiError> {
+pub(crate) fn hand_out_within(folder: &Folder, media: Media, most: Option<u32>, to: &Path) -> Result<bool, ApiError> {
     if most.is_none() {
         return hand_out(folder, media.id, media.kind, to);
     }
@@ -152,15 +201,15 @@ pub(crate) fn hand_out_within(folder: &Path, media: Media, most: Option<u32>, to
 ///
 /// # Errors
 /// It is none, or what the disk says.
-pub(crate) fn keep_look(folder: &Path, id: MediaId, png: &[u8]) -> Result<(), ApiError> {
-    write(&path(folder, id, ImageSize::Preview), &thumbnail(png, PREVIEW_SIDE)?)
+pub(crate) fn keep_look(folder: &Folder, id: MediaId, png: &[u8]) -> Result<(), ApiError> {
+    write(folder, &path(folder, id, ImageSize::Preview), &thumbnail(png, PREVIEW_SIDE)?)
 }
 
 /// Made of the preview when it is asked for the first time.
-fn thumb(folder: &Path, id: MediaId) -> Result<Option<Vec<u8>>, ApiError> {
+fn thumb(folder: &Folder, id: MediaId) -> Result<Option<Vec<u8>>, ApiError> {
     let Some(preview) = load(folder, id, ImageSize::Preview)? else { return Ok(None) };
     // it was written by this program; one that is damaged shows as it is
     let Ok(bytes) = thumbnail(&preview, THUMB_SIDE) else { return Ok(Some(preview)) };
-    write(&path(folder, id, ImageSize::Thumb), &bytes)?;
+    write(folder, &path(folder, id, ImageSize::Thumb), &bytes)?;
     Ok(Some(bytes))
 }

@@ -3,9 +3,12 @@
 locale::texts! {
     "engine-":
     automations,
+    backup,
     best_times,
+    campaigns,
     connect,
     connection_check,
+    edits,
     feeds,
     inbox,
     listening,

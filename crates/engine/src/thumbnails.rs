@@ -1,7 +1,6 @@
 //! The thumbnails of many posts in one reply, for the calendar and for lists.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -13,6 +12,7 @@ use domain::post::{Content, Draft};
 
 use crate::dispatch::{Call, Handle};
 use crate::errors::{internal, storage};
+use crate::files::Folder;
 use crate::images;
 
 /// Pixels of the longer side: enough for the window's largest small picture on a high-density screen.
@@ -31,11 +31,11 @@ pub(crate) fn data_url(image: &[u8]) -> String {
 
 pub(crate) fn first_media(draft: &Draft) -> Option<MediaId> {
     let variants = draft.targets.iter().filter_map(|target| target.variant.as_ref());
-    std::iter::once(&draft.base).chain(variants).flat_map(Content::media).next()
+    std::iter::once(&draft.base).chain(variants).flat_map(Content::pictures).next()
 }
 
 /// A file that is missing or damaged has no thumbnail, and doesn't fail the others.
-fn render(folder: &Path, wanted: Vec<(PostId, MediaId)>) -> Thumbnails {
+fn render(folder: &Folder, wanted: Vec<(PostId, MediaId)>) -> Thumbnails {
     let (mut reply, mut rendered) = (Thumbnails::default(), BTreeMap::new());
     for (post, media) in wanted {
         let index = *rendered.entry(media).or_insert_with(|| {
@@ -67,7 +67,7 @@ impl Handle<GetThumbnails> for Call {
         }
         let posts = self.engine.store.posts(&command.posts).await.map_err(|error| storage(&error))?;
         let wanted: Vec<_> = posts.values().filter_map(|post| Some((post.id, first_media(&post.draft)?))).collect();
-        let folder = self.engine.folder.clone();
+        let folder = self.engine.content_folder();
         self.decoding(move || Ok(render(&folder, wanted))).await
     }
 }

@@ -3,6 +3,7 @@
 //! It ignores idempotency keys, applies "hide" filters to the account's own list, formats warnings, renames languages and checks scopes.
 //! It has one account and no uploads.
 
+mod edits;
 mod inbox;
 mod scheduler;
 
@@ -165,7 +166,7 @@ impl State {
             "language": match text(&sent["language"]) { "" => "en", "tl" => "fil", other => other },
             // also for a reply to a direct message
             "visibility": sent["visibility"].as_str().unwrap_or("public"),
-            "sensitive": sent["sensitive"] == true, "poll": sent["poll"], "media_attachments": media.collect::<Vec<_>>(),
+            "sensitive": sent["sensitive"] == true, "poll": edits::poll(sent), "media_attachments": media.collect::<Vec<_>>(),
             "favourites_count": sent["likes"].as_u64().unwrap_or(0), "replies_count": 0, "reblogs_count": 0,
         })
     }
@@ -208,6 +209,7 @@ impl State {
             ("GET", ["statuses", id, "source"]) => {
                 json!({ "id": id, "text": self.statuses[*id]["status"], "spoiler_text": text(&self.statuses[*id]["spoiler_text"]) })
             }
+            ("PUT", ["statuses", id]) => return self.edit(id, &sent),
             ("DELETE", ["statuses", id]) => {
                 let shown = self.show(id);
                 self.statuses.remove(*id);

@@ -1,5 +1,6 @@
 //! Who did what in an organisation, as those read it who may: the lines of its log, without the texts that were written.
 
+use domain::edit::EditChange;
 use domain::hash::ContentHash;
 use domain::id::{PersonId, PublisherId};
 use domain::job::{Decision, Outcome, RemoteChange};
@@ -134,9 +135,11 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
         | M::RestorePost { post: id, .. }
         | M::SchedulePost { post: id, .. }
         | M::SignOff { post: id, .. }
+        | M::EditPublished(EditChange::Cancel { post: id, .. })
         | M::Unschedule { post: id }
         | M::AddComment { post: id, .. }
         | M::StartSeries { post: id, .. } => (post(*id), None, ""),
+        M::EditPublished(EditChange::Write(edit)) => (post(edit.post), None, ""),
         M::Report { job, .. }
         | M::LoseAnswer { job, .. }
         | M::LookedUp { job, .. }

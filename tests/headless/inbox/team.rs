@@ -54,8 +54,12 @@ on_both!(messages_follow_rights_retention_and_erasure, |server| {
     assert!(exports(&ben, "export_all", "damsons"));
     let shop = json!({ "name": "Shop", "color": "clay", "voice": "", "audience": "", "accounts": [account] });
     ada.ask("save_persona", json!({ "text": shop }));
+    let shop = ada.ask("list_personas", json!({}))[0]["persona"]["id"].take();
     becomes(json!("creator"), json!({ "only": [] }));
     assert!(!exports(&ben, "export_all", "damsons"), "what he may no longer see has left his computer");
+    ada.ask("delete_persona", json!({ "persona": shop }));
+    sync(&[&ada, &ben]);
+    assert!(listed(&ben, json!({})).is_empty(), "deleting the persona doesn't open its inbox");
     becomes(json!("creator"), json!("all"));
 
     let retention = |hold: bool| json!({ "retention": { "messages_days": 30, "hold": hold } });

@@ -61,6 +61,7 @@ impl ErrorsTexts {
             ApiError { file: Some(file), .. } => self.file(*file).to_owned(),
             ApiError { model: Some(fault), .. } => self.root().assistant.model_fault(*fault).to_owned(),
             ApiError { machine: Some(problem), .. } => self.root().machine.problem(*problem).to_owned(),
+            ApiError { backup: Some(_), message, .. } => message.clone(),
             ApiError { input: Some(input), .. } => self.input(input),
             ApiError { code, .. } => self.code(*code).to_owned(),
         }
@@ -129,6 +130,10 @@ impl ErrorsTexts {
             BadFile::Incompressible => self.file_incompressible(),
             BadFile::LongAnimation => self.file_long_animation(),
             BadFile::Moves => self.file_moves(),
+            BadFile::DamagedPdf => self.file_damaged_pdf(),
+            BadFile::LockedPdf => self.file_locked_pdf(),
+            BadFile::LongPdf => self.file_long_pdf(),
+            BadFile::Captions => self.file_captions(),
             BadFile::LargeAnimation => self.file_large_animation(),
         }
     }

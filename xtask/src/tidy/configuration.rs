@@ -17,7 +17,7 @@ const POLICY: &[(&str, &str)] = &[
     ("font-src", "'self'"),
     ("connect-src", "'self' ipc: http://ipc.localhost"),
     ("object-src", "'none'"),
-    ("media-src", "'none'"),
+    ("media-src", "blob: data:"),
     ("worker-src", "'none'"),
     ("manifest-src", "'none'"),
     ("base-uri", "'none'"),

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::posts::{as_read, finish, job_ids, label_bounds};
+use super::draft_limits::label_bounds;
+use super::posts::{as_read, finish, job_ids};
 use super::view::View;
 use super::{Context, Decided, Halt, Step, bounded, bounded_count};
 use crate::approval::{

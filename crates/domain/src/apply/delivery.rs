@@ -192,6 +192,11 @@ fn repeat(context: &Context, job: &Job, account: &Account) -> Repeat {
     let (now, network) = (context.now, account.network);
     let Some(ticket) = first_ticket(job) else { return Repeat::Unsafe };
     let alone = job.deadline.map(|deadline| plus(deadline, network.repeat_after_s())).filter(|alone| *alone > now);
+    // setting a text again creates nothing
+    let is_in_place = job.post.is_edit() && network.edit_rules().is_some_and(|rules| !rules.changes_id);
+    if is_in_place && now <= job.latest_start() {
+        return alone.map_or(Repeat::Safe, Repeat::SafeFrom);
+    }
     if !account.honours_keys() {
         return alone.filter(|_| now >= plus(ticket, -CLOCK_SLACK_S)).map_or(Repeat::Unsafe, Repeat::AskFrom);
     }

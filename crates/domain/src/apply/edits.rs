@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::posts::{bounds, content_violations, finish, jobs_of, new, sign_off, touched};
+use super::draft_limits::bounds;
+use super::posts::{content_violations, finish, jobs_of, new, sign_off, touched};
 use super::{Decided, View, bounded_count};
 use crate::account::Account;
 use crate::approval::Vote;

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::discard::is_out;
+use super::draft_limits::{bounds, tag_bounds};
 use super::posts::{
-    as_seen, bounds, cancel_open, finish, jobs_of, keys_of, keys_of_jobs, merged, planned, restore, sign_off,
-    tag_bounds, take_back, touched, unschedule, written,
+    as_seen, cancel_open, finish, jobs_of, keys_of, keys_of_jobs, merged, planned, restore, sign_off, take_back,
+    touched, unschedule, written,
 };
 use super::{Authority, Context, Decided, Halt, View, bounded, bounded_count};
 use crate::hash::ContentHash;

@@ -7,7 +7,9 @@ mod comments;
 mod delivery;
 mod discard;
 mod documents;
+mod draft_limits;
 mod edition;
+mod edits;
 mod entries;
 mod ideas;
 mod library;
@@ -51,8 +53,9 @@ use crate::team::Member;
 use view::View;
 
 pub use approvals::asked_guests;
+pub use draft_limits::bounds as draft_bounds;
 pub use edition::Edition;
-pub use posts::{bounds as draft_bounds, content_violations};
+pub use posts::content_violations;
 pub use undo::inverse;
 pub use view::Authority;
 
@@ -113,6 +116,7 @@ pub fn apply(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<R
         let mut writes = rules(context, view, mutation)?;
         context.edition.adjust(set, mutation, &mut writes);
         replies::keep_apart(mutation, &writes)?;
+        edits::follow(view, mutation, &mut writes)?;
         view.within_reach(&writes)?;
         plan::meter(context, view, mutation, &mut writes)?;
         Ok(writes)
@@ -185,6 +189,7 @@ fn rules(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         | Mutation::EditEntry { .. }
         | Mutation::DeleteEntry { .. }
         | Mutation::RestoreEntry { .. } => entries::apply(context, set, mutation),
+        Mutation::EditPublished(change) => edits::apply(set, change),
         Mutation::Reply(change) => replies::apply(context, set, change),
         Mutation::WriteDocument(write) => documents::apply(context, set, write),
         Mutation::Automate(change) => automations::apply(context, set, change, mutation),

@@ -1,6 +1,6 @@
 //! People and personas.
 
-use super::posts::tag_bounds;
+use super::draft_limits::tag_bounds;
 use super::{Context, Decided, View, bounded, bounded_count, not_repeated};
 use crate::merge;
 use crate::mutation::Mutation;

@@ -25,6 +25,10 @@ pub(super) fn apply(context: &Context, set: View<'_>, change: &RemoteChange) -> 
     if *step != RemoteStep::Abandon && !may_have_login(set, job)? {
         return Err(Reject::NotPermitted.into());
     }
+    // an organisation's server knows what went out
+    if matches!(step, RemoteStep::Restored { .. }) && organisation(set)?.is_some() {
+        return Err(Reject::NotPermitted.into());
+    }
     let changed = if let RemoteStep::Begin { hash, request } = step {
         may_begin(set, job, post, account)?;
         if *hash != job.hash {

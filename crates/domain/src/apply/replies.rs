@@ -100,6 +100,9 @@ pub(super) fn obeys_rules(set: View<'_>, account: &Account, to: &ReplyTo, conten
         let Some(Record::Media(media)) = set.find(Key::Media(image.media))? else {
             return Err(Reject::MediaMissing.into());
         };
+        if media.kind.is_attachment() {
+            return Err(Reject::MediaMissing.into());
+        }
         images.push(ImageFacts::of(media, &image.alt));
     }
     match to.violations(account, content, &images) {

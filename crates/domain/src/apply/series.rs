@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 use jiff::civil::DateTime;
 
 use super::discard::{delete, is_out};
-use super::posts::{
-    as_read, bounds, job_ids, keys_of, keys_of_jobs, new, planned, restore, sign_off, touched, unschedule,
-};
+use super::draft_limits::bounds;
+use super::posts::{as_read, job_ids, keys_of, keys_of_jobs, new, planned, restore, sign_off, touched, unschedule};
 use super::{Authority, Context, Decided, Halt, View, bounded, bounded_count};
 use crate::approval::Review;
 use crate::hash::ContentHash;

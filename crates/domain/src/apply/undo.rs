@@ -326,6 +326,7 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
         | Mutation::Release { .. }
         | Mutation::HandOver { .. }
         | Mutation::Reply(_)
+        | Mutation::EditPublished(_)
         | Mutation::RemoteScheduling(_)
         | Mutation::Miss { .. }
         | Mutation::Stop { .. }

@@ -19,6 +19,7 @@ pub struct Automate {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "op", rename_all = "snake_case")]
+#[allow(clippy::large_enum_variant, reason = "it carries a draft, as other mutations do, and is short-lived")]
 pub enum Operation {
     /// A person's standing sign-off of the version that they saw.
     SignOff { version: ContentHash, model_words: bool },

@@ -29,9 +29,15 @@ impl Rights {
     }
 
     pub fn of(member: &Member, roles: &[OwnRole], personas: &[Persona]) -> Self {
+        let live = personas.iter().filter(|persona| !persona.deleted);
+        let assigned: BTreeSet<&AccountId> = live.flat_map(|persona| &persona.text.accounts).collect();
+        // A deleted persona still limits access to its accounts, until another persona takes them.
+        let counts = |persona: &Persona, account: &AccountId| !persona.deleted || !assigned.contains(account);
         let accounts = |test: &dyn Fn(Scope) -> bool| -> BTreeSet<AccountId> {
-            let chosen = personas.iter().filter(|persona| !persona.deleted && test(Scope::Persona(persona.id)));
-            chosen.flat_map(|persona| persona.text.accounts.iter().copied()).collect()
+            let chosen = personas.iter().filter(|persona| test(Scope::Persona(persona.id)));
+            chosen
+                .flat_map(|persona| persona.text.accounts.iter().copied().filter(move |id| counts(persona, id)))
+                .collect()
         };
         let held = accounts(&|scope| member.holds(scope));
         Self {

@@ -73,7 +73,7 @@ pub(crate) fn check(mutation: &Mutation) -> Result<(), Reject> {
 
 fn from_scheduler(step: &mut RemoteStep) -> Option<Told<'_>> {
     match step {
-        RemoteStep::Published { remote } => Some(Told::There(remote)),
+        RemoteStep::Published { remote } | RemoteStep::Restored { found: Some(remote) } => Some(Told::There(remote)),
         RemoteStep::Declined { detail } | RemoteStep::Failed { detail } | RemoteStep::Unknowable { detail } => {
             Some(Told::Detail(detail))
         }

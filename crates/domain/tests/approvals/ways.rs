@@ -69,7 +69,7 @@ ways! {
         ConnectAccount RecordProfile RecordHealth Reconnect SetGrace RemoveAccount RestoreAccount
         AddMedia ImportMedia FitMedia FileMedia DeleteMedia RestoreMedia
         DeletePost DiscardPosts Unschedule StopSeries
-        Claim Prepare BeginSend Report LoseAnswer LookedUp Release HandOver Miss Stop RemoteScheduling Reply
+        Claim Prepare BeginSend Report LoseAnswer LookedUp Release HandOver Miss Stop RemoteScheduling Reply EditPublished
     }
     CreatePost <- |_| vec![Mutation::CreatePost { post: OTHER, draft: draft("Another.") }];
     EditDraft <- |office| {

@@ -119,7 +119,12 @@ pub(super) async fn prepare(engine: &Engine, request: SuggestText) -> Result<Pre
         let about = [&request.instruction, title, &request.text].join("\n");
         passages = engine.facts_about(request.persona, &about, PASSAGES).await?;
     }
+    let campaign = match request.task {
+        Task::Draft => engine.campaign_brief(request.campaign, request.post).await?,
+        _ => String::new(),
+    };
     let brief = Brief {
+        campaign,
         facts: passages.iter().map(|passage| passage.text.clone()).collect(),
         instruction: request.instruction,
         source: request.source.unwrap_or_default(),
@@ -183,7 +188,7 @@ fn language(request: &SuggestText, audience: Option<&Audience>) -> Option<Langua
 
 /// The preview, which is small and has no location or camera data.
 async fn image(engine: &Engine, media: MediaId) -> Result<String, ApiError> {
-    let folder = engine.folder.clone();
+    let folder = engine.content_folder();
     let loaded = tokio::task::spawn_blocking(move || images::load(&folder, media, ImageSize::Preview)).await;
     let bytes = loaded.map_err(|error| internal(&error))??.ok_or(Reject::NotFound)?;
     let kind = if bytes.starts_with(b"\xff\xd8") { "jpeg" } else { "png" };

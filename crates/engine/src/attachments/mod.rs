@@ -80,7 +80,7 @@ fn subrip(bytes: &[u8]) -> Result<String, ApiError> {
 }
 
 /// A file's record. In a team, the file is downloaded if it isn't here yet.
-async fn fetch(engine: &Engine, id: MediaId) -> Result<Media, ApiError> {
+pub(crate) async fn fetch(engine: &Engine, id: MediaId) -> Result<Media, ApiError> {
     let Record::Media(media) = engine.record(Key::Media(id)).await? else { return Err(Reject::NotFound.into()) };
     if let Some(team) = &engine.team
         && let Err(error) = crate::teams::fetch(engine, team, &media).await

@@ -178,8 +178,7 @@ pub(super) async fn test(own: &Shared) -> Result<BackupSnapshot, ApiError> {
     let mut status = Status::read(own);
     match &result {
         Ok(_) => status.tested_at = Some(own.now()),
-        Err(error) if is_damage(error) => status.tested_at = None,
-        Err(error) if error.backup == Some(BackupProblem::NoBackup) => {
+        Err(error) if is_damage(error) || error.backup == Some(BackupProblem::NoBackup) => {
             (status.last_good, status.tested_at) = (None, None)
         }
         Err(_) => {}

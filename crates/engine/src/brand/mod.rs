@@ -36,7 +36,7 @@ impl Engine {
             Some(organisation) if brand.name.is_empty() => organisation.name,
             _ => brand.name.clone(),
         };
-        let (folder, logo) = (self.folder.clone(), brand.logo);
+        let (folder, logo) = (self.content_folder(), brand.logo);
         let load = move || logo.map_or(Ok(None), |logo| crate::images::load(&folder, logo, ImageSize::Full));
         let logo = tokio::task::spawn_blocking(load).await.map_err(|error| internal(&error))??;
         Ok(Some(Branding { name, colour: brand.rgb(), logo }))

@@ -55,7 +55,7 @@ impl Folder {
     /// Copies files of a profile. Answers how many there are now, and how many are gone there.
     pub fn take_files<'a>(
         &self,
-        from: &Path,
+        from: &crate::files::Folder,
         files: impl ExactSizeIterator<Item = &'a Media>,
         transfer: &Transfer,
     ) -> Result<(u32, u32), ApiError> {
@@ -104,7 +104,8 @@ mod tests {
         let media: Media = serde_json::from_value(about).unwrap();
         let transfers = Transfers::default();
         let running = transfers.begin(1);
-        let copy = |folder: &Folder| folder.take_files(documents.path(), [&media].into_iter(), &running.transfer);
+        let from = crate::files::Folder::plain(documents.path());
+        let copy = |folder: &Folder| folder.take_files(&from, [&media].into_iter(), &running.transfer);
         assert_eq!(copy(&other), Ok((0, 1)), "it is gone from the profile");
         transfers.cancel(1);
         assert_eq!(copy(&stopped).unwrap_err().code, Code::Stopped);

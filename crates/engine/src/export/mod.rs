@@ -222,7 +222,7 @@ pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transf
     // after the versions: they may show a file that came while they were written
     let media = store.all_media().await.map_err(|error| storage(&error))?;
     gathered.media = by_id(media.into_iter().filter(|media| !media.deleted || used.contains(&media.id)));
-    let (from, transfer, posts) = (engine.folder.clone(), Arc::clone(transfer), gathered.posts.len() as u64);
+    let (from, transfer, posts) = (engine.content_folder(), Arc::clone(transfer), gathered.posts.len() as u64);
     let written = tokio::task::spawn_blocking(move || {
         let (files, missing) = folder.take_files(&from, gathered.media.values(), &transfer)?;
         let deliveries: Vec<&Job> = trash.jobs.values().flatten().collect();
@@ -257,7 +257,7 @@ pub(crate) async fn posts(
     let zone = engine.zone();
     let tz = TimeZone::get(&zone).map_err(|error| internal(&error))?;
     let folder = Folder::begin(documents, "sendoff-posts", now).await?;
-    let (from, transfer) = (engine.folder.clone(), Arc::clone(transfer));
+    let (from, transfer) = (engine.content_folder(), Arc::clone(transfer));
     let written = tokio::task::spawn_blocking(move || {
         let (images, missing) = folder.take_files(&from, gathered.media.values(), &transfer)?;
         let (name, bytes) = match format {

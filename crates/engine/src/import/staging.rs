@@ -1,6 +1,6 @@
 //! Where the files of an import lie until it is written.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use contract::ApiError;
@@ -10,6 +10,7 @@ use jiff::Timestamp;
 use uuid::Uuid;
 
 use crate::errors::storage_io;
+use crate::files::Folder;
 use crate::{files, images};
 
 /// No import takes this long: what is older was left behind by a process that ended.
@@ -17,16 +18,16 @@ const ABANDONED_AFTER: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// A folder laid out as a profile, gone with all that was not handed over. Whoever still writes into it holds it too.
 #[derive(Debug)]
-pub(crate) struct StagingFolder(PathBuf);
+pub(crate) struct StagingFolder(Folder);
 
 impl Drop for StagingFolder {
     fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
+        let _ = std::fs::remove_dir_all(&self.0.path);
     }
 }
 
 impl StagingFolder {
-    pub fn new(profile: &Path, import: Uuid, now: Timestamp) -> Self {
+    pub fn new(profile: &Folder, import: Uuid, now: Timestamp) -> Self {
         let all = profile.join("media").join("imports");
         for left in std::fs::read_dir(&all).into_iter().flatten().flatten() {
             if files::age(&left, now).is_some_and(|age| age > ABANDONED_AFTER)
@@ -35,10 +36,10 @@ impl StagingFolder {
                 tracing::warn!(%error, "files that an import left behind stay");
             }
         }
-        Self(all.join(import.to_string()))
+        Self(Folder { path: all.join(import.to_string()), files: profile.files.clone() })
     }
 
-    pub(super) fn path(&self) -> &Path {
+    pub(super) fn folder(&self) -> &Folder {
         &self.0
     }
 
@@ -50,7 +51,7 @@ impl StagingFolder {
         for (id, size) in files.iter().flat_map(|id| [ImageSize::Preview, ImageSize::Full].map(|size| (*id, size))) {
             let (from, to) = (images::path(&self.0, id, size), images::path(profile, id, size));
             if from.exists() && !to.exists() {
-                images::put(&from, &to).map_err(|error| storage_io(&error))?;
+                images::put(&self.0, &from, &to).map_err(|error| storage_io(&error))?;
             }
         }
         Ok(())

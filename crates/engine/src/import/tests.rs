@@ -278,7 +278,7 @@ fn picture() -> Vec<u8> {
 fn fetching(folder: &std::path::Path) -> Fetching {
     Fetching {
         networks: Arc::new(Web),
-        staging: Arc::new(StagingFolder::new(&folder.join("profile"), Uuid::nil(), now())),
+        staging: Arc::new(StagingFolder::new(&crate::files::Folder::plain(&folder.join("profile")), Uuid::nil(), now())),
         documents: folder.join("documents"),
         ffmpeg: None,
         decoders: imaging::Decoders::default(),
@@ -310,7 +310,7 @@ async fn files_come_in_as_the_library_takes_them_and_each_says_why_it_does_not()
     for (at, name, kind) in [(0, "loaf.png", MediaType::Png), (1, "oven.mp4", MediaType::Mp4)] {
         let media = of(at).as_ref().unwrap();
         assert_eq!((media.name.as_str(), media.kind), (name, kind));
-        assert!(images::path(staging.path(), media.id, ImageSize::Full).is_file());
+        assert!(images::path(staging.folder(), media.id, ImageSize::Full).is_file());
     }
     let found = names[2].clone();
     assert_eq!(*of(2), Err(RowProblem::BadFile { found, file: contract::BadFile::WebPage }));

@@ -5,13 +5,12 @@ use contract::{ApiError, Code, Origin, Tag};
 use domain::Reject;
 use domain::id::{AccountId, ConversationId, MessageId};
 use domain::inbox::Rights;
-use domain::job::plus;
+use domain::privacy::Cutoffs;
 use jiff::Timestamp;
 use store::bulk::{Batch, Table};
 use uuid::Uuid;
 use wire::inbox::Body;
 
-use super::DAY_S;
 use super::tables::{BY_ID, CONVERSATIONS, MESSAGES, STATES, UNSENT, WORDS, Writer, author_key};
 use super::undo::UNDO;
 use crate::dispatch::{Call, Handle};
@@ -38,14 +37,18 @@ impl Engine {
             let stored = self.store.setting(KEPT_SINCE).await.map_err(|error| storage(&error))?;
             return Ok(stored.and_then(|since| serde_json::from_value(since).ok()));
         }
-        let days = self.inbox_settings().await?.keep_days;
-        Ok((days > 0).then(|| plus(self.now(), -i64::from(days) * DAY_S)))
+        Ok(Cutoffs::of(self.personal_retention().await?, self.now()).messages)
     }
 
-    pub(super) async fn forget_expired_conversations(&self) -> Result<(), ApiError> {
-        let Some(since) = self.inbox_kept_since().await? else { return Ok(()) };
+    pub(crate) async fn expired_conversations(&self, kept_since: Option<Timestamp>) -> Result<Vec<Uuid>, ApiError> {
+        let Some(since) = kept_since else { return Ok(Vec::new()) };
         let sql = "SELECT conversation FROM bulk_inbox_message GROUP BY conversation HAVING max(at) < ?1";
-        let expired = || self.metric_rows(sql, vec![since.as_second().into()], |row| row.parsed::<Uuid>());
+        self.metric_rows(sql, vec![since.as_second().into()], |row| row.parsed()).await
+    }
+
+    pub(crate) async fn forget_expired_conversations(&self) -> Result<(), ApiError> {
+        let Some(since) = self.inbox_kept_since().await? else { return Ok(()) };
+        let expired = || self.expired_conversations(Some(since));
         for id in expired().await? {
             if let Err(error) = Box::pin(self.forget_replies(ConversationId::new(id))).await {
                 tracing::info!(error.code = ?error.code, "the replies of an expired conversation weren't removed here");

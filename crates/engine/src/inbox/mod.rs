@@ -24,6 +24,6 @@ pub(crate) use self::sync::{share, share_quietly};
 
 const DAY_S: i64 = 24 * 60 * 60;
 
-fn invalid(field: &str, message: impl Into<String>) -> ApiError {
+pub(crate) fn invalid(field: &str, message: impl Into<String>) -> ApiError {
     ApiError { path: Some(field.to_owned()), ..ApiError::new(Code::BadRequest, message) }
 }

@@ -19,7 +19,7 @@ const AT_ONCE: usize = 3;
 const NAME_MAX: usize = 60;
 
 impl Engine {
-    pub(super) async fn inbox_settings(&self) -> Result<InboxSettings, ApiError> {
+    pub(crate) async fn inbox_settings(&self) -> Result<InboxSettings, ApiError> {
         let stored = self.store.setting(SETTINGS).await.map_err(|error| storage(&error))?;
         Ok(stored.and_then(|settings| serde_json::from_value(settings).ok()).unwrap_or_default())
     }

@@ -20,7 +20,7 @@ mod write;
 
 pub(crate) use self::background::keep;
 pub(crate) use self::collect::detail;
-pub(crate) use self::share::share_quietly;
+pub(crate) use self::share::{count_expired, forget_expired, share_quietly};
 pub(crate) use self::tables::{Changes, Columns, StoredDay, json, text};
 pub(crate) use self::write::{Import, Readings};
 use crate::engine::Engine;

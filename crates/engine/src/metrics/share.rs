@@ -179,16 +179,26 @@ async fn forget_hidden(engine: &Engine, page: &MetricsPage) -> Result<(), ApiErr
     engine.store.bulk_commit(batch).await.map_err(|error| storage(&error))
 }
 
-/// Applies the organisation's retention period to this computer.
-async fn forget_expired(engine: &Engine, kept_since: Option<Timestamp>) -> Result<(), ApiError> {
+/// As on the server, a day expires once its start has.
+fn last_expired_day(kept_since: Timestamp) -> Cell {
+    text(kept_since.to_zoned(TimeZone::UTC).date())
+}
+
+/// The number of posts and days whose figures have expired.
+pub(crate) async fn count_expired(engine: &Engine, kept_since: Option<Timestamp>) -> Result<u64, ApiError> {
+    let Some(since) = kept_since else { return Ok(0) };
+    let sql = "SELECT (SELECT count(*) FROM bulk_metric_post WHERE published_at < ?1) \
+        + (SELECT count(*) FROM bulk_metric_day WHERE day <= ?2)";
+    let values = vec![since.as_second().into(), last_expired_day(since)];
+    Ok(engine.metric_rows(sql, values, |row| row.total()).await?.pop().unwrap_or(0))
+}
+
+/// Applies the retention period to this computer.
+pub(crate) async fn forget_expired(engine: &Engine, kept_since: Option<Timestamp>) -> Result<(), ApiError> {
     let Some(since) = kept_since else { return Ok(()) };
     let before = || vec![Cell::from(since.as_second())];
-    // as on the server, a day expires once its start has
-    let until_day = || vec![text(since.to_zoned(TimeZone::UTC).date())];
     let _lock = engine.lock_metrics().await?;
-    let sql = "SELECT 1 FROM bulk_metric_post WHERE published_at < ?1 \
-        UNION ALL SELECT 1 FROM bulk_metric_day WHERE day <= ?2 LIMIT 1";
-    if engine.metric_rows(sql, [before(), until_day()].concat(), |_| Ok(())).await?.is_empty() {
+    if count_expired(engine, kept_since).await? == 0 {
         return Ok(());
     }
     let of_expired = "id IN (SELECT id FROM bulk_metric_post WHERE published_at < ?)";
@@ -197,7 +207,7 @@ async fn forget_expired(engine: &Engine, kept_since: Option<Timestamp>) -> Resul
     batch.delete(&REPLIES, of_expired, before());
     batch.delete(&POSTS, "published_at < ?", before());
     batch.delete(&EDITS, "at < ?", before());
-    batch.delete(&DAYS, "day <= ?", until_day());
+    batch.delete(&DAYS, "day <= ?", vec![last_expired_day(since)]);
     engine.store.bulk_commit(batch).await.map_err(|error| storage(&error))?;
     engine.announce(&[Tag::Metrics], Origin::Scheduler);
     Ok(())

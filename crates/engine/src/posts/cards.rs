@@ -54,7 +54,7 @@ impl Call {
 
     /// Stores the picture of a page. It never stands in the library: nobody chose it, and only the post with the card uses it.
     async fn picture(&self, bytes: Vec<u8>) -> Result<Option<MediaId>, ApiError> {
-        let (folder, now) = (self.engine.folder.clone(), self.engine.now());
+        let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let making = tokio::task::spawn_blocking(move || -> Result<Option<Media>, ApiError> {
             // a page may name anything as its picture
             let Ok(taken) = images::take("card", &bytes, false, now) else { return Ok(None) };

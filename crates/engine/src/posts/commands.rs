@@ -16,7 +16,8 @@ impl Call {
 }
 
 impl Handle<CreatePost> for Call {
-    async fn handle(&self, command: CreatePost) -> Result<Written, ApiError> {
+    async fn handle(&self, mut command: CreatePost) -> Result<Written, ApiError> {
+        self.engine.tag_for_campaign(None, &mut command.draft).await?;
         let post = PostId::new(self.engine.fresh_id()?);
         self.write(post, Mutation::CreatePost { post, draft: command.draft }).await
     }
@@ -24,7 +25,11 @@ impl Handle<CreatePost> for Call {
 
 impl Handle<EditDraft> for Call {
     async fn handle(&self, command: EditDraft) -> Result<Written, ApiError> {
-        let EditDraft { post, read, draft, base } = command;
+        let EditDraft { post, read, mut draft, base } = command;
+        // an editor that sends a base keeps its own copy of the draft, and tags that itself
+        if base.is_none() {
+            self.engine.tag_for_campaign(Some(post), &mut draft).await?;
+        }
         // alone nobody else writes: what was changed since was changed in another window, which is to be seen
         let base = base.filter(|_| self.engine.organisation_id().is_some());
         let since = base.map(|base| Box::new(Since { base: *base, saves: 1 }));

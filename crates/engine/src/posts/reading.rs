@@ -275,7 +275,8 @@ impl Handle<GetCalendar> for Call {
             let said = format!("{} {}", text.title, text.note).to_lowercase();
             words.split_whitespace().all(|word| said.contains(word))
         });
-        Ok(Calendar { zone, days: calendar, entries })
+        let campaigns = self.engine.campaigns_between(from, to, &wanted).await?;
+        Ok(Calendar { zone, days: calendar, entries, campaigns })
     }
 }
 

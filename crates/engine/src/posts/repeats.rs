@@ -69,7 +69,7 @@ impl Call {
         let store = &self.engine.store;
         let jobs = store.jobs_of_account(account, plus(from, -NEAR_S), plus(to, NEAR_S)).await;
         let mut jobs = jobs.map_err(|error| storage(&error))?;
-        jobs.retain(|job| goes_out(job.state) && !job.post.is_reply());
+        jobs.retain(|job| goes_out(job.state) && job.post.is_listed());
         let posts: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
         let mut posts = store.posts(&posts).await.map_err(|error| storage(&error))?;
         posts.retain(|_, post| !post.deleted);

@@ -82,7 +82,8 @@ impl Call {
         }
         tokio::fs::create_dir_all(folder.path(export::FILES)).await.map_err(|error| storage_io(&error))?;
         let (engine, to) = (Arc::clone(&engine), folder.path(&export::file_name(file, media.kind)));
-        let copied = tokio::task::spawn_blocking(move || images::hand_out(&engine.folder, file, media.kind, &to));
+        let copied =
+            tokio::task::spawn_blocking(move || images::hand_out(&engine.content_folder(), file, media.kind, &to));
         copied.await.map_err(|error| internal(&error))?
     }
 }

@@ -1,6 +1,7 @@
-//! Exporting and deleting what a team server stores.
+//! Exporting and deleting what a team server stores, and retention periods.
 
 mod export;
+mod personal;
 
 use contract::privacy::{
     DeleteMyAccount, DeleteOrganisation, Expired, GetPrivacy, KeepOrganisation, PreviewRetention, Privacy,
@@ -50,12 +51,18 @@ impl Engine {
 
 impl Handle<GetPrivacy> for Call {
     async fn handle(&self, _: GetPrivacy) -> Result<Privacy, ApiError> {
+        if self.engine.team.is_none() {
+            return Ok(Privacy { retention: self.engine.personal_retention().await?, delete_at: None });
+        }
         self.engine.privacy_request("GET", "/privacy", None).await
     }
 }
 
 impl Handle<PreviewRetention> for Call {
     async fn handle(&self, command: PreviewRetention) -> Result<Expired, ApiError> {
+        if self.engine.team.is_none() {
+            return self.engine.preview_personal_retention(command.retention).await;
+        }
         self.engine
             .organisation_request(
                 "POST",
@@ -68,6 +75,9 @@ impl Handle<PreviewRetention> for Call {
 
 impl Handle<SetRetention> for Call {
     async fn handle(&self, command: SetRetention) -> Result<Privacy, ApiError> {
+        if self.engine.team.is_none() {
+            return self.set_personal_retention(command.retention).await;
+        }
         self.engine
             .privacy_request("PUT", "/retention", Some(self.engine.retention_body(command.retention).await?))
             .await

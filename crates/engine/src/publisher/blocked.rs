@@ -79,7 +79,9 @@ async fn find(engine: &Engine, edits_until: Option<Timestamp>, until: Timestamp)
 /// Posts with a delivery due by `until` that its account, the vault or a pause keeps back.
 async fn stopped(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, Option<BlockedBy>>, ApiError> {
     let publishing = engine.publishing();
-    let paused = matches!(publishing, Publishing::Paused { .. } | Publishing::ClockJumped { .. });
+    // a restore has its own notice, and its posts may be published already
+    let paused = matches!(publishing, Publishing::Paused { .. } | Publishing::ClockJumped { .. })
+        && super::restored::pending(engine).await?.is_none();
     let locked = publishing == Publishing::Running && engine.vault.state().needs_opening();
     let published_here = if paused || locked { team::accounts(engine).await } else { None };
     let mut causes = BTreeMap::new();

@@ -4,7 +4,7 @@ pub(crate) mod delivery;
 mod form;
 mod list;
 mod moderate;
-mod send;
+pub(crate) mod send;
 
 use contract::ApiError;
 use contract::inbox::UpdateConversations;

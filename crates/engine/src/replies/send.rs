@@ -101,7 +101,7 @@ fn turn(engine: &Engine, history: &History, revision: Option<&str>) -> Option<u1
 }
 
 /// Why the team's server refused a change, if it says so soon.
-async fn refusal(engine: &Shared, mid: Option<Uuid>) -> Result<Option<(Uuid, Reject)>, ApiError> {
+pub(crate) async fn refusal(engine: &Shared, mid: Option<Uuid>) -> Result<Option<(Uuid, Reject)>, ApiError> {
     let Some(mid) = mid else { return Ok(None) };
     let shared = Arc::clone(engine);
     // a task, so that the timeout doesn't interrupt the sync
@@ -114,7 +114,7 @@ async fn refusal(engine: &Shared, mid: Option<Uuid>) -> Result<Option<(Uuid, Rej
     Ok(all.iter().find(|one| one.mid == mid).and_then(|one| Some((mid, serde_json::from_str(&one.reject).ok()?))))
 }
 
-async fn settle(engine: &Engine, mid: Uuid) -> Result<(), ApiError> {
+pub(crate) async fn settle(engine: &Engine, mid: Uuid) -> Result<(), ApiError> {
     engine.store.settle_attention(mid).await.map_err(|error| storage(&error))?;
     engine.announce(&[contract::Tag::Team], contract::Origin::Scheduler);
     Ok(())

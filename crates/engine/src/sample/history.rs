@@ -210,6 +210,19 @@ impl History {
         Ok(())
     }
 
+    /// Applies a post's first edit.
+    pub(super) fn deliver_edit(&mut self, post: PostId, account: &Account, at: Timestamp) -> Result<(), Reject> {
+        let (original, job) = (JobId::of(post, account.id), JobId::of(post.edit(0), account.id));
+        let remote = self.job(original)?.remote().cloned().ok_or(Reject::NotFound)?;
+        self.step(at, Mutation::Claim { job })?;
+        let fence = self.job(job)?.fence;
+        self.step(at, Mutation::Prepare { job, fence, request: "{}".to_owned() })?;
+        self.step(at, Mutation::BeginSend { job, fence })?;
+        self.step(at, Mutation::Report { job, attempt: 1, outcome: Outcome::Published { remote } })?;
+        self.log.retain(|entry| entry.job != original || entry.at != at);
+        Ok(())
+    }
+
     /// Up to the ticket of one part.
     fn send(
         &mut self,

@@ -279,7 +279,7 @@ async fn a_newcomer_meets_one_of_everything() {
     assert!(crops.iter().all(|crop| crop.width == crop.height && !crop.alt.is_empty()), "a square");
     for media in media {
         for size in [ImageSize::Full, ImageSize::Preview, ImageSize::Thumb] {
-            assert!(images::load(folder.path(), media.id, size).unwrap().is_some());
+            assert!(images::load(&crate::files::Folder::plain(folder.path()), media.id, size).unwrap().is_some());
         }
     }
 }

@@ -15,7 +15,8 @@ use domain::{Key, Mutation, Record, Reject};
 
 use crate::dispatch::{Call, Handle};
 use crate::engine::{Engine, Shared};
-use crate::errors::{internal, storage, storage_io};
+use crate::errors::{internal, storage};
+use crate::files::Folder;
 use crate::images;
 use crate::teams::Team;
 
@@ -250,7 +251,7 @@ impl<'a> Going<'a> {
         let Record::Media(media) = self.own.record(Key::Media(id)).await? else {
             return Err(Reject::MediaMissing.into());
         };
-        let (from, to) = (self.own.folder.clone(), self.team.folder.clone());
+        let (from, to) = (self.own.content_folder(), self.team.content_folder());
         let copied = tokio::task::spawn_blocking(move || copy(&from, &to, id, media.kind)).await;
         if !copied.map_err(|error| internal(&error))?? {
             return Err(Reject::MediaMissing.into());
@@ -303,25 +304,9 @@ fn may_go(post: &Post, behind: &[Target]) -> Result<(), ApiError> {
 }
 
 /// As if it came from the server: under its own name, and only if it is what its name says. False if it is gone here.
-fn copy(
-    from: &std::path::Path,
-    to: &std::path::Path,
-    id: MediaId,
-    kind: domain::media::MediaType,
-) -> Result<bool, ApiError> {
+fn copy(from: &Folder, to: &Folder, id: MediaId, kind: domain::media::MediaType) -> Result<bool, ApiError> {
     if images::path(to, id, contract::posts::ImageSize::Full).exists() {
         return Ok(true);
     }
-    let media = to.join("media");
-    std::fs::create_dir_all(&media).map_err(|error| storage_io(&error))?;
-    let coming = media.join(format!("{id}.brought"));
-    if !images::hand_out(from, id, kind, &coming)? {
-        return Ok(false);
-    }
-    let kept = images::adopt(to, id, kind, &coming);
-    if !matches!(kept, Ok(true)) {
-        // what it says of itself is wrong, and would be the next time
-        let _ = std::fs::remove_file(&coming);
-    }
-    kept
+    images::adopt(to, id, kind, [images::open(from, id)])
 }

@@ -1,7 +1,6 @@
 //! Files of an organisation: those of this computer go to the server, those of others come from it, each whole or not at all.
 
-use std::collections::{HashMap, HashSet};
-use std::io::SeekFrom;
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -15,7 +14,6 @@ use domain::{Key, Record};
 use jiff::{SignedDuration, Timestamp};
 use remote::Failure;
 use store::{Store, StoreError};
-use tokio::io::{AsyncReadExt, AsyncSeekExt, AsyncWriteExt};
 use wire::hash::Digest;
 use wire::media::{Offer, SMALL_PART_BYTES, Standing, part_size, parts_of};
 
@@ -270,28 +268,21 @@ async fn send(engine: &Engine, team: &Team, media: &Media, until: Duration) -> R
     let offer = Offer { sha256: file, size: media.bytes, mime: media.kind.mime().to_owned() };
     let standing = signed!(link, |access| link.server.offer(access, organisation, &offer));
     let Standing::Upload { part_size: part, parts } = standing? else { return Ok(Went::Whole) };
-    let path = images::path(&engine.folder, media.id, ImageSize::Full);
-    let mut source = tokio::fs::File::open(&path).await.map_err(|error| storage_io(&error))?;
+    let source = images::upload(&engine.content_folder(), media.id, media.bytes);
     for number in 0..u32::try_from(parts_of(media.bytes, part)).unwrap_or(u32::MAX) {
         let Some(size) = part_size(media.bytes, part, number).filter(|_| !parts.contains(&number)) else { continue };
         if engine.ports.clock.uptime() >= until {
             return Ok(Went::Partly);
         }
-        let bytes = read(&mut source, u64::from(number).saturating_mul(part), size).await?;
-        signed!(link, |access| link.server.send_part(access, organisation, &file, number, bytes.clone().into()))?;
+        let [start, size] = [u64::from(number).saturating_mul(part), size].map(|n| n.try_into().unwrap_or(usize::MAX));
+        let bytes = source.chunk(start, size).await.map_err(|error| storage_io(&error))?;
+        signed!(link, |access| link.server.send_part(access, organisation, &file, number, bytes.clone()))?;
     }
     match signed!(link, |access| link.server.complete(access, organisation, &file))? {
         Standing::Exists => Ok(Went::Whole),
         // another computer of this person began it anew meanwhile
         Standing::Upload { .. } => Ok(Went::Partly),
     }
-}
-
-async fn read(source: &mut tokio::fs::File, from: u64, size: u64) -> Result<Vec<u8>, ApiError> {
-    source.seek(SeekFrom::Start(from)).await.map_err(|error| storage_io(&error))?;
-    let mut bytes = vec![0; usize::try_from(size).unwrap_or(0)];
-    source.read_exact(&mut bytes).await.map_err(|error| storage_io(&error))?;
-    Ok(bytes)
 }
 
 /// Makes sure that a file is here if the server has it.
@@ -307,7 +298,7 @@ async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duratio
     if place.exists() {
         return Ok(Went::Whole);
     }
-    // two downloads at once would append to the same file
+    // two downloads at once would write the same parts
     let lock_path = engine.folder.join(format!("download-{}.lock", media.id));
     let lock = FileLock::take(&lock_path).await?;
     let went = if place.exists() { Ok(Went::Whole) } else { download(engine, team, media, until).await };
@@ -320,34 +311,38 @@ async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duratio
 }
 
 async fn download(engine: &Engine, team: &Team, media: &Media, until: Duration) -> Result<Went, ApiError> {
-    let unfinished = engine.folder.join("media").join(format!("{}.coming", media.id));
+    let unfinished = engine.folder.join("media").join("downloads").join(media.id.to_string());
     let went = load(engine, team, media, &unfinished, until).await?;
     if went != Went::Whole {
         return Ok(went);
     }
-    let (folder, id, kind, from) = (engine.folder.clone(), media.id, media.kind, unfinished.clone());
-    let kept = tokio::task::spawn_blocking(move || images::adopt(&folder, id, kind, &from)).await;
-    let kept = kept.map_err(|error| internal(&error))?;
-    if !matches!(kept, Ok(true)) {
-        // it would be taken for a beginning of the right one the next time
-        let _ = tokio::fs::remove_file(&unfinished).await;
-    }
+    let (folder, id, kind) = (engine.content_folder(), media.id, media.kind);
+    let kept = tokio::task::spawn_blocking(move || {
+        let parts = part_ends(&unfinished).into_iter().map(|end| folder.files.open(&unfinished.join(end.to_string())));
+        let kept = images::adopt(&folder, id, kind, parts);
+        // wrong parts too, or the next attempt would build on them
+        if !kept.as_ref().is_err_and(|error| matches!(error.code, Code::DiskFull | Code::Storage)) {
+            let _ = std::fs::remove_dir_all(&unfinished);
+        }
+        kept
+    });
+    let kept = kept.await.map_err(|error| internal(&error))?;
     match kept? {
         true => Ok(Went::Whole),
         false => Err(ApiError::new(Code::BadAnswer, "A team file is damaged on the server.")),
     }
 }
 
+/// An encrypted file can't be appended to, so each downloaded part is a file, named by the offset at which it ends.
+fn part_ends(folder: &Path) -> BTreeSet<u64> {
+    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect()
+}
+
 /// Loads a file part by part behind what came of it before.
 async fn load(engine: &Engine, team: &Team, media: &Media, into: &Path, until: Duration) -> Result<Went, ApiError> {
     let (link, organisation, file) = (&team.link, team.organisation, Digest(*media.id.bytes()));
-    if let Some(folder) = into.parent() {
-        tokio::fs::create_dir_all(folder).await.map_err(|error| storage_io(&error))?;
-    }
-    let mut target = tokio::fs::OpenOptions::new();
-    let target = target.create(true).append(true).open(into).await;
-    let mut target = target.map_err(|error| storage_io(&error))?;
-    let mut have = target.metadata().await.map_err(|error| storage_io(&error))?.len();
+    let mut have = part_ends(into).pop_last().unwrap_or(0);
     while have < media.bytes {
         if engine.ports.clock.uptime() >= until {
             return Ok(Went::Partly);
@@ -359,12 +354,11 @@ async fn load(engine: &Engine, team: &Team, media: &Media, into: &Path, until: D
             Err(Failure::Refused { status: 404, .. }) => return Ok(Went::Nowhere),
             Err(error) => return Err(failure(&error)),
         };
-        target.write_all(&part).await.map_err(|error| storage_io(&error))?;
-        // before anybody goes on behind it
-        target.flush().await.map_err(|error| storage_io(&error))?;
         have = have.saturating_add(part.len() as u64);
+        let (folder, path) = (engine.content_folder(), into.join(have.to_string()));
+        let written = tokio::task::spawn_blocking(move || images::write(&folder, &path, &part)).await;
+        written.map_err(|error| internal(&error))??;
     }
-    target.sync_all().await.map_err(|error| storage_io(&error))?;
     Ok(Went::Whole)
 }
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use contract::posts::ImageSize;
 use contract::{ApiError, Origin, Tag};
 use domain::id::{MediaId, PostId};
 use domain::{Key, Record};
@@ -13,7 +12,7 @@ use store::{Pulled, Store, StoreError};
 use super::exchange::Exchanged;
 use super::team::Team;
 use crate::engine::Engine;
-use crate::errors::{self, storage, storage_io};
+use crate::errors::{self, storage};
 use crate::host::Host;
 use crate::images;
 
@@ -77,12 +76,7 @@ pub(super) async fn run(engine: &Engine, done: &Exchanged) -> Result<(), ApiErro
     let mut removed = Vec::new();
     for file in due.files {
         if store.record(Key::Media(file)).await.map_err(|error| storage(&error))?.is_none() {
-            for size in [ImageSize::Full, ImageSize::Preview, ImageSize::Thumb] {
-                match tokio::fs::remove_file(images::path(&engine.folder, file, size)).await {
-                    Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(storage_io(&error)),
-                    _ => {}
-                }
-            }
+            images::remove(&engine.folder, file).await?;
             removed.push(file);
         }
     }

@@ -79,7 +79,7 @@ impl Tools<'_> {
         let post = run(self.call, GetPost { post }).await?.post;
         let accounts: Vec<AccountId> = post.draft.targets.iter().map(|target| target.account).collect();
         // a reply belongs to the inbox, and may be private
-        let is_shown = !post.draft.is_reply() && self.shows(post.draft.persona, &accounts);
+        let is_shown = post.id.is_listed() && self.shows(post.draft.persona, &accounts);
         if is_shown { Ok(post) } else { Err(Reject::NotFound.into()) }
     }
 

@@ -18,7 +18,7 @@ use crate::dispatch::{Call, Handle};
 use crate::errors::internal;
 use crate::images;
 use crate::videos::ffmpeg::{self, Encodes};
-use crate::videos::{self, Staging};
+use crate::videos::{self, Incoming, Staging};
 
 impl Call {
     fn staging(&self) -> MutexGuard<'_, Staging> {
@@ -32,19 +32,16 @@ impl Call {
     async fn encode(&self, media: &Media, command: &EncodeVideo) -> Result<Media, ApiError> {
         let program = ffmpeg::find(&self.engine.ports).ok_or_else(ffmpeg::missing)?;
         let encode = self.encodes().begin(media.id)?;
-        let (folder, now) = (self.engine.folder.clone(), self.engine.now());
+        let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let (from, media, EncodeVideo { room, cut, .. }) = (media.clone(), media.clone(), command.clone());
         let made = tokio::task::spawn_blocking(move || {
-            let made = videos::make_at(&folder, media.id)?;
-            let from = images::path(&folder, media.id, ImageSize::Full);
-            if !from.is_file() {
+            if !images::path(&folder, media.id, ImageSize::Full).is_file() {
                 return Err(Reject::MediaMissing.into());
             }
-            let media = ffmpeg::as_video(media, &from)?;
-            ffmpeg::encode(&program, (&from, &made.0), &media, room, cut, &encode)?;
-            let name = named_mp4(&media.name);
-            let staged = videos::Staged::made(made.0.clone(), name, Arc::clone(&encode.stop))?;
-            videos::take_in(staged, &folder, Some(&program), now)
+            let media = ffmpeg::as_video(media, &folder)?;
+            let made = ffmpeg::encode(&program, &folder, &media, room, cut, &encode)?;
+            let video = Incoming { stop: Arc::clone(&encode.stop), ..Incoming::new(made, named_mp4(&media.name)) };
+            videos::take_in(video, &folder, Some(&program), now)
         });
         let made = made.await;
         self.encodes().end(from.id);
@@ -56,7 +53,7 @@ impl Call {
 impl Handle<BeginVideo> for Call {
     async fn handle(&self, command: BeginVideo) -> Result<VideoBegun, ApiError> {
         let BeginVideo { name, bytes, keep_metadata } = command;
-        let upload = self.staging().begin(&self.engine.folder, name, bytes, keep_metadata)?;
+        let upload = self.staging().begin(&self.engine.content_folder(), name, bytes, keep_metadata)?;
         Ok(VideoBegun { upload })
     }
 }
@@ -81,9 +78,11 @@ impl Handle<AppendVideo> for Call {
 impl Handle<FinishVideo> for Call {
     async fn handle(&self, command: FinishVideo) -> Result<MediaRead, ApiError> {
         let staged = self.staging().finish(command.upload)?;
-        let (folder, now) = (self.engine.folder.clone(), self.engine.now());
+        let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let ffmpeg = ffmpeg::find(&self.engine.ports);
-        let taken = tokio::task::spawn_blocking(move || videos::take_in(staged, &folder, ffmpeg.as_deref(), now));
+        let taken = tokio::task::spawn_blocking(move || {
+            videos::take_in(staged.into_incoming(&folder)?, &folder, ffmpeg.as_deref(), now)
+        });
         let taken = taken.await;
         self.staging().over(command.upload);
         let media = taken.map_err(|error| internal(&error))??;

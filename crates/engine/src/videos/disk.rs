@@ -1,7 +1,6 @@
-//! A file on the disk, read and changed in place, a piece at a time.
+//! A file on the disk, read a piece at a time. Changes are collected, and applied when it is copied.
 
-use std::fs::File;
-use std::io::{ErrorKind, Read, Seek, SeekFrom, Write};
+use std::io::{Read, Seek, SeekFrom, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use contract::{ApiError, BadFile, Code};
@@ -16,17 +15,31 @@ pub(crate) fn stopped() -> ApiError {
     ApiError::new(Code::Stopped, "Cancelled. Nothing was added.")
 }
 
+const PATCHES_MAX: usize = 2_000_000;
+
+pub(crate) trait Source: Read + Seek {}
+
+impl<T: Read + Seek> Source for T {}
+
+/// Replaces a range with `bytes`, or with zeros if there are none.
+struct Patch {
+    start: u64,
+    end: u64,
+    bytes: Box<[u8]>,
+}
+
 /// A video while it is looked through. Everything that takes long asks whether it is still wanted.
 pub(super) struct Disk<'a> {
-    file: &'a mut File,
+    file: &'a mut dyn Source,
     len: u64,
     stop: &'a AtomicBool,
+    patches: Vec<Patch>,
 }
 
 impl<'a> Disk<'a> {
-    pub fn new(file: &'a mut File, stop: &'a AtomicBool) -> Result<Self, ApiError> {
-        let len = file.metadata().map_err(|error| storage_io(&error))?.len();
-        Ok(Self { file, len, stop })
+    pub fn new(file: &'a mut dyn Source, stop: &'a AtomicBool) -> Result<Self, ApiError> {
+        let len = file.seek(SeekFrom::End(0)).map_err(|error| storage_io(&error))?;
+        Ok(Self { file, len, stop, patches: Vec::new() })
     }
 
     pub const fn len(&self) -> u64 {
@@ -39,11 +52,11 @@ impl<'a> Disk<'a> {
 
     /// Fills `bytes` from `at` on; a file that ends before is not whole.
     pub fn read(&mut self, at: u64, bytes: &mut [u8]) -> Result<(), ApiError> {
+        if at.saturating_add(bytes.len() as u64) > self.len {
+            return Err(BadFile::DamagedVideo.into());
+        }
         let read = self.file.seek(SeekFrom::Start(at)).and_then(|_| self.file.read_exact(bytes));
-        read.map_err(|error| match error.kind() {
-            ErrorKind::UnexpectedEof => BadFile::DamagedVideo.into(),
-            _ => storage_io(&error),
-        })
+        read.map_err(|error| storage_io(&error))
     }
 
     /// The bytes between two places, at most `most` of them.
@@ -62,21 +75,43 @@ impl<'a> Disk<'a> {
     }
 
     pub fn write(&mut self, at: u64, bytes: &[u8]) -> Result<(), ApiError> {
-        let end = at.checked_add(bytes.len() as u64).filter(|end| *end <= self.len);
-        end.ok_or(BadFile::DamagedVideo)?;
-        let written = self.file.seek(SeekFrom::Start(at)).and_then(|_| self.file.write_all(bytes));
-        written.map_err(|error| storage_io(&error))
+        self.patch(Patch { start: at, end: at.saturating_add(bytes.len() as u64), bytes: bytes.into() })
     }
 
     /// Nothing but zeros between two places.
     pub fn erase(&mut self, from: u64, to: u64) -> Result<(), ApiError> {
-        let nothing = vec![0; PIECE.min(usize::try_from(to.saturating_sub(from)).unwrap_or(PIECE))];
-        let mut at = from;
-        while at < to {
-            self.wanted()?;
-            let length = nothing.len().min(usize::try_from(to - at).unwrap_or(PIECE));
-            self.write(at, nothing.get(..length).unwrap_or_default())?;
-            at += length as u64;
+        if from < to { self.patch(Patch { start: from, end: to, bytes: Box::default() }) } else { Ok(()) }
+    }
+
+    fn patch(&mut self, patch: Patch) -> Result<(), ApiError> {
+        if patch.end > self.len || self.patches.len() >= PATCHES_MAX {
+            return Err(BadFile::DamagedVideo.into());
+        }
+        self.patches.push(patch);
+        Ok(())
+    }
+
+    /// Writes the changed file. Where changes overlap, the one that starts first wins.
+    pub fn copy_to(mut self, to: &mut impl Write) -> Result<(), ApiError> {
+        let mut patches = std::mem::take(&mut self.patches);
+        patches.sort_by_key(|patch| patch.start);
+        patches.push(Patch { start: self.len, end: self.len, bytes: Box::default() });
+        let mut at = 0;
+        for Patch { start, end, bytes } in patches {
+            while at < end {
+                self.wanted()?;
+                let until = if at < start { start } else { end };
+                let mut piece = vec![0; PIECE.min(usize::try_from(until - at).unwrap_or(PIECE))];
+                if at < start {
+                    self.read(at, &mut piece)?;
+                } else if let Some(new) =
+                    usize::try_from(at - start).ok().and_then(|from| bytes.get(from..from + piece.len()))
+                {
+                    piece.copy_from_slice(new);
+                }
+                to.write_all(&piece).map_err(|error| storage_io(&error))?;
+                at += piece.len() as u64;
+            }
         }
         Ok(())
     }

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
+use std::fs::File;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
@@ -11,19 +12,23 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
+use contract::posts::ImageSize;
 use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
 use domain::media::{Media, MediaType};
 use domain::text::film::VideoRoom;
 use domain::video::{Video, VideoCodec};
 
-use super::stopped;
+use super::loopback::Server;
+use super::{staged, stopped};
 use crate::errors::{internal, storage_io};
+use crate::files::Folder;
+use crate::images;
 use crate::ports::Ports;
 
 const STILL_WITHIN: Duration = Duration::from_secs(20);
 /// Bytes of a still, and of what ffmpeg has to say about a fault.
-const STILL_MAX: u64 = 8 * 1024 * 1024;
+const STILL_MAX: u64 = 24 * 1024 * 1024;
 const FAULT_MAX: u64 = 4 * 1024;
 const LOOK_MS: u64 = 50;
 /// Videos that are coded at once: each takes all processors.
@@ -102,10 +107,16 @@ fn file(path: &Path) -> OsString {
 }
 
 /// The command up to its input: what it may do, and of which type the file is, so that nothing is guessed.
-fn command(program: &Path, kind: MediaType, from: &Path, seek: Option<String>) -> Command {
+/// An encrypted file comes from a server, which must be kept until ffmpeg has ended.
+pub(super) fn command(
+    program: &Path,
+    folder: &Folder,
+    media: &Media,
+    seek: Option<String>,
+) -> Result<(Command, Option<Server>), ApiError> {
     let mut command = subprocess::command(program);
-    command.args(["-nostdin", "-hide_banner", "-loglevel", "error", "-y", "-protocol_whitelist", "file,pipe"]);
-    match kind {
+    command.args(["-nostdin", "-hide_banner", "-loglevel", "error", "-y"]);
+    match media.kind {
         MediaType::WebM | MediaType::Mkv => command.args(["-f", "matroska"]),
         MediaType::Gif => command.args(["-f", "gif"]),
         _ => command.args(["-f", "mov"]),
@@ -113,16 +124,24 @@ fn command(program: &Path, kind: MediaType, from: &Path, seek: Option<String>) -
     if let Some(seek) = seek {
         command.args(["-ss", &seek]);
     }
-    command.arg("-i").arg(file(from));
+    let from = images::path(folder, media.id, ImageSize::Full);
+    let server = if matches!(folder.files.mode(), encryption::Mode::Plain) {
+        command.args(["-protocol_whitelist", "file,pipe", "-i"]).arg(file(&from));
+        None
+    } else {
+        let server = Server::start(folder.files.clone(), from).map_err(|error| storage_io(&error))?;
+        server.feed(&mut command);
+        Some(server)
+    };
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
     // no console window at each start; closing it would end the work
     #[cfg(windows)]
     std::os::windows::process::CommandExt::creation_flags(&mut command, 0x0800_0000);
-    command
+    Ok((command, server))
 }
 
 /// Waits for the end, as long as it is wanted and may take. What it writes is read by `read` meanwhile.
-fn run<T: Send>(
+pub(super) fn run<T: Send>(
     command: &mut Command,
     within: Duration,
     stop: &AtomicBool,
@@ -172,10 +191,21 @@ fn run<T: Send>(
 }
 
 /// A picture from the first second, as PNG. Whatever goes wrong: a video without one is still a video.
-pub(crate) fn still(program: &Path, from: &Path, media: &Media, stop: &AtomicBool) -> Option<Vec<u8>> {
-    let middle = media.video?.duration_ms.min(2_000) / 2;
-    let mut command = command(program, media.kind, from, Some(format!("{middle}ms")));
-    command.args(["-map", "0:v:0", "-frames:v", "1", "-an", "-vf", "scale=w='min(640,iw)':h=-2"]);
+pub(crate) fn still(program: &Path, folder: &Folder, media: &Media, stop: &AtomicBool) -> Option<Vec<u8>> {
+    frame(program, folder, media, media.video?.duration_ms.min(2_000) / 2, 640, stop)
+}
+
+/// The frame at `at_ms`, as PNG.
+pub(crate) fn frame(
+    program: &Path,
+    folder: &Folder,
+    media: &Media,
+    at_ms: u64,
+    max_width: u32,
+    stop: &AtomicBool,
+) -> Option<Vec<u8>> {
+    let (mut command, _server) = command(program, folder, media, Some(format!("{at_ms}ms"))).ok()?;
+    command.args(["-map", "0:v:0", "-frames:v", "1", "-an", "-vf", &format!("scale=w='min({max_width},iw)':h=-2")]);
     command.args(["-c:v", "png", "-f", "image2pipe", "pipe:1"]);
     let png = run(&mut command, STILL_WITHIN, stop, |output| {
         let mut png = Vec::new();
@@ -207,11 +237,12 @@ const LAST_PICTURE_MS: u64 = 100;
 const GIF_RATE: u32 = 30_000;
 
 /// A GIF described as a silent video, so that it is encoded like one. A video stays as it is.
-pub(crate) fn as_video(media: Media, file: &Path) -> Result<Media, ApiError> {
+pub(crate) fn as_video(media: Media, folder: &Folder) -> Result<Media, ApiError> {
     if media.kind != MediaType::Gif {
         return Ok(media);
     }
-    let duration_ms = crate::images::animation_ms(&std::fs::read(file).map_err(|error| storage_io(&error))?)?;
+    let bytes = images::load(folder, media.id, ImageSize::Full)?.ok_or(domain::Reject::MediaMissing)?;
+    let duration_ms = images::animation_ms(&bytes)?;
     Ok(Media { video: Some(Video { duration_ms, codec: VideoCodec::Other, audio: None, rate: GIF_RATE }), ..media })
 }
 
@@ -237,19 +268,19 @@ fn aim(media: &Media, room: VideoRoom, cut: bool) -> Result<Aim, ApiError> {
     Ok(Aim { size, rate, bits: bits.min(VIDEO_BITS_MOST), cut_ms })
 }
 
-/// Codes a video as MP4 with H.264 and AAC, into `to`.
+/// Codes a video as MP4 with H.264 and AAC, into a file that has no name.
 pub(crate) fn encode(
     program: &Path,
-    (from, to): (&Path, &Path),
+    folder: &Folder,
     media: &Media,
     room: VideoRoom,
     cut: bool,
     encode: &Encode,
-) -> Result<(), ApiError> {
+) -> Result<File, ApiError> {
     let Aim { size: (width, height), rate, bits, cut_ms } = aim(media, room, cut)?;
     let duration = media.video.map_or(0, |video| video.duration_ms);
     let ms = cut_ms.unwrap_or(duration).max(1);
-    let mut command = command(program, media.kind, from, None);
+    let (mut command, _server) = command(program, folder, media, None)?;
     command.args(["-map", "0:v:0", "-map", "0:a:0?", "-sn", "-dn", "-map_metadata", "-1", "-map_chapters", "-1"]);
     if let Some(cut) = cut_ms {
         command.args(["-t", &format!("{cut}ms")]);
@@ -263,7 +294,12 @@ pub(crate) fn encode(
     command.args(["-maxrate", &bits.to_string(), "-bufsize", &bits.to_string(), "-pix_fmt", "yuv420p"]);
     command.args(["-c:a", "aac", "-b:a", &AUDIO_BITS.to_string(), "-ac", "2", "-ar", "48000"]);
     command.args(["-movflags", "+faststart", "-progress", "pipe:1", "-nostats", "-f", "mp4"]);
-    command.arg(file(to));
+    let (made, path) = staged::output(folder).map_err(|error| storage_io(&error))?;
+    match &path {
+        Some(path) => command.arg(file(path)),
+        // Standard input is unused, so it hands ffmpeg the file in memory.
+        None => command.arg("file:/proc/self/fd/0").stdin(made.try_clone().map_err(|error| storage_io(&error))?),
+    };
     // real time is one second for each; slow computers and long films get twenty
     let within = Duration::from_secs(60).saturating_add(Duration::from_millis(ms.saturating_mul(20)));
     run(&mut command, within.min(Duration::from_secs(3 * 60 * 60)), &encode.stop, |output| {
@@ -276,8 +312,8 @@ pub(crate) fn encode(
             encode.percent.store(u32::try_from(percent).unwrap_or(99), Ordering::Relaxed);
         }
     })?;
-    let bytes = std::fs::metadata(to).map_err(|error| storage_io(&error))?.len();
-    if bytes > room.bytes.into() { Err(BadFile::LongVideo.into()) } else { Ok(()) }
+    let bytes = made.metadata().map_err(|error| storage_io(&error))?.len();
+    if bytes > room.bytes.into() { Err(BadFile::LongVideo.into()) } else { Ok(made) }
 }
 
 #[cfg(test)]

@@ -2,19 +2,22 @@
 //! holds was left behind by one that ended, and is cleared away.
 
 use std::collections::BTreeMap;
-use std::fs::{File, OpenOptions, TryLockError};
-use std::io::{Seek, SeekFrom, Write};
+use std::fs::{File, TryLockError};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use contract::{ApiError, BadFile, Code};
-use domain::id::MediaId;
 use domain::video::Video;
+use encryption::Writer;
 use jiff::Timestamp;
+use tempfile::TempPath;
 
+use super::Incoming;
 use crate::errors::storage_io;
+use crate::files::Folder;
 
 /// Files that may be on their way at once.
 const MOST: usize = 4;
@@ -23,18 +26,34 @@ fn folder(profile: &Path) -> PathBuf {
     profile.join("media").join("incoming")
 }
 
+fn temporary(profile: &Path, extension: &str) -> io::Result<(File, TempPath)> {
+    let folder = folder(profile);
+    std::fs::create_dir_all(&folder)?;
+    Ok(tempfile::Builder::new().suffix(&format!(".{extension}")).tempfile_in(folder)?.into_parts())
+}
+
+/// A new, locked file, which is deleted when its path is dropped.
+pub(super) fn part(profile: &Folder) -> Result<(Writer, TempPath), ApiError> {
+    let created = temporary(profile, "part").and_then(|(file, path)| {
+        file.lock()?;
+        Ok((profile.files.writer(file)?, path))
+    });
+    created.map_err(|error| storage_io(&error))
+}
+
 /// A file that is being written.
 #[derive(Debug)]
 pub(crate) struct Staged {
-    pub path: PathBuf,
-    pub name: String,
-    pub keep_metadata: bool,
+    /// `None` after a failed write, which may have left part of a piece.
+    writer: Option<Writer>,
+    path: TempPath,
+    name: String,
+    keep_metadata: bool,
     /// How long it is to become, and how long it is.
     bytes: u64,
     written: u64,
-    pub file: File,
     /// Set when it is no longer wanted.
-    pub stop: Arc<AtomicBool>,
+    stop: Arc<AtomicBool>,
 }
 
 impl Staged {
@@ -42,8 +61,10 @@ impl Staged {
     pub fn append(&mut self, offset: u64, data: &[u8]) -> Result<(), ApiError> {
         let end = offset.checked_add(data.len() as u64).filter(|end| *end <= self.bytes && offset <= self.written);
         let end = end.ok_or_else(|| ApiError::new(Code::BadRequest, "The parts of this file do not match up."))?;
-        let written = self.file.seek(SeekFrom::Start(offset)).and_then(|_| self.file.write_all(data));
-        written.map_err(|error| storage_io(&error))?;
+        let new = usize::try_from(self.written - offset).ok().and_then(|known| data.get(known..)).unwrap_or_default();
+        let mut writer = self.writer.take().ok_or_else(gone)?;
+        writer.write_all(new).map_err(|error| storage_io(&error))?;
+        self.writer = Some(writer);
         self.written = self.written.max(end);
         Ok(())
     }
@@ -51,21 +72,13 @@ impl Staged {
     pub const fn is_whole(&self) -> bool {
         self.written == self.bytes
     }
-}
 
-impl Staged {
-    /// A file that this program had made.
-    pub fn made(path: PathBuf, name: String, stop: Arc<AtomicBool>) -> Result<Self, ApiError> {
-        let file = OpenOptions::new().read(true).write(true).open(&path).map_err(|error| storage_io(&error))?;
-        let bytes = file.metadata().map_err(|error| storage_io(&error))?.len();
-        Ok(Self { path, name, keep_metadata: false, bytes, written: bytes, file, stop })
-    }
-}
-
-impl Drop for Staged {
-    fn drop(&mut self) {
-        // one that was taken in has another name by now
-        let _ = std::fs::remove_file(&self.path);
+    /// Ends the writing. The file loses its name and lives on until the result is dropped.
+    pub fn into_incoming(self, profile: &Folder) -> Result<Incoming, ApiError> {
+        let Self { writer, path, name, keep_metadata, stop, .. } = self;
+        let reader = writer.ok_or_else(gone)?.finish().and_then(|file| profile.files.reader(file));
+        drop(path);
+        Ok(Incoming { source: Box::new(reader.map_err(|error| storage_io(&error))?), name, keep_metadata, stop })
     }
 }
 
@@ -79,7 +92,7 @@ pub(crate) struct Staging {
 }
 
 impl Staging {
-    pub fn begin(&mut self, profile: &Path, name: String, bytes: u64, keep_metadata: bool) -> Result<u64, ApiError> {
+    pub fn begin(&mut self, profile: &Folder, name: String, bytes: u64, keep_metadata: bool) -> Result<u64, ApiError> {
         if bytes == 0 {
             return Err(BadFile::Empty.into());
         }
@@ -90,18 +103,10 @@ impl Staging {
             let sentence = "Too many videos are being added at once. Wait for one to finish, then try again.";
             return Err(ApiError { retry: true, ..ApiError::new(Code::BadRequest, sentence) });
         }
-        let folder = folder(profile);
-        std::fs::create_dir_all(&folder).map_err(|error| storage_io(&error))?;
+        let (writer, path) = part(profile)?;
         self.last += 1;
-        let path = folder.join(format!("{}-{}.part", std::process::id(), self.last));
-        let mut options = OpenOptions::new();
-        options.read(true).write(true).create(true).truncate(true);
-        #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-        let file = options.open(&path).map_err(|error| storage_io(&error))?;
-        file.lock().map_err(|error| storage_io(&error))?;
-        let stop = Arc::default();
-        self.files.insert(self.last, Staged { path, name, keep_metadata, bytes, written: 0, file, stop });
+        let (writer, stop) = (Some(writer), Arc::default());
+        self.files.insert(self.last, Staged { writer, path, name, keep_metadata, bytes, written: 0, stop });
         Ok(self.last)
     }
 
@@ -133,26 +138,20 @@ impl Staging {
     }
 }
 
-/// Where a file is made. Nobody holds it, because another program writes it: it is cleared away when it has not been written for
-/// [`ABANDONED_AFTER`].
-pub(crate) fn make_at(profile: &Path, media: MediaId) -> Result<Made, ApiError> {
-    let folder = folder(profile);
-    std::fs::create_dir_all(&folder).map_err(|error| storage_io(&error))?;
-    Ok(Made(folder.join(format!("{}-{media}.{MADE}", std::process::id()))))
+/// A plain file that ffmpeg writes, and its path if it has one.
+///
+/// For an encrypted workspace on Linux it exists only in memory. Otherwise nobody locks it, and it is cleared away when it has
+/// not been written for [`ABANDONED_AFTER`].
+pub(super) fn output(profile: &Folder) -> io::Result<(File, Option<TempPath>)> {
+    #[cfg(target_os = "linux")]
+    if profile.files.encrypts() {
+        return Ok((rustix::fs::memfd_create("video", rustix::fs::MemfdFlags::CLOEXEC)?.into(), None));
+    }
+    temporary(profile, MADE).map(|(file, path)| (file, Some(path)))
 }
 
 const MADE: &str = "made";
 const ABANDONED_AFTER: Duration = Duration::from_secs(10 * 60);
-
-/// A file that another program makes; gone when it is not wanted.
-#[derive(Debug)]
-pub(crate) struct Made(pub PathBuf);
-
-impl Drop for Made {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_file(&self.0);
-    }
-}
 
 fn gone() -> ApiError {
     ApiError::new(Code::NotFound, "This upload has expired. Add the file again.")

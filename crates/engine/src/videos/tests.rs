@@ -2,10 +2,13 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use contract::{BadFile, Code};
+use domain::id::MediaId;
 use domain::media::{Media, MediaType};
 use domain::video::{AudioCodec, VideoCodec};
+use encryption::{Files, Key, Mode};
 use jiff::Timestamp;
 
+use super::disk::PIECE;
 use super::*;
 
 pub(crate) const BREAD: &[u8] = include_bytes!("../../../testkit/films/bread.mp4");
@@ -14,17 +17,22 @@ const FRAGMENTS: &[u8] = include_bytes!("../../../testkit/films/fragments.mp4");
 const WEB: &[u8] = include_bytes!("../../../testkit/films/bread.webm");
 const LIVE: &[u8] = include_bytes!("../../../testkit/films/live.mkv");
 
+fn encrypted(profile: &Path) -> Folder {
+    Folder { path: profile.to_owned(), files: Files::new(Mode::Encrypted(Key::from_bytes([7; 32]))) }
+}
+
 fn brought(profile: &Path, bytes: &[u8], keep: bool) -> Result<Media, ApiError> {
+    let profile = &encrypted(profile);
     let mut staging = Staging::default();
     let upload = staging.begin(profile, "film.mp4".to_owned(), bytes.len() as u64, keep)?;
     for (at, piece) in (0_u64..).zip(bytes.chunks(1_000)) {
         staging.file(upload)?.append(at * 1_000, piece)?;
     }
-    take(staging.finish(upload)?, profile, Timestamp::UNIX_EPOCH)
+    take(staging.finish(upload)?.into_incoming(profile)?, profile, Timestamp::UNIX_EPOCH)
 }
 
 fn stored(profile: &Path, media: &Media) -> Vec<u8> {
-    std::fs::read(images::path(profile, media.id, ImageSize::Full)).unwrap()
+    encrypted(profile).files.read(&images::path(profile, media.id, ImageSize::Full)).unwrap()
 }
 
 fn says(bytes: &[u8], word: &str) -> bool {
@@ -166,16 +174,17 @@ fn whatever_was_done_to_a_film_nothing_panics_and_nothing_is_left() {
 fn pieces_come_in_order_once_or_twice() {
     let profile = tempfile::tempdir().unwrap();
     let mut staging = Staging::default();
-    let upload = staging.begin(profile.path(), "a".to_owned(), 6, false).unwrap();
+    let upload = staging.begin(&encrypted(profile.path()), "a".to_owned(), 6, false).unwrap();
     staging.file(upload).unwrap().append(0, b"abc").unwrap();
     staging.file(upload).unwrap().append(0, b"abc").unwrap();
     assert_eq!(staging.file(upload).unwrap().append(4, b"e").unwrap_err().code, Code::BadRequest, "a gap");
     assert_eq!(staging.file(upload).unwrap().append(3, b"defg").unwrap_err().code, Code::BadRequest, "too much");
     assert_eq!(staging.finish(upload).unwrap_err().code, Code::BadRequest, "not all there");
-    staging.file(upload).unwrap().append(3, b"def").unwrap();
-    assert_eq!(std::fs::read(&staging.finish(upload).unwrap().path).unwrap(), b"abcdef");
+    staging.file(upload).unwrap().append(2, b"cdef").unwrap();
+    let whole = staging.finish(upload).unwrap().into_incoming(&encrypted(profile.path())).unwrap();
+    assert_eq!(std::io::read_to_string(whole.source).unwrap(), "abcdef");
     assert_eq!(staging.file(upload).unwrap_err().code, Code::NotFound);
-    let large = staging.begin(profile.path(), "a".to_owned(), Video::BYTES_MAX + 1, false).unwrap_err();
+    let large = staging.begin(&encrypted(profile.path()), "a".to_owned(), Video::BYTES_MAX + 1, false).unwrap_err();
     assert_eq!(large.file, Some(BadFile::LargeVideo));
 }
 
@@ -183,16 +192,16 @@ fn pieces_come_in_order_once_or_twice() {
 fn what_was_stopped_or_left_behind_is_cleared_away() {
     let profile = tempfile::tempdir().unwrap();
     let mut staging = Staging::default();
-    let half = staging.begin(profile.path(), "a".to_owned(), 6, false).unwrap();
-    let whole = staging.begin(profile.path(), "b".to_owned(), BREAD.len() as u64, false).unwrap();
+    let half = staging.begin(&encrypted(profile.path()), "a".to_owned(), 6, false).unwrap();
+    let whole = staging.begin(&encrypted(profile.path()), "b".to_owned(), BREAD.len() as u64, false).unwrap();
     staging.file(whole).unwrap().append(0, BREAD).unwrap();
     clear(profile.path(), Timestamp::UNIX_EPOCH);
     assert_eq!(left_over(profile.path()), 2, "somebody holds them");
     staging.abandon(half);
     assert_eq!(left_over(profile.path()), 1);
-    let finishing = staging.finish(whole).unwrap();
+    let finishing = staging.finish(whole).unwrap().into_incoming(&encrypted(profile.path())).unwrap();
     staging.abandon(whole);
-    assert_eq!(take(finishing, profile.path(), Timestamp::UNIX_EPOCH).unwrap_err().code, Code::Stopped);
+    assert_eq!(take(finishing, &encrypted(profile.path()), Timestamp::UNIX_EPOCH).unwrap_err().code, Code::Stopped);
     assert_eq!(left_over(profile.path()), 0);
     std::fs::write(profile.path().join("media/incoming/1-1.part"), b"half a film").unwrap();
     clear(profile.path(), Timestamp::UNIX_EPOCH);
@@ -204,7 +213,29 @@ fn looking_through_a_long_film_can_be_stopped() {
     let mut file = tempfile::tempfile().unwrap();
     file.set_len(8 * PIECE as u64).unwrap();
     let stop = AtomicBool::new(false);
-    assert!(hash(&mut file, &stop).is_ok());
+    assert!(Disk::new(&mut file, &stop).unwrap().copy_to(&mut std::io::sink()).is_ok());
     stop.store(true, Ordering::Relaxed);
-    assert_eq!(hash(&mut file, &stop).unwrap_err().code, Code::Stopped);
+    assert_eq!(Disk::new(&mut file, &stop).unwrap().copy_to(&mut std::io::sink()).unwrap_err().code, Code::Stopped);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn ffmpeg_reads_and_encodes_an_encrypted_video_without_a_plain_file() {
+    use std::os::fd::AsRawFd;
+
+    let (profile, program) = (tempfile::tempdir().unwrap(), Path::new("ffmpeg"));
+    let (folder, encode) = (encrypted(profile.path()), ffmpeg::Encode::default());
+    for film in [TURNED, WEB] {
+        let media = brought(&folder, film, false).unwrap();
+        let made =
+            ffmpeg::encode(program, &folder, &media, domain::text::film::VideoRoom::ANY, false, &encode).unwrap();
+        let place = std::fs::read_link(format!("/proc/self/fd/{}", made.as_raw_fd())).unwrap();
+        assert!(place.to_string_lossy().starts_with("/memfd:"), "{place:?}");
+        let made = take_in(Incoming::new(made, String::new()), &folder, Some(program), Timestamp::UNIX_EPOCH).unwrap();
+        assert_eq!((made.kind, made.width, made.video.unwrap().codec), (MediaType::Mp4, media.width, VideoCodec::H264));
+        assert!(images::load(&folder, made.id, ImageSize::Thumb).unwrap().is_some());
+    }
+    let files = crate::files::content_files(&folder).unwrap();
+    assert_eq!((files.len(), left_over(&folder)), (8, 0));
+    assert!(files.iter().all(|path| encryption::is_encrypted(&std::fs::read(path).unwrap())));
 }

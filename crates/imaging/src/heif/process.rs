@@ -21,7 +21,9 @@ pub(super) fn folder() -> Result<TempDir, Error> {
     builder.prefix("sendoff-image-");
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder.tempdir().map_err(system)
+    // A Linux session's runtime folder is in memory, so the photo doesn't reach the disk unencrypted.
+    let in_memory = std::env::var_os("XDG_RUNTIME_DIR").filter(|folder| Path::new(folder).is_absolute());
+    in_memory.and_then(|folder| builder.tempdir_in(folder).ok()).map_or_else(|| builder.tempdir().map_err(system), Ok)
 }
 
 /// A failure of this computer, not of the file.

@@ -87,6 +87,13 @@ async fn by_request(api: &Client<'_>, frozen: &Frozen, claims: &Claims) -> Resul
         due_at(one) == due_at(&frozen.body) && frozen.could_show_as(one.text("/message").unwrap_or_default())
     };
     let id = posts.iter().filter(is_equal).filter_map(|one| id_at(one, "/id")).find(|id| !claims.taken.contains(id));
+    // Facebook rewrites mentions, so another text at the same time doesn't prove an absence
+    let has_mentions = super::mentions::between(frozen.body.text("/message").unwrap_or_default()).len() > 1;
+    let mut at_same_time =
+        posts.iter().filter(|one| due_at(one) == due_at(&frozen.body)).filter_map(|one| id_at(one, "/id"));
+    if id.is_none() && has_mentions && at_same_time.any(|id| !claims.taken.contains(&id)) {
+        return Err(CallError::NoAnswer { detail: api.detail("A post with the same time may be this one.") });
+    }
     Ok(id.map_or(ScheduledStatus::Absent, |id| ScheduledStatus::Waiting { id }))
 }
 

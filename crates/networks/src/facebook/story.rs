@@ -42,12 +42,10 @@ fn story(frozen: &Frozen, found: &Value) -> Option<Remote> {
 
 pub(super) async fn publish(api: &Client<'_>, frozen: &Frozen) -> Outcome {
     let outcome = meta::publish(api, frozen, |body| story(frozen, body)).await;
-    if !matches!(outcome, Outcome::Published { .. }) {
-        return outcome;
-    }
+    let Outcome::Published { remote: created } = &outcome else { return outcome };
     // only the list has the story's own link, and a video can still fail
     match look_up(api, frozen).await {
-        Ok(Evidence::Settled(Lookup::Found { remote })) => Outcome::Published { remote },
+        Ok(Evidence::Settled(Lookup::Found { remote })) if remote.id == created.id => Outcome::Published { remote },
         Ok(Evidence::Settled(Lookup::Unknowable { detail })) => Outcome::Refused { status: 400, detail },
         Ok(Evidence::Settled(Lookup::Unknown { detail })) => Outcome::Ambiguous { detail },
         _ => outcome,

@@ -4,7 +4,7 @@
 
 use std::time::{Duration, Instant};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use domain::id::OrganisationId;
 use futures::future::BoxFuture;
 use ledger::{Position, StoreError};
@@ -53,8 +53,12 @@ pub(crate) fn finish(app: &App, org: OrganisationId) -> BoxFuture<'_, anyhow::Re
         drop(tx);
         let Some((generation, media)) = job else { return Ok(()) };
         match encrypt(app, org, usize::try_from(generation)?, media != 0).await {
-            // It was deleted, or never fully created.
-            Err(error) if error.downcast_ref() == Some(&StoreError::Unknown) => {}
+            Err(error) if error.downcast_ref() == Some(&StoreError::Unknown) => {
+                // If its ledger exists, only the server key is lost, and the job waits for that to turn up.
+                if !app.store.inner().heads(&[org]).await?.is_empty() {
+                    return Ok(());
+                }
+            }
             done => done.with_context(|| format!("organisation {org}"))?,
         }
         let mut tx = app.database.write_in(org).await?;
@@ -85,7 +89,12 @@ async fn encrypt(app: &App, org: OrganisationId, generation: usize, media: bool)
         }
     }
     crate::inbox::labels::hide_all(app, org, &keyring).await?;
-    app.files.encrypt_all(org, media).await.context("media storage")
+    let mut tx = app.database.read_in(org).await?;
+    let expected = count!(&mut tx, "SELECT count(*) FROM media WHERE organisation_id = $1", org.uuid())?;
+    drop(tx);
+    let found = app.files.encrypt_all(org, media).await.context("media storage")?;
+    ensure!(found > 0 || expected == 0, "none of its files is here: check the media folder or bucket");
+    Ok(())
 }
 
 pub(crate) async fn is_cleanup_pending(app: &App) -> Result<bool, sqlx::Error> {

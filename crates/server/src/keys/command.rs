@@ -69,13 +69,6 @@ pub fn run<'a>(
 }
 
 async fn work(app: &App, command: &KeyCommand) -> anyhow::Result<Value> {
-    if matches!(command, KeyCommand::Encrypt | KeyCommand::Rotate { organisation: Some(_), .. }) {
-        // Otherwise the job would find no files, and count as done.
-        ensure!(
-            !crate::media::lacks_newest(app).await?,
-            "the newest upload isn't here: pass the server's media settings"
-        );
-    }
     match *command {
         KeyCommand::Status | KeyCommand::Generate => {}
         KeyCommand::Encrypt => {

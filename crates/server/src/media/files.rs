@@ -114,9 +114,12 @@ impl Files {
     }
 
     /// Encrypts an organisation's plain files, and with `older_too` those under an older key. Each is replaced atomically.
-    pub(crate) async fn encrypt_all(&self, org: OrganisationId, older_too: bool) -> io::Result<()> {
+    /// Returns how many files and parts it has.
+    pub(crate) async fn encrypt_all(&self, org: OrganisationId, older_too: bool) -> io::Result<usize> {
+        let mut found = 0;
         for folder in folders(org) {
             for path in self.list(&folder).await? {
+                found += 1;
                 match self.encrypt(org, &path, older_too).await {
                     Err(_) if self.is_missing(&path).await => {}
                     Err(error) if encryption::Error::of(&error).is_some() => {
@@ -129,7 +132,7 @@ impl Files {
                 tokio::task::spawn_blocking(move || delete_plain_leftovers(&folder)).await??;
             }
         }
-        Ok(())
+        Ok(found)
     }
 
     async fn encrypt(&self, org: OrganisationId, at: &Path, older_too: bool) -> io::Result<()> {

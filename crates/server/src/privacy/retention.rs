@@ -1,12 +1,12 @@
 //! Deletes what is older than an organisation wants to keep.
 
 use domain::Record;
-use domain::id::{OrganisationId, PersonId, PostId};
+use domain::id::{OrganisationId, PersonId};
 use domain::job::Job;
 use domain::media::Media;
-use domain::post::{Post, PostStatus};
-use domain::privacy::{Cause, Retention};
-use jiff::{SignedDuration, Timestamp};
+use domain::post::Post;
+use domain::privacy::{Cause, Cutoffs, Retention};
+use jiff::Timestamp;
 use ledger::BLANK;
 use ledger::store::{LogRow, StoredRow};
 use serde::Serialize;
@@ -34,50 +34,17 @@ pub struct RetentionPreview {
     audit_entries: u64,
 }
 
-/// Data from before these times has expired.
-struct Cutoffs {
-    posts: Option<Timestamp>,
-    figures: Option<Timestamp>,
-    audit: Option<Timestamp>,
-    messages: Option<Timestamp>,
-}
-
-impl Cutoffs {
-    /// A reply is kept as long as messages are.
-    fn of_post(&self, post: PostId) -> Option<Timestamp> {
-        if post.is_reply() { self.messages } else { self.posts }
-    }
-
-    fn of(retention: Retention, now: Timestamp) -> Self {
-        let cutoff = |days: Option<u32>| {
-            now.checked_sub(SignedDuration::from_hours(24 * i64::from(days.filter(|_| !retention.hold)?))).ok()
-        };
-        let Retention { posts_days, figures_days, audit_days, messages_days, .. } = retention;
-        Self {
-            posts: cutoff(posts_days),
-            figures: cutoff(figures_days),
-            audit: cutoff(audit_days),
-            messages: cutoff(messages_days),
-        }
-    }
-}
-
-fn expired(at: Timestamp, cutoff: Option<Timestamp>) -> bool {
-    cutoff.is_some_and(|cutoff| at < cutoff)
-}
-
 impl Rules for Cutoffs {
     fn removes_post(&self, post: &Post) -> bool {
-        (post.deleted || post.status == PostStatus::Published) && expired(post.updated_at, self.of_post(post.id))
+        Cutoffs::removes_post(self, post)
     }
 
     fn protects(&self, job: &Job) -> bool {
-        job.finished_at.is_some_and(|at| !expired(at, self.of_post(job.post)))
+        Cutoffs::protects(self, job)
     }
 
-    /// The library keeps its files until somebody deletes them.
     fn removes_file(&self, media: &Media) -> bool {
-        media.deleted && expired(media.created_at, self.posts)
+        Cutoffs::removes_file(self, media)
     }
 
     fn record(&self, _: &StoredRow, _: Record, _: bool) -> Fate {
@@ -89,7 +56,7 @@ impl Rules for Cutoffs {
     }
 
     fn reaches(&self, line: &LogRow) -> bool {
-        expired(line.at, self.audit)
+        self.audit.is_some_and(|cutoff| line.at < cutoff)
     }
 }
 

@@ -6,7 +6,7 @@ use domain::id::{MediaId, OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::media::Media;
 use domain::post::Post;
-use domain::privacy::Cause;
+use domain::privacy::{Cause, ids_in};
 use domain::{Key, Record};
 use ledger::store::{LogRow, StoredRow};
 use ledger::{BLANK, Rewrite, RowChange, StoreError};
@@ -30,6 +30,7 @@ const ATTEMPTS: usize = 5;
 const QUOTING: &[&str] = &[
     "create_post",
     "edit_draft",
+    "edit_published_post",
     "restore_version",
     "import_posts",
     "move_workspace",
@@ -79,11 +80,6 @@ pub(super) struct Plan {
     replies_until: BTreeMap<String, jiff::Timestamp>,
 }
 
-/// Everything in a JSON text that has the form of an id or a file's hash.
-fn ids_in(text: &str) -> impl Iterator<Item = &str> {
-    text.split('"').filter(|word| matches!(word.len(), 36 | 64))
-}
-
 async fn each_row(
     app: &App,
     org: OrganisationId,
@@ -108,9 +104,12 @@ async fn sort_posts(
     rules: &dyn Rules,
 ) -> Result<(BTreeSet<PostId>, BTreeSet<PostId>), StoreError> {
     let (mut removed, mut protected, mut pending) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let mut edits = Vec::new();
     each_row(app, org, |row, record| match record {
         Record::Post(post) => {
-            if rules.removes_post(&post) {
+            if let Some(of) = &post.draft.edit_of {
+                edits.push((post.id, of.post));
+            } else if rules.removes_post(&post) {
                 removed.insert(post.id);
             }
             if !post.deleted && post.status.is_ahead() {
@@ -118,8 +117,7 @@ async fn sort_posts(
             }
         }
         Record::Job(job) => {
-            let in_doubt = job.state == domain::job::JobState::Unsure || job.remote_copy.is_some();
-            if job.state.is_open() || job.state.before_send() || in_doubt {
+            if job.may_still_go_out() {
                 pending.insert(job.post);
             } else if rules.protects(&job) {
                 protected.insert(job.post);
@@ -133,6 +131,12 @@ async fn sort_posts(
     })
     .await?;
     removed.retain(|post| !protected.contains(post) && !pending.contains(post));
+    // a post and its edits are removed together
+    for (_, post) in edits.iter().filter(|(edit, _)| pending.contains(edit)) {
+        removed.remove(post);
+    }
+    edits.retain(|(_, post)| removed.contains(post));
+    removed.extend(edits.into_iter().map(|(edit, _)| edit));
     Ok((removed, pending))
 }
 
@@ -140,7 +144,7 @@ async fn sort_posts(
 pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> Result<Plan, StoreError> {
     let since = app.ledger.store().read(org).await?.head().seq;
     let (removed, pending) = sort_posts(app, org, rules).await?;
-    let posts = removed.iter().filter(|post| !post.is_reply()).count() as u64;
+    let posts = removed.iter().filter(|post| post.is_listed()).count() as u64;
     let mut plan = Plan { since, posts, ..Plan::default() };
     let (mut used, mut unused) = (HashSet::<String>::new(), BTreeMap::<MediaId, StoredRow>::new());
     let hashes = |row: &StoredRow| ids_in(&row.data).filter(|id| id.len() == 64).map(str::to_owned).collect::<Vec<_>>();

@@ -340,12 +340,12 @@ impl TeamServer {
         pages::link(&self.mailbox, email, "/review/")
     }
 
-    /// A guest follows the first link that they get, proves who they are, and says their word.
+    /// A guest follows the first link that they get, proves who they are, and says their word. Returns the page that they saw.
     ///
     /// # Panics
     /// A page was not what it should be.
-    pub fn guest_says(&self, email: &str, verdict: &str) {
-        block_on(pages::review(&self.mailbox, email, verdict));
+    pub fn guest_says(&self, email: &str, verdict: &str) -> String {
+        block_on(pages::review(&self.mailbox, email, verdict))
     }
 
     /// The newest email to somebody that has these words.

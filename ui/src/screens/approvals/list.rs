@@ -123,6 +123,7 @@ fn QueueRow(props: &RowProps) -> Html {
                     if *picked { <Glyph icon={Icon::Check} /><span class="visually-hidden">{ texts.calendar.picked_mark() }</span> }
                     if let Some(view) = persona { <Dot color={view.persona.text.color} /><span class="visually-hidden">{ &view.persona.text.name }</span> }
                     <bdi class="post-title cut grow" title={line.title.clone()}>{ &line.title }</bdi>
+                    if line.post.is_edit() { <span class="badge">{ texts.edits.badge() }</span> }
                     if let Some(due) = line.due_at { <time class="sm muted" title={clock.full(due)}>{ clock.moment(due) }</time> }
                 </span>
                 <span class="queue-second sm muted">

@@ -63,6 +63,8 @@ impl AuditTexts {
             "override" => self.what_override(),
             "withdraw_review" => self.what_withdraw_review(),
             "reply" => self.what_reply(),
+            "edit_published_post" => self.what_edit_published_post(),
+            "cancel_post_edit" => self.what_cancel_post_edit(),
             "discard_reply" => self.what_discard_reply(),
             "sign_off" => self.what_sign_off(),
             "sign_off_automation" => self.what_sign_off_automation(),

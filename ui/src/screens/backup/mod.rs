@@ -140,8 +140,9 @@ pub fn BackupNotice() -> Html {
                     if let Some(problem) = &status.problem { <p>{ problem }</p> }
                 </Notice>
             }
-            if *reviewing { <ReviewDialog onclose={review.reform(|()| false)} /> }
-            if *managing { <BackupsDialog onclose={manage.reform(|()| false)} /> }
+            // Today's margins would move a dialog off centre
+            if *reviewing { <div><ReviewDialog onclose={review.reform(|()| false)} /></div> }
+            if *managing { <div><BackupsDialog onclose={manage.reform(|()| false)} /></div> }
         </>
     }
 }

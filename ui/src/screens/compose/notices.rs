@@ -114,11 +114,7 @@ pub fn Notices(props: &Props) -> Html {
             </Notice>
         }
     });
-    let locked = match seen.status {
-        PostStatus::Published => Some(t.locked_published()),
-        PostStatus::Publishing => Some(t.locked_publishing()),
-        _ => None,
-    };
+    let locked = (seen.status == PostStatus::Publishing).then(|| t.locked_publishing());
     let refused = seen.refused.as_ref().map(|error| {
         html! { <Notice tone={NoticeTone::Bad}><b>{ t.not_done() }</b>{ " " }{ texts.error(error) }</Notice> }
     });

@@ -64,13 +64,19 @@ pub fn ContactForm(props: &Props) -> Html {
             });
         })
     };
-    let on = |network: Network| -> Vec<AccountId> {
+    let on = |network: Network| {
         let all = accounts.iter().map(|view| &view.account);
-        all.filter(|account| account.network == network && !account.removed).map(|account| account.id).collect()
+        all.filter(move |account| account.network == network && !account.removed)
+    };
+    let able_to_search = |network: Network| -> Vec<AccountId> {
+        on(network)
+            .filter(|account| !account.is_by_hand() && account.service().is_none())
+            .map(|account| account.id)
+            .collect()
     };
     let (shown, hidden): (Vec<Network>, Vec<Network>) =
         Network::ALL.into_iter().filter(|network| Style::of(*network) != Style::NameOnly).partition(|network| {
-            *shows_all || accounts.is_empty() || !on(*network).is_empty() || form.handles.contains_key(network)
+            *shows_all || accounts.is_empty() || on(*network).next().is_some() || form.handles.contains_key(network)
         });
     let fields = Fields { form: &form, invalid, texts };
     let (linked, plain): (Vec<Network>, Vec<Network>) =
@@ -80,7 +86,7 @@ pub fn ContactForm(props: &Props) -> Html {
         <FormDialog {title} save_id="save-contact" changed={*form != props.start} {onsave} onclose={props.onclose.reform(|()| None)}>
             { fields.input("name", t.name(), t.name_hint(), Some(&form.name), |form, text| form.name = text) }
             <div class="contact-fields">{ for plain.into_iter().map(|network| fields.handle(network)) }</div>
-            { for linked.into_iter().map(|network| fields.linked(network, on(network))) }
+            { for linked.into_iter().map(|network| fields.linked(network, able_to_search(network))) }
             if !hidden.is_empty() {
                 <div><Button look={Look::Quiet} onclick={shows_all.setter().to_callback().reform(|_: MouseEvent| true)}>{ t.all_networks() }</Button></div>
             }

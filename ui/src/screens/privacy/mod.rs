@@ -34,6 +34,14 @@ pub fn PrivacyRow() -> Html {
     }
 }
 
+/// A personal workspace's retention periods, for Settings.
+#[component]
+pub fn PersonalRetention() -> Html {
+    view(&use_query(GetPrivacy {}), html! { <Skeleton rows=3 /> }, |privacy| {
+        html! { <RetentionForm stored={privacy.retention} may=true personal=true /> }
+    })
+}
+
 /// Warns every member while the open organisation is about to be deleted.
 #[component]
 pub fn DeletionNotice() -> Html {
@@ -62,7 +70,7 @@ pub fn PrivacyScreen() -> Html {
             html! {
                 <>
                     <DeletionNotice />
-                    <RetentionForm stored={privacy.retention} may={is_owner} />
+                    <Section title={t.retention()}><RetentionForm stored={privacy.retention} may={is_owner} /></Section>
                     if is_owner { <Organisation name={team.name.clone()} scheduled={privacy.delete_at.is_some()} /> }
                 </>
             }

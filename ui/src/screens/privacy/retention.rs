@@ -6,7 +6,7 @@ use contract::privacy::{Expired, PreviewRetention, SetRetention};
 use domain::privacy::Retention;
 use yew::prelude::*;
 
-use crate::components::{Button, Confirm, Field, Look, Section, Select, Switch};
+use crate::components::{Button, Confirm, Field, Look, Select, Switch};
 use crate::frame::context::use_frame;
 use crate::i18n::PrivacyTexts;
 use crate::screens::team::use_attempt;
@@ -18,6 +18,9 @@ const PERIODS: [u32; 8] = [30, 90, 180, YEAR, 2 * YEAR, 3 * YEAR, 7 * YEAR, 10 *
 pub struct Props {
     pub stored: Retention,
     pub may: bool,
+    /// The workspace belongs to no organisation.
+    #[prop_or_default]
+    pub personal: bool,
 }
 
 /// The usual periods, and the current one: the command line can set any.
@@ -80,7 +83,7 @@ pub fn RetentionForm(props: &Props) -> Html {
             (t.preview_files(), expired.files),
             (t.figures(), expired.figures),
             (texts.inbox.conversations(), expired.conversations),
-            (t.preview_entries(), expired.audit_entries),
+            (if props.personal { t.personal_preview_entries() } else { t.preview_entries() }, expired.audit_entries),
         ];
         html! {
             <Confirm open=true title={t.preview_title()} yes={t.save()} busy={saving.is_busy()} onyes={save} onclose={show.reform(|()| None)}>
@@ -88,22 +91,22 @@ pub fn RetentionForm(props: &Props) -> Html {
                 if expired == Expired::default() {
                     <p>{ t.preview_nothing() }</p>
                 } else {
-                    <p>{ t.preview_text() }</p>
+                    <p>{ if props.personal { t.personal_preview_text() } else { t.preview_text() } }</p>
                     <dl class="privacy-counts">{ for counts.into_iter().map(|(label, count)| html! { <><dt>{ label }</dt><dd>{ count }</dd></> }) }</dl>
                 }
             </Confirm>
         }
     });
     html! {
-        <Section title={t.retention()}>
-            <div class="card stack privacy-card">
+        <>
+            <div class={classes!((!props.personal).then_some("card"), "stack", "privacy-card")}>
                 <div class="privacy-periods">
                     { period("keep-posts", t.posts(), form.posts_days, |form, posts_days| Retention { posts_days, ..form }) }
                     { period("keep-figures", t.figures(), form.figures_days, |form, figures_days| Retention { figures_days, ..form }) }
                     { period("keep-messages", texts.inbox.conversations(), form.messages_days, |form, messages_days| Retention { messages_days, ..form }) }
-                    { period("keep-audit", t.audit(), form.audit_days, |form, audit_days| Retention { audit_days, ..form }) }
+                    { period("keep-audit", if props.personal { t.personal_audit() } else { t.audit() }, form.audit_days, |form, audit_days| Retention { audit_days, ..form }) }
                 </div>
-                <Switch id="legal-hold" label={t.hold()} hint={t.hold_hint()} on={form.hold} disabled={!props.may} onchange={edit.reform(move |hold: bool| Some(Retention { hold, ..form }))} />
+                <Switch id="legal-hold" label={t.hold()} hint={if props.personal { t.personal_hold_hint() } else { t.hold_hint() }} on={form.hold} disabled={!props.may} onchange={edit.reform(move |hold: bool| Some(Retention { hold, ..form }))} />
                 <div class="row privacy-save">
                     <p class="hint">{ if props.may { t.retention_hint() } else { t.owners_only() } }</p>
                     if props.may {
@@ -113,6 +116,6 @@ pub fn RetentionForm(props: &Props) -> Html {
                 { previewing.notice(texts, None) }
             </div>
             { dialog.unwrap_or_default() }
-        </Section>
+        </>
     }
 }

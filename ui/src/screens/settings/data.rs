@@ -6,7 +6,8 @@ use crate::frame::commands::{leave_sample, open_sample, quit};
 use crate::frame::context::{use_frame, use_program};
 use crate::platform;
 use crate::route::use_go;
-use crate::screens::export::{BackupsDialog, EverythingDialog, ExportDialog};
+use crate::screens::backup::BackupsRow;
+use crate::screens::export::{EverythingDialog, ExportDialog};
 use crate::screens::import::ImportDialog;
 use crate::state::keys::Cmd;
 
@@ -19,8 +20,6 @@ pub fn Data() -> Html {
     let importing = use_state_eq(|| false);
     let exporting = use_state_eq(|| false);
     let everything = use_state_eq(|| false);
-    let backups = use_state_eq(|| false);
-    let show_backups = backups.setter().to_callback();
     let copy = {
         let (toaster, path) = (toaster.clone(), program.profile.clone());
         Callback::from(move |_: MouseEvent| {
@@ -46,11 +45,7 @@ pub fn Data() -> Html {
             if let Some(misplaced) = &program.misplaced {
                 <div class="setting"><Notice tone={NoticeTone::Warn}>{ words.misplaced_why(misplaced) }</Notice></div>
             }
-            <div class="setting across">
-                <div class="grow"><span class="label">{ words.backups() }</span><p class="hint">{ words.backups_hint() }</p></div>
-                <Button id="backups" onclick={show_backups.reform(|_: MouseEvent| true)}>{ words.backups_how() }</Button>
-                if *backups { <BackupsDialog onclose={show_backups.reform(|()| false)} /> }
-            </div>
+            <BackupsRow />
             <div class="setting across">
                 <div class="grow"><span class="label">{ t.import.setting() }</span><p class="hint">{ t.import.setting_hint() }</p></div>
                 <Button id="import" icon={Icon::Folder} onclick={let importing = importing.setter(); move |_: MouseEvent| importing.set(true)}>{ t.import.choose() }</Button>

@@ -96,12 +96,12 @@ fn looks_right(text: &str) -> bool {
 }
 
 #[derive(Properties, PartialEq)]
-struct AddServerProps {
-    change: Change,
+pub struct AddServerProps {
+    pub change: Change,
 }
 
 #[component]
-fn AddServer(props: &AddServerProps) -> Html {
+pub fn AddServer(props: &AddServerProps) -> Html {
     let (t, ..) = use_frame();
     let words = &t.settings;
     let typed = use_state_eq(String::new);

@@ -69,6 +69,7 @@ impl TeamTexts {
             "resume_posts" => self.change_of_resume_posts(),
             "speak_posts" => self.change_of_speak_posts(),
             "label_posts" => self.change_of_label_posts(),
+            "edit_published_post" | "cancel_post_edit" => self.root().edits.change(),
             "reply" | "discard_reply" => self.change_of_reply(),
             "sign_off" => self.change_of_sign_off(),
             "settle_merge" => self.change_of_settle_merge(),

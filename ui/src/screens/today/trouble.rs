@@ -188,12 +188,14 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
     };
     let there = bind(Cmd::TodayThere, t.today.it_is_there(), asks(Asking::WhereIsIt));
     let mut commands = match job.state {
+        _ if job.post.is_edit() => Vec::new(),
         JobState::Unsure => vec![there, bind(Cmd::TodayPublish, t.today.send_again(), asks(Asking::SendAgain))],
         JobState::Handed => vec![there],
         JobState::Missed => vec![bind(Cmd::TodayPublish, t.today.publish_now(), publish_now)],
         _ => vec![bind(Cmd::TodayPublish, t.today.try_again(), publish_now)],
     };
     let mark = match job.state {
+        _ if job.post.is_edit() => None,
         JobState::Unsure | JobState::Handed => None,
         _ if job.unconfirmed().is_some() => Some(t.today.it_is_there()),
         _ => job.needs_link().then_some(t.today.add_link()),
@@ -203,6 +205,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
     commands.push(bind(Cmd::TodaySkip, skip_name, decide.reform(|()| Decision::Skip)));
     use_commands(if props.current { commands } else { Vec::new() });
     let actions = match job.state {
+        _ if job.post.is_edit() => html! { <Button icon={Icon::Compose} onclick={edit}>{ t.edits.show() }</Button> },
         JobState::Unsure => html! {
             <>
                 <Button icon={Icon::Link} onclick={open_profile.clone()}>{ t.today.open_profile() }</Button>

@@ -209,7 +209,7 @@ impl<'a> Work<'a> {
     fn edit(&mut self, draft: &Draft, doubt: bool) -> Decided {
         let old = self.untouched()?;
         self.within_rule(draft)?;
-        crate::apply::posts::bounds(draft)?;
+        crate::apply::draft_bounds(draft)?;
         if targets(draft) != targets(&old.draft) {
             return Err(refuse(Why::NoAccounts));
         }

@@ -1,7 +1,6 @@
 //! The sample's images. They were drawn for Sendoff and contain no words, so both languages use them.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use contract::ApiError;
 use contract::program::Language;
@@ -10,6 +9,7 @@ use jiff::Timestamp;
 
 use super::accounts::Channel;
 use super::{Both, pick};
+use crate::files::Folder;
 use crate::{avatars, images};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,7 +53,7 @@ const FILES: [(Photo, &[u8], Both, Both, Both); 11] = [
 ];
 
 /// Stores the images as if they had been imported `then`, and the profile pictures. Blocks.
-pub(super) fn store(folder: &Path, language: Language, then: Timestamp) -> Result<Library, ApiError> {
+pub(super) fn store(folder: &Folder, language: Language, then: Timestamp) -> Result<Library, ApiError> {
     let mut library = Library::new();
     for (photo, bytes, name, album, alt) in FILES {
         let taken = images::take(&format!("{}.jpg", pick(language, name)), bytes, false, then)?;

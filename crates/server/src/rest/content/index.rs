@@ -139,7 +139,7 @@ async fn changed(tx: &mut dyn OrgTx, from: u64) -> Stored<(Vec<Post>, u64)> {
             }
             place = After { q: row.q, key: Some(row.key) };
             read += 1;
-            if matches!(row.key, Key::Post(id) if !id.is_reply())
+            if matches!(row.key, Key::Post(id) if id.is_listed())
                 && let Record::Post(post) = row.record()?
             {
                 posts.push(post);

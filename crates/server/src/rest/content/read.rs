@@ -132,7 +132,7 @@ pub(super) fn parse(org: OrganisationId, rows: &[StoredRow]) -> Result<Option<Lo
     let (mut post, mut jobs) = (None, Vec::new());
     for row in rows {
         match row.record().map_err(stored)? {
-            Record::Post(found) if !found.deleted && !found.draft.is_reply() => post = Some(found),
+            Record::Post(found) if !found.deleted && found.id.is_listed() => post = Some(found),
             Record::Job(job) => jobs.push(job),
             _ => {}
         }

@@ -92,6 +92,12 @@ async fn a_key_that_is_still_needed_is_asked_for_and_a_lost_one_can_come_back() 
     assert_eq!(key(&stage, KeyCommand::Encrypt).await.unwrap()["organisations"][0]["state"], "unreadable");
     fs::write(&file, format!("{new}{old}")).unwrap();
     reads_everything(&stage, &ada).await;
+    assert_eq!(key(&stage, KeyCommand::Status).await.unwrap()["organisations"][0]["state"], "pending");
+
+    // Nor is a job done while the media volume is missing.
+    fs::rename(config.data.join("media"), config.data.join("unmounted")).unwrap();
+    assert!(key(&stage, KeyCommand::Encrypt).await.unwrap_err().contains("none of its files is here"));
+    assert_eq!(key(&stage, KeyCommand::Status).await.unwrap()["complete"], false);
 }
 
 both!(kills_during_migration_and_rotation_lose_nothing, |store| {

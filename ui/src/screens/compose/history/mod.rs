@@ -270,6 +270,7 @@ fn version_words(version: &Version, unnamed: &str, t: &'static ComposeTexts, clo
         Event::Scheduled => t.mark_scheduled(),
         Event::SignedOff => t.mark_signed(),
         Event::Published => t.mark_published(),
+        Event::Edited => t.root().edits.mark(),
     });
     let words: Vec<&str> = version.restored.then_some(t.mark_restored()).into_iter().chain(marks).collect();
     let author = if version.author.is_empty() { unnamed } else { version.author.as_str() };
