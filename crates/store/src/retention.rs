@@ -43,7 +43,9 @@ impl Store {
             for id in scan(db, "post", "id", &old, |_, id| Ok(Some(id))).await?.chunks(PAGE) {
                 for key in expired_posts(db, cutoffs, id).await? {
                     ids.extend(ids_in(&json!(key).to_string()).map(str::to_owned));
-                    if let Key::Post(post) = key && !post.is_edit() {
+                    if let Key::Post(post) = key
+                        && !post.is_edit()
+                    {
                         expiry.posts.push(post);
                     }
                 }

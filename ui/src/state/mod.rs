@@ -21,5 +21,5 @@ pub mod snippets;
 pub mod storing;
 pub mod time;
 pub mod time_format;
-pub mod unsent;
 pub mod toasts;
+pub mod unsent;

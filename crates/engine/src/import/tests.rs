@@ -278,7 +278,11 @@ fn picture() -> Vec<u8> {
 fn fetching(folder: &std::path::Path) -> Fetching {
     Fetching {
         networks: Arc::new(Web),
-        staging: Arc::new(StagingFolder::new(&crate::files::Folder::plain(&folder.join("profile")), Uuid::nil(), now())),
+        staging: Arc::new(StagingFolder::new(
+            &crate::files::Folder::plain(&folder.join("profile")),
+            Uuid::nil(),
+            now(),
+        )),
         documents: folder.join("documents"),
         ffmpeg: None,
         decoders: imaging::Decoders::default(),

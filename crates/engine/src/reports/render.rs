@@ -183,7 +183,8 @@ impl Renderer<'_> {
             paper: if settings.paper == Paper::Letter { report::Paper::Letter } else { report::Paper::A4 },
             blocks: content.blocks(summary),
         };
-        let (folder, own_logo, brand_logo) = (engine.content_folder(), settings.logo, brand.and_then(|brand| brand.logo));
+        let (folder, own_logo, brand_logo) =
+            (engine.content_folder(), settings.logo, brand.and_then(|brand| brand.logo));
         let writing = tokio::task::spawn_blocking(move || {
             let wants_logo = own_logo.is_some() || brand_logo.is_some();
             let bytes = own_logo.map_or(brand_logo, |id| images::load(&folder, id, ImageSize::Full).ok().flatten());
