@@ -3,6 +3,7 @@ use std::io::Read;
 use contract::accounts::StartConnect;
 use contract::edits::{EditPublishedPost, RepublishPost};
 use contract::library::ReadMedia;
+use contract::plugin_accounts::ConnectPlugin;
 use contract::posts::PublishNow;
 use contract::program::OpenSample;
 use contract::publishing::DecideJob;
@@ -63,6 +64,7 @@ async fn answer(host: &Host, ask: bool, name: &str, body: Value) -> Result<Strin
     }
     match name {
         StartConnect::NAME => sign_in::run(host, read_request(body)?).await,
+        ConnectPlugin::NAME => sign_in::with_plugin(host, read_request(body)?).await,
         StartTeamSignIn::NAME => sign_in::at_a_team(host, read_request(body)?).await,
         PublishNow::NAME => publish::call_publish_now(host, read_request(body)?).await,
         DecideJob::NAME => publish::call_decide_job(host, read_request(body)?).await,

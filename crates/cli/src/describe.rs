@@ -24,6 +24,13 @@ pub fn schema(command: &str) -> Option<Value> {
 fn add_values(schema: &mut Value) {
     match schema {
         Value::Object(fields) => {
+            if let Some(keys) = fields
+                .get_mut("propertyNames")
+                .filter(|keys| keys.get("x-values").is_some_and(|mark| mark == "networks"))
+            {
+                let plugin = json!({ "type": "string", "pattern": "^plugin:.+", "examples": ["plugin:wordpress"] });
+                *keys = json!({ "anyOf": [keys.take(), plugin] });
+            }
             if let Some(mark) = fields.remove("x-values") {
                 let values = match mark.as_str() {
                     Some("scopes") => json!(ApiScope::ALL),

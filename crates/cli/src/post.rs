@@ -11,6 +11,7 @@ use contract::queues::QueuePost;
 use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::job::JobState;
+use domain::network::options::{OptionValue, Options};
 use domain::post::{Content, Draft, Image, Part, Target};
 use engine::Host;
 use engine::ports::Place;
@@ -44,6 +45,9 @@ pub struct Arguments {
     /// Post as this persona. Without --to, the post goes to all of its accounts
     #[arg(long, value_name = "NAME")]
     persona: Option<String>,
+    /// Set a network's or a plug-in's own field, such as "title=Rye is back". Repeat it for several fields
+    #[arg(long, value_name = "KEY=VALUE")]
+    option: Vec<String>,
     /// Save the post as a draft instead of publishing it
     #[arg(long, conflicts_with = "at")]
     draft: bool,
@@ -98,6 +102,7 @@ async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, A
         publish::require_publisher(host, &accounts).await?;
     }
     let mut targets = known.iter().filter(|account| accounts.contains(&account.id));
+    let options = options(&targets.clone().collect::<Vec<_>>(), &arguments.option)?;
     let rules = network_texts::rules(contract::program::Language::English);
     let doubt = targets.find_map(|account| rules.warning(account, &arguments.text));
     doubt.as_deref().into_iter().for_each(warn);
@@ -106,7 +111,7 @@ async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, A
     let images = media.into_iter().map(|media| Image { media: media.id, alt: alts.next().unwrap_or(media.alt) });
     let part = Part { text: arguments.text, images: images.collect(), ..Part::default() };
     let draft = Draft {
-        base: Content { parts: vec![part], ..Content::default() },
+        base: Content { parts: vec![part], options, ..Content::default() },
         targets: accounts.into_iter().map(|account| Target { account, variant: None }).collect(),
         persona: persona.as_ref().map(|persona| persona.id),
         link_tags: persona.and_then(|persona| persona.text.link_tags),
@@ -155,6 +160,28 @@ async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, A
     }
     publish::extend(&mut reply, json!({ "status": stored.status, "version": stored.version, "at": due }));
     Ok(Outcome::Reply(reply.to_string()))
+}
+
+/// Each value goes to all of the accounts that have its field.
+pub fn options(accounts: &[&Account], given: &[String]) -> Result<Options, ApiError> {
+    let mut fields = Vec::new();
+    for account in accounts {
+        let of_plugin = account.destination().into_iter().flat_map(|own| &own.fields).map(|field| field.key.as_str());
+        let keys = of_plugin.chain(account.network.options().iter().map(|spec| spec.key));
+        fields.extend(keys.map(|key| (account.network, key)));
+    }
+    let (keys, mut options) = (fields.iter().map(|(_, key)| *key).collect::<Vec<_>>(), Options::default());
+    for option in given {
+        let Some((key, value)) = option.split_once('=').filter(|(key, _)| keys.contains(key)) else {
+            let names = accounts.iter().map(|account| account.network.name()).collect::<Vec<_>>().join(", ");
+            let keys = if keys.is_empty() { "none".to_owned() } else { keys.join(", ") };
+            return Err(bad_request(format!("--option takes KEY=VALUE. The keys for {names}: {keys}.")));
+        };
+        for (network, _) in fields.iter().filter(|(_, own)| *own == key) {
+            options.set(*network, key, Some(OptionValue::Text(value.to_owned())));
+        }
+    }
+    Ok(options)
 }
 
 async fn schedule(host: &Host, created: &Written, at: &At) -> Result<(), ApiError> {

@@ -2,6 +2,7 @@ use std::io::Write;
 
 use contract::accounts::{ChooseAccounts, ComeBack, ConnectFlow, ConnectProgress, ConnectState, StartConnect};
 use contract::network::PasteCallback;
+use contract::plugin_accounts::ConnectPlugin;
 use contract::teams::{StartTeamSignIn, TeamSignIn, TeamSignInProgress};
 use contract::vault::Secret;
 use contract::{ApiError, Event};
@@ -26,21 +27,41 @@ pub async fn run(host: &Host, mut request: StartConnect) -> Result<String, ApiEr
         let url = ask(&json!({ "prompt": "After you approve, paste the URL from the browser's address bar." })).await;
         host.run(PasteCallback { url: Secret(url) }).await?;
     }
+    finish(host, flow.flow, &mut events).await
+}
+
+/// The same through a plug-in, which may not need the browser.
+///
+/// # Errors
+/// As [`run`].
+pub async fn with_plugin(host: &Host, request: ConnectPlugin) -> Result<String, ApiError> {
+    let mut events = host.events();
+    let begun = host.run(request).await?;
+    if let ConnectState::WaitingForBrowser { expires_at } = begun.state {
+        sent(&ConnectFlow { flow: begun.flow, url: begun.url, expires_at });
+    }
+    finish(host, begun.flow, &mut events).await
+}
+
+async fn finish(
+    host: &Host,
+    flow: u64,
+    events: &mut tokio::sync::broadcast::Receiver<Event>,
+) -> Result<String, ApiError> {
     loop {
-        match host.run(ConnectProgress { flow: flow.flow }).await? {
+        match host.run(ConnectProgress { flow }).await? {
             state @ ConnectState::Done { .. } => return Ok(json!(state).to_string()),
             ConnectState::Failed { error } => return Err(error),
             ConnectState::Choosing { choices } => {
                 let line =
                     ask(&json!({ "prompt": "Enter the ids to connect, separated by spaces.", "choices": choices }))
                         .await;
-                host.run(ChooseAccounts { flow: flow.flow, ids: line.split_whitespace().map(str::to_owned).collect() })
-                    .await?;
+                host.run(ChooseAccounts { flow, ids: line.split_whitespace().map(str::to_owned).collect() }).await?;
                 continue;
             }
             ConnectState::WaitingForBrowser { .. } | ConnectState::Finishing => {}
         }
-        step(&mut events).await;
+        step(events).await;
     }
 }
 

@@ -21,6 +21,9 @@ pub struct AccountView {
     /// The server's own words, if it refuses the account: it is suspended or deactivated.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refusal: Option<String>,
+    /// Why its plug-in can't be used, if this computer publishes for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plugin_problem: Option<String>,
 }
 
 /// Which computer publishes to an account. It has to be awake.

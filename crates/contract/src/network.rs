@@ -19,7 +19,7 @@ pub struct NetworkView {
     pub name: String,
     /// Whether Sendoff can publish there itself.
     pub publishes: bool,
-    /// Always includes `manual`.
+    /// Includes `manual`, except for a plug-in.
     pub sign_ins: Vec<SignInMethod>,
     /// How the browser can return, the default first. Pasting the URL (`paste_callback`) works with each of them.
     pub ways_back: Vec<WayBack>,
@@ -35,6 +35,9 @@ pub struct NetworkView {
     /// The fields that a post can have under `options.<network>`.
     pub options: Vec<OptionView>,
     pub prices: Option<PricesView>,
+    /// Set for an installed plug-in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plugin: Option<crate::plugin_accounts::PluginSignIn>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +51,8 @@ pub enum SignInMethod {
     Token,
     /// `add_by_hand`
     Manual,
+    /// `connect_plugin`
+    Plugin,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

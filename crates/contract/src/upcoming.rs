@@ -18,6 +18,8 @@ pub enum BlockedBy {
     Account,
     Vault,
     Pause,
+    /// One of its accounts needs a plug-in that is missing, disabled or not allowed.
+    Plugin,
 }
 
 /// A scheduled post that won't go out unless somebody acts.

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::id::AccountId;
 use crate::network::Network;
 use crate::network::descriptor::MediaTransport;
+use crate::network::plugin::{Destination, PluginName};
 use crate::server::PdsLimits;
 use crate::service::Service;
 use crate::text::NetworkRules;
@@ -49,6 +50,7 @@ pub enum Limits {
     Book {
         premium: bool,
     },
+    Plugin(Box<Destination>),
 }
 
 impl Limits {
@@ -64,6 +66,7 @@ enum StoredLimits {
     Bluesky(PdsLimits),
     Mastodon(MastodonLimits),
     Book { premium: bool },
+    Plugin(Box<Destination>),
 }
 
 impl From<StoredLimits> for Limits {
@@ -71,6 +74,7 @@ impl From<StoredLimits> for Limits {
         match stored {
             StoredLimits::Bluesky(told) => Self::of_pds(told),
             StoredLimits::Mastodon(told) => Self::Mastodon(told),
+            StoredLimits::Plugin(destination) => Self::Plugin(destination),
             StoredLimits::Book { premium } => Self::Book { premium },
         }
     }
@@ -82,6 +86,7 @@ impl From<Limits> for StoredLimits {
             Limits::Bluesky => Self::Bluesky(PdsLimits::default()),
             Limits::Pds(told) => Self::Bluesky(told),
             Limits::Mastodon(told) => Self::Mastodon(told),
+            Limits::Plugin(destination) => Self::Plugin(destination),
             Limits::Book { premium } => Self::Book { premium },
         }
     }
@@ -153,11 +158,12 @@ impl Account {
     }
 
     /// The rules that a post for this account must keep.
-    pub const fn rules(&self) -> NetworkRules<'_> {
+    pub fn rules(&self) -> NetworkRules<'_> {
         match &self.profile.limits {
             Limits::Bluesky => NetworkRules::BLUESKY,
             Limits::Pds(told) => NetworkRules::Pds(told),
             Limits::Mastodon(told) => NetworkRules::Mastodon(told),
+            Limits::Plugin(destination) => NetworkRules::Plugin { network: self.network, destination },
             Limits::Book { premium } if matches!(self.sign_in, SignIn::ByHand) => {
                 NetworkRules::Book { network: self.network, premium: *premium }
             }
@@ -195,6 +201,23 @@ impl Account {
         Service::of_id(&self.profile.remote_id).filter(|_| !self.is_by_hand())
     }
 
+    /// Set if a plug-in publishes for this account.
+    pub fn destination(&self) -> Option<&Destination> {
+        if let Limits::Plugin(destination) = &self.profile.limits { Some(destination) } else { None }
+    }
+
+    /// What a command line calls its network: `bluesky`, or a plug-in's id.
+    pub fn network_word(&self) -> &str {
+        self.destination().map_or(self.network.wire(), |destination| &destination.plugin)
+    }
+
+    /// Whether `name` is its plug-in's id or name, with or without `plugin:`.
+    pub fn is_of_plugin(&self, name: &str) -> bool {
+        let name = name.strip_prefix("plugin:").unwrap_or(name);
+        self.destination().is_some_and(|own| own.plugin == name)
+            || PluginName::new(name).map(Network::Plugin) == Some(self.network)
+    }
+
     /// Whether any value of this option reaches the network.
     pub fn carries_option(&self, key: &str) -> bool {
         self.service().is_none_or(|service| service.carries_option(self.network, key, None))
@@ -204,6 +227,7 @@ impl Account {
         match self.service() {
             Some(service) if service.descriptor().fetches_media => MediaTransport::Fetched,
             Some(_) => MediaTransport::Uploaded,
+            None if self.destination().is_some_and(|destination| destination.fetches_media) => MediaTransport::Fetched,
             None => self.network.descriptor().map_or(MediaTransport::Uploaded, |descriptor| descriptor.media),
         }
     }

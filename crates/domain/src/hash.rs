@@ -42,6 +42,7 @@ impl ContentHash {
             base,
             targets,
             link_tags,
+            short_links,
             mentions,
             labels,
             audience,
@@ -89,6 +90,7 @@ impl ContentHash {
             writer.bytes(model.as_bytes());
             writer.bytes(&accepted.to_be_bytes());
         }
+        writer.short_links(short_links);
         writer.mentions(mentions);
         writer.reply_to(reply_to.as_deref());
         writer.edit_of(edit_of.as_deref());
@@ -148,10 +150,19 @@ impl Canonical {
             self.bytes(account.uuid().as_bytes());
             self.content(draft.content_for(account)?);
         }
+        self.short_links(&draft.short_links);
         self.mentions(&draft.mentions);
         self.reply_to(draft.reply_to.as_deref());
         self.edit_of(draft.edit_of.as_deref());
         Some(self.finish())
+    }
+
+    fn short_links(&mut self, links: &crate::short_links::ShortLinks) {
+        for (long, short) in &links.0 {
+            self.bytes(b"short link");
+            self.bytes(long.as_bytes());
+            self.bytes(short.as_bytes());
+        }
     }
 
     fn mentions(&mut self, contacts: &[Contact]) {
@@ -161,7 +172,7 @@ impl Canonical {
             for values in [handles, names] {
                 self.length(values.len());
                 for (network, value) in values {
-                    self.bytes(network.wire().as_bytes());
+                    self.bytes(network.key().as_bytes());
                     self.bytes(value.as_bytes());
                 }
             }
@@ -231,7 +242,7 @@ impl Canonical {
                 self.number(version.into());
             }
             self.bytes(b"option");
-            self.bytes(network.wire().as_bytes());
+            self.bytes(network.key().as_bytes());
             self.bytes(key.as_bytes());
             // a number is itself, and the other types are negative
             self.number(match value {

@@ -33,7 +33,7 @@ impl Style {
     pub const fn of(network: Network) -> Self {
         match network {
             Network::LinkedIn | Network::Facebook => Self::Linked,
-            Network::Pinterest | Network::Discord => Self::NameOnly,
+            Network::Pinterest | Network::Discord | Network::Plugin(_) => Self::NameOnly,
             Network::Reddit => Self::Handle("u/"),
             _ => Self::Handle("@"),
         }
@@ -197,7 +197,7 @@ impl Draft {
     pub fn linked_mentions(&self, account: &Account, place: usize) -> Vec<Linked> {
         let part = self.content_for(account.id).and_then(|content| content.outgoing().nth(place));
         let text = part.map_or("", |part| part.text);
-        let text = self.link_tags.as_ref().map_or(Cow::Borrowed(text), |tags| tags.tagged_text(text, account.network));
+        let text = self.with_sent_links(text, account.network);
         let mut linked = render(&text, &self.mentions, account.network).linked;
         linked.retain(|one| can_link(account, &one.id));
         linked

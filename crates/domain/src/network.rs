@@ -5,29 +5,38 @@ pub mod cost;
 pub mod descriptor;
 pub mod inbox;
 pub mod options;
+pub mod plugin;
 pub mod restrictions;
 
-use serde::{Deserialize, Serialize};
+use std::fmt;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use self::plugin::PluginName;
 
 macro_rules! networks {
     ($($variant:ident, $wire:literal, $name:literal;)+) => {
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-        #[serde(rename_all = "snake_case")]
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Network {
-            $(#[serde(rename = $wire)] $variant,)+
+            $($variant,)+
+            /// A plug-in's destination. In JSON it is `plugin:` and its name.
+            Plugin(PluginName),
         }
 
         impl Network {
+            const WIRE_NAMES: &[&str] = &[$($wire,)+ "plugin:<name>"];
+
+            /// The built-in networks.
             pub const ALL: [Self; [$($wire),+].len()] = [$(Self::$variant),+];
 
             /// The name as people write it.
-            pub const fn name(self) -> &'static str {
-                match self { $(Self::$variant => $name,)+ }
+            pub fn name(&self) -> &str {
+                match self { $(Self::$variant => $name,)+ Self::Plugin(name) => name.as_str() }
             }
 
-            /// The stable name in storage and on the wire.
+            /// The stable name in storage and on the wire. All plug-ins share one; [`Network::key`] tells them apart.
             pub const fn wire(self) -> &'static str {
-                match self { $(Self::$variant => $wire,)+ }
+                match self { $(Self::$variant => $wire,)+ Self::Plugin(_) => "plugin" }
             }
         }
     };
@@ -49,7 +58,50 @@ networks! {
     Discord, "discord", "Discord";
 }
 
+/// As in JSON.
+impl fmt::Display for Network {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Plugin(name) => write!(f, "plugin:{}", name.as_str()),
+            _ => f.write_str(self.wire()),
+        }
+    }
+}
+
+impl Serialize for Network {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+impl<'de> Deserialize<'de> for Network {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        Self::parse(&text).ok_or_else(|| serde::de::Error::unknown_variant(&text, Self::WIRE_NAMES))
+    }
+}
+
 impl Network {
+    /// Reads the name that JSON has.
+    pub fn parse(text: &str) -> Option<Self> {
+        match text.strip_prefix("plugin:") {
+            Some(name) => PluginName::new(name).map(Self::Plugin),
+            None => Self::ALL.into_iter().find(|network| network.wire() == text),
+        }
+    }
+
+    pub const fn is_plugin(self) -> bool {
+        matches!(self, Self::Plugin(_))
+    }
+
+    /// One word that only this network has: `bluesky`, `plugin-devto`.
+    pub fn key(self) -> String {
+        match self {
+            Self::Plugin(name) => format!("plugin-{}", name.key()),
+            _ => self.wire().to_owned(),
+        }
+    }
+
     /// Whether an account may be allowed more for money, which changes its limits.
     pub const fn has_premium(self) -> bool {
         matches!(self, Self::X | Self::Discord)
@@ -57,12 +109,24 @@ impl Network {
 
     /// Pages and channels have names instead.
     pub const fn has_handles(self) -> bool {
-        !matches!(self, Self::LinkedIn | Self::Facebook | Self::Telegram | Self::Discord | Self::YouTube | Self::TikTok)
+        !matches!(
+            self,
+            Self::LinkedIn
+                | Self::Facebook
+                | Self::Telegram
+                | Self::Discord
+                | Self::YouTube
+                | Self::TikTok
+                | Self::Plugin(_)
+        )
     }
 
     /// What stands below a post is a post of its own, as in a thread. Elsewhere it is a comment.
     pub const fn has_threads(self) -> bool {
-        matches!(self, Self::Bluesky | Self::Mastodon | Self::X | Self::Threads | Self::Telegram | Self::Discord)
+        matches!(
+            self,
+            Self::Bluesky | Self::Mastodon | Self::X | Self::Threads | Self::Telegram | Self::Discord | Self::Plugin(_)
+        )
     }
 
     /// Where a person writes a post by hand.
@@ -89,6 +153,8 @@ impl Network {
             Self::Reddit => (None, "https://www.reddit.com/submit"),
             Self::Telegram => (None, "https://web.telegram.org/"),
             Self::Discord => (None, "https://discord.com/channels/@me"),
+            // a plug-in has no manual accounts
+            Self::Plugin(_) => (None, ""),
         };
         intent.and_then(filled).unwrap_or_else(|| plain.to_owned())
     }
@@ -103,9 +169,11 @@ impl Network {
     /// For how many seconds after the end of a ticket the request may still be on its way. Until then it isn't repeated, and the
     /// user isn't asked.
     pub fn repeat_after_s(self) -> i64 {
-        self.descriptor().map_or(0, |descriptor| descriptor.settles_after_s)
+        self.descriptor().map_or(PLUGIN_SETTLES_AFTER_S, |descriptor| descriptor.settles_after_s)
     }
 }
+
+const PLUGIN_SETTLES_AFTER_S: i64 = 90;
 
 /// Longer addresses are not taken everywhere: the text is pasted then.
 const MAX_INTENT: usize = 2_000;

@@ -16,6 +16,7 @@ use crate::link_tags::LinkTags;
 use crate::network::options::Options;
 use crate::schedule::Schedule;
 use crate::series::Place;
+use crate::short_links::ShortLinks;
 use crate::text::heading::heading;
 
 /// Who may see a post, on networks that know the difference.
@@ -235,6 +236,8 @@ pub struct Draft {
     /// What its links tell about where a reader came from; those of the persona, unless they were turned off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link_tags: Option<LinkTags>,
+    #[serde(default, skip_serializing_if = "ShortLinks::is_empty")]
+    pub short_links: ShortLinks,
     /// Copies of the contacts that its texts [mention](crate::mentions) as `@Name`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mentions: Vec<Contact>,
@@ -293,14 +296,10 @@ impl Draft {
         Some(target.variant.as_ref().unwrap_or(&self.base))
     }
 
-    /// Exactly what `account` would get, with its link tags and mentions; `None` if it is no target.
+    /// Exactly what `account` would get, with its link tags, short links and mentions; `None` if it is no target.
     pub fn sent_to(&self, account: &Account) -> Option<Cow<'_, Content>> {
-        let content = self.content_for(account.id)?;
-        let tagged = match &self.link_tags {
-            Some(tags) => tags.tagged(content, account.network),
-            None => Cow::Borrowed(content),
-        };
-        Some(crate::mentions::render_content(tagged, &self.mentions, account.network))
+        let content = self.short_links.shorten(self.tagged_for(account)?);
+        Some(crate::mentions::render_content(content, &self.mentions, account.network))
     }
 
     /// Whether both lead to the same being sent, to whatever accounts: what is never published makes no difference.
@@ -312,6 +311,7 @@ impl Draft {
             base,
             targets,
             link_tags,
+            short_links,
             mentions,
             labels: _,
             audience: _,
@@ -322,6 +322,7 @@ impl Draft {
         *reply_to == other.reply_to
             && *edit_of == other.edit_of
             && *mentions == other.mentions
+            && *short_links == other.short_links
             && (persona, base, targets, link_tags) == (&other.persona, &other.base, &other.targets, &other.link_tags)
     }
 
@@ -330,6 +331,7 @@ impl Draft {
         let mut contents = std::iter::once(&self.base).chain(self.targets.iter().filter_map(|t| t.variant.as_ref()));
         self.audience.is_some()
             || !self.mentions.is_empty()
+            || !self.short_links.is_empty()
             || !self.assisted_by.is_empty()
             || contents.any(|content| content.language.is_some() || !content.options.is_empty())
     }
@@ -345,7 +347,8 @@ impl Draft {
         if !self.title.trim().is_empty() {
             return self.title.trim().to_owned();
         }
-        heading(self.base.parts.iter().map(|part| part.text.as_str()))
+        let texts = self.base.parts.iter().map(|part| part.text.as_str());
+        heading(self.base.options.article_title().into_iter().chain(texts))
     }
 }
 

@@ -110,7 +110,7 @@ impl Call {
     async fn download_avatar(&self, account: &Account) -> Result<(), ApiError> {
         let engine = &self.engine;
         let credential = engine.credential_if_soon(account).await?;
-        let adapter = engine.adapter_of(account)?;
+        let adapter = engine.adapter_of(account).await?;
         let image = adapter.avatar(&credential, engine.now()).await.map_err(|error| errors::call(&error))?;
         let (folder, id) = (engine.content_folder(), account.id);
         self.decoding(move || match image {

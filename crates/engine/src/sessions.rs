@@ -65,7 +65,7 @@ impl Engine {
         let _one_at_a_time = lock.lock().await;
         self.still_uses(account.id).await?;
         let credential = self.stored(account).await?;
-        let adapter = self.adapter_of(account).map_err(NoSession::Later)?;
+        let adapter = self.adapter_of(account).await.map_err(NoSession::Later)?;
         if adapter.expires_soon(&credential, self.now()) {
             return self.refreshed(account, &credential).await;
         }
@@ -124,7 +124,7 @@ impl Engine {
     }
 
     async fn refreshed(&self, account: &Account, old: &Credential) -> Result<Credential, NoSession> {
-        let adapter = self.adapter_of(account).map_err(NoSession::Later)?;
+        let adapter = self.adapter_of(account).await.map_err(NoSession::Later)?;
         let _one_process = self.renewing(account.id).await?;
         let current = self.stored(account).await?;
         if current.as_bytes() != old.as_bytes() {

@@ -1,6 +1,8 @@
 //! The texts for the options and restrictions that `domain` declares for each network. The window, the engine and the server
 //! share them.
 
+mod plugin;
+
 use domain::Reject;
 use domain::account::Account;
 use domain::id::MediaId;
@@ -156,7 +158,9 @@ impl RulesTexts {
             OptionProblem::Count { most, .. } if matches!(kind, Some(OptionKind::People { .. })) => {
                 self.option_people(network, label, most)
             }
-            OptionProblem::TooLong { limit } if matches!(kind, Some(OptionKind::Title { .. })) => {
+            OptionProblem::TooLong { limit }
+                if violation.network.is_plugin() || matches!(kind, Some(OptionKind::Title { .. })) =>
+            {
                 self.option_text_too_long(network, label, limit)
             }
             OptionProblem::Count { least, most } => self.option_count(network, label, least, most),

@@ -125,6 +125,8 @@ pub enum ConnectError {
     NoAccounts,
     #[error("The operating system provides no random numbers. Restart Sendoff.")]
     NoRandomness,
+    #[error("The field {key} is missing or not valid.")]
+    BadSetting { key: String },
 }
 
 /// A call with an existing sign-in did not work.
@@ -166,6 +168,17 @@ pub enum RefreshError {
     RateLimited { until: Timestamp },
 }
 
+impl RefreshError {
+    /// For a refresh token that the user supplied.
+    pub(crate) fn not_connected(self, server: &str) -> ConnectError {
+        match self {
+            Self::Ended => ConnectError::WrongToken,
+            Self::RateLimited { until } => ConnectError::RateLimited { until },
+            Self::Temporary { detail } => ConnectError::Unreachable { server: server.to_owned(), detail },
+        }
+    }
+}
+
 /// A post could not be made ready. Nothing was posted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
@@ -178,6 +191,9 @@ pub enum PrepareError {
     /// The network still works on an image after a minute: it may work later.
     #[error("The network is still processing an image or a video. Sendoff will try again.")]
     StillProcessing,
+    /// The plug-in refused the post, or was stopped.
+    #[error("{detail}")]
+    Plugin { detail: Detail },
 }
 
 impl From<Unreadable> for PrepareError {
@@ -245,7 +261,7 @@ impl PrepareError {
     pub fn detail(&self) -> Option<&Detail> {
         match self {
             Self::Call(error) => error.detail(),
-            Self::BreaksRules { .. } | Self::StillProcessing => None,
+            Self::BreaksRules { .. } | Self::StillProcessing | Self::Plugin { .. } => None,
         }
     }
 
@@ -253,7 +269,7 @@ impl PrepareError {
     pub fn may_pass(&self) -> bool {
         match self {
             Self::Call(error) => error.may_pass(),
-            Self::BreaksRules { .. } => false,
+            Self::BreaksRules { .. } | Self::Plugin { .. } => false,
             Self::StillProcessing => true,
         }
     }

@@ -31,6 +31,7 @@ mod oauth;
 pub mod page;
 mod pinterest;
 mod platform;
+pub mod plugin;
 pub mod reader;
 mod reddit;
 pub mod scheduler;
@@ -48,12 +49,12 @@ mod youtube;
 mod testing;
 
 pub use adapter::{
-    Adapter, AppKeys, Callback, CardFile, Checked, ImageFile, MediaHelp, OAuthPending, OAuthStart, Person,
-    PrepareInput, Reply, SignedIn,
+    Adapter, AppKeys, Callback, CardFile, Checked, ImageFile, ImportedTokens, MediaHelp, OAuthPending, OAuthStart,
+    Person, PrepareInput, Reply, SignedIn,
 };
 pub use bluesky::{Bluesky, BlueskyConfig};
 pub use credential::{Credential, Unreadable};
-pub use egress::{Bytes, Upload};
+pub use egress::{Bytes, Egress, Upload};
 pub use error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
 pub use mastodon::Mastodon;
 pub use server::{Server, ServerError};

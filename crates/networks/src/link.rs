@@ -87,7 +87,7 @@ fn is_on(url: &Url, site: &str) -> bool {
 
 fn is_site_of(network: Network, url: &Url) -> bool {
     let sites: &[&str] = match network {
-        Network::Bluesky | Network::Mastodon => return true,
+        Network::Bluesky | Network::Mastodon | Network::Plugin(_) => return true,
         Network::X => &["x.com", "twitter.com"],
         Network::LinkedIn => &["linkedin.com", "lnkd.in"],
         Network::Threads => &["threads.com", "threads.net"],
@@ -122,7 +122,8 @@ fn owner_and_id(network: Network, url: &Url) -> Result<(String, String), LinkErr
         return Err(LinkError::Opaque);
     }
     match (network, segments(url).as_slice()) {
-        (Mastodon, ["objects", _])
+        (Network::Plugin(_), _)
+        | (Mastodon, ["objects", _])
         | (Facebook | Instagram | Threads, ["share", ..])
         | (TikTok, ["t", _])
         | (Reddit, [_, _, "s", _]) => Err(LinkError::Opaque),

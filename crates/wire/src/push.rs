@@ -93,13 +93,14 @@ pub fn version_of(mutation: &Mutation) -> u16 {
     if mutation.drafts().into_iter().any(Draft::uses_newer_options) {
         return 5;
     }
-    if mutation.drafts().into_iter().any(|draft| !draft.mentions.is_empty()) {
+    if mutation.drafts().into_iter().any(|draft| !draft.mentions.is_empty() || !draft.short_links.is_empty()) {
         return 5;
     }
     if mutation.drafts().into_iter().any(Draft::uses_newer_fields) {
         return 4;
     }
     match mutation {
+        Mutation::ConnectAccount { account } if account.network.is_plugin() => 5,
         Mutation::ChangePosts {
             change: PostsChange::MoveEach { .. } | PostsChange::Speak { .. } | PostsChange::Label { .. },
             ..
@@ -111,7 +112,7 @@ pub fn version_of(mutation: &Mutation) -> u16 {
         | Mutation::Reconnect { server: Some(_), .. }
         | Mutation::Decide { decision: Decision::TakenDown, .. }
         | Mutation::RestorePost { as_draft: true, .. } => 4,
-        Mutation::WriteDocument(write) if write.has_message_rule() => 5,
+        Mutation::WriteDocument(write) if write.has_message_rule() || write.uses_plugin() => 5,
         Mutation::WriteDocument(_) | Mutation::Plan(_) | Mutation::Automate(_) => 4,
         Mutation::RemoteScheduling(_) | Mutation::LookedUp { found: Lookup::Failed { .. }, .. } => {
             REMOTE_SCHEDULING_VERSION

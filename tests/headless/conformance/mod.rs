@@ -5,6 +5,7 @@ mod cases;
 mod inbox;
 mod mastodon;
 pub mod platforms;
+mod plugin;
 mod services;
 mod x;
 
@@ -90,6 +91,13 @@ macro_rules! suite {
                 let Some(subject) = super::$module::start() else { return };
                 super::cases::$case(&mut super::cases::Scene::new(super::$module::NETWORK, Box::new(subject)));
             })+
+
+            #[test]
+            fn plugin() {
+                if !testkit::suite::skip_unless_full() && let Some(mut scene) = super::plugin::scene() {
+                    super::cases::$case(&mut scene);
+                }
+            }
 
             #[test]
             fn services() {

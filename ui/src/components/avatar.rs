@@ -71,13 +71,13 @@ pub fn Avatar(props: &AvatarProps) -> Html {
         (None, Some(network)) if badge.is_none() => html! { <span class="logos" data-logos={logo(network)} /> },
         (None, _) => html! { { initial(&name) } },
     };
-    let label = props.network.filter(|_| props.labelled).map(Network::name);
+    let label = props.network.filter(|_| props.labelled).map(|network| AttrValue::from(network.name().to_owned()));
     html! {
         <span
             class={classes!("av", ground, props.large.then_some("large"), badge.map(|_| "badged"))}
-            role={label.map(|_| "img")}
-            aria-label={label}
-            title={label}
+            role={label.as_ref().map(|_| "img")}
+            aria-label={label.clone()}
+            title={label.clone()}
             aria-hidden={label.is_none().then_some("true")}
         >
             { face }

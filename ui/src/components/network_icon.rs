@@ -1,5 +1,7 @@
 //! The networks' logos. They are characters of a small font, so a month of posts costs no more to draw than letters would (ADR 108).
 
+use std::collections::BTreeSet;
+
 use domain::network::Network;
 use yew::prelude::*;
 
@@ -9,8 +11,10 @@ use super::networks;
 const SHOWN: usize = 4;
 
 /// The code point in Bootstrap Icons. A new one must also be added to the subset in `ui/assets` (`docs/dependencies.md`).
-pub const fn logo(network: Network) -> &'static str {
-    match network {
+/// A plug-in has its initial.
+pub fn logo(network: Network) -> String {
+    let icon = match network {
+        Network::Plugin(name) => return name.key().chars().take(1).flat_map(char::to_uppercase).collect(),
         Network::Bluesky => "\u{f7f9}",
         Network::Mastodon => "\u{f647}",
         Network::X => "\u{f8db}",
@@ -24,7 +28,8 @@ pub const fn logo(network: Network) -> &'static str {
         Network::Reddit => "\u{f650}",
         Network::Telegram => "\u{f5b3}",
         Network::Discord => "\u{f300}",
-    }
+    };
+    icon.to_owned()
 }
 
 /// The value of `data-logos` for these networks, each once.
@@ -34,8 +39,9 @@ pub fn logos(networks: &[Network]) -> String {
 
 /// The same in the room of `most` icons, at least two.
 pub fn logos_up_to(networks: &[Network], most: usize) -> String {
-    let used = || Network::ALL.into_iter().filter(|network| networks.contains(network));
-    match used().count() {
+    let distinct: BTreeSet<Network> = networks.iter().copied().collect();
+    let used = || distinct.iter().copied();
+    match distinct.len() {
         count if count <= most => used().map(logo).collect(),
         count => format!("{}+{}", used().take(most - 1).map(logo).collect::<String>(), count - (most - 1)),
     }
@@ -60,8 +66,6 @@ pub fn NetworkIcon(props: &NetworkIconProps) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
 
     #[test]

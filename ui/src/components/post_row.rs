@@ -136,12 +136,11 @@ pub fn waits_for(line: &PostLine, t: &Texts) -> String {
 
 /// "Bluesky, Mastodon"; each once, with how many accounts when there are several.
 pub fn networks(list: &[Network]) -> String {
-    let names = Network::ALL.into_iter().filter_map(|network| {
+    let names = list.iter().copied().collect::<std::collections::BTreeSet<_>>().into_iter().map(|network| {
         let count = list.iter().filter(|other| **other == network).count();
         match count {
-            0 => None,
-            1 => Some(network.name().to_owned()),
-            more => Some(format!("{} ×{more}", network.name())),
+            1 => network.name().to_owned(),
+            more => format!("{} ×{more}", network.name()),
         }
     });
     names.collect::<Vec<_>>().join(", ")

@@ -66,6 +66,7 @@ impl Texts {
             Reason::AccountUnavailable => t.reason_account_unavailable().to_owned(),
             Reason::NobodyPublishing => t.reason_nobody_publishing().to_owned(),
             Reason::BreaksRules { .. } => t.reason_breaks_rules(name),
+            Reason::Plugin { detail } => detail.clone(),
             Reason::MediaMissing => t.reason_media_missing().to_owned(),
             Reason::OnHold => t.reason_on_hold().to_owned(),
             Reason::ByPerson => t.reason_by_person().to_owned(),

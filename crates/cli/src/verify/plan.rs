@@ -85,15 +85,7 @@ impl Plan {
 }
 
 fn parse_options(account: &Account, given: &[String]) -> Result<Options, ApiError> {
-    let (network, mut options) = (account.network, Options::default());
-    let keys: Vec<&str> = network.options().iter().map(|spec| spec.key).collect();
-    for option in given {
-        let Some((key, value)) = option.split_once('=').filter(|(key, _)| keys.contains(key)) else {
-            let keys = if keys.is_empty() { "none".to_owned() } else { keys.join(", ") };
-            return Err(bad_request(format!("--option takes KEY=VALUE. The keys for {}: {keys}.", network.name())));
-        };
-        options.set(network, key, Some(OptionValue::Text(value.to_owned())));
-    }
+    let (network, options) = (account.network, crate::post::options(&[account], given)?);
     let mut required = network.options().iter().filter(|spec| spec.required && options.applies(network, spec));
     match required.find(|spec| options.effective(network, spec.key).is_none()) {
         Some(spec) => Err(bad_request(format!(

@@ -3,6 +3,7 @@
 use super::{Context, Decided, View, bounded, bounded_count};
 use crate::account::{Account, Health, Limits, Profile};
 use crate::mutation::Mutation;
+use crate::network::plugin::Destination;
 use crate::record::{Key, Record};
 use crate::reject::{Field, Reject};
 
@@ -62,6 +63,11 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::RestoreAccount { account } => Account { removed: false, ..set.account(*account)?.clone() },
         _ => return Err(Reject::NotFound.into()),
     };
+    // without its plug-in's rules, nothing would be checked at sign-off
+    let is_plugin = changed.network.is_plugin();
+    if is_plugin != changed.destination().is_some() || (is_plugin && changed.is_by_hand()) {
+        return Err(Reject::OtherAccount.into());
+    }
     // whoever signs in anew publishes there again
     let back = match mutation {
         Mutation::Reconnect { account, .. } => super::team::taken_back(context, set, *account)?,
@@ -75,6 +81,11 @@ fn bounds(profile: &Profile) -> Result<(), Reject> {
     let types = match limits {
         Limits::Mastodon(told) => told.supported_mime_types.as_slice(),
         Limits::Bluesky | Limits::Pds(_) | Limits::Book { .. } => &[],
+        Limits::Plugin(destination) => {
+            let bytes = serde_json::to_vec(destination).map_or(usize::MAX, |json| json.len());
+            bounded_count(Field::Profile, bytes, Destination::BYTES_MAX)?;
+            &[]
+        }
     };
     bounded_count(Field::Profile, types.len(), Profile::TYPES_MAX)?;
     let texts = [remote_id, handle, display_name, url].into_iter().chain(types);

@@ -129,6 +129,7 @@ const fn why(reason: &mut Reason) -> Option<&mut String> {
         Reason::RefusedByNetwork { detail, .. }
         | Reason::NeverSent { detail }
         | Reason::AnswerLost { detail }
+        | Reason::Plugin { detail }
         | Reason::BreaksRules { detail } => Some(detail),
         Reason::ReconnectNeeded
         | Reason::RateLimited { .. }

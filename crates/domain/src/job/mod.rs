@@ -141,6 +141,10 @@ pub enum Reason {
     BreaksRules {
         detail: String,
     },
+    /// The account's plug-in can't be used or has failed. `detail` is the sentence to show.
+    Plugin {
+        detail: String,
+    },
     /// A stored image is gone or damaged.
     MediaMissing,
     /// A person decided.

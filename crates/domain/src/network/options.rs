@@ -69,7 +69,7 @@ impl Options {
     /// Fields of one network, and entries of one list.
     const COUNT_MAX: usize = 32;
     const KEY_MAX: usize = 64;
-    const TEXT_MAX: usize = 1_000;
+    pub const TEXT_MAX: usize = 1_000;
 
     pub fn is_empty(&self) -> bool {
         self.iter().next().is_none()
@@ -98,7 +98,9 @@ impl Options {
 
     /// Whether it has a field that version 0.2.0 would ignore.
     pub fn has_newer_fields(&self) -> bool {
-        self.iter().any(|(network, key, _)| network.option(key).is_some_and(|spec| spec.since.is_some()))
+        self.iter().any(|(network, key, _)| {
+            network.is_plugin() || network.option(key).is_some_and(|spec| spec.since.is_some())
+        })
     }
 
     /// The chosen number of minutes, or the field's default.
@@ -128,7 +130,7 @@ impl Options {
             .filter(|(network, key, value)| match network.option(key).map(|spec| &spec.kind) {
                 Some(OptionKind::Title { .. } | OptionKind::Quote) => true,
                 Some(OptionKind::Several { .. }) => false,
-                _ => matches!(value, OptionValue::List(_)),
+                _ => network.is_plugin() || matches!(value, OptionValue::List(_)),
             })
             .flat_map(|(_, _, value)| value.texts())
     }

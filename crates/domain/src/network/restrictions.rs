@@ -280,7 +280,8 @@ fn different_links(part: Outgoing<'_>) -> usize {
 impl OptionViolation {
     /// `None` unless this is a broken restriction.
     pub fn restriction(&self) -> Option<Restricted> {
-        RESTRICTIONS.iter().find(|one| one.key == self.key && one.problem == self.problem).map(|one| one.what)
+        let found = RESTRICTIONS.iter().find(|one| one.key == self.key && one.problem == self.problem);
+        found.filter(|_| !self.network.is_plugin()).map(|one| one.what)
     }
 }
 

@@ -34,6 +34,13 @@ impl Call {
         }
     }
 
+    async fn plugin_problem(&self, account: &Account, by: &PublishedBy) -> Option<String> {
+        match by {
+            PublishedBy::Here | PublishedBy::Publisher { here: true, .. } => self.engine.plugin_problem(account).await,
+            _ => None,
+        }
+    }
+
     async fn view(&self, account: Account) -> Result<AccountView, ApiError> {
         let open = self.engine.store.open_jobs(JOBS_COUNTED).await.map_err(|error| storage(&error))?;
         let waiting = open.iter().filter(|job| job.account == account.id).count();
@@ -41,6 +48,7 @@ impl Call {
         let refusal = self.engine.refusals().await?.of(&account);
         let scheduler = scheduler_of(&self.engine, &account).map(str::to_owned);
         Ok(AccountView {
+            plugin_problem: self.plugin_problem(&account, &published_by).await,
             account,
             scheduler,
             waiting: u32::try_from(waiting).unwrap_or(u32::MAX),
@@ -93,13 +101,18 @@ impl Handle<ListAccounts> for Call {
         let holders = self.holders().await?;
         let refusals = self.engine.refusals().await?;
         let view = |account: Account| AccountView {
+            plugin_problem: None,
             refusal: refusals.of(&account),
             waiting: u32::try_from(waiting(account.id)).unwrap_or(u32::MAX),
             published_by: holders.of(&account),
             scheduler: scheduler_of(&self.engine, &account).map(str::to_owned),
             account,
         };
-        Ok(accounts.into_iter().filter(|account| !account.removed).map(view).collect())
+        let mut views: Vec<AccountView> = accounts.into_iter().filter(|account| !account.removed).map(view).collect();
+        for view in &mut views {
+            view.plugin_problem = self.plugin_problem(&view.account, &view.published_by).await;
+        }
+        Ok(views)
     }
 }
 
@@ -124,6 +137,7 @@ impl Handle<AddByHand> for Call {
     async fn handle(&self, command: AddByHand) -> Result<Connected, ApiError> {
         let engine = &self.engine;
         engine.not_sample()?;
+        engine.require_built_in(command.network)?;
         let (handle, url) = (command.handle.trim(), command.url.trim());
         if handle.is_empty() || handle.chars().count() > HANDLE_MAX {
             return Err(ApiError::new(Code::BadRequest, "Enter an account name of up to 100 characters."));
@@ -227,7 +241,7 @@ impl Handle<CheckAccount> for Call {
 impl crate::engine::Engine {
     /// Asks the network for profile and limits, and keeps what it says of the account's health.
     pub(crate) async fn check_account(&self, account: &Account) -> Result<(), ApiError> {
-        let adapter = self.adapter_of(account)?;
+        let adapter = self.adapter_of(account).await?;
         let credential = match self.credential(account).await {
             Err(NoSession::Reconnect) => {
                 self.sign_in_ended(account).await;

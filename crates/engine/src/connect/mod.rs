@@ -4,6 +4,7 @@ mod choose;
 mod flows;
 mod loopback;
 mod manual;
+mod plugin;
 mod scopes;
 mod switch;
 mod way_back;
@@ -41,7 +42,7 @@ pub(crate) struct Pending {
 
 #[derive(Debug)]
 enum Stage {
-    Browser(Box<OAuthPending>),
+    Browser(Arc<dyn Adapter>, Box<OAuthPending>),
     Choosing(Vec<SignedIn>),
 }
 
@@ -60,7 +61,7 @@ pub(crate) async fn start(engine: &Shared, command: StartConnect) -> Result<Conn
         Some(descriptor::WayBack::Loopback) => ComeBack::Loopback,
         Some(descriptor::WayBack::DeepLink | descriptor::WayBack::Https) | None => ComeBack::DeepLink,
     });
-    let mut way = match &app {
+    let way = match &app {
         // the relay page returns by the deep link; any other page by pasting its URL
         Some(app) if network.needs_https_callback() => {
             WayBack::open(engine, ComeBack::DeepLink, &app.callback_url).await?
@@ -79,6 +80,16 @@ pub(crate) async fn start(engine: &Shared, command: StartConnect) -> Result<Conn
     if let Some(unwanted) = Box::pin(scopes::unwanted(engine, adapter.as_ref(), &command)).await {
         oauth.leave_out(unwanted);
     }
+    wait_for_browser(engine, way, (network, adapter), oauth, command.reconnect)
+}
+
+fn wait_for_browser(
+    engine: &Shared,
+    mut way: WayBack,
+    (network, adapter): (Network, Arc<dyn Adapter>),
+    oauth: OAuthPending,
+    reconnect: Option<AccountId>,
+) -> Result<ConnectFlow, ApiError> {
     let expires_at = oauth.expires_at.min(engine.sign_in_ends());
     let url = oauth.authorize_url.clone();
 
@@ -87,8 +98,7 @@ pub(crate) async fn start(engine: &Shared, command: StartConnect) -> Result<Conn
         let own = Arc::clone(engine);
         way.listen(engine, move |back| async move { finish(&own, back).await })
     };
-    let pending =
-        Pending { network: command.network, reconnect: command.reconnect, stage: Stage::Browser(Box::new(oauth)) };
+    let pending = Pending { network, reconnect, stage: Stage::Browser(adapter, Box::new(oauth)) };
     engine.flows.wait(number, way.secret, pending, expires_at, listener);
     engine.browse(&url);
     Ok(ConnectFlow { flow: number, url: url.into(), expires_at })
@@ -100,15 +110,12 @@ pub(crate) async fn finish(engine: &Shared, back: Return) {
         tracing::warn!("a sign-in came back that nobody waits for");
         return;
     };
-    let Pending { network, reconnect, stage: Stage::Browser(oauth) } = pending else { return };
+    let Pending { network, reconnect, stage: Stage::Browser(adapter, oauth) } = pending else { return };
     engine.announce(&[Tag::Accounts], Origin::Shell);
     let callback = Callback { code: back.code, state: back.state, iss: back.iss, error: back.error };
-    let finished = match engine.adapter(network) {
-        Ok(adapter) => match adapter.finish_oauth_all(*oauth, callback, engine.now()).await {
-            Ok(found) => choose::offer(engine, number, network, reconnect, found).await,
-            Err(error) => Err(connect(&error)),
-        },
-        Err(error) => Err(error),
+    let finished = match adapter.finish_oauth_all(*oauth, callback, engine.now()).await {
+        Ok(found) => choose::offer(engine, number, network, reconnect, found).await,
+        Err(error) => Err(connect(&error)),
     };
     let state = finished.unwrap_or_else(|error| ConnectState::Failed { error });
     engine.flows.settle(number, state);
@@ -152,11 +159,19 @@ impl Engine {
         self.vault.require_open().map_err(crate::errors::vault)
     }
 
+    pub(crate) fn require_built_in(&self, network: Network) -> Result<(), ApiError> {
+        if network.is_plugin() {
+            return Err(ApiError::new(Code::BadRequest, self.texts().plugin_accounts.only_by_plugin(network.name())));
+        }
+        Ok(())
+    }
+
     /// Who speaks with the network.
     ///
     /// # Errors
     /// Nobody does: its accounts are served by hand.
     pub(crate) fn adapter(&self, network: Network) -> Result<Arc<dyn Adapter>, ApiError> {
+        self.require_built_in(network)?;
         self.ports.networks.adapter(network).ok_or_else(|| {
             let sentence = format!(
                 "Sendoff cannot publish to {} automatically. Add the account for manual posting.",

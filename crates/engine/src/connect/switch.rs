@@ -110,6 +110,7 @@ impl Handle<SwitchToManual> for Call {
             Record::Account(account) if !account.removed => account,
             _ => return Err(Reject::NotFound.into()),
         };
+        engine.require_built_in(account.network)?;
         Box::pin(disconnect(engine, &account)).await?;
         // only an account that is already manual may change its identity
         engine.mutate(as_manual(&account, account.id.to_string(), Some(String::new()))).await?;

@@ -10,17 +10,17 @@ use networks::inspection::{AppMode, Inspection, Permissions, Purpose, Quota, Uni
 
 use crate::texts::ConnectionCheckTexts;
 
-pub(super) struct Findings {
+pub(super) struct Findings<'a> {
     t: ConnectionCheckTexts,
     /// Whom Sendoff talks to: the network, or the service that posts there.
-    pub name: &'static str,
+    pub name: &'a str,
     /// A bot gets its permissions in the channel, not at sign-in.
     is_bot: bool,
     pub check: ConnectionCheck,
 }
 
-impl Findings {
-    pub fn new(t: ConnectionCheckTexts, account: &Account) -> Self {
+impl<'a> Findings<'a> {
+    pub fn new(t: ConnectionCheckTexts, account: &'a Account) -> Self {
         Self {
             t,
             name: account.service().map_or(account.network.name(), |service| service.name()),

@@ -31,6 +31,8 @@ impl Handle<CheckConnection> for Call {
             found.add(Topic::Token, Status::Unknown, t.sample());
         } else if team::accounts(engine).await.is_some_and(|here| !here.contains(&account.id)) {
             found.add(Topic::Token, Status::Unknown, t.elsewhere());
+        } else if let Some(problem) = engine.plugin_problem(&account).await {
+            found.add(Topic::Token, Status::Failed, problem);
         } else {
             match Box::pin(engine.check_account(&account)).await {
                 Ok(()) => Box::pin(inspect(engine, &self.account(account.id).await?, &mut found)).await?,
@@ -41,10 +43,10 @@ impl Handle<CheckConnection> for Call {
     }
 }
 
-async fn inspect(engine: &Engine, account: &Account, found: &mut Findings) -> Result<(), ApiError> {
+async fn inspect(engine: &Engine, account: &Account, found: &mut Findings<'_>) -> Result<(), ApiError> {
     found.login_works(account, engine.now());
     let credential = engine.credential(account).await?;
-    match engine.adapter_of(account)?.inspect(&credential, engine.now()).await {
+    match engine.adapter_of(account).await?.inspect(&credential, engine.now()).await {
         Ok(inspection) => found.inspected(&inspection),
         Err(error) => found.not_inspected(errors::call(&error)),
     }
@@ -54,7 +56,7 @@ async fn inspect(engine: &Engine, account: &Account, found: &mut Findings) -> Re
     Ok(())
 }
 
-async fn check_media_host(engine: &Engine, account: &Account, found: &mut Findings) -> Result<(), ApiError> {
+async fn check_media_host(engine: &Engine, account: &Account, found: &mut Findings<'_>) -> Result<(), ApiError> {
     let (t, name) = (engine.texts().connection_check, found.name);
     let takes_text = domain::content_violations(account, &Content::text("Text"), |_| None).is_empty();
     let unusable = if takes_text { Status::Warning } else { Status::Failed };

@@ -49,7 +49,7 @@ impl Host {
             let (Some(request), Some(sent_at), Some(own)) = (&part.request, part.first_ticket_at, &part.remote) else {
                 return Err(Reject::NotFound.into());
             };
-            let (adapter, credential) = (engine.adapter_of(account)?, engine.credential_if_soon(account).await?);
+            let (adapter, credential) = (engine.adapter_of(account).await?, engine.credential_if_soon(account).await?);
             Ok(match adapter.look_up(&credential, request, &part.key, sent_at, engine.now()).await {
                 // some networks confirm a post without naming it
                 Lookup::Found { remote } if remote.id == own.id || remote.id.is_empty() => {
@@ -73,7 +73,7 @@ impl Host {
     ) -> BoxFuture<'a, Result<ReadBack, ApiError>> {
         Box::pin(self.until_found(move || async move {
             let (engine, own) = (self.open_call(0).engine, job.remote().ok_or(Reject::NotFound)?);
-            let (adapter, credential) = (engine.adapter_of(account)?, engine.credential_if_soon(account).await?);
+            let (adapter, credential) = (engine.adapter_of(account).await?, engine.credential_if_soon(account).await?);
             let unsupported = ReadBack::Unsupported("This account reports no figures for new posts.".to_owned());
             let Some(reader) = adapter.reader() else { return Ok(unsupported) };
             let ask =

@@ -71,6 +71,7 @@ fn one(name: &str, known: Known<'_>) -> Vec<AccountId> {
         [&account.full_handle(), &account.profile.handle, &account.profile.display_name]
             .into_iter()
             .any(|own| plain(own) == wanted)
+            || (!name.contains('@') && account.is_of_plugin(name))
     });
     // "@x" is a handle, and "X (Acme)" is not every X account
     let is_plain = !name.contains('@') && (!name.contains('(') || wanted == "x (twitter)" || wanted == "twitter (x)");

@@ -56,7 +56,7 @@ impl Engine {
             !(self.sample || account.sample || account.removed || sources(account).is_empty())
                 && held.as_ref().is_none_or(|held| held.contains(&account.id))
                 && access.rights.changes(account.id, None)
-                && self.adapter_of(account).is_ok()
+                && self.built_in_adapter(account).is_ok()
         };
         Ok(self.accounts().await?.into_values().filter(is_here).collect())
     }

@@ -141,7 +141,7 @@ impl Engine {
 
 /// A network's failure is noted on the account and is no error.
 pub(super) async fn collect(engine: &Shared, account: &Account, mode: Mode) -> Result<Arrived, ApiError> {
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.adapter_of(account).await?;
     let (Some(inbox), Some(abilities)) = (adapter.inbox(), account.network.inbox()) else {
         return Ok(Arrived::default());
     };

@@ -47,7 +47,7 @@ impl Call {
         if !logins.iter().any(|login| login.account == account.id) {
             return Ok(None);
         }
-        let (credential, adapter) = (engine.credential_if_soon(&account).await?, engine.adapter_of(&account)?);
+        let (credential, adapter) = (engine.credential_if_soon(&account).await?, engine.adapter_of(&account).await?);
         let image =
             adapter.post_image(&credential, remote_id, engine.now()).await.map_err(|error| errors::call(&error))?;
         self.decoding(move || image.map(|image| images::thumbnail(&image, SIDE)).transpose()).await

@@ -124,7 +124,7 @@ async fn run(engine: &Shared, search: &Typed<SavedSearch>, network: Network) -> 
 
 async fn search_as(engine: &Shared, account: &Account, query: &str) -> Result<Found, Problem> {
     let credential = access::login(engine, account).await?;
-    let adapter = engine.adapter_of(account).map_err(|_| Problem::Failed)?;
+    let adapter = engine.adapter_of(account).await.map_err(|_| Problem::Failed)?;
     let search = adapter.listener().ok_or(Problem::Failed)?.search(&credential, query, engine.now());
     match access::request(engine, account.host(), search).await {
         Err(Problem::NotFound) => Err(Problem::Failed),

@@ -79,7 +79,7 @@ impl Engine {
 
     /// Books the estimated cost of a background look-up that reads the account's latest `posts`. Returns whether the cap allows it.
     pub(crate) async fn pay_for_look_up(&self, account: &Account, posts: u64) -> Result<bool, ApiError> {
-        let mills = self.adapter_of(account)?.reader().map_or(0, |reader| reader.terms().post_mills * posts);
+        let mills = self.adapter_of(account).await?.reader().map_or(0, |reader| reader.terms().post_mills * posts);
         if mills == 0 {
             return Ok(true);
         }
@@ -106,7 +106,7 @@ impl Engine {
 /// Reads the posts that are due, or with `everything` all that aren't too old. Returns how many were read.
 /// A network's failure is noted on the account and is no error.
 pub(super) async fn collect(engine: &Shared, account: &Account, everything: bool) -> Result<u64, ApiError> {
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.adapter_of(account).await?;
     let Some(reader) = adapter.reader() else { return Ok(0) };
     let lock = FileLock::take(&engine.collection_lock(account)).await?;
     let (state, settings) = (engine.collection_state(account).await?, engine.collection_settings(account).await?);
@@ -332,7 +332,7 @@ impl Run<'_> {
 
     /// Has the inbox read the threads of the 50 newest posts whose reply count has changed.
     async fn replies(&mut self, credential: &Credential, oldest: Timestamp) -> Result<(), Stop> {
-        let adapter = self.engine.adapter_of(self.account)?;
+        let adapter = self.engine.adapter_of(self.account).await?;
         let Some(inbox) = adapter.inbox() else { return Ok(()) };
         let sql = concat!(
             "SELECT ",

@@ -41,7 +41,10 @@ pub(super) fn is_affordable(
 impl Engine {
     /// `None` if the account's figures can only be imported.
     fn reading_terms(&self, account: &Account) -> Option<Terms> {
-        let adapter = self.adapter_of(account).ok().filter(|_| !account.is_by_hand())?;
+        if let Some(destination) = account.destination() {
+            return destination.has_figures.then_some(Terms::FREE);
+        }
+        let adapter = self.built_in_adapter(account).ok().filter(|_| !account.is_by_hand())?;
         Some(adapter.reader()?.terms())
     }
 
@@ -53,7 +56,13 @@ impl Engine {
                 && held.as_ref().is_none_or(|held| held.contains(&account.id))
                 && self.reading_terms(account).is_some()
         };
-        Ok(self.accounts().await?.into_values().filter(is_here).collect())
+        let mut accounts = Vec::new();
+        for account in self.accounts().await?.into_values() {
+            if is_here(&account) && self.plugin_problem(&account).await.is_none() {
+                accounts.push(account);
+            }
+        }
+        Ok(accounts)
     }
 
     /// When each post that is still read is due, and when it was published.

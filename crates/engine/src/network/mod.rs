@@ -6,6 +6,7 @@ mod costs;
 mod guides;
 pub(crate) mod keys;
 pub(crate) mod organisation_apps;
+pub(crate) mod plugins;
 
 use contract::network::{
     Accepts, AppView, ListNetworks, ListOptionChoices, NetworkView, OptionView, PasteCallback, PricesView, SignInMethod,
@@ -14,6 +15,7 @@ use contract::{ApiError, Code};
 use domain::network::Network;
 use domain::network::descriptor::{AppGuide, callback_url};
 use domain::network::options::{OptionKind, OptionSpec};
+use domain::network::plugin::FieldKind;
 use domain::{Key, Record, Reject};
 use url::Url;
 
@@ -27,6 +29,8 @@ impl Handle<ListNetworks> for Call {
         for network in Network::ALL {
             views.push(view(&self.engine, network).await?);
         }
+        let (manifests, language) = (self.engine.plugin_manifests().await?, self.engine.texts().language);
+        views.extend(manifests.iter().filter_map(|manifest| plugins::view(manifest, language.code())));
         Ok(views)
     }
 }
@@ -54,6 +58,7 @@ async fn view(engine: &Engine, network: Network) -> Result<NetworkView, ApiError
         verified_against: descriptor.map(|descriptor| descriptor.verified),
         api_address: crate::settings::api_address(&engine.settings(), network),
         app,
+        plugin: None,
         options: network.options().iter().map(option).collect(),
         prices: descriptor.and_then(|descriptor| descriptor.prices).map(|prices| PricesView {
             as_of: prices.as_of.to_owned(),
@@ -113,10 +118,13 @@ impl Handle<ListOptionChoices> for Call {
         let is_suggested = |spec: &OptionSpec| {
             spec.key == command.key && matches!(spec.kind, OptionKind::Text { suggested: true, .. })
         };
-        if !account.can_publish() || !account.network.options().iter().any(is_suggested) {
+        let field = account.destination().and_then(|destination| destination.field(&command.key));
+        let has_choices = field.is_some_and(|field| field.kind == FieldKind::Suggested)
+            || account.network.options().iter().any(is_suggested);
+        if !account.can_publish() || !has_choices {
             return Ok(Vec::new());
         }
-        let (adapter, credential) = (engine.adapter_of(&account)?, engine.credential_if_soon(&account).await?);
+        let (adapter, credential) = (engine.adapter_of(&account).await?, engine.credential_if_soon(&account).await?);
         let choices = adapter.option_choices(&credential, &command.key, &command.options, engine.now()).await;
         choices.map_err(|error| crate::errors::call(&error))
     }

@@ -93,7 +93,7 @@ impl Call {
         });
         let asked = one_each.map(|account| async move {
             let answer = async {
-                let adapter = engine.adapter_of(account).ok()?;
+                let adapter = engine.adapter_of(account).await.ok()?;
                 let credential = engine.credential_if_soon(account).await.ok()?;
                 adapter.find_people(&credential, typed, engine.now()).await.ok()
             };

@@ -83,12 +83,16 @@ async fn stopped(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, O
     let paused = matches!(publishing, Publishing::Paused { .. } | Publishing::ClockJumped { .. })
         && super::restored::pending(engine).await?.is_none();
     let locked = publishing == Publishing::Running && engine.vault.state().needs_opening();
-    let published_here = if paused || locked { team::accounts(engine).await } else { None };
+    let accounts = engine.accounts().await?;
+    let has_plugins = accounts.values().any(|account| account.network.is_plugin());
+    let published_here = if paused || locked || has_plugins { team::accounts(engine).await } else { None };
     let mut causes = BTreeMap::new();
-    for (id, account) in engine.accounts().await? {
+    for (id, account) in accounts {
         let here = published_here.as_ref().is_none_or(|here| here.contains(&id));
         if account.removed || matches!(account.health, Health::ReconnectNeeded { .. }) {
             causes.insert(id, BlockedBy::Account);
+        } else if here && engine.plugin_problem(&account).await.is_some() {
+            causes.insert(id, BlockedBy::Plugin);
         } else if here && paused {
             causes.insert(id, BlockedBy::Pause);
         } else if here && locked && !account.is_by_hand() {
@@ -153,7 +157,7 @@ fn is_for_this_user(engine: &Engine, one: &BlockedPost, stage: Stage) -> bool {
     match one.by {
         // `locked` and `teams::approvals` give the early warning for these
         BlockedBy::Vault | BlockedBy::Approval if stage == Stage::Soon => false,
-        BlockedBy::Vault | BlockedBy::Pause => true,
+        BlockedBy::Vault | BlockedBy::Pause | BlockedBy::Plugin => true,
         _ => engine.team.is_none() || scheduled_it || one.post.wrote(engine.person),
     }
 }

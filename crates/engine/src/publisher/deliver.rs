@@ -10,7 +10,7 @@ use domain::network::descriptor::MediaTransport;
 use domain::post::{Image, Post};
 use domain::{Key, Mutation, Record, Reject};
 use fail::fail_point;
-use networks::{CallError, Credential, ImageFile, PrepareError, Reply};
+use networks::{Adapter, CallError, Credential, ImageFile, PrepareError, Reply};
 use tokio::sync::Notify;
 
 use super::input::Input;
@@ -66,16 +66,19 @@ pub(super) async fn deliver(
                 return release(engine, &prepared, 0, Reason::NobodyPublishing, String::new()).await;
             }
         }
-        // a film is made ready long before its minute: its sign-in may have to be renewed by now
-        if early {
+        // a film is made ready long before its minute: its sign-in may have to be renewed by now, and a plug-in may have been disabled
+        if early || account.network.is_plugin() {
             match session(engine, &prepared, &account).await {
                 Some(fresh) => credential = fresh,
                 None => return,
             }
         }
+        let Ok(adapter) = engine.adapter_of(&account).await else { return };
         let Some((sending, asked)) = ticket(engine, &prepared).await else { return };
         fail_point!("publisher-ticket");
-        let Some(after) = send(engine, &sending, asked, &account, &credential, &files).await else { return };
+        let Some(after) = send(engine, &sending, asked, &account, (&*adapter, &credential), &files).await else {
+            return;
+        };
         fail_point!("publisher-reported");
         match after.state {
             JobState::Published => return notices::published(engine, &after).await,
@@ -184,6 +187,10 @@ async fn session(engine: &Engine, job: &Job, account: &Account) -> Option<Creden
         wait_for_account(engine, job, Reason::AccountUnavailable, String::new()).await;
         return None;
     }
+    if let Some(detail) = engine.plugin_problem(account).await {
+        wait_for_account(engine, job, Reason::Plugin { detail }, String::new()).await;
+        return None;
+    }
     match engine.credential(account).await {
         Ok(credential) => Some(credential),
         Err(NoSession::Reconnect) => {
@@ -275,7 +282,7 @@ async fn prepare(engine: &Engine, job: &Job, post: &Post, account: &Account, cre
     let (root, parent) = above.as_ref().map_or((root, parent), |(top, last)| (Some(top), parent.or(Some(last))));
     let reply = root.zip(parent).map(|(root, parent)| Reply { root, parent });
     let (input, outgoing) = (loaded.for_adapter(&part.key, reply, engine.now()), loaded.outgoing);
-    let adapter = engine.adapter_of(account).ok()?;
+    let adapter = engine.adapter_of(account).await.ok()?;
     let prepared = match (&post.draft.reply_to, adapter.inbox()) {
         (Some(to), Some(inbox)) => inbox.prepare_reply(credential, &to.target, input).await,
         (Some(_), None) => Err(PrepareError::BreaksRules {
@@ -297,7 +304,7 @@ async fn freeze(
 ) -> Option<Job> {
     match prepared {
         Ok(request) => {
-            let plain = engine.adapter_of(account).ok()?.plain_mentions(&request);
+            let plain = engine.adapter_of(account).await.ok()?.plain_mentions(&request);
             let note = plain.iter().map(|handle| engine.texts().publisher.plain_mention(handle));
             let note = note.collect::<Vec<_>>().join(" ");
             step_noting(engine, Mutation::Prepare { job: job.id, fence: job.fence, request }, note).await
@@ -333,6 +340,10 @@ async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Cred
         }
         PrepareError::BreaksRules { sentence } => {
             stop(engine, job, Reason::BreaksRules { detail: sentence }, detail).await;
+        }
+        PrepareError::Plugin { detail: why } => {
+            let sentence = engine.texts().plugin_accounts.not_prepared(account.network.name(), why.as_str());
+            stop(engine, job, Reason::Plugin { detail: sentence }, detail).await;
         }
         other => {
             let wait = back_off_s(job.failures.saturating_add(1)).min(60);
@@ -468,16 +479,15 @@ async fn send(
     job: &Job,
     asked: Duration,
     account: &Account,
-    credential: &Credential,
+    (adapter, credential): (&dyn Adapter, &Credential),
     files: &[ImageFile],
 ) -> Option<Job> {
     let part = job.next_part().and_then(|next| job.parts.get(next))?;
     let request = part.request.as_deref()?;
-    let adapter = engine.adapter_of(account).ok()?;
     let outcome = if engine.ports.clock.uptime().saturating_sub(asked) > START_WITHIN {
         Outcome::NeverSent { detail: engine.texts().publisher.asleep().to_owned() }
     } else if job.post.is_edit() {
-        super::edit::send(&*adapter, credential, request, engine.now()).await
+        super::edit::send(adapter, credential, request, engine.now()).await
     } else {
         adapter.send_with(credential, request, &part.key, files, engine.now()).await
     };

@@ -33,7 +33,7 @@ pub(super) async fn prepare(
         mentions: &edit.draft.linked_mentions(account, 0),
         now: engine.now(),
     };
-    let adapter = engine.adapter_of(account).map_err(|_| refuse(t.not_direct()))?;
+    let adapter = engine.adapter_of(account).await.map_err(|_| refuse(t.not_direct()))?;
     let editor = adapter.editor().ok_or_else(|| refuse(t.not_direct()))?;
     serde_json::to_string(&editor.prepare_edit(credential, &input).await?).map_err(|_| refuse(UNREADABLE))
 }

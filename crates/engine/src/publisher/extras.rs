@@ -102,7 +102,7 @@ async fn add(
     options: &Options,
 ) -> Result<(), CallError> {
     let later = || CallError::NoAnswer { detail: Detail::default() };
-    let adapter = engine.adapter_of(account).map_err(|_| later())?;
+    let adapter = engine.adapter_of(account).await.map_err(|_| later())?;
     let credential = engine.credential(account).await.map_err(|_| later())?;
     let help = super::attachments::load(engine, account, options, &[]).await.map_err(|_| later())?;
     adapter.add_extra(&credential, post, extra, &help, engine.now()).await

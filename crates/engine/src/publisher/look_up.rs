@@ -53,7 +53,7 @@ pub(super) async fn ask(
     (request, key): (&str, &str),
     ticket: Timestamp,
 ) -> Result<Lookup, ApiError> {
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.adapter_of(account).await?;
     let credential = engine.credential(account).await?;
     if job.post.is_edit() {
         return Ok(super::edit::look_up(&*adapter, &credential, request, engine.now()).await);

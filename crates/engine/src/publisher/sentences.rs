@@ -111,6 +111,7 @@ impl PublisherTexts {
             Reason::AccountUnavailable => self.reason_disconnected().into(),
             Reason::NobodyPublishing => self.reason_not_running().into(),
             Reason::BreaksRules { detail } => self.reason_breaks_rules(&ended(detail)),
+            Reason::Plugin { detail } => ended(detail),
             Reason::MediaMissing => self.reason_media_missing().into(),
             Reason::OnHold => self.reason_on_hold().into(),
             Reason::ByPerson => self.reason_your_choice().into(),
@@ -194,6 +195,7 @@ impl PublisherTexts {
             BlockedBy::Approval => self.blocked_by_approval(),
             BlockedBy::Account => self.blocked_by_account(),
             BlockedBy::Vault => self.blocked_by_vault(),
+            BlockedBy::Plugin => self.root().plugin_accounts.blocked(),
             BlockedBy::Pause => self.blocked_by_pause(),
         }
     }

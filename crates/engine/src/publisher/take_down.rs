@@ -114,7 +114,7 @@ async fn remove(engine: &Engine, account: &Account, remote: &Remote) -> Result<(
     if remote.cid == Remote::REPLY_ONLY {
         return Err(not_taken_down(engine, &TakeDownError::NotIdentified));
     }
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.adapter_of(account).await?;
     let credential = engine.credential(account).await?;
     let mut removed = adapter.take_down(&credential, remote, engine.now()).await;
     if removed == Err(TakeDownError::Call(CallError::SignInRefused)) {

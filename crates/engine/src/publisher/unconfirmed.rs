@@ -81,7 +81,7 @@ pub(super) async fn linked(
     let link = read_link(account, url)?;
     let failed = |_: ApiError| CallError::NoAnswer { detail: Detail::default() };
     let credential = engine.credential(account).await.map_err(|error| failed(error.into()))?;
-    let adapter = engine.adapter_of(account).map_err(failed)?;
+    let adapter = engine.adapter_of(account).await.map_err(failed)?;
     let request = part.request.as_deref();
     let sent_at = request.and(part.first_ticket_at).unwrap_or(job.due_at);
     let remote = adapter.identify(&credential, &link, request.unwrap_or_default(), sent_at, engine.now()).await?;

@@ -57,7 +57,7 @@ async fn on_network(
     if crate::publisher::team::accounts(engine).await.is_some_and(|here| !here.contains(&account.id)) {
         return Err(ApiError::new(Code::BadRequest, t.login_elsewhere(&handle)));
     }
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.adapter_of(account).await?;
     let inbox = adapter.inbox().ok_or_else(|| not_offered(engine, account))?;
     let credential = engine.credential(account).await?;
     let mut done = inbox.act(&credential, target, action, on, engine.now()).await;

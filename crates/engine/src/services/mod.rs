@@ -19,7 +19,15 @@ use crate::sessions::NoSession;
 
 impl Engine {
     /// The adapter that publishes for this account: its service's, or else its network's.
-    pub(crate) fn adapter_of(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
+    pub(crate) async fn adapter_of(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
+        let Some(destination) = account.destination() else { return self.built_in_adapter(account) };
+        let plugin = Box::pin(self.plugin(&destination.plugin)).await;
+        let plugin = plugin.map_err(|why| why.error(self, account.network.name()))?;
+        Ok(Arc::new(self.plugin_adapter(&plugin, account.network)?))
+    }
+
+    /// For features that plug-ins don't have.
+    pub(crate) fn built_in_adapter(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
         match account.service() {
             Some(service) => Ok(self.services(service)?.adapter(service, account.network)),
             None => self.adapter(account.network),

@@ -1,8 +1,11 @@
 //! Connecting an account, step by step: a pure reducer. The dialog shows it, the driver runs its orders.
 
+use std::collections::BTreeMap;
+
 use contract::accounts::{
     AccountChoice, AddByHand, ComeBack, ConnectFlow, ConnectState, ConnectWithPassword, StartConnect,
 };
+use contract::plugin_accounts::{ConnectPlugin, PluginFlow};
 use contract::vault::Secret;
 use contract::{ApiError, Code};
 use domain::account::{Account, Limits, SignIn};
@@ -43,6 +46,9 @@ pub struct Form {
     pub reconnect: Option<AccountId>,
     /// What the network itself calls the account that signs in again: its handle may have changed since.
     pub remote_id: Option<String>,
+    /// A plug-in's id, and what was entered in its form.
+    pub plugin: String,
+    pub fields: BTreeMap<String, Secret>,
 }
 
 impl Form {
@@ -113,6 +119,12 @@ pub struct Connect {
 #[derive(Debug, Clone)]
 pub enum Action {
     Choose(Network),
+    ChoosePlugin(Network, String),
+    PluginField(String, String),
+    PluginAnswered {
+        attempt: u32,
+        answer: Result<PluginFlow, ApiError>,
+    },
     Carrier(Carrier),
     /// Signs in with the organisation's app of this kind.
     OrganisationApp(String),
@@ -150,6 +162,7 @@ pub enum Order {
     Start { attempt: u32, request: StartConnect },
     SignIn { attempt: u32, request: ConnectWithPassword },
     AddByHand { attempt: u32, request: AddByHand },
+    Plugin { attempt: u32, request: ConnectPlugin },
     CancelFlow { flow: u64 },
 }
 
@@ -169,6 +182,8 @@ impl Connect {
             come_back: None,
             reconnect: None,
             remote_id: None,
+            plugin: String::new(),
+            fields: BTreeMap::new(),
         };
         Self { form, step: Step::ChooseNetwork, current: None, attempt: 0 }
     }
@@ -185,6 +200,10 @@ impl Connect {
         if connect.form.way == Way::ByHand {
             connect.form.profile.clone_from(&account.profile.url);
             connect.form.premium = account.profile.limits == (Limits::Book { premium: true });
+        }
+        if let Some(destination) = account.destination() {
+            connect.form.plugin.clone_from(&destination.plugin);
+            connect.form.fields.insert(ConnectPlugin::SITE.to_owned(), Secret(destination.site.clone()));
         }
         connect.form.handle.clone_from(&account.profile.handle);
         connect.form.server.clone_from(&account.server);
@@ -244,6 +263,17 @@ impl Connect {
                 self.form.way = first_way(network);
                 self.step = if needs_app(network) { Step::ChooseWay } else { idle() };
             }
+            Action::ChoosePlugin(network, plugin) => {
+                self.form = Form { network, plugin, ..Self::new().form };
+                self.step = idle();
+            }
+            Action::PluginField(key, text) => drop(self.form.fields.insert(key, Secret(text))),
+            Action::PluginAnswered { attempt, answer } => match answer {
+                Ok(begun) if attempt == self.attempt => self.follow(begun),
+                Ok(begun) => orders.push(Order::CancelFlow { flow: begun.flow }),
+                Err(error) if attempt == self.attempt => self.fail(error),
+                Err(_) => {}
+            },
             Action::Carrier(carrier) => self.choose(carrier),
             Action::OrganisationApp(kind) => {
                 self.choose(Carrier::Direct);
@@ -341,6 +371,12 @@ impl Connect {
 
     fn request(&mut self) -> Result<Order, (Field, Fault)> {
         let form = &self.form;
+        if form.network.is_plugin() {
+            let Form { plugin, fields, reconnect, .. } = form.clone();
+            self.attempt += 1;
+            let request = ConnectPlugin { plugin, fields, accounts: Vec::new(), reconnect };
+            return Ok(Order::Plugin { attempt: self.attempt, request });
+        }
         if form.way == Way::ByHand {
             let handle = form.handle.trim().to_owned();
             if handle.is_empty() {
@@ -380,6 +416,13 @@ impl Connect {
         let Form { come_back, organisation_app, inbox, .. } = self.form;
         let request = StartConnect { network, server, handle, come_back, reconnect, organisation_app, inbox };
         Ok(Order::Start { attempt: self.attempt, request })
+    }
+
+    fn follow(&mut self, PluginFlow { flow, url, state }: PluginFlow) {
+        let expires_at =
+            if let ConnectState::WaitingForBrowser { expires_at } = state { expires_at } else { Timestamp::MAX };
+        self.step = Step::Browser { flow: ConnectFlow { flow, url, expires_at }, finishing: false };
+        self.progress(Ok(state));
     }
 
     fn progress(&mut self, answer: Result<ConnectState, ApiError>) {

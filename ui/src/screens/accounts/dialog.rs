@@ -17,6 +17,7 @@ use super::by_hand::ByHandForm;
 use super::choose::Choose;
 use super::connect::{Action, Connect, Order, Step, Way, needs_app};
 use super::form::{ChooseNetwork, SignInForm};
+use super::plugin::PluginForm;
 use super::service::ServiceForm;
 use super::ways::{Carrier, ChooseWay, ConfirmManual};
 use crate::backend::{call, use_query};
@@ -119,7 +120,7 @@ pub fn ConnectDialog(props: &Props) -> Html {
     };
     let on_back = act.reform(|()| Action::Back);
     let body = match &now.step {
-        Step::ChooseNetwork => html! { <ChooseNetwork on_act={act} /> },
+        Step::ChooseNetwork => html! { <ChooseNetwork on_act={act} on_leave={onclose.clone()} /> },
         Step::ChooseWay => {
             html! { <ChooseWay network={now.form.network} current={now.current} {shared_kinds} on_act={act} on_leave={onclose.clone()} /> }
         }
@@ -129,6 +130,9 @@ pub fn ConnectDialog(props: &Props) -> Html {
             html! { <ServiceForm {service} {network} reconnect={now.form.reconnect} {server} {on_back} onclose={finish.clone()} /> }
         }
         &Step::ConfirmManual { account } => html! { <ConfirmManual {account} {on_back} on_done={onclose.clone()} /> },
+        Step::Form { busy, failure, .. } if now.form.network.is_plugin() => html! {
+            <PluginForm form={now.form.clone()} busy={*busy} failure={failure.clone()} on_act={act} on_leave={onclose.clone()} />
+        },
         Step::Form { busy, fault, failure } if now.form.way == Way::ByHand => html! {
             <ByHandForm form={now.form.clone()} busy={*busy} fault={*fault} failure={failure.clone()} on_act={act} />
         },
@@ -185,6 +189,10 @@ fn tell(state: &Rc<RefCell<Connect>>, redraw: &Callback<()>, action: Action) {
                 Order::SignIn { attempt, request } => {
                     let answer = call(request).await.map(|connected| connected.account);
                     tell(&state, &redraw, Action::Signed { attempt, answer });
+                }
+                Order::Plugin { attempt, request } => {
+                    let answer = call(request).await;
+                    tell(&state, &redraw, Action::PluginAnswered { attempt, answer });
                 }
                 Order::AddByHand { attempt, request } => {
                     let answer = call(request).await.map(|connected| connected.account);

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::address::{Fault, is_app_password};
 use super::connect::{Action, Field as At, Form, Remedy, Way, remedy};
 use super::failed::Failed;
+use super::plugin::{PluginChoices, PluginsLink};
 use super::ways::Carrier;
 use crate::components::{Avatar, Button, Field, Look, Segmented, Switch, TextInput};
 use crate::frame::context::use_frame;
@@ -19,6 +20,7 @@ use crate::screens::networks::AppKeysForm;
 #[derive(Properties, PartialEq)]
 pub struct ChooseProps {
     pub on_act: Callback<Action>,
+    pub on_leave: Callback<()>,
 }
 
 #[component]
@@ -31,7 +33,7 @@ pub fn ChooseNetwork(props: &ChooseProps) -> Html {
         let what = texts.network_guides.get(descriptor.summary.0);
         html! {
             <li><button type="button" class="network-choice" autofocus={at == 0} {onclick} id={format!("choose-{}", network.wire())}>
-                <Avatar name={network.name()} {network} large=true />
+                <Avatar name={network.name().to_owned()} {network} large=true />
                 <span><b>{ network.name() }</b><span class="sm muted">{ what }</span></span>
             </button></li>
         }
@@ -44,7 +46,8 @@ pub fn ChooseNetwork(props: &ChooseProps) -> Html {
         <>
             <div class="service-offer"><p class="sm">{ texts.connect.have_service() }</p>{ for services }</div>
             <p class="sm muted">{ t.choose_network() }</p>
-            <ul class="network-choices">{ for choices }</ul>
+            <ul class="network-choices">{ for choices }<PluginChoices on_act={props.on_act.clone()} /></ul>
+            <p class="sm"><PluginsLink label={texts.plugin_accounts.more_networks()} on_leave={props.on_leave.clone()} /></p>
             <p class="sm muted">{ t.by_hand_what() }</p>
         </>
     }

@@ -12,6 +12,7 @@ mod form;
 mod limits;
 mod paste;
 mod picture;
+mod plugin;
 mod row;
 mod service;
 mod texts;

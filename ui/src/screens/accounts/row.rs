@@ -14,9 +14,10 @@ use super::connection_check::ConnectionFindings;
 use super::limits::{figures, grace_choices, megabytes};
 use super::picture::use_picture_items;
 use super::ways::Carrier;
-use crate::components::{Avatar, Button, Glyph, Icon, Look, Menu, MenuItem, RemoteSchedulingChoice, Select};
+use crate::components::{Avatar, Button, Glyph, Icon, Look, Menu, MenuItem, RemoteSchedulingChoice, Select, To};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::{Texts, grouped};
+use crate::route::Route;
 use crate::screens::networks::MonthFact;
 
 #[derive(Properties, PartialEq)]
@@ -83,6 +84,8 @@ pub fn AccountRow(props: &Props) -> Html {
         }
         if !by_hand && props.may {
             items.push(MenuItem::new(t.reconnect(), move || again.emit(one.clone())).icon(Icon::Key));
+        }
+        if !by_hand && props.may && !account.network.is_plugin() {
             let (change, account) = (props.on_connect.clone(), account.clone());
             items
                 .push(MenuItem::new(texts.connect.change_way(), move || change.emit(account.clone())).icon(Icon::Send));
@@ -119,7 +122,7 @@ pub fn AccountRow(props: &Props) -> Html {
                     <div class="row"><b class="cut" title={name.clone()}><bdi>{ name }</bdi></b>{ sample(account, texts) }</div>
                     <div class="sm muted cut" title={account.full_handle()}><bdi dir="ltr">{ account.full_handle() }</bdi>{ format!(" · {}{place}", account.network.name()) }</div>
                 </div>
-                { health(account, texts, &clock) }
+                { health(&props.view, texts, &clock) }
                 <div class="row">
                     if !props.may {
                         <></>
@@ -136,7 +139,9 @@ pub fn AccountRow(props: &Props) -> Html {
                     }
                 </div>
             </div>
-            if let Some(words) = &props.view.refusal {
+            if let Some(problem) = &props.view.plugin_problem {
+                <p class="sm account-says">{ problem }{ " " }<To route={Route::Plugins} class="link">{ texts.plugin_accounts.open_plugins() }</To></p>
+            } else if let Some(words) = &props.view.refusal {
                 <p class="sm account-says">{ texts.delivery.account_refused(account.host(), words) }</p>
             } else if let Some(sentence) = advice(account, texts, &clock) { <p class="sm account-says">{ sentence }</p> }
             if let Some(service) = account.service() {
@@ -161,10 +166,11 @@ fn sample(account: &Account, texts: &'static Texts) -> Html {
     }
 }
 
-fn health(account: &Account, texts: &'static Texts, clock: &Clock) -> Html {
-    let t = &texts.accounts;
+fn health(view: &AccountView, texts: &'static Texts, clock: &Clock) -> Html {
+    let (t, account) = (&texts.accounts, &view.account);
     let (class, word) = match account.health {
         _ if account.is_by_hand() => ("soon", t.by_hand_short()),
+        _ if view.plugin_problem.is_some() => ("sick", texts.plugin_accounts.needs_plugin()),
         Health::Healthy if account.ends_soon(clock.now).is_some() => ("soon", t.health_ends()),
         Health::Healthy => ("well", t.health_well()),
         Health::ReconnectNeeded { .. } => ("sick", t.health_reconnect()),
@@ -193,6 +199,7 @@ fn facts(props: &Props, texts: &'static Texts, clock: &Clock, toaster: &crate::f
     let fact = |name: &'static str, value: Html| html! { <div><dt>{ name }</dt><dd class="num">{ value }</dd></div> };
     let has_token = account.network.descriptor().is_some_and(|descriptor| descriptor.token.is_some());
     let sign_in = match account.sign_in {
+        _ if account.network.is_plugin() => texts.plugin_accounts.through_plugin(),
         SignIn::AppPassword if account.service().is_some() => texts.connect.api_key(),
         SignIn::AppPassword if has_token => texts.networks.by_token(),
         SignIn::AppPassword => t.by_app_password(),
@@ -204,7 +211,7 @@ fn facts(props: &Props, texts: &'static Texts, clock: &Clock, toaster: &crate::f
         Some(at) => {
             html! { <time title={clock.full(at)} class={classes!(account.ends_soon(clock.now).map(|_| "soon"))}>{ t.ends(&clock.relative(at)) }</time> }
         }
-        None if has_token => html! { { texts.networks.until_revoked() } },
+        None if has_token || account.network.is_plugin() => html! { { texts.networks.until_revoked() } },
         None => html! { { t.ends_never() } },
     };
     let seconds = account.grace_s;
@@ -226,6 +233,7 @@ fn facts(props: &Props, texts: &'static Texts, clock: &Clock, toaster: &crate::f
         })
     };
     let source = match limits.read_from_server {
+        _ if account.network.is_plugin() => texts.plugin_accounts.limits_source().to_owned(),
         true => t.limits_server(account.host()),
         false => t.limits_network(account.network.name(), rulebook::version()),
     };

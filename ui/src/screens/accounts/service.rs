@@ -138,7 +138,7 @@ fn ChooseChannels(props: &ChannelsProps) -> Html {
             Some(_) if channel.handle == channel.name => String::new(),
             Some(_) => channel.handle.clone(),
         };
-        let label = format!("{} · {}", channel.network.map_or(channel.kind.as_str(), |network| network.name()), channel.name);
+        let label = format!("{} · {}", channel.network.as_ref().map_or(channel.kind.as_str(), |network| network.name()), channel.name);
         html! { <Switch id={format!("channel-{at}")} {label} {hint} {on} {onchange} disabled={attempt.is_busy() || !is_usable(channel)} /> }
     });
     let connect = {

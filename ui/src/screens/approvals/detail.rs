@@ -132,7 +132,7 @@ fn full_text(draft: &Draft, accounts: &[Account], texts: &Texts) -> Html {
         let named = |name: &str, text: &str| (!text.trim().is_empty()).then(|| format!("{name}: {text}"));
         let mut paragraphs = Vec::from_iter(named(texts.compose.warning(), &content.content_warning));
         paragraphs.extend(content.parts.iter().map(|part| part.text.clone()).filter(|text| !text.is_empty()));
-        let options = network_texts::rules(texts.language).described(&content.options, account.network);
+        let options = network_texts::rules(texts.language).described_for(&content.options, account);
         paragraphs.extend(options.iter().filter_map(|(label, value)| named(label, value)));
         paragraphs.extend(named(texts.compose.first_comment(), &content.first_comment));
         match wordings.iter_mut().find(|(known, _)| *known == paragraphs) {

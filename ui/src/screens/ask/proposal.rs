@@ -100,7 +100,7 @@ fn Details(props: &DetailsProps) -> Html {
                 <>
                     { for draft.base.parts.iter().map(|part| paragraph(&part.text)) }
                     <p class="ask-accounts sm muted">
-                        { for accounts.map(|account| html! { <span title={account.network.name()}><NetworkIcon network={account.network} /><bdi>{ account.full_handle() }</bdi></span> }) }
+                        { for accounts.map(|account| html! { <span title={account.network.name().to_owned()}><NetworkIcon network={account.network} /><bdi>{ account.full_handle() }</bdi></span> }) }
                     </p>
                     if let Some(time) = time { <p class="sm muted">{ t.suggested_time(&clock.full(time.at)) }</p> }
                     if !problems.is_empty() {

@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use contract::accounts::ListAccounts;
 use domain::network::Network;
 use domain::post::PostStatus;
@@ -19,7 +21,7 @@ pub fn Legend(props: &LegendProps) -> Html {
     let (t, ..) = use_frame();
     let accounts = use_query(ListAccounts {});
     let accounts = accounts.data.as_deref().map(Vec::as_slice).unwrap_or_default();
-    let used = |network: &Network| accounts.iter().any(|view| view.account.network == *network);
+    let used: BTreeSet<Network> = accounts.iter().map(|view| view.account.network).collect();
     html! {
         <Dialog open={props.open} title={t.calendar.legend()} onclose={props.onclose.clone()} reading=true>
             <dl class="legend">
@@ -29,8 +31,8 @@ pub fn Legend(props: &LegendProps) -> Html {
                         <dd>{ t.calendar.meaning(status) }</dd>
                     </div>
                 }) }
-                { for Network::ALL.into_iter().filter(used).map(|network| html! {
-                    <div key={network.wire()}>
+                { for used.into_iter().map(|network| html! {
+                    <div key={network.key()}>
                         <dt><NetworkIcon {network} />{ network.name() }</dt>
                         <dd>{ t.calendar.goes_to(network.name()) }</dd>
                     </div>

@@ -37,8 +37,14 @@ mod tests {
 
     #[test]
     fn a_post_says_whose_computer_has_to_be_awake() {
-        let view =
-            |account, published_by| AccountView { account, waiting: 0, published_by, scheduler: None, refusal: None };
+        let view = |account, published_by| AccountView {
+            account,
+            waiting: 0,
+            published_by,
+            scheduler: None,
+            refusal: None,
+            plugin_problem: None,
+        };
         let office = PublishedBy::Publisher { name: "Office".into(), here: false };
         let accounts = [
             view(bluesky(1), PublishedBy::Elsewhere),

@@ -27,7 +27,7 @@ pub struct Props {
     pub blockers: Rc<Vec<Blocker>>,
     pub wording: Vec<Wording>,
     /// Options that their network would refuse, and the text that has them.
-    pub options: Vec<(Layer, domain::network::options::OptionViolation)>,
+    pub options: Vec<(Layer, domain::network::options::OptionViolation, AttrValue)>,
     /// Where images do not fit, and what can be done.
     pub spots: Rc<Vec<Spot>>,
     /// The text that is shown.
@@ -98,14 +98,14 @@ pub fn Checklist(props: &Props) -> Html {
             None => line(Icon::Warning, "bad", text, onclick),
         }
     });
-    let options = props.options.iter().map(|(layer, violation)| {
+    let options = props.options.iter().map(|(layer, violation, sentence)| {
         let (on_go, layer, id) =
             (props.on_go.clone(), *layer, crate::screens::networks::option_id(violation.network, &violation.key));
         let shown = layer == props.layer && violation.restriction().is_none();
         let onclick = Callback::from(
             move |_: MouseEvent| if shown { crate::platform::focus_id(&id) } else { on_go.emit((layer, 0)) },
         );
-        line(Icon::Warning, "bad", html! { { texts.networks.violation(violation) } }, onclick)
+        line(Icon::Warning, "bad", html! { { sentence.clone() } }, onclick)
     });
     let rules: Vec<Html> = rules.chain(options).collect();
     let sick = props.accounts.iter().filter(|account| matches!(account.health, Health::ReconnectNeeded { .. })).map(

@@ -65,7 +65,7 @@ use crate::i18n::{ComposeTexts, Texts};
 use crate::screens::assistant::Assisted;
 use crate::screens::insights::PostResults;
 use crate::screens::networks::hosting::MediaHostWarning;
-use crate::screens::networks::{CostBox, NetworkOptions, option_violations};
+use crate::screens::networks::{ArticleTitles, CostBox, NetworkOptions, option_violations};
 use crate::state::comments::{Thread, passages, threads};
 use crate::state::keys::Cmd;
 
@@ -239,12 +239,16 @@ pub fn Editor(props: &Props) -> Html {
     let broken_options: Vec<_> = option_violations(&draft, &targets, &media)
         .into_iter()
         .map(|(account, violation)| {
-            (if outline.has_own_text(account.id) { Layer::Account(account.id) } else { Layer::Base }, violation)
+            let sentence = AttrValue::from(network_texts::rules(texts.language).violation_for(&violation, account));
+            (
+                if outline.has_own_text(account.id) { Layer::Account(account.id) } else { Layer::Base },
+                violation,
+                sentence,
+            )
         })
         .collect();
-    let obstacle = obstacle.or(broken_options.first().map(|(layer, _)| (*layer, 0)));
-    let option_blocks =
-        broken_options.first().map(|(_, violation)| AttrValue::from(texts.networks.violation(violation)));
+    let obstacle = obstacle.or(broken_options.first().map(|(layer, ..)| (*layer, 0)));
+    let option_blocks = broken_options.first().map(|(.., sentence)| sentence.clone());
     let on_blocked = use_callback((obstacle, hands.go.clone(), unread), |(), (obstacle, go, unread)| match obstacle {
         _ if *unread => crate::platform::click(&format!("#{}", merge_review::REVIEW)),
         Some(place) => go.emit(*place),
@@ -316,6 +320,8 @@ pub fn Editor(props: &Props) -> Html {
                     <AccountsRow accounts={props.accounts.clone()} outline={outline.clone()} {locked} on_edit={hands.edit.clone()} />
                     <Layers accounts={targets.clone()} outline={outline.clone()} {layer} {locked} on_layer={hands.layer.clone()} on_edit={hands.edit.clone()} />
                     if !locked { <JoinOffer sheet={sheet.clone()} accounts={joinable(&draft, layer, &targets)} hands={hands.clone()} /> }
+                    <ArticleTitles networks={networks.clone()} accounts={targets.clone()} options={content.options.clone()} {locked}
+                        on_set={hands.change.reform(|(network, key, value)| Change::Option { network, key, value })} />
                     { for entries }
                     if has_comment {
                         <FirstComment {manual} readers={readers.clone()} text={content.first_comment.clone()} place={parts} passages={passages(&threads, &draft, whose, parts)} checks={checks.get(parts).cloned().unwrap_or_default()} {locked}
@@ -348,6 +354,7 @@ pub fn Editor(props: &Props) -> Html {
                     <Preview content={preview} accounts={targets.clone()} shown={previewed} {when} {on_show} />
                     if !locked {
                         <MentionsBox draft={draft.clone()} accounts={targets.clone()} on_edit={hands.edit.clone()} />
+                        <super::short_links::ShortLinksBox draft={draft.clone()} accounts={targets.clone()} on_edit={hands.edit.clone()} />
                         <CostBox draft={draft.clone()} accounts={targets.clone()} />
                         <Checklist options={broken_options} {wording} {post} video={draft.images().iter().any(|id| media.get(id).is_some_and(|media| media.kind.is_video()))} at={*time} {unread} blockers={found} {spots} {layer} on_fit={hands.fit.clone()} outline={outline} accounts={targets} on_go={hands.go.clone()} />
                     }

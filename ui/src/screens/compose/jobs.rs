@@ -210,7 +210,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
                     <Button look={Look::Quiet} onclick={props.on_log.reform(move |_: MouseEvent| id)}>{ t.frame.job_log() }</Button>
                 }
             </div>
-            <SendAgain open={*asking} place={network.map_or(c.account_gone(), |network| network.name())} on_profile={profile.map(open)} onyes={send_again} onclose={ask(false)} />
+            <SendAgain open={*asking} place={network.as_ref().map_or(c.account_gone(), |network| network.name()).to_owned()} on_profile={profile.map(open)} onyes={send_again} onclose={ask(false)} />
             <MarkAsPosted job={job.clone()} {by_hand} open={*telling} onclose={let telling = telling.clone(); move |()| telling.set(false)} />
         </li>
     }

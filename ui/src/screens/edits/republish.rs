@@ -37,7 +37,7 @@ pub fn Republish(props: &Props) -> Html {
             account: Some(live.account),
             already_deleted: *deleted,
         };
-        let (busy, error) = (busy.setter(), error.setter());
+        let (busy, error, of) = (busy.setter(), error.setter(), live.network);
         Callback::from(move |()| {
             busy.set(true);
             let (request, busy, error) = (request.clone(), busy.clone(), error.clone());
@@ -45,7 +45,7 @@ pub fn Republish(props: &Props) -> Html {
             spawn_local(async move {
                 match call(request).await {
                     Ok(copy) => {
-                        toaster.say(t.said_republished(network));
+                        toaster.say(t.said_republished(of.name()));
                         if opens_copy {
                             go.emit(Route::Post { post: copy.post });
                         }

@@ -118,7 +118,7 @@ fn Row(props: &RowProps) -> Html {
         <div {class}>
             <button type="button" class="inbox-pick" role="checkbox" tabindex="-1" aria-checked={props.is_picked.to_string()} aria-label={t.pick_person(&name)}
                 onclick={props.onpick.reform(move |event: MouseEvent| (id, event.shift_key()))}>
-                <Avatar name={name.clone()} large=true /><Avatar name={row.network.name()} network={row.network} /><Glyph icon={Icon::Check} />
+                <Avatar name={name.clone()} large=true /><Avatar name={row.network.name().to_owned()} network={row.network} /><Glyph icon={Icon::Check} />
             </button>
             <button type="button" class="inbox-open" id={is_shown.then_some(CURRENT)} aria-current={is_shown.then_some("true")} tabindex={if is_shown { "0" } else { "-1" }} {onclick}>
                 <span class="row">

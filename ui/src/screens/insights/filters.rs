@@ -81,9 +81,9 @@ pub fn Filters(props: &Props) -> Html {
         menu(
             "insights-network",
             [t.network(), t.all_networks()],
-            filter.networks.first().map(|network| network.wire().to_owned()),
-            networks.iter().map(|network| choice(network.wire(), network.name())).collect(),
-            |filter, key| filter.networks = Network::ALL.into_iter().filter(|network| network.wire() == key).collect(),
+            filter.networks.first().map(ToString::to_string),
+            networks.iter().map(|network| choice(network, network.name())).collect(),
+            |filter, key| filter.networks = Network::parse(key).into_iter().collect(),
         ),
         menu(
             "insights-audience",

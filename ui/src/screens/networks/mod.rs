@@ -7,6 +7,7 @@ mod frame_field;
 pub mod hosting;
 mod keys;
 mod options;
+mod plugin_fields;
 mod suggested;
 mod texts;
 
@@ -15,3 +16,4 @@ pub use file_field::OptionFile;
 pub use frame_field::VideoFrame;
 pub use keys::AppKeysForm;
 pub use options::{NetworkOptions, option_id, option_violations};
+pub use plugin_fields::{ArticleTitles, plugin_menu};

@@ -11,11 +11,12 @@ use domain::post::Draft;
 use yew::prelude::*;
 
 use super::field::field;
+use super::plugin_fields::PluginOptions;
 use crate::components::{Button, Icon, Look};
 use crate::i18n::{Texts, use_texts};
 
 pub fn option_id(network: Network, key: &str) -> String {
-    format!("option-{}-{key}", network.wire())
+    format!("option-{}-{key}", network.key())
 }
 
 /// Every option that keeps `draft` from being scheduled, with the first account that it affects.
@@ -99,7 +100,7 @@ pub fn NetworkOptions(props: &Props) -> Html {
     let unfolded = use_state_eq(|| false);
     // a folded field stays while its text is replaced
     let used = use_mut_ref(BTreeSet::new);
-    let networks: BTreeSet<Network> = props.networks.iter().copied().collect();
+    let networks: BTreeSet<Network> = props.networks.iter().copied().filter(|network| !network.is_plugin()).collect();
     let has_more = |network: &Network| {
         network.options().iter().any(|spec| spec.folded && spec.only_with.is_empty() && props.offers(*network, spec))
     };
@@ -142,6 +143,7 @@ pub fn NetworkOptions(props: &Props) -> Html {
     let (icon, words) = if is_open { (Icon::Up, texts.fields.fewer()) } else { (Icon::Down, texts.fields.more()) };
     html! {
         <>
+            <PluginOptions networks={props.networks.clone()} accounts={props.accounts.clone()} options={props.options.clone()} locked={props.locked} on_set={props.on_set.clone()} />
             if has_more {
                 <div class="more-options">
                     <Button id="more-options" look={Look::Quiet} {icon} title={texts.fields.more_hint()} onclick={move |_: MouseEvent| setter.set(!is_open)}>{ words }</Button>

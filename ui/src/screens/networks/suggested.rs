@@ -12,7 +12,7 @@ use crate::backend::call;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub id: AttrValue,
-    pub option: &'static str,
+    pub option: AttrValue,
     /// Whose values are offered; none for a field without suggestions.
     pub account: Option<AccountId>,
     pub options: Options,
@@ -27,7 +27,7 @@ pub fn SuggestedInput(props: &Props) -> Html {
     // the network is only asked when the field is used; offline it is an ordinary text field
     let onfocus = props.account.map(|account| {
         let (request, choices) = (
-            ListOptionChoices { account, key: props.option.to_owned(), options: props.options.clone() },
+            ListOptionChoices { account, key: props.option.to_string(), options: props.options.clone() },
             choices.setter(),
         );
         Callback::from(move |_: FocusEvent| {

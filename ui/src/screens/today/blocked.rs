@@ -37,6 +37,9 @@ pub fn BlockedCard(props: &BlockedCardProps) -> Html {
         },
         BlockedBy::Account => html! { <To route={Route::Accounts} class="btn go">{ t.today.reconnect() }</To> },
         BlockedBy::Vault => html! { <To route={Route::Vault} class="btn go">{ t.settings.vault_go() }</To> },
+        BlockedBy::Plugin => {
+            html! { <To route={Route::Plugins} class="btn go">{ t.plugin_accounts.open_plugins() }</To> }
+        }
         BlockedBy::Pause => html! { <Button look={Look::Go} onclick={resume}>{ t.frame.resume() }</Button> },
         BlockedBy::Merge | BlockedBy::Approval => Html::default(),
     };

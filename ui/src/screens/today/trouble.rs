@@ -260,7 +260,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
                 <Button look={Look::Quiet} onclick={log}>{ t.today.log() }</Button>
             </div>
             <MarkAsPosted job={job.clone()} by_hand={job.state == JobState::Handed} open={*asking == Asking::WhereIsIt} onclose={close.clone()} />
-            <SendAgain open={*asking == Asking::SendAgain} place={network.name()} on_profile={open_profile} onyes={decide.reform(|()| Decision::PublishNow)} onclose={close} />
+            <SendAgain open={*asking == Asking::SendAgain} place={network.name().to_owned()} on_profile={open_profile} onyes={decide.reform(|()| Decision::PublishNow)} onclose={close} />
         </article>
     }
 }

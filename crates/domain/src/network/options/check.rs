@@ -109,7 +109,10 @@ pub fn violations_with_files<'a>(
     media: impl Fn(MediaId) -> Option<&'a Media>,
 ) -> Vec<OptionViolation> {
     let network = account.network;
-    let mut found = violations(network, content);
+    let mut found = match account.destination() {
+        Some(destination) => destination.violations(network, content),
+        None => violations(network, content),
+    };
     let post = Subject { account, content, media: content.media().filter_map(media).collect() };
     for spec in network.options() {
         if found.iter().all(|known| known.key != spec.key) {

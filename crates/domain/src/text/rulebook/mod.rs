@@ -2,6 +2,7 @@
 //! (`rules.json`), the ways of counting are code. A further network is a further list of rows.
 
 mod count;
+mod plugin;
 
 use std::sync::LazyLock;
 
@@ -11,6 +12,7 @@ use super::mastodon::MastodonLimits;
 use super::rule::{Rule, Source};
 use crate::network::Network;
 use crate::network::options::{OptionValue, Options};
+use crate::network::plugin::Destination;
 
 pub use count::first_line;
 pub(super) use count::{Count, OfImage};
@@ -36,6 +38,10 @@ pub enum NetworkRules<'a> {
         network: Network,
         placement: Placement,
         is_manual: bool,
+    },
+    Plugin {
+        network: Network,
+        destination: &'a Destination,
     },
 }
 
@@ -161,7 +167,10 @@ impl<'a> NetworkRules<'a> {
 
     pub const fn network(self) -> Network {
         match self {
-            Self::Book { network, .. } | Self::Api { network, .. } | Self::Placed { network, .. } => network,
+            Self::Book { network, .. }
+            | Self::Api { network, .. }
+            | Self::Placed { network, .. }
+            | Self::Plugin { network, .. } => network,
             Self::Mastodon(_) => Network::Mastodon,
             Self::Pds(_) => Network::Bluesky,
         }
@@ -182,11 +191,13 @@ impl<'a> NetworkRules<'a> {
         let network = self.network();
         let is_manual = self.is_manual();
         let is_in = move |wanted| matches!(self, Self::Placed { placement, .. } if placement == wanted);
+        let destination = if let Self::Plugin { destination, .. } = self { Some(destination) } else { None };
         BOOK.rows
             .iter()
             .filter(move |row| row.network == network && !(row.only_api && is_manual))
             .filter(move |row| row.only_in.is_none_or(is_in) && !row.not_in.is_some_and(is_in))
             .map(move |row| self.read(row))
+            .chain(destination.into_iter().flat_map(plugin::rows))
     }
 
     fn read(self, row: &'static Written) -> Row<'a> {
@@ -194,7 +205,7 @@ impl<'a> NetworkRules<'a> {
         let (mut limit, mut types) = (row.limit, row.types.as_slice());
         match self {
             Self::Book { premium: true, .. } => limit = row.premium.unwrap_or(limit),
-            Self::Book { premium: false, .. } | Self::Placed { is_manual: true, .. } => {}
+            Self::Book { premium: false, .. } | Self::Placed { is_manual: true, .. } | Self::Plugin { .. } => {}
             Self::Api { premium: true, .. } => limit = row.api_premium.or(row.api).or(row.premium).unwrap_or(limit),
             Self::Api { .. } | Self::Placed { .. } => limit = row.api.unwrap_or(limit),
             Self::Pds(told) => {
@@ -224,7 +235,7 @@ impl<'a> NetworkRules<'a> {
         }
         let per_link = match self {
             Self::Mastodon(told) => told.characters_reserved_per_url,
-            Self::Book { .. } | Self::Api { .. } | Self::Pds(_) | Self::Placed { .. } => MastodonLimits::PER_LINK,
+            _ => MastodonLimits::PER_LINK,
         };
         let count = match self {
             Self::Mastodon(told) if row.rule == Rule::TextLength && told.counts_code_points() => {

@@ -49,9 +49,12 @@ pub(super) fn digest(tool: Tool, mut result: Value, tools: &Tools<'_>, zone: Tim
         let days = date("from").zip(date("to")).map(|(from, to)| (to - from).get_days() + 1);
         fields.insert("days".to_owned(), json!(days));
     }
-    let personas = tools.personas.iter().map(|persona| (persona.id.to_string(), persona.text.name.clone()));
-    let accounts =
-        tools.accounts.iter().map(|one| (one.id.to_string(), format!("{}:{}", one.network.wire(), one.full_handle())));
+    let personas = tools.workspace.personas.iter().map(|persona| (persona.id.to_string(), persona.text.name.clone()));
+    let accounts = tools
+        .workspace
+        .accounts
+        .iter()
+        .map(|one| (one.id.to_string(), format!("{}:{}", one.network_word(), one.full_handle())));
     let mut digest = Digest { tool, names: personas.chain(accounts).collect(), zone, items_max: 0, text_max: 0 };
     let mut text = String::new();
     for limits in LIMITS {

@@ -52,7 +52,7 @@ async fn follow(
     credential: &Credential,
     withdraw: bool,
 ) -> Result<(), Retry> {
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.built_in_adapter(account)?;
     let scheduler = adapter.scheduler().ok_or(Retry::Post)?;
     let mut copy = copy.clone();
     if copy.id.is_none() {

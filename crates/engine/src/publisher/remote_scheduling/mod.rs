@@ -29,12 +29,12 @@ pub(crate) struct Locks {
 }
 
 /// The name of the account's remote scheduler, if it has one.
-pub(crate) fn scheduler_of(engine: &Engine, account: &Account) -> Option<&'static str> {
-    let adapter = engine.adapter_of(account).ok().filter(|_| !account.is_by_hand())?;
+pub(crate) fn scheduler_of<'a>(engine: &Engine, account: &'a Account) -> Option<&'a str> {
+    let adapter = engine.built_in_adapter(account).ok().filter(|_| !account.is_by_hand())?;
     adapter.scheduler().map(|_| scheduler_name(account))
 }
 
-fn scheduler_name(account: &Account) -> &'static str {
+fn scheduler_name(account: &Account) -> &str {
     account.service().map_or(account.network.name(), |service| service.name())
 }
 

@@ -100,7 +100,7 @@ async fn prepare(
     key: &str,
 ) -> Result<(String, Vec<ImageFile>), Retry> {
     let content = post.draft.sent_to(account).ok_or(Retry::Post)?;
-    let adapter = engine.adapter_of(account)?;
+    let adapter = engine.built_in_adapter(account)?;
     let scheduler = adapter.scheduler().ok_or(Retry::Post)?;
     let prepared = match Input::load(engine, (job, post, account), &content).await {
         Ok(loaded) => {
@@ -126,7 +126,7 @@ async fn prepare(
 
 async fn send(engine: &Engine, one: &Delivery, key: &str, request: String, files: &[ImageFile]) -> Result<(), Retry> {
     let job = &one.job;
-    let adapter = engine.adapter_of(&one.account)?;
+    let adapter = engine.built_in_adapter(&one.account)?;
     let scheduler = adapter.scheduler().ok_or(Retry::Post)?;
     let credential = credential(engine, &one.account).await?;
     // an update isn't installed while the request is on its way

@@ -138,7 +138,7 @@ impl<'a> Survey<'a> {
 
     pub(super) async fn obstacle(&self, one: &Delivery) -> Result<Option<Obstacle>, ApiError> {
         let Delivery { job, post, account, approved } = one;
-        let adapter = self.engine.adapter_of(account)?;
+        let adapter = self.engine.built_in_adapter(account)?;
         let (Some(scheduler), Some(content)) = (adapter.scheduler(), post.draft.sent_to(account)) else {
             return Ok(Some(Obstacle::Unsupported));
         };

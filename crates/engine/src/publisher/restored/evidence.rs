@@ -60,7 +60,7 @@ impl Evidence {
         if !account.can_publish() {
             return Ok(evidence);
         }
-        let (Ok(adapter), Ok(credential)) = (engine.adapter_of(account), engine.credential(account).await) else {
+        let (Ok(adapter), Ok(credential)) = (engine.adapter_of(account).await, engine.credential(account).await) else {
             return Ok(evidence);
         };
         // a post's time is set before its upload, and clocks differ

@@ -71,6 +71,7 @@ fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
         base,
         targets,
         link_tags,
+        short_links,
         mentions,
         labels,
         audience: _,
@@ -85,6 +86,7 @@ fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
         Field::text(t.persona(), persona.unwrap_or_default()),
         Field::text(t.accounts(), targets.iter().map(|target| name(target.account)).collect::<Vec<_>>().join("\n")),
         Field::text(t.link_tags(), link_tags.as_ref().map(written).unwrap_or_default()),
+        Field::text(t.root().short_links.title(), crate::screens::compose::short_links::described(short_links)),
         Field::text(t.root().contacts.mentions(), crate::screens::compose::mentioned::described(mentions)),
         Field::text(t.labels(), labels.iter().cloned().collect::<Vec<_>>().join(", ")),
     ];
@@ -132,6 +134,9 @@ fn content(content: &Content, t: &ComposeTexts) -> Vec<Field> {
         Field::text(t.visibility(), visibility),
         Field::text(t.language(), language.map_or("", |code| code.as_str())),
     ]);
+    for (network, key, value) in options.iter().filter(|(network, ..)| network.is_plugin()) {
+        all.push(Field::text(format!("{} · {key}", network.name()), value.texts().join(", ")));
+    }
     for network in domain::network::Network::PUBLISHED {
         let described = network_texts::rules(t.root().language).described(options, network).into_iter();
         all.extend(described.map(|(label, text)| Field::text(format!("{} · {label}", network.name()), text)));

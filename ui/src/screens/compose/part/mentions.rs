@@ -39,7 +39,7 @@ struct Suggestion {
     /// What follows the `@`.
     text: String,
     about: String,
-    source: &'static str,
+    source: String,
     /// `None` for a handle, which is only text.
     edit: Option<MentionEdit>,
 }
@@ -47,11 +47,11 @@ struct Suggestion {
 impl Suggestion {
     fn of_contact(contact: &Contact, texts: &Texts) -> Self {
         let (about, edit) = (listed(contact.handles.keys()), Some(MentionEdit::Use(contact.clone())));
-        Self { text: contact.name.clone(), about, source: texts.contacts.contact(), edit }
+        Self { text: contact.name.clone(), about, source: texts.contacts.contact().to_owned(), edit }
     }
 
     fn of_person(person: &PersonFound, texts: &Texts) -> Option<Self> {
-        let (PersonFound { network, handle, name, known }, source) = (person.clone(), person.network.name());
+        let (PersonFound { network, handle, name, known }, source) = (person.clone(), person.network.name().to_owned());
         if Style::of(network) == Style::Linked && !known {
             let page =
                 Contact { name, handles: [(network, handle.clone())].into(), ..Contact::default() }.checked().ok()?;
@@ -203,7 +203,7 @@ impl Mentions {
                 <li id={format!("people-{part}-{place}")} role="option" aria-selected={(place == at).to_string()} class={(place == at).then_some("on")} {onmousedown}>
                     <b class="cut" dir="ltr">{ "@" }{ &suggestion.text }</b>
                     <bdi class="cut muted grow">{ &suggestion.about }</bdi>
-                    <span class="xs muted">{ suggestion.source }</span>
+                    <span class="xs muted">{ &suggestion.source }</span>
                 </li>
             }
         });

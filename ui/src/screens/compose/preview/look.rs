@@ -65,7 +65,7 @@ impl Look {
             Network::Bluesky | Network::Mastodon => (Layout::Timeline, None, &[Comment, Repeat, Heart]),
             Network::X => (Layout::Timeline, fold(280, 10), &[Comment, Repeat, Heart, Send]),
             Network::Threads => (Layout::Timeline, None, &[Heart, Comment, Repeat, Send]),
-            Network::Discord => (Layout::Timeline, None, &[]),
+            Network::Discord | Network::Plugin(_) => (Layout::Timeline, None, &[]),
             Network::LinkedIn => (Layout::Feed, fold(210, 3), &[Thumb, Comment, Repeat, Send]),
             Network::Facebook => (Layout::Feed, fold(480, 5), &[Thumb, Comment, Send]),
             Network::Reddit => (Layout::Feed, None, &[Up, Down, Comment, Send]),

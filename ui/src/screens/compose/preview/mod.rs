@@ -5,6 +5,7 @@ mod by_hand;
 mod look;
 mod mastodon;
 mod options;
+mod plugin;
 pub mod rich;
 
 use std::rc::Rc;
@@ -18,6 +19,7 @@ use yew::prelude::*;
 use self::bluesky::BlueskyPost;
 use self::by_hand::ByHandPost;
 use self::mastodon::MastodonPost;
+use self::plugin::PluginPost;
 use self::rich::{Kind, pieces};
 use crate::components::{Player, Segmented, Select, use_behind_letters};
 use crate::i18n::use_texts;
@@ -107,6 +109,7 @@ fn post(account: &Account, content: &Rc<Content>, when: &AttrValue) -> Html {
     match account.network {
         Network::Bluesky => html! { <BlueskyPost ..props /> },
         Network::Mastodon => html! { <MastodonPost key={account.id.to_string()} ..props /> },
+        Network::Plugin(_) => html! { <PluginPost ..props /> },
         _ => html! { <ByHandPost key={account.id.to_string()} ..props /> },
     }
 }

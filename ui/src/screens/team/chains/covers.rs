@@ -54,15 +54,13 @@ pub fn CoversFields(props: &Props) -> Html {
         let onclick = edit.press(move |form| toggle(&mut form.covers.accounts, id));
         html! { <AccountChip key={id.to_string()} account={view.account.clone()} on={covers.accounts.contains(&id)} {onclick} /> }
     });
-    let used = |network: &Network| {
-        covers.networks.contains(network) || known.accounts.iter().any(|view| view.account.network == *network)
-    };
-    let networks = Network::ALL.into_iter().filter(used).map(|network| {
+    let used = covers.networks.iter().copied().chain(known.accounts.iter().map(|view| view.account.network));
+    let networks = used.collect::<std::collections::BTreeSet<Network>>().into_iter().map(|network| {
         let onclick = edit.press(move |form| toggle(&mut form.covers.networks, network));
         pick_chip(
             covers.networks.contains(&network),
             onclick,
-            html! { <Avatar name={network.name()} {network} /> },
+            html! { <Avatar name={network.name().to_owned()} {network} /> },
             network.name(),
         )
     });

@@ -1,0 +1,9 @@
+not-a-destination = Das Plug-in { $name } veröffentlicht keine Beiträge und hat deshalb keine Konten.
+unknown-field = Dieses Plug-in hat nur diese Felder: { $keys }.
+bad-field = { $name } braucht einen gültigen Wert für „{ $label }“.
+wrong-login = { $name } hat diese Anmeldung nicht akzeptiert. Prüfen Sie Ihre Angaben.
+not-connected = Die Verbindung zu { $name } ist fehlgeschlagen. { $why }
+unknown-account = Diese Anmeldung hat nur diese Konten: { $names }.
+only-by-plugin = Konten bei { $name } funktionieren nur über das Plug-in. Verwenden Sie connect_plugin.
+not-prepared = Das Plug-in { $name } konnte diesen Beitrag nicht vorbereiten. { $why }
+blocked = Dieser Beitrag braucht ein Plug-in, das fehlt, deaktiviert oder nicht erlaubt ist. Er wartet, bis das Plug-in verfügbar ist.

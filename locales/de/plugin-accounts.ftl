@@ -1,0 +1,13 @@
+more-networks = Weitere Netzwerke: WordPress, Slack und andere Plug-ins
+open-plugins = Plug-ins öffnen
+not-available = Das Plug-in { $name } ist auf diesem Computer nicht verfügbar.
+required = Füllen Sie dieses Feld aus.
+callback-url = Falls nach einer Weiterleitungs-URL gefragt wird, geben Sie { $url } ein
+login-is-private = Sendoff verschlüsselt Ihre Anmeldedaten auf diesem Computer. Das Plug-in sieht sie nie.
+connect = Verbinden
+continue-in-browser = Weiter im Browser
+not-set = Nicht festgelegt
+markdown-hint = Für { $network } können Sie Markdown verwenden: ## Überschrift, **fett**, [Link](https://…).
+through-plugin = über ein Plug-in
+limits-source = Laut Plug-in
+needs-plugin = Plug-in nötig

@@ -1,0 +1,121 @@
+//! Ada installs the WordPress plug-in from a catalogue, publishes two articles on a real WordPress and takes one down.
+
+use std::time::Duration;
+
+use serde_json::json;
+use testkit::catalogue::{Catalogue, built_in};
+use testkit::window::{Axe, Element, Window, key};
+use testkit::wordpress::{USER, WordPress};
+use testkit::{Fault, picture, servers, until};
+
+use crate::desk::{Desk, PATIENCE, go};
+
+fn by_id<'a>(window: &'a Window, id: &str) -> Element<'a> {
+    window.find(&format!("//*[@id='{id}']"))
+}
+
+fn until_closed(window: &Window) {
+    until("the dialog closes", PATIENCE, || window.look_for("//dialog[@open]").is_none().then_some(()));
+}
+
+fn install(window: &Window, catalogue: &Catalogue) {
+    go(window, "Accounts");
+    by_id(window, "connect-account").click();
+    by_id(window, "more-networks").click();
+    by_id(window, "add-catalogue").click();
+    by_id(window, "catalogue-url").write(&catalogue.url());
+    by_id(window, "catalogue-key").write(catalogue.key.lines().last().unwrap());
+    by_id(window, "save-catalogue").click();
+    until_closed(window);
+    window.find("//li[@data-plugin='wordpress' and contains(., '127.0.0.1')]//button[contains(., 'Install')]").click();
+    by_id(window, "confirm-plugin").click();
+    window.find("//li[@data-plugin='wordpress']//a[contains(., 'Connect')]").click();
+}
+
+fn write(window: &Window, title: &str, seed: u8) {
+    window.button("New post").click();
+    window.see("Title: WordPress requires this");
+    by_id(window, "option-plugin-wordpress-title").write(title);
+    window.field("Text of part 1").write("## Fresh today\nIt is **dark** & <b>sour</b>.\n\n- caraway\n- salt");
+    crate::films::choose(window, ".compose-main input[type=file]", "loaf.png", &picture::png(600, 400, seed));
+    window.find("//*[@class='pv-markdown' and contains(., '<b>sour</b>')]//strong[.='dark']");
+    window.find("//*[contains(@class, 'pv-article')]//*[@class='pv-image']");
+}
+
+fn publish(window: &Window) {
+    window.command("Publish now");
+    by_id(window, "confirm-publish").click();
+    let published = "//*[@id='deliveries']//li[contains(., 'Published')]";
+    until("it is published", Duration::from_secs(90), || window.look_for(published).map(drop));
+}
+
+#[test]
+fn an_article_with_an_image_goes_to_a_real_wordpress_once_and_is_taken_down() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
+    let (Some(package), Some(catalogue), Some(site)) = (built_in("wordpress"), Catalogue::start(), WordPress::start())
+    else {
+        return;
+    };
+    let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
+    catalogue.add(&package);
+    let (window, before) = (desk.open(), site.posts().len());
+    window.resize(1280, 900);
+    window.see("Welcome to Sendoff");
+    crate::platforms::set_up(&window, &[]);
+    let mut settings = window.call("get_program", &json!({}))["settings"].take();
+    settings["private_servers"] = json!([servers::exceptions(&site.url), vec![catalogue.exception()]].concat());
+    window.call("change_settings", &json!({ "settings": settings }));
+    install(&window, &catalogue);
+
+    by_id(&window, "connect-account").click();
+    let choice = by_id(&window, "choose-plugin-wordpress");
+    window.shot("wordpress-choice");
+    choice.click();
+    by_id(&window, "plugin-site").write(&format!("{}{}", site.url, key::ENTER));
+    window.see("Fill in this field.");
+    by_id(&window, "plugin-username").write(USER);
+    by_id(&window, "plugin-password").write(&format!("not the password{}", key::ENTER));
+    window.see("WordPress didn’t accept this login.");
+    axe.inspect(&window, "wordpress-form");
+    by_id(&window, "plugin-password").rewrite(&site.password);
+    by_id(&window, "connect-go").click();
+    until_closed(&window);
+    window.see("WordPress accepts");
+    window.shot("wordpress-account");
+
+    write(&window, "Rye is back", 1);
+    by_id(&window, "option-plugin-wordpress-category").click();
+    until("the site's categories are offered", PATIENCE, || {
+        (window.script("return document.querySelector('.network-options datalist option')?.value", &[])
+            == "Uncategorized")
+            .then_some(())
+    });
+    by_id(&window, "option-plugin-wordpress-category").write("Uncategorized");
+    axe.inspect(&window, "wordpress-compose");
+    window.wear("dark");
+    axe.inspect(&window, "wordpress-compose-dark");
+    publish(&window);
+    let article = site.posts().remove(0);
+    assert_eq!(article["title"]["raw"], "Rye is back");
+    assert!(article["content"]["raw"].as_str().unwrap().contains("<strong>dark</strong> &amp; &lt;b&gt;"), "{article}");
+    assert_eq!(site.get(&format!("media/{}", article["featured_media"]))["media_details"]["width"], 600);
+
+    let lost = site.proxy.fault(Fault::AnswerLost, 1, WordPress::is_send);
+    write(&window, "Spelt is next", 2);
+    publish(&window);
+    window.shot("wordpress-published");
+    assert_eq!((lost.count(), site.proxy.asked(WordPress::is_send).len(), site.posts().len()), (1, 2, before + 2));
+
+    window.command("Delete this post");
+    window.find("//*[@id='take-down']//label").click();
+    window.button("Take down and delete").click();
+    window.see("Post taken down.");
+    assert_eq!((site.posts().len(), &site.posts()[0]["id"]), (before + 1, &article["id"]));
+
+    window.call("remove_plugin", &json!({ "plugin": "wordpress" }));
+    go(&window, "Accounts");
+    window.see("The WordPress plug-in isn’t installed on this computer.");
+    axe.inspect(&window, "wordpress-removed");
+}
