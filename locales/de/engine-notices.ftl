@@ -65,3 +65,6 @@ blocked-due = Ein Beitrag ist fällig und kann nicht veröffentlicht werden
 blocked-many-soon = { $count } Beiträge der nächsten Stunde werden nicht veröffentlicht
 blocked-many-due = { $count } Beiträge sind fällig und können nicht veröffentlicht werden
 blocked-see-today = Die Gründe finden Sie unter „Heute“.
+factor-required = Richten Sie einen zweiten Faktor ein
+session-too-old = Melden Sie sich erneut an
+sync-blocked = { $organisation } verlangt das. Bis dahin synchronisiert und veröffentlicht dieser Computer nichts für diese Organisation.

@@ -67,7 +67,7 @@ default-role = Neue Mitglieder werden
 nobody = Ohne Zuordnung tritt niemand bei
 role-claim = Rollen-Claim
 mappings = Rollenzuordnungen
-mappings-hint = Der erste Wert, den der Rollen-Claim enthält, bestimmt die Rolle eines neuen Mitglieds.
+mappings-hint = Der erste Wert, den der Rollen-Claim enthält, bestimmt bei jeder Anmeldung die Rolle.
 mapping-value = Wert im Claim
 mapping-role = Rolle
 add-mapping = Zuordnung hinzufügen
@@ -89,3 +89,59 @@ bad-issuer = Geben Sie die Aussteller-URL ein, beginnend mit https://.
 bad-client-id = Geben Sie die Client-ID Ihres Anbieters ein.
 bad-tenants = Nennen Sie 1 bis 20. Sonst könnten alle beitreten, die dort ein Konto haben.
 bad-role = Prüfen Sie den Rollen-Claim und geben Sie jeder Zuordnung einen Wert.
+overview = Identitätsanbieter, vorgeschriebener zweiter Faktor, Sitzungsdauer und SCIM-Bereitstellung.
+factor-needed = Zweiter Faktor nötig
+factor-needed-why = Diese Organisation verlangt einen zweiten Faktor. Bis Sie ihn einrichten, synchronisiert und veröffentlicht dieser Computer nichts für sie. Ihre Änderungen bleiben erhalten.
+too-old-why = Diese Organisation begrenzt, wie lange Sie angemeldet bleiben. Bis Sie sich erneut anmelden, synchronisiert und veröffentlicht dieser Computer nichts für sie. Ihre Änderungen bleiben erhalten.
+set-up-factor = Zweiten Faktor einrichten
+policy = Anmelderichtlinie
+policy-saved = Anmelderichtlinie gespeichert.
+require-factor = Zweiten Faktor vorschreiben
+require-factor-hint = Für alle, die sich mit Passwort anmelden, zuerst für Sie selbst. Für Single Sign-on schreiben Sie ihn beim Anbieter vor.
+without-factor = Noch ohne zweiten Faktor: { $names }
+session-age = Maximale Sitzungsdauer
+session-age-hint = Gilt sofort, auch für Sie. Ein Computer synchronisiert und veröffentlicht erst nach erneuter Anmeldung wieder. Rechner, die für alle veröffentlichen, und API-Tokens arbeiten weiter.
+no-age-limit = Standard (30 Tage)
+age-days =
+    { $count ->
+        [one] { $count } Tag
+       *[other] { $count } Tage
+    }
+age-hours =
+    { $count ->
+        [one] { $count } Stunde
+       *[other] { $count } Stunden
+    }
+scim = Bereitstellung (SCIM)
+scim-explained = Lassen Sie Okta, Microsoft Entra oder einen anderen Anbieter Mitglieder aufnehmen, deaktivieren und Rollen nach Gruppen vergeben.
+scim-create = Token erstellen
+scim-url = Basis-URL
+scim-token = SCIM-Token
+scim-token-explained = Tragen Sie dieses Token und die Basis-URL bei Ihrem Identitätsanbieter ein. Es wird nicht noch einmal angezeigt.
+scim-created = Erstellt { $when }
+scim-replace = Ersetzen
+scim-replace-title = SCIM-Token ersetzen?
+scim-replace-what = Die Bereitstellung ruht, bis Sie das neue Token bei Ihrem Anbieter eintragen.
+scim-revoke = Widerrufen
+scim-revoke-title = SCIM-Token widerrufen?
+scim-revoke-what = Ihr Anbieter kann dann niemanden mehr aufnehmen oder deaktivieren. Mitglieder behalten ihre Rollen.
+scim-roles = Rollen nach Gruppe
+scim-roles-saved = Rollen gespeichert.
+scim-group = Gruppenname
+scim-groups = Gruppen von Ihrem Anbieter: { $names }
+scim-mappings-hint = Der erste Treffer gilt. Inhaber behalten ihre Rolle.
+scim-bad-mappings = Geben Sie für jede Zuordnung einen Gruppennamen ein. Bis zu 50 sind möglich.
+scim-default-role = Standardrolle
+scim-default-hint = Für neue Mitglieder ohne zugeordnete Gruppe und für Mitglieder, die ihre letzte verlassen.
+scim-no-users = Ihr Anbieter hat noch keine Benutzer gesendet.
+scim-users =
+    { $count ->
+        [one] { $count } Benutzer von Ihrem Anbieter
+       *[other] { $count } Benutzer von Ihrem Anbieter
+    }
+scim-newest = Die neuesten { $count } werden angezeigt.
+scim-refresh = Benutzer aktualisieren
+scim-deactivated = Deaktiviert
+scim-removed = Kein Mitglied mehr
+scim-waiting = Tritt per Single Sign-on oder Einladung bei
+factor-signs-out = Wer einen zweiten Faktor einrichtet, wird auf allen anderen Rechnern abgemeldet, auch auf solchen, die für alle veröffentlichen. Eigene API-Tokens werden widerrufen.

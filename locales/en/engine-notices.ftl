@@ -92,3 +92,7 @@ blocked-many-soon = { $count } posts due within the hour won’t go out
 # $count (Digits)
 blocked-many-due = { $count } posts are due and can’t go out
 blocked-see-today = See “Needs attention” on Today.
+factor-required = Set up a second factor
+session-too-old = Sign in again
+# $organisation (String)
+sync-blocked = { $organisation } requires it. Until then, this computer doesn’t sync or publish for it.

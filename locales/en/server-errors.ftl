@@ -15,10 +15,12 @@ timeout = The request took too long.
 internal = Something went wrong on the server.
 invalid-request = This sign-in request is not valid.
 invalid-grant = This sign-in is no longer valid.
-sign-in-over = This sign-in has expired. Start again in Sendoff.
+sign-in-over = This sign-in has expired. Start again.
 weak-password = This password is too easy to guess.
 no-password = This person signs in without a password.
 factor-needed = Confirm this with your second factor.
+factor-required = This organisation requires a second factor. Set one up in your account, then try again.
+session-too-old = This organisation limits how long you stay signed in. Sign in again.
 sso-required = This organisation requires single sign-on. Confirm it in Team, under Single sign-on.
 plan-limit = Your organisation's plan doesn't allow this.
 # $detail is an English sentence that names the limit. Other languages leave it out.

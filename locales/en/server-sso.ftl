@@ -5,7 +5,7 @@ address-or-link = Work email address, or your organisation's sign-in link
 use-password = Sign in with a password
 # $url (String)
 opens = Opens { $url }
-paste-link = Open Sendoff, go to Team, choose "Sign in to a server" and paste this link as the server's URL:
+paste-link = Open the app, go to Team, choose "Sign in to a server" and paste this link as the server's URL:
 not-set-up = Single sign-on isn't set up for this address or link. Ask an owner for your organisation's sign-in link. If its provider was removed and you have no password, ask an owner to add it again, or the server's operator to give you a password.
 joins-as-administrator = A new member like you would join as an administrator.
 joins-as-approver = A new member like you would join as an approver.
@@ -18,13 +18,13 @@ claim-empty = The claim { $claim } is empty or wasn't sent.
 # $claim (String), $values (String)
 claim-holds = The claim { $claim } holds { $values }.
 # $account (String), $provider (String)
-link-question = Link this identity to the Sendoff account { $account }? You can then sign in with { $provider }.
+link-question = Link this identity to the account { $account }? You can then sign in with { $provider }.
 link-account = Link my account
 link-hint = Not your account, or only testing? Close this page.
 claims = Claims
 test-succeeded = The test succeeded
 linked = Your account is linked
-identity-taken = This identity already belongs to another Sendoff account. Sign in with single sign-on to use that account, or delete it first.
+identity-taken = This identity already belongs to another account. Sign in with single sign-on to use that account, or delete it first.
 removed = You were removed from this organisation, or left it. You need a new invitation to come back.
 ambiguous = The provider's claims don't tell you apart from a present or former member, because an email address is missing or the provider's registration changed. You need an invitation to join.
 open-invitation = To join the organisation, sign in and then open the link in your invitation.
@@ -67,3 +67,4 @@ invitation-expired = Your invitation is no longer valid. Ask for a new one.
 not-added = You couldn't be added. Ask an owner to check the provider's default role and role mappings.
 # $refusal (String), $problem (String)
 for-operator = { $refusal } For the server's operator: { $problem }
+deactivated = Your organisation has deactivated your access. Ask its IT department.

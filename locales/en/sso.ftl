@@ -73,7 +73,7 @@ default-role = New members join as
 nobody = Nobody joins without a mapping
 role-claim = Role claim
 mappings = Role mappings
-mappings-hint = The first value that the role claim contains decides the role of a new member.
+mappings-hint = The first value that the role claim contains sets the member’s role at every sign-in.
 mapping-value = Value in the claim
 mapping-role = Role
 add-mapping = Add mapping
@@ -96,3 +96,66 @@ bad-issuer = Enter the issuer URL, starting with https://.
 bad-client-id = Enter the client ID from your provider.
 bad-tenants = List 1 to 20. Otherwise anybody with an account there could join.
 bad-role = Check the role claim, and give every mapping a value.
+overview = Identity providers, a required second factor, session limits and SCIM provisioning.
+factor-needed = Second factor needed
+factor-needed-why = This organisation requires a second factor. Until you set one up, this computer doesn’t sync or publish for it. Your changes are kept.
+too-old-why = This organisation limits how long you stay signed in. Until you sign in again, this computer doesn’t sync or publish for it. Your changes are kept.
+set-up-factor = Set up second factor
+policy = Sign-in policy
+policy-saved = Saved the sign-in policy.
+require-factor = Require a second factor
+require-factor-hint = For everyone who signs in with a password, starting with you. For single sign-on, require it at your provider.
+# $names (String)
+without-factor = No second factor yet: { $names }
+session-age = Maximum session age
+session-age-hint = Applies at once, to you too. A computer stops syncing and publishing until its member signs in again. Team publishers and API tokens keep working.
+no-age-limit = Default (30 days)
+# $count (Number)
+age-days =
+    { $count ->
+        [one] { $count } day
+       *[other] { $count } days
+    }
+# $count (Number)
+age-hours =
+    { $count ->
+        [one] { $count } hour
+       *[other] { $count } hours
+    }
+scim = Provisioning (SCIM)
+scim-explained = Let Okta, Microsoft Entra or another provider add and deactivate members, and set their roles by group.
+scim-create = Create token
+scim-url = Base URL
+scim-token = SCIM token
+scim-token-explained = Enter this token and the base URL at your identity provider. It won’t be shown again.
+# $when (String)
+scim-created = Created { $when }
+scim-replace = Replace
+scim-replace-title = Replace the SCIM token?
+scim-replace-what = Provisioning stops until you enter the new token at your provider.
+scim-revoke = Revoke
+scim-revoke-title = Revoke the SCIM token?
+scim-revoke-what = Your provider can no longer add or deactivate anyone. Members keep their roles.
+scim-roles = Roles by group
+scim-roles-saved = Saved the roles.
+scim-group = Group name
+# $names (String)
+scim-groups = Groups from your provider: { $names }
+scim-mappings-hint = The first match wins. Owners keep their role.
+scim-bad-mappings = Enter a group name for each mapping. You can add up to 50.
+scim-default-role = Default role
+scim-default-hint = For new members without a mapped group, and for members who leave their last one.
+scim-no-users = Your provider hasn’t sent any users yet.
+# $count (Number)
+scim-users =
+    { $count ->
+        [one] { $count } user from your provider
+       *[other] { $count } users from your provider
+    }
+# $count (Number)
+scim-newest = Showing the newest { $count }.
+scim-refresh = Refresh users
+scim-deactivated = Deactivated
+scim-removed = No longer a member
+scim-waiting = Joins by single sign-on or an invitation
+factor-signs-out = Setting up a second factor signs out that member’s other computers, including team publishers, and revokes their API tokens.

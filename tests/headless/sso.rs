@@ -78,3 +78,23 @@ fn two_organisations_sign_in_their_own_people_and_one_requires_it() {
         assert_eq!(ada.ask("save_identity_provider", request)["trusted_audiences"], stored);
     }
 }
+
+#[test]
+fn work_done_with_a_session_that_is_too_old_syncs_after_signing_in_again() {
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    let limit = json!({ "max_session_hours": 1 });
+    assert_eq!(ben.call("set_sign_in_policy", limit.clone()).unwrap_err().code, "forbidden");
+    ada.ask("set_sign_in_policy", limit);
+    crate::teams::passes(std::time::Duration::from_secs(3_700), &server, &[&ada, &ben]);
+    let base = json!({ "parts": [{ "text": "Rye", "images": [] }], "content_warning": "", "visibility": "public" });
+    let post =
+        ben.ask("create_post", json!({ "draft": { "title": "", "persona": null, "base": base, "targets": [] } }));
+    ben.is_told("Sign in again");
+    assert_eq!((&ben.team()["sync"]["state"], &ben.team()["waiting_count"]), (&json!("session_too_old"), &json!(1)));
+    for laptop in [&ben, &ada] {
+        laptop.signs_in(&server, &laptop.email);
+        laptop.settles();
+    }
+    ada.reads(post["post"].as_str().unwrap(), "Rye");
+}

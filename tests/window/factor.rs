@@ -12,6 +12,9 @@ use crate::teams::{Judge, Person, founds_the_bakery};
 
 #[test]
 fn ada_turns_on_second_factors_in_her_browser_and_is_asked_for_them() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let (Some(server), Some(mut desk), Some(browser)) = (TeamServer::start_named(), Desk::new(), Window::chromium())
     else {
         return;
@@ -58,7 +61,7 @@ fn opens(window: &Window, profile: &str) {
     window.settle();
 }
 
-fn turns_an_authenticator_on(ada: &Person<'_>, browser: &Window, judge: &Judge) {
+pub fn turns_an_authenticator_on(ada: &Person<'_>, browser: &Window, judge: &Judge) {
     browser.see("Anyone who knows your password can sign in as you");
     judge.of_the_server(browser, "her account");
     browser.find("//*[@id='password']").write(testkit::teams::PASSWORD);
@@ -95,7 +98,7 @@ fn exports_who_did_what(ada: &Person<'_>, browser: &Window, judge: &Judge) {
     browser.visit(&ada.desk.opened());
     judge.of_the_server(browser, "her second factor once more");
     browser.button("Use a passkey").click();
-    browser.see("Go back to Sendoff");
+    browser.see("Go back to the app");
     window.find("//*[@id='prove-then']").click();
     window.see("entries to");
 }
@@ -115,7 +118,7 @@ fn proves_it(ada: &Person<'_>, browser: &Window) {
     ada.window.find("//*[@id='prove-go']").click();
     browser.visit(&ada.desk.opened());
     browser.button("Use a passkey").click();
-    browser.see("Go back to Sendoff");
+    browser.see("Go back to the app");
     ada.window.find("//*[@id='prove-then']").click();
 }
 

@@ -4,11 +4,14 @@
 //! bin/node                      Node 22, which the Bluesky PDS needs
 //! atproto-pds/start.mjs         Bluesky PDS with its identity directory
 //! app-view/                     Bluesky's own AppView, for the full suite only
+//! wordpress/                    Debian's WordPress, for the full suite only
 //! venv/, mastodon/start.py      Mastodon-compatible server
 //! mail-venv/                    aiosmtpd, a mail server
 //! stripe-venv/                  localstripe, and Stripe's library for its request types
 //! schemathesis-venv/            schemathesis, which asks the server for everything that its document names
 //! standardwebhooks-venv/        the official library that verifies webhook signatures
+//! web-push-venv/                http_ece, which decrypts push messages
+//! scim-venv/                    scim2-tester, which checks a SCIM server
 //! meta-venv/                    Meta's SDK, whose types check our requests
 //! oidc/                         oidc-provider, an identity provider
 //! pouchdb/start.mjs             express-pouchdb, beside which the server is measured
@@ -17,7 +20,7 @@
 //! llama/, llama-model/          llama-server and SmolLM2, a small language model; only if micromamba is installed
 //! text-models/                  the entailment and embedding models, for the full suite only
 //! axe/                          axe-core, which judges the pages of the window
-//! mcp/                          the MCP Inspector's command line, a client built on the official SDK
+//! mcp/                          the official MCP SDK, the Inspector's command line and openid-client
 //! ```
 //!
 //! Each part is installed once and again only when its lock file changed; the start files are copied every time.
@@ -56,6 +59,8 @@ pub fn install() -> Result<()> {
     python(&sources.join("stripe"), &folder().join("stripe-venv"), "localstripe")?;
     python(&sources.join("schemathesis"), &folder().join("schemathesis-venv"), "schemathesis")?;
     python(&sources.join("standardwebhooks"), &folder().join("standardwebhooks-venv"), "Standard Webhooks library")?;
+    python(&sources.join("web-push"), &folder().join("web-push-venv"), "http_ece")?;
+    python(&sources.join("scim"), &folder().join("scim-venv"), "scim2-tester")?;
     python(&sources.join("meta"), &folder().join("meta-venv"), "Meta's SDK")?;
     mastodon(&sources.join("mastodon"))?;
     llama::install(&sources.join("llama"))
@@ -66,6 +71,19 @@ pub fn install_app_view() -> Result<PathBuf> {
     let (source, home) = (root().join("tests/counterparts/app-view"), folder().join("app-view"));
     from_npm(&source, &home, npm_for(&node()?).env("CFLAGS", "-O0"), "Bluesky AppView")?;
     Ok(home)
+}
+
+/// For the full suite. The package is only unpacked, because installing it would start a web server.
+pub fn install_wordpress() -> Result<()> {
+    if !crate::process::on_path("dpkg-deb") {
+        return Ok(());
+    }
+    crate::debian::ensure(&["mariadb-server-core", "php-cli", "php-gd", "php-mysql", "php-xml"])?;
+    let home = folder().join("wordpress");
+    once(&home, "wordpress", "WordPress", || {
+        let script = "rm -f ./*.deb && apt-get download wordpress && dpkg-deb --extract ./*.deb .";
+        run(Command::new("sh").args(["-c", script]).current_dir(&home))
+    })
 }
 
 /// What only the benchmark of the server needs.

@@ -104,6 +104,30 @@ pub struct RequireSingleSignOn {
     pub required: bool,
 }
 
+/// What the open organisation requires of a session. Any member can ask.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetSignInPolicy {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignInPolicy {
+    /// Members who sign in with a password need a second factor.
+    pub require_second_factor: bool,
+    /// Members sign in again after this many hours. 0: no limit of the organisation's own.
+    pub max_session_hours: u16,
+    /// Members who have a password and no second factor. Empty unless you're an owner.
+    pub without_second_factor: Vec<PersonId>,
+}
+
+/// Changes the sign-in policy. A field that is left out stays. For owners; asks for the second factor.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct SetSignInPolicy {
+    pub require_second_factor: Option<bool>,
+    /// 1 to 720, or 0 for no limit.
+    pub max_session_hours: Option<u16>,
+}
+
 /// Adds an email domain, which then has to be verified. For owners; asks for the second factor.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -143,6 +143,9 @@ macro_rules! commands {
             posts::CreatePost => posts::Written, "create_post", Writes[Posts];
             posts::EditDraft => posts::Written, "edit_draft", Writes[Posts];
             posts::JoinThread => posts::Written, "join_thread", Writes[Posts];
+            short_links::ListShorteners => Vec<short_links::Shortener>, "list_shorteners", Reads[Program, Plugins, Documents];
+            short_links::ShortenLink => short_links::ShortLink, "shorten_link", Writes[];
+            short_links::ShortenLinks => posts::Written, "shorten_links", Writes[Posts];
             posts::ListLabels => Vec<posts::Label>, "list_labels", Reads[Posts];
             posts::CountPosts => std::collections::BTreeMap<domain::post::PostStatus, u64>, "count_posts", Reads[Posts, Jobs];
             posts::DeletePost => trash::PostDeleted, "delete_post", Writes[Posts, Jobs];
@@ -193,6 +196,7 @@ macro_rules! commands {
             service_import::PreviewServiceImport => service_import::ServiceImportPreview, "preview_service_import", Writes[];
             service_import::ImportFromService => service_import::ImportedFromService, "import_from_service", Writes[Posts, Media];
             services::ListServiceChannels => Vec<services::ChannelView>, "list_service_channels", Writes[];
+            plugin_accounts::ConnectPlugin => plugin_accounts::PluginFlow, "connect_plugin", Writes[Accounts, Personas];
             services::ConnectService => Vec<accounts::Connected>, "connect_service", Writes[Accounts, Personas, Posts, Jobs];
             services::SwitchToManual => accounts::Connected, "switch_to_manual", Writes[Accounts, Posts, Jobs];
             // series
@@ -262,7 +266,7 @@ macro_rules! commands {
             entries::SaveEntry => entries::EntrySaved, "save_entry", Writes[Entries];
             entries::DeleteEntry => program::Saved, "delete_entry", Writes[Entries];
             // ideas
-            ideas::GetIdeas => ideas::IdeaBoard, "get_ideas", Reads[Ideas, Posts];
+            ideas::GetIdeas => ideas::IdeaBoard, "get_ideas", Reads[Ideas, Posts, Documents];
             ideas::SaveIdea => ideas::IdeaSaved, "save_idea", Writes[Ideas];
             ideas::MoveIdea => program::Saved, "move_idea", Writes[Ideas];
             ideas::DeleteIdea => program::Saved, "delete_idea", Writes[Ideas];
@@ -279,6 +283,16 @@ macro_rules! commands {
             listening::DeleteCompetitor => program::Saved, "delete_competitor", Writes[Documents];
             listening::CollectCompetitors => listening::Comparison, "collect_competitors", Writes[Listening];
             listening::CompareCompetitors => listening::Comparison, "compare_competitors", Reads[Program, Accounts, Documents, Metrics, Listening];
+            // plug-ins
+            plugins::ListPlugins => plugins::Plugins, "list_plugins", Reads[Program, Plugins, Documents];
+            plugins::InstallPlugin => plugins::PluginInstalled, "install_plugin", Writes[Plugins, Documents, Accounts, Jobs];
+            plugins::RemovePlugin => (), "remove_plugin", Writes[Plugins, Documents, Accounts, Jobs];
+            plugins::EnablePlugin => (), "enable_plugin", Writes[Plugins, Documents, Accounts, Jobs];
+            plugins::AllowPlugin => (), "allow_plugin", Writes[Plugins, Documents, Accounts, Jobs];
+            plugins::ConfigurePlugin => (), "configure_plugin", Writes[Plugins, Documents];
+            plugins::AddCatalogue => plugins::CatalogueView, "add_catalogue", Writes[Plugins];
+            plugins::RemoveCatalogue => (), "remove_catalogue", Writes[Plugins];
+            plugins::RefreshCatalogues => plugins::Plugins, "refresh_catalogues", Writes[Plugins];
             // trends and recommendations
             trends::ListTrends => trends::Trends, "list_trends", Reads[Program, Documents, Trends];
             trends::SaveTrendSource => trends::TrendSourceSaved, "save_trend_source", Writes[Documents];
@@ -377,6 +391,12 @@ macro_rules! commands {
             sso::AddEmailDomain => sso::EmailDomain, "add_email_domain", Writes[Team];
             sso::VerifyEmailDomain => sso::EmailDomain, "verify_email_domain", Writes[Team];
             sso::RemoveEmailDomain => (), "remove_email_domain", Writes[Team];
+            sso::GetSignInPolicy => sso::SignInPolicy, "get_sign_in_policy", Reads[Team];
+            sso::SetSignInPolicy => sso::SignInPolicy, "set_sign_in_policy", Writes[Team];
+            scim::GetScim => scim::Scim, "get_scim", Reads[Team];
+            scim::CreateScimToken => scim::ScimToken, "create_scim_token", Writes[Team];
+            scim::RevokeScimToken => (), "revoke_scim_token", Writes[Team];
+            scim::SetScimRoles => scim::Scim, "set_scim_roles", Writes[Team];
             sso::NameMember => (), "name_member", Writes[Team, Program];
             // privacy
             privacy::ExportMyData => privacy::DataExported, "export_my_data", Reads[];
@@ -392,6 +412,11 @@ macro_rules! commands {
             api::ListApiTokens => Vec<api::ApiToken>, "list_api_tokens", Reads[Team];
             api::CreateApiToken => api::ApiTokenCreated, "create_api_token", Writes[Team];
             api::RevokeApiToken => (), "revoke_api_token", Writes[Team];
+            api::ListConnectedApps => Vec<api::ConnectedApp>, "list_connected_apps", Reads[Team];
+            api::RevokeConnectedApp => (), "revoke_connected_app", Writes[Team];
+            api::ListOauthApps => Vec<api::OauthApp>, "list_oauth_apps", Reads[Team];
+            api::RegisterOauthApp => api::OauthAppRegistered, "register_oauth_app", Writes[Team];
+            api::DeleteOauthApp => (), "delete_oauth_app", Writes[Team];
             api::ListWebhooks => Vec<api::Webhook>, "list_webhooks", Reads[Team];
             api::CreateWebhook => api::WebhookCreated, "create_webhook", Writes[Team];
             api::UpdateWebhook => api::Webhook, "update_webhook", Writes[Team];
@@ -407,6 +432,12 @@ macro_rules! commands {
             plans::OpenBillingPortal => plans::BillingPortal, "open_billing_portal", Writes[];
             plans::GetBrand => domain::document::brand::Brand, "get_brand", Reads[Documents];
             plans::SaveBrand => program::Saved, "save_brand", Writes[Documents];
+            white_label::GetWhiteLabel => white_label::WhiteLabel, "get_white_label", Reads[Team];
+            white_label::SaveWhiteLabel => white_label::WhiteLabel, "save_white_label", Writes[Team];
+            white_label::ListClientLinks => Vec<white_label::ClientLink>, "list_client_links", Reads[Team];
+            white_label::CreateClientLink => white_label::ClientLinkCreated, "create_client_link", Writes[Team];
+            white_label::RevokeClientLink => (), "revoke_client_link", Writes[Team];
+            phone::GetPhoneLink => phone::PhoneLink, "get_phone_link", Reads[];
             guests::AddGuest => guests::Guest, "add_guest", Writes[Team];
             guests::ListGuests => Vec<guests::Guest>, "list_guests", Reads[Team];
             guests::ListGuestLinks => guests::GuestLinks, "list_guest_links", Reads[Team, Posts];

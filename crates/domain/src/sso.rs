@@ -118,6 +118,39 @@ impl Default for ProviderSettings {
     }
 }
 
+/// A change of a membership that comes from the organisation's identity provider. None of them makes an owner.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "to", rename_all = "snake_case")]
+pub enum Provision {
+    /// For an active member who isn't an owner.
+    SetRole {
+        role: Role,
+    },
+    Deactivate,
+    /// The member gets their earlier personas back.
+    Reactivate {
+        role: Role,
+    },
+}
+
+impl Provision {
+    /// The stable name in the audit log.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::SetRole { .. } => "role_provisioned",
+            Self::Deactivate => "member_deactivated",
+            Self::Reactivate { .. } => "member_reactivated",
+        }
+    }
+
+    pub const fn role(self) -> Option<Role> {
+        match self {
+            Self::SetRole { role } | Self::Reactivate { role } => Some(role),
+            Self::Deactivate => None,
+        }
+    }
+}
+
 /// What an owner's test of a provider found.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TestReport {
@@ -217,6 +250,19 @@ fn issuer(text: &str) -> Option<String> {
     (plain && !rest.is_empty() && !rest.starts_with('/')).then_some(text)
 }
 
+/// The mappings as they are stored.
+///
+/// # Errors
+/// There are too many, or one has no value or a role that a provider can't give.
+pub fn checked_mappings(mappings: &[RoleMapping]) -> Result<Vec<RoleMapping>, BadSetting> {
+    let checked = |mapping: &RoleMapping| {
+        let value = line(&mapping.value, "", TEXT_MAX).filter(|_| is_assignable(mapping.role))?;
+        Some(RoleMapping { value, role: mapping.role })
+    };
+    let all: Option<Vec<RoleMapping>> = mappings.iter().map(checked).collect();
+    all.filter(|all| all.len() <= MAPPINGS_MAX).ok_or(BadSetting::RoleMappings)
+}
+
 impl ProviderSettings {
     /// The settings as they are stored: trimmed, and completed from the preset.
     ///
@@ -248,12 +294,7 @@ impl ProviderSettings {
             return Err(BadSetting::DefaultRole);
         }
         let role_claim = line(&self.role_claim, preset.role_claim(), TEXT_MAX).ok_or(BadSetting::RoleClaim)?;
-        let mapping = |mapping: &RoleMapping| {
-            let value = line(&mapping.value, "", TEXT_MAX).filter(|_| is_assignable(mapping.role))?;
-            Some(RoleMapping { value, role: mapping.role })
-        };
-        let role_mappings: Option<Vec<RoleMapping>> = self.role_mappings.iter().map(mapping).collect();
-        let role_mappings = role_mappings.filter(|all| all.len() <= MAPPINGS_MAX).ok_or(BadSetting::RoleMappings)?;
+        let role_mappings = checked_mappings(&self.role_mappings)?;
         let audiences = self.trusted_audiences.iter().filter(|audience| !audience.trim().is_empty());
         let audiences: Option<Vec<String>> = audiences.map(|audience| line(audience, "", TEXT_MAX)).collect();
         let trusted_audiences =
@@ -263,13 +304,18 @@ impl ProviderSettings {
 
     /// The role of a new member whose role claim has these values. `None`: they can't join.
     pub fn role_for(&self, values: &[String]) -> Option<Role> {
+        self.mapped_role(values).or(self.default_role)
+    }
+
+    /// The role of the first mapping that matches one of these values.
+    pub fn mapped_role(&self, values: &[String]) -> Option<Role> {
         let mapped = self.role_mappings.iter().find(|RoleMapping { value: wanted, .. }| {
             // elsewhere, two groups may differ only by case
             let any_case =
                 wanted.contains('@') || uuid::Uuid::try_parse(wanted).is_ok() || self.preset == Preset::Github;
             values.iter().any(|value| value == wanted || any_case && value.eq_ignore_ascii_case(wanted))
         });
-        mapped.map(|mapping| mapping.role).or(self.default_role)
+        mapped.map(|mapping| mapping.role)
     }
 }
 

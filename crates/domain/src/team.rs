@@ -246,7 +246,7 @@ impl Mutation {
             Self::RenameOrganisation { .. } => Right::Rename,
             Self::AddMember { .. } => Right::Admit,
             Self::Witness { what } if what.is_told() => Right::Leave,
-            Self::Witness { .. } | Self::MoveWorkspace { .. } => Right::Witness,
+            Self::Witness { .. } | Self::MoveWorkspace { .. } | Self::ProvisionMember { .. } => Right::Witness,
             Self::Plan(crate::plan::Change::Set { .. }) => Right::Witness,
             Self::Plan(crate::plan::Change::CountAiRequest) => Right::Leave,
             Self::ChangeRole { .. } | Self::GrantPersonas { .. } | Self::RemoveMember { .. } => Right::Members,

@@ -247,7 +247,7 @@ impl Ledger {
         self.enqueue(organisation, actor, push, origin, None).await
     }
 
-    async fn enqueue(
+    pub(crate) async fn enqueue(
         &self,
         organisation: OrganisationId,
         actor: PersonId,

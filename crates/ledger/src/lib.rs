@@ -28,6 +28,7 @@ mod moved;
 mod newest;
 mod outside;
 mod plans;
+mod provision;
 mod pull;
 mod quarantine;
 pub mod store;

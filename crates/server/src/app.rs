@@ -6,7 +6,6 @@ use std::sync::Arc;
 use ledger::{EncryptedStore, Ledger};
 
 use crate::access::AccessTokens;
-use crate::authorize::provider::Providers;
 use crate::clock::Clock;
 use crate::config::Config;
 use crate::database::Database;
@@ -36,9 +35,9 @@ pub struct Shared {
     pub limits: Limits,
     pub metrics: Metrics,
     pub(crate) living: Living,
+    pub(crate) hosts: crate::brand::Hosts,
     pub(crate) languages: crate::people::language::Reported,
     pub(crate) rest: crate::rest::Shared,
-    pub(crate) providers: Providers,
     pub(crate) sso: crate::sso::Shared,
     /// One for each bootstrap that is under way.
     pub(crate) streams: Arc<tokio::sync::Semaphore>,
@@ -95,10 +94,10 @@ impl App {
             hashing: Hashing::new(config.hashing).map_err(AppError::Hashing)?,
             limits: Limits::new(config.quotas),
             metrics: Metrics::new(),
+            hosts: crate::brand::Hosts::default(),
             languages: crate::people::language::Reported::new(),
             living: Living::start(database.clone(), Arc::clone(&clock)),
             rest: crate::rest::Shared::start(&config, &database, &ledger)?,
-            providers: Providers::new(&config)?,
             sso: crate::sso::Shared::new(&config)?,
             streams: Arc::new(tokio::sync::Semaphore::new(crate::organisations::bootstrap::STREAMS_MAX)),
             files: Files::open(&config.media.place, store.clone())?,

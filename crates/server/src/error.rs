@@ -52,6 +52,10 @@ pub enum Code {
     FactorNeeded,
     /// The organisation requires single sign-on, or the session was started by another organisation's provider.
     SsoRequired,
+    /// The organisation requires a second factor, and the account has none.
+    FactorRequired,
+    /// The session is older than the organisation allows. Signing in again helps; refreshing doesn't.
+    SessionTooOld,
     /// The identity provider did not confirm who this is.
     ProviderRefused,
     /// The organisation's plan doesn't allow this. `detail` names the limit and the plan that lifts it.
@@ -63,7 +67,7 @@ pub enum Code {
 }
 
 impl Code {
-    pub const ALL: [Self; 25] = [
+    pub const ALL: [Self; 27] = [
         Self::Unauthenticated,
         Self::Forbidden,
         Self::NotFound,
@@ -85,6 +89,8 @@ impl Code {
         Self::NoPassword,
         Self::FactorNeeded,
         Self::SsoRequired,
+        Self::FactorRequired,
+        Self::SessionTooOld,
         Self::ProviderRefused,
         Self::PlanLimit,
         Self::StorageFull,
@@ -95,6 +101,7 @@ impl Code {
         match self {
             Self::Unauthenticated => StatusCode::UNAUTHORIZED,
             Self::Forbidden | Self::WrongPassword | Self::FactorNeeded | Self::SsoRequired => StatusCode::FORBIDDEN,
+            Self::FactorRequired | Self::SessionTooOld => StatusCode::FORBIDDEN,
             Self::NotFound => StatusCode::NOT_FOUND,
             Self::MethodNotAllowed => StatusCode::METHOD_NOT_ALLOWED,
             Self::Conflict => StatusCode::CONFLICT,
@@ -138,6 +145,8 @@ impl Code {
             Self::NoPassword => t.errors.no_password(),
             Self::FactorNeeded => t.errors.factor_needed(),
             Self::SsoRequired => t.errors.sso_required(),
+            Self::FactorRequired => t.errors.factor_required(),
+            Self::SessionTooOld => t.errors.session_too_old(),
             Self::PlanLimit => t.errors.plan_limit(),
             Self::StorageFull => t.errors.storage_full(),
             Self::WrongContent => t.errors.wrong_content(),

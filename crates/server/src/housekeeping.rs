@@ -48,6 +48,7 @@ pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
         // with their challenges and what waits for a provider
         ("DELETE FROM flow WHERE expires_at <= $1", now),
         ("DELETE FROM provider_login WHERE expires_at <= $1", now),
+        ("DELETE FROM provider_step WHERE expires_at <= $1", now),
         ("DELETE FROM sso_login WHERE expires_at <= $1", now),
         // a day after: a code that comes again still ends its session
         ("DELETE FROM authorization_code WHERE expires_at <= $1", now.saturating_sub(DAY_MS)),
@@ -63,7 +64,17 @@ pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
         ("DELETE FROM throttle WHERE full_at <= $1", now),
         ("DELETE FROM idempotency WHERE created_at <= $1", now.saturating_sub(DAY_MS)),
         ("DELETE FROM api_token WHERE expires_at <= $1", now.saturating_sub(30 * DAY_MS)),
+        (
+            "DELETE FROM oauth_client WHERE organisation_id IS NULL AND used_at IS NULL AND created_at <= $1",
+            now.saturating_sub(crate::rest::oauth::UNUSED_MS),
+        ),
+        (
+            "DELETE FROM oauth_client WHERE organisation_id IS NULL AND used_at <= $1",
+            now.saturating_sub(crate::rest::oauth::USED_MS),
+        ),
         ("DELETE FROM webhook_delivery WHERE created_at <= $1", now.saturating_sub(30 * DAY_MS)),
+        ("DELETE FROM client_link WHERE expires_at <= $1", now.saturating_sub(30 * DAY_MS)),
+        ("DELETE FROM push_subscription WHERE session_id IN (SELECT id FROM session WHERE ended_at <= $1)", now),
         ("DELETE FROM account_visit WHERE expires_at <= $1", now),
         ("DELETE FROM passkey_challenge WHERE expires_at <= $1", now),
         ("DELETE FROM guest_visit WHERE expires_at <= $1", now),

@@ -156,13 +156,19 @@ pub(crate) async fn observe(
     let began = Instant::now();
     let id = id::fresh(&*app.clock).map(|id| id.simple().to_string()).unwrap_or_default();
     let method = request.method().clone();
+    let is_scim = request.uri().path().starts_with(crate::scim::PATH);
     request.extensions_mut().insert(RequestId(id.clone()));
     let span = tracing::info_span!("request", request.id = %id);
     async {
         let mut response = answer(request).await;
         let route = response.extensions_mut().remove::<Route>();
         if let Some(error) = response.extensions_mut().remove::<Error>() {
-            response = with_body(response, &error, route.as_ref().map(|route| route.policy), &id);
+            response = with_body(
+                response,
+                &error,
+                is_scim.then_some(Policy::Scim).or(route.as_ref().map(|route| route.policy)),
+                &id,
+            );
         }
         harden(&mut response, &id, app.config.https());
         let route = route.map_or_else(|| "none".into(), |route| route.path);
@@ -192,6 +198,8 @@ fn with_body(response: Response, error: &Error, policy: Option<Policy>, id: &str
     let (parts, _) = response.into_parts();
     let mut body = if policy == Some(Policy::Browser) {
         pages::error(error).into_response()
+    } else if policy == Some(Policy::Scim) {
+        crate::scim::error_response(error)
     } else {
         let problem = Problem {
             kind: "about:blank",

@@ -25,6 +25,8 @@ pub enum Policy {
     Browser,
     /// A person who is signed in, on a device that is not revoked, in a session that lives.
     Signed,
+    /// An identity provider with an organisation's SCIM token.
+    Scim,
 }
 
 /// A person who is signed in. Handlers take it as an argument; it exists only after [`decide`] let the request pass.
@@ -42,6 +44,7 @@ pub(crate) enum Caller {
     /// A browser that says a page from elsewhere sent the form.
     ForeignPage,
     Signed(Signed),
+    Directory,
 }
 
 /// The one rule of access.
@@ -51,7 +54,8 @@ pub(crate) fn decide(policy: Policy, caller: Caller) -> Result<(), Code> {
         (Policy::Browser, Caller::ForeignPage) => Err(Code::Forbidden),
         (Policy::Browser, _) => Ok(()),
         (Policy::Signed, Caller::Signed(_)) => Ok(()),
-        (Policy::Signed, _) => Err(Code::Unauthenticated),
+        (Policy::Scim, Caller::Directory) => Ok(()),
+        (Policy::Signed | Policy::Scim, _) => Err(Code::Unauthenticated),
     }
 }
 
@@ -67,6 +71,14 @@ pub(crate) async fn admit(app: &App, policy: Policy, mut request: Request, next:
                 Err(error) => return error.into_response(),
             }
         }
+        Policy::Scim => match Box::pin(crate::scim::authenticate(app, request.headers())).await {
+            Ok(Some(directory)) => {
+                request.extensions_mut().insert(directory);
+                Caller::Directory
+            }
+            Ok(None) => Caller::Anybody,
+            Err(error) => return error.into_response(),
+        },
         Policy::Public => Caller::Anybody,
         Policy::Browser if from_elsewhere(app, request.method(), request.headers()) => Caller::ForeignPage,
         Policy::Browser => Caller::Anybody,
@@ -100,7 +112,7 @@ fn from_elsewhere(app: &App, method: &Method, headers: &HeaderMap) -> bool {
     if method != Method::POST {
         return false;
     }
-    let origin = headers.get(header::ORIGIN).map(|value| value.as_bytes() != app.origin().as_bytes());
+    let origin = headers.get(header::ORIGIN).map(|value| value.as_bytes() != crate::brand::origin(app).as_bytes());
     let site = headers.get("sec-fetch-site").map(|value| !matches!(value.as_bytes(), b"same-origin" | b"none"));
     origin.unwrap_or(false) || site.unwrap_or(false)
 }

@@ -34,6 +34,14 @@ pub enum Kind {
     Refresh,
     /// Lets a program use the REST API in one organisation.
     Api,
+    /// Redeems a member's consent to an app, once.
+    AppCode,
+    /// Lets an app act as a member for an hour.
+    AppAccess,
+    /// Renews that, once.
+    AppRefresh,
+    /// Authenticates a confidential app.
+    AppSecret,
     /// Buys a session from a finished sign-in, once.
     Code,
     /// Ties a sign-in to the browser that began it.
@@ -46,30 +54,43 @@ pub enum Kind {
     Invitation,
     /// Starts a rule by its webhook.
     Hook,
+    /// Lets an identity provider manage one organisation's users and groups.
+    Scim,
     /// Leads a guest to one text of one post.
     GuestLink,
+    /// Shows a client their calendar and report.
+    ClientLink,
     /// Tells a browser in which a guest proved who they are.
     GuestBrowser,
     /// Leads a person from their program to their account in the browser, once.
     AccountTicket,
     /// Tells the browser in which a person looks after their account.
     AccountBrowser,
+    /// Keeps a browser signed in.
+    BrowserSession,
 }
 
 impl Kind {
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 19] = [
         Self::Refresh,
         Self::Api,
+        Self::AppCode,
+        Self::AppAccess,
+        Self::AppRefresh,
+        Self::AppSecret,
         Self::Code,
         Self::Browser,
         Self::KnownBrowser,
         Self::ProviderState,
         Self::Invitation,
         Self::Hook,
+        Self::Scim,
         Self::GuestLink,
+        Self::ClientLink,
         Self::GuestBrowser,
         Self::AccountTicket,
         Self::AccountBrowser,
+        Self::BrowserSession,
     ];
 
     /// Also what a scanner for leaked secrets can look for.
@@ -77,16 +98,23 @@ impl Kind {
         match self {
             Self::Refresh => "sor_",
             Self::Api => "sendoff_",
+            Self::AppCode => "soac_",
+            Self::AppAccess => "soaa_",
+            Self::AppRefresh => "soar_",
+            Self::AppSecret => "soas_",
             Self::Code => "soc_",
             Self::Browser => "sob_",
             Self::KnownBrowser => "sok_",
             Self::ProviderState => "sos_",
             Self::Invitation => "soi_",
+            Self::Scim => "soscim_",
             Self::Hook => "soh_",
             Self::GuestLink => "sog_",
+            Self::ClientLink => "sol_",
             Self::GuestBrowser => "sov_",
             Self::AccountTicket => "sot_",
             Self::AccountBrowser => "soa_",
+            Self::BrowserSession => "sow_",
         }
     }
 }

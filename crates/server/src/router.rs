@@ -98,9 +98,6 @@ pub fn rows() -> Vec<Row> {
         Row::new(Browser, routes!(authorize::register::confirm)),
         Row::new(Browser, routes!(authorize::reset::page, authorize::reset::submit)),
         Row::new(Browser, routes!(authorize::reset::confirm)),
-        Row::new(Browser, routes!(authorize::provider::begin)),
-        Row::new(Browser, routes!(authorize::provider::callback)),
-        Row::new(Browser, routes!(authorize::provider::finish)),
         // sessions
         Row::new(Public, routes!(sessions::token::token)),
         Row::new(Signed, routes!(sessions::end::sign_out)),
@@ -171,11 +168,14 @@ fn describe(item: &mut PathItem, policy: Policy, in_time: bool) {
         };
         let (in_path, in_query, body) =
             (has(ParameterIn::Path), has(ParameterIn::Query), operation.request_body.is_some());
-        if policy == Policy::Signed {
+        if matches!(policy, Policy::Signed | Policy::Scim) {
             operation.security = Some(vec![SecurityRequirement::new(SCHEME, Vec::<String>::new())]);
         }
         let refusals = [
-            (policy == Policy::Signed, Code::Unauthenticated),
+            (matches!(policy, Policy::Signed | Policy::Scim), Code::Unauthenticated),
+            (policy == Policy::Scim, Code::InvalidRequest),
+            (policy == Policy::Scim && writes, Code::Conflict),
+            (policy == Policy::Scim && writes, Code::PlanLimit),
             (policy == Policy::Browser && writes, Code::Forbidden),
             (in_path, Code::NotFound),
             (body, Code::TooLarge),
@@ -221,6 +221,7 @@ fn by_its_type(response: &mut RefOr<utoipa::openapi::Response>) {
 
 fn refusal(policy: Policy, code: Code) -> utoipa::openapi::Response {
     let (kind, schema) = match policy {
+        Policy::Scim => (crate::scim::MEDIA_TYPE, utoipa::openapi::Object::new().into()),
         Policy::Browser => ("text/html", String::schema()),
         Policy::Public | Policy::Signed => (PROBLEM, Ref::from_schema_name("Problem").into()),
     };
@@ -242,6 +243,7 @@ async fn on_terms(State(terms): State<Terms>, path: MatchedPath, mut request: Re
     DefaultBodyLimit::max(body_max).apply(&mut request);
     let time = time_max.map(|time| with_its_body(time, request.headers(), body_max));
     let mut response = in_time(time, policy::admit(&app, policy, request, next)).await;
+    crate::rest::mcp::add_challenge(&app, path.as_str(), &mut response);
     observe::mark(&mut response, &path, policy);
     response
 }
@@ -258,11 +260,22 @@ async fn in_time(time: Option<Duration>, answer: impl Future<Output = Response>)
 
 /// Around everything.
 async fn observed_within_limits(State(app): State<App>, request: Request, next: Next) -> Response {
-    let within_limits = async |request: Request| match app.limits.request(observe::client_address(&app, &request)) {
-        Ok(()) => next.run(request).await,
-        Err(error) => error.into_response(),
-    };
-    crate::texts::scope(observe::observe(&app, request, within_limits)).await
+    let within_limits =
+        async |request: Request| match crate::throttle::request(&app, observe::client_address(&app, &request)) {
+            Ok(()) => on_its_host(&app, request, next).await,
+            Err(error) => error.into_response(),
+        };
+    crate::brand::scope(crate::texts::scope(observe::observe(&app, request, within_limits))).await
+}
+
+async fn on_its_host(app: &App, request: Request, next: Next) -> Response {
+    if let Some(host) = crate::brand::host_of(app, &request) {
+        let (method, uri) = (request.method().clone(), request.uri().clone());
+        if let Some(answer) = Box::pin(crate::brand::enter_host(app, &host, method, uri)).await.transpose() {
+            return answer.into_response();
+        }
+    }
+    next.run(request).await
 }
 
 /// A panic in a handler is a fault of ours, and an answer to the client.

@@ -177,9 +177,13 @@ pub fn rows() -> Vec<Row> {
         crate::plans::rows(),
         crate::rest::rows(),
         guests::rows(),
+        crate::brand::rows(),
+        crate::client_links::rows(),
+        crate::phone::rows(),
         factor::rows(),
         entrusted::rows(),
         crate::organisation_apps::rows(),
+        crate::scim::rows(),
     ];
     parts
         .into_iter()
@@ -255,6 +259,8 @@ fn all_migrations() -> Vec<Migration> {
     let mut all = [
         OWN_MIGRATIONS,
         crate::alerts::MIGRATIONS,
+        crate::brand::MIGRATIONS,
+        crate::push::MIGRATIONS,
         crate::people::language::MIGRATIONS,
         crate::rest::MIGRATIONS,
         organisations::MIGRATIONS,
@@ -263,6 +269,7 @@ fn all_migrations() -> Vec<Migration> {
         crate::automations::MIGRATIONS,
         crate::plans::MIGRATIONS,
         guests::MIGRATIONS,
+        crate::phone::MIGRATIONS,
         factor::MIGRATIONS,
         entrusted::MIGRATIONS,
         crate::organisation_apps::MIGRATIONS,

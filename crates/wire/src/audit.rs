@@ -96,6 +96,7 @@ const fn what(mutation: &Mutation) -> &'static str {
             Decision::Skip => "skip",
             Decision::TakenDown => "taken_down",
         },
+        Mutation::ProvisionMember { change } => change.name(),
         other => other.name(),
     }
 }
@@ -108,6 +109,7 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
         M::AddMember { person, name, role, .. } => (Some(Key::Member(*person)), Some(*role), name),
         M::ChangeRole { person, role } => (Some(Key::Member(*person)), Some(*role), ""),
         M::GrantPersonas { person, .. } | M::RemoveMember { person } => (Some(Key::Member(*person)), None, ""),
+        M::ProvisionMember { change } => (None, change.role(), ""),
         M::NameMember { person, name } => (Some(Key::Member(*person)), None, name),
         M::PutRole { role } => (None, None, &role.name),
         M::GoAway { deputy, .. } => (Some(Key::Member(*deputy)), None, ""),

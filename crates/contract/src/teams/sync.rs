@@ -21,6 +21,10 @@ pub enum Sync {
     SignedOut,
     /// The organisation doesn't accept this session: it requires single sign-on, or the session is from another organisation's provider.
     SsoRequired,
+    /// The organisation requires a second factor, and this account has none.
+    FactorRequired,
+    /// The session is older than the organisation allows.
+    SessionTooOld,
     /// The server speaks a newer language: this program has to be updated.
     TooOld,
     /// The server does not know yet what this program does: what waits is sent once it is updated.
@@ -35,6 +39,11 @@ pub enum Sync {
 }
 
 impl Sync {
+    /// The session doesn't meet the organisation's sign-in policy.
+    pub const fn is_blocked(&self) -> bool {
+        matches!(self, Self::SsoRequired | Self::FactorRequired | Self::SessionTooOld)
+    }
+
     /// The server does not know who asks: it takes nothing, and nobody can leave there.
     pub const fn is_unknown(&self) -> bool {
         matches!(self, Self::SignedOut | Self::NotKnown)

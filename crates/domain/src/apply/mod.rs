@@ -143,6 +143,7 @@ fn rules(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         | Mutation::Leave
         | Mutation::GoAway { .. }
         | Mutation::ComeBack
+        | Mutation::ProvisionMember { .. }
         | Mutation::NameMember { .. }
         | Mutation::OfferPublishing { .. }
         | Mutation::EndPublishing { .. }

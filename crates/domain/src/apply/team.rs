@@ -129,6 +129,9 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             }
             Ok(vec![Record::Member(Member { name, updated_at: context.now, ..old.clone() })])
         }
+        Mutation::ProvisionMember { change } => {
+            written(context, set, organisation, provisioned(context, organisation, actor, *change)?)
+        }
         Mutation::Leave => {
             written(context, set, organisation, Member { membership: Membership::Removed, ..actor.clone() })
         }
@@ -158,6 +161,33 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             Ok(vec![Record::Organisation(Organisation { publishers, ..touched(context, organisation) })])
         }
         _ => Err(Reject::NotFound.into()),
+    }
+}
+
+fn provisioned(
+    context: &Context,
+    organisation: &Organisation,
+    old: &Member,
+    change: sso::Provision,
+) -> Result<Member, Reject> {
+    if old.role.is_outside() || old.is_erased() || change.role().is_some_and(|role| !sso::is_assignable(role)) {
+        return Err(Reject::NotPermitted);
+    }
+    // a mapping can outlive its custom role, and must not leave somebody with a higher one
+    let known = |role| if there(organisation, role).is_ok() { role } else { Role::Viewer };
+    match (change, old.is_active()) {
+        (sso::Provision::SetRole { .. }, true) if old.role == Role::Owner => Err(Reject::NotPermitted),
+        (sso::Provision::SetRole { role }, true) => Ok(Member { role: known(role), ..old.clone() }),
+        (sso::Provision::Deactivate, true) => Ok(Member { membership: Membership::Removed, ..old.clone() }),
+        (sso::Provision::Reactivate { role }, false) => Ok(Member {
+            role: known(role),
+            membership: Membership::Active,
+            away: None,
+            again_at: Some(context.now),
+            ..old.clone()
+        }),
+        (_, true) => Err(Reject::Exists),
+        (_, false) => Err(Reject::NotFound),
     }
 }
 

@@ -298,6 +298,7 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
         | Mutation::Leave
         | Mutation::ComeBack
         | Mutation::MoveWorkspace { .. }
+        | Mutation::ProvisionMember { .. }
         | Mutation::NameMember { .. }
         | Mutation::Plan(_)
         | Mutation::OfferPublishing { .. }

@@ -77,6 +77,10 @@ pub enum Mutation {
     },
     /// Ends that now.
     ComeBack,
+    /// The server changes the actor's membership as the organisation's identity provider says.
+    ProvisionMember {
+        change: crate::sso::Provision,
+    },
     /// Names a member whose identity provider sent no name. They may do it, and so may those who manage them.
     NameMember {
         person: PersonId,

@@ -16,6 +16,7 @@ impl Mutation {
             Self::DeleteRole { .. } => "delete_role",
             Self::RemoveMember { .. } => "remove_member",
             Self::Leave => "leave",
+            Self::ProvisionMember { .. } => "provision_member",
             Self::NameMember { .. } => "name_member",
             Self::GoAway { .. } => "go_away",
             Self::ComeBack => "come_back",

@@ -81,6 +81,7 @@ impl Mutation {
             | Self::GoAway { .. }
             | Self::ComeBack
             | Self::MoveWorkspace { .. }
+            | Self::ProvisionMember { .. }
             | Self::NameMember { .. }
             | Self::Plan(_)
             | Self::OfferPublishing { .. }

@@ -59,7 +59,7 @@ fn all(change: PostsChange) -> Mutation {
 ways! {
     {
         FoundOrganisation RenameOrganisation AddMember ChangeRole GrantPersonas PutRole DeleteRole RemoveMember Leave GoAway ComeBack Witness OfferPublishing
-        EndPublishing Entrust Plan NameMember MoveWorkspace
+        EndPublishing Entrust Plan NameMember ProvisionMember MoveWorkspace
         AddChain EditChain DeleteChain Review WithdrawReview Recount NamePerson
         AddPersona EditPersona DeletePersona RestorePersona AddQueue EditQueue DeleteQueue RestoreQueue
         AddSnippet EditSnippet DeleteSnippet RestoreSnippet

@@ -1,9 +1,11 @@
 //! Single sign-on for the open organisation. The team server stores and checks everything.
 
+mod scim;
+
 use contract::sso::{
-    AddEmailDomain, EmailDomain, GetSingleSignOn, IdentityProvider, ListIdentityProviders, NameMember, ProviderOpened,
-    RemoveEmailDomain, RemoveIdentityProvider, RequireSingleSignOn, SaveIdentityProvider, SingleSignOn,
-    UseIdentityProvider, VerifyEmailDomain,
+    AddEmailDomain, EmailDomain, GetSignInPolicy, GetSingleSignOn, IdentityProvider, ListIdentityProviders, NameMember,
+    ProviderOpened, RemoveEmailDomain, RemoveIdentityProvider, RequireSingleSignOn, SaveIdentityProvider,
+    SetSignInPolicy, SignInPolicy, SingleSignOn, UseIdentityProvider, VerifyEmailDomain,
 };
 use contract::{ApiError, Code};
 use serde::Deserialize;
@@ -102,6 +104,21 @@ impl Handle<UseIdentityProvider> for Call {
 impl Handle<RequireSingleSignOn> for Call {
     async fn handle(&self, command: RequireSingleSignOn) -> Result<SingleSignOn, ApiError> {
         self.engine.organisation_request("PUT", "/single-sign-on", Some(json!({ "required": command.required }))).await
+    }
+}
+
+impl Handle<GetSignInPolicy> for Call {
+    async fn handle(&self, _: GetSignInPolicy) -> Result<SignInPolicy, ApiError> {
+        self.engine.organisation_request("GET", "/sign-in-policy", None).await
+    }
+}
+
+impl Handle<SetSignInPolicy> for Call {
+    async fn handle(&self, command: SetSignInPolicy) -> Result<SignInPolicy, ApiError> {
+        let policy = self.engine.organisation_request("PATCH", "/sign-in-policy", Some(json!(command))).await?;
+        // this computer's own session may be too old now
+        self.engine.require_team()?.sync_soon();
+        Ok(policy)
     }
 }
 

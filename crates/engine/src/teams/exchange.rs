@@ -50,6 +50,10 @@ pub enum Trouble {
     Refused(#[from] Fault),
     #[error("the organisation requires single sign-on")]
     SsoRequired,
+    #[error("the organisation requires a second factor")]
+    FactorRequired,
+    #[error("the session is older than the organisation allows")]
+    SessionTooOld,
     /// It may have arrived.
     #[error("the server cannot be reached")]
     Unreachable,
@@ -103,6 +107,10 @@ pub enum NotExchanged {
     SignInEnded,
     #[error("the organisation requires single sign-on")]
     SsoRequired,
+    #[error("the organisation requires a second factor")]
+    FactorRequired,
+    #[error("the session is older than the organisation allows")]
+    SessionTooOld,
     #[error("the server needs a newer version of Sendoff: please update")]
     UpgradeRequired,
     /// Seconds that the server asks to wait, if it says so.
@@ -371,6 +379,8 @@ async fn recover(
 ) -> Result<(), NotExchanged> {
     let fault = match trouble {
         Trouble::Unreachable => return Err(NotExchanged::Later(None)),
+        Trouble::FactorRequired => return Err(NotExchanged::FactorRequired),
+        Trouble::SessionTooOld => return Err(NotExchanged::SessionTooOld),
         Trouble::SsoRequired => return Err(NotExchanged::SsoRequired),
         Trouble::Refused(fault) => fault,
     };

@@ -116,6 +116,8 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
             Err(NotExchanged::Later(Some(seconds))) => Duration::from_secs(u64::from(seconds)).clamp(AGAIN, AGAIN_MAX),
             // asking costs nothing, and the vault may be unlocked at any moment
             Err(_) if team.sync() == Sync::VaultLocked => AGAIN,
+            // the factor is set up in the browser, which doesn't tell this process
+            Err(NotExchanged::FactorRequired) => AGAIN,
             Err(_) => {
                 let pause = again;
                 again = again.saturating_mul(2).min(AGAIN_MAX);
@@ -163,7 +165,7 @@ async fn wait(engine: &Shared, team: &Team, pause: Duration, heeds: bool) {
             () = clock.sleep(pause.saturating_sub(passed())) => return,
             () = team.ear.told() => {}
             () = team.wake.notified() => {
-                if matches!(team.sync(), Sync::Offline { .. } | Sync::VaultLocked | Sync::SignedOut | Sync::NotKnown) {
+                if matches!(team.sync(), Sync::Offline { .. } | Sync::VaultLocked | Sync::SignedOut | Sync::NotKnown) || team.sync().is_blocked() {
                     // many changes made offline are no reason to knock as often
                     engine.announce(&[Tag::Team], Origin::Shell);
                 }

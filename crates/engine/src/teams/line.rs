@@ -39,6 +39,8 @@ impl From<Failure> for Trouble {
             Failure::Fault(fault) => Self::Refused(fault),
             Failure::SignedOut => Self::Refused(Fault::Unauthenticated),
             Failure::Refused { code, .. } if code == "sso_required" => Self::SsoRequired,
+            Failure::Refused { code, .. } if code == "factor_required" => Self::FactorRequired,
+            Failure::Refused { code, .. } if code == "session_too_old" => Self::SessionTooOld,
             Failure::Busy { retry_after_s } => {
                 Self::Refused(Fault::Busy { retry_after_s: retry_after_s.unwrap_or(RETRY_AFTER_S) })
             }

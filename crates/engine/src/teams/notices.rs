@@ -23,6 +23,19 @@ pub(super) fn refused(engine: &Engine, count: u32) {
     }
 }
 
+/// The session has stopped meeting the sign-in policy. With the window closed, nothing else would say so before a post is missed.
+pub(super) async fn blocked(engine: &Engine, sync: contract::teams::Sync) {
+    let words = engine.texts().notices;
+    let title = match sync {
+        contract::teams::Sync::FactorRequired => words.factor_required(),
+        contract::teams::Sync::SessionTooOld => words.session_too_old(),
+        _ => return,
+    };
+    if engine.settings().notify_trouble {
+        show(engine, title.to_owned(), words.sync_blocked(&super::name_of(engine).await));
+    }
+}
+
 /// The person is no member of an organisation any more.
 pub(super) fn removed(own: &Engine, organisation: &str, unsent: u64) {
     let words = own.texts().notices;

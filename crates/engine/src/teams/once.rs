@@ -121,6 +121,14 @@ fn outcome(sync: Sync) -> Result<(), ApiError> {
             (Code::BadAnswer, "The server is too old for some changes. They're kept until it's updated.")
         }
         Sync::Stuck => (Code::Storage, "The sync failed. The log in the profile's folder says why."),
+        Sync::FactorRequired => (
+            Code::Forbidden,
+            "This organisation requires a second factor. Set one up with `open_account`. Your changes are kept.",
+        ),
+        Sync::SessionTooOld => (
+            Code::SignedOut,
+            "This organisation limits how long you stay signed in. Sign in again. Your changes are kept.",
+        ),
         Sync::SsoRequired => (Code::Forbidden, "This organisation requires single sign-on. Your changes are kept."),
         Sync::NotKnown => (Code::Forbidden, "The server doesn't know you as a member of this organisation."),
         Sync::Revoked => (Code::Forbidden, "You're no longer a member of this organisation."),

@@ -182,6 +182,8 @@ impl Engine {
                 Sync::Offline { since, whole: self.has_everything().await }
             }
             Err(NotExchanged::SignInEnded) => Sync::SignedOut,
+            Err(NotExchanged::FactorRequired) => Sync::FactorRequired,
+            Err(NotExchanged::SessionTooOld) => Sync::SessionTooOld,
             Err(NotExchanged::SsoRequired) => Sync::SsoRequired,
             Err(NotExchanged::UpgradeRequired) => Sync::TooOld,
             Err(NotExchanged::Revoked) => Sync::Revoked,
@@ -193,6 +195,7 @@ impl Engine {
         };
         team.sync.send_replace(sync);
         if std::mem::discriminant(&before) != std::mem::discriminant(&sync) {
+            Box::pin(super::notices::blocked(self, sync)).await;
             self.announce(&[Tag::Team], Origin::Shell);
         }
         let Ok(done) = done else { return };

@@ -29,9 +29,12 @@ pub const EVENT_LINK: Column = Column { name: "link", ..EVENT_TITLE };
 pub const WEBHOOK_URL: Column = Column { table: "webhook", name: "url", id: "id" };
 pub const WEBHOOK_PAYLOAD: Column = Column { table: "webhook_delivery", name: "payload", id: "id" };
 pub const AUDIT_EVENT: Column = Column { table: "witnessed", name: "what", id: "id" };
+pub const SCIM_BODY: Column = Column { table: "scim_resource", name: "body", id: "id" };
+pub const CLIENT_LINK: Column = Column { table: "client_link", name: "settings", id: "id" };
+pub const PUSH_PAYLOAD: Column = Column { table: "push_message", name: "payload", id: "id" };
 pub const SSO_REPORT: Column = Column { table: "sso_test", name: "report", id: "provider_id" };
 
-pub const ALL: [Column; 9] = [
+pub const ALL: [Column; 12] = [
     INBOX_BODY,
     METRIC_BODY,
     EVENT_TITLE,
@@ -40,6 +43,9 @@ pub const ALL: [Column; 9] = [
     WEBHOOK_URL,
     WEBHOOK_PAYLOAD,
     AUDIT_EVENT,
+    SCIM_BODY,
+    CLIENT_LINK,
+    PUSH_PAYLOAD,
     SSO_REPORT,
 ];
 

@@ -160,7 +160,7 @@ pub(crate) async fn invite(
     crate::plans::room_for_member(&app, org).await?;
     let brand = crate::brand::Branding::of(&app, org).await;
     // counted apart from what anybody can ask for who knows the address
-    app.limits.mail_of_member(org, signed.person, AccountKey::of(&format!("invited {email}")))?;
+    crate::throttle::mail_of_member(&app, org, signed.person, AccountKey::of(&format!("invited {email}"))).await?;
     let now = app.clock.millis();
     let Invite { role, personas, anyone_with_link, .. } = asked;
     let (code, pairing_code) = crate::machine::invitation(&app)?;
@@ -351,6 +351,7 @@ pub(crate) async fn accept(
     let mut tx = app.database.write().await?;
     remember(&mut tx, org, signed.person, app.clock.millis()).await?;
     tx.commit().await?;
+    Box::pin(crate::scim::reconcile(&app, org, None)).await?;
     Ok(axum::Json(Joined { organisation: org.uuid() }))
 }
 
@@ -464,13 +465,16 @@ if (/^soi_[A-Za-z0-9_-]{43}$/.test(code)) {
 #[utoipa::path(get, path = "/join", tag = "organisations", responses(
     (status = 200, description = "A page", content_type = "text/html", body = String),
 ))]
-pub(crate) async fn page(State(app): State<App>, headers: http::HeaderMap) -> Response {
+pub(crate) async fn page(State(app): State<App>, headers: http::HeaderMap, uri: http::Uri) -> Response {
     activate(accepted(&headers));
+    if let Some(org) = uri.query().and_then(|query| query.strip_prefix("brand=")?.parse().ok()) {
+        crate::brand::activate(&app, org).await;
+    }
     let body = html! {
         p { (strong(&current().pages.join_invited(SLOT), app.origin())) }
         div #found hidden {
-            p { a #open .button data-server=(app.origin()) { (current().pages.open_sendoff()) } }
-            p { (current().pages.join_copy_code()) }
+            p { a #open .button data-server=(app.origin()) { (current().pages.open_sendoff(crate::brand::is_active())) } }
+            p { (current().pages.join_copy_code(crate::brand::is_active())) }
             p { code #code {} }
         }
         noscript { p { (current().pages.join_copy_link()) } }

@@ -112,6 +112,14 @@ pub const TABLES: &[Table] = &[
     Table::new("guest_visit").of_person(PERSON, "").of_organisation(""),
     Table::new("entrusted").of_organisation(""),
     Table::new("organisation_app").of_organisation("network, kind, callback_url, saved_at"),
+    // white label and Web Push
+    Table::new("white_label").of_organisation("domain, sender_name, sender_address"),
+    Table::new("client_link")
+        .of_person(PERSON, "organisation_id, created_at, expires_at")
+        .of_organisation("id, person_id, settings, created_at, expires_at, opened_at"),
+    Table::new("push_key").exempt("the server's own key"),
+    Table::new("push_subscription").follows("session"),
+    Table::new("push_message").follows("push_subscription").of_organisation(""),
     // automations
     Table::new("automation_hook").of_person(PERSON, "").of_organisation("rule_id, person_id"),
     Table::new("automation_event").of_organisation("rule_id, at, title, text, link"),
@@ -125,7 +133,10 @@ pub const TABLES: &[Table] = &[
     Table::new("inbox_head").of_organisation(""),
     // single sign-on
     Table::new("identity_provider").of_organisation("id, settings, created_at, tested_at"),
-    Table::new("sso_policy").of_organisation("required_at"),
+    Table::new("sso_policy").of_organisation("required_at, max_session_hours, factor_required_at"),
+    Table::new("provider_step").exempt("encrypted, and expires after 15 minutes"),
+    Table::new("scim_directory").of_organisation("token_created_at, roles"),
+    Table::new("scim_resource").of_person(PERSON, "organisation_id, body").of_organisation("id, kind, person_id, body"),
     Table::new("sso_domain").of_organisation("domain, verified_at"),
     Table::new("sso_identity")
         .of_person(PERSON, "organisation_id, issuer, subject, email, created_at, directory_id, login")
@@ -138,12 +149,14 @@ pub const TABLES: &[Table] = &[
     Table::new("sso_flow").of_person(PERSON, ""),
     // the REST API
     Table::new("api_token")
-        .of_person(PERSON, "organisation_id, name, scopes, created_at, expires_at, last_used_at")
-        .of_organisation("person_id, name, scopes, created_at, expires_at, last_used_at"),
+        .of_person(PERSON, "organisation_id, name, client_id, scopes, created_at, expires_at, last_used_at")
+        .of_organisation("person_id, name, client_id, scopes, created_at, expires_at, last_used_at"),
+    Table::new("oauth_client").of_organisation("id, name, redirect_uris, scopes, created_at"),
     Table::new("idempotency").of_person(PERSON, ""),
     Table::new("throttle").exempt("keyed hashes, deleted within hours"),
     Table::new("publisher_seen").follows("device").of_organisation(""),
     Table::new("content_index").keeping(&["creator_id"], "").of_organisation(""),
+    Table::new("inbox_index").of_organisation(""),
     Table::new("content_cursor").of_organisation(""),
     Table::new("webhook")
         .keeping(&["created_by"], "")

@@ -1,11 +1,12 @@
 //! The ends of sessions. An ended session is dead at once: every request asks the database.
 
 use axum::extract::State;
-use domain::id::PersonId;
+use domain::id::{OrganisationId, PersonId};
 use http::StatusCode;
 
 use crate::app::App;
 use crate::database::Tx;
+use crate::database::statement::execute;
 use crate::error::Error;
 use crate::id::{DeviceId, SessionId};
 use crate::on;
@@ -28,6 +29,8 @@ pub(crate) enum Why {
     Disabled,
     /// The identity provider that started it was removed.
     ProviderRemoved,
+    /// The organisation that it was confined to deactivated the person.
+    Deactivated,
 }
 
 impl Why {
@@ -39,6 +42,7 @@ impl Why {
             Self::FactorChanged => "factor_changed",
             Self::DeviceRevoked => "device_revoked",
             Self::Reused => "reused",
+            Self::Deactivated => "deactivated",
             Self::Disabled => "disabled",
             Self::ProviderRemoved => "provider_removed",
         }
@@ -109,6 +113,26 @@ pub(crate) async fn of_person(
     });
     crate::rest::revoke_tokens(tx, person, None).await?;
     invitations::close_of(tx, person, now).await
+}
+
+/// Everything that a person holds for one organisation alone. Their other sessions lose it with the membership.
+pub(crate) async fn in_organisation(
+    tx: &mut Tx,
+    person: PersonId,
+    org: OrganisationId,
+    now: i64,
+) -> Result<(), sqlx::Error> {
+    for sql in [
+        "UPDATE flow SET expires_at = 0 WHERE id IN (SELECT flow_id FROM sso_flow WHERE person_id = $1 AND sso_organisation = $2)",
+        "UPDATE authorization_code SET expires_at = 0 WHERE person_id = $1 AND sso_organisation = $2",
+        "DELETE FROM sso_proof WHERE session_id IN (SELECT id FROM session WHERE person_id = $1) \
+         AND provider_id IN (SELECT id FROM identity_provider WHERE organisation_id = $2)",
+    ] {
+        execute!(tx, sql, person.uuid(), org.uuid())?;
+    }
+    let sql = "UPDATE session SET ended_at = $1, ended_for = $2 WHERE person_id = $3 AND sso_organisation = $4 AND ended_at IS NULL";
+    execute!(tx, sql, now, Why::Deactivated.text(), person.uuid(), org.uuid())?;
+    crate::rest::revoke_tokens(tx, person, Some(org)).await
 }
 
 /// Ends this session.

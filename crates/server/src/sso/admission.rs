@@ -8,6 +8,7 @@ use domain::team::{Personas, Role};
 use uuid::Uuid;
 
 use super::claims::{Identity, tenant_claim};
+use crate::scim::Listed;
 use crate::texts::current;
 
 /// An invitation that is still open.
@@ -35,6 +36,8 @@ pub(super) struct Facts {
     /// There is a present or former member with whom it can't be compared.
     pub ambiguous: bool,
     pub invitations: Vec<Invitation>,
+    /// Its user in the organisation's SCIM directory.
+    pub listed: Option<Listed>,
 }
 
 #[derive(Clone, Copy)]
@@ -83,7 +86,7 @@ fn mapped_role(settings: &ProviderSettings, identity: &Identity) -> Result<Role,
 }
 
 /// The role that allows nothing beyond the other, if one does.
-fn lesser(one: Role, other: Role) -> Option<Role> {
+pub(crate) fn lesser(one: Role, other: Role) -> Option<Role> {
     let within = |low, high| {
         low == high || low == Role::Viewer || high == Role::Owner || high == Role::Administrator && low != Role::Owner
     };
@@ -101,6 +104,9 @@ pub(super) fn decide<'a>(
     if facts.active == Some(true) {
         return Ok(Decision::Member);
     }
+    if facts.listed.is_some_and(|listed| listed.active_since.is_none()) {
+        return Err(t.sso.deactivated().to_owned());
+    }
     if let Some(why) = identity.unread.as_ref().filter(|_| identity.email.is_none() || identity.name == UNNAMED) {
         return Err(t.sso.name_or_email_unreadable(why));
     }
@@ -113,7 +119,15 @@ pub(super) fn decide<'a>(
     }
 
     let was_member = facts.active == Some(false);
+    // being provisioned counts like an invitation, so it must be newer than a removal
+    let provisioned = facts.listed.filter(|listed| listed.proven && listed.active_since > facts.removed_at);
     let uninvited = match (was_member || facts.removed_at.is_some(), facts.ambiguous) {
+        _ if let Some(listed) = provisioned => match listed.group_role {
+            Some(role) => Ok(role),
+            None => {
+                mapped_role(&ProviderSettings { default_role: Some(listed.default_role), ..settings.clone() }, identity)
+            }
+        },
         (true, _) => Err(t.sso.removed().to_owned()),
         (_, true) => Err(t.sso.ambiguous().to_owned()),
         _ => mapped_role(settings, identity),

@@ -39,7 +39,7 @@ pub struct EmailDomainRequest {
 }
 
 /// A host name in lower-case ASCII, as email addresses have it.
-fn normalised(typed: &str) -> Option<String> {
+pub(crate) fn normalised(typed: &str) -> Option<String> {
     let typed = typed.trim().trim_start_matches('@').trim_end_matches('.');
     let url::Host::Domain(domain) = url::Host::parse(Some(typed).filter(|typed| typed.len() <= 230)?).ok()? else {
         return None;
@@ -50,7 +50,7 @@ fn normalised(typed: &str) -> Option<String> {
     (domain.contains('.') && domain.split('.').all(label)).then_some(domain)
 }
 
-pub(super) async fn all(tx: &mut Tx, org: OrganisationId) -> Result<Vec<EmailDomain>, sqlx::Error> {
+pub(crate) async fn all(tx: &mut Tx, org: OrganisationId) -> Result<Vec<EmailDomain>, sqlx::Error> {
     let sql = "SELECT id, domain, token, verified_at FROM sso_domain WHERE organisation_id = $1 ORDER BY domain";
     let rows: Vec<(Uuid, String, String, Option<i64>)> = fetch_all!(tx, sql, org.uuid())?;
     let view = |(id, domain, token, verified_at): (Uuid, String, String, Option<i64>)| EmailDomain {
@@ -180,7 +180,7 @@ pub(crate) async fn verify_domain(
     if domain.verified_at.is_some() {
         return Ok(axum::Json(domain));
     }
-    app.limits.begin(from)?;
+    crate::throttle::begin(&app, from).await?;
     if !is_published(&app, &domain).await? {
         let name = &domain.record_name;
         let sentence = format!("The TXT record {name} wasn't found with this value. DNS changes can take an hour.");

@@ -1,19 +1,15 @@
 //! Which sessions may enter which organisations.
 
-use std::collections::BTreeSet;
-
 use domain::id::{OrganisationId, PersonId};
-use domain::team::Role;
 use http::Method;
 use uuid::Uuid;
-use wire::Fault;
 
+use super::requirements::{Requirements, admit};
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
+use crate::database::statement::{count, execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::id::{FlowId, SessionId};
-use crate::organisations::refused;
 use crate::policy::Signed;
 use crate::random::TokenHash;
 use crate::texts::current;
@@ -40,7 +36,7 @@ const OPEN: &[(&str, &str)] = &[
     ("POST", "/invitations/accept"),
 ];
 /// Prefixes of the REST routes that find their organisation themselves, and then apply [`admit`].
-const RESOURCES: &[&str] = &["/content", "/media", "/platform-identities"];
+const RESOURCES: &[&str] = &["/content", "/inbox", "/media", "/platform-identities"];
 /// Prefixes of the routes that manage the account itself.
 const ACCOUNT: &[&str] = &["/v1/me", "/v1/devices", "/v1/sign-out-everywhere", "/me/"];
 
@@ -85,87 +81,6 @@ pub async fn confined_to(app: &App, session: SessionId) -> Result<Option<Organis
     Ok(confinement(app, session).await?.map(|confinement| confinement.organisation))
 }
 
-async fn is_required(app: &App, org: OrganisationId) -> Result<bool, Error> {
-    if let Some(known) = app.sso.required.get(&org) {
-        return Ok(known);
-    }
-    let required = super::stored::is_required(&mut app.database.read_in(org).await?, org).await?;
-    app.sso.required.insert(org, required);
-    Ok(required)
-}
-
-/// Whether this member must use single sign-on here. Owners never must: they are the way back in when a provider fails.
-///
-/// # Errors
-/// The database doesn't answer.
-pub async fn must_use(app: &App, org: OrganisationId, person: PersonId) -> Result<bool, Error> {
-    if !is_required(app, org).await? {
-        return Ok(false);
-    }
-    match app.ledger.member(org, person).await {
-        Ok(member) => Ok(member.role != Role::Owner),
-        // the handler answers them as it answers every stranger
-        Err(Fault::AccessRevoked) => Ok(false),
-        Err(fault) => Err(refused(&fault)),
-    }
-}
-
-/// Whether one of the organisation's providers started or confirmed this session.
-pub(super) async fn is_confirmed(app: &App, session: SessionId, org: OrganisationId) -> Result<bool, Error> {
-    if confined_to(app, session).await? == Some(org) {
-        return Ok(true);
-    }
-    let mut tx = app.database.read_in(org).await?;
-    let sql = "SELECT count(*) FROM sso_proof JOIN identity_provider ON identity_provider.id = provider_id \
-               WHERE session_id = $1 AND organisation_id = $2";
-    Ok(count!(&mut tx, sql, session.uuid(), org.uuid())? > 0)
-}
-
-/// Lets a session into an organisation, as far as single sign-on is concerned.
-///
-/// # Errors
-/// [`Code::SsoRequired`]; the database doesn't answer.
-pub async fn admit(app: &App, signed: &Signed, org: OrganisationId) -> Result<(), Error> {
-    match confined_to(app, signed.session).await? {
-        Some(only) if only == org => return Ok(()),
-        Some(_) => return Err(confined()),
-        None => {}
-    }
-    // an API token has no device, and no browser to sign in with
-    let is_token = signed.device.uuid().is_nil();
-    if is_token || !is_required(app, org).await? || is_confirmed(app, signed.session, org).await? {
-        return Ok(());
-    }
-    if must_use(app, org, signed.person).await? { Err(Code::SsoRequired.into()) } else { Ok(()) }
-}
-
-/// Those of these live sessions that [`admit`] lets in.
-pub(crate) async fn admitted(
-    app: &App,
-    org: OrganisationId,
-    mut sessions: BTreeSet<SessionId>,
-) -> Result<BTreeSet<SessionId>, Error> {
-    if !is_required(app, org).await? {
-        return Ok(sessions);
-    }
-    let owners = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.owners;
-    let mut tx = app.database.read_in(org).await?;
-    let unconfirmed: Vec<(Uuid, Uuid)> = fetch_all!(
-        &mut tx,
-        "SELECT session.id, session.person_id FROM belongs JOIN session ON session.person_id = belongs.person_id \
-         WHERE belongs.organisation_id = $1 AND session.ended_at IS NULL AND session.sso_organisation IS NULL \
-         AND NOT EXISTS (SELECT 1 FROM sso_proof JOIN identity_provider ON identity_provider.id = provider_id \
-         WHERE session_id = session.id AND identity_provider.organisation_id = $1)",
-        org.uuid(),
-    )?;
-    for (session, person) in unconfirmed {
-        if !owners.contains(&PersonId::new(person)) {
-            sessions.remove(&SessionId::new(session));
-        }
-    }
-    Ok(sessions)
-}
-
 /// The organisation in a path, decoded as the handlers decode it, and the rest of the path.
 fn organisation_in(path: &str) -> Option<(OrganisationId, &str)> {
     let rest = path.strip_prefix("/v1/orgs/").or_else(|| path.strip_prefix("/organizations/"))?;
@@ -182,21 +97,23 @@ pub(crate) async fn guard(app: &App, signed: &Signed, method: &Method, path: &st
         None => Box::pin(confinement(app, signed.session)).await?,
     };
     match (organisation_in(path), confinement) {
-        (Some((org, rest)), None) => {
-            // what a member needs in order to confirm their session
-            let confirms = (method == Method::GET && rest == "single-sign-on")
-                || (rest.starts_with("identity-providers/") && rest.ends_with("/sign-in"));
-            if confirms || app.sso.required.get(&org) == Some(false) {
+        (Some((org, rest)), only) if only.is_none_or(|only| only.organisation == org) => {
+            let explains = method == Method::GET && ["single-sign-on", "sign-in-policy"].contains(&rest);
+            if explains || app.sso.required.get(&org) == Some(Requirements::default()) {
                 return Ok(());
             }
-            Box::pin(admit(app, signed, org)).await
+            // this is how a member confirms their session
+            let confirms = rest.starts_with("identity-providers/") && rest.ends_with("/sign-in");
+            match Box::pin(admit(app, signed, org)).await {
+                Err(error) if confirms && error.code == Code::SsoRequired => Ok(()),
+                admitted => admitted,
+            }
         }
-        (Some((org, _)), Some(only)) if only.organisation == org => Ok(()),
         (None, None) => Ok(()),
         (None, Some(_)) if OPEN.iter().any(|(verb, open)| *verb == method.as_str() && *open == path) => Ok(()),
         (None, Some(_)) if RESOURCES.iter().any(|prefix| path.starts_with(prefix)) => Ok(()),
         (None, Some(only)) if only.managed && ACCOUNT.iter().any(|prefix| path.starts_with(prefix)) => Ok(()),
-        (_, Some(_)) => Err(confined()),
+        _ => Err(confined()),
     }
 }
 

@@ -57,12 +57,12 @@ pub(crate) async fn start_provider_sign_in(
         return Err(Error::with(Code::Forbidden, "An API token can't sign in with an identity provider."));
     }
     factor::fresh(&app, &signed).await?;
-    app.limits.begin(from)?;
+    crate::throttle::begin(&app, from).await?;
     let reached = Source::Organisation(&provider).authorize_url(&app, "", RoleScope::Never).await;
     reached.map_err(|problem| Error::field(problem.field, problem.sentence(current().language).to_owned()))?;
 
     let ticket = Token::random(Kind::AccountTicket)?;
-    login::put(&app, &ticket, id, &Purpose::Link(signed.person, signed.session), TICKET_MS).await?;
+    login::put(&app, &ticket, &(id, Purpose::Link(signed.person, signed.session)), TICKET_MS).await?;
     Ok(axum::Json(ProviderTicket { path: format!("/account/sso?ticket={}", ticket.text()) }))
 }
 
@@ -83,7 +83,8 @@ pub(crate) async fn enter_provider(
     headers: HeaderMap,
     Query(query): Query<SsoTicket>,
 ) -> Result<Response, Error> {
-    let (provider, purpose): (Provider, Purpose) = login::take(&app, Kind::AccountTicket, &query.ticket).await?;
+    let (provider, purpose): (Uuid, Purpose) = login::take(&app, Kind::AccountTicket, &query.ticket).await?;
+    let provider = stored::find(&app, provider).await?;
     let browser = match cookie::read(&app, &headers, Kind::Browser) {
         Some(browser) => browser,
         None => Token::random(Kind::Browser)?,
@@ -140,7 +141,7 @@ pub(super) async fn identified(
     let identity = identity?;
     let token = Token::random(Kind::AccountBrowser)?;
     let page = pages::confirm_link(provider, &identity, email.as_deref().unwrap_or(&name), report.as_ref(), &token);
-    login::put(app, &token, provider.id, &Pending { person, session, identity }, login::LIFE_MS).await?;
+    login::put(app, &token, &(provider.id, Pending { person, session, identity }), login::LIFE_MS).await?;
     Ok(page.into_response())
 }
 
@@ -158,7 +159,8 @@ pub struct SsoLinkForm {
     (status = 409, description = "The identity belongs to another account (a page)"),
 ))]
 pub(crate) async fn confirm_link(State(app): State<App>, Form(form): Form<SsoLinkForm>) -> Result<Response, Error> {
-    let (provider, pending): (Provider, Pending) = login::take(&app, Kind::AccountBrowser, &form.token).await?;
+    let (provider, pending): (Uuid, Pending) = login::take(&app, Kind::AccountBrowser, &form.token).await?;
+    let provider = stored::find(&app, provider).await?;
     let (org, Pending { person, session, identity }) = (provider.org, pending);
     account(&app, session).await?;
     let mut tx = app.database.write_in(org).await?;
@@ -175,5 +177,6 @@ pub(crate) async fn confirm_link(State(app): State<App>, Form(form): Form<SsoLin
     let sql = "INSERT INTO sso_proof (session_id, provider_id) VALUES ($1, $2) ON CONFLICT DO NOTHING";
     execute!(&mut tx, sql, session.uuid(), provider.id)?;
     tx.commit().await?;
+    Box::pin(super::roles::follow(&app, &provider, &identity, person)).await?;
     Ok(pages::linked().into_response())
 }

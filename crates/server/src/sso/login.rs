@@ -6,15 +6,12 @@ use domain::id::{OrganisationId, PersonId};
 use http::HeaderMap;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use uuid::Uuid;
 
 use super::claims::Identity;
 use super::source::{RoleScope, Source};
-use super::stored::{self, Provider};
-use super::{link, sign_in};
+use super::{link, sign_in, stored};
 use crate::app::App;
 use crate::authorize::oidc::Kept;
-use crate::authorize::provider::{ProviderAnswer, ServerProvider};
 use crate::authorize::{cookie, flow};
 use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
@@ -37,7 +34,8 @@ struct Trip {
     purpose: Purpose,
     /// The hash of the cookie of the browser that began it.
     browser: [u8; 32],
-    revision: i64,
+    /// See [`Source::key`].
+    source: String,
     kept: Kept,
 }
 
@@ -49,49 +47,25 @@ fn place(token: &Token) -> Vec<u8> {
     [b"sso/".as_slice(), token.hash().as_slice()].concat()
 }
 
-fn seal(app: &App, token: &Token, step: &impl Serialize) -> Result<Vec<u8>, Error> {
-    let plain = serde_json::to_vec(step).map_err(|error| Error::internal("single sign-on", &error))?;
-    Ok(app.keys.seal(&place(token), &zeroize::Zeroizing::new(plain))?)
-}
-
 /// Stores a step of a trip, encrypted, under a token that works once.
-pub(super) async fn put(
-    app: &App,
-    token: &Token,
-    provider: Uuid,
-    step: &(impl Serialize + Sync),
-    life_ms: i64,
-) -> Result<(), Error> {
-    let (hash, sealed, expires_at) =
-        (token.hash(), seal(app, token, step)?, app.clock.millis().saturating_add(life_ms));
+pub(super) async fn put(app: &App, token: &Token, step: &(impl Serialize + Sync), life_ms: i64) -> Result<(), Error> {
+    let plain = serde_json::to_vec(step).map_err(|error| Error::internal("single sign-on", &error))?;
+    let (hash, sealed) = (token.hash(), app.keys.seal(&place(token), &zeroize::Zeroizing::new(plain))?);
     let mut tx = app.database.write().await?;
-    let sql = "INSERT INTO sso_login (hash, provider_id, sealed, expires_at) VALUES ($1, $2, $3, $4)";
-    execute!(&mut tx, sql, hash.as_slice(), provider, sealed, expires_at)?;
+    let sql = "INSERT INTO provider_step (hash, sealed, expires_at) VALUES ($1, $2, $3)";
+    execute!(&mut tx, sql, hash.as_slice(), sealed, app.clock.millis().saturating_add(life_ms))?;
     Ok(tx.commit().await?)
 }
 
-/// Uses up a token, whatever else is wrong with the request. Returns its provider's id or name, and the step.
-async fn redeem<T: DeserializeOwned>(
-    app: &App,
-    sql: &'static str,
-    kind: Kind,
-    text: &str,
-) -> Result<(Uuid, String, T), Error> {
+/// Uses up a token of [`put`], whatever else is wrong with the request.
+pub(super) async fn take<T: DeserializeOwned>(app: &App, kind: Kind, text: &str) -> Result<T, Error> {
     let token = Token::read(kind, text).ok_or_else(over)?;
-    let hash = token.hash();
-    let mut tx = app.database.write().await?;
-    let row: Option<(Uuid, String, Vec<u8>, i64)> = fetch_optional!(&mut tx, sql, hash.as_slice())?;
+    let (hash, mut tx) = (token.hash(), app.database.write().await?);
+    let sql = "DELETE FROM provider_step WHERE hash = $1 AND expires_at > $2 RETURNING sealed";
+    let row: Option<(Vec<u8>,)> = fetch_optional!(&mut tx, sql, hash.as_slice(), app.clock.millis())?;
     tx.commit().await?;
-    let (id, name, sealed, _) = row.filter(|(.., expires_at)| *expires_at > app.clock.millis()).ok_or_else(over)?;
-    let plain = app.keys.open_sealed(&place(&token), &sealed).ok_or_else(over)?;
-    Ok((id, name, serde_json::from_slice(&plain).map_err(|_| over())?))
-}
-
-/// Uses up a token of [`put`].
-pub(super) async fn take<T: DeserializeOwned>(app: &App, kind: Kind, text: &str) -> Result<(Provider, T), Error> {
-    let sql = "DELETE FROM sso_login WHERE hash = $1 RETURNING provider_id, '', sealed, expires_at";
-    let (id, _, step) = redeem(app, sql, kind, text).await?;
-    Ok((stored::find(app, id).await?, step))
+    let plain = row.and_then(|(sealed,)| app.keys.open_sealed(&place(&token), &sealed)).ok_or_else(over)?;
+    serde_json::from_slice(&plain).map_err(|_| over())
 }
 
 /// Sends this browser to the provider. `denied_scope` is one that the provider has just rejected.
@@ -110,23 +84,8 @@ pub(super) async fn begin(
     };
     let (url, kept) =
         source.authorize_url(app, state.text(), roles).await.map_err(|problem| source.failed(&problem))?;
-    let trip = Trip { purpose, browser: browser.hash().0, revision: 0, kept: Kept { denied_scope, ..kept } };
-    match (source, purpose) {
-        (Source::Organisation(provider), _) => {
-            put(app, &state, provider.id, &Trip { revision: provider.revision, ..trip }, LIFE_MS).await?;
-        }
-        // the operator's providers have no row to refer to, so their trips belong to the flow
-        (Source::Server(provider), Purpose::SignIn(flow)) => {
-            let (hash, sealed, expires_at) =
-                (state.hash(), seal(app, &state, &trip)?, app.clock.millis().saturating_add(LIFE_MS));
-            let mut tx = app.database.write().await?;
-            let sql =
-                "INSERT INTO provider_login (hash, flow_id, provider, sealed, expires_at) VALUES ($1, $2, $3, $4, $5)";
-            execute!(&mut tx, sql, hash.as_slice(), flow.uuid(), provider.config.name.as_str(), sealed, expires_at)?;
-            tx.commit().await?;
-        }
-        (Source::Server(_), Purpose::Link(..)) => return Err(over()),
-    }
+    let trip = Trip { purpose, browser: browser.hash().0, source: source.key(), kept: Kept { denied_scope, ..kept } };
+    put(app, &state, &trip, LIFE_MS).await?;
     Ok(Redirect::to(url.as_str()).into_response())
 }
 
@@ -140,13 +99,15 @@ pub(super) async fn begin_sign_in(
     begin(app, source, Purpose::SignIn(flow), &browser, None).await
 }
 
+/// `sources` are the providers that may answer at the path that was called.
 async fn come_back(
     app: &App,
     headers: &HeaderMap,
-    source: Source<'_>,
-    trip: Trip,
+    sources: &[Source<'_>],
     answer: &ProviderAnswer,
 ) -> Result<Response, Error> {
+    let trip: Trip = take(app, Kind::ProviderState, &answer.state).await?;
+    let source = *sources.iter().find(|source| source.key() == trip.source).ok_or_else(over)?;
     let browser = cookie::read(app, headers, Kind::Browser)
         .filter(|browser| browser.hash().0 == trip.browser)
         .ok_or_else(over)?;
@@ -170,33 +131,34 @@ async fn come_back(
     }
 }
 
-/// Begins a sign-in at one of the operator's providers.
-pub(crate) async fn to_server_provider(
-    app: &App,
-    headers: &HeaderMap,
-    provider: &ServerProvider,
-    flow: FlowId,
-) -> Result<Response, Error> {
-    begin_sign_in(app, headers, Source::Server(provider), flow).await
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+pub struct ProviderAnswer {
+    pub(crate) state: String,
+    pub(crate) code: Option<String>,
+    pub(crate) error: Option<String>,
+    /// RFC 9207.
+    pub(crate) iss: Option<String>,
+    pub(crate) error_description: Option<String>,
 }
 
-/// Goes on with the answer of one of the operator's providers.
-pub(crate) async fn from_server_provider(
-    app: &App,
-    headers: &HeaderMap,
-    provider: &ServerProvider,
-    answer: &ProviderAnswer,
+/// Where an identity provider sends the browser back to.
+#[utoipa::path(get, path = "/authorize/provider/{name}/callback", tag = "sign-in",
+    params(("name" = String, Path), ProviderAnswer), responses(
+    (status = 200, description = "A page that asks whether to go on", content_type = "text/html"),
+    (status = 403, description = "The account is disabled (a page)"),
+    (status = 400, description = "The sign-in is over (a page)"), (status = 502, description = "The provider did not confirm it (a page)"),
+))]
+pub(crate) async fn callback(
+    State(app): State<App>,
+    headers: HeaderMap,
+    Path(name): Path<String>,
+    Query(answer): Query<ProviderAnswer>,
 ) -> Result<Response, Error> {
-    let sql = "DELETE FROM provider_login WHERE hash = $1 RETURNING flow_id, provider, sealed, expires_at";
-    let (_, name, trip) = redeem(app, sql, Kind::ProviderState, &answer.state).await?;
-    if name != provider.config.name {
-        return Err(over());
-    }
-    Box::pin(come_back(app, headers, Source::Server(provider), trip, answer)).await
+    Box::pin(come_back(&app, &headers, &[Source::Server(app.sso.providers.get(&name)?)], &answer)).await
 }
 
 /// Where an organisation's identity provider sends the browser back to.
-#[utoipa::path(get, path = "/sso/{org}/callback", tag = "sign-in", params(("org" = Uuid, Path), ProviderAnswer), responses(
+#[utoipa::path(get, path = "/sso/{org}/callback", tag = "sign-in", params(("org" = uuid::Uuid, Path), ProviderAnswer), responses(
     (status = 200, description = "A page that asks whether to go on", content_type = "text/html"),
     (status = 303, description = "To the provider again, without a scope that it rejected"),
     (status = 400, description = "The sign-in is over (a page)"),
@@ -210,9 +172,7 @@ pub(crate) async fn sso_callback(
     Path(org): Path<OrganisationId>,
     Query(answer): Query<ProviderAnswer>,
 ) -> Result<Response, Error> {
-    let (provider, trip): (Provider, Trip) = take(&app, Kind::ProviderState, &answer.state).await?;
-    if provider.org != org || provider.revision != trip.revision {
-        return Err(over());
-    }
-    Box::pin(come_back(&app, &headers, Source::Organisation(&provider), trip, &answer)).await
+    let providers = stored::providers(&mut app.database.read_in(org).await?, org).await?;
+    let sources: Vec<_> = providers.iter().map(Source::Organisation).collect();
+    Box::pin(come_back(&app, &headers, &sources, &answer)).await
 }

@@ -1,9 +1,9 @@
 //! From an identity to an account and a membership.
 
+use domain::Mutation;
 use domain::admin::Action;
 use domain::id::{OrganisationId, PersonId};
-use domain::sso::UNNAMED;
-use domain::{Key, Mutation, Record};
+use domain::sso::{Provision, UNNAMED};
 use ledger::Admitted;
 use uuid::Uuid;
 use wire::Fault;
@@ -12,7 +12,7 @@ use wire::push::{Answer, Envelope, Push};
 use super::admission::{self, Decision, Facts, Invitation};
 use super::claims::Identity;
 use super::stored::Provider;
-use super::{domains, identities, record};
+use super::{domains, identities, record, roles};
 use crate::app::App;
 use crate::database::Tx;
 use crate::database::statement::{execute, fetch_all};
@@ -77,14 +77,12 @@ pub(super) async fn enter(app: &App, provider: &Provider, identity: &Identity) -
     let known = identities::account_of(&mut app.database.read_in(org).await?, org, identity).await?;
     let mut facts = Facts { in_verified_domain: in_verified_domain(app, org, identity).await?, ..Facts::default() };
     if let Some((person, _)) = &known {
-        let mut records = app.ledger.records(org, &[Key::Member(*person)]).await.map_err(|fault| refused(&fault))?;
-        if let Some(Record::Member(member)) = records.pop() {
-            facts.active = Some(member.is_active());
-        }
+        facts.active = roles::member_record(app, org, *person).await?.map(|member| member.is_active());
     }
     if facts.active != Some(true) {
         identities::compare(app, provider, identity, &mut facts).await?;
         facts.invitations = invitations(app, org).await?;
+        facts.listed = crate::scim::listed(app, org, identity, known.as_ref().map(|(person, _)| *person)).await?;
     }
     let decision = admission::decide(&provider.settings, identity, &facts).map_err(|reason| {
         tracing::warn!(provider = %provider.id, reason, "a sign-in through an identity provider was refused");
@@ -101,14 +99,24 @@ pub(super) async fn enter(app: &App, provider: &Provider, identity: &Identity) -
         return Err(Code::Busy.into());
     }
     tx.commit().await?;
-    let (role, personas, invitation) = match decision {
-        Decision::Member => return Ok(account),
+    let person = account.person;
+    let admitted = |role, personas| Admitted { person, name: account.name.clone(), role, personas };
+    match decision {
         Decision::Outside(notice) => return Ok(Account { notice: Some(notice), ..account }),
-        Decision::Join(role, personas) => (role, personas, None),
-        Decision::Accept(invitation) => (invitation.role, invitation.personas.clone(), Some(invitation)),
-    };
-    join(app, provider, Admitted { person: account.person, name: account.name.clone(), role, personas }, invitation)
-        .await?;
+        Decision::Member => return Box::pin(roles::follow(app, provider, identity, person)).await.map(|()| account),
+        Decision::Join(role, _) if facts.active.is_some() => {
+            let mut tx = app.database.write().await?;
+            crate::rest::revoke_tokens(&mut tx, person, Some(org)).await?;
+            tx.commit().await?;
+            roles::provision(app, org, person, Provision::Reactivate { role }).await?;
+        }
+        Decision::Join(role, personas) => join(app, provider, admitted(role, personas), None).await?,
+        Decision::Accept(one) => join(app, provider, admitted(one.role, one.personas.clone()), Some(one)).await?,
+    }
+    roles::note(app, provider, identity).await?;
+    if let Some(listed) = facts.listed {
+        Box::pin(crate::scim::reconcile(app, org, Some(listed.id))).await?;
+    }
     Ok(account)
 }
 

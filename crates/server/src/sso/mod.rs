@@ -5,7 +5,7 @@
 
 mod admission;
 mod claims;
-mod domains;
+pub(crate) mod domains;
 mod github;
 mod guard;
 mod identities;
@@ -17,7 +17,11 @@ mod pages;
 mod policy;
 mod providers;
 mod report;
+mod requirements;
+mod roles;
+mod server_providers;
 mod sign_in;
+mod sign_in_policy;
 mod source;
 mod stored;
 
@@ -31,13 +35,16 @@ use egress::{Egress, EgressError};
 use moka::sync::Cache;
 use utoipa_axum::routes;
 
+pub(crate) use admission::lesser;
 pub(crate) use claims::Identity;
-pub use guard::{admit, confined_to, must_use};
-pub(crate) use guard::{admitted, carry_to_code, carry_to_session, confined, guard};
+pub use guard::confined_to;
+pub(crate) use guard::{carry_to_code, carry_to_session, confined, guard};
 pub(crate) use identities::{address_removed_since, invitable_addresses, remember_erased};
-pub(crate) use login::{from_server_provider, to_server_provider};
 pub(crate) use members::{Account, rename};
 pub(crate) use owners::{may_erase_owner, push};
+pub use requirements::admit;
+pub(crate) use requirements::admitted;
+pub(crate) use roles::{member_record, provision};
 pub use stored::has_provider;
 pub(crate) use stored::secret_place;
 
@@ -51,9 +58,10 @@ use crate::policy::Policy;
 use crate::router::Row;
 use crate::witness;
 
-pub const MIGRATIONS: &[Migration] = &[migration!(11_001, "single_sign_on"), migration!(15_001, "sso_admission")];
+pub const MIGRATIONS: &[Migration] =
+    &[migration!(11_001, "single_sign_on"), migration!(15_001, "sso_admission"), migration!(20_004, "identity")];
 
-/// How long another replica may take to notice that single sign-on became required or optional.
+/// How long another replica may take to notice a change of what an organisation requires.
 const POLICY_CACHED: Duration = Duration::from_secs(3);
 /// For a request that makes several calls to a provider.
 const PROVIDER_TIME: Duration = Duration::from_secs(45);
@@ -64,13 +72,15 @@ pub(crate) struct Shared {
     egress: Egress,
     /// A session's confinement never changes.
     sessions: Cache<SessionId, Option<guard::Confinement>>,
-    required: Cache<OrganisationId, bool>,
+    required: Cache<OrganisationId, requirements::Requirements>,
+    providers: server_providers::Providers,
 }
 
 impl Shared {
     pub(crate) fn new(config: &Config) -> Result<Self, EgressError> {
         Ok(Self {
             egress: Egress::new(config.outbound.policy_with(config.sso_allow.clone()))?,
+            providers: server_providers::Providers::new(config)?,
             sessions: Cache::builder().max_capacity(100_000).build(),
             required: Cache::builder().max_capacity(100_000).time_to_live(POLICY_CACHED).build(),
         })
@@ -85,12 +95,16 @@ pub fn rows() -> Vec<Row> {
         Row::new(Signed, routes!(providers::change_identity_provider, providers::remove_identity_provider)),
         patient(Signed, routes!(link::start_provider_sign_in)),
         Row::new(Signed, routes!(policy::read_single_sign_on, policy::change_single_sign_on)),
+        Row::new(Signed, routes!(sign_in_policy::read_sign_in_policy, sign_in_policy::change_sign_in_policy)),
         Row::new(Signed, routes!(domains::add_domain)),
         Row::new(Signed, routes!(domains::remove_domain)),
         Row::new(Signed, routes!(domains::verify_domain)),
         Row::new(Browser, routes!(sign_in::sso_page, sign_in::find_sso)),
         patient(Browser, routes!(sign_in::begin_sso)),
         Row::new(Browser, routes!(sign_in::sso_link_page)),
+        patient(Browser, routes!(sign_in::begin)),
+        patient(Browser, routes!(login::callback)),
+        Row::new(Browser, routes!(sign_in::finish)),
         patient(Browser, routes!(login::sso_callback)),
         patient(Browser, routes!(link::enter_provider, link::confirm_link)),
     ]

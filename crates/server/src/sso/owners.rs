@@ -13,7 +13,7 @@ use crate::database::statement::fetch_all;
 use crate::error::{Code, Error};
 
 /// Those who couldn't sign in if the organisation's providers failed.
-async fn dependent(app: &App, org: OrganisationId) -> Result<BTreeSet<PersonId>, sqlx::Error> {
+pub(super) async fn dependent(app: &App, org: OrganisationId) -> Result<BTreeSet<PersonId>, sqlx::Error> {
     let mut tx = app.database.read().await?;
     let sql = "SELECT id FROM belongs JOIN person ON id = belongs.person_id WHERE organisation_id = $1 \
                AND (disabled_at IS NOT NULL OR password_hash IS NULL AND email IS NULL \

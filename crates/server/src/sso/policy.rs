@@ -58,7 +58,7 @@ pub(crate) async fn read_single_sign_on(
     Path(org): Path<OrganisationId>,
 ) -> Result<axum::Json<SingleSignOn>, Error> {
     let member = app.ledger.member(org, signed.person).await.map_err(|fault| refused(&fault))?;
-    let confirmed = guard::is_confirmed(&app, signed.session, org).await?;
+    let confirmed = super::requirements::is_confirmed(&app, signed.session, org).await?;
     let mut tx = app.database.read_in(org).await?;
     let providers = stored::providers(&mut tx, org).await?;
     let sql = "SELECT count(*) FROM sso_identity WHERE organisation_id = $1 AND person_id = $2";

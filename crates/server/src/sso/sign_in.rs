@@ -85,6 +85,23 @@ async fn choices(app: &App, flow: &Flow, org: Option<OrganisationId>, typed: &st
     Ok(pages::choose(flow, &providers).into_response())
 }
 
+/// Sends the browser to an identity provider.
+#[utoipa::path(get, path = "/authorize/provider/{name}", tag = "sign-in", params(("name" = String, Path), OfFlow), responses(
+    (status = 303, description = "To the provider"), (status = 400, description = "The sign-in is over (a page)"),
+    (status = 404, description = "There is no such provider (a page)"), (status = 502, description = "It does not answer (a page)"),
+))]
+pub(crate) async fn begin(
+    State(app): State<App>,
+    headers: HeaderMap,
+    from: ClientAddress,
+    Path(name): Path<String>,
+    Query(asked): Query<OfFlow>,
+) -> Result<Response, Error> {
+    crate::throttle::begin(&app, from).await?;
+    let flow = flow::load(&app, &headers, &asked.flow).await?;
+    login::begin_sign_in(&app, &headers, Source::Server(app.sso.providers.get(&name)?), flow.id()).await
+}
+
 /// Sends the browser to an organisation's identity provider.
 #[utoipa::path(get, path = "/authorize/sso/{providerId}", tag = "sign-in", params(("providerId" = Uuid, Path), OfFlow), responses(
     (status = 303, description = "To the provider"),
@@ -98,17 +115,18 @@ pub(crate) async fn begin_sso(
     Path(provider): Path<Uuid>,
     Query(query): Query<OfFlow>,
 ) -> Result<Response, Error> {
-    app.limits.begin(from)?;
+    crate::throttle::begin(&app, from).await?;
     let flow = flow::load(&app, &headers, &query.flow).await?;
     let provider = stored::find(&app, provider).await?;
     login::begin_sign_in(&app, &headers, Source::Organisation(&provider), flow.id()).await
 }
 
-/// What somebody sees who opens an organisation's sign-in link in a browser. It is the same for every id.
+/// What somebody sees who opens an organisation's sign-in link in a browser.
 #[utoipa::path(get, path = "/sso/{org}", tag = "sign-in", params(("org" = Uuid, Path)), responses(
     (status = 200, content_type = "text/html"),
 ))]
 pub(crate) async fn sso_link_page(State(app): State<App>, Path(org): Path<OrganisationId>) -> Response {
+    crate::brand::activate(&app, org).await;
     pages::link(&format!("{}/sso/{org}", app.origin())).into_response()
 }
 
@@ -150,4 +168,34 @@ pub(super) async fn identified(
     }
     tx.commit().await?;
     Ok(authorize::pages::confirm(app, flow, &source.settings().name, &name, notice).into_response())
+}
+
+#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ConfirmForm {
+    flow: String,
+}
+
+/// Goes on as the person whom the provider confirmed.
+#[utoipa::path(post, path = "/authorize/provider", tag = "sign-in",
+    request_body(content = ConfirmForm, content_type = "application/x-www-form-urlencoded"), responses(
+    (status = 303, description = "Back to the program, with a code"),
+    (status = 200, description = "A page that opens the program", content_type = "text/html"),
+    (status = 400, description = "The sign-in is over (a page)"),
+))]
+pub(crate) async fn finish(
+    State(app): State<App>,
+    headers: HeaderMap,
+    Form(asked): Form<ConfirmForm>,
+) -> Result<Response, Error> {
+    let over = || Error::from(Code::SignInOver);
+    let flow = flow::load(&app, &headers, &asked.flow).await?;
+    let person = flow.person().ok_or_else(over)?;
+    let mut tx = app.database.write().await?;
+    if !crate::people::enabled(&mut tx, person).await? {
+        return Err(over());
+    }
+    let code = flow::finish(&mut tx, &app, &flow, person).await?.ok_or_else(over)?;
+    tx.commit().await?;
+    flow::arrive(&app, &flow, &code, None)
 }

@@ -7,12 +7,13 @@ use domain::sso::{Preset, ProviderSettings};
 use egress::Egress;
 use url::Url;
 
+use super::login::ProviderAnswer;
+use super::server_providers::ServerProvider;
 use super::stored::Provider;
 use super::{claims, github};
 use crate::app::App;
 use crate::authorize::id_token;
 use crate::authorize::oidc::{self, Kept, Metadata, Problem, Registration, Verified};
-use crate::authorize::provider::{ProviderAnswer, ServerProvider};
 use crate::error::{Code, Error};
 use crate::texts::current;
 
@@ -32,6 +33,14 @@ pub(super) enum RoleScope {
 }
 
 impl<'a> Source<'a> {
+    /// Binds a trip to the provider and the settings that it began with.
+    pub(super) fn key(self) -> String {
+        match self {
+            Self::Server(provider) => provider.config.name.clone(),
+            Self::Organisation(provider) => format!("{}/{}", provider.id, provider.revision),
+        }
+    }
+
     pub(super) fn settings(self) -> Cow<'a, ProviderSettings> {
         match self {
             Self::Server(ServerProvider { config, .. }) => Cow::Owned(ProviderSettings {

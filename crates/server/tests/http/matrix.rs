@@ -85,6 +85,12 @@ both!(nobody_gets_past_a_policy, |store| {
                         }
                     }
                 }
+                Policy::Scim => {
+                    let unknown = format!("soscim_{}", "A".repeat(43));
+                    for token in [None, Some(unknown.as_str()), Some(ben.access.as_str())] {
+                        assert_eq!(stage.call(method.clone(), &path, token, None).await.0, 401, "{method} {path}");
+                    }
+                }
                 Policy::Public => {}
             }
         }
@@ -118,6 +124,7 @@ fn of_organisations() -> Vec<(&'static str, Value, [u16; 7])> {
             json!({ "client": client, "cursor": null, "seen_n": 0, "limit": 10 }),
             [200, 200, 200, 200, 200, 200, 403],
         ),
+        ("GET /v1/orgs/{org}/phone-link", none.clone(), [200, 200, 200, 200, 200, 200, 404]),
         ("GET /v1/orgs/{org}/newest", none.clone(), [200, 200, 200, 200, 200, 200, 403]),
         ("GET /v1/orgs/{org}/posts/{post}/written", none.clone(), [200, 200, 200, 200, 200, 200, 403]),
         (
@@ -264,7 +271,9 @@ async fn other_methods_and_addresses_are_not_there() {
         for method in [Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE] {
             if !there.contains(&method) {
                 let (status, body) = stage.call(method.clone(), &concrete(path), None, None).await;
-                assert_eq!((status, body["code"].as_str()), (405, Some("method_not_allowed")), "{method} {path}");
+                let (field, code) =
+                    if path.starts_with("/scim/") { ("status", "405") } else { ("code", "method_not_allowed") };
+                assert_eq!((status, body[field].as_str()), (405, Some(code)), "{method} {path}");
             }
         }
     }

@@ -5,6 +5,9 @@ mod membership;
 mod model;
 mod profiles;
 mod providers;
+mod provisioning;
+mod requirements;
+mod scim;
 pub mod scripted;
 
 use std::time::Duration;
@@ -242,6 +245,12 @@ fn matrix() -> Vec<(&'static str, Option<Value>, [u16; 7])> {
         ("POST identity-providers/{providerId}/sign-in", None, [404; 7]),
         ("GET single-sign-on", None, [200, 200, 200, 200, 200, 200, 404]),
         ("PUT single-sign-on", Some(json!({ "required": true })), owners(409)),
+        ("GET sign-in-policy", None, [200, 200, 200, 200, 200, 200, 404]),
+        ("PATCH sign-in-policy", Some(json!({})), owners(200)),
+        ("GET scim", None, owners(200)),
+        ("PATCH scim", Some(json!({})), owners(200)),
+        ("POST scim/token", None, owners(201)),
+        ("DELETE scim/token", None, owners(204)),
         ("POST domains", Some(json!({ "domain": "example.com" })), owners(201)),
         ("DELETE domains/{domain_id}", None, owners(404)),
         ("POST domains/{domain_id}/verify", None, owners(404)),
@@ -262,7 +271,11 @@ fn concrete(route: &str, org: &str) -> String {
 both!(the_role_matrix_covers_single_sign_on_and_privacy, |store| {
     let stage = Stage::new(store).await;
     let Some((people, _)) = crate::matrix::seven(&stage).await else { return };
-    let rows = server::sso::rows().into_iter().chain(server::privacy::rows()).flat_map(|row| row.paths());
+    let rows = server::sso::rows()
+        .into_iter()
+        .chain(server::privacy::rows())
+        .chain(server::scim::rows())
+        .flat_map(|row| row.paths());
     let mut routes: Vec<String> = rows
         .filter_map(|(method, path)| Some(format!("{method} {}", path.strip_prefix("/organizations/{id}/")?)))
         .collect();

@@ -75,6 +75,7 @@ pub fn use_offline() -> bool {
     let team = use_query(GetTeam {}).data;
     team.as_deref().and_then(Option::as_ref).is_some_and(|team| {
         matches!(team.sync, Sync::Offline { .. } | Sync::VaultLocked | Sync::SignedOut | Sync::NotKnown)
+            || team.sync.is_blocked()
     })
 }
 

@@ -10,6 +10,11 @@ use crate::screens::team::use_attempt;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub domains: Vec<EmailDomain>,
+    /// In place of the texts for single sign-on.
+    #[prop_or_default]
+    pub title: Option<&'static str>,
+    #[prop_or_default]
+    pub hint: Option<&'static str>,
 }
 
 #[component]
@@ -30,11 +35,11 @@ pub fn Domains(props: &Props) -> Html {
         })
     };
     html! {
-        <Section title={t.domains()}>
+        <Section title={props.title.unwrap_or(t.domains())}>
             <ul class="card list">
                 { for props.domains.iter().map(|domain| html! { <Row key={domain.id.to_string()} domain={domain.clone()} /> }) }
                 <li class="team-row sso-row">
-                    <p class="grow muted">{ t.domains_hint() }</p>
+                    <p class="grow muted">{ props.hint.unwrap_or(t.domains_hint()) }</p>
                     <TextInput id="new-domain" class={classes!("sso-domain")} label={AttrValue::from(t.domain())} placeholder="example.com" value={(*typed).clone()} {oninput} onenter={add.clone()} />
                     <Button id="add-domain" icon={Icon::Plus} busy={adding.is_busy()} onclick={add.reform(|_: MouseEvent| ())}>{ t.add_domain() }</Button>
                     { adding.notice(texts, None) }

@@ -2,14 +2,13 @@
 
 use contract::sso::{IdentityProvider, SaveIdentityProvider};
 use contract::vault::Secret;
-use domain::sso::{BadSetting, Preset, ProviderSettings, RoleMapping, is_assignable};
-use domain::team::{OwnRole, Role};
+use domain::sso::{BadSetting, Preset, ProviderSettings, RoleMapping};
+use domain::team::OwnRole;
 use yew::prelude::*;
 
+use super::mappings::{Mappings, assignable};
 use super::providers::claims;
-use crate::components::{
-    Button, Choices, Field, FormDialog, Icon, IconButton, Notice, NoticeTone, Select, Switch, TextInput,
-};
+use crate::components::{Button, Field, FormDialog, Icon, Notice, NoticeTone, Select, Switch, TextInput};
 use crate::frame::context::use_frame;
 use crate::i18n::SsoTexts;
 use crate::screens::team::{role_name, use_attempt};
@@ -53,15 +52,15 @@ fn with_preset(preset: Preset, form: &ProviderSettings) -> ProviderSettings {
 }
 
 /// Options whose keys are their positions.
-fn numbered(labels: impl Iterator<Item = String>) -> Vec<(AttrValue, AttrValue)> {
+pub(super) fn numbered(labels: impl Iterator<Item = String>) -> Vec<(AttrValue, AttrValue)> {
     labels.enumerate().map(|(at, label)| (at.to_string().into(), label.into())).collect()
 }
 
-fn key_of<T: PartialEq>(all: &[T], chosen: &T) -> AttrValue {
+pub(super) fn key_of<T: PartialEq>(all: &[T], chosen: &T) -> AttrValue {
     all.iter().position(|one| one == chosen).unwrap_or(all.len()).to_string().into()
 }
 
-fn chosen<T: Copy>(all: &[T], key: &str) -> Option<T> {
+pub(super) fn chosen<T: Copy>(all: &[T], key: &str) -> Option<T> {
     all.get(key.parse::<usize>().ok()?).copied()
 }
 
@@ -114,8 +113,7 @@ pub fn ProviderForm(props: &Props) -> Html {
     let wrong = (*form).clone().checked().err().filter(|_| *tried);
     let error = |of: &[BadSetting]| wrong.filter(|bad| of.contains(bad)).map(|bad| AttrValue::from(complaint(bad, t)));
 
-    let custom = props.roles.iter().map(|own| Role::Own(own.id));
-    let roles: Vec<Role> = Role::ALL.into_iter().filter(|role| is_assignable(*role)).chain(custom).collect();
+    let roles = assignable(&props.roles);
     let role_names = || roles.iter().map(|role| role_name(*role, &props.roles, &texts.team).to_string());
     let on_preset = {
         let change = change.clone();
@@ -131,35 +129,10 @@ pub fn ProviderForm(props: &Props) -> Html {
         let change = change.clone();
         Callback::from(move |on: bool| change(&|form| form.verified_domains_only = on))
     };
-    let add_mapping = {
+    let on_mappings = {
         let change = change.clone();
-        let new = RoleMapping { value: String::new(), role: Role::Administrator };
-        Callback::from(move |_: MouseEvent| change(&|form| form.role_mappings.push(new.clone())))
+        Callback::from(move |all: Vec<RoleMapping>| change(&|form| form.role_mappings.clone_from(&all)))
     };
-    let mappings = form.role_mappings.iter().enumerate().map(|(at, mapping)| {
-        let replace = {
-            let change = change.clone();
-            Callback::from(move |new: Option<RoleMapping>| {
-                change(&|form| {
-                    if at < form.role_mappings.len() {
-                        form.role_mappings.splice(at..=at, new.clone());
-                    }
-                });
-            })
-        };
-        let (role, value, all) = (mapping.role, mapping.value.clone(), roles.clone());
-        let on_value = replace.reform(move |value: String| Some(RoleMapping { value, role }));
-        let on_role = replace.reform(move |key: AttrValue| {
-            Some(RoleMapping { value: value.clone(), role: chosen(&all, &key).unwrap_or(role) })
-        });
-        html! {
-            <div class="row sso-mapping" key={at}>
-                <TextInput id={format!("mapping-value-{at}")} label={AttrValue::from(t.mapping_value())} placeholder={t.mapping_value()} value={mapping.value.clone()} oninput={on_value} />
-                <Select id={format!("mapping-role-{at}")} label={AttrValue::from(t.mapping_role())} options={numbered(role_names())} value={key_of(&roles, &role)} onchange={on_role} />
-                <IconButton icon={Icon::Trash} label={format!("{}: {}", t.remove(), mapping.value)} onclick={replace.reform(|_: MouseEvent| None)} />
-            </div>
-        }
-    });
 
     let (how, issuer_example, tenants) = guide(form.preset, t);
     let default_role = form.default_role.map_or_else(|| roles.len().to_string().into(), |role| key_of(&roles, &role));
@@ -212,12 +185,7 @@ pub fn ProviderForm(props: &Props) -> Html {
                     <TextInput id="provider-role_claim" value={form.role_claim.clone()} oninput={write(|form, text| form.role_claim = text.to_owned())} />
                 </Field>
             </div>
-            <Choices class="field" label={t.mappings()}>
-                <div class="stack sso-mappings">
-                    { for mappings }
-                </div>
-                <div class="row sso-add-mapping"><p class="hint">{ t.mappings_hint() }</p><Button id="provider-role_mappings" icon={Icon::Plus} onclick={add_mapping}>{ t.add_mapping() }</Button></div>
-            </Choices>
+            <Mappings id="provider-role_mappings" mappings={form.role_mappings.clone()} roles={props.roles.clone()} value_label={t.mapping_value()} hint={t.mappings_hint()} onchange={on_mappings} />
             if let Some(report) = props.provider.as_ref().and_then(|provider| provider.last_test.as_ref()) {
                 { claims(report, &form.role_claim, false, t) }
             }

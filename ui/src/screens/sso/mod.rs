@@ -2,7 +2,10 @@
 
 mod domains;
 mod form;
+mod mappings;
+mod policy;
 mod providers;
+mod scim;
 mod unnamed;
 
 use contract::sso::{GetSingleSignOn, IdentityProvider, ListIdentityProviders, RequireSingleSignOn, SingleSignOn};
@@ -11,8 +14,9 @@ use domain::team::Role;
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
-use self::domains::Domains;
+pub use self::domains::Domains;
 use self::form::ProviderForm;
+pub use self::policy::{RequiredNotice, SetUpFactor};
 use self::providers::{MemberRow, OwnerRow};
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Bar, Button, Empty, Icon, Look, Notice, NoticeTone, Section, Skeleton, Switch, view};
@@ -33,27 +37,12 @@ pub fn SingleSignOnRow() -> Html {
     html! {
         <Section title={t.title()}>
             <div class="card team-row">
-                <p class="grow muted">{ t.explained() }</p>
+                <p class="grow muted">{ t.overview() }</p>
                 <Button id="single-sign-on" icon={Icon::Key} {onclick}>{ t.open() }</Button>
             </div>
             <unnamed::UnnamedMembers />
         </Section>
     }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct RequiredProps {
-    pub sync: Sync,
-}
-
-/// Tells a member why their organisation doesn't sync.
-#[component]
-pub fn RequiredNotice(props: &RequiredProps) -> Html {
-    let (texts, _, _) = use_frame();
-    let t = &texts.sso;
-    let onclick = use_go().reform(|_: MouseEvent| Route::SingleSignOn);
-    let actions = html! { <Button id="sso-needed" look={Look::Go} icon={Icon::Key} {onclick}>{ t.open() }</Button> };
-    html! { if props.sync == Sync::SsoRequired { <Notice tone={NoticeTone::Warn} {actions}><p>{ t.needed_here() }</p></Notice> } }
 }
 
 #[component]
@@ -112,8 +101,18 @@ pub fn SingleSignOnScreen() -> Html {
     let listed: Vec<IdentityProvider> = providers.data.as_deref().cloned().unwrap_or_default();
     let content = |sso: &SingleSignOn| {
         if sso.providers.is_empty() && sso.domains.is_empty() {
-            let text = if is_owner { t.explained() } else { t.ask_an_owner() };
-            return html! { <Empty icon={Icon::Key} title={t.no_providers()} {text}>{ add.clone() }</Empty> };
+            return html! {
+                if is_owner {
+                    <Section title={t.providers()}>
+                        <div class="card team-row">
+                            <span class="grow"><b>{ t.no_providers() }</b><span class="muted">{ t.explained() }</span></span>
+                            { add.clone() }
+                        </div>
+                    </Section>
+                } else {
+                    <Empty icon={Icon::Key} title={t.no_providers()} text={t.ask_an_owner()} />
+                }
+            };
         }
         let rows: Html = if is_owner {
             let row = |provider: &IdentityProvider| {
@@ -160,6 +159,9 @@ pub fn SingleSignOnScreen() -> Html {
     };
     let body = match (&team.data, known) {
         (Some(_), None) => html! { <Empty icon={Icon::Key} title={t.title()} text={t.no_team()} /> },
+        (_, Some(team)) if matches!(team.sync, Sync::FactorRequired | Sync::SessionTooOld) => {
+            html! { <RequiredNotice team={team.clone()} /> }
+        }
         _ => view(&sso, html! { <Skeleton rows=4 /> }, content),
     };
     let form = match ((*editing).clone(), known, &sso.data) {
@@ -171,7 +173,13 @@ pub fn SingleSignOnScreen() -> Html {
     html! {
         <>
             <Bar title={t.title()}><Button icon={Icon::Left} onclick={back}>{ t.back() }</Button></Bar>
-            <div class="team">{ body }</div>
+            <div class="team">
+                { body }
+                if let Some(team) = known.filter(|team| is_owner && sso.data.is_some() && !team.sync.is_blocked()) {
+                    <policy::PolicySection team={team.clone()} />
+                    <scim::ScimSection team={team.clone()} />
+                }
+            </div>
             { form }
         </>
     }

@@ -83,7 +83,7 @@ pub fn Organisation(props: &Props) -> Html {
             </Bar>
             <div class="team">
                 if !unproved.is_empty() { <Attention list={unproved} /> }
-                <crate::screens::sso::RequiredNotice sync={team.sync} />
+                <crate::screens::sso::RequiredNotice team={team.clone()} />
                 <crate::screens::privacy::DeletionNotice />
                 <Members team={team.clone()} />
                 if team.role.may_manage_members() { <Invitations own={Rc::new(team.roles.clone())} /> }
@@ -93,6 +93,7 @@ pub fn Organisation(props: &Props) -> Html {
                 if team.role.may_manage_members() { <super::apps::Apps /> }
                 <Publishers may={team.permits(Permission::Accounts)} />
                 <Section title={texts.plan.group()}><div class="card list"><plan::PlanRows /></div></Section>
+                if !is_machine(&team.server) { <super::phone::PhoneRow /> }
                 <Section title={t.devices()}>
                     <div class="card team-server"><Devices server={team.server.clone()} shown=true /></div>
                 </Section>
@@ -107,6 +108,7 @@ pub fn Organisation(props: &Props) -> Html {
                 if is_machine(&team.server) {
                     <crate::screens::machine::MachineSection />
                 } else {
+                    if team.role.may_manage_members() { <crate::screens::white_label::WhiteLabelRow /> }
                     <crate::screens::api::ApiRow />
                     <crate::screens::sso::SingleSignOnRow />
                 }

@@ -65,7 +65,9 @@ fn Open(props: &OpenProps) -> Html {
         Some(team) => html! {
             <>
                 <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.close() }</Button>
-                if team.sync == Sync::SignedOut {
+                if team.sync == Sync::FactorRequired {
+                    <crate::screens::sso::SetUpFactor team={team.clone()} />
+                } else if matches!(team.sync, Sync::SignedOut | Sync::SessionTooOld) {
                     <Button id="sync-sign-in" look={Look::Go} icon={Icon::Key} onclick={let (signing, server) = (signing.setter(), team.server.clone()); move |_: MouseEvent| signing.set(Some(server.clone()))}>{ t.sign_in_again() }</Button>
                 } else {
                     <Button id="sync-now" look={Look::Go} icon={Icon::Refresh} busy={*busy} onclick={exchange}>{ t.exchange_now() }</Button>

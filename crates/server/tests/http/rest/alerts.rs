@@ -74,6 +74,16 @@ impl Bakery {
     }
 }
 
+both!(a_sign_in_policy_stops_a_laptop_but_not_a_publisher, |store| {
+    let stage = Stage::new(store).await;
+    let Some(mut bakery) = Bakery::new(&stage).await else { return };
+    let route = format!("PATCH /organizations/{ORG}/sign-in-policy");
+    Client::new(&stage, &bakery.laptop.access).send(&route, json!({ "max_session_hours": 8 })).await.is(200);
+    assert_eq!(bakery.days_pass(&stage, 1).await, [200, 200]);
+    assert_eq!(pull(&stage, &bakery.office, 1, None).await.0, 200);
+    assert_eq!(pull(&stage, &bakery.laptop, 2, None).await.1["code"], "session_too_old");
+});
+
 both!(in_400_days_whatever_expires_is_renewed_or_announced, |store| {
     let stage = alert_stage(store).await;
     let Some(mut bakery) = Bakery::new(&stage).await else { return };

@@ -1,29 +1,20 @@
-//! The operator's identity providers: their routes, cached metadata and accounts. The flow itself is in `sso::login`.
+//! The operator's identity providers: their cached metadata and their accounts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use axum::extract::State;
-use axum::response::Response;
 use domain::id::PersonId;
 use egress::{Egress, EgressError, Policy};
-use http::HeaderMap;
-use serde::Deserialize;
 use tokio::sync::Mutex;
 use uuid::Uuid;
 
-use crate::address::ClientAddress;
+use super::{Account, Identity};
 use crate::app::App;
-use crate::authorize::flow;
 use crate::authorize::oidc::{self, Metadata, Problem, Registration};
-use crate::authorize::sign_in::OfFlow;
 use crate::config::{Config, Provider};
 use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
-use crate::extract::{Form, Path, Query};
-use crate::people;
-use crate::sso::{self, Account, Identity};
 use crate::texts::current;
 
 /// What a provider says of itself, its keys included, is asked for again after this time.
@@ -61,7 +52,7 @@ impl Providers {
         all.collect::<Result<_, EgressError>>().map(Self)
     }
 
-    fn get(&self, name: &str) -> Result<&ServerProvider, Error> {
+    pub(super) fn get(&self, name: &str) -> Result<&ServerProvider, Error> {
         self.0.get(name).ok_or(Code::NotFound.into())
     }
 }
@@ -125,77 +116,4 @@ impl ServerProvider {
         tx.commit().await?;
         Ok(account)
     }
-}
-
-/// Sends the browser to an identity provider.
-#[utoipa::path(get, path = "/authorize/provider/{name}", tag = "sign-in", params(("name" = String, Path), OfFlow), responses(
-    (status = 303, description = "To the provider"), (status = 400, description = "The sign-in is over (a page)"),
-    (status = 404, description = "There is no such provider (a page)"), (status = 502, description = "It does not answer (a page)"),
-))]
-pub(crate) async fn begin(
-    State(app): State<App>,
-    headers: HeaderMap,
-    from: ClientAddress,
-    Path(name): Path<String>,
-    Query(asked): Query<OfFlow>,
-) -> Result<Response, Error> {
-    app.limits.begin(from)?;
-    let flow = flow::load(&app, &headers, &asked.flow).await?;
-    sso::to_server_provider(&app, &headers, app.providers.get(&name)?, flow.id()).await
-}
-
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-pub struct ProviderAnswer {
-    pub(crate) state: String,
-    pub(crate) code: Option<String>,
-    pub(crate) error: Option<String>,
-    /// RFC 9207.
-    pub(crate) iss: Option<String>,
-    pub(crate) error_description: Option<String>,
-}
-
-/// Where an identity provider sends the browser back to.
-#[utoipa::path(get, path = "/authorize/provider/{name}/callback", tag = "sign-in",
-    params(("name" = String, Path), ProviderAnswer), responses(
-    (status = 200, description = "A page that asks whether to go on", content_type = "text/html"),
-    (status = 403, description = "The account is disabled (a page)"),
-    (status = 400, description = "The sign-in is over (a page)"), (status = 502, description = "The provider did not confirm it (a page)"),
-))]
-pub(crate) async fn callback(
-    State(app): State<App>,
-    headers: HeaderMap,
-    Path(name): Path<String>,
-    Query(answer): Query<ProviderAnswer>,
-) -> Result<Response, Error> {
-    sso::from_server_provider(&app, &headers, app.providers.get(&name)?, &answer).await
-}
-
-#[derive(Debug, Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ConfirmForm {
-    flow: String,
-}
-
-/// Goes on as the person whom the provider confirmed.
-#[utoipa::path(post, path = "/authorize/provider", tag = "sign-in",
-    request_body(content = ConfirmForm, content_type = "application/x-www-form-urlencoded"), responses(
-    (status = 303, description = "Back to the program, with a code"),
-    (status = 200, description = "A page that opens the program", content_type = "text/html"),
-    (status = 400, description = "The sign-in is over (a page)"),
-))]
-pub(crate) async fn finish(
-    State(app): State<App>,
-    headers: HeaderMap,
-    Form(asked): Form<ConfirmForm>,
-) -> Result<Response, Error> {
-    let over = || Error::from(Code::SignInOver);
-    let flow = flow::load(&app, &headers, &asked.flow).await?;
-    let person = flow.person().ok_or_else(over)?;
-    let mut tx = app.database.write().await?;
-    if !people::enabled(&mut tx, person).await? {
-        return Err(over());
-    }
-    let code = flow::finish(&mut tx, &app, &flow, person).await?.ok_or_else(over)?;
-    tx.commit().await?;
-    flow::arrive(&app, &flow, &code, None)
 }

@@ -1,0 +1,183 @@
+//! Owners manage the SCIM token and the roles of groups.
+
+use axum::extract::State;
+use domain::admin::Action;
+use domain::id::OrganisationId;
+use domain::sso::{RoleMapping, checked_mappings, is_assignable};
+use domain::team::Role;
+use http::StatusCode;
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+use super::schema::Kind;
+use super::store::{Roles, Select, Store};
+use super::{base_url, reconcile};
+use crate::app::App;
+use crate::database::statement::execute;
+use crate::error::{Code, Error, Problem};
+use crate::extract::{Json, Path};
+use crate::organisations::refused;
+use crate::policy::Signed;
+use crate::random::{self, Token};
+use crate::sessions::token::Shown;
+use crate::sso::{owner, record, time};
+use crate::{factor, plans};
+
+/// What the audit log calls a denied request for these routes.
+const DENIED: &str = "single_sign_on";
+
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+pub(crate) struct ScimSettings {
+    /// What to enter at the identity provider.
+    base_url: String,
+    /// `null` while there is no token.
+    token_created_at: Option<String>,
+    #[schema(value_type = String)]
+    default_role: Role,
+    #[schema(value_type = Vec<Object>)]
+    role_mappings: Vec<RoleMapping>,
+    users: Vec<ScimUser>,
+    /// The groups' names.
+    groups: Vec<String>,
+}
+
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+pub(crate) struct ScimUser {
+    user_name: String,
+    active: bool,
+    /// The member's id; `null` until they join.
+    person: Option<Uuid>,
+}
+
+/// A field that is left out stays.
+#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ScimRolesRequest {
+    /// The role of users who aren't in a mapped group.
+    #[schema(value_type = Option<String>)]
+    default_role: Option<Role>,
+    /// Objects with a `value`, which is a group's name or external ID, and a `role`. The first match wins.
+    #[schema(value_type = Option<Vec<Object>>)]
+    role_mappings: Option<Vec<RoleMapping>>,
+}
+
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+pub(crate) struct ScimToken {
+    base_url: String,
+    /// Shown only once.
+    token: Shown,
+}
+
+/// Returns the SCIM settings, and the users and groups that the provider has sent. For owners.
+#[utoipa::path(get, path = "/organizations/{id}/scim", tag = "single sign-on", params(("id" = Uuid, Path)), responses(
+    (status = 200, body = ScimSettings),
+    (status = 403, body = Problem),
+))]
+pub(crate) async fn read_scim(
+    State(app): State<App>,
+    signed: Signed,
+    Path(org): Path<OrganisationId>,
+) -> Result<axum::Json<ScimSettings>, Error> {
+    owner(&app, org, signed.person, DENIED).await?;
+    let mut store = Store::read(&app, org).await?;
+    let (roles, since) = store.settings().await?;
+    let (users, groups) = (store.select(Kind::User, Select::All).await?, store.select(Kind::Group, Select::All).await?);
+    let users = users.iter().map(|user| ScimUser {
+        user_name: user.name().to_owned(),
+        active: user.active_since.is_some(),
+        person: user.link.map(|link| link.person.uuid()),
+    });
+    Ok(axum::Json(ScimSettings {
+        base_url: base_url(&app),
+        token_created_at: since.map(time),
+        default_role: roles.default,
+        role_mappings: roles.mappings,
+        users: users.collect(),
+        groups: groups.iter().map(|group| group.name().to_owned()).collect(),
+    }))
+}
+
+/// Maps groups to roles, and applies that to members at once. For owners; asks for the second factor.
+#[utoipa::path(patch, path = "/organizations/{id}/scim", tag = "single sign-on", params(("id" = Uuid, Path)),
+    request_body = ScimRolesRequest, responses(
+    (status = 200, body = ScimSettings),
+    (status = 403, body = Problem),
+))]
+pub(crate) async fn change_scim(
+    State(app): State<App>,
+    signed: Signed,
+    Path(org): Path<OrganisationId>,
+    Json(request): Json<ScimRolesRequest>,
+) -> Result<axum::Json<ScimSettings>, Error> {
+    owner(&app, org, signed.person, DENIED).await?;
+    let mappings = request.role_mappings.as_deref().map(checked_mappings).transpose();
+    let mappings = mappings.map_err(|bad| Error::field(bad.field(), bad.to_string()))?;
+    let custom = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.roles;
+    let is_wrong =
+        |role| !is_assignable(role) || matches!(role, Role::Own(id) if !custom.iter().any(|known| known.id == id));
+    let wrong = |field| Error::field(field, "Choose one of the organisation's roles other than owner or guest.");
+    if request.default_role.is_some_and(is_wrong) {
+        return Err(wrong("default_role"));
+    }
+    if mappings.iter().flatten().any(|mapping| is_wrong(mapping.role)) {
+        return Err(wrong("role_mappings"));
+    }
+    factor::fresh(&app, &signed).await?;
+
+    let mut store = Store::lock(&app, org).await?;
+    let (old, _) = store.settings().await?;
+    let roles =
+        Roles { default: request.default_role.unwrap_or(old.default), mappings: mappings.unwrap_or(old.mappings) };
+    let roles = serde_json::to_string(&roles).map_err(|error| Error::internal("SCIM roles", &error))?;
+    execute!(&mut store.tx, "UPDATE scim_directory SET roles = $1 WHERE organisation_id = $2", roles, org.uuid())?;
+    record(&mut store.tx, &app, org, signed.person, Action::ScimRolesChanged, "").await?;
+    store.tx.commit().await?;
+    reconcile(&app, org, None).await?;
+    read_scim(State(app), signed, Path(org)).await
+}
+
+async fn set_token(app: &App, signed: &Signed, org: OrganisationId, token: Option<&Token>) -> Result<(), Error> {
+    factor::fresh(app, signed).await?;
+    let mut tx = Store::lock(app, org).await?.tx;
+    let sql = "UPDATE scim_directory SET token_hash = $1, token_created_at = $2 WHERE organisation_id = $3";
+    execute!(&mut tx, sql, token.map(|token| token.hash().0.to_vec()), token.map(|_| app.clock.millis()), org.uuid())?;
+    let action = if token.is_some() { Action::ScimTokenCreated } else { Action::ScimTokenRevoked };
+    record(&mut tx, app, org, signed.person, action, "").await?;
+    Ok(tx.commit().await?)
+}
+
+/// Creates the SCIM token. An earlier one stops working. For owners, and not with an API token; asks for the second factor.
+#[utoipa::path(post, path = "/organizations/{id}/scim/token", tag = "single sign-on", params(("id" = Uuid, Path)), responses(
+    (status = 201, body = ScimToken),
+    (status = 402, description = "The plan doesn't include single sign-on", body = Problem),
+    (status = 403, body = Problem),
+))]
+pub(crate) async fn create_scim_token(
+    State(app): State<App>,
+    signed: Signed,
+    Path(org): Path<OrganisationId>,
+) -> Result<(StatusCode, axum::Json<ScimToken>), Error> {
+    owner(&app, org, signed.person, DENIED).await?;
+    // it would outlive the API token or the app that made it
+    if signed.device.uuid().is_nil() {
+        return Err(Error::with(Code::Forbidden, "Sign in as an owner to set up provisioning."));
+    }
+    plans::require(&app, org, domain::plan::Feature::SingleSignOn).await?;
+    let token = Token::random(random::Kind::Scim)?;
+    set_token(&app, &signed, org, Some(&token)).await?;
+    Ok((StatusCode::CREATED, axum::Json(ScimToken { base_url: base_url(&app), token: Shown(token.text().into()) })))
+}
+
+/// Turns provisioning off. Members stay as they are. For owners; asks for the second factor.
+#[utoipa::path(delete, path = "/organizations/{id}/scim/token", tag = "single sign-on", params(("id" = Uuid, Path)), responses(
+    (status = 204),
+    (status = 403, body = Problem),
+))]
+pub(crate) async fn revoke_scim_token(
+    State(app): State<App>,
+    signed: Signed,
+    Path(org): Path<OrganisationId>,
+) -> Result<StatusCode, Error> {
+    owner(&app, org, signed.person, DENIED).await?;
+    set_token(&app, &signed, org, None).await.map(|()| StatusCode::NO_CONTENT)
+}

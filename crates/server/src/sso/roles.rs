@@ -1,0 +1,94 @@
+//! A member's role follows the provider's claims at every sign-in.
+
+use std::collections::BTreeSet;
+
+use domain::id::{OrganisationId, PersonId};
+use domain::sso::{ProviderSettings, Provision};
+use domain::team::{Member, Role};
+use domain::{Key, Record, Reject};
+use wire::push::Answer;
+
+use super::stored::Provider;
+use super::{Identity, lesser, owners};
+use crate::app::App;
+use crate::database::statement::{count, execute};
+use crate::error::{Code, Error};
+use crate::organisations::refused;
+use crate::{id, plans, scim};
+
+/// A present or former member.
+pub(crate) async fn member_record(app: &App, org: OrganisationId, person: PersonId) -> Result<Option<Member>, Error> {
+    match app.ledger.records(org, &[Key::Member(person)]).await.map_err(|fault| refused(&fault))?.pop() {
+        Some(Record::Member(member)) => Ok(Some(member)),
+        _ => Ok(None),
+    }
+}
+
+/// Changes a membership in the provider's name. A change that no longer applies, such as a second deactivation, does nothing.
+pub(crate) async fn provision(
+    app: &App,
+    org: OrganisationId,
+    person: PersonId,
+    change: Provision,
+) -> Result<(), Error> {
+    let dependent = if change == Provision::Deactivate { owners::dependent(app, org).await? } else { BTreeSet::new() };
+    let answer = app.ledger.provision(org, person, id::fresh(&*app.clock)?, change, dependent, app.clock.now()).await;
+    let answer = answer.map_err(|fault| refused(&fault))?;
+    match &answer {
+        Answer::Applied { .. } => Ok(()),
+        Answer::RetryLater => Err(Code::Busy.into()),
+        Answer::Rejected { detail, .. } => match serde_json::from_value(detail.clone()) {
+            Ok(Reject::Exists | Reject::NotFound) => Ok(()),
+            Ok(Reject::LastOwner | Reject::LastPasswordOwner) => Err(Error::with(
+                Code::Conflict,
+                "This is the organisation's last owner, or its last owner with a password. Appoint another owner first.",
+            )),
+            _ => Err(plans::rejected(&answer).unwrap_or(Code::Conflict.into())),
+        },
+    }
+}
+
+/// `was_mapped`: a mapping matched at the last sign-in. Otherwise a person chose the role, and the default never raises it.
+fn role_after(settings: &ProviderSettings, groups: &[String], role: Role, was_mapped: bool) -> Role {
+    let default = settings.default_role.unwrap_or(Role::Viewer);
+    match settings.mapped_role(groups) {
+        Some(mapped) => mapped,
+        None if was_mapped && !settings.role_mappings.is_empty() => default,
+        None if settings.role_mappings.iter().any(|mapping| mapping.role == role) => {
+            lesser(role, default).unwrap_or(default)
+        }
+        None => role,
+    }
+}
+
+/// Owners keep their role, a SCIM group goes before the claims, and a claim that can't be read changes nothing.
+pub(super) async fn follow(app: &App, provider: &Provider, identity: &Identity, person: PersonId) -> Result<(), Error> {
+    let org = provider.org;
+    if let Some(listed) = scim::listed(app, org, identity, Some(person)).await? {
+        scim::reconcile(app, org, Some(listed.id)).await?;
+        if listed.proven && listed.group_role.is_some() {
+            return Ok(());
+        }
+    }
+    let member = member_record(app, org, person).await?.filter(|member| member.role != Role::Owner);
+    let (Ok(groups), Some(member)) = (&identity.groups, member) else { return Ok(()) };
+    let mut tx = app.database.read_in(org).await?;
+    let sql =
+        "SELECT count(*) FROM sso_identity WHERE organisation_id = $1 AND issuer = $2 AND subject = $3 AND role_mapped";
+    let was_mapped = count!(&mut tx, sql, org.uuid(), identity.issuer.as_str(), identity.subject.as_str())? > 0;
+    drop(tx);
+    let role = role_after(&provider.settings, groups, member.role, was_mapped);
+    if role != member.role {
+        provision(app, org, person, Provision::SetRole { role }).await?;
+    }
+    note(app, provider, identity).await
+}
+
+/// Remembers whether a mapping matched.
+pub(super) async fn note(app: &App, provider: &Provider, identity: &Identity) -> Result<(), Error> {
+    let mapped = identity.groups.as_ref().is_ok_and(|groups| provider.settings.mapped_role(groups).is_some());
+    let mut tx = app.database.write_in(provider.org).await?;
+    let sql = "UPDATE sso_identity SET role_mapped = $1 WHERE organisation_id = $2 AND issuer = $3 AND subject = $4";
+    execute!(&mut tx, sql, mapped, provider.org.uuid(), identity.issuer.as_str(), identity.subject.as_str())?;
+    Ok(tx.commit().await?)
+}
