@@ -5,6 +5,8 @@ COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/source/target \
     cargo build --release --locked --package sendoff-cli && \
     install -D -m 0755 target/release/sendoff /out/usr/local/bin/sendoff && \
+    cargo xtask plugins && \
+    install -D -m 0644 -t /out/usr/local/lib/Sendoff/sendoff-plugins target/plugins/catalogue/* && \
     install -d -m 0700 -o 65532 -g 65532 /out/var/lib/sendoff
 
 FROM gcr.io/distroless/cc-debian13:nonroot

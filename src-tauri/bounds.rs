@@ -26,6 +26,7 @@ pub fn check(command: &str, body: &Value) -> Result<(), ApiError> {
         contract::videos::AppendVideo::NAME => LARGEST_PIECE,
         contract::import::PreviewImport::NAME | contract::import::ImportPosts::NAME => LARGEST_TABLE,
         contract::metrics_import::ImportMetrics::NAME | contract::facts::ImportFact::NAME => LARGEST_TABLE,
+        contract::plugins::InstallPlugin::NAME => LARGEST_TABLE,
         _ => LARGEST,
     };
     // a list of what is still to be measured, so that depth cannot exhaust the stack

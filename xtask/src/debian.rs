@@ -31,6 +31,8 @@ pub const TEST: &[&str] = &[
     "libglib2.0-bin",
     "libheif-examples",
     "make",
+    "minisign",
+    "php-codesniffer",
     "poppler-utils",
     "postgresql",
     "python3",

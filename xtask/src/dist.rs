@@ -1,7 +1,7 @@
 //! `cargo xtask dist`: the installers of this system, with the command line in them.
 
 use crate::process::{cargo, cargo_target, note, output, root, run as execute, step, target};
-use crate::{prerequisites, ui};
+use crate::{plugins, prerequisites, ui};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::env::consts::EXE_SUFFIX;
@@ -57,6 +57,7 @@ pub fn build(more: &[&str]) -> Result<PathBuf> {
     }
     execute(build.args(["--features", "sendoff/custom-protocol", "--bins"]).args(more))?;
     let built = cargo_target()?.join("dist");
+    plugins::build_into(&built)?;
     #[cfg(target_os = "linux")]
     write_cli_script(&built)?;
     Ok(built)
@@ -104,7 +105,7 @@ pub fn bundle(args: &Args) -> Result<PathBuf> {
         sidecars.push(stage.join(name));
     }
     let config = stage.join("config.json");
-    fs::write(&config, configuration(&sidecars, update_key.as_deref()).to_string())?;
+    fs::write(&config, configuration(&sidecars, &built.join(plugins::FOLDER), update_key.as_deref()).to_string())?;
 
     let mut bundler = Command::new(npx);
     bundler.current_dir(root()).env("CARGO_TARGET_DIR", &stage);
@@ -131,8 +132,10 @@ fn update_key(variable: impl Fn(&str) -> Option<String>) -> Result<Option<String
 }
 
 /// What the bundler needs in addition to `tauri.conf.json`. Sidecars can't be listed there: every build would require them.
-fn configuration(sidecars: &[PathBuf], update_key: Option<&str>) -> Value {
-    let bundle = json!({ "externalBin": sidecars, "createUpdaterArtifacts": update_key.is_some() });
+fn configuration(sidecars: &[PathBuf], catalogue: &Path, update_key: Option<&str>) -> Value {
+    let resources = json!({ catalogue.display().to_string(): plugins::FOLDER });
+    let bundle =
+        json!({ "externalBin": sidecars, "resources": resources, "createUpdaterArtifacts": update_key.is_some() });
     match update_key {
         Some(key) => json!({ "bundle": bundle, "plugins": { "updater": { "pubkey": key } } }),
         None => json!({ "bundle": bundle }),
@@ -159,7 +162,7 @@ pub fn installers(bundles: &Path) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-fn recreate(folder: &Path) -> Result<()> {
+pub fn recreate(folder: &Path) -> Result<()> {
     if folder.exists() {
         fs::remove_dir_all(folder).with_context(|| format!("could not empty {}", folder.display()))?;
     }

@@ -1,6 +1,7 @@
 //! `cargo xtask install`: the window and the command line for the current user, without administrator rights.
 
 use crate::dist::{self, CLI, DESKTOP};
+use crate::plugins;
 use crate::process::{note, root, run as execute, step, succeeds};
 use anyhow::{Context, Result, ensure};
 use std::fs;
@@ -9,6 +10,7 @@ use std::process::Command;
 
 /// Below the prefix, on Linux.
 const LAUNCHER: &str = "share/applications/Sendoff.desktop";
+const PLUGINS: &str = "lib/Sendoff/sendoff-plugins";
 const ICON: &str = "share/icons/hicolor/scalable/apps/sendoff-desktop.svg";
 
 #[derive(Debug, clap::Args)]
@@ -61,6 +63,7 @@ fn on_linux(built: &Path, prefix: &Path) -> Result<()> {
     for name in [DESKTOP, CLI] {
         replace(&built.join(name), &prefix.join("bin").join(name))?;
     }
+    plugins::copy(&built.join(plugins::FOLDER), &prefix.join(PLUGINS))?;
     replace(&root().join("icons/icon.svg"), &prefix.join(ICON))?;
     fs::create_dir_all(prefix.join("share/applications"))?;
     fs::write(prefix.join(LAUNCHER), launcher(&prefix.join("bin").join(DESKTOP)))
@@ -94,7 +97,7 @@ fn on_windows(args: &Args) -> Result<()> {
 fn uninstall(prefix: &Path, app: &Path) -> Result<()> {
     step(&format!("removing Sendoff from {}", prefix.display()));
     let bin = prefix.join("bin");
-    for path in [bin.join(DESKTOP), bin.join(CLI), prefix.join(LAUNCHER), prefix.join(ICON)] {
+    for path in [bin.join(DESKTOP), bin.join(CLI), prefix.join(LAUNCHER), prefix.join(ICON), prefix.join(PLUGINS)] {
         remove(&path)?;
     }
     if cfg!(target_os = "macos") { remove(app) } else { Ok(()) }
@@ -134,13 +137,15 @@ mod tests {
     fn installing_again_replaces_the_programs_and_uninstalling_leaves_other_files() {
         let folder = tempfile::tempdir().unwrap();
         let (built, prefix) = (folder.path(), folder.path().join("my $5 apps"));
+        fs::create_dir(built.join(plugins::FOLDER)).unwrap();
         for version in ["old", "new"] {
-            for name in [DESKTOP, CLI] {
+            for name in [DESKTOP, CLI, "sendoff-plugins/ghost.wasm"] {
                 fs::write(built.join(name), version).unwrap();
             }
             on_linux(built, &prefix).unwrap();
         }
         assert_eq!(fs::read_to_string(prefix.join("bin/sendoff")).unwrap(), "new");
+        assert_eq!(fs::read_to_string(prefix.join(PLUGINS).join("ghost.wasm")).unwrap(), "new");
         let launcher = fs::read_to_string(prefix.join(LAUNCHER)).unwrap();
         assert!(launcher.contains(r#"/my \\$5 apps/bin/sendoff-desktop" %u"#), "{launcher}");
 
@@ -148,6 +153,6 @@ mod tests {
         uninstall(&prefix, &prefix.join("Applications/Sendoff.app")).unwrap();
         let left: Vec<_> = fs::read_dir(prefix.join("bin")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
         assert_eq!(left, ["other"]);
-        assert!(!prefix.join(LAUNCHER).exists() && !prefix.join(ICON).exists());
+        assert!(!prefix.join(LAUNCHER).exists() && !prefix.join(ICON).exists() && !prefix.join(PLUGINS).exists());
     }
 }

@@ -10,6 +10,7 @@ mod dist;
 mod eval;
 mod install;
 mod isolation;
+mod plugins;
 mod prerequisites;
 mod process;
 mod run;
@@ -44,6 +45,12 @@ enum Command {
     Dist(dist::Args),
     /// Build the interface into target/ui-dist
     Ui(UiArgs),
+    /// Build the plug-ins that ship with Sendoff into target/plugins/catalogue
+    Plugins {
+        /// Check their format and lints instead
+        #[arg(long)]
+        lint: bool,
+    },
     /// Bring this machine to a green suite, real servers and the real window included
     Test(test::Args),
     /// Install what the suite needs and build the programs it drives, without running it
@@ -114,6 +121,9 @@ struct BenchArgs {
     /// An encrypted workspace against a plain one, with 100,000 posts
     #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server"])]
     encryption: bool,
+    /// Calls into plug-ins, and the start and idle memory with twenty installed
+    #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server", "encryption"])]
+    plugins: bool,
 }
 
 #[derive(Debug, Args)]
@@ -149,6 +159,8 @@ fn main() -> ExitCode {
         Command::Dist(args) => dist::run(&args),
         Command::Ui(args) if args.quick => ui::build(ui::Profile::Quick),
         Command::Ui(args) => ui::build(if args.dev { ui::Profile::Dev } else { ui::Profile::Release }),
+        Command::Plugins { lint: true } => plugins::lint(),
+        Command::Plugins { lint: false } => plugins::build().map(drop),
         Command::Test(args) => test::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
         Command::Shots { team, language } => shots::run(team, language.as_deref()),
@@ -160,6 +172,7 @@ fn main() -> ExitCode {
                 (args.approvals, "approvals"),
                 (args.team, "team"),
                 (args.encryption, "encryption"),
+                (args.plugins, "plugins"),
             ];
             let part = parts.into_iter().find_map(|(wanted, name)| wanted.then_some(name));
             bench::run(args.dev, part)

@@ -1,7 +1,7 @@
 //! `cargo xtask run`: from a fresh machine to the open window.
 
 use crate::process::{cargo_dev, cargo_target, exit_code, note, run as execute, step};
-use crate::{dist, prerequisites, ui};
+use crate::{dist, plugins, prerequisites, ui};
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
@@ -28,7 +28,9 @@ fn prepare(release: bool) -> Result<PathBuf> {
     ui::build(ui::Profile::Quick)?;
     step("program");
     execute(cargo_dev("build").args(["--package", "sendoff", "--bin", dist::DESKTOP]))?;
-    Ok(cargo_target()?.join("debug").join(program))
+    let built = cargo_target()?.join("debug");
+    plugins::build_into(&built)?;
+    Ok(built.join(program))
 }
 
 fn needs_display() -> Result<()> {

@@ -22,6 +22,7 @@ pub fn build(release: bool) -> Result<()> {
     }
     run(&mut build)?;
     let folder = cargo_target()?.join(TARGET).join(if release { "dist" } else { "debug" });
+    crate::plugins::build_into(&folder)?;
     for name in ["sendoff-desktop.exe", "sendoff.exe"] {
         let size = std::fs::metadata(folder.join(name))?.len();
         note(&format!("{} ({} MB)", folder.join(name).display(), size / 1_000_000));

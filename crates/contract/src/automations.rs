@@ -100,6 +100,8 @@ pub enum ProblemKind {
     NeedsTeam,
     /// A team publisher can't do one of the steps.
     OneComputer,
+    /// A step's plug-in can't run on this computer.
+    NoPlugin,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

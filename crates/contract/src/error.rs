@@ -168,6 +168,9 @@ pub struct ApiError {
     /// Why a backup or a restore failed. The message is then in the user's language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<crate::backup::BackupProblem>,
+    /// What is wrong with a plug-in or a catalogue. The message is then in the user's language.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plugin: Option<crate::plugins::PluginProblem>,
     /// Why an encrypted workspace is locked, when that is why it didn't open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locked: Option<crate::vault::VaultState>,
@@ -195,6 +198,7 @@ impl ApiError {
             machine: None,
             locked: None,
             backup: None,
+            plugin: None,
             input: None,
             detail: None,
             path: None,

@@ -41,10 +41,12 @@ pub enum Tag {
     Update,
     /// The state and progress of backups.
     Backup,
+    /// Installed plug-ins and catalogues.
+    Plugins,
 }
 
 impl Tag {
-    pub const ALL: [Self; 23] = [
+    pub const ALL: [Self; 24] = [
         Self::Program,
         Self::Vault,
         Self::Accounts,
@@ -68,6 +70,7 @@ impl Tag {
         Self::Uploads,
         Self::Update,
         Self::Backup,
+        Self::Plugins,
     ];
 }
 

@@ -127,6 +127,7 @@ pub(crate) struct Engine {
     pub ai: crate::ai::State,
     pub facts: crate::facts::State,
     pub backup: crate::backup::State,
+    pub plugins: crate::plugins::Loaded,
     /// The first idempotency key, in microseconds, that this process did not use yet.
     next_key: Mutex<u64>,
     /// The newest entry of the log that this process wrote or has announced.
@@ -179,6 +180,7 @@ impl Engine {
             ai: crate::ai::State::default(),
             facts: crate::facts::State::default(),
             backup: crate::backup::State::default(),
+            plugins: crate::plugins::Loaded::default(),
             next_key: Mutex::new(0),
             last_seen: AtomicU64::new(0),
         }
@@ -216,6 +218,7 @@ impl Engine {
             ai: crate::ai::State::default(),
             facts: crate::facts::State::default(),
             backup: crate::backup::State::default(),
+            plugins: crate::plugins::Loaded::default(),
             next_key: Mutex::new(0),
             last_seen: AtomicU64::new(0),
         }

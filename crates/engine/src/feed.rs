@@ -26,6 +26,8 @@ pub(crate) enum FeedFailure {
     Content(FeedError),
     /// The answer is of no use as a source of trends.
     Source(SourceError),
+    /// A sentence in the user's language.
+    Plugin(String),
     Unreadable,
     Sample,
 }
@@ -58,6 +60,7 @@ impl FeedFailure {
             Self::Source(SourceError::Format) => t.wrong_format().into(),
             Self::Source(SourceError::NoCounts) => t.no_counts().into(),
             Self::Source(SourceError::NoDates) => t.no_dates().into(),
+            Self::Plugin(sentence) => sentence.clone(),
             Self::Unreadable => t.unreadable().into(),
             Self::Sample => t.sample().into(),
         }

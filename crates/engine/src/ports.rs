@@ -91,6 +91,11 @@ pub trait Networks: Send + Sync + fmt::Debug {
     /// None for a network that only people post to.
     fn adapter(&self, network: Network) -> Option<Arc<dyn Adapter>>;
 
+    /// What plug-ins send their requests through. `None` if this port reaches no network.
+    fn egress(&self) -> Option<&networks::Egress> {
+        None
+    }
+
     /// The publishing services. `None` if this port reaches none.
     fn services(&self) -> Option<&networks::services::Services> {
         None
@@ -283,6 +288,11 @@ pub trait Opener: Send + Sync + fmt::Debug {
 pub trait Programs: Send + Sync + fmt::Debug {
     /// Where a program of this name lies, if it is installed.
     fn find(&self, name: &str) -> Option<PathBuf>;
+
+    /// The folder of the plug-ins that were installed with Sendoff.
+    fn built_in_plugins(&self) -> Option<PathBuf> {
+        None
+    }
 }
 
 /// The ports of one program.

@@ -130,6 +130,10 @@ impl Programs for PaperPrograms {
         let there = !self.none.load(std::sync::atomic::Ordering::Relaxed);
         there.then(|| SystemPrograms::from_environment().find(name)).flatten()
     }
+
+    fn built_in_plugins(&self) -> Option<PathBuf> {
+        SystemPrograms::from_environment().built_in_plugins()
+    }
 }
 
 /// Knows `localhost` and no other name, and asks no name server.

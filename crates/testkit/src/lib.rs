@@ -8,6 +8,7 @@
 pub mod app_view;
 pub mod blog;
 pub mod browser;
+pub mod catalogue;
 pub mod clock;
 pub mod device;
 pub mod film;
@@ -21,6 +22,7 @@ pub mod older;
 pub mod people;
 pub mod picture;
 pub mod platforms;
+pub mod plugin_services;
 pub mod postgres;
 pub mod prism;
 pub mod process;
@@ -33,8 +35,10 @@ pub mod stripe;
 pub mod teams;
 pub mod text_models;
 pub mod wait;
+pub mod wat_plugins;
 #[cfg(unix)]
 pub mod window;
+pub mod wordpress;
 pub mod x;
 
 pub use clock::HandClock;

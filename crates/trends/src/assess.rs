@@ -100,7 +100,7 @@ pub fn assess(source: &TrendSource, history: &History, watch: &Watch) -> Vec<Sig
         SourceKind::Mastodon | SourceKind::Hashtag | SourceKind::Wikipedia => {
             reported.map(|topic| daily(topic, now)).collect()
         }
-        SourceKind::Bluesky => reported.map(listed).collect(),
+        SourceKind::Bluesky | SourceKind::Plugin => reported.map(listed).collect(),
         SourceKind::HackerNews => vec![counted(&source.query, &history.mentions.iter().collect::<Vec<_>>(), history)],
         SourceKind::Feed => feed(source, history, watch),
     }

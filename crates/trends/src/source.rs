@@ -43,7 +43,7 @@ pub enum SourceError {
 pub const fn interval_s(kind: SourceKind) -> i64 {
     match kind {
         SourceKind::Mastodon | SourceKind::Hashtag | SourceKind::Bluesky => HOUR_S / 2,
-        SourceKind::Feed | SourceKind::HackerNews => HOUR_S,
+        SourceKind::Feed | SourceKind::Plugin | SourceKind::HackerNews => HOUR_S,
         SourceKind::Wikipedia => 6 * HOUR_S,
     }
 }
@@ -60,7 +60,7 @@ pub struct Requests {
 pub fn requests(source: &TrendSource, known_until: Option<i64>, now: i64) -> Requests {
     let (base, query) = (source.base(), escape(&source.query));
     let (main, extra) = match source.kind {
-        SourceKind::Feed => (base.to_owned(), None),
+        SourceKind::Feed | SourceKind::Plugin => (base.to_owned(), None),
         SourceKind::Mastodon => {
             (format!("{base}/api/v1/trends/tags?limit=20"), Some(format!("{base}/api/v1/trends/links?limit=20")))
         }
@@ -95,7 +95,7 @@ pub fn read(
     let main: Value = serde_json::from_slice(main).map_err(|_| SourceError::Format)?;
     let extra: Value = extra.and_then(|body| serde_json::from_slice(body).ok()).unwrap_or_default();
     match source.kind {
-        SourceKind::Feed => Err(SourceError::Format),
+        SourceKind::Feed | SourceKind::Plugin => Err(SourceError::Format),
         SourceKind::Mastodon => mastodon::trends(&main, &extra, now),
         SourceKind::Hashtag => mastodon::hashtag(&main, &extra, now),
         SourceKind::Bluesky => bluesky(&main, now),
@@ -125,6 +125,21 @@ pub fn read_feed(feed: Feed, now: i64) -> Result<Reading, SourceError> {
     // the very oldest may be pinned items, which say nothing about the time since
     let since = times.get(times.len() / 10).copied().unwrap_or(now);
     Ok(Reading::Mentions { name: feed.title, mentions, since })
+}
+
+/// An entry of a plug-in's list of what is popular now. `None` if its title has no word.
+pub fn popular(title: &str, about: &str, url: &str, count: Option<u64>, now: i64) -> Option<Topic> {
+    let (title, link) = (one_line(title, TITLE_MAX), clean_link(url));
+    let count = count.filter(|count| *count <= COUNT_MAX);
+    Some(Topic {
+        key: Some(words::key(&title)).filter(|key| !key.is_empty())?,
+        about: one_line(about, ABOUT_MAX),
+        examples: link.iter().map(|url| Example { title: title.clone(), url: url.clone() }).collect(),
+        counts: count.map(|count| (now - now.rem_euclid(HOUR_S), count)).into_iter().collect(),
+        hot: true,
+        title,
+        link,
+    })
 }
 
 /// Source: the lexicon `app.bsky.unspecced.defs#trendView`.

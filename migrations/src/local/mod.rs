@@ -33,13 +33,14 @@ mod m0026_remote_copies;
 mod m0027_inbox;
 mod m0028_fact_embeddings;
 mod m0029_listening_and_embeddings;
+mod m0030_plugins;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 29] = [
+pub const STEPS: [Sql; 30] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -69,6 +70,7 @@ pub const STEPS: [Sql; 29] = [
     m0027_inbox::MIGRATION,
     m0028_fact_embeddings::MIGRATION,
     m0029_listening_and_embeddings::MIGRATION,
+    m0030_plugins::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

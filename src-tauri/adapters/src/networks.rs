@@ -62,6 +62,10 @@ impl Networks for SystemNetworks {
         networks::fetch::fetch(&self.egress, get).await
     }
 
+    fn egress(&self) -> Option<&Egress> {
+        Some(&self.egress)
+    }
+
     fn forbids_webhook(&self, url: &str) -> bool {
         networks::webhook::is_forbidden(&self.egress, url)
     }

@@ -8,6 +8,9 @@ use engine::ports::Programs;
 /// path.
 const ELSEWHERE: &[&str] = if cfg!(target_os = "macos") { &["/opt/homebrew/bin", "/usr/local/bin"] } else { &[] };
 
+/// The built-in plug-ins, from the executable: on Windows and in a build folder, on Linux, and in a macOS bundle.
+const PLUGINS: [&str; 3] = ["sendoff-plugins", "../lib/Sendoff/sendoff-plugins", "../Resources/sendoff-plugins"];
+
 /// Programs that were installed with Sendoff, then those on the path of this process.
 #[derive(Debug, Clone, Default)]
 pub struct SystemPrograms {
@@ -35,6 +38,11 @@ impl Programs for SystemPrograms {
         bundled
             .chain(absolute.map(|folder| folder.join(format!("{name}{EXE_SUFFIX}"))))
             .find(|program| program.is_file())
+    }
+
+    fn built_in_plugins(&self) -> Option<PathBuf> {
+        let shipped = self.bundled.iter().flat_map(|folder| PLUGINS.map(|path| folder.join(path)));
+        std::env::var_os("SENDOFF_PLUGINS").map(PathBuf::from).into_iter().chain(shipped).find(|path| path.is_dir())
     }
 }
 

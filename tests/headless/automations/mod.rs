@@ -5,6 +5,7 @@ mod feeds;
 mod idle;
 mod messages;
 mod model;
+mod plugins;
 mod problems;
 mod repeats;
 mod reports;

@@ -118,6 +118,7 @@ pub fn use_frame_commands(actions: FrameActions) {
         let (toaster, go) = (toaster.clone(), go.clone());
         bound.push(Bound::new(Cmd::OpenSample, move || open_sample(&toaster, &go)));
     }
+    bound.push(to(Cmd::BrowsePlugins, Route::Plugins));
     if program.vault.needs_opening() {
         bound.push(to(Cmd::OpenVault, Route::Vault));
     }

@@ -256,6 +256,7 @@ fn use_title_and_focus(t: &'static Texts) {
             Route::SingleSignOn => t.sso.title(),
             Route::Privacy => t.privacy.title(),
             Route::Plan => t.plan.title(),
+            Route::Plugins => t.catalogue.title(),
             Route::Vault => t.vault.title(),
             other => Entry::of(*other).map_or(t.frame.today(), |entry| (entry.title)(t)),
         };

@@ -90,6 +90,7 @@ fn entry(
 ) -> Html {
     let here = match route {
         Route::Post { .. } => to == Route::Compose,
+        Route::Plugins => to == Route::Settings,
         Route::InstagramGrid => to == Route::Calendar,
         Route::Audit | Route::Plan | Route::SingleSignOn | Route::Privacy => to == Route::Team,
         other => to == other,

@@ -119,6 +119,7 @@ impl Texts {
             Cmd::ShowBackups => t.show_backups(),
             Cmd::ExportAll => t.export_all(),
             Cmd::OpenVault => t.open_vault(),
+            Cmd::BrowsePlugins => self.catalogue.browse(),
             Cmd::Quit => t.quit(),
             Cmd::TodayNext | Cmd::CalendarNext => t.today_next(),
             Cmd::TodayPrevious | Cmd::CalendarPrevious => t.today_previous(),

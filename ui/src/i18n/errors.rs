@@ -61,7 +61,7 @@ impl ErrorsTexts {
             ApiError { file: Some(file), .. } => self.file(*file).to_owned(),
             ApiError { model: Some(fault), .. } => self.root().assistant.model_fault(*fault).to_owned(),
             ApiError { machine: Some(problem), .. } => self.root().machine.problem(*problem).to_owned(),
-            ApiError { backup: Some(_), message, .. } => message.clone(),
+            ApiError { backup: Some(_), message, .. } | ApiError { plugin: Some(_), message, .. } => message.clone(),
             ApiError { input: Some(input), .. } => self.input(input),
             ApiError { code, .. } => self.code(*code).to_owned(),
         }

@@ -30,6 +30,7 @@ pub mod machine;
 pub mod networks;
 pub mod personas;
 pub mod plan;
+pub mod plugins;
 pub mod privacy;
 pub mod queues;
 pub mod recommendations;
@@ -46,6 +47,7 @@ pub mod trends;
 pub mod vault;
 pub mod welcome;
 pub mod zones;
+pub mod white_label;
 
 /// The frame draws this one itself, so its code is in the first WASM file.
 pub use self::today::TodayScreen as FirstScreen;
@@ -92,8 +94,10 @@ screens! {
     InstagramGrid "/instagram-grid" => instagram_grid::InstagramGridScreen;
     Audit "/audit" => audit::AuditScreen;
     Api "/api" => api::ApiScreen;
+    WhiteLabel "/white-label" => white_label::WhiteLabelScreen;
     SingleSignOn "/single-sign-on" => sso::SingleSignOnScreen;
     Privacy "/privacy" => privacy::PrivacyScreen;
     Plan "/plan" => plan::PlanScreen;
+    Plugins "/plugins" => plugins::PluginsScreen;
     Vault "/vault" => vault::VaultScreen;
 }

@@ -1,11 +1,12 @@
 //! The parts of a rule: when, if, then.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use jiff::civil::{Date, Time};
 use serde::{Deserialize, Serialize};
 
+use crate::document::allowed_plugin::AllowedPlugin;
 use crate::document::{FieldError, Problem, field};
 use crate::id::{ChainId, DocumentId, PersonId};
 use crate::language::LanguageCode;
@@ -262,6 +263,13 @@ pub enum Step {
         secret: Option<DocumentId>,
         text: String,
     },
+    /// Hands the item to an installed plug-in, which may replace its summary or skip it.
+    RunPlugin {
+        plugin: String,
+        /// The plug-in's own fields.
+        #[serde(default)]
+        fields: BTreeMap<String, String>,
+    },
 }
 
 impl Step {
@@ -305,6 +313,15 @@ impl Step {
             Self::EmailReport { preset: None, .. } if complete => return Err(FieldError::new(at, Problem::Empty)),
             Self::EmailReport { to, .. } if to.len() > 20 => {
                 return Err(FieldError::new(at, Problem::TooMany { limit: 20 }));
+            }
+            Self::RunPlugin { fields, .. } if fields.len() > 50 => {
+                return Err(FieldError::new(at, Problem::TooMany { limit: 50 }));
+            }
+            Self::RunPlugin { plugin, fields } => {
+                for (key, value) in &fields {
+                    field::required(at, key, 100).and(field::text(at, value, TEXT_MAX))?;
+                }
+                Self::RunPlugin { plugin: field::required(at, &plugin, AllowedPlugin::ID_MAX)?, fields }
             }
             Self::CallWebhook { url, secret, text } => {
                 Self::CallWebhook { url: web_url(at, &url, complete)?, secret, text: required(&text)? }

@@ -39,6 +39,10 @@ impl Automation {
         self.steps.iter().any(|step| matches!(step, Step::Schedule { .. }))
     }
 
+    fn may_post_plugin_text(&self) -> bool {
+        self.steps.iter().skip_while(|step| !matches!(step, Step::RunPlugin { .. })).any(Step::makes_post)
+    }
+
     /// The version that a standing sign-off covers: everything but the name and the switch.
     pub fn version(&self) -> ContentHash {
         let Self { name: _, enabled: _, persona, accounts, when, conditions, steps, caps } = self;
@@ -55,7 +59,7 @@ impl Automation {
         match sign_off {
             _ if level < Level::Autopilot => Why::LevelPrepare,
             _ if self.steps.contains(&Step::AskApproval { chain: None }) => Why::ApprovalAsked,
-            _ if !self.when.is_own() => Why::NotOwn,
+            _ if !self.when.is_own() || self.may_post_plugin_text() => Why::NotOwn,
             None => Why::NotSigned,
             Some(standing) if by_model && !standing.model_words => Why::ModelWords,
             Some(_) if doubt => Why::Doubt,

@@ -84,6 +84,9 @@ types! {
     fact::Fact, "fact";
     campaign::Campaign, "campaign";
     contact::Contact, "contact";
+    idea_photo::IdeaPhoto, "idea_photo";
+    allowed_plugin::AllowedPlugin, "allowed_plugin";
+    plugin_part::PluginPart, "plugin_part";
 }
 
 /// Implemented by the table of types.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::allowed_plugin::AllowedPlugin;
 use super::{Body, FieldError, Problem, field};
 use crate::id::DocumentId;
 use crate::plan::Feature;
@@ -22,16 +23,19 @@ pub enum SourceKind {
     HackerNews,
     /// The page views of one article.
     Wikipedia,
+    /// What a plug-in lists as popular.
+    Plugin,
 }
 
 impl SourceKind {
+    /// Those that need no plug-in.
     pub const ALL: [Self; 6] =
         [Self::Feed, Self::Mastodon, Self::Hashtag, Self::Bluesky, Self::HackerNews, Self::Wikipedia];
 
     /// The public service. `None` if the user has to name a server.
     pub const fn default_url(self) -> Option<&'static str> {
         match self {
-            Self::Feed | Self::Mastodon | Self::Hashtag => None,
+            Self::Feed | Self::Mastodon | Self::Hashtag | Self::Plugin => None,
             Self::Bluesky => Some("https://public.api.bsky.app"),
             Self::HackerNews => Some("https://hn.algolia.com"),
             Self::Wikipedia => Some("https://wikimedia.org"),
@@ -47,11 +51,12 @@ impl SourceKind {
 #[serde(default, deny_unknown_fields)]
 pub struct TrendSource {
     pub kind: SourceKind,
-    /// The feed or the server. For Bluesky, Hacker News and Wikipedia, empty means the public service.
+    /// The feed or the server. For Bluesky, Hacker News and Wikipedia, empty means the public service. For a plug-in, its id.
+    #[serde(alias = "plugin")]
     pub url: String,
     /// The hashtag, the search words or the article's title.
     pub query: String,
-    /// Wikipedia's language edition; `en` if empty.
+    /// Wikipedia's language edition; `en` if empty. For a plug-in, a language tag.
     pub language: String,
     /// An email address or URL for Wikipedia, which asks its API's users for one.
     pub contact: String,
@@ -75,6 +80,9 @@ impl TrendSource {
     }
 
     fn checked_url(&self) -> Result<String, FieldError> {
+        if self.kind == SourceKind::Plugin {
+            return field::required("url", &self.url, AllowedPlugin::ID_MAX);
+        }
         if self.url.trim().is_empty() && self.kind.default_url().is_some() {
             return Ok(String::new());
         }
@@ -118,7 +126,7 @@ impl Body for TrendSource {
         let url = self.checked_url()?;
         let query = if self.kind.has_query() { self.checked_query()? } else { String::new() };
         let (mut language, mut contact) = (String::new(), String::new());
-        if self.kind == SourceKind::Wikipedia {
+        if matches!(self.kind, SourceKind::Wikipedia | SourceKind::Plugin) {
             language = field::text("language", &self.language, 20)?.to_ascii_lowercase();
             contact = field::text("contact", &self.contact, Self::QUERY_MAX)?;
         }
@@ -148,6 +156,7 @@ impl Body for TrendSource {
             SourceKind::Bluesky => "Bluesky".to_owned(),
             SourceKind::HackerNews => format!("Hacker News: {}", self.query),
             SourceKind::Wikipedia => format!("Wikipedia: {}", self.query),
+            SourceKind::Plugin => self.url.clone(),
         }
     }
 }

@@ -89,6 +89,16 @@ impl Write {
         self.kind == Kind::Automation && triggers.any(|trigger| trigger == "message")
     }
 
+    /// Whether it has a plug-in's step or trend source, which version 0.2.0 can't read.
+    pub fn uses_plugin(&self) -> bool {
+        let base = if let Change::Edit { base, .. } = &self.change { base.as_ref() } else { None };
+        let has = |value: &Value, field, name: &str| value.get::<&str>(field).is_some_and(|found| found == name);
+        self.body().into_iter().chain(base).any(|body| {
+            let mut steps = body.get("steps").and_then(Value::as_array).into_iter().flatten();
+            has(body, "kind", "plugin") || steps.any(|step| has(step, "do", "run_plugin"))
+        })
+    }
+
     /// The title that it writes; empty if it writes no body.
     pub fn title(&self) -> String {
         self.body().map(|body| self.kind.rules().title_of(body)).unwrap_or_default()
@@ -96,6 +106,9 @@ impl Write {
 
     /// Every text in it, so that nothing is lost if a server refuses it.
     pub fn words(&self) -> String {
+        if self.kind == Kind::PluginPart {
+            return self.title();
+        }
         let values = self.body().and_then(Value::as_object).into_iter().flat_map(|fields| fields.values());
         let values = values.flat_map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice));
         let texts = values.filter_map(Value::as_str).filter(|text| !text.is_empty());

@@ -1,13 +1,15 @@
-//! Steps and triggers that reach other systems: webhooks in both directions, and reports.
+//! Steps and triggers that reach other systems: webhooks in both directions, plug-ins and reports.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use contract::{ApiError, Code};
-use domain::automation::{Item, Step};
+use domain::automation::{Effect, Item, Outcome, Step, Why};
 use domain::document::automation::Automation;
 use domain::id::{AccountId, DocumentId, PersonId};
 use jiff::Timestamp;
+use plugin_host::sdk::{self, StepResult};
 use zeroize::Zeroizing;
 
 use super::run::{Halt, Turn};
@@ -90,6 +92,27 @@ pub(super) async fn call(turn: Turn<'_>, secret: Option<DocumentId>, text: &str)
         Err(networks::webhook::NotSent::NoAnswer) => (Code::Unreachable, t.webhook_no_answer().to_owned()),
     };
     Err(ApiError::new(code, message).into())
+}
+
+pub(super) async fn run_plugin(turn: Turn<'_>, id: &str, fields: &BTreeMap<String, String>) -> Result<Effect, Halt> {
+    let (t, item) = (turn.engine.texts().catalogue, &turn.run.item);
+    turn.engine.ready_plugin(id, sdk::manifest::Kind::Step).await.map_err(|_| Halt::NotHere(t.step_waits()))?;
+    turn.claim().await?;
+    let item = sdk::Item {
+        key: idempotency_key(turn).to_string(),
+        title: item.title.clone(),
+        text: item.summary.clone(),
+        url: item.link.clone(),
+        fields: sdk::Values(fields.iter().map(|(key, value)| (key.clone(), turn.fill(value))).collect()),
+    };
+    Ok(match turn.engine.plugin_step(id, item).await? {
+        StepResult::Continue => Effect::Pass { notice: String::new() },
+        StepResult::Text(text) => Effect::Pass { notice: cut(&text, Item::SUMMARY_MAX) },
+        // released versions couldn't read a run with a new `Why`
+        StepResult::Skip(reason) => {
+            Effect::End { outcome: Outcome::Skipped, why: Why::Matched, detail: t.step_skipped(&reason) }
+        }
+    })
 }
 
 /// The requests that the team server received for a rule since this time.

@@ -256,10 +256,25 @@ impl Review<'_> {
             }
             Step::EmailReport { preset: Some(id), .. } if engine.document::<ReportPreset>(*id).await?.is_some() => {}
             Step::EmailReport { .. } => self.block(Kind::NoReport, self.t.no_report_preset()),
+            Step::RunPlugin { plugin, fields } if self.runs_here => self.check_plugin(plugin, fields).await,
             Step::CallWebhook { url, secret, .. } => self.check_webhook(url, *secret).await?,
             _ => {}
         }
         Ok(())
+    }
+
+    async fn check_plugin(&mut self, id: &str, values: &std::collections::BTreeMap<String, String>) {
+        let (engine, texts) = (self.engine, self.engine.texts());
+        let (plugin, _) = match engine.ready_plugin(id, plugin_host::sdk::manifest::Kind::Step).await {
+            Ok(ready) => ready,
+            // in a team, another computer may have it
+            Err(error) => return self.add(Kind::NoPlugin, engine.team.is_none(), &error.message),
+        };
+        for field in &plugin.manifest().fields {
+            if field.required && values.get(&field.key).is_none_or(|value| value.trim().is_empty()) {
+                self.block(Kind::NoPlugin, &texts.catalogue.bad_setting(field.label.get(texts.language.code())));
+            }
+        }
     }
 
     async fn check_webhook(&mut self, url: &str, secret: Option<DocumentId>) -> Result<(), ApiError> {

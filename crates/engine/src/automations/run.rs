@@ -193,6 +193,7 @@ impl Runner {
             Step::EmailReport { preset, to } => {
                 pass(Box::pin(outside::report(turn, *preset, to, &self.documents)).await?)
             }
+            Step::RunPlugin { plugin, fields } => Box::pin(outside::run_plugin(turn, plugin, fields)).await,
             Step::CallWebhook { secret, text, .. } => {
                 let run = &Run { item: inbox::with_public_text(engine, &run.item).await?, ..run.clone() };
                 Box::pin(outside::call(Turn { run, ..turn }, *secret, text)).await?;

@@ -181,6 +181,7 @@ async fn finish(host: &Host, mut state: Move) -> Result<(), ApiError> {
     if state.step == MoveStep::Posts {
         Box::pin(send_records(own, &there, &mut state)).await?;
     }
+    Box::pin(crate::plugins::move_into(own, &there)).await?;
     move_logins(own, &there).await?;
     Box::pin(upload_files(host, &there)).await?;
     Box::pin(metrics::share_quietly(&there)).await;

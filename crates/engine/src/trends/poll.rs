@@ -165,6 +165,12 @@ pub(crate) async fn record(
 async fn read(engine: &Engine, source: &TrendSource, stored: &Stored) -> Result<(Reading, Validators), FeedFailure> {
     let (known, known_until, now) =
         (&stored.state.validators, stored.history.observed_until(), engine.now().as_second());
+    if source.kind == SourceKind::Plugin {
+        let listed = Box::pin(engine.plugin_trends(&source.url, &source.language)).await;
+        let listed = listed.map_err(|error| FeedFailure::Plugin(error.message))?;
+        let topics = listed.iter().filter_map(|it| source::popular(&it.title, &it.summary, &it.url, it.count, now));
+        return Ok((Reading::Topics(topics.collect()), Validators::default()));
+    }
     let source = &follow_redirect(engine, source).await?;
     let requests = source::requests(source, known_until, now);
     if source.kind == SourceKind::Feed {

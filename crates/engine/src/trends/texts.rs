@@ -14,10 +14,14 @@ impl TrendsTexts {
 
     /// "Four times the usual: 212 accounts so far today, usually 53."
     pub(super) fn evidence(self, signal: &Signal, kind: SourceKind) -> String {
+        if kind == SourceKind::Plugin {
+            let t = self.root().catalogue;
+            return signal.count.map_or_else(|| t.popular().to_owned(), |count| t.popular_with_count(count));
+        }
         let Some(count) = signal.count else { return self.no_history().to_owned() };
         let amount = match kind {
             SourceKind::Mastodon | SourceKind::Hashtag => self.accounts(count),
-            SourceKind::Bluesky => self.posts(count),
+            SourceKind::Bluesky | SourceKind::Plugin => self.posts(count),
             SourceKind::Feed => self.articles(count),
             SourceKind::HackerNews => self.submitters(count),
             SourceKind::Wikipedia => self.views(count),

@@ -222,3 +222,15 @@ fn an_organisation_comes_back_and_syncs_what_happened_since() {
     Marked::write(&new, 3);
     until("both have all posts", PATIENCE, || (search(&new) == 3 && search(&ben) == 3).then_some(()));
 }
+
+#[test]
+fn a_plugin_comes_back_with_its_settings_and_runs() {
+    let old = Computer::with_vault();
+    let package = testkit::catalogue::oven("1.0.0", "settings = [{ key = 'room', label = 'Room', required = true }]");
+    ask(&old, "install_plugin", testkit::catalogue::from_file(&package));
+    ask(&old, "configure_plugin", json!({ "plugin": "oven", "values": { "room": "Kitchen" } }));
+    let new = Computer::restored(&Drive::with_backup(&old));
+    ask(&new, "save_trend_source", json!({ "text": { "kind": "plugin", "plugin": "oven" } }));
+    ask(&new, "check_trends", json!({}));
+    assert_eq!(ask(&new, "list_trends", json!({}))["trends"][0]["title"], "Rye 1.0.0");
+}

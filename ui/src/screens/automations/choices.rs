@@ -2,6 +2,7 @@
 
 use contract::approvals::ListChains;
 use contract::audiences::ListAudiences;
+use contract::plugins::{ListPlugins, PluginKind, PluginView};
 use yew::prelude::*;
 
 use crate::backend::{use_query, use_query_if};
@@ -15,10 +16,16 @@ pub struct Names {
     pub chains: Named,
     pub people: Named,
     pub reports: Named,
+    /// The installed ones that are steps.
+    pub plugins: Vec<PluginView>,
     pub in_team: bool,
 }
 
 impl Names {
+    pub fn plugin(&self, id: &str) -> Option<&PluginView> {
+        self.plugins.iter().find(|plugin| plugin.id == id)
+    }
+
     pub fn find<'a>(list: &'a [(String, String)], id: &impl ToString) -> &'a str {
         let id = id.to_string();
         list.iter().find(|(known, _)| *known == id).map_or("?", |(_, name)| name.as_str())
@@ -29,6 +36,7 @@ impl Names {
 pub fn use_names() -> Names {
     let audiences = use_query(ListAudiences {}).data.unwrap_or_default();
     let reports = use_query(contract::reports::ListReportPresets {}).data.unwrap_or_default();
+    let plugins = use_query(ListPlugins {}).data.unwrap_or_default();
     let team = use_open_team();
     let team = team.as_deref().and_then(Option::as_ref);
     let chains = use_query_if(team.map(|_| ListChains {})).data;
@@ -45,6 +53,7 @@ pub fn use_names() -> Names {
             .flat_map(|team| &team.members)
             .map(|one| (one.person.to_string(), one.name.clone()))
             .collect(),
+        plugins: plugins.installed(PluginKind::Step).cloned().collect(),
         in_team: team.is_some(),
     }
 }

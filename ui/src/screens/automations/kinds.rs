@@ -30,6 +30,9 @@ pub enum Control {
     Assignee,
     Category,
     WebhookUrl,
+    Plugin,
+    /// The fields of the chosen plug-in.
+    PluginFields,
 }
 
 /// A field's JSON name, its control and its label.
@@ -170,6 +173,10 @@ pub const STEPS: Family = Family { tag: "do", kinds: &[
     kind("call_webhook", |t| t.step_call_webhook(), r#"{"url":"","secret":null,"text":"{title} {link}"}"#, &[
         ("url", Control::WebhookUrl, |t| t.step_call_webhook_url()),
         MESSAGE,
+    ]),
+    kind("run_plugin", |t| t.root().catalogue.run_plugin(), r#"{"plugin":"","fields":{}}"#, &[
+        ("plugin", Control::Plugin, |t| t.root().catalogue.plugin()),
+        ("fields", Control::PluginFields, |_| ""),
     ]),
 ] };
 

@@ -54,8 +54,10 @@ impl Part<'_> {
         clock: &Clock,
     ) -> Html {
         let (t, kind) = (clock.texts.automations, family.kind_of(self.value));
-        let is_offered =
-            |wire: &str| kind.is_some_and(|kind| kind.wire == wire) || fits(self.when, &family.start(wire, ""));
+        let is_offered = |wire: &str| {
+            let is_available = wire != "run_plugin" || !self.names.plugins.is_empty();
+            kind.is_some_and(|kind| kind.wire == wire) || (is_available && fits(self.when, &family.start(wire, "")))
+        };
         let options: Vec<(AttrValue, AttrValue)> = family
             .kinds
             .iter()
@@ -85,6 +87,9 @@ impl Part<'_> {
             if control == Control::WebhookUrl {
                 fields.insert("secret".to_owned(), Value::Null);
             }
+            if control == Control::Plugin {
+                fields.insert("fields".to_owned(), json!({}));
+            }
             Value::Object(fields)
         })
     }
@@ -98,6 +103,13 @@ impl Part<'_> {
             Control::Flag => {
                 let hint = t.own_hint();
                 return html! { <div class="whole"><Switch {id} {label} {hint} on={value == true} onchange={set.reform(Value::Bool)} /></div> };
+            }
+            Control::PluginFields => {
+                let plugin = self.value.get("plugin").and_then(|id| self.names.plugin(id.as_str()?));
+                let values = serde_json::from_value(value).unwrap_or_default();
+                let onchange = set.reform(|values: std::collections::BTreeMap<String, String>| json!(values));
+                let fields = plugin.into_iter().flat_map(|plugin| &plugin.fields);
+                return fields.map(|field| crate::screens::plugins::field(&id, field, &values, &onchange)).collect();
             }
             Control::Days if self.value.get("month_day").is_some_and(|day| !day.is_null()) => return Html::default(),
             Control::People if !self.names.in_team => return Html::default(),
@@ -168,6 +180,10 @@ impl Part<'_> {
             Control::Report => named(t.choose(), &self.names.reports),
             Control::Chain => named(t.approver_me(), &self.names.chains),
             Control::Assignee => named(t.assignee_me(), &self.names.people),
+            Control::Plugin => {
+                let installed = self.names.plugins.iter().map(|plugin| (json!(plugin.id), plugin.name.clone()));
+                std::iter::once((json!(""), t.choose().to_owned())).chain(installed).collect()
+            }
             Control::Category => {
                 let name = |category: Category| {
                     (category.wire().to_owned(), clock.texts.sorting.category(category).to_owned())

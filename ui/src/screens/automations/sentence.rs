@@ -105,6 +105,9 @@ fn step(step: &Step, names: &Names, texts: &'static Texts) -> String {
             let people = to.iter().map(|person| Names::find(&names.people, person)).collect::<Vec<_>>().join(", ");
             t.then_email_report(&people)
         }
+        Step::RunPlugin { plugin, .. } => {
+            t.root().catalogue.then_run(names.plugin(plugin).map_or(plugin, |it| &it.name))
+        }
         Step::CallWebhook { url, .. } => match host(url) {
             Some(host) => t.then_webhook_at(&host),
             None => t.then_webhook().to_owned(),

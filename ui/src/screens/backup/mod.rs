@@ -36,18 +36,18 @@ impl BackupTexts {
 
 /// Runs a dialog's commands one at a time, and keeps the last error.
 #[derive(Clone)]
-struct Action {
-    busy: UseStateHandle<bool>,
+pub struct Action {
+    pub busy: UseStateHandle<bool>,
     error: UseStateHandle<Option<ApiError>>,
 }
 
 #[hook]
-fn use_action() -> Action {
+pub fn use_action() -> Action {
     Action { busy: use_state_eq(|| false), error: use_state(|| None) }
 }
 
 impl Action {
-    fn run<C: Command>(&self, command: C, then: impl FnOnce(C::Reply) + 'static) {
+    pub fn run<C: Command>(&self, command: C, then: impl FnOnce(C::Reply) + 'static) {
         let Self { busy, error } = self.clone();
         if *busy {
             return;
@@ -60,7 +60,7 @@ impl Action {
         });
     }
 
-    fn notice(&self, texts: &Texts) -> Html {
+    pub fn notice(&self, texts: &Texts) -> Html {
         self.error.as_ref().map_or_else(Html::default, |error| {
             html! {
                 <Notice tone={NoticeTone::Bad}>

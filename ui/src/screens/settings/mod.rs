@@ -55,6 +55,7 @@ pub fn SettingsScreen() -> Html {
         ("ai", t.assistant.section()),
         ("vault", words.vault()),
         ("bucket", t.hosting.section()),
+        ("plugins", t.catalogue.title()),
         ("servers", words.servers()),
         ("plan", t.plan.group()),
         ("data", words.data()),
@@ -92,6 +93,7 @@ pub fn SettingsScreen() -> Html {
                     <Group id="ai" title={t.assistant.section()}><assistant::AiSettings /></Group>
                     <Group id="vault" title={words.vault()}><Vault /></Group>
                     <Group id="bucket" title={t.hosting.title()}><hosting::BucketSettings /></Group>
+                    <Group id="plugins" title={t.catalogue.title()}><crate::screens::plugins::PluginsRow /></Group>
                     <Group id="servers" title={words.servers()}><Servers settings={settings.clone()} change={change.clone()} /></Group>
                     <Group id="plan" title={t.plan.group()}><plan::PlanRows /></Group>
                     <Group id="data" title={words.data()}><Data /></Group>

@@ -3,12 +3,14 @@
 use std::rc::Rc;
 
 use contract::audiences::Audiences;
+use contract::plugins::{ListPlugins, PluginKind};
 use contract::trends::{SaveTrendSource, TrendSourceSaved};
 use domain::document::Body as _;
 use domain::document::trend_source::{SourceKind, TrendSource};
 use domain::id::DocumentId;
 use yew::prelude::*;
 
+use crate::backend::use_query;
 use crate::components::{Choices, Field, FormDialog, Select, Switch, TextInput, pick_chip};
 use crate::frame::context::{Undoable, use_frame};
 use crate::i18n::problem;
@@ -71,15 +73,25 @@ pub fn SourceForm(props: &Props) -> Html {
                 </Field>
             }
         };
-    let kinds: Vec<(AttrValue, AttrValue)> =
+    let plugins = use_query(ListPlugins {}).data.unwrap_or_default();
+    let mut kinds: Vec<(AttrValue, AttrValue)> =
         SourceKind::ALL.iter().map(|kind| ((*kind as u8).to_string().into(), t.kind(*kind).into())).collect();
+    // a plug-in's key is its id, which is never a number
+    kinds.extend(plugins.installed(PluginKind::TrendSource).map(|it| (it.id.clone().into(), it.name.clone().into())));
+    let chosen = if form.kind == SourceKind::Plugin { form.url.clone() } else { (form.kind as u8).to_string() };
+    if kinds.iter().all(|(key, _)| key.as_str() != chosen) {
+        kinds.push((chosen.clone().into(), chosen.clone().into()));
+    }
     let onkind = {
         let (form, tried) = (form.clone(), tried.setter());
         Callback::from(move |key: AttrValue| {
             let kind = SourceKind::ALL.into_iter().find(|kind| (*kind as u8).to_string() == key.as_str());
             let is_mastodon = |kind| matches!(kind, SourceKind::Mastodon | SourceKind::Hashtag);
-            let kind = kind.unwrap_or_default();
-            let url = if is_mastodon(kind) && is_mastodon(form.kind) { form.url.clone() } else { String::new() };
+            let (kind, url) = match kind {
+                Some(kind) if is_mastodon(kind) && is_mastodon(form.kind) => (kind, form.url.clone()),
+                Some(kind) => (kind, String::new()),
+                None => (SourceKind::Plugin, key.to_string()),
+            };
             form.set(TrendSource { kind, url, ..(*form).clone() });
             tried.set(false);
         })
@@ -113,7 +125,7 @@ pub fn SourceForm(props: &Props) -> Html {
     html! {
         <FormDialog {title} save_id="save-source" changed={*form != props.start} {onsave} onclose={props.onclose.clone()}>
             <Field id="source-kind" label={t.kind_label()} hint={t.kind_hint(kind)}>
-                <Select id="source-kind" options={kinds} value={(kind as u8).to_string()} onchange={onkind} />
+                <Select id="source-kind" options={kinds} value={chosen} onchange={onkind} />
             </Field>
             if let Some(query) = query {
                 { input("query", query, &form.query, |form, text| form.query = text) }
@@ -122,7 +134,11 @@ pub fn SourceForm(props: &Props) -> Html {
                 { input("language", [t.edition(), "", "en"], &form.language, |form, text| form.language = text) }
                 { input("contact", [t.contact(), t.contact_hint(), ""], &form.contact, |form, text| form.contact = text) }
             }
-            { url }
+            if kind == SourceKind::Plugin {
+                { input("language", [texts.catalogue.trend_language(), "", "en-gb"], &form.language, |form, text| form.language = text) }
+            } else {
+                { url }
+            }
             if !props.audiences.is_empty() {
                 <Choices class="field" label={t.for_audiences()}><div class="row wrap">{ for audiences }</div></Choices>
             }

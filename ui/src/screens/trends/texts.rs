@@ -11,6 +11,7 @@ impl TrendsTexts {
             SourceKind::Bluesky => self.kind_bluesky(),
             SourceKind::HackerNews => self.kind_hacker_news(),
             SourceKind::Wikipedia => self.kind_wikipedia(),
+            SourceKind::Plugin => self.root().catalogue.plugin(),
         }
     }
 
@@ -22,6 +23,7 @@ impl TrendsTexts {
             SourceKind::Bluesky => self.kind_hint_bluesky(),
             SourceKind::HackerNews => self.kind_hint_hacker_news(),
             SourceKind::Wikipedia => self.kind_hint_wikipedia(),
+            SourceKind::Plugin => self.root().catalogue.trend_hint(),
         }
     }
 }

@@ -181,6 +181,7 @@ commands! {
     ExportAll: Everywhere [];
     ShowBackups: Everywhere [];
     OpenVault: Everywhere [];
+    BrowsePlugins: Everywhere [];
     Quit: Everywhere [];
     // today
     TodayNext: Today [key("j")];

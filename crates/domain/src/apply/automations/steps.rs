@@ -7,7 +7,7 @@ use crate::apply::posts::{finish, new, planned, sign_off, touched, written};
 use crate::apply::{Context, Decided, View, ideas};
 use crate::approval::Review;
 use crate::automation::{
-    DAY_S, Effect, Lease, Level, Managed as _, NOTICE_S, Outcome, Recycled, ReplyTo, Run, Step, Why,
+    DAY_S, Effect, Item, Lease, Level, Managed as _, NOTICE_S, Outcome, Recycled, ReplyTo, Run, Step, Why,
 };
 use crate::id::{AccountId, DocumentId, IdeaId, PostId};
 use crate::idea::{Board, IdeaText};
@@ -81,6 +81,10 @@ pub(super) fn advance(
         // below the level that it needs, a step is left out
         (Effect::Pass { .. }, Step::Schedule { .. }) if run.post.is_some() => {
             work.run.why = Why::LevelDraft;
+            Vec::new()
+        }
+        (Effect::Pass { notice: text }, Step::RunPlugin { .. }) if !text.is_empty() => {
+            work.run.item.summary = text.chars().take(Item::SUMMARY_MAX).collect();
             Vec::new()
         }
         (Effect::Pass { notice }, _) => {

@@ -67,6 +67,7 @@ pub(crate) async fn fill(engine: &Engine) -> Result<usize, ApiError> {
     super::commit(engine, records, job_log, now, posts).await?;
     engine.find_sample_team().await?;
     Box::pin(trends::fill(engine, language)).await?;
+    Box::pin(crate::plugins::add_to_sample(engine)).await?;
     Box::pin(listening::fill(engine, language)).await?;
     Box::pin(super::metrics::invent(engine, figures::subjects(language, now))).await?;
     Box::pin(ask::fill(engine, language)).await?;

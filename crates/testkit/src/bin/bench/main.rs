@@ -8,6 +8,7 @@ mod calls;
 mod encryption;
 mod facts;
 mod growth;
+mod installed_plugins;
 mod machine;
 mod page;
 mod person;
@@ -40,6 +41,7 @@ fn main() -> Result<()> {
         Ok("growth") => return growth::measure(&program, &sendoff, folder.path()),
         Ok("approvals") => return approvals::measure(&program, &empty, folder.path()),
         Ok("encryption") => return encryption::measure(&program, &sendoff, folder.path()),
+        Ok("plugins") => return installed_plugins::measure(&program, &sendoff, folder.path()),
         Ok("team") => return team::measure(&program, folder.path()),
         _ => {}
     }
