@@ -1,0 +1,87 @@
+//! dev.to, Ghost and Lemmy 0.19.
+
+use serde_json::json;
+
+use super::{PASSWORD, State, TOKEN, ok, route, with};
+use crate::scripted::{Request, Response, now};
+
+pub(super) fn devto(state: &mut State, request: &Request) -> Response {
+    let error = |status: u16, error: &str| Response::new(status, json!({ "error": error, "status": status }));
+    let article = &request.json()["article"];
+    match route(request, "/api/")[..] {
+        _ if request.header("user-agent").is_empty() => error(403, "Forbidden Bots"),
+        _ if !state.accepts(request.header("api-key")) => error(401, "unauthorized"),
+        ["GET", "users", "me"] => ok(json!({ "id": 1, "username": "ada", "name": "Ada" })),
+        ["GET", "articles", "me", "published"] => ok(state.newest_first()),
+        ["POST", "articles"] if article["title"].is_null() => error(422, "Title can't be blank"),
+        ["POST", "articles"] => {
+            let more = |id| {
+                json!({ "id": id, "url": format!("https://dev.example/ada/{id}"), "published_at": now(),
+                    "page_views_count": 12, "public_reactions_count": 3, "comments_count": 1 })
+            };
+            Response::new(201, state.add(request, |id| with(article, &more(id))))
+        }
+        ["PUT", "articles", id] if article["published"] == false && state.remove(id) => ok(json!({})),
+        _ => error(404, "not found"),
+    }
+}
+
+/// It doesn't verify the token's signature.
+pub(super) fn ghost(state: &mut State, request: &Request) -> Response {
+    const UPDATED: &str = "2026-01-01T00:00:00.000Z";
+    let error = |status, kind: &str| Response::new(status, json!({ "errors": [{ "type": kind, "message": kind }] }));
+    let post = &request.json()["posts"][0];
+    match route(request, "/ghost/api/admin/")[..] {
+        ["GET", "site", ""] => ok(json!({ "site": { "title": "Bakery", "url": "https://ghost.example/" } })),
+        _ if state.revoked || !request.header("authorization").starts_with("Ghost ey") => {
+            error(401, "UnauthorizedError")
+        }
+        ["POST", "images", "upload", ""] => {
+            state.upload(request.part("file"), json!({ "images": [{ "url": "https://ghost.example/rye.png" }] }))
+        }
+        ["GET", "posts", ""] => ok(json!({ "posts": state.newest_first() })),
+        ["POST", "posts", ""] => {
+            let more = |id: usize| json!({ "id": id.to_string(), "url": format!("https://ghost.example/{id}/") });
+            Response::new(201, json!({ "posts": [state.add(request, |id| with(post, &more(id)))] }))
+        }
+        ["GET", "posts", id, ""] => ok(json!({ "posts": [{ "id": id, "updated_at": UPDATED }] })),
+        ["PUT", "posts", _, ""] if post["updated_at"] != UPDATED => error(409, "UpdateCollisionError"),
+        ["PUT", "posts", id, ""] if post["status"] == "draft" && state.remove(id) => ok(json!({ "posts": [post] })),
+        _ => error(404, "NotFoundError"),
+    }
+}
+
+pub(super) fn lemmy(state: &mut State, request: &Request) -> Response {
+    let error = |status, error: &str| Response::new(status, json!({ "error": error }));
+    let (body, signed_in) = (request.json(), state.accepts_bearer(request));
+    let bread = json!({ "community": { "id": 4, "name": "bread", "actor_id": "https://lemmy.example/c/bread" } });
+    match route(request, "/api/v3/")[..] {
+        ["POST", "user", "login"] if body == json!({ "username_or_email": "ada", "password": PASSWORD }) => {
+            state.revoked = false;
+            ok(json!({ "jwt": TOKEN }))
+        }
+        ["GET", "site"] => {
+            let person = json!({ "id": 2, "name": "ada", "actor_id": "https://lemmy.example/u/ada" });
+            let user = json!({ "local_user_view": { "person": person }, "follows": [bread], "moderates": [bread] });
+            ok(json!({ "version": "0.19.9", "my_user": signed_in.then_some(user) }))
+        }
+        ["GET", "community"] if request.parameter("name") == "bread@lemmy.example" => {
+            ok(json!({ "community_view": bread }))
+        }
+        ["GET", "community"] => error(404, "couldnt_find_community"),
+        ["GET", "post", "list"] | ["GET", "user"] => ok(json!({ "posts": state.newest_first() })),
+        _ if !signed_in => error(401, "incorrect_login"),
+        ["POST", "", "pictrs", "image"] => {
+            state.upload(request.part("images[]"), json!({ "msg": "ok", "files": [{ "file": "rye.png" }] }))
+        }
+        ["POST", "post"] => {
+            let post = |id| with(&body, &json!({ "id": id, "creator_id": 2, "published": now() }));
+            let view = |id| json!({ "post": post(id), "counts": { "upvotes": 1, "comments": 0 } });
+            ok(json!({ "post_view": state.add(request, view) }))
+        }
+        ["POST", "post", "delete"] if body["deleted"] == true && state.remove(&body["post_id"].to_string()) => {
+            ok(json!({}))
+        }
+        _ => error(400, "unknown"),
+    }
+}

@@ -1,0 +1,126 @@
+//! Unencrypted Matrix rooms: <https://spec.matrix.org/v1.10/client-server-api/>.
+
+use plugin_sdk::{
+    Account, Context, Destination, Error, Json, Post, Remote, Request, Response, Result, Sent, Value, Values, encode,
+    json,
+};
+
+const API: &str = "/_matrix/client/v3";
+
+struct Matrix;
+
+plugin_sdk::export!(destination: Matrix);
+
+impl Destination for Matrix {
+    fn connect(_: &Context) -> Result<Vec<Account>> {
+        let user = call(Request::get(format!("{API}/account/whoami")))?["user_id"].id()?;
+        // one request for the names of all rooms, and nothing else
+        let nothing = json!({ "not_types": ["*"] });
+        let state = json!({ "types": ["m.room.create", "m.room.name", "m.room.canonical_alias", "m.room.encryption"] });
+        let room = json!({ "state": state, "timeline": nothing, "ephemeral": nothing, "account_data": nothing });
+        let filter = json!({ "room": room, "presence": nothing, "account_data": nothing }).to_string();
+        let sync = call(Request::get(format!("{API}/sync?set_presence=offline")).query("filter", &filter))?;
+        let rooms = sync["rooms"]["join"].as_object().into_iter().flatten();
+        let accounts: Vec<_> = rooms.filter_map(|(id, room)| account(&user, id, room)).collect();
+        if accounts.is_empty() {
+            return Err(Error::refused("Join an unencrypted room first. Sendoff can't post to encrypted rooms."));
+        }
+        Ok(accounts)
+    }
+
+    fn prepare(context: &Context, post: &Post) -> Result<Request> {
+        // the server would accept plain text there
+        let encryption = Request::get(in_room(context, "state/m.room.encryption/")).send()?;
+        if encryption.status != 404 {
+            read(&encryption)?;
+            return Err(Error::refused("This room is now encrypted. Sendoff can't post to encrypted rooms."));
+        }
+        // with empty mentions, "@room" in the text notifies nobody
+        let mut content = json!({ "msgtype": "m.text", "body": post.text, "m.mentions": {} });
+        if let Some(image) = post.media.first() {
+            let upload = Request::post("/_matrix/media/v3/upload").query("filename", &image.file_name).file(image);
+            content["url"] = upload.fetch::<Value>()?["content_uri"].id()?.into();
+            content["msgtype"] = "m.image".into();
+            content["info"] =
+                json!({ "mimetype": image.mime, "size": image.bytes, "w": image.width, "h": image.height });
+            // a body that differs from the file name is a caption
+            content["filename"] = image.file_name.as_str().into();
+            if post.text.trim().is_empty() {
+                content["body"] = image.file_name.as_str().into();
+            }
+        }
+        if let (Some(root), Some(parent)) = (&post.root, &post.parent) {
+            content["m.relates_to"] = json!({
+                "rel_type": "m.thread",
+                "event_id": root.id,
+                "is_falling_back": true,
+                "m.in_reply_to": { "event_id": parent.id },
+            });
+        }
+        Ok(Request::put(in_room(context, &format!("send/m.room.message/{}", encode(&post.key)))).json(content))
+    }
+
+    fn published(context: &Context, _: &Sent, response: &Response) -> Result<Remote> {
+        remote(context, &read(response)?)
+    }
+
+    fn look_up(context: &Context, sent: &Sent) -> Result<Vec<Remote>> {
+        let filter = json!({ "senders": [context.data.get("user")], "types": ["m.room.message"] }).to_string();
+        let found = call(Request::get(in_room(context, "messages?dir=b&limit=50")).query("filter", &filter))?;
+        // only the device that sent an event sees its transaction id
+        let is_ours = |event: &&Value| match event["unsigned"]["transaction_id"].as_str() {
+            Some(key) => key == sent.key,
+            None => {
+                event["content"] == *sent.request.json_body()
+                    && event["origin_server_ts"].as_i64() >= Some(sent.earliest() * 1000)
+            }
+        };
+        found["chunk"].list()?.iter().filter(is_ours).map(|event| remote(context, event)).collect()
+    }
+
+    fn take_down(context: &Context, post: &Remote) -> Result<()> {
+        let event = encode(&post.id);
+        call(Request::put(in_room(context, &format!("redact/{event}/redact-{event}"))).json(json!({}))).map(drop)
+    }
+}
+
+/// `None` for a space or an encrypted room.
+fn account(user: &str, id: &str, room: &Value) -> Option<Account> {
+    // some servers ignore the filter, and put recent state into the timeline
+    let events = ["state", "timeline"].into_iter().flat_map(|part| room[part]["events"].list().unwrap_or_default());
+    let state = |kind: &str, key: &str| events.clone().rfind(|event| event["type"] == kind)?["content"][key].id().ok();
+    if state("m.room.encryption", "algorithm").or_else(|| state("m.room.create", "type")).is_some() {
+        return None;
+    }
+    let (alias, name) = (state("m.room.canonical_alias", "alias"), state("m.room.name", "name"));
+    let url = format!("https://matrix.to/#/{}", encode(alias.as_deref().unwrap_or(id)));
+    let handle = alias.or_else(|| name.clone()).unwrap_or_else(|| id.into());
+    let data = Values::default().with("user", user).with("room", id);
+    Some(Account { id: format!("{user}/{id}"), name: name.unwrap_or_else(|| handle.clone()), handle, url, data })
+}
+
+fn in_room(context: &Context, path: &str) -> String {
+    format!("{API}/rooms/{}/{path}", encode(context.data.get("room")))
+}
+
+fn call(request: Request) -> Result<Value> {
+    read(&request.send()?)
+}
+
+fn read(response: &Response) -> Result<Value> {
+    let error = || response.json::<Value>().unwrap_or_default();
+    match response.success() {
+        Err(Error::Refused(message)) if error()["errcode"].is_null() => Err(Error::Unavailable(message)),
+        Err(Error::RateLimited(None)) => {
+            Err(Error::RateLimited(error()["retry_after_ms"].as_u64().and_then(|ms| ms.div_ceil(1000).try_into().ok())))
+        }
+        other => other?.json(),
+    }
+}
+
+fn remote(context: &Context, event: &Value) -> Result<Remote> {
+    let id = event["event_id"].id()?;
+    let server = context.data.get("user").split_once(':').map_or("", |(_, server)| server);
+    let [room, event, via] = [context.data.get("room"), &id, server].map(encode);
+    Ok(Remote { id, url: format!("https://matrix.to/#/{room}/{event}?via={via}") })
+}
