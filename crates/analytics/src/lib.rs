@@ -1,8 +1,10 @@
 //! The collection schedule and the statistics of what works.
 
 pub mod audience;
+pub mod best_times;
 pub mod curve;
 pub mod effects;
+pub mod history;
 pub mod matching;
 pub mod merge;
 pub mod schedule;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use analytics::effects::{Feature, hashtags};
+use analytics::history::{History, POSTS_MAX, combinable, estimate, most_used};
 use contract::ApiError;
 use contract::analytics::{Filter, GetInsights, Insights, PostResult};
 use contract::insights::{AccountAudience, AudienceInsights, Estimate, GetAudience, Growth, Responses};
@@ -12,7 +13,6 @@ use domain::id::MeasuredId;
 use domain::text::phrases::Words;
 use jiff::tz::TimeZone;
 
-use super::history::{History, POSTS_MAX, combinable, estimate, most_used};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 

@@ -1,42 +1,37 @@
 //! The tools of the MCP server and of Ask. They run the ordinary commands, so the user's role applies.
 
-mod definitions;
-mod drafts;
-mod names;
 mod reading;
 
 use std::collections::BTreeSet;
 
+pub(crate) use agent_tools::idea;
+pub use agent_tools::{INSTRUCTIONS, SHARED, find_accounts, find_persona, writes};
+use agent_tools::{MARK, Workspace};
+use assistant::tool_calls::ToolDefinition;
 use contract::accounts::ListAccounts;
 use contract::ask::Tool;
+use contract::audiences::ListAudiences;
 use contract::ideas::SaveIdea;
 use contract::personas::ListPersonas;
 use contract::posts::CreatePost;
-use contract::{ApiError, Code, Command};
-use domain::account::Account;
+use contract::{ApiError, Command};
 use domain::id::{AccountId, PersonaId};
-use domain::people::Persona;
 use futures::future::BoxFuture;
-use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-pub use self::definitions::{SHARED, definition};
-pub(crate) use self::drafts::idea;
-pub use self::names::{find_accounts, find_persona};
 use crate::Host;
 use crate::dispatch::{Call, Handle};
 
-/// The label of an agent's drafts and the tag of its ideas, so that people see where they came from.
-const MARK: &str = "MCP";
-/// Bytes of a call's arguments.
-const ARGUMENTS_MAX: usize = 256 * 1024;
+pub fn definition(tool: Tool) -> ToolDefinition {
+    let (name, description) = agent_tools::texts(tool);
+    ToolDefinition { name, description, parameters: agent_tools::schema(tool) }
+}
 
 /// The part of a workspace that a model may read.
 #[derive(Debug)]
 pub(crate) struct Tools<'a> {
     call: &'a Call,
-    pub personas: Vec<Persona>,
-    pub accounts: Vec<Account>,
+    pub workspace: Workspace,
     pub hidden_personas: Vec<PersonaId>,
     hidden_accounts: BTreeSet<AccountId>,
 }
@@ -49,11 +44,9 @@ impl<'a> Tools<'a> {
         let hidden_accounts: BTreeSet<_> = hidden.into_iter().flat_map(|persona| persona.text.accounts).collect();
         let accounts = run(call, ListAccounts {}).await?.into_iter().map(|view| view.account);
         let accounts = accounts.filter(|account| !hidden_accounts.contains(&account.id)).collect();
-        Ok(Self { call, personas, accounts, hidden_personas, hidden_accounts })
-    }
-
-    pub(crate) fn persona(&self, name: &str) -> Result<Persona, ApiError> {
-        find_persona(self.personas.iter().cloned(), name)
+        let (voices, audiences) = (call.engine.documents().await?, run(call, ListAudiences {}).await?);
+        let workspace = Workspace { personas, accounts, voices, audiences };
+        Ok(Self { call, workspace, hidden_personas, hidden_accounts })
     }
 
     fn shows(&self, persona: Option<PersonaId>, accounts: &[AccountId]) -> bool {
@@ -69,9 +62,7 @@ impl Host {
     /// The arguments don't fit the tool, or its command fails.
     pub fn use_tool(&self, tool: Tool, arguments: Value) -> BoxFuture<'_, Result<Value, ApiError>> {
         Box::pin(async move {
-            if arguments.to_string().len() > ARGUMENTS_MAX {
-                return Err(ApiError::new(Code::BadRequest, "The arguments are larger than 256 KB."));
-            }
+            agent_tools::check_size(&arguments)?;
             let call = self.open_call(0);
             let tools = Tools::open(&call, Vec::new()).await?;
             match tool {
@@ -82,7 +73,7 @@ impl Host {
                     Ok(json!({ "idea": saved.idea }))
                 }
                 Tool::CreateDraft => {
-                    let (mut draft, check) = tools.draft(arguments).await?;
+                    let (mut draft, check) = tools.workspace.draft(arguments)?;
                     draft.labels.insert(MARK.to_owned());
                     let post = run(&call, CreatePost { draft }).await?.post;
                     Ok(json!({ "post": post, "status": "draft", "check": check.report }))
@@ -99,10 +90,4 @@ where
     Call: Handle<C>,
 {
     Box::pin(call.run(command))
-}
-
-pub(crate) fn parse<T: DeserializeOwned>(arguments: Value) -> Result<T, ApiError> {
-    let invalid =
-        |error: serde_json::Error| format!("The arguments aren't valid: {error:.200}", error = error.to_string());
-    serde_json::from_value(arguments).map_err(|error| ApiError::new(Code::BadRequest, invalid(error)))
 }

@@ -1,8 +1,9 @@
 //! The tools that only read.
 
+use agent_tools::{Days, FOUND_MAX, Search, describe_post, parse};
 use contract::analytics::{self, GetInsights};
 use contract::ask::Tool;
-use contract::audiences::{GetVoice, ListAudiences};
+use contract::audiences::ListAudiences;
 use contract::calendar::GetCalendar;
 use contract::ideas::GetIdeas;
 use contract::insights::GetBestTimes;
@@ -10,52 +11,28 @@ use contract::posts::{Filter, FindPosts, GetPost};
 use contract::trends::ListTrends;
 use contract::{ApiError, Code};
 use domain::Reject;
-use domain::account::Account;
-use domain::id::{AccountId, PersonaId, PostId};
-use domain::people::Persona;
+use domain::id::{AccountId, PostId};
 use domain::post::Post;
-use jiff::ToSpan as _;
-use jiff::civil::Date;
-use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Tools, parse, run};
+use super::{Tools, run};
 use crate::read_request;
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-struct Days {
-    from: Option<Date>,
-    to: Option<Date>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Search {
-    text: String,
-}
 
 impl Tools<'_> {
     pub(crate) async fn read(&self, tool: Tool, mut arguments: Value) -> Result<Value, ApiError> {
-        if let Some(Value::String(name)) = arguments.pointer_mut("/filter/persona")
-            && name.parse::<PersonaId>().is_err()
-        {
-            *name = self.persona(name)?.id.to_string();
-        }
+        self.workspace.resolve_filter(&mut arguments)?;
         Ok(match tool {
-            Tool::ListAccounts => json!({ "accounts": self.accounts.iter().map(describe).collect::<Vec<_>>() }),
-            Tool::ListPersonas => self.list_personas().await?,
+            Tool::ListAccounts => self.workspace.list_accounts(),
+            Tool::ListPersonas => self.workspace.list_personas(),
             Tool::GetCalendar => self.calendar(parse(arguments)?).await?,
             Tool::FindPosts => {
-                let hits = run(self.call, FindPosts { text: parse::<Search>(arguments)?.text, limit: 50 }).await?;
+                let hits =
+                    run(self.call, FindPosts { text: parse::<Search>(arguments)?.text, limit: FOUND_MAX }).await?;
                 let lines =
                     hits.into_iter().map(|hit| hit.line).filter(|line| self.shows(line.persona, &line.accounts));
                 json!({ "posts": lines.collect::<Vec<_>>() })
             }
-            Tool::GetPost => {
-                let post = self.post(read_request::<GetPost>(arguments)?.post).await?;
-                json!({ "post": post.id, "status": post.status, "schedule": post.schedule, "draft": post.draft })
-            }
+            Tool::GetPost => describe_post(&self.post(read_request::<GetPost>(arguments)?.post).await?),
             Tool::ListIdeas => json!(run(self.call, GetIdeas {}).await?),
             Tool::ListTrends => self.trends(read_request(arguments)?).await?,
             Tool::GetInsights => self.insights(read_request(arguments)?).await?,
@@ -68,7 +45,7 @@ impl Tools<'_> {
                 }
                 json!(times)
             }
-            Tool::CheckText => self.check_text(arguments).await?,
+            Tool::CheckText => self.workspace.check_text(arguments)?,
             Tool::CreateIdea | Tool::CreateDraft | Tool::SearchFacts | Tool::ReadPage | Tool::MovePost => {
                 return Err(ApiError::new(Code::UnknownCommand, "This tool isn't available here."));
             }
@@ -83,30 +60,9 @@ impl Tools<'_> {
         if is_shown { Ok(post) } else { Err(Reject::NotFound.into()) }
     }
 
-    async fn list_personas(&self) -> Result<Value, ApiError> {
-        let audiences = run(self.call, ListAudiences {}).await?;
-        let mut personas = Vec::new();
-        for Persona { id, text, .. } in &self.personas {
-            let voice = run(self.call, GetVoice { persona: *id }).await?;
-            let own = self.accounts.iter().filter(|account| text.accounts.contains(&account.id));
-            let readers = audiences.iter().filter(|audience| audience.text.personas.contains(id));
-            personas.push(json!({
-                "id": id,
-                "name": text.name,
-                "voice_notes": text.voice,
-                "voice": voice,
-                "audience_notes": text.audience,
-                "audiences": readers.collect::<Vec<_>>(),
-                "accounts": own.map(describe).collect::<Vec<_>>(),
-            }));
-        }
-        Ok(json!({ "personas": personas }))
-    }
-
     async fn calendar(&self, days: Days) -> Result<Value, ApiError> {
         let engine = &self.call.engine;
-        let from = days.from.unwrap_or_else(|| engine.metric_zone().to_datetime(engine.now()).date());
-        let to = days.to.unwrap_or_else(|| from.saturating_add(13.days()));
+        let (from, to) = days.range(engine.metric_zone().to_datetime(engine.now()).date());
         let mut calendar = run(self.call, GetCalendar { from, to, filter: Filter::default() }).await?;
         for day in &mut calendar.days {
             day.lines.retain(|line| self.shows(line.persona, &line.accounts));
@@ -147,16 +103,12 @@ impl Tools<'_> {
     /// Limits figures to the accounts that aren't hidden.
     fn narrow(&self, filter: &mut analytics::Filter) -> Result<(), ApiError> {
         let hides_accounts = !self.hidden_accounts.is_empty();
-        if !self.shows(filter.persona, &filter.accounts) || (hides_accounts && self.accounts.is_empty()) {
+        if !self.shows(filter.persona, &filter.accounts) || (hides_accounts && self.workspace.accounts.is_empty()) {
             return Err(Reject::NotFound.into());
         }
         if hides_accounts && filter.accounts.is_empty() {
-            filter.accounts = self.accounts.iter().map(|account| account.id).collect();
+            filter.accounts = self.workspace.accounts.iter().map(|account| account.id).collect();
         }
         Ok(())
     }
-}
-
-fn describe(account: &Account) -> Value {
-    json!({ "id": account.id, "network": account.network, "handle": account.full_handle() })
 }

@@ -2,15 +2,9 @@
 //! data, stored under the hash of their bytes. A video is never whole in memory, and its pictures are never decoded
 //! here.
 
-mod boxes;
-mod clean;
 mod commands;
-mod disk;
-mod elements;
 pub(crate) mod ffmpeg;
 mod loopback;
-mod matroska;
-mod mp4;
 mod playback;
 mod staged;
 #[cfg(test)]
@@ -21,17 +15,15 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use contract::posts::ImageSize;
-use contract::{ApiError, BadFile};
-use domain::media::{Media, MediaType};
-use domain::video::Video;
+use contract::{ApiError, BadFile, Code};
+use domain::media::Media;
 use jiff::Timestamp;
+use video::{Disk, Found, Source};
 
-use self::disk::{Disk, Source};
 use crate::errors::storage_io;
 use crate::files::Folder;
 use crate::images;
 
-pub(crate) use disk::stopped;
 pub(crate) use staged::{Staging, clear};
 
 /// A complete video that isn't stored yet.
@@ -48,16 +40,6 @@ impl Incoming {
     }
 }
 
-/// What a film's header says.
-struct Found {
-    kind: MediaType,
-    width: u32,
-    height: u32,
-    video: Video,
-    /// What the camera wrote is still in it.
-    metadata: bool,
-}
-
 /// Looks through a file that is all there, takes out what is not to stay, and gives it its name among the stored ones. Blocks:
 /// run it on a thread of its own.
 ///
@@ -65,11 +47,11 @@ struct Found {
 /// A sentence saying what is wrong with the file, or that it is no longer wanted.
 pub(crate) fn take(video: Incoming, folder: &Folder, now: Timestamp) -> Result<Media, ApiError> {
     let Incoming { mut source, name, keep_metadata, stop } = video;
-    let mut disk = Disk::new(&mut *source, &stop)?;
-    let Found { kind, width, height, video, metadata } = look(&mut disk, keep_metadata)?;
+    let mut disk = Disk::new(&mut *source, &stop).map_err(failure)?;
+    let Found { kind, width, height, video, metadata } = video::look(&mut disk, keep_metadata).map_err(failure)?;
     let (mut writer, path) = staged::part(folder)?;
-    let (mut hashing, bytes) = (images::Hashing::new(&mut writer), disk.len());
-    disk.copy_to(&mut hashing)?;
+    let (mut hashing, bytes) = (images::Hashing::new(&mut writer), disk.size());
+    disk.copy_to(&mut hashing).map_err(failure)?;
     let id = hashing.id();
     let locked = writer.finish().map_err(|error| storage_io(&error))?;
     locked.sync_all().map_err(|error| storage_io(&error))?;
@@ -127,17 +109,15 @@ fn look_at(folder: &Folder, media: &Media, ffmpeg: Option<&Path>, stop: &AtomicB
     }
 }
 
-fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, ApiError> {
-    let head = disk.up_to(0, 12)?;
-    let kind = head.get(4..8).unwrap_or_default();
-    if head.is_empty() {
-        return Err(BadFile::Empty.into());
+fn stopped() -> ApiError {
+    ApiError::new(Code::Stopped, "Cancelled. Nothing was added.")
+}
+
+fn failure(error: video::Error) -> ApiError {
+    match error {
+        video::Error::Invalid(problem) => problem.into(),
+        video::Error::Damaged(detail) => ApiError::from(BadFile::DamagedVideo).with_detail(detail),
+        video::Error::Stopped => stopped(),
+        video::Error::Io(error) => storage_io(&error),
     }
-    if head.starts_with(b"\x1a\x45\xdf\xa3") {
-        return matroska::look(disk, keep_metadata);
-    }
-    if [b"ftyp", b"moov", b"mdat", b"wide", b"free", b"skip"].iter().any(|known| *known == kind) {
-        return mp4::look(disk, keep_metadata);
-    }
-    Err(BadFile::Video.into())
 }

@@ -4,11 +4,11 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use contract::{BadFile, Code};
 use domain::id::MediaId;
 use domain::media::{Media, MediaType};
-use domain::video::{AudioCodec, VideoCodec};
+use domain::video::{AudioCodec, Video, VideoCodec};
 use encryption::{Files, Key, Mode};
 use jiff::Timestamp;
+use video::PIECE;
 
-use super::disk::PIECE;
 use super::*;
 
 pub(crate) const BREAD: &[u8] = include_bytes!("../../../testkit/films/bread.mp4");
@@ -215,7 +215,10 @@ fn looking_through_a_long_film_can_be_stopped() {
     let stop = AtomicBool::new(false);
     assert!(Disk::new(&mut file, &stop).unwrap().copy_to(&mut std::io::sink()).is_ok());
     stop.store(true, Ordering::Relaxed);
-    assert_eq!(Disk::new(&mut file, &stop).unwrap().copy_to(&mut std::io::sink()).unwrap_err().code, Code::Stopped);
+    assert_eq!(
+        Disk::new(&mut file, &stop).unwrap().copy_to(&mut std::io::sink()).map_err(failure).unwrap_err().code,
+        Code::Stopped
+    );
 }
 
 #[cfg(target_os = "linux")]

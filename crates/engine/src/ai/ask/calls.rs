@@ -135,8 +135,8 @@ impl Session<'_> {
 
     async fn search_facts(&self, arguments: &Arguments) -> Result<Value, ApiError> {
         let personas = match field(arguments, "persona") {
-            "" => self.tools.personas.clone(),
-            name => vec![self.tools.persona(name)?],
+            "" => self.tools.workspace.personas.clone(),
+            name => vec![self.tools.workspace.persona(name)?],
         };
         let mut facts = Vec::new();
         for persona in personas {
@@ -152,7 +152,7 @@ impl Session<'_> {
             .remove("time")
             .map(|time| self.schedule(time.as_str().unwrap_or_default(), DEFAULT_TIME))
             .transpose()?;
-        let (mut draft, check) = self.tools.draft(Value::Object(arguments)).await?;
+        let (mut draft, check) = self.tools.workspace.draft(Value::Object(arguments))?;
         draft.title = cut(&draft.title, Draft::TITLE_MAX / 2);
         let text = text_of(&draft);
         if text.trim().is_empty() || draft.base.parts.len() > Content::PARTS_MAX {

@@ -58,10 +58,11 @@ impl Handle<AskAssistant> for Call {
         let (model, hidden) = job.run(Box::pin(open_model(engine, command.persona))).await?;
         let tools = Tools::open(self, hidden.clone()).await?;
         // the question can then only be about a persona that must stay here
-        if tools.personas.is_empty() && tools.accounts.is_empty() && !hidden.is_empty() {
+        if tools.workspace.personas.is_empty() && tools.workspace.accounts.is_empty() && !hidden.is_empty() {
             return Err(ModelFault::LocalOnly.into());
         }
-        let only_persona = tools.personas.first().filter(|_| tools.personas.len() == 1).map(|persona| persona.id);
+        let only_persona =
+            tools.workspace.personas.first().filter(|_| tools.workspace.personas.len() == 1).map(|persona| persona.id);
         let mut session = Session {
             call: self,
             tools,

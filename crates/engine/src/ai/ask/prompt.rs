@@ -24,7 +24,7 @@ impl Session<'_> {
     pub(super) fn opening(&mut self, chat: &[ChatTurn]) -> Vec<Message> {
         let now = self.call.engine.metric_zone().to_datetime(self.turn.at);
         let mut context = format!("{} The time is {}.", dates(now.date()), now.strftime("%H:%M"));
-        for persona in self.tools.personas.iter().take(12) {
+        for persona in self.tools.workspace.personas.iter().take(12) {
             let default = if Some(persona.id) == self.persona { " (the default)" } else { "" };
             context += &format!("\nPersona \"{}\"{default}: {}", persona.text.name, cut(&persona.text.voice, 150));
         }

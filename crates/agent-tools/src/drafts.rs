@@ -1,7 +1,6 @@
 //! Turns a tool's arguments into a checked draft or an idea. Nothing is saved here.
 
 use contract::ApiError;
-use contract::audiences::{GetVoice, ListAudiences};
 use domain::account::Account;
 use domain::assist::Problem;
 use domain::idea::IdeaText;
@@ -12,7 +11,7 @@ use domain::text::{PartText, check, measure};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Tools, find_accounts, parse, run};
+use super::{Workspace, find_accounts, parse};
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -37,23 +36,23 @@ struct Text {
 }
 
 #[derive(Debug)]
-pub(crate) struct Check {
+pub struct Check {
     /// For the model.
     pub report: Value,
     /// The problems that rewriting can fix, unlike a missing image.
     pub wording: Vec<Problem>,
 }
 
-pub(crate) fn idea(arguments: Value) -> Result<IdeaText, ApiError> {
+pub fn idea(arguments: Value) -> Result<IdeaText, ApiError> {
     let NewIdea { title, note, link, tags } = parse(arguments)?;
     Ok(IdeaText { title, note, link, tags })
 }
 
-impl Tools<'_> {
-    pub(crate) async fn draft(&self, arguments: Value) -> Result<(Draft, Check), ApiError> {
+impl Workspace {
+    pub fn draft(&self, arguments: Value) -> Result<(Draft, Check), ApiError> {
         let text: Text = parse(arguments)?;
         let (persona, accounts) = self.recipients(&text)?;
-        let check = self.check(&text, persona.as_ref(), &accounts).await?;
+        let check = self.check(&text, persona.as_ref(), &accounts);
         let parts = std::iter::once(text.text).chain(text.thread).map(|text| Part { text, ..Part::default() });
         let draft = Draft {
             title: text.title,
@@ -66,11 +65,11 @@ impl Tools<'_> {
         Ok((draft, check))
     }
 
-    pub(super) async fn check_text(&self, arguments: Value) -> Result<Value, ApiError> {
+    pub fn check_text(&self, arguments: Value) -> Result<Value, ApiError> {
         let text: Text = parse(arguments)?;
         let (persona, chosen) = self.recipients(&text)?;
         let accounts = if chosen.is_empty() { &self.accounts } else { &chosen };
-        Ok(self.check(&text, persona.as_ref(), accounts).await?.report)
+        Ok(self.check(&text, persona.as_ref(), accounts).report)
     }
 
     fn recipients(&self, text: &Text) -> Result<(Option<Persona>, Vec<Account>), ApiError> {
@@ -82,7 +81,7 @@ impl Tools<'_> {
         Ok((persona, self.accounts.iter().filter(|account| chosen.contains(&account.id)).cloned().collect()))
     }
 
-    async fn check(&self, text: &Text, persona: Option<&Persona>, accounts: &[Account]) -> Result<Check, ApiError> {
+    fn check(&self, text: &Text, persona: Option<&Persona>, accounts: &[Account]) -> Check {
         let parts: Vec<&str> = std::iter::once(&text.text).chain(&text.thread).map(String::as_str).collect();
         let (mut lengths, mut problems, mut wording) = (Vec::new(), Vec::new(), Vec::new());
         for account in accounts {
@@ -98,15 +97,14 @@ impl Tools<'_> {
             }
         }
         if let Some(persona) = persona {
-            let mut unwanted = run(self.call, GetVoice { persona: persona.id }).await?.banned;
-            let audiences = run(self.call, ListAudiences {}).await?.into_iter().map(|audience| audience.text);
-            unwanted.extend(audiences.filter(|text| text.personas.contains(&persona.id)).flat_map(|text| text.avoid));
+            let mut unwanted = self.voice(persona.id).banned;
+            unwanted.extend(self.audiences_of(persona.id).flat_map(|audience| audience.text.avoid.clone()));
             let words = Words::of(&parts.join("\n"));
             for phrase in unwanted.into_iter().filter(|phrase| words.contains(phrase)) {
                 problems.push(format!("{} avoids \"{phrase}\".", persona.text.name));
                 wording.push(Problem::Banned { phrase });
             }
         }
-        Ok(Check { report: json!({ "ok": problems.is_empty(), "problems": problems, "lengths": lengths }), wording })
+        Check { report: json!({ "ok": problems.is_empty(), "problems": problems, "lengths": lengths }), wording }
     }
 }

@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use analytics::effects::{self, Effect, Feature, Observation, Origin, Published, Study, originals};
 use contract::analytics::PostResult;
 use contract::insights::{Estimate, Finding};
 use domain::id::AccountId;
@@ -11,8 +10,10 @@ use domain::network::Network;
 use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 
+use crate::effects::{self, Effect, Feature, Observation, Origin, Published, Study, originals};
+
 /// The newest posts that are compared.
-pub(super) const POSTS_MAX: u32 = 1_000;
+pub const POSTS_MAX: u32 = 1_000;
 /// Younger posts are still collecting engagements, and would look worse than they are.
 const AGE_MIN: SignedDuration = SignedDuration::from_hours(48);
 /// Labels, hashtags or topics that are compared.
@@ -21,7 +22,8 @@ const NAMES_MAX: usize = 12;
 const LOG_MAX: f64 = 50.0;
 
 /// The posts that can be compared, by account and then by time.
-pub(super) struct History<'a> {
+#[derive(Debug)]
+pub struct History<'a> {
     posts: Vec<&'a PostResult>,
     origins: Vec<Origin>,
     /// The number of posts if copies count once.
@@ -36,7 +38,7 @@ impl<'a> History<'a> {
             let age = post.measured.read_at.duration_since(post.measured.published_at);
             post.engagements.is_some()
                 && age >= AGE_MIN
-                && !analytics::matching::is_imported_reply(&post.measured, post.network)
+                && !crate::matching::is_imported_reply(&post.measured, post.network)
         });
         posts.reverse();
         let mut accounts: BTreeMap<AccountId, usize> = BTreeMap::new();
@@ -73,13 +75,13 @@ impl<'a> History<'a> {
 }
 
 /// YouTube's terms forbid combining its figures with those of other networks, so it counts only on its own.
-pub(super) fn combinable<T>(all: &[T], network: fn(&T) -> Network) -> Vec<&T> {
+pub fn combinable<T>(all: &[T], network: fn(&T) -> Network) -> Vec<&T> {
     let others: Vec<&T> = all.iter().filter(|one| network(one) != Network::YouTube).collect();
     if others.is_empty() { all.iter().collect() } else { others }
 }
 
 /// The most frequent names among those that occur more than once.
-pub(super) fn most_used(names: impl Iterator<Item = String>) -> Vec<String> {
+pub fn most_used(names: impl Iterator<Item = String>) -> Vec<String> {
     let mut counts: BTreeMap<String, u32> = BTreeMap::new();
     for name in names {
         *counts.entry(name).or_default() += 1;
@@ -89,7 +91,7 @@ pub(super) fn most_used(names: impl Iterator<Item = String>) -> Vec<String> {
     counts.into_iter().take(NAMES_MAX).map(|(name, _)| name).collect()
 }
 
-pub(super) fn estimate<K>(key: K, effect: &Effect) -> Estimate<K> {
+pub fn estimate<K>(key: K, effect: &Effect) -> Estimate<K> {
     Estimate {
         key,
         posts: u32::try_from(effect.posts).unwrap_or(u32::MAX),

@@ -3,9 +3,10 @@
 
 use std::ops::Range;
 
-use contract::{ApiError, BadFile};
+use contract::BadFile;
 use mp4_atom::{Co64, Stco, Stsc, Stsz, StszSamples};
 
+use super::Error;
 use super::boxes::{Piece, deep, find, within};
 use super::disk::Disk;
 use super::mp4::{Film, Track, read, whole};
@@ -36,7 +37,7 @@ fn is_shown(track: &Track) -> bool {
     SHOWN.iter().any(|kind| **kind == track.handler)
 }
 
-pub(super) fn clean(disk: &mut Disk<'_>, film: &mut Film) -> Result<(), ApiError> {
+pub(super) fn clean(disk: &mut Disk<'_>, film: &mut Film) -> Result<(), Error> {
     let hidden: Vec<&Track> = film.tracks.iter().filter(|track| !is_shown(track)).collect();
     let in_fragments = film.pieces.iter().any(|piece| piece.kind == *b"moof");
     if in_fragments && !hidden.is_empty() {
@@ -63,7 +64,7 @@ pub(super) fn clean(disk: &mut Disk<'_>, film: &mut Film) -> Result<(), ApiError
     Ok(())
 }
 
-fn clean_header(header: &mut [u8], hidden: &[Piece<usize>]) -> Result<(), ApiError> {
+fn clean_header(header: &mut [u8], hidden: &[Piece<usize>]) -> Result<(), Error> {
     let whole = whole(header)?;
     for piece in within(header, whole.body, whole.end)? {
         match &piece.kind {
@@ -77,7 +78,7 @@ fn clean_header(header: &mut [u8], hidden: &[Piece<usize>]) -> Result<(), ApiErr
     Ok(())
 }
 
-fn clean_track(header: &mut [u8], track: Piece<usize>) -> Result<(), ApiError> {
+fn clean_track(header: &mut [u8], track: Piece<usize>) -> Result<(), Error> {
     for piece in within(header, track.body, track.end)? {
         let spherical = header.get(piece.body..).is_some_and(|body| body.starts_with(&SPHERICAL));
         match &piece.kind {
@@ -130,8 +131,8 @@ fn erase(header: &mut [u8], range: Range<usize>) {
 }
 
 /// Where the samples of a track lie in the file, chunk by chunk.
-fn samples_of(header: &[u8], track: Piece<usize>) -> Result<Vec<Range<u64>>, ApiError> {
-    let damaged = || ApiError::from(BadFile::DamagedVideo);
+fn samples_of(header: &[u8], track: Piece<usize>) -> Result<Vec<Range<u64>>, Error> {
+    let damaged = || Error::from(BadFile::DamagedVideo);
     let stbl = deep(header, track, &[b"mdia", b"minf", b"stbl"])?.ok_or_else(damaged)?;
     let chunks: Vec<u64> = match (find(header, stbl, b"stco")?, find(header, stbl, b"co64")?) {
         (Some(stco), _) => read::<Stco>(header, stco)?.entries.into_iter().map(u64::from).collect(),

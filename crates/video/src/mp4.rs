@@ -1,11 +1,12 @@
 //! What the header of an MP4 or QuickTime film says. Where its boxes lie is found here; what stands in them is read by
 //! `mp4-atom`.
 
-use contract::{ApiError, BadFile};
+use contract::BadFile;
 use domain::media::MediaType;
 use domain::video::{AudioCodec, Video, VideoCodec};
 use mp4_atom::{Atom, Decode, Esds, Mdhd, Mehd, Mvhd, Stts, Tfhd, Tkhd, Trex, Trun, TrunSamples, Visual};
 
+use super::Error;
 use super::boxes::{Piece, deep, find, of_file, within};
 use super::disk::Disk;
 use super::{Found, clean};
@@ -43,17 +44,17 @@ pub(super) struct Track {
     ticks: u64,
 }
 
-pub(super) fn read<T: Atom>(bytes: &[u8], piece: Piece<usize>) -> Result<T, ApiError> {
+pub(super) fn read<T: Atom>(bytes: &[u8], piece: Piece<usize>) -> Result<T, Error> {
     let mut atom = bytes.get(piece.start..piece.end).ok_or(BadFile::DamagedVideo)?;
-    T::decode(&mut atom).map_err(|error| ApiError::from(BadFile::DamagedVideo).with_detail(error.to_string()))
+    T::decode(&mut atom).map_err(|error| Error::Damaged(error.to_string()))
 }
 
-fn read_in<T: Atom>(bytes: &[u8], outer: Piece<usize>, way: &[&[u8; 4]]) -> Result<Option<T>, ApiError> {
+fn read_in<T: Atom>(bytes: &[u8], outer: Piece<usize>, way: &[&[u8; 4]]) -> Result<Option<T>, Error> {
     deep(bytes, outer, way)?.map(|piece| read(bytes, piece)).transpose()
 }
 
 /// Reads the film, and takes camera and place out of it unless they are to stay.
-pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, ApiError> {
+pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Error> {
     let mut film = open(disk)?;
     let metadata = clean::has_any(&film) && keep_metadata;
     let mut found = facts(disk, &film)?;
@@ -64,7 +65,7 @@ pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Ap
     Ok(found)
 }
 
-fn open(disk: &mut Disk<'_>) -> Result<Film, ApiError> {
+fn open(disk: &mut Disk<'_>) -> Result<Film, Error> {
     let pieces = of_file(disk)?;
     let place = pieces.iter().find(|piece| piece.kind == *b"moov").ok_or(BadFile::DamagedVideo)?;
     let header = disk.bytes(place.start, place.end, HEADER_MAX)?;
@@ -76,12 +77,12 @@ fn open(disk: &mut Disk<'_>) -> Result<Film, ApiError> {
 }
 
 /// The header's own box.
-pub(super) fn whole(header: &[u8]) -> Result<Piece<usize>, ApiError> {
+pub(super) fn whole(header: &[u8]) -> Result<Piece<usize>, Error> {
     within(header, 0, header.len())?.first().copied().ok_or_else(|| BadFile::DamagedVideo.into())
 }
 
-fn track(header: &[u8], place: Piece<usize>) -> Result<Track, ApiError> {
-    let damaged = || ApiError::from(BadFile::DamagedVideo);
+fn track(header: &[u8], place: Piece<usize>) -> Result<Track, Error> {
+    let damaged = || Error::from(BadFile::DamagedVideo);
     let tkhd: Tkhd = read_in(header, place, &[b"tkhd"])?.ok_or_else(damaged)?;
     let mdhd: Mdhd = read_in(header, place, &[b"mdia", b"mdhd"])?.ok_or_else(damaged)?;
     let hdlr = deep(header, place, &[b"mdia", b"hdlr"])?.ok_or_else(damaged)?;
@@ -103,7 +104,7 @@ fn track(header: &[u8], place: Piece<usize>) -> Result<Track, ApiError> {
     };
     let inside = entry.and_then(|entry| header.get(entry.body..entry.end)).unwrap_or_default();
     let visual = (handler == *b"vide").then(|| Visual::decode(&mut &*inside)).transpose();
-    let visual = visual.map_err(|error| damaged().with_detail(error.to_string()))?;
+    let visual = visual.map_err(|error| Error::Damaged(error.to_string()))?;
     let matrix = tkhd.matrix;
     Ok(Track {
         place,
@@ -129,7 +130,7 @@ fn is_mp3(entry: &[u8]) -> bool {
     matches!(esds.es_desc.dec_config.object_type_indication, 0x69 | 0x6b)
 }
 
-fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, ApiError> {
+fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, Error> {
     let header = &film.header;
     let whole = whole(header)?;
     let shown = film.tracks.iter().find(|track| track.handler == *b"vide" && track.width > 0 && track.height > 0);
@@ -178,7 +179,7 @@ fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, ApiError> {
 }
 
 /// Samples of a track in one fragment, and how long they are together.
-fn fragment(moof: &[u8], track: u32, usual: u32) -> Result<(u64, u64), ApiError> {
+fn fragment(moof: &[u8], track: u32, usual: u32) -> Result<(u64, u64), Error> {
     let whole = whole(moof)?;
     let (mut samples, mut ticks) = (0_u64, 0_u64);
     for traf in within(moof, whole.body, whole.end)?.into_iter().filter(|piece| piece.kind == *b"traf") {

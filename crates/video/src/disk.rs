@@ -3,25 +3,21 @@
 use std::io::{Read, Seek, SeekFrom, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use contract::{ApiError, BadFile, Code};
+use contract::BadFile;
 
-use crate::errors::storage_io;
+use super::Error;
 
 /// So much is held of a file at once, unless a header is longer.
-pub(super) const PIECE: usize = 1024 * 1024;
-
-/// What was begun is no longer wanted.
-pub(crate) fn stopped() -> ApiError {
-    ApiError::new(Code::Stopped, "Cancelled. Nothing was added.")
-}
+pub const PIECE: usize = 1024 * 1024;
 
 const PATCHES_MAX: usize = 2_000_000;
 
-pub(crate) trait Source: Read + Seek {}
+pub trait Source: Read + Seek {}
 
 impl<T: Read + Seek> Source for T {}
 
 /// Replaces a range with `bytes`, or with zeros if there are none.
+#[derive(Clone)]
 struct Patch {
     start: u64,
     end: u64,
@@ -29,38 +25,44 @@ struct Patch {
 }
 
 /// A video while it is looked through. Everything that takes long asks whether it is still wanted.
-pub(super) struct Disk<'a> {
+pub struct Disk<'a> {
     file: &'a mut dyn Source,
     len: u64,
     stop: &'a AtomicBool,
     patches: Vec<Patch>,
 }
 
+impl std::fmt::Debug for Disk<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Disk").field("len", &self.len).finish_non_exhaustive()
+    }
+}
+
 impl<'a> Disk<'a> {
-    pub fn new(file: &'a mut dyn Source, stop: &'a AtomicBool) -> Result<Self, ApiError> {
-        let len = file.seek(SeekFrom::End(0)).map_err(|error| storage_io(&error))?;
+    pub fn new(file: &'a mut dyn Source, stop: &'a AtomicBool) -> Result<Self, Error> {
+        let len = file.seek(SeekFrom::End(0))?;
         Ok(Self { file, len, stop, patches: Vec::new() })
     }
 
-    pub const fn len(&self) -> u64 {
+    pub const fn size(&self) -> u64 {
         self.len
     }
 
-    pub fn wanted(&self) -> Result<(), ApiError> {
-        if self.stop.load(Ordering::Relaxed) { Err(stopped()) } else { Ok(()) }
+    pub(super) fn wanted(&self) -> Result<(), Error> {
+        if self.stop.load(Ordering::Relaxed) { Err(Error::Stopped) } else { Ok(()) }
     }
 
     /// Fills `bytes` from `at` on; a file that ends before is not whole.
-    pub fn read(&mut self, at: u64, bytes: &mut [u8]) -> Result<(), ApiError> {
+    pub(super) fn read(&mut self, at: u64, bytes: &mut [u8]) -> Result<(), Error> {
         if at.saturating_add(bytes.len() as u64) > self.len {
             return Err(BadFile::DamagedVideo.into());
         }
         let read = self.file.seek(SeekFrom::Start(at)).and_then(|_| self.file.read_exact(bytes));
-        read.map_err(|error| storage_io(&error))
+        Ok(read?)
     }
 
     /// The bytes between two places, at most `most` of them.
-    pub fn bytes(&mut self, from: u64, to: u64, most: usize) -> Result<Vec<u8>, ApiError> {
+    pub(super) fn bytes(&mut self, from: u64, to: u64, most: usize) -> Result<Vec<u8>, Error> {
         let length = to.checked_sub(from).and_then(|length| usize::try_from(length).ok());
         let length = length.filter(|length| *length <= most).ok_or(BadFile::DamagedVideo)?;
         let mut bytes = vec![0; length];
@@ -69,21 +71,21 @@ impl<'a> Disk<'a> {
     }
 
     /// At most `most` bytes from `at` on, fewer at the end of the file.
-    pub fn up_to(&mut self, at: u64, most: usize) -> Result<Vec<u8>, ApiError> {
+    pub(super) fn up_to(&mut self, at: u64, most: usize) -> Result<Vec<u8>, Error> {
         let end = self.len.min(at.saturating_add(most as u64));
         if end <= at { Ok(Vec::new()) } else { self.bytes(at, end, most) }
     }
 
-    pub fn write(&mut self, at: u64, bytes: &[u8]) -> Result<(), ApiError> {
+    pub(super) fn write(&mut self, at: u64, bytes: &[u8]) -> Result<(), Error> {
         self.patch(Patch { start: at, end: at.saturating_add(bytes.len() as u64), bytes: bytes.into() })
     }
 
     /// Nothing but zeros between two places.
-    pub fn erase(&mut self, from: u64, to: u64) -> Result<(), ApiError> {
+    pub(super) fn erase(&mut self, from: u64, to: u64) -> Result<(), Error> {
         if from < to { self.patch(Patch { start: from, end: to, bytes: Box::default() }) } else { Ok(()) }
     }
 
-    fn patch(&mut self, patch: Patch) -> Result<(), ApiError> {
+    fn patch(&mut self, patch: Patch) -> Result<(), Error> {
         if patch.end > self.len || self.patches.len() >= PATCHES_MAX {
             return Err(BadFile::DamagedVideo.into());
         }
@@ -92,8 +94,8 @@ impl<'a> Disk<'a> {
     }
 
     /// Writes the changed file. Where changes overlap, the one that starts first wins.
-    pub fn copy_to(mut self, to: &mut impl Write) -> Result<(), ApiError> {
-        let mut patches = std::mem::take(&mut self.patches);
+    pub fn copy_to(&mut self, to: &mut impl Write) -> Result<(), Error> {
+        let mut patches = self.patches.clone();
         patches.sort_by_key(|patch| patch.start);
         patches.push(Patch { start: self.len, end: self.len, bytes: Box::default() });
         let mut at = 0;
@@ -109,7 +111,7 @@ impl<'a> Disk<'a> {
                 {
                     piece.copy_from_slice(new);
                 }
-                to.write_all(&piece).map_err(|error| storage_io(&error))?;
+                to.write_all(&piece)?;
                 at += piece.len() as u64;
             }
         }

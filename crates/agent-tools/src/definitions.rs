@@ -1,6 +1,5 @@
 //! How each tool is described to a model.
 
-use assistant::tool_calls::ToolDefinition;
 use contract::ask::Tool;
 use serde_json::{Value, json};
 
@@ -20,13 +19,12 @@ pub const SHARED: [Tool; 12] = [
     Tool::CreateDraft,
 ];
 
-/// Tools that pass their arguments on to a command list only the most useful ones, to fit a small model's context.
-pub fn definition(tool: Tool) -> ToolDefinition {
-    let (name, description) = texts(tool);
-    ToolDefinition { name, description, parameters: schema(tool) }
+pub const fn writes(tool: Tool) -> bool {
+    matches!(tool, Tool::CreateIdea | Tool::CreateDraft)
 }
 
-const fn texts(tool: Tool) -> (&'static str, &'static str) {
+/// The name and the description.
+pub const fn texts(tool: Tool) -> (&'static str, &'static str) {
     match tool {
         Tool::ListAccounts => ("list_accounts", "Lists the social media accounts, with their network and handle."),
         Tool::ListPersonas => (
@@ -67,7 +65,8 @@ const fn texts(tool: Tool) -> (&'static str, &'static str) {
     }
 }
 
-fn schema(tool: Tool) -> Value {
+/// Tools that pass their arguments on to a command list only the most useful ones, to fit a small model's context.
+pub fn schema(tool: Tool) -> Value {
     let text = |description: &str| json!({ "type": "string", "description": description });
     let list =
         |description: &str| json!({ "type": "array", "items": { "type": "string" }, "description": description });

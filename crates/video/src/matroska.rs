@@ -3,11 +3,12 @@
 
 use std::io::Cursor;
 
-use contract::{ApiError, BadFile};
+use contract::BadFile;
 use domain::media::MediaType;
 use domain::video::{AudioCodec, Video, VideoCodec};
 use matroska_demuxer::{MatroskaFile, TrackEntry, TrackType};
 
+use super::Error;
 use super::Found;
 use super::disk::Disk;
 use super::elements::{
@@ -39,7 +40,7 @@ struct Film {
     last_time: u64,
 }
 
-pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, ApiError> {
+pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Error> {
     let mut film = Film::default();
     let mut cluster_time = 0_u64;
     // the blocks are looked at only where the header may leave the duration open
@@ -76,12 +77,12 @@ pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Ap
     Ok(found)
 }
 
-fn read(disk: &mut Disk<'_>, element: Option<Element>) -> Result<Vec<u8>, ApiError> {
+fn read(disk: &mut Disk<'_>, element: Option<Element>) -> Result<Vec<u8>, Error> {
     let one = element.filter(|one| !one.open).ok_or(BadFile::DamagedVideo)?;
     disk.bytes(one.start, one.end, ELEMENT_MAX)
 }
 
-fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, ApiError> {
+fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, Error> {
     let mut head = read(disk, film.ebml)?;
     // a segment as long as what follows
     head.extend_from_slice(SEGMENT.to_be_bytes().get(4..).unwrap_or_default());
@@ -90,7 +91,7 @@ fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, ApiError> {
     head.extend_from_slice((inside.len() as u64).to_be_bytes().get(1..).unwrap_or_default());
     head.extend_from_slice(&inside);
     let file = MatroskaFile::open(Cursor::new(head));
-    let file = file.map_err(|error| ApiError::from(BadFile::DamagedVideo).with_detail(error.to_string()))?;
+    let file = file.map_err(|error| Error::Damaged(error.to_string()))?;
     let seen = |track: &&TrackEntry| track.track_type() == TrackType::Video && track.video().is_some();
     let shown = file.tracks().iter().find(seen).ok_or(BadFile::NoPicture)?;
     let sound = file.tracks().iter().find(|track| track.track_type() == TrackType::Audio);
@@ -150,7 +151,7 @@ fn audio(id: &str) -> AudioCodec {
     }
 }
 
-fn clean(disk: &mut Disk<'_>, film: &Film) -> Result<(), ApiError> {
+fn clean(disk: &mut Disk<'_>, film: &Film) -> Result<(), Error> {
     for one in &film.extras {
         empty(disk, *one)?;
     }
@@ -181,7 +182,7 @@ fn forget_in(
     outer: Option<Element>,
     bytes: &[u8],
     which: impl Fn(&Element, &[u8]) -> bool,
-) -> Result<(), ApiError> {
+) -> Result<(), Error> {
     let Some(outer) = outer else { return Ok(()) };
     let body = place(bytes, outer.start, outer).unwrap_or_default();
     let inside = within(body, outer.body)?;
@@ -196,7 +197,7 @@ fn forget_in(
     Ok(())
 }
 
-fn empty(disk: &mut Disk<'_>, one: Element) -> Result<(), ApiError> {
+fn empty(disk: &mut Disk<'_>, one: Element) -> Result<(), Error> {
     let header = void(one.end - one.start).ok_or(BadFile::DamagedVideo)?;
     disk.write(one.start, &header)?;
     disk.erase(one.start + header.len() as u64, one.end)

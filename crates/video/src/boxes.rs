@@ -1,7 +1,8 @@
 //! The boxes of MP4 and QuickTime: where each begins and ends, in a file and in a header that was read.
 
-use contract::{ApiError, BadFile};
+use contract::BadFile;
 
+use super::Error;
 use super::disk::Disk;
 
 /// Boxes on one level; a film in fragments has thousands.
@@ -29,13 +30,13 @@ fn header(head: &[u8], room: u64) -> Option<([u8; 4], u64, u64)> {
 }
 
 /// The boxes of the file itself.
-pub(super) fn of_file(disk: &mut Disk<'_>) -> Result<Vec<Piece<u64>>, ApiError> {
+pub(super) fn of_file(disk: &mut Disk<'_>) -> Result<Vec<Piece<u64>>, Error> {
     let mut found = Vec::new();
     let mut at = 0;
-    while disk.len().saturating_sub(at) >= 8 {
+    while disk.size().saturating_sub(at) >= 8 {
         disk.wanted()?;
         let head = disk.up_to(at, 16)?;
-        let (kind, header, length) = header(&head, disk.len() - at).ok_or(BadFile::DamagedVideo)?;
+        let (kind, header, length) = header(&head, disk.size() - at).ok_or(BadFile::DamagedVideo)?;
         found.push(Piece { kind, start: at, body: at + header, end: at + length });
         if found.len() > MOST {
             return Err(BadFile::DamagedVideo.into());
@@ -46,7 +47,7 @@ pub(super) fn of_file(disk: &mut Disk<'_>) -> Result<Vec<Piece<u64>>, ApiError> 
 }
 
 /// The boxes between two places of what was read. QuickTime leaves a few bytes behind the last one.
-pub(super) fn within(bytes: &[u8], from: usize, to: usize) -> Result<Vec<Piece<usize>>, ApiError> {
+pub(super) fn within(bytes: &[u8], from: usize, to: usize) -> Result<Vec<Piece<usize>>, Error> {
     let mut found = Vec::new();
     let mut at = from;
     while to.saturating_sub(at) >= 8 {
@@ -64,12 +65,12 @@ pub(super) fn within(bytes: &[u8], from: usize, to: usize) -> Result<Vec<Piece<u
 }
 
 /// The first box of a kind inside another one.
-pub(super) fn find(bytes: &[u8], outer: Piece<usize>, kind: &[u8; 4]) -> Result<Option<Piece<usize>>, ApiError> {
+pub(super) fn find(bytes: &[u8], outer: Piece<usize>, kind: &[u8; 4]) -> Result<Option<Piece<usize>>, Error> {
     Ok(within(bytes, outer.body, outer.end)?.into_iter().find(|piece| piece.kind == *kind))
 }
 
 /// A box some levels down, by the kinds on the way.
-pub(super) fn deep(bytes: &[u8], outer: Piece<usize>, way: &[&[u8; 4]]) -> Result<Option<Piece<usize>>, ApiError> {
+pub(super) fn deep(bytes: &[u8], outer: Piece<usize>, way: &[&[u8; 4]]) -> Result<Option<Piece<usize>>, Error> {
     let mut at = outer;
     for kind in way {
         match find(bytes, at, kind)? {

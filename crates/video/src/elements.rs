@@ -1,7 +1,8 @@
 //! The elements of Matroska and WebM (EBML, RFC 8794): where each begins and ends.
 
-use contract::{ApiError, BadFile};
+use contract::BadFile;
 
+use super::Error;
 use super::disk::Disk;
 
 /// Elements that are looked at; a long film without a table of contents has a few hundred thousand.
@@ -54,8 +55,8 @@ fn element(head: &[u8], at: u64, limit: u64) -> Option<Element> {
 pub(super) fn walk(
     disk: &mut Disk<'_>,
     enter: impl Fn(&Element) -> bool,
-    mut each: impl FnMut(&mut Disk<'_>, Element) -> Result<(), ApiError>,
-) -> Result<(), ApiError> {
+    mut each: impl FnMut(&mut Disk<'_>, Element) -> Result<(), Error>,
+) -> Result<(), Error> {
     let mut at = 0;
     for _ in 0..MOST {
         disk.wanted()?;
@@ -63,7 +64,7 @@ pub(super) fn walk(
         if head.is_empty() {
             return Ok(());
         }
-        let found = element(&head, at, disk.len()).ok_or(BadFile::DamagedVideo)?;
+        let found = element(&head, at, disk.size()).ok_or(BadFile::DamagedVideo)?;
         each(disk, found)?;
         let inside = found.open || found.id == SEGMENT || enter(&found);
         at = if inside { found.body } else { found.end };
@@ -72,7 +73,7 @@ pub(super) fn walk(
 }
 
 /// The elements of what was read, which stands at `at` in the file.
-pub(super) fn within(bytes: &[u8], at: u64) -> Result<Vec<Element>, ApiError> {
+pub(super) fn within(bytes: &[u8], at: u64) -> Result<Vec<Element>, Error> {
     let limit = at.saturating_add(bytes.len() as u64);
     let mut found = Vec::new();
     let mut next = at;
