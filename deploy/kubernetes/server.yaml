@@ -118,8 +118,9 @@ kind: Ingress
 metadata:
   name: sendoff
   annotations:
-    # parts of files, and streams that last
-    nginx.ingress.kubernetes.io/proxy-body-size: 32m
+    # videos, and streams that last
+    nginx.ingress.kubernetes.io/proxy-body-size: 1g
+    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
     nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
     nginx.ingress.kubernetes.io/proxy-buffering: "off"
 spec:

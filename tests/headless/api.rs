@@ -5,7 +5,9 @@ use std::process::Command;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use domain::network::Network;
 use serde_json::{Value, json};
+use testkit::platforms::{CLIENT_SECRET, NETWORKS, Platform, TOKEN};
 use testkit::scripted::{self, Response};
 use testkit::servers::exceptions;
 use testkit::teams::PASSWORD;
@@ -75,11 +77,13 @@ impl Reader {
 }
 
 /// Ada's computer in the office, which publishes for her organisation.
-fn publisher(server: &TeamServer, email: &str, org: &Value, pds: &Pds, allowed: &[String]) -> Laptop {
+fn publisher(server: &TeamServer, email: &str, org: &Value, pds: Option<&Pds>, allowed: &[String]) -> Laptop {
     let office = Laptop::new("Office", server);
     let mut settings = office.ask("get_program", json!({}))["settings"].take();
     settings["private_servers"] = json!([allowed, &[server.exception()]].concat());
-    settings["plc_directory"] = json!(pds.plc);
+    if let Some(pds) = pds {
+        settings["plc_directory"] = json!(pds.plc);
+    }
     office.ask("change_settings", json!({ "settings": settings }));
     office.signs_in(server, email);
     until("the organisation opens", PATIENCE, || {
@@ -119,7 +123,7 @@ fn follow_the_page(server: Option<TeamServer>) {
     assert_eq!(reader.run("accept")["role"], "approver");
     reader.run("chain");
 
-    let mut office = publisher(&server, &ada, &org, pds, &allowed);
+    let mut office = publisher(&server, &ada, &org, Some(pds), &allowed);
     office.ask("create_webhook", json!({ "url": receiver }));
     let person = BlueskyPerson::new(pds, "ada");
     let wrong = json!({ "platform": "bluesky", "handle": person.handle, "server": pds.url, "credentials": { "app_password": "no" } });
@@ -209,4 +213,60 @@ fn the_documented_commands_publish_a_post_once() {
 #[test]
 fn the_documented_commands_work_across_two_replicas() {
     follow_the_page(TeamServer::start_twice());
+}
+
+#[test]
+fn every_network_is_connected_through_the_api_and_a_video_goes_out() {
+    let Some(mut server) = TeamServer::start() else { return };
+    let (platforms, x) = (NETWORKS.map(Platform::start), testkit::x::X::start());
+    let urls = platforms.iter().map(|platform| platform.proxy.url()).chain([x.proxy.url()]);
+    let allowed: Vec<String> = urls.flat_map(|url| exceptions(&url)).collect();
+    server.may_reach(&allowed, None);
+    let (mut reader, ada) = (Reader::new(&server), TeamServer::address("Ada"));
+    reader.register(&server, &ada, "TOKEN");
+    let _office = publisher(&server, &ada, &reader.run("organization")["id"], None, &allowed);
+
+    let credentials = json!({ "refresh_token": x.state().issue_refresh_token(), "client_id": x.keys()["client_id"] });
+    let on_x = json!({ "platform": "x", "server": x.proxy.url(), "credentials": credentials });
+    let mut identities = BTreeMap::from([(Network::X, reader.send("POST", "/platform-identities", &on_x))]);
+    assert_eq!(reader.send("POST", "/platform-identities", &on_x)["field"], "credentials", "that token is used up");
+    for platform in &platforms {
+        let credentials = match platform.network {
+            Network::Telegram | Network::Discord => json!({ "bot_token": TOKEN }),
+            Network::LinkedIn | Network::Facebook | Network::Threads => json!({ "access_token": TOKEN }),
+            Network::Instagram => {
+                json!({ "access_token": "short-lived", "client_id": "1", "client_secret": CLIENT_SECRET })
+            }
+            _ => json!({ "refresh_token": "scripted-refresh-token", "client_id": "1", "client_secret": CLIENT_SECRET }),
+        };
+        let mut new =
+            json!({ "platform": platform.network, "server": platform.proxy.url(), "credentials": credentials });
+        new["handle"] = platform.token().unwrap_or_default()["handle"].take();
+        if platform.network == Network::Facebook {
+            platform.state().has_two_pages = true;
+            let choice = reader.send("POST", "/platform-identities", &new);
+            new["handle"] = json!(choice["detail"].as_str().unwrap().split(['(', ')']).nth(1));
+        }
+        identities.insert(platform.network, reader.send("POST", "/platform-identities", &new));
+    }
+    assert!(identities.values().all(|identity| identity["status"] == "connected"), "{identities:?}");
+
+    std::fs::write(reader.folder.path().join("rye.mp4"), include_bytes!("../../crates/testkit/films/bread.mp4"))
+        .unwrap();
+    let video = reader.shell(r#"curl -sS -X POST "$SERVER/media" -H "Authorization: Bearer $TOKEN" -T rye.mp4"#);
+    let ids = [Network::YouTube, Network::X].map(|network| &identities[&network]["id"]);
+    let post = json!({ "text": "Rye in motion", "media": [{ "id": video["id"] }], "platform_identity_ids": ids });
+    let post = reader.send("POST", "/content", &post);
+    reader.set("CONTENT", post["id"].as_str().unwrap());
+    assert_eq!(
+        reader.send("POST", "/content/$CONTENT/publish", &Value::Null)["field"],
+        "options.youtube.made_for_kids"
+    );
+    reader.send("PUT", "/content/$CONTENT", &json!({ "options": { "youtube": { "made_for_kids": false } } }));
+    reader.run("publish");
+    let content = until("it is out", Duration::from_secs(60), || {
+        Some(reader.run("read")).filter(|content| content["status"] != "scheduled" && content["status"] != "publishing")
+    });
+    let youtube = platforms.iter().find(|platform| platform.network == Network::YouTube).unwrap();
+    assert_eq!((youtube.posts_with("Rye").len(), x.posts_with("Rye").len()), (1, 1), "{content}");
 }

@@ -1,4 +1,4 @@
-//! An owner creates an API token and a webhook, reads the webhook's log, and revokes the token.
+//! An owner creates an API token and a webhook, reads the webhook's log, revokes the token, and does the same with an app.
 
 use serde_json::json;
 use testkit::TeamServer;
@@ -26,6 +26,13 @@ fn an_owner_creates_a_token_and_a_webhook() {
     ada.settles_in(&server);
     window.resize(1280, 800);
     crate::teams::founds_the_bakery(&ada, &server, &judge);
+
+    click(&window, "phone");
+    window.see(&format!("{}/phone/", server.origin));
+    let drawn = "document.querySelector('.team-phone img').decode().then(() => true, String).then(arguments[0])";
+    assert_eq!(window.script_until_done(drawn, &[]), true, "the QR code");
+    window.shot("team-phone");
+    window.press(&[testkit::window::key::ESCAPE]);
 
     click(&window, "api");
     window.see("No tokens yet");
@@ -63,5 +70,29 @@ fn an_owner_creates_a_token_and_a_webhook() {
     click(&window, "confirm-yes");
     window.see("No tokens yet");
     assert_eq!(status_with(&server, &token), 401);
+
+    click(&window, "new-oauth-app");
+    window.find("//*[@id='oauth-app-name']").write("Planner");
+    click(&window, "oauth-app-save");
+    window.see("Enter a redirect URL.");
+    window.find("//*[@id='oauth-app-urls']").write(&receiver);
+    look(&window, &judge, "api-app-form");
+    click(&window, "oauth-app-save");
+    window.see("soas_");
+    click(&window, "secret-done");
+    let client = window.find("//li[contains(@class,'oauth-app')]//code").read();
+    let request =
+        format!("response_type=code&client_id={client}&code_challenge_method=S256&code_challenge={}", "A".repeat(43));
+    assert!(
+        testkit::teams::allow_app(&format!("{}/oauth/authorize?{request}", server.origin), &ada.email)
+            .contains("code=")
+    );
+    window.button("Back to Team").click();
+    click(&window, "api");
+    window.see("Ada · 127.0.0.1");
+    look(&window, &judge, "api-apps");
+    window.button("Revoke").click();
+    click(&window, "confirm-yes");
+    window.see("No connected apps");
     judge.is_content();
 }

@@ -1,4 +1,4 @@
-//! API tokens and outgoing webhooks of the open organisation. All of these commands need the team server.
+//! API tokens, apps and outgoing webhooks of the open organisation. All of these commands need the team server.
 
 use domain::api::{ApiScope, WebhookEvent};
 use domain::id::PersonId;
@@ -49,6 +49,78 @@ pub struct ApiTokenCreated {
 #[serde(deny_unknown_fields)]
 pub struct RevokeApiToken {
     pub id: Uuid,
+}
+
+/// The apps that you have allowed to act as you, newest first. Owners and administrators see everyone's.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListConnectedApps {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ConnectedApp {
+    pub id: Uuid,
+    pub client_id: Uuid,
+    pub name: String,
+    /// An administrator registered the app. Otherwise it chose its name itself.
+    pub registered: bool,
+    /// The host that received the member's consent.
+    pub host: String,
+    pub scopes: Vec<ApiScope>,
+    /// It can use only the MCP tools.
+    pub mcp_only: bool,
+    pub member_id: PersonId,
+    pub created_at: Timestamp,
+    pub last_used_at: Option<Timestamp>,
+}
+
+/// Ends a connected app's access, at once.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RevokeConnectedApp {
+    pub id: Uuid,
+}
+
+/// The apps that the organisation has registered for OAuth. For owners and administrators.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListOauthApps {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OauthApp {
+    pub client_id: Uuid,
+    pub name: String,
+    pub redirect_uris: Vec<String>,
+    pub scopes: Vec<ApiScope>,
+    pub confidential: bool,
+    pub created_at: Timestamp,
+}
+
+/// Registers an app that members can then connect with OAuth.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegisterOauthApp {
+    pub name: String,
+    pub redirect_uris: Vec<String>,
+    /// The most that it may ask for. Default: all but `organization:admin`.
+    #[serde(default)]
+    pub scopes: Option<Vec<ApiScope>>,
+    /// Whether it runs on a server and gets a secret. Default: true.
+    #[serde(default)]
+    pub confidential: Option<bool>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct OauthAppRegistered {
+    pub client_id: Uuid,
+    /// Shown only this once.
+    pub client_secret: Option<Secret>,
+}
+
+/// Deletes a registered app, and ends its access for all members.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeleteOauthApp {
+    pub client_id: Uuid,
 }
 
 /// The organisation's webhooks. For owners and administrators.

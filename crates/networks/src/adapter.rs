@@ -68,6 +68,15 @@ pub trait Adapter: Send + Sync + fmt::Debug {
         Err(ConnectError::NotOffered)
     }
 
+    /// Takes over OAuth tokens that the user got elsewhere, and returns the accounts that they open. A refresh token is redeemed
+    /// at once, which proves that the login can be renewed.
+    ///
+    /// # Errors
+    /// See [`ConnectError`].
+    async fn import_tokens(&self, _tokens: ImportedTokens, _now: Timestamp) -> Result<Vec<SignedIn>, ConnectError> {
+        Err(ConnectError::NotOffered)
+    }
+
     /// Finds the server, registers what is needed there, and says where the system browser must go.
     ///
     /// # Errors
@@ -335,6 +344,20 @@ pub struct AppKeys {
     pub client_id: SecretString,
     /// `None` for a public client.
     pub client_secret: Option<SecretString>,
+}
+
+/// See [`Adapter::import_tokens`].
+#[derive(Debug)]
+pub struct ImportedTokens {
+    pub server: Server,
+    /// Of the app that the tokens were issued to.
+    pub keys: Option<AppKeys>,
+    /// The kind of app, if the network has several.
+    pub kind: &'static str,
+    pub access: Option<SecretString>,
+    pub refresh: Option<SecretString>,
+    /// When the access token expires, if there is no refresh token.
+    pub ends_at: Option<Timestamp>,
 }
 
 /// What starts a sign-in with the browser.

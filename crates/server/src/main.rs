@@ -18,8 +18,8 @@ use tracing_subscriber::EnvFilter;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Statements and headers stay out of the log whatever `RUST_LOG` says: they carry what people typed.
-const SILENT: [&str; 7] =
-    ["sqlx=off", "hyper=off", "h2=off", "rustls=off", "lettre=off", "reqwest=off", "webauthn_rs_core=off"];
+const SILENT: [&str; 8] =
+    ["rmcp=off", "sqlx=off", "hyper=off", "h2=off", "rustls=off", "lettre=off", "reqwest=off", "webauthn_rs_core=off"];
 
 fn main() -> ExitCode {
     let settings = Settings::parse();

@@ -1,10 +1,11 @@
-//! API tokens and outgoing webhooks. The team server stores and checks everything.
+//! API tokens, apps and outgoing webhooks. The team server stores and checks everything.
 
 use contract::ApiError;
 use contract::api::{
-    ApiToken, ApiTokenCreated, CreateApiToken, CreateWebhook, DeleteWebhook, ListApiTokens, ListWebhookDeliveries,
-    ListWebhooks, RetryWebhookDelivery, RevokeApiToken, TestWebhook, UpdateWebhook, Webhook, WebhookCreated,
-    WebhookDelivery,
+    ApiToken, ApiTokenCreated, ConnectedApp, CreateApiToken, CreateWebhook, DeleteOauthApp, DeleteWebhook,
+    ListApiTokens, ListConnectedApps, ListOauthApps, ListWebhookDeliveries, ListWebhooks, OauthApp, OauthAppRegistered,
+    RegisterOauthApp, RetryWebhookDelivery, RevokeApiToken, RevokeConnectedApp, TestWebhook, UpdateWebhook, Webhook,
+    WebhookCreated, WebhookDelivery,
 };
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -18,7 +19,7 @@ struct Page<T> {
 }
 
 impl Call {
-    async fn first_page<T: DeserializeOwned>(&self, path: &str) -> Result<Vec<T>, ApiError> {
+    pub(crate) async fn first_page<T: DeserializeOwned>(&self, path: &str) -> Result<Vec<T>, ApiError> {
         let page: Page<T> = self.engine.organisation_request("GET", path, None).await?;
         Ok(page.data)
     }
@@ -39,6 +40,36 @@ impl Handle<CreateApiToken> for Call {
 impl Handle<RevokeApiToken> for Call {
     async fn handle(&self, command: RevokeApiToken) -> Result<(), ApiError> {
         self.engine.organisation_request("DELETE", &format!("/api-tokens/{}", command.id), None).await
+    }
+}
+
+impl Handle<ListConnectedApps> for Call {
+    async fn handle(&self, _: ListConnectedApps) -> Result<Vec<ConnectedApp>, ApiError> {
+        self.first_page("/connected-apps").await
+    }
+}
+
+impl Handle<RevokeConnectedApp> for Call {
+    async fn handle(&self, command: RevokeConnectedApp) -> Result<(), ApiError> {
+        self.engine.organisation_request("DELETE", &format!("/connected-apps/{}", command.id), None).await
+    }
+}
+
+impl Handle<ListOauthApps> for Call {
+    async fn handle(&self, _: ListOauthApps) -> Result<Vec<OauthApp>, ApiError> {
+        self.first_page("/oauth-apps").await
+    }
+}
+
+impl Handle<RegisterOauthApp> for Call {
+    async fn handle(&self, command: RegisterOauthApp) -> Result<OauthAppRegistered, ApiError> {
+        self.engine.organisation_request("POST", "/oauth-apps", Some(json!(command))).await
+    }
+}
+
+impl Handle<DeleteOauthApp> for Call {
+    async fn handle(&self, command: DeleteOauthApp) -> Result<(), ApiError> {
+        self.engine.organisation_request("DELETE", &format!("/oauth-apps/{}", command.client_id), None).await
     }
 }
 

@@ -133,14 +133,17 @@ impl Platform for Facebook {
 
     /// A Page's token doesn't expire if it was fetched with a long-lived user token. The user token and the app's keys aren't kept.
     async fn accounts(&self, api: &Client<'_>) -> Result<Vec<(Session, Profile)>, CallError> {
-        let app = api.session.app.as_ref().ok_or(CallError::SignInRefused)?;
-        let exchange = api.post(OAUTH.token.1).form([
-            ("grant_type", "fb_exchange_token"),
-            ("client_id", app.id.expose()),
-            ("client_secret", app.secret.as_ref().map_or("", Secret::expose)),
-            ("fb_exchange_token", api.session.access.expose()),
-        ]);
-        let user = api.session.with_tokens(&reader::json(&api.call_unsigned(exchange).await?)?, api.now)?;
+        let mut user = api.session.clone();
+        // a token that was imported without keys is long-lived already
+        if let Some(app) = &api.session.app {
+            let exchange = api.post(OAUTH.token.1).form([
+                ("grant_type", "fb_exchange_token"),
+                ("client_id", app.id.expose()),
+                ("client_secret", app.secret.as_ref().map_or("", Secret::expose)),
+                ("fb_exchange_token", api.session.access.expose()),
+            ]);
+            user = user.with_tokens(&reader::json(&api.call_unsigned(exchange).await?)?, api.now)?;
+        }
         let mut accounts: Vec<(Session, Profile)> = Vec::new();
         for page in pages(&api.with(&user)).await? {
             if let Some((profile, token)) = page_profile(&page).zip(page.text("/access_token"))

@@ -69,12 +69,17 @@ pub(crate) struct Dialect {
 impl Dialect {
     /// Trades the token of a fresh sign-in for a long-lived one.
     pub async fn accounts(&self, api: &Client<'_>) -> Result<Vec<(Session, Profile)>, CallError> {
-        let secret = api.session.app.as_ref().and_then(|app| app.secret.as_ref()).map_or("", Secret::expose);
-        let request = api
-            .get("/access_token")
-            .query("grant_type", &format!("{}_exchange_token", self.grant))
-            .query("client_secret", secret);
-        let session = long_lived(api, request).await?;
+        let session = match &api.session.app {
+            Some(app) => {
+                let request = api
+                    .get("/access_token")
+                    .query("grant_type", &format!("{}_exchange_token", self.grant))
+                    .query("client_secret", app.secret.as_ref().map_or("", Secret::expose));
+                long_lived(api, request).await?
+            }
+            // a token that was imported without keys is long-lived already, and can be renewed once it is a day old
+            None => Session { renew_at: Some(plus(api.now, 86_400)), ..api.session.clone() },
+        };
         let profile = api.platform.profile(&api.with(&session)).await?;
         Ok(vec![(Session { id: profile.remote_id.clone(), ..session }, profile)])
     }

@@ -13,7 +13,7 @@ use secrecy::{ExposeSecret as _, SecretString};
 
 use super::{Client, Frozen, Platform, Session, refuse, sign_in};
 use crate::adapter::{
-    Adapter, Callback, Checked, ImageFile, MediaHelp, OAuthPending, OAuthStart, PrepareInput, SignedIn,
+    Adapter, Callback, Checked, ImageFile, ImportedTokens, MediaHelp, OAuthPending, OAuthStart, PrepareInput, SignedIn,
 };
 use crate::credential::{Credential, Unreadable};
 use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
@@ -86,6 +86,10 @@ impl Adapter for Api {
         let api = self.client(&session, now);
         let profile = self.platform.profile(&api).await.map_err(|error| api.not_connected(error))?;
         session.signed_in(SignIn::AppPassword, profile)
+    }
+
+    async fn import_tokens(&self, tokens: ImportedTokens, now: Timestamp) -> Result<Vec<SignedIn>, ConnectError> {
+        sign_in::import(&self.egress, &*self.platform, tokens, now).await
     }
 
     async fn begin_oauth(&self, start: OAuthStart) -> Result<OAuthPending, ConnectError> {

@@ -15,7 +15,7 @@ use sha2::{Digest as _, Sha256};
 use url::Url;
 
 use super::{App, Client, Platform, Session};
-use crate::adapter::{Callback, OAuthPending, OAuthStart, SignedIn};
+use crate::adapter::{Callback, ImportedTokens, OAuthPending, OAuthStart, SignedIn};
 use crate::credential::{Credential, Secret};
 use crate::error::{CallError, ConnectError, Detail, RefreshError};
 use crate::oauth::pkce::Verifier;
@@ -138,6 +138,30 @@ pub(super) async fn finish(
     }
     let session = Session { scopes, ..session.with_tokens(&tokens, now).map_err(|error| api.not_connected(error))? };
     let api = api.with(&session);
+    let accounts = platform.accounts(&api).await.map_err(|error| api.not_connected(error))?;
+    accounts.into_iter().map(|(session, profile)| session.signed_in(SignIn::OAuth, profile)).collect()
+}
+
+pub(super) async fn import(
+    egress: &Egress,
+    platform: &dyn Platform,
+    tokens: ImportedTokens,
+    now: Timestamp,
+) -> Result<Vec<SignedIn>, ConnectError> {
+    let secret = |text: secrecy::SecretString| Secret::new(text.expose_secret());
+    let access = tokens.access.as_ref().map_or("", |access| access.expose_secret());
+    let mut session = Session {
+        app: tokens.keys.map(|keys| App { id: secret(keys.client_id), secret: keys.client_secret.map(secret) }),
+        kind: tokens.kind.to_owned(),
+        refresh: tokens.refresh.map(secret),
+        ends_at: tokens.ends_at,
+        ..Session::new(platform, tokens.server, access)
+    };
+    if session.refresh.is_some() {
+        let renewed = refresh(&Client { egress, platform, session: &session, now, ahead_s: None }).await;
+        session = renewed.map_err(|error| error.not_connected(session.api.host()))?;
+    }
+    let api = Client { egress, platform, session: &session, now, ahead_s: None };
     let accounts = platform.accounts(&api).await.map_err(|error| api.not_connected(error))?;
     accounts.into_iter().map(|(session, profile)| session.signed_in(SignIn::OAuth, profile)).collect()
 }

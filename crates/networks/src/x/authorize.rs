@@ -12,7 +12,7 @@ use url::Url;
 
 use super::stored::{App, Format, Stored};
 use super::{WEB, X};
-use crate::adapter::{Callback, OAuthPending, OAuthStart, SignedIn};
+use crate::adapter::{Callback, ImportedTokens, OAuthPending, OAuthStart, SignedIn};
 use crate::credential::{Credential, Secret};
 use crate::error::{CallError, ConnectError, Detail, RefreshError};
 use crate::oauth::code::CodeClient;
@@ -121,6 +121,27 @@ impl X {
         let profile = profile?;
         stored.user_id.clone_from(&profile.remote_id);
         let credential = Credential::write(&stored).map_err(|_| unusable())?;
+        Ok(SignedIn { server: stored.api, sign_in: SignIn::OAuth, profile, ends_at: None, credential })
+    }
+
+    pub(super) async fn import(&self, tokens: ImportedTokens, now: Timestamp) -> Result<SignedIn, ConnectError> {
+        let secret = |text: secrecy::SecretString| Secret::new(text.expose_secret());
+        let refresh = tokens.refresh.ok_or(ConnectError::ScopeMissing { missing: "offline.access".to_owned() })?;
+        let keys = tokens.keys.ok_or(ConnectError::KeysMissing)?;
+        let stored = Stored {
+            format: Format::X1,
+            api: tokens.server.clone(),
+            app: App { id: secret(keys.client_id), secret: keys.client_secret.map(secret) },
+            user_id: String::new(),
+            access: Secret::new(""),
+            expires_at: now,
+            refresh: secret(refresh),
+            scopes: SCOPES.to_owned(),
+        };
+        let mut stored = self.renew(stored, now).await.map_err(|error| error.not_connected(tokens.server.host()))?;
+        let profile = self.profile(&stored, now).await.map_err(|error| not_connected(&stored.api, error))?;
+        stored.user_id.clone_from(&profile.remote_id);
+        let credential = Credential::write(&stored).map_err(|_| ConnectError::NotOurAnswer { reason: "tokens" })?;
         Ok(SignedIn { server: stored.api, sign_in: SignIn::OAuth, profile, ends_at: None, credential })
     }
 

@@ -118,6 +118,14 @@ impl Adapter for X {
         Some(self)
     }
 
+    async fn import_tokens(
+        &self,
+        tokens: crate::ImportedTokens,
+        now: Timestamp,
+    ) -> Result<Vec<SignedIn>, ConnectError> {
+        Ok(vec![self.import(tokens, now).await?])
+    }
+
     async fn begin_oauth(&self, start: OAuthStart) -> Result<OAuthPending, ConnectError> {
         authorize::begin(start)
     }

@@ -137,7 +137,7 @@ async fn warn_desktop(app: &App, organisation: &Organisation, sender: &Sender, a
 pub(super) async fn tokens(app: &App) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT id, organisation_id, person_id, name, expires_at FROM api_token \
-               WHERE expires_at > $1 AND expires_at - $2 <= $1 AND expires_at - $2 > created_at";
+               WHERE client_id IS NULL AND expires_at > $1 AND expires_at - $2 <= $1 AND expires_at - $2 > created_at";
     let expiring: Vec<(Uuid, Uuid, Uuid, String, i64)> = fetch_all!(&mut tx, sql, app.clock.millis(), NOTICE_MS)?;
     drop(tx);
     for (id, org, person, name, at) in expiring {

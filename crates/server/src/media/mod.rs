@@ -31,7 +31,7 @@ pub use files::{Files, FilesError};
 pub(crate) use read::give;
 pub use read::lacks_newest;
 pub(crate) use upload::{Uploads, purge};
-pub(crate) use whole::store;
+pub(crate) use whole::{store, store_pieces};
 
 /// The steps of media.
 pub const MIGRATIONS: &[Migration] = &[migration!(2_001, "media"), migration!(6_001, "part_size")];
@@ -81,7 +81,7 @@ fn kind(mime: &str) -> Option<MediaType> {
 }
 
 /// What the first bytes of a file say that it is.
-fn sniffed(head: &[u8]) -> Option<MediaType> {
+pub(crate) fn sniffed(head: &[u8]) -> Option<MediaType> {
     let known = infer::get(head).map(|found| found.mime_type());
     match (head.get(4..8).unwrap_or_default(), head.get(8..12).unwrap_or_default()) {
         // a film names its brand, of which there are ever more: all but one are MP4, as the devices that send them say

@@ -16,7 +16,7 @@ use crate::organisations::refused;
 const PERSONAS_MAX: usize = 100_000;
 
 #[derive(Debug)]
-pub(super) struct Access {
+pub(crate) struct Access {
     member: Member,
     /// Accounts that belong to personas, none of which the member has.
     pub hidden: BTreeSet<AccountId>,
@@ -25,7 +25,7 @@ pub(super) struct Access {
 }
 
 impl Access {
-    pub(super) async fn of(app: &App, org: OrganisationId, person: PersonId) -> Result<Self, Error> {
+    pub(crate) async fn of(app: &App, org: OrganisationId, person: PersonId) -> Result<Self, Error> {
         let member = app.ledger.member(org, person).await.map_err(|fault| refused(&fault))?;
         let roles = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.roles;
         let hidden = hidden(app, org, &member).await.map_err(|fault| refused(&fault))?;
@@ -38,7 +38,7 @@ impl Access {
     }
 
     /// The figures of a persona's post follow that persona. All others follow their account.
-    pub(super) fn sees(&self, account: AccountId, persona: Option<PersonaId>) -> bool {
+    pub(crate) fn sees(&self, account: AccountId, persona: Option<PersonaId>) -> bool {
         persona.map_or(!self.hidden.contains(&account), |persona| self.member.holds(Scope::Persona(persona)))
     }
 

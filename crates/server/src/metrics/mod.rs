@@ -1,9 +1,10 @@
 //! Figures that members share. They are bulk data: stored beside the ledger, and filtered by the member's personas on every
 //! pull (ADR 87).
 
-mod access;
+pub(crate) mod access;
 mod pull;
 mod push;
+pub(crate) mod read;
 
 use axum::extract::State;
 use domain::Key;

@@ -15,7 +15,9 @@ use crate::rest::idempotency::stored;
 pub(super) async fn scrub(app: &App, org: OrganisationId, person: PersonId, phrases: &Phrases) -> Result<(), Error> {
     let bare = phrases.with_bare_name();
     let mut tx = app.database.write_in(org).await?;
-    for (table, column, phrases) in [("api_token", "name", &bare), ("identity_provider", "settings", phrases)] {
+    for (table, column, phrases) in
+        [("api_token", "name", &bare), ("oauth_client", "name", &bare), ("identity_provider", "settings", phrases)]
+    {
         let read = AssertSqlSafe(format!("SELECT id, {column} FROM {table} WHERE organisation_id = $1"));
         let rows: Vec<(Uuid, String)> = fetch_all!(&mut tx, read, org.uuid())?;
         for (id, text) in rows {

@@ -49,6 +49,11 @@ impl FromRequestParts<App> for Caller {
 }
 
 impl Caller {
+    /// A person on one of this server's pages.
+    pub(crate) async fn in_browser(app: &App, signed: Signed) -> Result<Self, Error> {
+        Ok(Self { signed, grant: None, bound: sso::confined_to(app, signed.session).await? })
+    }
+
     pub(crate) const fn person(&self) -> PersonId {
         self.signed.person
     }
@@ -66,7 +71,7 @@ impl Caller {
     }
 
     /// The organisations that the caller may be a member of. The ledger decides whether they are.
-    pub(super) async fn candidates(&self, app: &App) -> Result<Vec<OrganisationId>, Error> {
+    pub(crate) async fn candidates(&self, app: &App) -> Result<Vec<OrganisationId>, Error> {
         if let Some(organisation) = self.bound_to() {
             return Ok(vec![organisation]);
         }
@@ -78,10 +83,7 @@ impl Caller {
 
     /// What an organisation asks of a member beyond their role. Call it once the caller is known to be a member.
     pub(super) async fn enter(&self, app: &App, org: OrganisationId) -> Result<(), Error> {
-        if self.bound.is_none() {
-            sso::admit(app, &self.signed, org).await?;
-        }
-        Ok(())
+        sso::admit(app, &self.signed, org).await
     }
 
     /// `None` if the caller isn't a member, or their token belongs to another organisation.
@@ -177,11 +179,23 @@ pub(crate) async fn of_kind<T>(
     limit: usize,
     pick: fn(Record) -> Option<T>,
 ) -> Result<Vec<T>, Error> {
+    in_scopes(app, org, &[domain::Scope::Organisation], first, limit, pick).await
+}
+
+/// As [`of_kind`], in any scopes.
+pub(super) async fn in_scopes<T>(
+    app: &App,
+    org: OrganisationId,
+    scopes: &[domain::Scope],
+    first: Key,
+    limit: usize,
+    pick: fn(Record) -> Option<T>,
+) -> Result<Vec<T>, Error> {
     const PAGE: Page = Page { rows: 100, bytes: 4 * 1024 * 1024 };
     let mut tx = app.ledger.store().read(org).await.map_err(stored)?;
     let (mut all, mut after) = (Vec::new(), first);
     loop {
-        let rows = tx.rows_by_key(&[domain::Scope::Organisation], Some(after), PAGE).await.map_err(stored)?;
+        let rows = tx.rows_by_key(scopes, Some(after), PAGE).await.map_err(stored)?;
         let Some(last) = rows.last() else { return Ok(all) };
         after = last.key;
         for row in rows {

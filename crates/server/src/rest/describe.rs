@@ -28,7 +28,7 @@ pub(crate) fn describe(path: &str, item: &mut PathItem) {
             ("403", "Your role or your token's scopes don't allow this."),
             ("404", "It doesn't exist, or you can't see it."),
         ];
-        if method != Method::GET {
+        if method != Method::GET && path != super::mcp::PATH {
             let text = ObjectBuilder::new().schema_type(Type::String).max_length(Some(idempotency::KEY_MAX));
             let key = ParameterBuilder::new()
                 .name("Idempotency-Key")

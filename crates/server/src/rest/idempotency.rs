@@ -51,7 +51,13 @@ enum Claim {
 }
 
 pub(crate) fn applies(request: &Request) -> bool {
-    !request.method().is_safe() && request.headers().contains_key(HEADER)
+    let is_exempt = match request.uri().path() {
+        // too large to hold in memory, and a file's id is its hash anyway
+        "/media" => request.body().size_hint().upper().is_none_or(|size| size > imaging::FILE_MAX as u64),
+        super::mcp::PATH => true,
+        _ => false,
+    };
+    !is_exempt && !request.method().is_safe() && request.headers().contains_key(HEADER)
 }
 
 pub(crate) async fn run(app: &App, request: Request, next: Next) -> Response {

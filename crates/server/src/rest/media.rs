@@ -2,8 +2,10 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
-use axum::extract::{Request, State};
+use axum::body::HttpBody as _;
+use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::response::Response;
 use bytes::Bytes;
 use domain::id::{MediaId, OrganisationId};
@@ -20,21 +22,29 @@ use uuid::Uuid;
 use super::caller::{Caller, of_kind, records};
 use super::parse::buffered;
 use super::shapes::{Paging, bad_cursor, one_line, page};
-use super::write;
+use super::{video, write};
 use crate::app::App;
 use crate::error::{Code, Error};
 use crate::extract::{Path, Query};
+
+/// For cleaning and storing the largest video, on top of the time that its body may take.
+pub(super) const UPLOAD_TIME: Duration = Duration::from_secs(600);
 
 /// Bounds the memory that uploads take: a file has up to 30 MiB, and a decoded one up to 256 MiB.
 #[derive(Debug)]
 pub(super) struct Uploads {
     receiving: Semaphore,
     decoding: Arc<Semaphore>,
+    videos: video::Uploaders,
 }
 
 impl Default for Uploads {
     fn default() -> Self {
-        Self { receiving: Semaphore::new(8), decoding: Arc::new(Semaphore::new(1)) }
+        Self {
+            receiving: Semaphore::new(8),
+            decoding: Arc::new(Semaphore::new(1)),
+            videos: video::Uploaders::default(),
+        }
     }
 }
 
@@ -61,6 +71,9 @@ pub(crate) struct MediaFile {
     width: u32,
     height: u32,
     size: u64,
+    /// Only for a video.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    duration_ms: Option<u64>,
 }
 page!(MediaList of MediaFile);
 
@@ -75,6 +88,7 @@ impl MediaFile {
             width: media.width,
             height: media.height,
             size: media.bytes,
+            duration_ms: media.video.map(|video| video.duration_ms),
         }
     }
 }
@@ -163,7 +177,8 @@ pub(crate) async fn download_media(
 /// The body is the file itself: JPEG, PNG, WebP or GIF, up to 30 MiB. HEIC and AVIF work if the server has ffmpeg. Location
 /// and camera data are removed. Uploading the same image again returns the existing file.
 ///
-/// It also takes a PDF, which is stored unchecked, and captions as SubRip or WebVTT in UTF-8.
+/// It also takes an MP4, QuickTime, WebM or Matroska video of up to 1 GiB, which is cleaned too but not re-encoded,
+/// a PDF, which is stored unchecked, and captions as SubRip or WebVTT in UTF-8.
 #[utoipa::path(post, path = "/media", tag = "Media", params(UploadOptions),
     request_body(content = String, content_type = "application/octet-stream"), responses((status = 201, body = MediaFile)))]
 pub(crate) async fn upload_media(
@@ -180,6 +195,34 @@ pub(crate) async fn upload_media(
     if alt.chars().count() > Content::ALT_MAX {
         return Err(Error::field("alt_text", "Alt text can have up to 5,000 characters."));
     }
+    let announced = request.body().size_hint().lower();
+    let (mut request, is_video) = video::sniff(request).await?;
+    if announced > if is_video { app.config.media.file_max } else { imaging::FILE_MAX as u64 } {
+        return Err(video::too_large());
+    }
+    let media = if is_video {
+        let _permit = app.rest.uploads.videos.admit(caller.person())?;
+        let video::Cleaned { id, size, found } =
+            Box::pin(video::store(&app, org, caller.person(), request.into_body())).await?;
+        let (width, height, video) = (found.width, found.height, Some(found.video));
+        add(&app, &caller, org, Media { width, height, bytes: size, video, ..entry(&app, id, found.kind, name, alt) })
+            .await?
+    } else {
+        DefaultBodyLimit::max(imaging::FILE_MAX).apply(&mut request);
+        add_upload(&app, &caller, org, name, alt, request).await?
+    };
+    Ok((StatusCode::CREATED, axum::Json(MediaFile::of(org, media))))
+}
+
+/// Adds the body, which is any file but a video, to the library. The caller has checked the member's role.
+pub(crate) async fn add_upload(
+    app: &App,
+    caller: &Caller,
+    org: OrganisationId,
+    name: Option<String>,
+    alt: String,
+    request: Request,
+) -> Result<Media, Error> {
     let _receiving = app.rest.uploads.receiving.try_acquire().map_err(|_| Code::Busy)?;
     let (_, bytes) = buffered(request).await?;
     let decoding = Arc::clone(&app.rest.uploads.decoding).acquire_owned().await.map_err(|_| Code::Busy)?;
@@ -187,15 +230,23 @@ pub(crate) async fn upload_media(
         let _decoding = decoding;
         prepare(bytes)
     });
-    let taken = taken.await.map_err(|error| Error::internal("image", &error))??;
-    let kind = taken.kind;
-    let media = Media {
-        id: MediaId::of(&taken.bytes),
+    let Prepared { kind, width, height, frames, bytes } =
+        taken.await.map_err(|error| Error::internal("image", &error))??;
+    let media =
+        Media { width, height, frames, bytes: bytes.len() as u64, ..entry(app, MediaId::of(&bytes), kind, name, alt) };
+    crate::media::store(app, org, caller.person(), (media.id, kind), bytes).await?;
+    add(app, caller, org, media).await
+}
+
+/// A library entry without its dimensions.
+fn entry(app: &App, id: MediaId, kind: MediaType, name: Option<String>, alt: String) -> Media {
+    Media {
+        id,
         kind,
-        width: taken.width,
-        height: taken.height,
-        bytes: taken.bytes.len() as u64,
-        frames: taken.frames,
+        width: 0,
+        height: 0,
+        bytes: 0,
+        frames: 1,
         video: None,
         metadata: false,
         name: name.unwrap_or_else(|| format!("Upload.{}", kind.extension())),
@@ -205,15 +256,17 @@ pub(crate) async fn upload_media(
         deleted: false,
         made_from: None,
         created_at: app.clock.now(),
-    };
+    }
+}
+
+/// Call it after the bytes are stored, so that no desktop hears of a file that it can't fetch.
+async fn add(app: &App, caller: &Caller, org: OrganisationId, media: Media) -> Result<Media, Error> {
     let id = media.id;
-    // the bytes first, so that no desktop hears of a file that it can't fetch
-    crate::media::store(&app, org, caller.person(), (id, kind), taken.bytes).await?;
-    write::apply(&app, &caller, org, &[Mutation::AddMedia { media }]).await?;
-    let Some(Record::Media(media)) = records(&app, org, &[Key::Media(id)]).await?.pop() else {
-        return Err(Code::NotFound.into());
-    };
-    Ok((StatusCode::CREATED, axum::Json(MediaFile::of(org, media))))
+    write::apply(app, caller, org, &[Mutation::AddMedia { media }]).await?;
+    match records(app, org, &[Key::Media(id)]).await?.pop() {
+        Some(Record::Media(media)) => Ok(media),
+        _ => Err(Code::NotFound.into()),
+    }
 }
 
 /// An upload in the form in which it is stored.
@@ -258,7 +311,7 @@ fn refusal(error: &imaging::Error) -> Error {
         }
         Flaw::Empty => (Code::Malformed, "Send the image as the request body."),
         Flaw::Damaged => (Code::Malformed, "This image is damaged or incomplete."),
-        Flaw::Video => (Code::UnsupportedMediaType, "Videos can't be uploaded here. Add them in the app."),
+        Flaw::Video => (Code::UnsupportedMediaType, "This type of video isn't supported here."),
         Flaw::ManyBytes
         | Flaw::ManyPixels
         | Flaw::TooLarge
@@ -267,7 +320,7 @@ fn refusal(error: &imaging::Error) -> Error {
         | Flaw::LargeAnimation => (Code::TooLarge, "This image is too large."),
         _ => (
             Code::UnsupportedMediaType,
-            "Send a JPEG, PNG, WebP, GIF, PDF, SubRip or WebVTT file as the request body, not as a form.",
+            "Send a JPEG, PNG, WebP, GIF, video, PDF, SubRip or WebVTT file as the request body, not as a form.",
         ),
     };
     Error::with(code, sentence).at("body")

@@ -11,16 +11,21 @@ pub(crate) mod content;
 mod describe;
 pub(crate) mod idempotency;
 mod identities;
+pub(crate) mod inbox;
+pub(crate) mod mcp;
 mod media;
 mod members;
+pub(crate) mod oauth;
 mod organizations;
 pub(crate) mod parse;
 mod personas;
+mod platforms;
 pub(crate) mod publishers;
 mod scope;
 pub(crate) mod shapes;
 mod tokens;
-mod write;
+mod video;
+pub(crate) mod write;
 
 use egress::{Egress, EgressError};
 use ledger::Ledger;
@@ -29,14 +34,16 @@ use utoipa_axum::routes;
 
 pub(crate) use self::caller::Caller;
 pub(crate) use self::describe::describe;
+pub(crate) use self::media::add_upload;
 pub use self::scope::required_scope;
 pub(crate) use self::tokens::{admit_token, has_api_token, revoke_tokens};
+use crate::client_links::manage as client_links;
 use crate::config::Config;
 use crate::database::{Database, Migration, migration};
 use crate::policy::Policy::{Public, Signed};
 use crate::router::Row;
 
-pub const MIGRATIONS: &[Migration] = &[migration!(12_001, "rest")];
+pub const MIGRATIONS: &[Migration] = &[migration!(12_001, "rest"), migration!(20_005, "oauth")];
 
 /// Bytes of a content request. A post's texts may have 400,000 in all.
 const CONTENT_MAX: usize = 512 * 1024;
@@ -103,9 +110,19 @@ pub fn rows() -> Vec<Row> {
         Row::new(Signed, routes!(review::approve_content)),
         Row::new(Signed, routes!(review::request_changes)),
         Row::new(Signed, routes!(review::reject_content)),
-        large(imaging::FILE_MAX, routes!(media::list_media, media::upload_media)),
+        Row {
+            time_max: Some(media::UPLOAD_TIME),
+            ..large(domain::video::Video::BYTES_MAX as usize, routes!(media::list_media, media::upload_media))
+        },
         Row::new(Signed, routes!(media::get_media)),
         Row { time_max: None, ..Row::new(Signed, routes!(media::download_media)) },
+        Row::new(Signed, routes!(inbox::list_conversations)),
+        Row::new(Signed, routes!(inbox::get_conversation, inbox::update_conversation)),
+        Row::new(Signed, routes!(inbox::reply_to_conversation)),
+        Row::new(Signed, routes!(crate::brand::settings::get_white_label, crate::brand::settings::update_white_label)),
+        Row::new(Signed, routes!(client_links::list_client_links, client_links::create_client_link)),
+        Row::new(Signed, routes!(client_links::revoke_client_link)),
+        Row::new(Public, routes!(platforms::list_platforms)),
         Row::new(Signed, routes!(personas::list_personas)),
         Row::new(Signed, routes!(identities::list_platform_identities, identities::create_platform_identity)),
         Row::new(
@@ -117,5 +134,5 @@ pub fn rows() -> Vec<Row> {
             ),
         ),
     ];
-    own.into_iter().chain(crate::webhooks::rows()).collect()
+    own.into_iter().chain(oauth::rows()).chain([mcp::row()]).chain(crate::webhooks::rows()).collect()
 }

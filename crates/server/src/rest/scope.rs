@@ -15,13 +15,18 @@ pub fn required_scope(method: &Method, route: &str) -> Option<ApiScope> {
     Some(match (segments.as_slice(), reads) {
         (["content"] | ["content", _] | ["media", ..], true) => ContentRead,
         (["content" | "media"] | ["content", _], false) => ContentWrite,
+        // each tool checks its own scopes too
+        (["mcp"], _) => ContentRead,
         (["content", _, "publish"], _) => ContentPublish,
         (["content", _, "approve" | "request-changes" | "reject"], _) => ContentApprove,
         (["content", _, "analytics"], _) => AnalyticsRead,
+        (["inbox", ..], true) => ApiScope::InboxRead,
+        (["inbox", ..], false) => ApiScope::InboxWrite,
         (["platform-identities", ..], true) => IdentitiesRead,
         (["platform-identities", ..], false) => IdentitiesWrite,
         // a token must not outlive itself by creating another
-        (["organizations", _, "api-tokens", ..], _) => return None,
+        (["organizations", _, "api-tokens" | "oauth-apps" | "connected-apps", ..], _) => return None,
+        (["organizations", _, "client-links", ..], false) => return None,
         (["plans" | "organizations"] | ["organizations", _], true)
         | (["organizations", _, "members" | "approval-chains" | "personas" | "publishers" | "plan" | "usage"], true) => {
             OrganizationRead

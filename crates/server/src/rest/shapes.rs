@@ -49,6 +49,7 @@ macro_rules! schemas {
 schemas! {
     ContentStatus = domain::post::PostStatus::ALL.map(domain::post::PostStatus::wire);
     ContentVisibility = domain::post::Visibility::ALL.map(domain::post::Visibility::wire);
+    ConversationState = domain::inbox::State::ALL.map(domain::inbox::State::wire);
     Platform = domain::network::Network::ALL.map(domain::network::Network::wire);
     TokenScope = domain::api::ApiScope::ALL.map(domain::api::ApiScope::wire);
     WebhookEventType = domain::api::WebhookEvent::ALL.map(domain::api::WebhookEvent::wire);

@@ -28,6 +28,8 @@ use crate::sessions::DAY_MS;
 use crate::sessions::token::Shown;
 use crate::{factor, on};
 
+/// A member's own token, or an app's.
+const KINDS: [Kind; 2] = [Kind::Api, Kind::AppAccess];
 const DAYS_DEFAULT: u32 = 90;
 const DAYS_MAX: u32 = 366;
 /// Unexpired tokens of one member.
@@ -42,6 +44,7 @@ pub(super) struct Grant {
     pub organisation: OrganisationId,
     pub scopes: Vec<ApiScope>,
     person: PersonId,
+    mcp_only: bool,
 }
 
 /// Looks tokens up by their hash and the current time. Every request asks, so a revocation counts at once on all replicas.
@@ -63,9 +66,12 @@ pub(super) fn grants(database: Database) -> Grants {
 }
 
 async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Option<Grant>, Error> {
-    const SQL: &str = "SELECT t.id, t.organisation_id, t.person_id, t.scopes, t.last_used_at FROM api_token t \
-        JOIN person ON person.id = t.person_id WHERE t.hash = $1 AND t.expires_at > $2 AND person.disabled_at IS NULL";
-    let row: Option<(Uuid, Uuid, Uuid, String, Option<i64>)> = match database {
+    type Found = (Uuid, Uuid, Uuid, String, Option<i64>, i64);
+    // only an app's access tokens have an end of their own
+    const SQL: &str = "SELECT t.id, t.organisation_id, t.person_id, t.scopes, t.last_used_at, t.mcp_only FROM api_token t \
+        JOIN person ON person.id = t.person_id WHERE t.expires_at > $2 AND person.disabled_at IS NULL \
+        AND (t.hash = $1 AND coalesce(t.access_until, t.expires_at) > $2 OR t.previous_hash = $1 AND t.previous_until > $2)";
+    let row: Option<Found> = match database {
         // without row-level security there is no need for a transaction
         Database::Sqlite { readers, .. } => {
             sqlx::query_as(SQL).bind(hash.as_slice()).bind(now).fetch_optional(readers).await?
@@ -75,7 +81,7 @@ async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Optio
             on!(&mut tx, c => sqlx::query_as(SQL).bind(hash.as_slice()).bind(now).fetch_optional(c).await?)
         }
     };
-    let Some((id, organisation, person, scopes, used)) = row else { return Ok(None) };
+    let Some((id, organisation, person, scopes, used, mcp_only)) = row else { return Ok(None) };
     let organisation = OrganisationId::new(organisation);
     if used.is_none_or(|used| used.saturating_add(USED_MS) <= now) {
         let mut tx = database.write_in(organisation).await?;
@@ -83,7 +89,13 @@ async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Optio
         on!(&mut tx, c => sqlx::query(sql).bind(now).bind(id).execute(c).await?.rows_affected());
         tx.commit().await?;
     }
-    Ok(Some(Grant { id, organisation, scopes: ApiScope::split(&scopes), person: PersonId::new(person) }))
+    Ok(Some(Grant {
+        id,
+        organisation,
+        scopes: ApiScope::split(&scopes),
+        person: PersonId::new(person),
+        mcp_only: mcp_only != 0,
+    }))
 }
 
 fn bearer(headers: &HeaderMap) -> Option<&str> {
@@ -94,15 +106,20 @@ fn bearer(headers: &HeaderMap) -> Option<&str> {
 }
 
 pub(crate) fn has_api_token(headers: &HeaderMap) -> bool {
-    bearer(headers).is_some_and(|token| token.starts_with(Kind::Api.prefix()))
+    bearer(headers).is_some_and(|token| KINDS.iter().any(|kind| token.starts_with(kind.prefix())))
 }
 
 /// Checks a request's API token against its route. The result stands in for a session: it has the token's id and no device.
 pub(crate) async fn admit_token(app: &App, request: &mut Request) -> Result<Signed, Error> {
-    let token = bearer(request.headers()).and_then(|text| Token::read(Kind::Api, text));
+    let token = bearer(request.headers()).and_then(|text| KINDS.into_iter().find_map(|kind| Token::read(kind, text)));
     let hash = token.ok_or(Code::Unauthenticated)?.hash().0;
     let grant = app.rest.grants.ask((hash, app.clock.millis())).await?.ok_or(Code::Unauthenticated)?;
     let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
+    if grant.mcp_only && route != super::mcp::PATH {
+        let sentence =
+            "This token is only for /mcp. For the REST API, name scopes, and the server's URL as the resource.";
+        return Err(Error::with(Code::Unauthenticated, sentence));
+    }
     let Some(scope) = required_scope(request.method(), route) else {
         return Err(Error::with(Code::Forbidden, "API tokens aren't accepted here. Sign in instead."));
     };
@@ -141,6 +158,7 @@ pub(crate) async fn revoke_tokens(
     let (person, org) = (person.uuid(), org.map(OrganisationId::uuid));
     tx.across(async move |tx| {
         execute!(tx, "DELETE FROM automation_hook WHERE person_id = $1 AND organisation_id = $2", person, org)?;
+        execute!(tx, "DELETE FROM client_link WHERE person_id = $1 AND organisation_id = $2", person, org)?;
         execute!(tx, sql, person, org).map(drop)
     })
     .await
@@ -186,7 +204,7 @@ struct Row {
 crate::columns!(Row: id, person_id, name, scopes, created_at, expires_at, last_used_at);
 
 /// Whose tokens a member may see and revoke; `None` for everyone's.
-fn own_only(membership: &Membership) -> Option<Uuid> {
+pub(super) fn own_only(membership: &Membership) -> Option<Uuid> {
     (!membership.member.role.may_manage_members()).then(|| membership.member.person.uuid())
 }
 
@@ -205,7 +223,7 @@ pub(crate) async fn list_api_tokens(
     let rows: Vec<Row> = on!(&mut tx, c => {
         sqlx::query_as(
             "SELECT id, person_id, name, scopes, created_at, expires_at, last_used_at FROM api_token \
-             WHERE organisation_id = $1 AND person_id = coalesce($2, person_id) ORDER BY id DESC",
+             WHERE organisation_id = $1 AND person_id = coalesce($2, person_id) AND client_id IS NULL ORDER BY id DESC",
         )
         .bind(id.uuid())
         .bind(only)
@@ -257,7 +275,8 @@ pub(crate) async fn create_api_token(
     let expires_at = now.saturating_add(i64::from(days) * DAY_MS);
     let mut tx = app.database.write_in(id).await?;
     let count: i64 = on!(&mut tx, c => {
-        let sql = "SELECT count(*) FROM api_token WHERE organisation_id = $1 AND person_id = $2 AND expires_at > $3";
+        let sql = "SELECT count(*) FROM api_token WHERE organisation_id = $1 AND person_id = $2 AND expires_at > $3 \
+                   AND client_id IS NULL";
         sqlx::query_scalar(sql).bind(id.uuid()).bind(person).bind(now).fetch_one(c).await?
     });
     if count >= TOKENS_MAX {
@@ -304,7 +323,8 @@ pub(crate) async fn revoke_api_token(
 ) -> Result<StatusCode, Error> {
     let only = own_only(&caller.member_of(&app, id).await?);
     let mut tx = app.database.write_in(id).await?;
-    let sql = "DELETE FROM api_token WHERE id = $1 AND organisation_id = $2 AND person_id = coalesce($3, person_id)";
+    let sql = "DELETE FROM api_token WHERE id = $1 AND organisation_id = $2 AND person_id = coalesce($3, person_id) \
+               AND client_id IS NULL";
     let gone =
         on!(&mut tx, c => sqlx::query(sql).bind(token).bind(id.uuid()).bind(only).execute(c).await?.rows_affected());
     tx.commit().await?;

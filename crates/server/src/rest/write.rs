@@ -17,7 +17,7 @@ const ROUNDS_MAX: usize = 64;
 
 /// A rejection by the rules, or any other failure.
 #[derive(Debug)]
-pub(super) enum Failure {
+pub(crate) enum Failure {
     Rejected(Box<Reject>),
     Other(Error),
 }
@@ -46,7 +46,7 @@ impl Failure {
 
 /// Applies mutations in the caller's name. The ledger judges each on its own, so several are tried on a copy first: a request
 /// that is invalid changes nothing.
-pub(super) async fn apply(
+pub(crate) async fn apply(
     app: &App,
     caller: &Caller,
     org: OrganisationId,
@@ -153,6 +153,10 @@ pub(super) fn problem(reject: &Reject) -> Error {
                 part + 1
             );
             Error::field(if *part == 0 { "text" } else { "thread" }, sentence)
+        }
+        // 409 and not 422, as 0.2.0 answered
+        Reject::BadOption { violation, .. } if violation.network.option(&violation.key).is_some() => {
+            error(Code::Conflict).at(format!("options.{}.{}", violation.network, violation.key))
         }
         Reject::MediaMissing => invalid("media"),
         Reject::Schedule { .. } | Reject::InThePast => invalid("scheduled_at"),

@@ -28,6 +28,7 @@ use crate::postgres::{Addresses, Cluster, Syncs};
 use crate::proxy::Proxy;
 use crate::servers::free_port;
 use mailbox::Mailbox;
+pub use pages::allow_app;
 pub use provider::IdentityProvider;
 
 /// Of everybody in a story.
@@ -242,6 +243,14 @@ impl TeamServer {
         let address: Url = address.expose_secret().parse().expect("an address");
         let name = address.path().trim_start_matches('/');
         cluster.copies(&format!("{name}{from}"), &format!("{name}{to}"));
+    }
+
+    /// Restarts with a DNS-over-HTTPS resolver on this local port.
+    pub fn uses_resolver(&mut self, port: u16) {
+        self.stop();
+        self.config.sso_allow.push(format!("127.0.0.1:{port}").parse().expect("an exception"));
+        self.config.dns_resolver = format!("http://127.0.0.1:{port}/").parse().ok();
+        self.begin();
     }
 
     /// Restarts it, and its replica, so that webhooks and platform identities may use these servers on this machine.

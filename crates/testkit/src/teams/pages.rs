@@ -94,6 +94,19 @@ pub(super) async fn sign_in(authorize: &str, email: &str, password: &str) -> Str
     tab.post("/authorize/sign-in", &form).await.back()
 }
 
+/// Signs in and allows an app, from the URL that it opened. Returns the URL that leads back to it.
+pub fn allow_app(authorize: &str, email: &str) -> String {
+    crate::block_on(async {
+        let (mut tab, flow) = Tab::open(authorize).await;
+        let form = [("flow", flow.as_str()), ("email", email), ("password", super::PASSWORD)];
+        let path = tab.post("/authorize/sign-in", &form).await.back();
+        let page = tab.send(client().get(authorize)).await;
+        let [proof, org] =
+            ["proof", "organization_id"].map(|name| between(&page.body, &format!("\"{name}\" value=\""), "\""));
+        tab.post(&path, &[("proof", &proof), ("organization_id", &org), ("decision", "allow")]).await.back()
+    })
+}
+
 /// The first link of this kind in the newest mail that has one.
 pub(super) fn link(mailbox: &Mailbox, email: &str, kind: &str) -> String {
     mailbox.newest(email, |mail| {

@@ -86,6 +86,13 @@ impl State {
         id
     }
 
+    /// The user signs in to the app with another program.
+    pub fn issue_refresh_token(&mut self) -> String {
+        let token = format!("x-refresh-{}", self.next_id());
+        self.refresh.push(token.clone());
+        token
+    }
+
     /// The user revokes the app's access.
     pub fn revoke(&mut self) {
         self.access.clear();

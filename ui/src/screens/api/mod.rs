@@ -1,18 +1,25 @@
-//! API tokens and outgoing webhooks of an organisation.
+//! Apps, API tokens and outgoing webhooks of an organisation.
 
+mod connected;
 mod log;
+mod registered;
+mod removal;
 mod texts;
 mod tokens;
 mod webhooks;
 
 use contract::teams::GetTeam;
+use domain::api::ApiScope;
 use yew::prelude::*;
 
+use self::connected::ConnectedApps;
+use self::registered::RegisteredApps;
 use self::tokens::Tokens;
 use self::webhooks::Webhooks;
 use crate::backend::use_query;
 use crate::components::{Bar, Button, Dialog, Empty, Icon, Look, Section, Skeleton, pick_chip, view};
 use crate::frame::context::use_frame;
+use crate::i18n::Texts;
 use crate::route::{Route, use_go};
 
 /// The entry on the Team screen.
@@ -41,18 +48,24 @@ pub fn ApiScreen() -> Html {
         let Some(team) = team else {
             return html! { <Empty icon={Icon::Link} title={t.title()} text={t.no_team()} /> };
         };
-        let reference = format!("{}/docs", team.server);
+        let link = |path: &str, hint: &'static str| {
+            let url = format!("{}{path}", team.server);
+            html! {
+                <li class="team-row">
+                    <span class="grow api-item"><code>{ &url }</code><span class="hint">{ hint }</span></span>
+                    <Button icon={Icon::Copy} onclick={toaster.copies(&url)}>{ texts.frame.copy() }</Button>
+                </li>
+            }
+        };
         let names: Vec<_> = team.members.iter().map(|member| (member.person, member.name.clone())).collect();
         html! {
             <>
                 <Section title={t.reference()}>
-                    <div class="card team-row">
-                        <span class="grow api-item"><code>{ &reference }</code><span class="hint">{ t.reference_hint() }</span></span>
-                        <Button icon={Icon::Copy} onclick={toaster.copies(&reference)}>{ texts.frame.copy() }</Button>
-                    </div>
+                    <ul class="card list">{ link("/docs", t.reference_hint()) }{ link("/mcp", t.mcp_hint()) }</ul>
                 </Section>
+                <ConnectedApps names={names.clone()} />
                 <Tokens {names} />
-                if team.role.may_manage_members() { <Webhooks /> }
+                if team.role.may_manage_members() { <Webhooks /><RegisteredApps /> }
             </>
         }
     });
@@ -65,16 +78,16 @@ pub fn ApiScreen() -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct ShownOnceProps {
-    title: AttrValue,
-    explained: AttrValue,
-    secret: String,
-    onclose: Callback<()>,
+pub struct ShownOnceProps {
+    pub title: AttrValue,
+    pub explained: AttrValue,
+    pub secret: String,
+    pub onclose: Callback<()>,
 }
 
 /// A secret that the server won't show again.
 #[component]
-fn ShownOnce(props: &ShownOnceProps) -> Html {
+pub fn ShownOnce(props: &ShownOnceProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let footer = html! {
         <>
@@ -90,6 +103,11 @@ fn ShownOnce(props: &ShownOnceProps) -> Html {
             </div>
         </Dialog>
     }
+}
+
+fn scope_tags(texts: &Texts, scopes: &[ApiScope]) -> Html {
+    let tag = |scope: &ApiScope| html! { <span class="tag" title={scope.wire()}>{ texts.api.scope(*scope) }</span> };
+    html! { <span class="row wrap">{ for scopes.iter().map(tag) }</span> }
 }
 
 /// Chips for choosing any of `all`.

@@ -9,6 +9,8 @@ impl ApiTexts {
             ApiScope::ContentWrite => self.scope_content_write(),
             ApiScope::ContentPublish => self.scope_content_publish(),
             ApiScope::ContentApprove => self.scope_content_approve(),
+            ApiScope::InboxRead => self.scope_inbox_read(),
+            ApiScope::InboxWrite => self.scope_inbox_write(),
             ApiScope::AnalyticsRead => self.scope_analytics_read(),
             ApiScope::IdentitiesRead => self.scope_identities_read(),
             ApiScope::IdentitiesWrite => self.scope_identities_write(),

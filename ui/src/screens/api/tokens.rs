@@ -5,10 +5,11 @@ use domain::api::ApiScope;
 use domain::id::PersonId;
 use yew::prelude::*;
 
-use super::{ShownOnce, picks};
+use super::removal::{Removal, use_removal};
+use super::{ShownOnce, picks, scope_tags};
 use crate::backend::use_query;
 use crate::components::{
-    Button, Confirm, Field, FormDialog, Icon, Notice, NoticeTone, Section, Select, Skeleton, TextInput, view,
+    Button, Field, FormDialog, Icon, Notice, NoticeTone, Section, Select, Skeleton, TextInput, view,
 };
 use crate::frame::context::use_frame;
 use crate::screens::team::use_attempt;
@@ -23,12 +24,11 @@ pub struct Props {
 
 #[component]
 pub fn Tokens(props: &Props) -> Html {
-    let (texts, clock, toaster) = use_frame();
+    let (texts, clock, _) = use_frame();
     let t = &texts.api;
     let tokens = use_query(ListApiTokens {});
     let creating = use_state_eq(|| false);
-    let revoking = use_state_eq(|| None::<ApiToken>);
-    let attempt = use_attempt();
+    let (ask, confirm) = use_removal();
     let row = |token: &ApiToken| {
         let creator = props.names.iter().find(|(person, _)| *person == token.creator_id).map(|(_, name)| name.clone());
         let end = clock.moment(token.expires_at);
@@ -39,46 +39,27 @@ pub fn Tokens(props: &Props) -> Html {
             Some(token.last_used_at.map_or_else(|| t.never_used().to_owned(), |at| t.last_used(&clock.relative(at)))),
         ];
         let facts = facts.into_iter().flatten().collect::<Vec<_>>().join(" · ");
-        let ask = {
-            let (revoking, token) = (revoking.setter(), token.clone());
-            Callback::from(move |_: MouseEvent| revoking.set(Some(token.clone())))
+        let removal = Removal {
+            command: RevokeApiToken { id: token.id },
+            title: t.revoke_title(&token.name),
+            consequence: t.revoke_what(),
+            yes: t.revoke(),
+            done: t.revoked(),
         };
         html! {
             <li key={token.id.to_string()} class="team-row api-token">
                 <span class="grow api-item">
                     <b class="cut"><bdi>{ &token.name }</bdi></b>
                     <span class="sm muted">{ facts }</span>
-                    <span class="row wrap">{ for token.scopes.iter().map(|scope| html! { <span class="tag" title={scope.wire()}>{ t.scope(*scope) }</span> }) }</span>
+                    { scope_tags(texts, &token.scopes) }
                 </span>
-                <Button onclick={ask}>{ t.revoke() }</Button>
+                <Button onclick={ask.reform(move |_: MouseEvent| removal.clone())}>{ t.revoke() }</Button>
             </li>
         }
     };
     let list = view(&tokens, html! { <Skeleton rows=2 /> }, |tokens| match tokens.is_empty() {
         true => html! { <p class="card quiet-card">{ t.no_tokens() }</p> },
         false => html! { <ul class="card list">{ for tokens.iter().map(&row) }</ul> },
-    });
-    let confirm = (*revoking).clone().map(|token| {
-        let close = {
-            let revoking = revoking.setter();
-            Callback::from(move |()| revoking.set(None))
-        };
-        let revoke = {
-            let (attempt, close, toaster, id) = (attempt.clone(), close.clone(), toaster.clone(), token.id);
-            Callback::from(move |()| {
-                let (close, toaster) = (close.clone(), toaster.clone());
-                attempt.run(RevokeApiToken { id }, move |()| {
-                    close.emit(());
-                    toaster.say(t.revoked());
-                });
-            })
-        };
-        html! {
-            <Confirm open=true title={t.revoke_title(&token.name)} yes={t.revoke()} busy={attempt.is_busy()} onyes={revoke} onclose={close}>
-                <p>{ t.revoke_what() }</p>
-                { attempt.notice(texts, None) }
-            </Confirm>
-        }
     });
     let show = {
         let creating = creating.setter();
@@ -91,7 +72,7 @@ pub fn Tokens(props: &Props) -> Html {
                 <Button id="new-api-token" icon={Icon::Plus} onclick={show.reform(|_: MouseEvent| true)}>{ t.new_token() }</Button>
             </div>
             if *creating { <TokenForm onclose={show.reform(|()| false)} /> }
-            { confirm.unwrap_or_default() }
+            { confirm }
         </Section>
     }
 }

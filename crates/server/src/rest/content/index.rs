@@ -28,6 +28,9 @@ const CHUNK: usize = 50;
 /// How long one request works on the index. What it has done is kept.
 const PATIENCE: Duration = Duration::from_secs(10);
 
+/// The value of `deleted` for a reply or an edit. Lists leave them out, but they can wait for approval.
+const UNLISTED: i64 = 2;
+
 /// What webhooks compare.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Marks {
@@ -139,7 +142,7 @@ async fn changed(tx: &mut dyn OrgTx, from: u64) -> Stored<(Vec<Post>, u64)> {
             }
             place = After { q: row.q, key: Some(row.key) };
             read += 1;
-            if matches!(row.key, Key::Post(id) if id.is_listed())
+            if matches!(row.key, Key::Post(_))
                 && let Record::Post(post) = row.record()?
             {
                 posts.push(post);
@@ -175,7 +178,7 @@ async fn write(tx: &mut Tx, org: OrganisationId, posts: &[Post]) -> Result<(), s
             let accounts: Vec<String> = post.draft.targets.iter().map(|target| target.account.to_string()).collect();
             query = query
                 .bind(post.id.uuid())
-                .bind(i64::from(post.deleted))
+                .bind(if post.deleted || post.id.is_listed() { i64::from(post.deleted) } else { UNLISTED })
                 .bind(post.created_at.as_millisecond())
                 .bind(marks.status)
                 .bind(post.scope().to_string())

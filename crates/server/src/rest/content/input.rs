@@ -9,12 +9,13 @@ use domain::{Key, Record, Scope};
 use serde::Deserialize;
 use uuid::Uuid;
 
-use super::view::{Attachment, ThreadPost, Variant};
+use super::view::{Attachment, ThreadPost};
 use crate::app::App;
 use crate::error::Error;
 use crate::rest::caller::{Membership, records};
 use crate::rest::identities;
 use crate::rest::parse::nullable;
+use crate::rest::platforms::{OptionsInput, set_options};
 use crate::rest::shapes::{ContentVisibility, Time};
 use crate::rest::write::problem;
 
@@ -40,7 +41,11 @@ pub(crate) struct ContentInput {
     media: Option<Vec<Attachment>>,
     /// Up to 24 posts that follow the first one.
     thread: Option<Vec<ThreadPost>>,
-    variants: Option<Vec<Variant>>,
+    variants: Option<Vec<VariantInput>>,
+    /// Each network's own fields, such as `{"pinterest": {"board": "Rye"}}`. `GET /platforms` lists them. Only those that you name
+    /// change, and `null` removes one.
+    #[schema(value_type = Option<Object>)]
+    options: Option<OptionsInput>,
     first_comment: Option<String>,
     /// Mastodon only.
     content_warning: Option<String>,
@@ -55,6 +60,16 @@ pub(crate) struct ContentInput {
     #[serde(default, deserialize_with = "nullable")]
     #[schema(value_type = Option<Uuid>)]
     persona_id: Option<Option<Uuid>>,
+}
+
+/// What differs for one platform identity.
+#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+struct VariantInput {
+    platform_identity_id: Uuid,
+    text: Option<String>,
+    #[schema(value_type = Option<Object>)]
+    options: Option<OptionsInput>,
 }
 
 /// The library's alt text for each file that a request names.
@@ -110,9 +125,10 @@ impl ContentInput {
         Ok(alts)
     }
 
-    /// `old` with this request's changes. What the API can't express, such as link previews and network options, is kept.
+    /// `old` with this request's changes. What the API can't express, such as link previews, is kept.
     pub(super) fn applied_to(&self, old: &Draft, alts: &AltTexts) -> Result<Draft, Error> {
-        let base = self.content(&old.base, alts);
+        let mut base = self.content(&old.base, alts);
+        set_options(&mut base.options, self.options.as_ref(), "options")?;
         let mut draft = Draft { targets: self.targets(old, &base)?, base, ..old.clone() };
         set(&mut draft.title, self.title.clone());
         set(&mut draft.persona, self.persona_id.map(|id| id.map(PersonaId::new)));
@@ -168,20 +184,41 @@ impl ContentInput {
         };
         for target in &mut targets {
             let Some(variant) = target.variant.take().filter(|_| self.variants.is_none()) else { continue };
-            // a variant that differs only in its text follows the other changes
-            let text = variant.parts.first().map_or("", |part| part.text.as_str());
-            let follows = (with_text(&old.base, text) == variant).then(|| with_text(base, text));
-            target.variant = Some(follows.unwrap_or(variant));
+            target.variant = Some(following(variant, &old.base, base));
         }
         for (at, variant) in self.variants.iter().flatten().enumerate() {
             let Some(target) = targets.iter_mut().find(|one| one.account.uuid() == variant.platform_identity_id) else {
                 let field = format!("variants[{at}].platform_identity_id");
                 return Err(Error::field(field, "This identity isn't in platform_identity_ids."));
             };
-            target.variant = Some(with_text(base, &variant.text));
+            let mut own = variant.text.as_ref().map_or_else(|| base.clone(), |text| with_text(base, text));
+            set_options(&mut own.options, variant.options.as_ref(), &format!("variants[{at}].options"))?;
+            target.variant = Some(own);
         }
         Ok(targets)
     }
+}
+
+/// A variant that differs only in its text and options follows the other changes, and every variant follows changes to the options
+/// that it shares.
+fn following(variant: Content, old: &Content, new: &Content) -> Content {
+    let mut options = variant.options.clone();
+    for (network, key, _) in old.options.iter().chain(new.options.iter()) {
+        if variant.options.get(network, key) == old.options.get(network, key) {
+            options.set(network, key, new.options.get(network, key).cloned());
+        }
+    }
+    let has_own_options = variant.options != old.options;
+    let rest = Content { options: old.options.clone(), ..variant };
+    let text = rest.parts.first().map_or("", |part| part.text.as_str());
+    let followed = if has_own_options && rest == *old {
+        new.clone()
+    } else if with_text(old, text) == rest {
+        with_text(new, text)
+    } else {
+        rest
+    };
+    Content { options, ..followed }
 }
 
 fn with_text(content: &Content, text: &str) -> Content {

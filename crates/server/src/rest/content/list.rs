@@ -43,14 +43,20 @@ pub(crate) struct ContentFilter {
     cursor: Option<String>,
 }
 
-/// A post's place in the list: when it was created, and its id.
-type Place = (i64, Uuid);
+impl ContentFilter {
+    pub(in crate::rest) fn scheduled_in(range: &std::ops::Range<jiff::Timestamp>) -> Self {
+        Self { scheduled_after: Some(Time(range.start)), scheduled_before: Some(Time(range.end)), ..Self::default() }
+    }
+}
 
-fn write_cursor((created, id): Place) -> String {
+/// A post's place in the list: when it was created, and its id.
+pub(crate) type Place = (i64, Uuid);
+
+pub(crate) fn write_cursor((created, id): Place) -> String {
     base64url(&[created.to_be_bytes().as_slice(), id.as_bytes()].concat())
 }
 
-fn read_cursor(text: &str) -> Option<Place> {
+pub(crate) fn read_cursor(text: &str) -> Option<Place> {
     let bytes = from_base64url(text)?;
     let (created, id) = bytes.split_first_chunk()?;
     Some((i64::from_be_bytes(*created), Uuid::from_slice(id).ok()?))
@@ -68,9 +74,24 @@ pub(crate) async fn list_content(
     let limit = Paging { limit: filter.limit, cursor: None }.limit()?;
     let after = filter.cursor.as_deref().map(|cursor| read_cursor(cursor).ok_or_else(bad_cursor)).transpose()?;
     let membership = caller.choose(&app, filter.organization_id).await?;
-    let (org, person) = (membership.id(), caller.person());
-    index::catch_up(&app, org).await?;
-    let mut places = places(&app, &membership, &filter, after, limit + 1).await?;
+    let (posts, next) = load_page(&app, &membership, &filter, after, limit).await?;
+    Ok(axum::Json(ContentList {
+        data: posts.into_iter().map(read::Loaded::view).collect(),
+        next_cursor: next.map(write_cursor),
+    }))
+}
+
+/// A page of posts, and where the next one starts.
+pub(in crate::rest) async fn load_page(
+    app: &App,
+    membership: &Membership,
+    filter: &ContentFilter,
+    after: Option<Place>,
+    limit: usize,
+) -> Result<(Vec<read::Loaded>, Option<Place>), Error> {
+    let (org, person) = (membership.id(), membership.member.person);
+    index::catch_up(app, org).await?;
+    let mut places = places(app, membership, filter, after, limit + 1).await?;
     let more = places.len() > limit;
     places.truncate(limit);
     let wanted: BTreeSet<(PersonId, PostId)> = places.iter().map(|(_, id)| (person, PostId::new(*id))).collect();
@@ -79,10 +100,10 @@ pub(crate) async fn list_content(
     let mut data = Vec::new();
     for (_, id) in &places {
         if let Some(rows) = found.get(&(person, PostId::new(*id))) {
-            data.extend(read::parse(org, &rows.rows)?.map(read::Loaded::view));
+            data.extend(read::parse(org, &rows.rows)?);
         }
     }
-    Ok(axum::Json(ContentList { data, next_cursor: places.last().copied().filter(|_| more).map(write_cursor) }))
+    Ok((data, places.last().copied().filter(|_| more)))
 }
 
 async fn places(

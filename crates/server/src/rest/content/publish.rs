@@ -74,7 +74,7 @@ pub(super) fn when(at: Timestamp, zone: Option<&str>) -> Result<When, Error> {
 }
 
 /// Where the networks' idempotency keys for a new sign-off start.
-pub(super) fn part_keys(app: &App) -> Result<PartKeys, Error> {
+pub(crate) fn part_keys(app: &App) -> Result<PartKeys, Error> {
     let micros = u64::try_from(app.clock.now().as_microsecond()).unwrap_or_default();
     Ok(PartKeys { micros, clock_id: u16::from_be_bytes(random::bytes()?) & 0x3ff })
 }

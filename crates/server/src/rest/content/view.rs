@@ -4,6 +4,7 @@ use domain::approval::Verdict;
 use domain::id::{OrganisationId, PersonaId};
 use domain::job::{Job, JobState, Reason};
 use domain::language::LanguageCode;
+use domain::network::options::Options;
 use domain::post::{Part, Post, PostStatus, Visibility};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -30,6 +31,9 @@ pub(crate) struct ContentView {
     visibility: Visibility,
     language: Option<&'static str>,
     labels: Vec<String>,
+    /// Each network's own fields.
+    #[schema(value_type = Object)]
+    options: Options,
     persona_id: Option<Uuid>,
     platform_identity_ids: Vec<Uuid>,
     variants: Vec<Variant>,
@@ -66,12 +70,15 @@ pub(crate) struct ThreadPost {
     pub delay_seconds: u32,
 }
 
-/// A different text for one platform identity.
-#[derive(Debug, Serialize, Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
+/// A different text or different options for one platform identity.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
 pub(crate) struct Variant {
-    pub platform_identity_id: Uuid,
-    pub text: String,
+    platform_identity_id: Uuid,
+    text: String,
+    /// Only if they differ from the content's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>)]
+    options: Option<Options>,
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -140,7 +147,7 @@ impl ContentView {
     /// Keeps the ids, statuses and times.
     pub(super) fn without_texts(mut self) -> Self {
         (self.title, self.text, self.first_comment, self.content_warning) = Default::default();
-        (self.media, self.thread, self.labels, self.variants) = Default::default();
+        (self.media, self.thread, self.labels, self.variants, self.options) = Default::default();
         self.reviews.iter_mut().for_each(|review| review.note.clear());
         self.deliveries.iter_mut().for_each(|delivery| delivery.error_detail = None);
         self
@@ -159,8 +166,10 @@ impl ContentView {
         let draft = post.draft;
         let platform_identity_ids = draft.targets.iter().map(|target| target.account.uuid()).collect();
         let variants = draft.targets.into_iter().filter_map(|target| {
-            let text = target.variant?.parts.into_iter().next()?.text;
-            Some(Variant { platform_identity_id: target.account.uuid(), text })
+            let variant = target.variant?;
+            let options = Some(variant.options).filter(|own| *own != draft.base.options);
+            let text = variant.parts.into_iter().next()?.text;
+            Some(Variant { platform_identity_id: target.account.uuid(), text, options })
         });
         let mut parts = draft.base.parts.into_iter().map(ThreadPost::from);
         let first = parts.next().unwrap_or_default();
@@ -181,6 +190,7 @@ impl ContentView {
             persona_id: draft.persona.map(PersonaId::uuid),
             platform_identity_ids,
             variants: variants.collect(),
+            options: draft.base.options,
             scheduled_at: post.schedule.as_ref().map(|schedule| Time(schedule.at)),
             timezone: post.schedule.map(|schedule| schedule.zone),
             published_at: deliveries.iter().filter_map(|delivery| delivery.published_at).min_by_key(|time| time.0),

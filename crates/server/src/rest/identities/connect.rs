@@ -7,13 +7,14 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use domain::id::{AccountId, OrganisationId};
 use domain::network::Network;
+use domain::network::descriptor::Address;
 use domain::team::{Organisation, Publisher};
 use hpke::aead::ChaCha20Poly1305;
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
 use hpke::{Deserializable as _, Kem, OpModeS, Serializable as _};
-use networks::{Adapter as _, Bluesky, BlueskyConfig, ConnectError, Mastodon, Server, SignedIn};
-use secrecy::SecretString;
+use networks::{AppKeys, BlueskyConfig, ConnectError, ImportedTokens, Mastodon, Server, SignedIn};
+use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
 use uuid::Uuid;
 
@@ -30,9 +31,65 @@ pub(crate) struct PlatformCredentials {
     #[serde(alias = "password")]
     #[schema(value_type = Option<String>, format = Password)]
     app_password: Option<SecretString>,
-    /// Mastodon: an access token with the scopes `read` and `write`.
+    /// Mastodon: an access token with the scopes `read` and `write`. Facebook, Instagram, Threads and LinkedIn: the user's.
     #[schema(value_type = Option<String>, format = Password)]
     access_token: Option<SecretString>,
+    /// Seconds until `access_token` expires, so that the team is warned in time.
+    expires_in: Option<u32>,
+    /// X, YouTube, TikTok, Pinterest and Reddit. It is redeemed at once, so don't use it anywhere else afterwards.
+    #[schema(value_type = Option<String>, format = Password)]
+    refresh_token: Option<SecretString>,
+    /// Of the developer app that the token was issued to. Required with `refresh_token`. Leave it out for a token from Meta that
+    /// is long-lived already.
+    #[schema(value_type = Option<String>)]
+    client_id: Option<SecretString>,
+    #[schema(value_type = Option<String>, format = Password)]
+    client_secret: Option<SecretString>,
+    /// One of the platform's `app_kinds`.
+    app_kind: Option<String>,
+    /// Telegram or Discord. `handle` names the chat or links to the channel.
+    #[schema(value_type = Option<String>, format = Password)]
+    bot_token: Option<SecretString>,
+    /// Discord.
+    #[schema(value_type = Option<String>, format = Password)]
+    webhook_url: Option<SecretString>,
+}
+
+impl PlatformCredentials {
+    fn tokens(&self, network: Network, server: Server, now: jiff::Timestamp) -> Result<ImportedTokens, Error> {
+        let secrets = [&self.access_token, &self.refresh_token, &self.client_id, &self.client_secret];
+        let is_token = |text: &str| text.len() <= 4096 && text.bytes().all(|byte| byte.is_ascii_graphic());
+        if !secrets.into_iter().flatten().all(|secret| is_token(secret.expose_secret())) {
+            return Err(Error::field(
+                "credentials",
+                "Tokens and keys have up to 4,096 ASCII characters and no spaces.",
+            ));
+        }
+        let [access, refresh, client_id, client_secret] = secrets.map(Clone::clone);
+        if refresh.is_none() && matches!(network, Network::X | Network::YouTube | Network::TikTok | Network::Reddit) {
+            return Err(Error::field(
+                "credentials.refresh_token",
+                "This field is required: an access token would expire within a day.",
+            ));
+        }
+        if access.is_none() && refresh.is_none() {
+            return Err(Error::field(
+                "credentials",
+                "Send a `refresh_token`, or an `access_token` if the network issues none.",
+            ));
+        }
+        if refresh.is_some() && client_id.is_none() {
+            return Err(Error::field("credentials.client_id", "This field is required with `refresh_token`."));
+        }
+        let kind = network.app_guide().map_or("", |guide| guide.kind(self.app_kind.as_deref().unwrap_or_default()));
+        if self.app_kind.as_ref().is_some_and(|asked| asked != kind) {
+            return Err(Error::field("credentials.app_kind", "Expected one of the `app_kinds` in GET /platforms."));
+        }
+        let ends_at =
+            self.expires_in.filter(|_| refresh.is_none()).map(|seconds| domain::job::plus(now, seconds.into()));
+        let keys = client_id.map(|client_id| AppKeys { client_id, client_secret });
+        Ok(ImportedTokens { server, keys, kind, access, refresh, ends_at })
+    }
 }
 
 /// The publisher that a request names, or else the one that has the account already, or else one that is online.
@@ -62,29 +119,53 @@ pub(super) async fn sign_in(
     server: Option<&str>,
     handle: Option<&str>,
     credentials: &PlatformCredentials,
-) -> Result<SignedIn, Error> {
+) -> Result<Vec<SignedIn>, Error> {
     let required = |field: &str| Error::field(field, format!("This field is required for {}.", network.name()));
+    let (egress, now, mut bluesky) = (&app.rest.egress, app.clock.now(), BlueskyConfig::default());
+    bluesky.plc = app.config.outbound.plc.as_ref().and_then(Server::of_url).unwrap_or(bluesky.plc);
+    let adapter = networks::adapters(egress, bluesky).into_iter().find(|adapter| adapter.network() == network);
+    let Some((adapter, descriptor)) = adapter.zip(network.descriptor()) else {
+        return Err(Error::field("credentials", "Connect this account in the app."));
+    };
+    let server = server.or(if let Address::Api(api) = descriptor.address { Some(api) } else { None });
     let server = server.map(Server::parse).transpose().map_err(|error| Error::field("server", error.to_string()))?;
-    let (egress, now) = (app.rest.egress.clone(), app.clock.now());
-    let signed_in = match network {
-        Network::Bluesky => {
-            let password = credentials.app_password.as_ref().ok_or_else(|| required("credentials.app_password"))?;
-            let mut config = BlueskyConfig::default();
-            config.plc = app.config.outbound.plc.as_ref().and_then(Server::of_url).unwrap_or(config.plc);
-            let handle = handle.ok_or_else(|| required("handle"))?;
-            Bluesky::new(egress, config).sign_in_password(server.as_ref(), handle, password, now).await
+    let (secret, field, target) = match network {
+        Network::Bluesky => (&credentials.app_password, "credentials.app_password", handle),
+        Network::Discord if credentials.bot_token.is_none() => {
+            (&credentials.webhook_url, "credentials.webhook_url", Some(""))
         }
+        Network::Telegram | Network::Discord => (&credentials.bot_token, "credentials.bot_token", handle),
         Network::Mastodon => {
             let token = credentials.access_token.as_ref().ok_or_else(|| required("credentials.access_token"))?;
-            Box::pin(Mastodon::new(egress).sign_in_token(server.ok_or_else(|| required("server"))?, token, now)).await
+            let (mastodon, server) = (Mastodon::new(egress.clone()), server.ok_or_else(|| required("server"))?);
+            return Ok(vec![
+                Box::pin(mastodon.sign_in_token(server, token, now)).await.map_err(|error| refusal(&error))?,
+            ]);
         }
         _ => {
-            let sentence = "Only Bluesky and Mastodon take credentials here. Connect other accounts in the app, or leave out \
-                            `credentials` for manual posting.";
-            return Err(Error::field("credentials", sentence));
+            let tokens = credentials.tokens(network, server.ok_or_else(|| required("server"))?, now)?;
+            return adapter.import_tokens(tokens, now).await.map_err(|error| refusal(&error));
         }
     };
-    signed_in.map_err(|error| refusal(&error))
+    let (secret, target) = (secret.as_ref().ok_or_else(|| required(field))?, target.ok_or_else(|| required("handle"))?);
+    Ok(vec![adapter.sign_in_password(server.as_ref(), target, secret, now).await.map_err(|error| refusal(&error))?])
+}
+
+/// One login may open several pages. `wanted` is a name or a remote id.
+pub(super) fn choose(mut logins: Vec<SignedIn>, wanted: Option<&str>) -> Result<SignedIn, Error> {
+    if logins.len() > 1 {
+        let names: Vec<String> =
+            logins.iter().map(|one| format!("{} ({})", one.profile.handle, one.profile.remote_id)).collect();
+        logins
+            .retain(|one| wanted.is_some_and(|wanted| wanted == one.profile.remote_id || wanted == one.profile.handle));
+        if logins.len() != 1 {
+            return Err(Error::field(
+                "handle",
+                format!("Name one of these accounts, or its id: {}.", names.join(", ")),
+            ));
+        }
+    }
+    logins.pop().ok_or_else(|| refusal(&ConnectError::NoAccounts))
 }
 
 fn refusal(error: &ConnectError) -> Error {

@@ -42,7 +42,7 @@ pub(crate) struct IdentityFilter {
     cursor: Option<String>,
 }
 
-/// A new identity needs `platform`, and `handle` unless it is a Mastodon account with credentials. In an update, a field that
+/// A new identity needs `platform`, and `handle` unless its credentials say which account it is. In an update, a field that
 /// you leave out stays as it is.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -144,6 +144,9 @@ pub(crate) async fn create_platform_identity(
     let membership = caller.choose(&app, input.organization_id).await?;
     membership.require(&app, Right::Accounts, "connect_account").await?;
     let network = input.platform.ok_or_else(|| Error::field("platform", "This field is required."))?;
+    if network.is_plugin() {
+        return Err(Error::field("platform", "Connect a plug-in's account in the app."));
+    }
     let (id, now) = (AccountId::new(new_id.0), app.clock.now());
     let blank = Account {
         id,
@@ -248,7 +251,11 @@ async fn save(
             let known = |text: &'_ String| Some(text.clone()).filter(|text| !text.is_empty());
             let server = input.server.clone().or_else(|| known(&old.server));
             let handle = input.handle.clone().or_else(|| known(&old.profile.handle));
-            let login = connect::sign_in(app, old.network, server.as_deref(), handle.as_deref(), credentials).await?;
+            let logins = connect::sign_in(app, old.network, server.as_deref(), handle.as_deref(), credentials).await?;
+            let login = connect::choose(
+                logins,
+                if old.is_by_hand() { handle.as_deref() } else { Some(&old.profile.remote_id) },
+            )?;
             if !old.is_by_hand() && login.profile.remote_id != old.profile.remote_id {
                 return Err(write::problem(&Reject::OtherAccount));
             }

@@ -9,13 +9,14 @@ use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 use crate::random::base64url;
-use crate::rest::shapes::{Platform, Time, page, tagged};
+use crate::rest::shapes::{Time, page, tagged};
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub(crate) struct PlatformIdentity {
     pub id: Uuid,
     organization_id: Uuid,
-    #[schema(value_type = Platform)]
+    /// One of `GET /platforms`, or `plugin:` and a plug-in's name.
+    #[schema(value_type = String, example = "bluesky")]
     platform: Network,
     handle: String,
     display_name: String,

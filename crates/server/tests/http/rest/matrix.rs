@@ -37,6 +37,14 @@ fn table() -> Vec<(&'static str, &'static str, Value, [u16; 7])> {
         ("GET /organizations/{id}/api-tokens", "-", none(), everyone(200)),
         ("POST /organizations/{id}/api-tokens", "-", token, everyone(201)),
         ("DELETE /organizations/{id}/api-tokens/{token_id}", "-", none(), [404; 7]),
+        ("GET /organizations/{id}/oauth-apps", "-", none(), admins(200)),
+        ("POST /organizations/{id}/oauth-apps", "-", json!({ "name": "A", "redirect_uris": ["a://b"] }), admins(201)),
+        ("DELETE /organizations/{id}/oauth-apps/{client_id}", "-", none(), admins(404)),
+        ("GET /organizations/{id}/connected-apps", "-", none(), everyone(200)),
+        ("DELETE /organizations/{id}/connected-apps/{connection_id}", "-", none(), [404; 7]),
+        // each in their own organisation; `mcp` tests the tools
+        ("POST /mcp", "content:read", json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/list" }), [200; 7]),
+        ("GET /mcp", "content:read", none(), [405; 7]),
         ("GET /organizations/{id}/webhooks", admin, none(), admins(200)),
         ("POST /organizations/{id}/webhooks", admin, json!({ "url": "" }), admins(422)),
         ("PATCH /organizations/{id}/webhooks/{webhook_id}", admin, json!({}), admins(404)),
@@ -44,6 +52,11 @@ fn table() -> Vec<(&'static str, &'static str, Value, [u16; 7])> {
         ("POST /organizations/{id}/webhooks/{webhook_id}/test", admin, none(), admins(404)),
         ("GET /organizations/{id}/webhooks/{webhook_id}/deliveries", admin, none(), admins(404)),
         ("POST /organizations/{id}/webhooks/{webhook_id}/deliveries/{delivery_id}/retry", admin, none(), admins(404)),
+        ("GET /organizations/{id}/white-label", admin, none(), admins(200)),
+        ("PATCH /organizations/{id}/white-label", admin, json!({}), [200, 403, 403, 403, 403, 403, 404]),
+        ("GET /organizations/{id}/client-links", admin, none(), admins(200)),
+        ("POST /organizations/{id}/client-links", "-", json!({ "name": "" }), admins(422)),
+        ("DELETE /organizations/{id}/client-links/{link_id}", "-", none(), admins(404)),
         ("GET /content", "content:read", none(), everyone(200)),
         ("POST /content", "content:write", json!({ "organization_id": ORG, "text": "Rye" }), writers(201)),
         ("GET /content/{id}", "content:read", none(), everyone(200)),
@@ -55,6 +68,10 @@ fn table() -> Vec<(&'static str, &'static str, Value, [u16; 7])> {
         ("POST /content/{id}/reject", "content:approve", none(), everyone(409)),
         ("GET /content/{id}/analytics", "analytics:read", none(), everyone(200)),
         ("GET /organizations/{id}/personas", read, none(), everyone(200)),
+        ("GET /inbox", "inbox:read", none(), writers(200)),
+        ("GET /inbox/{id}", "inbox:read", none(), writers(404)),
+        ("PATCH /inbox/{id}", "inbox:write", json!({ "state": "done" }), writers(404)),
+        ("POST /inbox/{id}/replies", "inbox:write", json!({ "text": "Yes" }), writers(404)),
         ("GET /media", "content:read", none(), everyone(200)),
         ("GET /media/{id}", "content:read", none(), [404; 7]),
         ("GET /media/{id}/file", "content:read", none(), [404; 7]),
@@ -81,7 +98,7 @@ async fn concrete(owner: &Client, route: &str) -> String {
     let route = filled.collect::<Vec<_>>().join("/");
     let names_none =
         ["GET /content", "GET /media", "POST /media", "GET /platform-identities"].contains(&route.as_str());
-    if names_none { format!("{route}?organization_id={ORG}") } else { route }
+    if names_none || route == "GET /inbox" { format!("{route}?organization_id={ORG}") } else { route }
 }
 
 fn signed(rows: Vec<server::router::Row>) -> Vec<String> {

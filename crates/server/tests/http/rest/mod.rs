@@ -5,13 +5,19 @@ mod alerts;
 mod auth;
 mod content;
 mod fuzz;
+mod inbox;
 mod matrix;
+mod mcp;
+mod networks;
+mod oauth;
+mod phone;
 mod replicas;
 mod speed;
 mod webhooks;
 
 use reqwest::header::HeaderMap;
 use serde_json::{Value, json};
+use wire::push::{Answer, Envelope, Push};
 
 use crate::stage::{PASSWORD, Stage, address};
 
@@ -121,6 +127,16 @@ pub async fn member(stage: &Stage, owner: &Client, org: &str, role: &str) -> (Cl
     let (member, code) = (signed_in(stage, &session), crate::organisations::code(stage, &email).await);
     assert_eq!(member.send("POST /invitations/accept", json!({ "code": code })).await.is(200)["role"], role);
     (member, session["user_id"].as_str().unwrap().to_owned())
+}
+
+/// Applies a mutation in the owner's name, without HTTP.
+async fn apply(stage: &Stage, org: &str, mutation: &domain::Mutation) {
+    let (ledger, org) = (&stage.app.ledger, org.parse().unwrap());
+    let owner = *ledger.organisation(org).await.unwrap().owners.first().unwrap();
+    let client = server::id::fresh(&*stage.clock).unwrap();
+    let mutations = vec![Envelope::seal(1, client, jiff::Timestamp::now(), mutation).unwrap()];
+    let reply = ledger.push(org, owner, Push { client, epoch: None, base: None, mutations }).await.unwrap();
+    assert!(matches!(reply.results[0].answer, Answer::Applied { .. }), "{reply:?}");
 }
 
 pub fn tomorrow() -> String {

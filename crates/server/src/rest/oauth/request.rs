@@ -1,0 +1,107 @@
+//! An app's authorization request. It travels in the URL through sign-in and consent, so nothing is stored until a member agrees.
+
+use domain::api::ApiScope;
+use serde::{Deserialize, Serialize};
+use url::Url;
+
+use super::client::Client;
+use super::discovery::Resource;
+use super::{OauthError, redirect};
+use crate::app::App;
+use crate::error::{Code, Error};
+use crate::random::from_base64url;
+use crate::rest::mcp;
+use crate::texts::current;
+
+const STATE_MAX: usize = 2048;
+
+/// Unknown parameters are ignored (RFC 6749 section 3.1).
+#[derive(Debug, Default, Serialize, Deserialize, utoipa::IntoParams)]
+#[serde(default)]
+#[into_params(parameter_in = Query)]
+pub(super) struct Parameters {
+    /// `code`.
+    response_type: String,
+    client_id: String,
+    /// Optional if the app has only one.
+    redirect_uri: Option<String>,
+    /// Separated by spaces. Those that the app may not have are left out.
+    scope: Option<String>,
+    /// Up to 2,048 bytes.
+    state: Option<String>,
+    pub code_challenge: String,
+    /// `S256`.
+    code_challenge_method: String,
+    /// The server's URL, or that of its MCP endpoint.
+    resource: Option<String>,
+}
+
+/// A request from a known app, with one of its redirect URLs.
+#[derive(Debug)]
+pub(super) struct Authorization {
+    pub client: Client,
+    pub redirect: Url,
+    pub parameters: Parameters,
+}
+
+/// What the member is asked to allow.
+#[derive(Debug)]
+pub(super) struct Access {
+    pub scopes: Vec<ApiScope>,
+    pub mcp_only: bool,
+}
+
+impl Authorization {
+    pub(super) async fn read(app: &App, parameters: Parameters) -> Result<Self, Error> {
+        let client = Client::find(app, &parameters.client_id).await?;
+        let client = client.ok_or_else(|| Error::with(Code::InvalidRequest, current().oauth.unknown_app()))?;
+        let redirect = redirect::find(&client.redirect_uris, parameters.redirect_uri.as_deref());
+        let redirect = redirect.ok_or_else(|| Error::with(Code::InvalidRequest, current().oauth.wrong_redirect()))?;
+        Ok(Self { client, redirect, parameters })
+    }
+
+    pub(super) fn access(&self, app: &App) -> Result<Access, OauthError> {
+        let asked = &self.parameters;
+        if asked.response_type != "code" {
+            return Err(OauthError::new("unsupported_response_type", "The response_type must be code."));
+        }
+        if asked.code_challenge_method != "S256"
+            || from_base64url(&asked.code_challenge).is_none_or(|hash| hash.len() != 32)
+        {
+            return Err(OauthError::new(
+                "invalid_request",
+                "A code_challenge with code_challenge_method S256 is required.",
+            ));
+        }
+        if asked.state.as_ref().is_some_and(|state| state.len() > STATE_MAX) {
+            return Err(OauthError::new("invalid_request", "The state is longer than 2,048 bytes."));
+        }
+        let scope = asked.scope.as_deref().unwrap_or_default();
+        let named = ApiScope::split(scope);
+        let mcp_only = match Resource::parse(app, asked.resource.as_deref())? {
+            Some(resource) => resource == Resource::Mcp,
+            // older MCP clients name no resource, and no scope or one that they made up
+            None => self.client.organisation.is_none() && named.is_empty(),
+        };
+        let wants_default = named.is_empty() && (mcp_only || scope.is_empty());
+        let mut scopes = self.client.scopes.clone();
+        scopes.retain(|scope| (wants_default || named.contains(scope)) && (!mcp_only || mcp::SCOPES.contains(scope)));
+        if scopes.is_empty() {
+            return Err(OauthError::new("invalid_scope", "The app may have none of the scopes that it asked for."));
+        }
+        Ok(Access { scopes, mcp_only })
+    }
+
+    /// The consent page of this request.
+    pub(super) fn path(&self) -> String {
+        format!("/oauth/authorize?{}", serde_urlencoded::to_string(&self.parameters).unwrap_or_default())
+    }
+
+    /// The redirect URL with a result.
+    pub(super) fn response(&self, app: &App, result: &[(&str, &str)]) -> Url {
+        let mut url = self.redirect.clone();
+        let state = self.parameters.state.iter().map(|state| ("state", state));
+        url.query_pairs_mut().extend_pairs(result).extend_pairs(state).append_pair("iss", app.origin());
+        url
+    }
+}
