@@ -19,6 +19,10 @@ impl Destination for Ghost {
     fn connect(context: &Context) -> Result<Vec<Account>> {
         // `site` is public, so it doesn't test the key
         let response = Request::get(format!("{API}/posts/?limit=1&fields=id")).send()?;
+        // on Ghost(Pro), the API has another domain than the site
+        if let Some((site, _)) = response.headers.get("location").split_once(API) {
+            return Err(Error::Refused(format!("This URL redirects to {site}. Enter that one instead.")));
+        }
         if context.account.is_empty() && response.status == 404 {
             return Err(Error::refused("There is no Ghost API at this URL. Enter the integration's API URL."));
         }

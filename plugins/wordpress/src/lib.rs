@@ -15,6 +15,10 @@ plugin_sdk::export!(destination: WordPress);
 impl Destination for WordPress {
     fn connect(context: &Context) -> Result<Vec<Account>> {
         let response = Request::get(route("users/me", "id,username,capabilities")).query("context", "edit").send()?;
+        // usually for a missing or extra `www.`
+        if let Some((site, _)) = response.headers.get("location").split_once("/index.php?") {
+            return Err(Error::Refused(format!("This URL redirects to {site}. Enter that one instead.")));
+        }
         if context.account.is_empty() && matches!(response.status, 200 | 403 | 404) && parse(&response).is_null() {
             return Err(Error::refused(
                 "There is no WordPress API at this URL. Enter the site's home page, and check that no firewall blocks the REST API.",

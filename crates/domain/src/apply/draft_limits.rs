@@ -6,6 +6,7 @@ use super::{bounded, bounded_count, not_repeated};
 use crate::link_tags::LinkTags;
 use crate::post::{Card, Content, Draft, Part};
 use crate::reject::{Field, Reject};
+use crate::short_links::ShortLinks;
 
 /// Bytes of all texts of a draft, for all its accounts: six posts on the network that takes the longest. One small change can write a
 /// draft hundreds of times over.
@@ -27,7 +28,11 @@ pub fn bounds(draft: &Draft) -> Result<(), Reject> {
     let variants = draft.targets.iter().filter_map(|target| target.variant.as_ref());
     let contents = std::iter::once(&draft.base).chain(variants);
     contents.clone().try_for_each(content_bounds)?;
-    bounded_count(Field::Text, contents.map(bytes_of).sum(), TEXTS_MAX)
+    let links = &draft.short_links.0;
+    bounded_count(Field::Link, links.len(), ShortLinks::MAX)?;
+    links.values().try_for_each(|short| bounded(Field::Link, short, Card::URL_MAX))?;
+    let link_bytes = links.iter().map(|(long, short)| long.len() + short.len());
+    bounded_count(Field::Text, contents.map(bytes_of).chain(link_bytes).sum(), TEXTS_MAX)
 }
 
 fn bytes_of(content: &Content) -> usize {

@@ -207,7 +207,9 @@ impl Condition {
                 };
                 let mut handles =
                     mentioned().flat_map(|contact| contact.handles.keys().map(|on| contact.shown_on(*on)));
-                contents(draft).flat_map(texts).any(mentions) || handles.any(|handle| mentions(&handle))
+                contents(draft).flat_map(texts).any(mentions)
+                    || handles.any(|handle| mentions(&handle))
+                    || draft.short_links.0.values().any(|short| mentions(short))
             }
             Self::Labelled(labels) => has_label(draft, labels),
         }

@@ -46,6 +46,7 @@ pub fn draft(base: &Draft, mine: &Draft, theirs: &Draft) -> MergedDraft {
         base: merge.content(&base.base, &mine.base, &theirs.base),
         targets: merge.targets(&base.base, &base.targets, &mine.targets, &theirs.targets),
         link_tags: merge.one(&base.link_tags, &mine.link_tags, &theirs.link_tags),
+        short_links: crate::short_links::ShortLinks::merge(&base.short_links, &mine.short_links, &theirs.short_links),
         mentions: crate::mentions::merge(&base.mentions, &mine.mentions, &theirs.mentions),
         labels: labels(&base.labels, &mine.labels, &theirs.labels),
         audience: merge.one(&base.audience, &mine.audience, &theirs.audience),
@@ -140,6 +141,7 @@ pub fn holds(draft: &Draft, side: &Draft) -> bool {
     said.into_iter().all(|(word, times)| there.remove(&word).is_some_and(|found| found >= times))
         && side.persona == draft.persona
         && side.link_tags == draft.link_tags
+        && side.short_links.0.iter().all(|(long, short)| draft.short_links.0.get(long) == Some(short))
         && side.mentions.iter().all(|contact| draft.mentions.contains(contact))
         && side.audience == draft.audience
         && side.labels.is_subset(&draft.labels)

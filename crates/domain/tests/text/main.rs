@@ -20,6 +20,7 @@ mod mastodon;
 mod mentions;
 mod options;
 mod properties;
+mod short_links;
 mod syntax;
 mod unicode;
 mod x;

@@ -1,6 +1,5 @@
 //! What each network says about what stands there: counters and broken rules, part by part. Asked again at every keystroke.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::account::Account;
@@ -107,8 +106,7 @@ fn one_part(
     let mut checks = PartChecks { is_comment: part.is_comment, ..PartChecks::default() };
     for group in groups {
         let network = group.rules.network();
-        let said =
-            draft.link_tags.as_ref().map_or(Cow::Borrowed(part.text), |tags| tags.tagged_text(part.text, network));
+        let said = draft.with_sent_links(part.text, network);
         let said = domain::mentions::render(&said, &draft.mentions, network).text;
         let content_warning = content.content_warning.as_str();
         let text = PartText { text: &said, content_warning, images: &images, is_reply: part.is_reply };

@@ -35,6 +35,7 @@ pub enum Edit {
     },
     /// What its links tell; `None`: nothing.
     LinkTags(Option<LinkTags>),
+    ShortLinks(domain::short_links::ShortLinks),
     Mention(super::mentioned::MentionEdit),
     /// Adds the label, or takes it away.
     Label(String),
@@ -232,6 +233,10 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
         }
         Edit::LinkTags(tags) => {
             draft.link_tags = tags;
+            None
+        }
+        Edit::ShortLinks(links) => {
+            draft.short_links = links;
             None
         }
         Edit::Audience(audience) => {

@@ -108,12 +108,15 @@ impl Builder {
             variant: (*channel == Channel::Instagram)
                 .then(|| content(format!("{text}\n\n{}", pick(self.language, HASHTAGS)))),
         };
+        let links = domain::text::link::with_scheme(&text).into_iter();
+        let links = links.map(|link| (link.text.to_owned(), "https://go.example/k7Qd2".to_owned()));
         Draft {
             title: self.text(post.title),
             persona: Some(post.persona.id()),
             targets: post.channels.iter().map(target).collect(),
             base: content(text.clone()),
             mentions: Some(self.bakery()).into_iter().filter(|contact| text.contains(&contact.name)).collect(),
+            short_links: domain::short_links::ShortLinks(links.take(1).collect()),
             audience: Some(post.persona.audience()),
             link_tags: (post.label == Some(super::posts::ORIGIN)).then(|| self.campaign().tagged(None)),
             labels: post.label.map(|label| self.text(label)).into_iter().collect(),

@@ -1,0 +1,82 @@
+//! Makes short links while a post is written. The publisher needs no shortener, because they are part of the draft.
+
+use contract::plugins::PluginProblem;
+use contract::posts::Written;
+use contract::short_links::{ListShorteners, ShortLink, ShortenLink, ShortenLinks, Shortener};
+use contract::{ApiError, Code};
+use domain::short_links::{ShortLinks, is_link};
+use domain::{Key, Mutation, Record, Reject};
+use plugin_host::sdk::manifest::Kind;
+use plugin_host::{Failure, Violation};
+
+use super::refusal;
+use super::tools::{egress, failed};
+use crate::dispatch::{Call, Handle};
+use crate::engine::Engine;
+use crate::errors::storage;
+
+impl Handle<ListShorteners> for Call {
+    async fn handle(&self, _: ListShorteners) -> Result<Vec<Shortener>, ApiError> {
+        shorteners(&self.engine).await
+    }
+}
+
+impl Handle<ShortenLink> for Call {
+    async fn handle(&self, ShortenLink { url, plugin }: ShortenLink) -> Result<ShortLink, ApiError> {
+        if !is_link(&url) {
+            return Err(ApiError::new(
+                Code::BadRequest,
+                "`url` must be one link that starts with https:// or http://.",
+            ));
+        }
+        let plugin = chosen(&self.engine, plugin).await?;
+        Ok(ShortLink { short_url: shorten(&self.engine, &plugin, &url).await?, url })
+    }
+}
+
+impl Handle<ShortenLinks> for Call {
+    async fn handle(&self, ShortenLinks { post, read, plugin }: ShortenLinks) -> Result<Written, ApiError> {
+        let Record::Post(known) = self.engine.record(Key::Post(post)).await? else {
+            return Err(Reject::NotFound.into());
+        };
+        let links = known.draft.long_links(&self.engine.store.accounts().await.map_err(|error| storage(&error))?);
+        if !(1..=ShortLinks::MAX).contains(&links.len()) {
+            let message = format!("The post needs an account and 1 to {} links that start with http.", ShortLinks::MAX);
+            return Err(ApiError::new(Code::BadRequest, message));
+        }
+        let plugin = chosen(&self.engine, plugin).await?;
+        let mut draft = known.draft.clone();
+        draft.short_links.0.retain(|long, _| links.contains(long));
+        for long in links {
+            if draft.short_links.get(&long).is_none() {
+                let short = shorten(&self.engine, &plugin, &long).await?;
+                draft.short_links.0.insert(long, short);
+            }
+        }
+        self.write(post, Mutation::EditDraft { post, read: read.unwrap_or(known.version), draft, since: None }).await
+    }
+}
+
+async fn shorteners(engine: &Engine) -> Result<Vec<Shortener>, ApiError> {
+    let manifests = engine.plugin_manifests().await?.into_iter().filter(|manifest| manifest.kind == Kind::Shortener);
+    Ok(manifests.map(|manifest| Shortener { id: manifest.id, name: manifest.name }).collect())
+}
+
+async fn chosen(engine: &Engine, named: Option<String>) -> Result<String, ApiError> {
+    if let Some(id) = named {
+        return Ok(id);
+    }
+    match shorteners(engine).await?.as_slice() {
+        [] => Err(refusal(PluginProblem::Missing, "Install a link shortener first, such as Shlink or Bitly.")),
+        [only] => Ok(only.id.clone()),
+        _ => Err(ApiError::new(Code::BadRequest, "Several link shorteners are installed. Name one in `plugin`.")),
+    }
+}
+
+async fn shorten(engine: &Engine, id: &str, url: &str) -> Result<String, ApiError> {
+    let egress = egress(engine)?;
+    let (plugin, connection) = engine.ready_plugin(id, Kind::Shortener).await?;
+    let short = Box::pin(plugin.session(egress, &connection, engine.now()).shorten(url)).await;
+    let checked = |short: String| if is_link(&short) { Ok(short) } else { Err(Failure::Stopped(Violation::Rubbish)) };
+    short.and_then(checked).map_err(|failure| failed(engine, plugin.manifest(), &failure))
+}
