@@ -1,6 +1,6 @@
 //! Ideas: what may become a post, on a board of columns.
 
-use domain::id::{ColumnId, IdeaId, PersonaId};
+use domain::id::{ColumnId, IdeaId, MediaId, PersonaId};
 use domain::idea::{Idea, IdeaText};
 use domain::post::PostStatus;
 use serde::{Deserialize, Serialize};
@@ -30,6 +30,9 @@ pub struct IdeaView {
     pub idea: Idea,
     /// The state of the post that it became; `None` if it became none, or that was deleted.
     pub status: Option<PostStatus>,
+    /// A photo that was saved with it on a phone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub photo: Option<MediaId>,
 }
 
 /// Adds an idea at the head of a column, or changes the one that is named.

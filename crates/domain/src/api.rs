@@ -38,6 +38,8 @@ named! {
         ContentPublish = "content:publish",
         ContentApprove = "content:approve",
         AnalyticsRead = "analytics:read",
+        InboxRead = "inbox:read",
+        InboxWrite = "inbox:write",
         IdentitiesRead = "identities:read",
         IdentitiesWrite = "identities:write",
         OrganizationRead = "organization:read",

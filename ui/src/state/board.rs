@@ -150,6 +150,7 @@ mod tests {
         IdeaView {
             idea: Idea { id: id(number), author, text, post: None, deleted: false, created_at, updated_at },
             status: None,
+            photo: None,
         }
     }
 

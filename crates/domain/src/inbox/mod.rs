@@ -1,12 +1,16 @@
 //! The inbox: what people say to an account. Messages and their state are bulk data, not records (ADR 128).
 
+mod history;
 mod marks;
+mod progress;
 mod rights;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+pub use self::history::{History, Obstacle};
 pub use self::marks::{Mark, MarkValue, State};
+pub use self::progress::Progress;
 pub use self::rights::Rights;
 use crate::id::{AccountId, ConversationId, DocumentId, MessageId, PersonId, PostId};
 pub use crate::network::inbox::{MessageKind, Target};

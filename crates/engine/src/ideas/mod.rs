@@ -7,9 +7,10 @@ use contract::ideas::{
 };
 use contract::posts::Written;
 use contract::program::Saved;
+use domain::document::idea_photo::IdeaPhoto;
 use domain::id::{ColumnId, IdeaId, PersonaId, PostId};
 use domain::idea::{Board, Idea, IdeaText};
-use domain::post::{Content, Draft, Target};
+use domain::post::{Content, Draft, Image, Target};
 use domain::{Key, Mutation, Record, Reject};
 
 use crate::dispatch::{Call, Handle};
@@ -23,9 +24,12 @@ impl Handle<GetIdeas> for Call {
         let posts: Vec<PostId> = ideas.iter().filter_map(|idea| idea.post).collect();
         let statuses = store.statuses(&posts).await.map_err(|error| storage(&error))?;
         let mut ideas: BTreeMap<IdeaId, Idea> = ideas.into_iter().map(|idea| (idea.id, idea)).collect();
+        let photos = self.engine.documents::<IdeaPhoto>().await?;
+        let photos: BTreeMap<_, _> = photos.iter().filter_map(|photo| photo.text.idea.zip(photo.text.media)).collect();
         let mut view = |idea: IdeaId| {
             let idea = ideas.remove(&idea)?;
-            Some(IdeaView { status: idea.post.and_then(|post| statuses.get(&post).copied()), idea })
+            let status = idea.post.and_then(|post| statuses.get(&post).copied());
+            Some(IdeaView { status, photo: photos.get(&idea.id).copied(), idea })
         };
         let columns = board.columns.into_iter().map(|column| ColumnView {
             column: column.id,
@@ -73,9 +77,17 @@ impl Handle<DraftIdea> for Call {
         let Record::Idea(idea) = engine.record(Key::Idea(command.idea)).await? else {
             return Err(Reject::NotFound.into());
         };
+        let mut base = Content::text(words(&idea.text));
+        let photo = engine.document::<IdeaPhoto>(IdeaPhoto::id(idea.id)).await?.and_then(|photo| photo.text.media);
+        if let Some((photo, part)) = photo.zip(base.parts.first_mut())
+            && let Some(Record::Media(media)) =
+                engine.store.record(Key::Media(photo)).await.map_err(|error| storage(&error))?
+        {
+            part.images.push(Image { media: photo, alt: media.alt });
+        }
         let draft = Draft {
             title: idea.text.title.clone(),
-            base: Content::text(words(&idea.text)),
+            base,
             labels: idea.text.tags.iter().take(Draft::LABELS_MAX).cloned().collect(),
             ..self.draft_of(command.persona).await?
         };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contract::inbox::Conversation;
 use domain::id::AccountId;
-use domain::inbox::{Mark, MarkValue, Message, State};
+use domain::inbox::{Mark, MarkValue, Message, Progress};
 use domain::network::Network;
 use domain::sorting::{Category, Reason, Sorting};
 use jiff::Timestamp;
@@ -74,14 +74,11 @@ impl Thread {
         sort: impl Fn(&Message) -> Sorting,
     ) -> Option<Conversation> {
         let messages = self.messages();
-        let (ours, theirs): (Vec<&Message>, Vec<&Message>) = messages.iter().copied().partition(|message| message.own);
-        let remaining = || theirs.iter().rev().copied().filter(|message| !message.deleted);
-        let (first, last) = (*theirs.first()?, remaining().next().or(theirs.last().copied())?);
-        // a message that arrived after the answer was not answered by it, whatever time it claims
-        let answer = ours.iter().rev().find(|own| !own.deleted).filter(|own| {
-            remaining().all(|one| one.at <= own.at && (one.backfill || one.received_at <= own.received_at))
-        });
-        let sorting = remaining().take(SORTED_MAX).map(sort).find(|sorting| sorting.category != Category::Other);
+        let progress = Progress::of(messages.iter().copied(), self.marks(), now)?;
+        let theirs: Vec<&Message> = messages.iter().copied().filter(|message| !message.own).collect();
+        let (first, last) = (*theirs.first()?, progress.last);
+        let remaining = theirs.iter().rev().copied().filter(|message| !message.deleted);
+        let sorting = remaining.take(SORTED_MAX).map(sort).find(|sorting| sorting.category != Category::Other);
         let mut conversation = Conversation {
             id: first.conversation,
             account: first.account,
@@ -91,11 +88,11 @@ impl Thread {
             text: last.text.chars().take(PREVIEW_MAX).collect(),
             at: last.at,
             message_count: u32::try_from(messages.len()).unwrap_or(u32::MAX),
-            answered: answer.is_some(),
+            answered: progress.answered,
             deleted: last.deleted,
-            state: if answer.is_some() { State::Waiting } else { State::Open },
-            snoozed_until: None,
-            unread: answer.is_none() && !last.deleted,
+            state: progress.state,
+            snoozed_until: progress.snoozed_until,
+            unread: progress.unread,
             assignee: None,
             labels: Vec::new(),
             category: Category::Other,
@@ -103,27 +100,13 @@ impl Thread {
             note_count: 0,
             post: theirs.iter().find_map(|message| message.about.as_ref()?.post),
         };
-        self.apply_marks(&mut conversation, answer.map(|own| own.at), now);
+        self.apply_marks(&mut conversation);
         Some(conversation)
     }
 
-    fn apply_marks(&self, conversation: &mut Conversation, answered_at: Option<Timestamp>, now: Timestamp) {
-        let (incoming, mut read_at, mut woke_at) = (self.incoming(), None, None);
+    fn apply_marks(&self, conversation: &mut Conversation) {
         for mark in self.marks() {
             match &mark.value {
-                MarkValue::State { state, until, seen } if *seen >= incoming => {
-                    woke_at = until.filter(|until| *until <= now);
-                    let opened_at = woke_at.or((*state == State::Open).then_some(mark.at));
-                    (conversation.state, conversation.snoozed_until) = match opened_at {
-                        Some(_) if answered_at > opened_at => (State::Waiting, None),
-                        Some(_) => (State::Open, None),
-                        None => (*state, *until),
-                    };
-                }
-                MarkValue::Read { seen } => {
-                    read_at = Some(mark.at);
-                    conversation.unread = *seen < incoming && !conversation.deleted && answered_at < read_at;
-                }
                 MarkValue::Assignee { person } => conversation.assignee = *person,
                 MarkValue::Category { category: Some(category) } => {
                     conversation.sorting = Sorting { category: *category, reason: Reason::Corrected };
@@ -133,7 +116,6 @@ impl Thread {
                 _ => {}
             }
         }
-        conversation.unread |= woke_at > read_at.max(answered_at);
         conversation.category = conversation.sorting.category;
     }
 }

@@ -8,7 +8,7 @@ use domain::post::PostStatus;
 use domain::reply::{Privacy, ReplyTo};
 use domain::{Key, Record};
 
-use super::{History, account, set_state};
+use super::{account, history_of, set_state};
 use crate::engine::Engine;
 use crate::texts::RepliesTexts;
 
@@ -27,11 +27,10 @@ pub(crate) async fn obstacle(
     account: &Account,
     to: &ReplyTo,
 ) -> Result<Option<String>, ApiError> {
-    let history = History::of(engine, to.conversation).await?;
+    let history = history_of(engine, to.conversation).await?;
     let has_changed = history.latest().is_some_and(|latest| latest.at > to.seen_until);
     let is_stopped = has_changed && engine.team.is_some() && job.released_at.is_none();
-    Ok(history
-        .obstacle(engine, account, to)
+    Ok(super::obstacle(engine, &history, account, to)
         .or_else(|| is_stopped.then(|| engine.texts().replies.new_message().to_owned())))
 }
 

@@ -16,7 +16,7 @@ use domain::snippet::SnippetKind;
 use serde_json::json;
 use store::bulk::Table;
 
-use super::{History, account, persona};
+use super::{History, account, history_of, persona};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::errors::storage;
@@ -46,7 +46,7 @@ pub(super) async fn save_draft(engine: &Engine, id: ConversationId, draft: &Repl
 /// If every message was deleted, the target has only its kind.
 async fn open(engine: &Engine, id: ConversationId) -> Result<(Account, History, ReplyTo), ApiError> {
     let conversation = engine.conversation(id).await?;
-    let history = History::of(engine, id).await?;
+    let history = history_of(engine, id).await?;
     let target = Target { kind: conversation.kind, ..Target::default() };
     let to = history.reply_to(None).unwrap_or(ReplyTo { conversation: id, target, seen_until: conversation.at });
     Ok((account(engine, conversation.account).await?, history, to))
@@ -75,7 +75,7 @@ impl Handle<GetReplyForm> for Call {
         let unavailable = match (engine.conversation_to_change(id).await, latest) {
             (Err(_), _) => Some(t.view_only().to_owned()),
             (_, None) => Some(t.message_deleted().to_owned()),
-            _ => history.obstacle(engine, &account, &to),
+            _ => super::obstacle(engine, &history, &account, &to),
         };
         let author = latest.map(|message| message.author.clone()).unwrap_or_default();
         let mut snippets = engine.store.snippets().await.map_err(|error| storage(&error))?;

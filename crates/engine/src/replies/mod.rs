@@ -9,86 +9,31 @@ pub(crate) mod send;
 use contract::ApiError;
 use contract::inbox::UpdateConversations;
 use domain::account::Account;
-use domain::hash::ContentHash;
-use domain::id::{AccountId, ConversationId, MessageId, PersonId, PersonaId, PostId};
-use domain::inbox::{Message, State};
+use domain::id::{AccountId, ConversationId, PersonaId, PostId};
+use domain::inbox::{History, Obstacle, State};
 use domain::job::Job;
 use domain::post::Post;
 use domain::reply::ReplyTo;
 use domain::{Key, Record, Reject, Scope};
-use jiff::Timestamp;
 
 use crate::engine::Engine;
 use crate::errors::storage;
 
-/// A conversation's messages and replies, oldest first.
-struct History {
-    id: ConversationId,
-    messages: Vec<Message>,
-    replies: Vec<Post>,
-    jobs: Vec<Job>,
+/// Checks no rights.
+async fn history_of(engine: &Engine, id: ConversationId) -> Result<History, ApiError> {
+    let replies = engine.store.replies_in(id).await.map_err(|error| storage(&error))?;
+    let jobs = jobs_of(engine, &replies).await?;
+    Ok(History { id, messages: engine.messages_of(id).await?, replies, jobs })
 }
 
-impl History {
-    /// Checks no rights.
-    async fn of(engine: &Engine, id: ConversationId) -> Result<Self, ApiError> {
-        let replies = engine.store.replies_in(id).await.map_err(|error| storage(&error))?;
-        let jobs = jobs_of(engine, &replies).await?;
-        Ok(Self { id, messages: engine.messages_of(id).await?, replies, jobs })
-    }
-
-    /// The latest message that Sendoff didn't send. It can be the account's own, from another app.
-    fn latest(&self) -> Option<&Message> {
-        let is_reply = |one: &Message| self.jobs.iter().filter_map(Job::remote).any(|sent| sent.id == one.remote_id);
-        self.messages.iter().rfind(|one| one.sent_by.is_none() && !is_reply(one))
-    }
-
-    fn received(&self) -> impl DoubleEndedIterator<Item = &Message> {
-        self.messages.iter().filter(|message| !message.own && !message.deleted)
-    }
-
-    fn next_turn(&self) -> u16 {
-        self.replies.last().map_or(0, |reply| reply.id.turn().saturating_add(1))
-    }
-
-    fn author_before(&self, turn: u16) -> Option<PersonId> {
-        self.replies.iter().rfind(|reply| reply.id.turn() < turn).map(|reply| reply.author)
-    }
-
-    /// For someone who has seen these messages and the replies before `turn`, the last of them by `after`.
-    fn revision(&self, turn: u16, after: Option<PersonId>) -> String {
-        let seen = serde_json::json!((after, self.latest().map(|one| (one.id, one.edits, one.deleted))));
-        format!("{turn}-{:.12}", ContentHash::of_request(seen.to_string().as_bytes()).to_string())
-    }
-
-    /// The last reply, if no message has arrived since.
-    fn current_reply(&self) -> Option<&Post> {
-        let last = self.replies.iter().rfind(|reply| !reply.deleted)?;
-        (last.draft.reply_to.as_ref()?.seen_until >= self.latest()?.at).then_some(last)
-    }
-
-    /// `None` if that message, or every message, was deleted.
-    fn reply_to(&self, message: Option<MessageId>) -> Option<ReplyTo> {
-        let answered = self.received().rfind(|one| message.is_none_or(|id| one.id == id))?;
-        Some(ReplyTo { conversation: self.id, target: answered.target.clone(), seen_until: self.latest()?.at })
-    }
-
-    fn closes_at(&self, account: &Account, to: &ReplyTo) -> Option<Timestamp> {
-        to.rules(account)?.closes_at(self.received().next_back().map_or(to.seen_until, |message| message.at))
-    }
-
-    /// Why the network won't take a reply now.
-    fn obstacle(&self, engine: &Engine, account: &Account, to: &ReplyTo) -> Option<String> {
-        let (t, network) = (engine.texts().replies, account.network.name());
-        let is_connected = account.sample || !(account.removed || account.is_by_hand() || account.service().is_some());
-        if !is_connected || to.rules(account).is_none() {
-            return Some(t.not_connected(&account.full_handle(), network));
-        }
-        if self.messages.iter().any(|message| message.deleted && message.remote_id == to.target.id) {
-            return Some(t.message_deleted().to_owned());
-        }
-        self.closes_at(account, to).filter(|at| *at <= engine.now()).map(|_| t.window_closed(network))
-    }
+/// Why the network won't take a reply now.
+fn obstacle(engine: &Engine, history: &History, account: &Account, to: &ReplyTo) -> Option<String> {
+    let (t, network) = (engine.texts().replies, account.network.name());
+    Some(match history.obstacle(account, to, engine.now())? {
+        Obstacle::NotConnected => t.not_connected(&account.full_handle(), network),
+        Obstacle::MessageDeleted => t.message_deleted().to_owned(),
+        Obstacle::WindowClosed => t.window_closed(network),
+    })
 }
 
 async fn jobs_of(engine: &Engine, replies: &[Post]) -> Result<Vec<Job>, ApiError> {
@@ -125,8 +70,6 @@ async fn set_state(engine: &Engine, conversation: ConversationId, state: State) 
 impl Engine {
     /// Changes with every new message and reply.
     pub(crate) async fn reply_revision(&self, conversation: ConversationId) -> Result<String, ApiError> {
-        let history = History::of(self, conversation).await?;
-        let turn = history.next_turn();
-        Ok(history.revision(turn, history.author_before(turn)))
+        Ok(history_of(self, conversation).await?.current_revision())
     }
 }

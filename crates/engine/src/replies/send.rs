@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 use super::form::{read_draft, save_draft};
 use super::list::refused;
-use super::{History, account, persona, set_state};
+use super::{History, account, history_of, persona, set_state};
 use crate::dispatch::{Call, Handle};
 use crate::engine::{Engine, Note, Shared};
 use crate::errors::storage;
@@ -34,7 +34,7 @@ impl Handle<ReplyToConversation> for Call {
         }
         let typed = ReplyDraft { text: command.text.clone(), images: command.images.clone() };
         save_draft(engine, id, &typed).await?;
-        let history = History::of(engine, id).await?;
+        let history = history_of(engine, id).await?;
         let is_unchecked = command.revision.is_none();
         let change = write(engine, &account, &history, command).await?;
         // a script that repeats its command gets the same reply
@@ -50,7 +50,7 @@ impl Handle<ReplyToConversation> for Call {
         let mut replies = engine.replies_in(id).await?.into_iter();
         let reply = replies.rfind(|one| one.author == engine.person && one.job.is_some()).ok_or(Reject::NotFound)?;
         if matches!(reply.state, ReplyState::Queued | ReplyState::Sending | ReplyState::Sent)
-            && History::of(engine, id).await?.current_reply().is_some()
+            && history_of(engine, id).await?.current_reply().is_some()
         {
             set_state(engine, id, State::Waiting).await;
         }
@@ -68,10 +68,10 @@ async fn write(
     let t = engine.texts().replies;
     let to = history.reply_to(command.message).ok_or_else(|| ApiError::new(Code::NotFound, t.message_deleted()))?;
     let outsider = || to.outsider(account, &command.text).map(|name| t.mentions_outsider(name));
-    if let Some(sentence) = history.obstacle(engine, account, &to).or_else(outsider) {
+    if let Some(sentence) = super::obstacle(engine, history, account, &to).or_else(outsider) {
         return Err(ApiError::new(Code::BadRequest, sentence));
     }
-    let turn = turn(engine, history, command.revision.as_deref()).ok_or(Reject::ConversationChanged)?;
+    let turn = history.turn(engine.person, command.revision.as_deref()).ok_or(Reject::ConversationChanged)?;
     let mut draft = Draft {
         persona: persona(engine, account.id).await?,
         base: to.content(account, &command.text, command.images),
@@ -89,15 +89,6 @@ async fn write(
         at: engine.now(),
         keys: engine.fresh_keys(1)?,
     })
-}
-
-/// The turn after the last reply that the writer has seen. `None` if they have missed something.
-fn turn(engine: &Engine, history: &History, revision: Option<&str>) -> Option<u16> {
-    let Some(revision) = revision else {
-        return history.current_reply().is_none_or(|reply| reply.author == engine.person).then(|| history.next_turn());
-    };
-    let turn = revision.split_once('-')?.0.parse().ok()?;
-    (revision == history.revision(turn, history.author_before(turn))).then_some(turn)
 }
 
 /// Why the team's server refused a change, if it says so soon.

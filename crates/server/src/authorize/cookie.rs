@@ -15,6 +15,7 @@ fn name(app: &App, kind: Kind) -> String {
         Kind::KnownBrowser => "known",
         Kind::GuestBrowser => "guest",
         Kind::AccountBrowser => "account",
+        Kind::BrowserSession => "session",
         Kind::Invitation => "invited",
         _ => "browser",
     };
@@ -35,7 +36,11 @@ pub(crate) fn read(app: &App, headers: &HeaderMap, kind: Kind) -> Option<Token> 
 
 /// `Set-Cookie`, out of reach of scripts and of forms on other sites.
 pub(crate) fn set(app: &App, kind: Kind, token: &Token) -> Option<HeaderValue> {
-    let age = if kind == Kind::KnownBrowser { format!("; Max-Age={KNOWN_SECONDS}") } else { String::new() };
+    let age = match kind {
+        Kind::KnownBrowser => format!("; Max-Age={KNOWN_SECONDS}"),
+        Kind::BrowserSession => format!("; Max-Age={}", crate::sessions::ABSOLUTE_MS / 1000),
+        _ => String::new(),
+    };
     let secure = if app.config.https() { "; Secure" } else { "" };
     let text = format!("{}={}; Path=/; HttpOnly; SameSite=Lax{secure}{age}", name(app, kind), token.text());
     let mut value = HeaderValue::from_str(&text).ok()?;

@@ -7,7 +7,7 @@ use url::Url;
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::authorize::{cookie, pages};
+use crate::authorize::{browser_session, cookie, pages};
 use crate::database::Tx;
 use crate::error::{Code, Error};
 use crate::id::FlowId;
@@ -37,7 +37,7 @@ crate::columns!(Flow: id, redirect_uri, state, challenge, person_id, factor_of);
 
 /// How a sign-in goes on.
 pub(crate) enum Next {
-    /// The program redeems this.
+    /// The code that the program redeems, or the cookie of a browser that stays signed in.
     Arrive(Token),
     /// The person proves their second factor first.
     Factor(factor::Asked),
@@ -46,6 +46,11 @@ pub(crate) enum Next {
 impl Flow {
     pub(crate) fn id(&self) -> FlowId {
         FlowId::new(self.id)
+    }
+
+    /// Whether it signs the browser itself in. Then `redirect_uri` is a path on this server.
+    pub(crate) fn is_for_browser(&self) -> bool {
+        browser_session::is_local(&self.redirect_uri)
     }
 
     /// Tells its pages from those of all others.
@@ -66,6 +71,7 @@ impl Flow {
 pub(crate) async fn load(app: &App, headers: &HeaderMap, id: &str) -> Result<Flow, Error> {
     let over = || Error::from(Code::SignInOver);
     let id: FlowId = id.parse().map_err(|_| over())?;
+    crate::brand::activate_for_flow(app, id).await?;
     let browser = cookie::read(app, headers, Kind::Browser).ok_or_else(over)?;
     let mut tx = app.database.read().await?;
     let flow: Option<Flow> = on!(&mut tx, c => {
@@ -144,6 +150,9 @@ pub(crate) async fn redeemable(tx: &mut Tx, app: &App, flow: &Flow, person: Pers
         .rows_affected()
     });
     crate::sso::carry_to_code(tx, flow.id(), person, code.hash()).await?;
+    if flow.is_for_browser() {
+        return Box::pin(browser_session::start(tx, app, person, code.hash(), &flow.state)).await.map(Some);
+    }
     Ok(Some(code))
 }
 
@@ -182,11 +191,15 @@ pub(crate) fn arrive(app: &App, flow: &Flow, next: &Next, known: Option<&Token>)
         // the browser is known once all is proved
         Next::Factor(asked) => return Ok(pages::factor(flow, asked, None).into_response()),
     };
-    let back = back(flow, &[("code", code.text()), ("state", &flow.state), ("iss", app.origin())])?;
-    let mut response = if back.scheme() == "http" {
-        Redirect::to(back.as_str()).into_response()
+    let mut response = if flow.is_for_browser() {
+        let cookie = cookie::set(app, Kind::BrowserSession, code).map(|cookie| [(header::SET_COOKIE, cookie)]);
+        (cookie, Redirect::to(&flow.redirect_uri)).into_response()
     } else {
-        pages::arrived(&back).into_response()
+        let back = back(flow, &[("code", code.text()), ("state", &flow.state), ("iss", app.origin())])?;
+        match back.scheme() {
+            "http" | "https" => Redirect::to(back.as_str()).into_response(),
+            _ => pages::arrived(&back).into_response(),
+        }
     };
     if let Some(cookie) = known.and_then(|known| cookie::set(app, Kind::KnownBrowser, known)) {
         response.headers_mut().append(header::SET_COOKIE, cookie);

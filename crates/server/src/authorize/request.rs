@@ -43,6 +43,8 @@ pub struct AuthorizeRequest {
     organisation: Option<uuid::Uuid>,
     /// Goes straight to this provider: the name of one of the server's, or the id of an organisation's.
     provider: Option<String>,
+    /// Shows this organisation's name, logo and colour.
+    brand: Option<uuid::Uuid>,
 }
 
 /// Begins a sign-in and shows its first page. Whatever is wrong with the request is said here: nothing is sent to an address
@@ -57,10 +59,32 @@ pub(crate) async fn authorize(
     from: ClientAddress,
     Query(asked): Query<AuthorizeRequest>,
 ) -> Result<Response, Error> {
+    if let Some(org) = asked.organisation.or(asked.brand) {
+        crate::brand::activate(&app, domain::id::OrganisationId::new(org)).await;
+    }
     judge(&asked)?;
-    app.limits.begin(from)?;
+    let first_page = first_page(&app, asked.provider.as_deref(), asked.organisation)?;
+    let flow = NewFlow { redirect_uri: &asked.redirect_uri, state: &asked.state, challenge: &asked.code_challenge };
+    begin(&app, &headers, from, &flow, &first_page).await
+}
+
+pub(crate) struct NewFlow<'a> {
+    pub redirect_uri: &'a str,
+    pub state: &'a str,
+    pub challenge: &'a str,
+}
+
+/// Stores the flow, ties it to the browser and redirects to its first page.
+pub(crate) async fn begin(
+    app: &App,
+    headers: &HeaderMap,
+    from: ClientAddress,
+    asked: &NewFlow<'_>,
+    first_page: &str,
+) -> Result<Response, Error> {
+    crate::throttle::begin(app, from).await?;
     // a browser keeps its token, so that sign-ins in two tabs do not end each other
-    let (browser, new) = match cookie::read(&app, &headers, Kind::Browser) {
+    let (browser, new) = match cookie::read(app, headers, Kind::Browser) {
         Some(browser) => (browser, false),
         None => (Token::random(Kind::Browser)?, true),
     };
@@ -72,26 +96,27 @@ pub(crate) async fn authorize(
         )
         .bind(flow.uuid())
         .bind(browser.hash().as_slice())
-        .bind(&asked.redirect_uri)
-        .bind(&asked.state)
-        .bind(&asked.code_challenge)
+        .bind(asked.redirect_uri)
+        .bind(asked.state)
+        .bind(asked.challenge)
         .bind(app.clock.millis().saturating_add(flow::LIFE_MS))
         .execute(c)
         .await?
         .rows_affected()
     });
+    crate::brand::mark_flow(&mut tx, flow).await?;
     tx.commit().await?;
-    let mut response = Redirect::to(&format!("{}flow={flow}", first_page(&app, &asked)?)).into_response();
-    if new && let Some(cookie) = cookie::set(&app, Kind::Browser, &browser) {
+    let mut response = Redirect::to(&format!("{first_page}flow={flow}")).into_response();
+    if new && let Some(cookie) = cookie::set(app, Kind::Browser, &browser) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
     Ok(response)
 }
 
 /// The path of the first page, ready for one more parameter.
-fn first_page(app: &App, asked: &AuthorizeRequest) -> Result<String, Error> {
-    Ok(match (&asked.provider, asked.organisation) {
-        (Some(name), _) if app.config.providers.iter().any(|provider| provider.name == *name) => {
+pub(crate) fn first_page(app: &App, provider: Option<&str>, organisation: Option<uuid::Uuid>) -> Result<String, Error> {
+    Ok(match (provider, organisation) {
+        (Some(name), _) if app.config.providers.iter().any(|provider| provider.name == name) => {
             format!("/authorize/provider/{name}?")
         }
         (Some(id), _) => {
@@ -125,7 +150,7 @@ fn judge(asked: &AuthorizeRequest) -> Result<(), Error> {
     Ok(())
 }
 
-fn is_sha256(text: &str) -> bool {
+pub(crate) fn is_sha256(text: &str) -> bool {
     text.len() == 43 && crate::random::from_base64url(text).is_some_and(|bytes| bytes.len() == 32)
 }
 

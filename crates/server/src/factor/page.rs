@@ -1,16 +1,12 @@
 //! What a person sees of their account in the browser.
 
 use maud::{Markup, html};
-use qrcodegen::{QrCode, QrCodeEcc};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::Asked;
 use super::passkeys::{self, Listed};
 use crate::authorize::pages::{self, Page, wrong};
 use crate::texts::current;
-
-/// White around it, in modules, so that cameras find its edge.
-const QUIET: i32 = 4;
 
 /// Asks the browser for the passkey of the page's question, makes one or uses one, and sends the form with what it says. Without it
 /// the button stays hidden, and a code can be typed.
@@ -204,7 +200,7 @@ pub(super) fn scan(address: &str, secret: &str) -> Page {
     let t = current();
     let body = html! {
         p { (t.factor.scan()) }
-        (picture(address))
+        (crate::qr::svg(address, current().factor.qr_code()))
         details {
             summary { (t.factor.cannot_scan()) }
             p { (t.factor.enter_key()) }
@@ -235,20 +231,4 @@ pub(super) fn codes(news: &str, codes: &[SecretString]) -> Page {
         p { a.button href="/account" { (current().factor.codes_saved()) } }
     };
     small(current().factor.codes_title(), &body)
-}
-
-/// The address as a picture that a camera reads, drawn as one path.
-fn picture(address: &str) -> Markup {
-    let Ok(code) = QrCode::encode_text(address, QrCodeEcc::Medium) else { return html! {} };
-    let size = code.size();
-    let places = (0..size).flat_map(|y| (0..size).map(move |x| (x, y)));
-    let dark = places.filter(|(x, y)| code.get_module(*x, *y));
-    let path: String = dark.map(|(x, y)| format!("M{} {}h1v1h-1z", x + QUIET, y + QUIET)).collect();
-    let whole = size + 2 * QUIET;
-    html! {
-        svg.qr viewBox=(format!("0 0 {whole} {whole}")) role="img" aria-label=(current().factor.qr_code()) {
-            rect width=(whole) height=(whole) fill="#fff" {}
-            path d=(path) fill="#000" {}
-        }
-    }
 }

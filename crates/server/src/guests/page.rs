@@ -2,18 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use domain::account::Account;
 use domain::approval::{Review, Verdict};
 use domain::comment::Comment;
-use domain::id::{MediaId, PersonId};
-use domain::media::Media;
-use domain::post::{Content, Draft, Outgoing, Post, Visibility};
+use domain::id::PersonId;
+use domain::post::{Content, Draft, Post};
 use domain::text::difference::{Mark, words};
 use domain::{Record, team};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};
 
+use super::preview::Preview;
 use crate::authorize::pages::{self, Page, code_field, wrong};
 use crate::texts::{SLOT, current, strong};
 
@@ -87,6 +86,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
     });
     let said = post.votes().iter().find(|vote| vote.by == *guest && Some(vote.hash) == post.current_hash());
     let stands = said.filter(|vote| !shown.asked || vote.verdict == Verdict::Hold);
+    let preview = Preview { post, known, media: &format!("/review/{}/media", shown.token) }.versions();
     let body = html! {
         p {
             (strong(&request(post), organisation.unwrap_or(t.guests.someone())))
@@ -108,19 +108,27 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
         } @else if !shown.asked {
             p.said role="status" { (t.guests.not_needed()) }
         }
+        (background(post, *guest))
+        (preview)
+        (comments(shown))
+        @if stands.is_some() || shown.asked { (form(shown, stands.is_some())) }
+    };
+    // what the organisation calls it is for its members alone
+    small(t.guests.review_title(), &body).with_media()
+}
+
+/// What a reviewer should know before reading the post.
+pub(crate) fn background(post: &Post, reviewer: PersonId) -> Markup {
+    let t = current();
+    html! {
         @if !post.draft.assisted_by.is_empty() {
             p { (t.guests.assisted(&post.draft.models_since(None).join(", "))) }
         }
         @if let Some(before) = post.draft.edit_of.as_ref().and_then(|of| of.before.values().next()) {
             p.hint { (t.guests.published_text(before)) }
         }
-        (difference(post, *guest))
-        @for (accounts, content) in versions(post, known) { (version(&accounts, &content, shown)) }
-        (comments(shown))
-        @if stands.is_some() || shown.asked { (form(shown, stands.is_some())) }
-    };
-    // what the organisation calls it is for its members alone
-    small(t.guests.review_title(), &body).with_media()
+        (difference(post, reviewer))
+    }
 }
 
 fn request(post: &Post) -> String {
@@ -142,90 +150,6 @@ fn local(post: &Post, at: Timestamp) -> String {
         "{} ({zone})",
         current().dates.with_weekday(local.weekday().to_monday_one_offset(), &current().dates.moment(&local))
     )
-}
-
-/// What the accounts get; those that get the same stand together.
-fn versions<'a>(post: &Post, known: &'a [Record]) -> Vec<(Vec<&'a Account>, Content)> {
-    let mut versions: Vec<(Vec<&Account>, Content)> = Vec::new();
-    let accounts = known.iter().filter_map(|record| match record {
-        Record::Account(account) => Some(account),
-        _ => None,
-    });
-    for account in accounts {
-        let Some(content) = post.draft.sent_to(account) else { continue };
-        match versions.iter_mut().find(|(_, known)| *known == *content) {
-            Some((same, _)) => same.push(account),
-            None => versions.push((vec![account], content.into_owned())),
-        }
-    }
-    versions
-}
-
-fn version(accounts: &[&Account], content: &Content, shown: &Shown<'_>) -> Markup {
-    let t = current();
-    html! {
-        section.post {
-            h2 {
-                @for (place, account) in accounts.iter().enumerate() {
-                    @if place > 0 { ", " }
-                    (account.network.name()) " " span.handle { (account.full_handle()) }
-                }
-            }
-            @if !content.content_warning.is_empty() { p.hint { (t.guests.content_warning(&content.content_warning)) } }
-            @match content.visibility {
-                Visibility::Public => {}
-                Visibility::Unlisted => p.hint { (t.guests.unlisted()) }
-                Visibility::Private => p.hint { (t.guests.followers_only()) }
-            }
-            @if let Some(language) = content.language { p.hint { (t.guests.language(language.as_str())) } }
-            @for network in accounts.iter().map(|account| account.network).collect::<std::collections::BTreeSet<_>>() {
-                @for (label, value) in network_texts::rules(t.language).described(&content.options, network) {
-                    p.hint { (t.guests.option(label, network.name(), &value)) }
-                }
-                @for (label, id) in network_texts::rules(t.language).files(&content.options, network) {
-                    p.hint { (t.guests.option(label, network.name(), "")) }
-                    (file(id, "", shown))
-                }
-            }
-            @for outgoing in content.outgoing() { (part(&outgoing, shown)) }
-        }
-    }
-}
-
-fn part(outgoing: &Outgoing<'_>, shown: &Shown<'_>) -> Markup {
-    html! {
-        div.part {
-            @if outgoing.is_comment { p.hint { (current().guests.first_comment()) } }
-            @if !outgoing.text.is_empty() { p.text dir="auto" { (outgoing.text) } }
-            @for image in outgoing.images { (file(image.media, &image.alt, shown)) }
-            @if let Some(card) = outgoing.card {
-                div.card {
-                    @if let Some(picture) = card.picture { (file(picture, "", shown)) }
-                    p { strong { (card.title) } br; (card.description) }
-                    p.hint { (card.url) }
-                }
-            }
-        }
-    }
-}
-
-fn file(id: MediaId, alt: &str, shown: &Shown<'_>) -> Markup {
-    let known = shown.known.iter().find_map(|record| match record {
-        Record::Media(media) if media.id == id => Some(media),
-        _ => None,
-    });
-    let address = format!("/review/{}/media/{id}", shown.token);
-    html! {
-        @match known {
-            Some(Media { kind, width, height, .. }) if kind.is_video() => {
-                video controls preload="metadata" src=(address) width=(width) height=(height) aria-label=(alt) {}
-            }
-            Some(Media { kind, name, .. }) if kind.is_attachment() => p { a href=(address) { (name) } }
-            Some(Media { width, height, .. }) => img src=(address) alt=(alt) width=(width) height=(height) loading="lazy";,
-            None => p.hint { (current().guests.image_missing()) }
-        }
-        @if !alt.is_empty() { p.hint { (current().guests.alt_text(alt)) } }
-    }
 }
 
 /// What is different since the guest last said something.
@@ -282,7 +206,7 @@ fn beside_the_words(old: &Draft, new: &Draft) -> Vec<&'static str> {
         (differs(|old, new| old.visibility != new.visibility), t.guests.visibility_changed()),
         (differs(|old, new| old.options != new.options), t.guests.options_changed()),
         (other_parts, t.guests.thread_changed()),
-        (old.link_tags != new.link_tags, t.guests.tracking_changed()),
+        (old.link_tags != new.link_tags || old.short_links != new.short_links, t.guests.tracking_changed()),
         (old.mentions != new.mentions, t.guests.mentions_changed()),
         (old.persona != new.persona, t.guests.persona_changed()),
         (differs(|old, new| old.language != new.language), t.guests.language_changed()),
@@ -350,7 +274,7 @@ fn form(shown: &Shown<'_>, again: bool) -> Markup {
 #[cfg(test)]
 mod tests {
     use domain::id::AccountId;
-    use domain::post::{Card, Image, Target};
+    use domain::post::{Card, Image, Target, Visibility};
 
     use super::*;
 

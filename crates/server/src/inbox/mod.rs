@@ -1,8 +1,10 @@
 //! The shared inbox. It is stored beside the ledger, and filtered by the member's rights on every pull (ADR 128).
 
+pub(crate) mod index;
 pub(crate) mod labels;
 mod pull;
-mod push;
+pub(crate) mod push;
+pub(crate) mod thread;
 
 use std::collections::BTreeSet;
 
@@ -33,7 +35,7 @@ pub fn rows() -> Vec<Row> {
     ]
 }
 
-async fn rights(app: &App, org: OrganisationId, person: PersonId) -> Result<Rights, Fault> {
+pub(crate) async fn rights(app: &App, org: OrganisationId, person: PersonId) -> Result<Rights, Fault> {
     let (member, roles) = (app.ledger.member(org, person).await?, app.ledger.organisation(org).await?.roles);
     let mut personas = Vec::new();
     if !member.holds_all() {

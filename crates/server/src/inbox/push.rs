@@ -72,7 +72,12 @@ pub(crate) async fn push_inbox(
     }
     items.retain(|(item, _)| !unknown.contains(&item.account));
     reply.unknown_accounts = unknown.into_iter().collect();
+    store_all(&app, org, &items).await?;
+    Ok(axum::Json(reply))
+}
 
+/// Stores items with their JSON, and tells the members' computers. It checks no rights.
+pub(crate) async fn store_all(app: &App, org: OrganisationId, items: &[(Item, String)]) -> Result<(), Error> {
     let keyring = app.store.keyring(org).await?;
     let mut tx = app.database.write_in(org).await?;
     // the head's row stays locked until the commit, so that numbers become visible in order
@@ -81,7 +86,7 @@ pub(crate) async fn push_inbox(
     let head: Option<(i64, i64)> = fetch_optional!(&mut tx, sql, org.uuid())?;
     let (first, mut bytes) = head.unwrap_or_default();
     let mut seq = first;
-    for (item, body) in &items {
+    for (item, body) in items {
         if let Some(grown) = store(&mut tx, org, &keyring, item, body, seq + 1).await? {
             (seq, bytes) = (seq + 1, bytes + grown);
         }
@@ -94,7 +99,7 @@ pub(crate) async fn push_inbox(
     if seq > first {
         app.live.inbox_changed(org);
     }
-    Ok(axum::Json(reply))
+    Ok(())
 }
 
 /// Returns by how many bytes the inbox grew, or `None` if what is stored stays.

@@ -32,6 +32,8 @@ pub(super) async fn expire(
         for (subject,) in &expired {
             let sql = "DELETE FROM inbox_item WHERE organisation_id = $1 AND subject_id = $2";
             execute!(&mut tx, sql, org.uuid(), *subject)?;
+            let sql = "DELETE FROM inbox_index WHERE organisation_id = $1 AND subject_id = $2";
+            execute!(&mut tx, sql, org.uuid(), *subject)?;
         }
         let sql = "UPDATE inbox_head SET bytes = \
                    (SELECT coalesce(sum(item.bytes), 0) FROM inbox_item item WHERE item.organisation_id = $1) \

@@ -61,7 +61,7 @@ pub(crate) async fn prepare(app: &App, org: OrganisationId, posts: &[Post]) -> R
     }
     for post in posts {
         let events = between(&before.remove(&post.id.uuid()).unwrap_or_default(), &Marks::of(post));
-        if events.is_empty() || post.deleted {
+        if events.is_empty() || post.deleted || !post.id.is_listed() {
             continue;
         }
         let data = data(app, org, post).await?;

@@ -80,6 +80,14 @@ impl Window {
         Some(Self::begin(Command::new(program), &json!({ "goog:chromeOptions": { "args": arguments } })))
     }
 
+    /// Runs a command of the Chrome DevTools Protocol.
+    ///
+    /// # Panics
+    /// The browser refuses it.
+    pub fn devtools(&self, command: &str, parameters: &Value) -> Value {
+        self.post("/goog/cdp/execute", &json!({ "cmd": command, "params": parameters })).expect(command)
+    }
+
     /// Plugs a security key in that knows its person (w3.org/TR/webauthn-3, section 11). The browser has none of its own.
     ///
     /// # Panics

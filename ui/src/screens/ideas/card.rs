@@ -3,7 +3,7 @@ use domain::id::{ColumnId, IdeaId};
 use yew::prelude::*;
 
 use super::Hands;
-use crate::components::{Glyph, Icon, Status};
+use crate::components::{Glyph, Icon, Picture, Status};
 use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
@@ -62,6 +62,7 @@ pub fn Card(props: &CardProps) -> Html {
         <li class={classes!("idea-holder", over.then_some("over"))} draggable="true" {ondragstart} ondragover={hover(true)} ondragleave={hover(false)} {ondrop} {onfocusin}>
             <button type="button" id={element_id(id)} class={classes!("idea", props.current.then_some("selected"))} tabindex={if props.stop { "0" } else { "-1" }} {onclick}>
                 <bdi class="idea-title">{ &idea.text.title }</bdi>
+                if let Some(media) = props.view.photo { <span class="idea-photo"><Picture {media} alt="" /></span> }
                 if !idea.text.note.trim().is_empty() { <bdi class="idea-note">{ idea.text.note.trim() }</bdi> }
                 if !idea.text.link.is_empty() { <span class="idea-link"><Glyph icon={Icon::Link} /><bdi class="cut">{ host(&idea.text.link) }</bdi></span> }
                 if !idea.text.tags.is_empty() || props.view.status.is_some() {

@@ -22,6 +22,8 @@ pub fn SampleTeam(props: &Props) -> Html {
                 <Chains team={team.clone()} />
                 <Roles team={team.clone()} />
                 <super::apps::Apps />
+                <crate::screens::white_label::WhiteLabelRow />
+                <super::phone::PhoneRow />
             </div>
         </>
     }

@@ -9,7 +9,6 @@ use domain::id::PostId;
 use domain::mutation::{ImportedPost, PartKeys};
 use serde_json::json;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
-use wire::push::{Answer, Envelope, Push};
 
 use super::{Client, bakery, tomorrow};
 use crate::both;
@@ -60,7 +59,7 @@ async fn rate(stage: &Stage, paths: &[String], token: &str) -> f64 {
     done as f64 / began.elapsed().as_secs_f64()
 }
 
-fn median(mut all: Vec<f64>) -> f64 {
+pub fn median(mut all: Vec<f64>) -> f64 {
     all.sort_by(f64::total_cmp);
     all[all.len() / 2]
 }
@@ -104,16 +103,12 @@ async fn read_ratios(store: Store) -> Vec<f64> {
 /// An organisation with this many drafts, indexed.
 async fn with_posts(stage: &Stage, count: usize) -> Option<Client> {
     let (ada, org) = bakery(stage).await?;
-    let owner = ada.get(&format!("/organizations/{org}")).await.is(200)["owner_ids"][0].take();
     let fresh = || server::id::fresh(&*stage.clock).unwrap();
     let draft = crate::organisations::draft("Rye is back on Friday. Come early!");
     for _ in 0..count / 100 {
         let posts = (0..100).map(|_| ImportedPost { post: PostId::new(fresh()), draft: draft.clone(), when: None });
         let import = Mutation::ImportPosts { posts: posts.collect(), keys: PartKeys { micros: 1, clock_id: 1 } };
-        let mutations = vec![Envelope::seal(1, fresh(), jiff::Timestamp::now(), &import).unwrap()];
-        let push = Push { client: fresh(), epoch: None, base: None, mutations };
-        let reply = stage.app.ledger.push(org.parse().unwrap(), owner.as_str().unwrap().parse().unwrap(), push).await;
-        assert!(matches!(reply.unwrap().results[0].answer, Answer::Applied { .. }));
+        super::apply(stage, &org, &import).await;
     }
     let (ada, began) = (ada.token_with(&org, &["content:read"]).await, Instant::now());
     while ada.get("/content").await.status == 503 {}

@@ -1,0 +1,109 @@
+//! Today's posts and those of the next six days, and the way to hold everything.
+
+use axum::response::Response;
+use domain::Mutation;
+use domain::id::PostId;
+use domain::mutation::PostsChange;
+use domain::post::{Post, PostStatus};
+use domain::team::Right;
+use jiff::ToSpan;
+use maud::{Markup, html};
+use uuid::Uuid;
+
+use super::frame::{Done, PageQuery, Tab, more};
+use super::list::{self, PAGE, START, Which, due};
+use super::visit::Visit;
+use crate::authorize::pages::wrong;
+use crate::error::{Code, Error};
+use crate::extract::Query;
+use crate::rest::content::index;
+use crate::rest::content::list::{Place, write_cursor};
+use crate::rest::content::publish::part_keys;
+use crate::texts::current;
+
+/// Manual posts from earlier days that are shown.
+const OVERDUE_MAX: usize = 10;
+
+/// The posts of today and the next six days.
+#[utoipa::path(get, path = "/phone/{org}/schedule", tag = "phone", params(("org" = Uuid, Path), PageQuery),
+    responses((status = 200, content_type = "text/html"), (status = 303, description = "To the sign-in")))]
+pub(super) async fn phone_schedule(visit: Visit, Query(query): Query<PageQuery>) -> Result<Response, Error> {
+    show(&visit, query.after()?, &query.notice()).await
+}
+
+async fn show(visit: &Visit, after: Option<Place>, notice: &Markup) -> Result<Response, Error> {
+    let start = visit.local(visit.app.clock.now()).start_of_day().map_err(|error| Error::internal("day", &error))?;
+    let week = Which::DueBefore(start.saturating_add(7.days()).timestamp());
+    index::catch_up(&visit.app, visit.org()).await?;
+    let from = after.unwrap_or((start.timestamp().as_millisecond(), Uuid::nil()));
+    let (mut ids, next) = list::find(visit, week, from, PAGE).await?;
+    if after.is_none() {
+        ids.extend(list::find(visit, Which::Status(PostStatus::YourTurn), START, OVERDUE_MAX).await?.0);
+        ids.sort();
+        ids.dedup();
+    }
+    let posts = list::load(visit, &ids).await?;
+    let known = list::accounts(visit, &posts).await?;
+    let (t, date) = (current().phone, |post: &Post| visit.local(due(post)).date());
+    let body = html! {
+        p.sub { (t.schedule_range()) }
+        (notice)
+        @if visit.membership.may(Right::Content) {
+            details.panel {
+                summary { (t.hold_all_open()) }
+                p { (t.hold_all_explained()) }
+                p.hint { (t.remote_copies()) }
+                form method="post" action=(visit.url("/schedule")) { button { (t.hold_all()) } }
+            }
+        }
+        @for day in posts.chunk_by(|one, other| date(one) == date(other)) {
+            @if let Some(first) = day.first() { h2 { (visit.day(date(first))) } }
+            (list::rows(visit, day, &known, Visit::clock))
+        }
+        @if posts.is_empty() { p.empty { (t.nothing_scheduled()) } }
+        (more(next.map(write_cursor)))
+    };
+    Ok(visit.page(Tab::Schedule, t.schedule(), &body))
+}
+
+pub(super) fn change(visit: &Visit, posts: Vec<PostId>, change: PostsChange) -> Result<Mutation, Error> {
+    Ok(Mutation::ChangePosts { posts, change, seen: Default::default(), keys: part_keys(&visit.app)? })
+}
+
+/// Holds every upcoming post that the member may change, the soonest first.
+#[utoipa::path(post, path = "/phone/{org}/schedule", tag = "phone", params(("org" = Uuid, Path)), responses(
+    (status = 303, description = "All are on hold"), (status = 200, description = "Some aren't", content_type = "text/html"),
+    (status = 401, description = "Not signed in (a page)"),
+))]
+pub(super) async fn phone_hold_all(visit: Visit) -> Result<Response, Error> {
+    visit.membership.require(&visit.app, Right::Content, PostsChange::Hold.name()).await?;
+    index::catch_up(&visit.app, visit.org()).await?;
+    // a post in review could be approved later, and one that is partly out has other deliveries left
+    let statuses =
+        [PostStatus::Publishing, PostStatus::YourTurn, PostStatus::Unsure].into_iter().chain(PostStatus::AHEAD);
+    for status in statuses {
+        let mut next = (status != PostStatus::Held).then_some(START);
+        while let Some(after) = next {
+            let (mut posts, rest) = list::find(&visit, Which::Status(status), after, PostsChange::POSTS_MAX).await?;
+            posts.retain(|post| post.is_listed());
+            if !posts.is_empty() {
+                // it holds those that allow it, and the others are counted below
+                match visit.apply(&[change(&visit, posts, PostsChange::Hold)?]).await {
+                    Err(error) if error.code != Code::Forbidden => return Err(error),
+                    _ => {}
+                }
+            }
+            next = rest;
+        }
+    }
+    index::catch_up(&visit.app, visit.org()).await?;
+    let mut left = 0;
+    for status in [PostStatus::Scheduled, PostStatus::Publishing] {
+        let (posts, _) = list::find(&visit, Which::Status(status), START, usize::MAX).await?;
+        left += posts.iter().filter(|post| post.is_listed()).count();
+    }
+    match left {
+        0 => Ok(visit.confirm("/schedule", Done::AllHeld)),
+        _ => show(&visit, None, &wrong(Some(&current().phone.not_all_held(left)))).await,
+    }
+}

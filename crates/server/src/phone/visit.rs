@@ -1,0 +1,126 @@
+//! A member's request for one of their organisation's pages.
+
+use axum::extract::FromRequestParts;
+use axum::response::{IntoResponse, Response};
+use domain::id::{DocumentId, OrganisationId};
+use domain::{Key, Mutation, Record, Reject, Scope};
+use http::request::Parts;
+use http::{HeaderMap, Method, header};
+use jiff::tz::TimeZone;
+use uuid::Uuid;
+
+use super::sign_in;
+use crate::app::App;
+use crate::authorize::browser_session;
+use crate::brand;
+use crate::error::{Code, Error};
+use crate::rest::caller::{Caller, Membership, records};
+use crate::rest::write::{self, Failure};
+use crate::texts::current;
+
+/// It exists only for a signed-in member who meets the organisation's sign-in rules.
+pub(super) struct Visit {
+    pub app: App,
+    pub caller: Caller,
+    pub membership: Membership,
+    /// The phone's time zone, once its first page has reported it.
+    pub zone: Option<TimeZone>,
+}
+
+/// Applies the organisation's brand. Its own domain serves no other organisation.
+pub(super) async fn enter(app: &App, org: OrganisationId) -> Result<(), Error> {
+    if !brand::serves(org) {
+        return Err(Code::NotFound.into());
+    }
+    brand::activate(app, org).await;
+    Ok(())
+}
+
+impl FromRequestParts<App> for Visit {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, Response> {
+        let path = parts.uri.path();
+        let org = path.split('/').nth(2).and_then(|org| org.parse().ok());
+        let org = org.ok_or_else(|| Error::from(Code::NotFound).into_response())?;
+        Box::pin(Self::admit(app, &parts.headers, org)).await.map_err(|error| match error.code {
+            Code::Unauthenticated if parts.method == Method::GET => sign_in::redirect(org, path),
+            _ => sign_in::refusal(error, org, path),
+        })
+    }
+}
+
+impl Visit {
+    async fn admit(app: &App, headers: &HeaderMap, org: OrganisationId) -> Result<Self, Error> {
+        enter(app, org).await?;
+        let signed = browser_session::signed(app, headers).await?.ok_or(Code::Unauthenticated)?;
+        let caller = Caller::in_browser(app, signed).await?;
+        let membership = caller.member_of(app, org).await?;
+        if let Some(language) = crate::texts::active() {
+            // notifications use the device's language
+            app.languages.note(app, signed, language).await;
+        }
+        Ok(Self { app: app.clone(), caller, membership, zone: zone(headers) })
+    }
+
+    pub(super) const fn org(&self) -> OrganisationId {
+        self.membership.id()
+    }
+
+    pub(super) fn url(&self, path: &str) -> String {
+        format!("/phone/{}{path}", self.org())
+    }
+
+    pub(super) fn sees(&self, scope: Scope) -> bool {
+        self.membership.member.holds_with(scope, &self.membership.organisation.roles)
+    }
+
+    /// The id of what a form adds. Sending it twice adds one, and sending it again with another text adds another.
+    pub(super) fn id_for(&self, form: Option<Uuid>, text: &str) -> Result<Uuid, Error> {
+        Ok(match form {
+            Some(form) => DocumentId::of(text, form).uuid(),
+            None => crate::id::fresh(&*self.app.clock)?,
+        })
+    }
+
+    /// Checks no scopes.
+    pub(super) async fn records(&self, keys: &[Key]) -> Result<Vec<Record>, Error> {
+        records(&self.app, self.org(), keys).await
+    }
+
+    /// Returns the rejection, if the rules refuse one of them.
+    pub(super) async fn apply(&self, mutations: &[Mutation]) -> Result<Option<Reject>, Error> {
+        match Box::pin(write::apply(&self.app, &self.caller, self.org(), mutations)).await {
+            Ok(()) => Ok(None),
+            Err(Failure::Rejected(reject)) => match *reject {
+                Reject::NotPermitted => Err(Code::Forbidden.into()),
+                Reject::Plan { refusal } => Err((*refusal).into()),
+                other => Ok(Some(other)),
+            },
+            Err(Failure::Other(error)) => Err(error),
+        }
+    }
+}
+
+/// Why a form was refused, in the member's language.
+pub(super) fn explain(reject: &Reject) -> &'static str {
+    let t = current();
+    match reject {
+        Reject::Empty { .. } => t.phone.text_missing(),
+        Reject::TooLong { .. } => t.phone.over_limit(),
+        Reject::AlreadySent => t.phone.already_sent(),
+        Reject::NotAsked | Reject::OwnWork => t.phone.not_asked(),
+        _ => t.phone.just_changed(),
+    }
+}
+
+/// Browsers send a form's line breaks as two characters.
+pub(super) fn typed(text: &str) -> String {
+    text.replace("\r\n", "\n")
+}
+
+fn zone(headers: &HeaderMap) -> Option<TimeZone> {
+    let lines = headers.get_all(header::COOKIE).iter().filter_map(|line| line.to_str().ok());
+    let name = lines.flat_map(|line| line.split(';')).find_map(|pair| pair.trim().strip_prefix("zone="))?;
+    TimeZone::get(name).ok()
+}

@@ -1,0 +1,58 @@
+//! The QR code that leads to the organisation's phone pages.
+
+use contract::Code;
+use contract::phone::GetPhoneLink;
+use contract::program::OpenLink;
+use yew::prelude::*;
+
+use super::devices::{Absent, is_offline};
+use crate::backend::use_query;
+use crate::components::{Button, Dialog, Icon, Notice, Section, Skeleton, view};
+use crate::frame::context::{use_frame, use_program};
+
+#[component]
+pub fn PhoneRow() -> Html {
+    let (texts, ..) = use_frame();
+    let t = &texts.phone;
+    let program = use_program();
+    let open = use_state_eq(|| false);
+    let set_open = use_callback(open.setter(), |to: bool, open| open.set(to));
+    html! {
+        <Section title={t.title()}>
+            <div class="card team-row">
+                <p class="grow muted">{ t.explained() }</p>
+                <Button id="phone" onclick={set_open.reform(|_: MouseEvent| true)}>{ t.show_code() }</Button>
+            </div>
+            if *open {
+                <Dialog open=true title={t.title()} onclose={set_open.reform(|()| false)}>
+                    if program.sample { <Notice>{ t.sample() }</Notice> } else { <QrCode /> }
+                </Dialog>
+            }
+        </Section>
+    }
+}
+
+#[component]
+fn QrCode() -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = &texts.phone;
+    let link = use_query(GetPhoneLink {});
+    match &link.error {
+        Some(error) if is_offline(error.code) => html! { <Absent code={error.code} /> },
+        Some(error) if error.code == Code::NotFound => html! { <Notice>{ t.old_server() }</Notice> },
+        _ => view(&link, html! { <Skeleton rows=4 /> }, |link| {
+            // as an image, the server's SVG can't run or load anything
+            let src = format!("data:image/svg+xml,{}", js_sys::encode_uri_component(&link.qr_svg));
+            let (toaster, url) = (toaster.clone(), link.url.clone());
+            let onclick = Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenLink { url: url.clone() }));
+            html! {
+                <div class="stack team-phone">
+                    <img {src} alt={t.code()} />
+                    <p>{ t.steps() }</p>
+                    <code class="sm muted">{ &link.url }</code>
+                    <Button icon={Icon::Link} {onclick}>{ t.open_here() }</Button>
+                </div>
+            }
+        }),
+    }
+}
