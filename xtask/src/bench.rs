@@ -26,11 +26,15 @@ pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
     step("benchmark drivers");
     execute(cargo_dev("build").args(["--package", "testkit", "--example", "bench-window", "--example", "bench-due"]))?;
     step("measuring");
+    if part == Some("plugins") {
+        plugin_calls(&measured.join(dist::executable("sendoff")))?;
+    }
     let session = Session::open("bench")?;
     let exe = |name: &str| measured.join(dist::executable(name));
     let driver = |name: &str| Command::new(debug.join("examples").join(dist::executable(name)));
     let mut window = driver("bench-window");
     session.within(&mut window);
+    window.env("SENDOFF_PLUGINS", crate::plugins::build()?);
     window.args([exe("sendoff-desktop"), exe("sendoff"), exe("examples/empty_window"), ui::dist()]);
     if let Some(part) = part {
         return execute(window.env("SENDOFF_BENCH", part));
@@ -40,6 +44,18 @@ pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
     session.within(&mut due);
     due.env("SENDOFF_CLI", exe("sendoff")).env("SENDOFF_COUNTERPARTS", counterparts::folder());
     execute(&mut due)
+}
+
+/// What a call into each built-in plug-in costs without its HTTP.
+fn plugin_calls(sendoff: &std::path::Path) -> Result<()> {
+    for file in std::fs::read_dir(crate::plugins::build()?)? {
+        let module = file?.path();
+        if module.extension().is_some_and(|extension| extension == "wasm") {
+            let project = crate::process::root().join("plugins").join(module.file_stem().unwrap_or_default());
+            execute(Command::new(sendoff).args(["plugin", "test", "--bench", "--module"]).arg(module).arg(project))?;
+        }
+    }
+    Ok(())
 }
 
 /// The server for teams, beside what the disk, the database and empty requests allow, and beside express-pouchdb.

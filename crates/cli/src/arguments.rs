@@ -11,7 +11,7 @@ Exit codes:
   2  Usage error, such as an unknown command or a request that isn't JSON.
   3  The profile couldn't be opened. The reason is JSON on standard error.
   4  `post` saved the post, but it isn't published on every account yet. The reply says why.
-  5  `verify` found a problem, or left a test post for you to delete. The reply says which.
+  5  `verify` or `plugin test` found a problem, or a test post is left for you to delete. The reply says which.
 
 Environment:
   SENDOFF_PASSPHRASE  The vault's passphrase, if it has one
@@ -72,6 +72,9 @@ pub enum Task {
     /// An agent can read the calendar, personas, trends and insights, check a text, and save ideas and drafts. It can't sign off,
     /// approve or send posts, or change automations or settings.
     Mcp,
+    /// Create, test and package a plug-in
+    #[command(subcommand)]
+    Plugin(crate::plugin::Task),
     /// List all commands and what they read or change, as JSON
     Commands,
     /// Print the JSON Schema of a command's request

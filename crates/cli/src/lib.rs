@@ -10,6 +10,7 @@ mod import;
 mod mcp;
 mod media;
 mod outcome;
+mod plugin;
 mod post;
 mod publish;
 mod reply;
@@ -52,6 +53,7 @@ async fn run(arguments: Arguments) -> Outcome {
         Task::Post(arguments) => post::run(place, ask_passphrase, arguments).await,
         Task::Media(task) => media::run(place, ask_passphrase, task).await,
         Task::Verify(arguments) => verify::run(place, ask_passphrase, arguments).await,
+        Task::Plugin(task) => plugin::run(task).await,
         Task::Commands => call::list(),
         Task::Describe { command } => describe::run(&command),
         Task::Completions { shell } => completions::run(shell),

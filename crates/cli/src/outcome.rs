@@ -11,7 +11,7 @@ pub enum Outcome {
     Reply(String),
     /// JSON text about a post that was saved, but is not published on every account.
     Unpublished(String),
-    /// JSON text about a test that failed or left a post behind.
+    /// The report of a test that failed or left a post behind.
     Unverified(String),
     /// The command answered an error.
     Refused(ApiError),

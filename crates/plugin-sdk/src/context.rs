@@ -1,0 +1,65 @@
+//! What Sendoff tells a plug-in, and computes for it.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::abi::{self, HostCall};
+
+/// Passed to every call.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Context {
+    /// The user's site or the manifest's `api`, without a trailing slash.
+    pub site: String,
+    /// The manifest's settings, except the secret ones.
+    pub settings: Values,
+    /// The connected [`Account::id`](crate::Account::id). Empty while connecting.
+    pub account: String,
+    /// The connected [`Account::data`](crate::Account::data).
+    pub data: Values,
+    /// Unix time in seconds.
+    pub now: i64,
+}
+
+/// Texts by key.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Values(pub BTreeMap<String, String>);
+
+impl Values {
+    /// Empty if it isn't set.
+    pub fn get(&self, key: &str) -> &str {
+        self.0.get(key).map_or("", String::as_str)
+    }
+
+    pub fn flag(&self, key: &str) -> bool {
+        self.get(key) == "true"
+    }
+
+    /// The entries of a comma-separated list.
+    pub fn list(&self, key: &str) -> Vec<&str> {
+        self.get(key).split(',').map(str::trim).filter(|entry| !entry.is_empty()).collect()
+    }
+
+    #[must_use]
+    pub fn with(mut self, key: &str, value: impl Into<String>) -> Self {
+        self.0.insert(key.into(), value.into());
+        self
+    }
+}
+
+/// Renders CommonMark with tables and strikethrough. Line breaks are kept, and HTML in the source stays text.
+pub fn markdown_to_html(markdown: &str) -> String {
+    abi::call(&HostCall::Markdown(markdown.into())).unwrap_or_default()
+}
+
+/// Converts an RFC 3339 time to Unix seconds. Without an offset it is read as UTC.
+pub fn parse_time(text: &str) -> Option<i64> {
+    abi::call(&HostCall::ParseTime(text.into()))
+}
+
+/// Converts Unix seconds to a text such as `2030-01-31T09:00:00Z`.
+pub fn format_time(seconds: i64) -> String {
+    abi::call(&HostCall::FormatTime(seconds)).unwrap_or_default()
+}
