@@ -1,6 +1,14 @@
 sign-in = Anmelden
-request = Sendoff auf diesem Computer möchte sich bei { $server } anmelden.
-request-as-you = Sendoff auf diesem Computer möchte sich in Ihrem Namen bei { $server } anmelden.
+request =
+    { $branded ->
+        [true] Die App auf diesem Computer möchte sich bei { $server } anmelden.
+       *[false] Sendoff auf diesem Computer möchte sich bei { $server } anmelden.
+    }
+request-as-you =
+    { $branded ->
+        [true] Die App auf diesem Computer möchte sich in Ihrem Namen bei { $server } anmelden.
+       *[false] Sendoff auf diesem Computer möchte sich in Ihrem Namen bei { $server } anmelden.
+    }
 email = E-Mail-Adresse
 password = Passwort
 password-rules = { $min } bis { $max } Zeichen. Ein Satz ist leicht zu merken und schwer zu erraten.
@@ -11,7 +19,7 @@ forgot-password = Passwort vergessen?
 create-account = Konto erstellen
 use-sso = Single Sign-on verwenden
 continue-with = Weiter mit { $provider }
-not-from-sendoff = Sie haben diese Seite nicht aus Sendoff geöffnet? Dann schließen Sie sie.
+not-from-sendoff = Sie haben diese Seite nicht aus der App geöffnet? Dann schließen Sie sie.
 display-name = Anzeigename
 confirm-email = E-Mail-Adresse bestätigen
 account-email = E-Mail-Adresse Ihres Kontos
@@ -23,13 +31,13 @@ signs-out = Sie werden auf allen Ihren Geräten abgemeldet.
 identified = { $provider } hat Sie als { $name } erkannt.
 not-me = Das bin ich nicht
 signed-in = Angemeldet
-open-hint = Falls sich Sendoff nicht von selbst öffnet, klicken Sie innerhalb einer Minute auf die Schaltfläche.
+open-hint = Falls sich die App nicht von selbst öffnet, klicken Sie innerhalb einer Minute auf die Schaltfläche.
 wrong-credentials = E-Mail-Adresse oder Passwort ist falsch.
 invalid-name = Geben Sie einen Namen mit 1 bis 80 Zeichen in einer Zeile ein.
 invalid-email = Geben Sie eine gültige E-Mail-Adresse ein.
 unknown-provider = Diesen Identitätsanbieter gibt es auf diesem Server nicht.
 unknown-app = Dieser Server kennt die App nicht, die die Anmeldung angefordert hat.
-wrong-redirect = Diese Anmeldung führt nicht zu Sendoff zurück.
+wrong-redirect = Diese Anmeldung führt nicht zur App zurück.
 wrong-flow = Nur der Authorization Code Flow wird unterstützt.
 no-pkce = Die Anmeldung ist nicht durch PKCE mit S256 geschützt.
 no-state = Die Anmeldung hat keinen gültigen Parameter state.

@@ -7,11 +7,11 @@ approval =
         [one] A post in { $organisation } is waiting for your approval.
        *[other] { $posts } posts in { $organisation } are waiting for your approval.
     }
-approval-advice = Open the organisation in Sendoff and go to Approvals. A post that isn't approved in time isn't published.
+approval-advice = Open the organisation in the app and go to Approvals. A post that isn't approved in time isn't published.
 offline-subject = Your team publisher is offline
 # $computer (String), $organisation (String)
 offline = { $computer } hasn't synced with { $organisation } for over an hour, so its posts aren't going out.
-offline-advice = Check that Sendoff is running on that computer, that its vault is unlocked and that it can reach this server.
+offline-advice = Check that the app is running on that computer, that its vault is unlocked and that it can reach this server.
 signed-out-subject = Your team publisher was signed out
 # $computer (String), $organisation (String)
 signed-out = { $computer } was signed out and no longer publishes for { $organisation }.
@@ -25,7 +25,7 @@ login-ends = The login of { $account } in { $organisation } expires on { $time }
 login-ended-subject = An account must be reconnected
 # $account (String), $organisation (String)
 login-ended = The login of { $account } in { $organisation } no longer works, so its posts aren't going out.
-reconnect-advice = Reconnect the account in Sendoff, then assign it to the publisher again.
+reconnect-advice = Reconnect the account in the app, then assign it to the publisher again.
 token-subject = Your API token expires soon
 # $name (String), $organisation (String), $time (String)
 token = Your API token "{ $name }" for { $organisation } expires on { $time }.
@@ -34,3 +34,7 @@ webhook-subject = A webhook was turned off
 # $organisation (String)
 webhook = A webhook of { $organisation } was turned off because its creator may no longer manage webhooks.
 webhook-advice = Check its URL under Team, then API and webhooks. Turn it on again only if the receiver is yours.
+# $network (String)
+due-title = Time to post on { $network }
+# $account (String)
+due = A post for { $account } is due. Tap to open it.

@@ -3,17 +3,27 @@
 back = Back
 confirm = Confirm
 proceed = Continue
-open-sendoff = Open Sendoff
+# $branded (Boolean)
+open-sendoff =
+    { $branded ->
+        [true] Open the app
+       *[false] Open Sendoff
+    }
 close = You can close this page.
-close-and-return = You can close this page and go back to Sendoff.
+close-and-return = You can close this page and go back to the app.
 code-label = Code from the email
 code-sent = We've emailed you a code. Enter it below.
 wrong-code = That code is incorrect or has expired. Codes are valid for 30 minutes and five attempts. Go back to get a new one.
 join-title = Join an organisation
 # $server (String)
 join-invited = You're invited to an organisation on { $server }.
-join-copy-code = Sendoff didn't open? Install it first, or copy this code and choose "Join an organisation" in Sendoff:
-join-copy-link = Copy the link from the email, then choose "Join an organisation" in Sendoff.
+# $branded (Boolean)
+join-copy-code =
+    { $branded ->
+        [true] The app didn't open? Ask your team how to install it, or copy this code and choose "Join an organisation" in the app:
+       *[false] Sendoff didn't open? Install it first, or copy this code and choose "Join an organisation" in Sendoff:
+    }
+join-copy-link = Copy the link from the email, then choose "Join an organisation" in the app.
 connect-title = Connect your account
 connect-copy-url = Sendoff didn't open? Copy this page's URL from the address bar and paste it into Sendoff.
 connect-start = This page finishes connecting a social media account. Start in Sendoff, under Accounts.
@@ -21,3 +31,8 @@ paid-title = Thank you
 paid = Your new plan appears in Sendoff as soon as Stripe confirms the payment.
 billing-title = Back to Sendoff
 billing = Any change to your subscription appears in Sendoff in a moment.
+source = Source code
+# $version (String)
+licence = This service runs Sendoff { $version }, free software under the GNU Affero General Public License, version 3 or later. It comes without any warranty.
+get-source = Get the source code
+ask-for-source = Ask this server's operator for a copy of the source code.

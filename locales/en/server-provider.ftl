@@ -36,11 +36,11 @@ github-rejected = GitHub rejected the sign-in. Check that the app's callback URL
 id-token = ID token
 user-info = UserInfo response
 # $token (String)
-encrypted = The provider's { $token } is encrypted, which Sendoff can't read. Turn encryption off for this application (in Authentik, clear Encryption Key).
+encrypted = The provider's { $token } is encrypted, which this server can't read. Turn encryption off for this application (in Authentik, clear Encryption Key).
 # $token (String)
 other-client = The { $token } is for another application. Check the client ID.
 # $token (String), $audience (String)
-other-audience = The { $token } also names the audience { $audience }. If it is yours, such as a Zitadel project ID, add it to the provider's trusted audiences in Sendoff.
+other-audience = The { $token } also names the audience { $audience }. If it is yours, such as a Zitadel project ID, add it to the provider's trusted audiences in the app.
 # $why is one of the remaining messages.
 # $token (String), $why (String)
 invalid = The provider's { $token } is not valid: { $why }.

@@ -1,10 +1,18 @@
 ### Signing in to a team server in the browser.
 
 sign-in = Sign in
-# $server (String)
-request = Sendoff on this computer wants to sign in to { $server }.
-# $server (String)
-request-as-you = Sendoff on this computer wants to sign in to { $server } as you.
+# $server (String), $branded (Boolean)
+request =
+    { $branded ->
+        [true] The app on this computer wants to sign in to { $server }.
+       *[false] Sendoff on this computer wants to sign in to { $server }.
+    }
+# $server (String), $branded (Boolean)
+request-as-you =
+    { $branded ->
+        [true] The app on this computer wants to sign in to { $server } as you.
+       *[false] Sendoff on this computer wants to sign in to { $server } as you.
+    }
 email = Email address
 password = Password
 # $min (Digits), $max (Digits)
@@ -19,7 +27,7 @@ create-account = Create an account
 use-sso = Use single sign-on
 # $provider (String)
 continue-with = Continue with { $provider }
-not-from-sendoff = Didn't open this from Sendoff? Close this page.
+not-from-sendoff = Didn't open this from the app? Close this page.
 display-name = Display name
 confirm-email = Confirm your email
 account-email = Your account's email address
@@ -32,13 +40,13 @@ signs-out = You'll be signed out on all your devices.
 identified = { $provider } identified you as { $name }.
 not-me = That's not me
 signed-in = Signed in
-open-hint = If Sendoff doesn't open automatically, click the button within a minute.
+open-hint = If the app doesn't open automatically, click the button within a minute.
 wrong-credentials = The email or password is incorrect.
 invalid-name = Enter a name of 1 to 80 characters on one line.
 invalid-email = Enter a valid email address.
 unknown-provider = This server has no such identity provider.
 unknown-app = This server doesn't recognise the app that requested the sign-in.
-wrong-redirect = This sign-in doesn't redirect back to Sendoff.
+wrong-redirect = This sign-in doesn't redirect back to the app.
 wrong-flow = Only the authorization code flow is supported.
 no-pkce = The sign-in is not protected by PKCE with S256.
 no-state = The sign-in has no valid state parameter.

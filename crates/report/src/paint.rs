@@ -24,7 +24,7 @@ const COMPARISON: Rgb = [150, 156, 166];
 pub fn document(report: &Report, pages: &[Page], fonts: &Fonts) -> Result<Vec<u8>, Error> {
     let (mut document, mut outline) = (Document::new(), Outline::new());
     let metadata = Metadata::new().title(report.title.clone()).language(report.language.clone());
-    document.set_metadata(metadata.creator("Sendoff".to_owned()));
+    document.set_metadata(metadata);
     let (width, height) = report.paper.size();
     for (index, items) in pages.iter().enumerate() {
         let mut page = document.start_page_with(PageSettings::from_wh(width, height).unwrap_or_default());

@@ -1,4 +1,8 @@
-//! An organisation's name, logo and colour on guest pages and in emails.
+//! White label: an organisation's name, logo, colour, domain and sender on pages and in emails.
+
+mod context;
+mod hosts;
+pub(crate) mod settings;
 
 use axum::extract::State;
 use axum::response::Response;
@@ -6,25 +10,52 @@ use domain::document::brand::Brand;
 use domain::id::OrganisationId;
 use domain::plan::{Feature, Need, decide};
 use domain::{Key, Record};
+use futures::future::BoxFuture;
 use http::{HeaderMap, HeaderValue, header};
+use lettre::message::Mailbox;
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
+use utoipa_axum::routes;
 
+pub(crate) use self::context::{
+    activate, activate_for_flow, active, is_active, mark_flow, name, origin, other_origin, scope, serves, site,
+};
+pub(crate) use self::hosts::{Hosts, enter_host, host_of, origin_of};
+use self::settings::WhiteLabelSettings;
 use crate::app::App;
+use crate::authorize::pages::{Page, page};
+use crate::database::{Migration, migration};
 use crate::error::{Code, Error};
 use crate::extract::Path;
+use crate::policy::Policy;
+use crate::router::Row;
+use crate::texts::current;
+
+pub(crate) const MIGRATIONS: &[Migration] = &[migration!(20_002, "white_label")];
+
+pub(crate) fn rows() -> Vec<Row> {
+    vec![Row::new(Policy::Public, routes!(hosts::check_custom_domain)), Row::new(Policy::Browser, routes!(source_page))]
+}
 
 /// A brand that is ready to show.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Branding {
-    organisation: OrganisationId,
+    pub organisation: OrganisationId,
     /// Its name isn't empty, and its logo is a small image.
     brand: Brand,
+    /// Of its custom domain.
+    pub origin: Option<String>,
+    sender_name: Option<String>,
+    sender_address: Option<String>,
 }
 
 impl Branding {
     /// `None` if the organisation has no brand, or its plan has no branding. Pages and emails don't fail for want of one.
-    pub(crate) async fn of(app: &App, org: OrganisationId) -> Option<Self> {
+    pub(crate) fn of(app: &App, org: OrganisationId) -> BoxFuture<'_, Option<Self>> {
+        Box::pin(Self::load(app, org))
+    }
+
+    async fn load(app: &App, org: OrganisationId) -> Option<Self> {
         let records = app.ledger.records(org, &[Key::Organisation(org), Key::Document(Brand::id())]).await.ok()?;
         let (mut organisation, mut brand) = (None, None);
         for record in records {
@@ -34,7 +65,11 @@ impl Branding {
                 _ => {}
             }
         }
-        let (organisation, mut brand) = (organisation?, brand.map(|brand| brand.text).filter(|one| !one.is_blank())?);
+        let (organisation, mut brand) = (organisation?, brand.map(|brand| brand.text).unwrap_or_default());
+        let settings = settings::load(&mut app.database.read_in(org).await.ok()?, org).await.ok()?;
+        if brand.is_blank() && settings == WhiteLabelSettings::default() {
+            return None;
+        }
         decide(organisation.subscription.as_deref(), app.clock.now(), Need::Feature(Feature::Branding)).ok()?;
         if brand.name.is_empty() {
             brand.name = organisation.name;
@@ -44,11 +79,34 @@ impl Branding {
             brand.logo =
                 found.iter().any(|one| matches!(one, Record::Media(media) if Brand::fits(media))).then_some(logo);
         }
-        Some(Self { organisation: org, brand })
+        let WhiteLabelSettings { domain, sender_name, sender_address } = settings;
+        let origin = domain.map(|host| hosts::origin_at(app, &host));
+        Some(Self { organisation: org, brand, origin, sender_name, sender_address })
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        &self.brand.name
+    }
+
+    /// `#rrggbb`.
+    pub(crate) fn colour(&self) -> Option<&str> {
+        self.brand.rgb().map(|_| self.brand.colour.as_str())
+    }
+
+    /// The sender of its emails. Without a verified domain it stays the server's.
+    pub(crate) fn sender(&self, server: &Mailbox) -> Mailbox {
+        if self.origin.is_none() && self.sender_name.is_none() && self.sender_address.is_none() {
+            return server.clone();
+        }
+        // the name must not pass for another address
+        let name = self.sender_name.as_deref().unwrap_or(self.name());
+        let name = name.replace(|letter: char| letter.is_control() || letter == '@', " ");
+        let address = self.sender_address.as_ref().and_then(|address| address.parse().ok());
+        Mailbox::new(Some(name), address.unwrap_or_else(|| server.email.clone()))
     }
 
     /// The hash makes caches fetch a new logo.
-    fn logo(&self, origin: &str) -> Option<String> {
+    pub(crate) fn logo(&self, origin: &str) -> Option<String> {
         self.brand.logo.map(|logo| format!("{origin}/organizations/{}/logo?v={logo}", self.organisation))
     }
 
@@ -57,12 +115,14 @@ impl Branding {
         html! { header.brand { @if let Some(logo) = self.logo("") { img src=(logo) alt=""; } bdi { (self.brand.name) } } }
     }
 
-    /// The page's style sheet; empty without a colour. Only the banner and buttons take it, so any colour leaves the text legible.
+    /// The page's style sheet; empty without a colour. Links and charts get a shade of it that is legible on the page.
     pub(crate) fn style(&self) -> String {
-        let Some([red, green, blue]) = self.brand.rgb() else { return String::new() };
+        let Some(rgb @ [red, green, blue]) = self.brand.rgb() else { return String::new() };
         let ink = self.brand.ink();
+        let (on_light, on_dark) = (shade(rgb, 0, |light| light <= 0.13), shade(rgb, 255, |light| light >= 0.35));
         format!(
-            "header.brand, button:not(.second) {{ background: rgb({red} {green} {blue}); color: {ink}; border-color: transparent; }}"
+            "header.brand, button:not(.second) {{ background: rgb({red} {green} {blue}); color: {ink}; border-color: transparent; }} \
+             :root {{ --mark: {on_light}; }} @media (prefers-color-scheme: dark) {{ :root {{ --mark: {on_dark}; }} }}"
         )
     }
 
@@ -73,7 +133,7 @@ impl Branding {
 
     /// The top of an email.
     pub(crate) fn mail_banner(&self, origin: &str) -> Markup {
-        let colours = self.brand.rgb().map(|_| format!("background:{};color:{};", self.brand.colour, self.brand.ink()));
+        let colours = self.colour().map(|colour| format!("background:{colour};color:{};", self.brand.ink()));
         html! {
             p style=(format!("{}padding:12px 16px;font:bold 1.2em sans-serif", colours.unwrap_or_default())) {
                 @if let Some(logo) = self.logo(origin) {
@@ -83,6 +143,14 @@ impl Branding {
             }
         }
     }
+}
+
+/// Mixes a colour with black (0) or white (255) until its luminance is legible.
+fn shade(rgb: [u8; 3], towards: u16, is_legible: fn(f64) -> bool) -> String {
+    let mix =
+        |step: u16| rgb.map(|own| u8::try_from((u16::from(own) * (20 - step) + towards * step) / 20).unwrap_or(own));
+    let [red, green, blue] = (0..=20).map(mix).find(|mixed| is_legible(Brand::luminance(*mixed))).unwrap_or(rgb);
+    format!("rgb({red} {green} {blue})")
 }
 
 /// A name that a user typed, for an email: one line that no mail program turns into a link.
@@ -102,4 +170,18 @@ pub(crate) async fn get_logo(State(app): State<App>, Path(org): Path<Organisatio
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("public, max-age=3600"));
     headers.insert("cross-origin-resource-policy", HeaderValue::from_static("cross-origin"));
     Ok(response)
+}
+
+/// Names the software and its licence, and offers the source code (AGPL, section 13).
+#[utoipa::path(get, path = "/source", tag = "server", responses((status = 200, content_type = "text/html")))]
+pub(crate) async fn source_page(State(app): State<App>) -> Page {
+    let t = current().pages;
+    let body = html! {
+        p { (t.licence(env!("CARGO_PKG_VERSION"))) }
+        @match &app.config.source_url {
+            Some(url) => p { a.button href=(url) { (t.get_source()) } }
+            None => p { (t.ask_for_source()) }
+        }
+    };
+    page(t.source(), &html! {}, &body, None)
 }

@@ -134,6 +134,9 @@ pub struct Settings {
     /// A DNS-over-HTTPS endpoint that answers in JSON. Organisations need it to verify their email domains.
     #[arg(long, env = "SENDOFF_DNS_RESOLVER")]
     pub dns_resolver: Option<Url>,
+    /// Where users can get this server's source code. Every page links to it.
+    #[arg(long, env = "SENDOFF_SOURCE_URL")]
+    pub source_url: Option<Url>,
     /// A file containing a Stripe secret key. With it, owners pay for plans through Stripe.
     #[arg(long, env = "SENDOFF_STRIPE_KEY_FILE")]
     pub stripe_key_file: Option<PathBuf>,
@@ -286,6 +289,7 @@ pub struct Config {
     /// Exceptions for organisations' identity providers and for the DNS resolver.
     pub sso_allow: Vec<Exception>,
     pub dns_resolver: Option<Url>,
+    pub source_url: Option<Url>,
 }
 
 /// How mail goes out.
@@ -377,6 +381,7 @@ impl Settings {
             provider: file.provider,
             sso_allow: if self.sso_allow.is_empty() { file.sso_allow } else { self.sso_allow },
             dns_resolver: self.dns_resolver.or(file.dns_resolver),
+            source_url: self.source_url.or(file.source_url),
         })
     }
 
@@ -446,6 +451,7 @@ impl Settings {
             providers: providers(self.provider)?,
             sso_allow: self.sso_allow,
             dns_resolver: self.dns_resolver,
+            source_url: self.source_url,
         })
     }
 }

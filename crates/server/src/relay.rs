@@ -20,7 +20,7 @@ pub(crate) async fn page(RawQuery(query): RawQuery, headers: http::HeaderMap) ->
     activate(accepted(&headers));
     let body = match deep_link(query.as_deref().unwrap_or_default()) {
         Some(link) => html! {
-            p { a.button href=(link) { (current().pages.open_sendoff()) } }
+            p { a.button href=(link) { (current().pages.open_sendoff(false)) } }
             p { (current().pages.connect_copy_url()) }
         },
         None => {

@@ -1,7 +1,7 @@
 """A mail server that keeps every mail as a file: start.py FOLDER USER PASSWORD.
 
 Prints READY and its port, and ends with its standard input. Each mail is one file, as it came over the wire, behind a line
-that names its recipient. A file ADDRESS.refuse makes it refuse mails to that address for the moment.
+that names its recipient. A file ADDRESS.refuse makes it refuse mails to that address for the moment, and mails from it for good.
 """
 
 import asyncio
@@ -22,6 +22,8 @@ def may_sign_in(server, session, envelope, mechanism, data):
 
 class Keep:
     async def handle_DATA(self, server, session, envelope):
+        if os.path.exists(os.path.join(folder, envelope.mail_from + ".refuse")):
+            return "554 Message rejected: Email address is not verified"
         for to in envelope.rcpt_tos:
             if os.path.exists(os.path.join(folder, to + ".refuse")):
                 return "451 4.7.1 Try again later"

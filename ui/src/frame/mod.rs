@@ -1,5 +1,6 @@
 //! The frame that all screens live in.
 
+mod brand;
 pub mod bring;
 mod changes;
 pub mod commands;

@@ -1,6 +1,7 @@
 use contract::teams::{TeamLine, Teams};
 use yew::prelude::*;
 
+use super::brand::{BrandMark, use_brand};
 use super::context::{use_frame, use_program};
 use super::team::{open_team, use_host, use_teams};
 use crate::components::{Glyph, Icon, Menu, MenuItem};
@@ -20,15 +21,19 @@ pub fn Switcher() -> Html {
     let own = if program.person.is_empty() { "Sendoff".to_owned() } else { program.person.clone() };
     let open = teams.as_deref().and_then(open_one).cloned();
     let host = use_host(open.as_ref().map_or("", |team| &team.server));
+    let brand = use_brand(open.is_some());
     let (name, place) = match &open {
+        // an agency's organisations may share one brand
+        Some(team) if !brand.name.is_empty() && brand.name != team.name => {
+            (brand.name.clone(), Some(team.name.clone()))
+        }
         Some(team) => (team.name.clone(), (!team.is_sample()).then_some(host)),
         None => (own, None),
     };
     let letter = name.chars().next().map(|letter| letter.to_uppercase().to_string()).unwrap_or_default();
     let face = html! {
         <>
-            // drawn by the style sheet: it is no word that somebody could say to press the button
-            <b aria-hidden="true" data-letter={letter}></b>
+            <BrandMark {brand} {letter} />
             <span class="grow org-name">
                 <bdi class="cut">{ &name }</bdi>{ " " }
                 if let Some(place) = &place { <bdi class="cut xs" dir="ltr">{ place }</bdi> }

@@ -46,12 +46,17 @@ impl Brand {
 
     /// Black or white, whichever has more contrast on the colour. That is always at least 4.5:1 (WCAG 2.2).
     pub fn ink(&self) -> &'static str {
+        if Self::luminance(self.rgb().unwrap_or_default()) > 0.179 { "#000000" } else { "#ffffff" }
+    }
+
+    /// Relative luminance, from 0 to 1.
+    pub fn luminance(rgb: [u8; 3]) -> f64 {
         let linear = |channel: u8| match f64::from(channel) / 255.0 {
             low if low <= 0.04045 => low / 12.92,
             high => ((high + 0.055) / 1.055).powf(2.4),
         };
-        let [red, green, blue] = self.rgb().unwrap_or_default().map(linear);
-        if 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.179 { "#000000" } else { "#ffffff" }
+        let [red, green, blue] = rgb.map(linear);
+        0.2126 * red + 0.7152 * green + 0.0722 * blue
     }
 }
 

@@ -1,5 +1,7 @@
 //! The workspace's branding: its commands, and what reports show of it.
 
+mod white_label;
+
 use contract::plans::{GetBrand, SaveBrand};
 use contract::posts::ImageSize;
 use contract::program::Saved;

@@ -1,22 +1,27 @@
-//! Emails members about what needs them while Sendoff may be closed: approvals, and anything that stops posts from going out.
+//! Tells members about what needs them while Sendoff may be closed: approvals, and anything that stops posts from going out.
 
 mod approvers;
 mod expiry;
+mod manual;
 
-use domain::id::PersonId;
+use std::time::Duration;
+
+use domain::id::{OrganisationId, PersonId};
 use domain::team::Organisation;
 use locale::Language;
 use serde::{Deserialize, Serialize};
 
+use self::approvers::Channel;
 use crate::app::App;
-use crate::brand::inert;
+use crate::brand::{Branding, inert};
 use crate::database::statement::execute;
-use crate::database::{Migration, migration};
+use crate::database::{Migration, Tx, migration};
 use crate::error::Error;
 use crate::mail::{Letter, outbox};
 use crate::people::addresses;
+use crate::push::{self, Notification, Subscribers};
 use crate::sessions::DAY_MS;
-use crate::texts::texts;
+use crate::texts::{AlertsTexts, texts};
 
 pub const MIGRATIONS: &[Migration] = &[migration!(14_001, "alerts")];
 
@@ -24,22 +29,47 @@ pub const MIGRATIONS: &[Migration] = &[migration!(14_001, "alerts")];
 pub(crate) const KEPT_MS: i64 = 30 * DAY_MS;
 /// How often the server checks what changes through time alone.
 const ROUND_MS: i64 = 10 * 60 * 1000;
+/// How often it looks for what to push. Emails wait longer, so that one covers several posts.
+const PUSH_EVERY: Duration = Duration::from_secs(5);
 
 /// What an email is about. `at` is in milliseconds since 1970.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(tag = "alert", rename_all = "snake_case")]
 pub enum Alert {
-    ApprovalNeeded { posts: usize },
-    PublisherOffline { name: String },
-    PublisherSignedOut { name: String },
-    SessionEnds { name: String, at: i64 },
-    LoginEnds { name: String, at: i64 },
-    LoginEnded { name: String },
-    TokenExpires { name: String, at: i64 },
+    /// `page` is the path where they can decide.
+    ApprovalNeeded {
+        posts: usize,
+        page: Option<String>,
+    },
+    PublisherOffline {
+        name: String,
+    },
+    PublisherSignedOut {
+        name: String,
+    },
+    SessionEnds {
+        name: String,
+        at: i64,
+    },
+    LoginEnds {
+        name: String,
+        at: i64,
+    },
+    LoginEnded {
+        name: String,
+    },
+    TokenExpires {
+        name: String,
+        at: i64,
+    },
     WebhookOff,
 }
 
 impl Alert {
+    pub(crate) fn page(&self) -> Option<&str> {
+        if let Self::ApprovalNeeded { page, .. } = self { page.as_deref() } else { None }
+    }
+
     /// The subject, what happened and what to do.
     pub(crate) fn words(&self, organisation: &str, language: Language) -> (&'static str, String, &'static str) {
         let (t, org) = (texts(language).alerts, inert(organisation));
@@ -48,7 +78,7 @@ impl Alert {
             format!("{} UTC", t.root().dates.moment(&at))
         };
         match self {
-            Self::ApprovalNeeded { posts } => (t.approval_subject(), t.approval(posts, &org), t.approval_advice()),
+            Self::ApprovalNeeded { posts, .. } => (t.approval_subject(), t.approval(posts, &org), t.approval_advice()),
             Self::PublisherOffline { name } => (t.offline_subject(), t.offline(&inert(name), &org), t.offline_advice()),
             Self::PublisherSignedOut { name } => {
                 (t.signed_out_subject(), t.signed_out(&inert(name), &org), t.sign_in_advice())
@@ -72,8 +102,34 @@ impl Alert {
 
 /// Runs until it is dropped.
 pub async fn run(app: App) {
-    let mut times = tokio::time::interval(app.config.ask_guests_every);
+    let every = app.config.ask_guests_every.min(PUSH_EVERY);
+    let triggers = async {
+        let (mut times, mut due, mut waiting) =
+            (interval(every), manual::Watched::default(), approvers::Watched::default());
+        loop {
+            times.tick().await;
+            logged(due.check(&app).await);
+            logged(waiting.check(&app, Channel::Push).await);
+        }
+    };
+    let deliveries = async {
+        let mut times = interval(every);
+        loop {
+            times.tick().await;
+            logged(push::deliver(&app).await);
+        }
+    };
+    futures::future::join3(Box::pin(watch(app.clone())), Box::pin(triggers), Box::pin(deliveries)).await;
+}
+
+fn interval(every: Duration) -> tokio::time::Interval {
+    let mut times = tokio::time::interval(every);
     times.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    times
+}
+
+async fn watch(app: App) {
+    let mut times = interval(app.config.ask_guests_every);
     let (mut watched, mut last_round) = (approvers::Watched::default(), 0_i64);
     loop {
         times.tick().await;
@@ -86,7 +142,7 @@ pub async fn run(app: App) {
             logged(expiry::tokens(&app).await);
         }
         if app.config.mail.is_some() {
-            logged(watched.check(&app, is_round).await);
+            logged(watched.check(&app, Channel::Email).await);
         }
     }
 }
@@ -97,6 +153,41 @@ fn logged(result: Result<(), Error>) {
     }
 }
 
+/// Records that a person has heard about these subjects. Returns whether any is new, which only one replica finds.
+async fn remember(
+    tx: &mut Tx,
+    app: &App,
+    org: OrganisationId,
+    person: PersonId,
+    subjects: &[String],
+) -> Result<bool, Error> {
+    let sql = "INSERT INTO alert (organisation_id, person_id, subject, sent_at) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
+    let mut is_new = false;
+    for subject in subjects {
+        is_new |= execute!(tx, sql, org.uuid(), person.uuid(), subject.as_str(), app.clock.millis())? > 0;
+    }
+    Ok(is_new)
+}
+
+/// Notifies a member's phones, unless they have heard about all of these subjects.
+async fn send_push(
+    app: &App,
+    subscribers: &Subscribers,
+    person: PersonId,
+    subjects: &[String],
+    write: impl FnOnce(AlertsTexts) -> Notification,
+) -> Result<(), Error> {
+    let subjects: Vec<String> = subjects.iter().map(|subject| format!("push {subject}")).collect();
+    let keyring = app.store.keyring(subscribers.org).await?;
+    let mut tx = app.database.write_in(subscribers.org).await?;
+    if remember(&mut tx, app, subscribers.org, person, &subjects).await? {
+        let language = crate::people::language::of(&mut tx, person).await?.unwrap_or_default();
+        subscribers.queue(&mut tx, app, &keyring, person, &write(texts(language).alerts)).await?;
+        tx.commit().await?;
+    }
+    Ok(())
+}
+
 /// Emails a member, unless they have heard about all of these subjects. Without an email, trouble still reaches the log.
 pub(crate) async fn send(
     app: &App,
@@ -105,14 +196,10 @@ pub(crate) async fn send(
     subjects: &[String],
     alert: Alert,
 ) -> Result<(), Error> {
-    let (org, now) = (organisation.id, app.clock.millis());
+    let org = organisation.id;
+    let brand = Branding::of(app, org).await;
     let mut tx = app.database.write_in(org).await?;
-    let sql = "INSERT INTO alert (organisation_id, person_id, subject, sent_at) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
-    let mut is_new = false;
-    for subject in subjects {
-        is_new |= execute!(&mut tx, sql, org.uuid(), person.uuid(), subject.as_str(), now)? > 0;
-    }
-    if !is_new {
+    if !remember(&mut tx, app, org, person, subjects).await? {
         return Ok(());
     }
     if !matches!(alert, Alert::ApprovalNeeded { .. }) {
@@ -121,7 +208,7 @@ pub(crate) async fn send(
     if let Some(email) = addresses::of_member(&mut tx, org, person).await? {
         let language = crate::people::language::of(&mut tx, person).await?;
         let letter = Letter::Alert { organisation: organisation.name.clone(), alert };
-        outbox::put_for(&mut tx, app, Some(org), language, None, email, letter).await?;
+        outbox::put_for(&mut tx, app, Some(org), language, brand, email, letter).await?;
     }
     tx.commit().await?;
     app.mail_waits.notify_one();

@@ -12,21 +12,31 @@ use uuid::Uuid;
 
 use crate::app::App;
 use crate::authorize::flow::Flow;
+use crate::authorize::request::redirect_is_ours;
+use crate::brand::{self, Branding};
 use crate::error::{Code, Error};
 use crate::factor::{self, Asked};
 use crate::people::password;
 use crate::texts::{SLOT, current, strong};
 
 /// A page, and where its forms may lead besides this server: Chrome also holds the redirect after a form against the policy.
+#[derive(Default)]
 pub(crate) struct Page {
-    markup: Markup,
+    title: String,
+    head: Markup,
+    nav: Markup,
+    body: Markup,
     form_target: Option<String>,
-    /// The hash of its one script.
-    script: Option<String>,
-    /// It shows images and films of this server.
+    /// Its one inline script.
+    script: Option<&'static str>,
+    /// It shows images and videos of this server.
     media: bool,
-    /// The hash of its one inline style sheet.
-    style: Option<String>,
+    wide: bool,
+    installable: bool,
+}
+
+fn hash_source(text: &str) -> String {
+    format!(" 'sha256-{}'", base64::engine::general_purpose::STANDARD.encode(Sha256::digest(text)))
 }
 
 impl Page {
@@ -34,33 +44,71 @@ impl Page {
         Self { media: true, ..self }
     }
 
-    /// With an organisation's banner and colour.
-    pub(crate) fn branded(self, brand: Option<&crate::brand::Branding>) -> Self {
-        let Some(brand) = brand else { return self };
-        let css = brand.style();
-        let top = format!("<style>{css}</style></head><body>{}", brand.banner().into_string());
-        let markup = PreEscaped(self.markup.into_string().replacen("</head><body>", &top, 1));
-        let style = Some(base64::engine::general_purpose::STANDARD.encode(Sha256::digest(&css)));
-        Self { markup, style, media: true, ..self }
+    pub(crate) fn with_nav(self, nav: Markup) -> Self {
+        Self { nav, ..self }
+    }
+
+    pub(crate) fn wide(self) -> Self {
+        Self { wide: true, ..self }
+    }
+
+    /// Lets it use this server's scripts, service worker and manifest.
+    pub(crate) fn installable(self) -> Self {
+        Self { installable: true, ..self }
     }
 
     /// Lets it run one [`script`], and no other.
     pub(crate) fn running(self, script: &'static str) -> Self {
-        let hash = base64::engine::general_purpose::STANDARD.encode(Sha256::digest(script));
-        Self { script: Some(hash), ..self }
+        Self { script: Some(script), ..self }
+    }
+
+    fn policy(&self, brand_style: Option<&str>) -> String {
+        let own = if self.installable { " 'self'" } else { "" };
+        let scripts = format!("{own}{}", self.script.map(hash_source).unwrap_or_default());
+        let scripts = if scripts.is_empty() { scripts } else { format!("script-src{scripts}; ") };
+        let resources = if self.installable {
+            "connect-src 'self'; worker-src 'self'; manifest-src 'self'; img-src 'self' blob:; media-src 'self' blob:; "
+        } else if self.media || brand_style.is_some() {
+            "img-src 'self'; media-src 'self'; "
+        } else {
+            ""
+        };
+        let style = brand_style.map(hash_source).unwrap_or_default();
+        let targets = [Some("'self'".to_owned()), self.form_target.clone(), brand::other_origin()];
+        let targets = targets.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        format!(
+            "default-src 'none'; {scripts}{resources}style-src 'self'{style}; form-action {targets}; frame-ancestors 'none'; base-uri 'none'"
+        )
     }
 }
 
 impl IntoResponse for Page {
     fn into_response(self) -> Response {
-        let target = self.form_target.map(|target| format!(" {target}")).unwrap_or_default();
-        let script = self.script.map(|hash| format!("script-src 'sha256-{hash}'; ")).unwrap_or_default();
-        let style = self.style.map(|hash| format!(" 'sha256-{hash}'")).unwrap_or_default();
-        let media = if self.media { "img-src 'self'; media-src 'self'; " } else { "" };
-        let policy = format!(
-            "default-src 'none'; {script}{media}style-src 'self'{style}; form-action 'self'{target}; frame-ancestors 'none'; base-uri 'none'"
-        );
-        let mut response = self.markup.into_string().into_response();
+        let branding = brand::active();
+        let style = branding.as_ref().map(Branding::style);
+        let policy = self.policy(style.as_deref());
+        let markup = html! {
+            (DOCTYPE)
+            html lang=(current().language.code()) {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    meta name="robots" content="noindex";
+                    title { (self.title) " – " (brand::name()) }
+                    link rel="stylesheet" href="/authorize/style.css";
+                    (self.head)
+                    @if let Some(logo) = branding.as_ref().and_then(|brand| brand.logo("")) { link rel="icon" href=(logo); }
+                    @if let Some(css) = &style { style { (PreEscaped(css)) } }
+                }
+                body {
+                    @if let Some(brand) = &branding { (brand.banner()) }
+                    (self.nav)
+                    main class=[self.wide.then_some("wide")] { h1 { (self.title) } (self.body) }
+                    footer.source { a href="/source" { (current().pages.source()) } }
+                }
+            }
+        };
+        let mut response = markup.into_string().into_response();
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
         if let Ok(policy) = HeaderValue::from_str(&policy) {
@@ -73,22 +121,9 @@ impl IntoResponse for Page {
     }
 }
 
+/// The page gets the brand that is active when it is sent.
 pub(crate) fn page(title: &str, head: &Markup, body: &Markup, form_target: Option<String>) -> Page {
-    let markup = html! {
-        (DOCTYPE)
-        html lang=(current().language.code()) {
-            head {
-                meta charset="utf-8";
-                meta name="viewport" content="width=device-width, initial-scale=1";
-                meta name="robots" content="noindex";
-                (head)
-                title { (title) " – Sendoff" }
-                link rel="stylesheet" href="/authorize/style.css";
-            }
-            body { main { h1 { (title) } (body) } }
-        }
-    };
-    Page { markup, form_target, script: None, media: false, style: None }
+    Page { title: title.to_owned(), head: head.clone(), body: body.clone(), form_target, ..Page::default() }
 }
 
 /// A script that is part of the program, for a page that is [`Page::running`] it.
@@ -97,7 +132,7 @@ pub(crate) fn script(text: &'static str) -> Markup {
 }
 
 fn of_flow(flow: &Flow, title: &str, body: &Markup) -> Page {
-    let target = Url::parse(&flow.redirect_uri).ok().filter(|url| url.scheme() == "http");
+    let target = Url::parse(&flow.redirect_uri).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
     // the parser writes nothing into an origin that could begin another directive
     page(title, &html! {}, body, target.map(|url| url.origin().ascii_serialization()))
 }
@@ -133,7 +168,7 @@ pub(crate) fn code_field() -> Markup {
 pub(super) fn sign_in(app: &App, flow: &Flow, email: &str, error: Option<&str>) -> Page {
     let t = current();
     let body = html! {
-        p { (strong(&t.sign_in.request(SLOT), app.origin())) }
+        @if redirect_is_ours(&flow.redirect_uri) { p { (strong(&t.sign_in.request(SLOT, brand::is_active()), app.origin())) } }
         (wrong(error))
         form method="post" action="/authorize/sign-in" {
             (flow_field(flow))
@@ -149,7 +184,7 @@ pub(super) fn sign_in(app: &App, flow: &Flow, email: &str, error: Option<&str>) 
         @for provider in &app.config.providers {
             p { a.button href=(format!("/authorize/provider/{}?flow={}", provider.name, flow.id())) { (t.sign_in.continue_with(&provider.title)) } }
         }
-        p.hint { (t.sign_in.not_from_sendoff()) }
+        @if redirect_is_ours(&flow.redirect_uri) { p.hint { (t.sign_in.not_from_sendoff()) } }
     };
     of_flow(flow, t.sign_in.sign_in(), &body)
 }
@@ -254,7 +289,7 @@ pub(crate) fn confirm(app: &App, flow: &Flow, provider: &str, name: &str, notice
     let body = html! {
         p { (strong(&t.sign_in.identified(provider, SLOT), name)) }
         @if let Some(notice) = notice { p.said { (notice) } }
-        p { (strong(&t.sign_in.request_as_you(SLOT), app.origin())) }
+        @if redirect_is_ours(&flow.redirect_uri) { p { (strong(&t.sign_in.request_as_you(SLOT, brand::is_active()), app.origin())) } }
         form method="post" action="/authorize/provider" {
             (flow_field(flow))
             button autofocus { (t.sign_in.sign_in()) }
@@ -270,7 +305,7 @@ pub(super) fn arrived(back: &Url) -> Page {
     let head = html! { meta http-equiv="refresh" content=(format!("0;url={back}")); };
     let body = html! {
         p { (t.pages.close_and_return()) }
-        p { a.button href=(back) { (t.pages.open_sendoff()) } }
+        p { a.button href=(back) { (t.pages.open_sendoff(brand::is_active())) } }
         p.hint { (t.sign_in.open_hint()) }
     };
     page(t.sign_in.signed_in(), &head, &body, None)

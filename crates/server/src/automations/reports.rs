@@ -70,6 +70,18 @@ pub(crate) async fn email(
     if people.is_empty() {
         return Err(Error::with(Code::Malformed, "None of the report's recipients is in the organisation."));
     }
+    // a repeated request uses up no allowance. Counting needs a connection of its own, so no transaction may be open
+    let sql = "SELECT at FROM automation_report WHERE organisation_id = $1 AND key = $2";
+    let mut tx = app.database.read_in(org).await?;
+    let sent: Option<(i64,)> = fetch_optional!(&mut tx, sql, org.uuid(), asked.key)?;
+    tx.commit().await?;
+    if sent.is_some() {
+        return Ok(StatusCode::NO_CONTENT);
+    }
+    for person in &people {
+        crate::throttle::mail_of_member(&app, org, signed.person, AccountKey::of(&format!("report {person}"))).await?;
+    }
+    let brand = crate::brand::Branding::of(&app, org).await;
     let mut tx = app.database.write_in(org).await?;
     let is_new = on!(&mut tx, c => {
         sqlx::query("INSERT INTO automation_report (organisation_id, key, at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING")
@@ -88,10 +100,17 @@ pub(crate) async fn email(
             None => addresses::of_member(&mut tx, org, PersonId::new(person)).await?,
         };
         let Some(email) = email else { continue };
-        app.limits.mail_of_member(org, signed.person, AccountKey::of(&email))?;
         let language = crate::people::language::of_member(&mut tx, org, PersonId::new(person)).await?;
-        outbox::put_for(&mut tx, &app, Some(org), language, None, email, Letter::Report { pdf: asked.pdf.clone() })
-            .await?;
+        outbox::put_for(
+            &mut tx,
+            &app,
+            Some(org),
+            language,
+            brand.clone(),
+            email,
+            Letter::Report { pdf: asked.pdf.clone() },
+        )
+        .await?;
     }
     tx.commit().await?;
     app.mail_waits.notify_one();

@@ -19,8 +19,8 @@ use super::page::{self, Shown};
 use super::people;
 use crate::address::ClientAddress;
 use crate::app::App;
-use crate::authorize::{challenge, cookie, pages};
-use crate::brand::Branding;
+use crate::authorize::{challenge, cookie};
+use crate::brand;
 use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error};
 use crate::extract::{Form, Path, Path2};
@@ -81,7 +81,8 @@ impl Link {
             .await?
         });
         drop(tx);
-        let link = link.ok_or_else(over)?;
+        let link = link.filter(|link| brand::serves(link.organisation())).ok_or_else(over)?;
+        brand::activate(app, link.organisation()).await;
         match app.ledger.member(link.organisation(), link.guest()).await {
             Ok(_) => Ok(link),
             Err(Fault::AccessRevoked) => Err(over()),
@@ -141,10 +142,6 @@ impl Link {
         app.ledger.comments_for(self.organisation(), self.post(), self.guest()).await.map_err(|fault| refused(&fault))
     }
 
-    async fn branded(&self, app: &App, page: pages::Page) -> Response {
-        page.branded(Branding::of(app, self.organisation()).await.as_ref()).into_response()
-    }
-
     async fn email(&self, app: &App) -> Result<String, Error> {
         let mut tx = app.database.read_in(self.organisation()).await?;
         Ok(people::email_of(&mut tx, self.organisation(), self.guest()).await?.unwrap_or_default())
@@ -162,13 +159,13 @@ pub(crate) async fn page(
 ) -> Result<Response, Error> {
     let link = Link::find(&app, &token).await?;
     if !link.is_proven(&app, &headers).await? {
-        return Ok(link.branded(&app, page::prove(&token, &link.email(&app).await?)).await);
+        return Ok(page::prove(&token, &link.email(&app).await?).into_response());
     }
     show(&app, &link, &token, None, "").await
 }
 
 async fn show(app: &App, link: &Link, token: &str, wrong: Option<&str>, note: &str) -> Result<Response, Error> {
-    let Some(post) = link.text(app).await? else { return Ok(link.branded(app, page::changed()).await) };
+    let Some(post) = link.text(app).await? else { return Ok(page::changed().into_response()) };
     if link.opened_at.is_none_or(|at| app.clock.millis().saturating_sub(at) > ONE_READING_MS) {
         // a browser that has proved whose it is needs no code for the next link
         let mut tx = app.database.write_in(link.organisation()).await?;
@@ -197,7 +194,7 @@ async fn show(app: &App, link: &Link, token: &str, wrong: Option<&str>, note: &s
         wrong,
         note,
     };
-    Ok(link.branded(app, page::post(&shown)).await)
+    Ok(page::post(&shown).into_response())
 }
 
 /// Mails the guest a code.
@@ -220,7 +217,7 @@ pub(crate) async fn send_code(
         Some(browser) => browser,
         None => Token::random(Kind::GuestBrowser)?,
     };
-    let brand = Branding::of(&app, link.organisation()).await;
+    let brand = brand::active();
     let code = challenge::draw()?;
     let mac = challenge::mac(&app, link.person_id, &code);
     let mut tx = app.database.write_in(link.organisation()).await?;
@@ -247,7 +244,7 @@ pub(crate) async fn send_code(
     tx.commit().await?;
     app.witnessed.notify_one();
     app.mail_waits.notify_one();
-    let mut response = link.branded(&app, page::code(&token, None)).await;
+    let mut response = page::code(&token, None).into_response();
     if let Some(cookie) = cookie::set(&app, Kind::GuestBrowser, &browser) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
@@ -279,7 +276,7 @@ pub(crate) async fn prove(
     let link = Link::find(&app, &token).await?;
     crate::throttle::guess(&app, from).await?;
     let Some(browser) = cookie::read(&app, &headers, Kind::GuestBrowser) else {
-        return Ok(link.branded(&app, page::prove(&token, &link.email(&app).await?)).await);
+        return Ok(page::prove(&token, &link.email(&app).await?).into_response());
     };
     let now = app.clock.millis();
     let mut tx = app.database.write_in(link.organisation()).await?;
@@ -302,7 +299,7 @@ pub(crate) async fn prove(
         witness::put(&mut tx, &app, org, guest, &Witnessed::CodeRefused { post }).await?;
         tx.commit().await?;
         app.witnessed.notify_one();
-        return Ok(link.branded(&app, page::code(&token, Some(current().pages.wrong_code()))).await);
+        return Ok(page::code(&token, Some(current().pages.wrong_code())).into_response());
     }
     on!(&mut tx, c => {
         sqlx::query(
@@ -359,9 +356,9 @@ pub(crate) async fn decide(
 ) -> Result<Response, Error> {
     let link = Link::find(&app, &token).await?;
     if !link.is_proven(&app, &headers).await? {
-        return Ok(link.branded(&app, page::prove(&token, &link.email(&app).await?)).await);
+        return Ok(page::prove(&token, &link.email(&app).await?).into_response());
     }
-    let Some(post) = link.text(&app).await? else { return Ok(link.branded(&app, page::changed()).await) };
+    let Some(post) = link.text(&app).await? else { return Ok(page::changed().into_response()) };
     // browsers end lines of a form with two characters
     let note = asked.note.replace("\r\n", "\n");
     // each word is a client of one mutation

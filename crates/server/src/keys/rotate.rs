@@ -150,6 +150,8 @@ async fn reseal_secrets(app: &App) -> anyhow::Result<()> {
     }
     reseal!(second_factor.sealed, |person_id: Uuid| crate::factor::place(PersonId::new(person_id)));
     reseal!(mail.sealed, |id: Uuid| crate::mail::outbox::place(id));
+    reseal!(push_key.sealed, |id: i64| crate::push::vapid::PLACE.to_vec());
+    reseal!(push_subscription.sealed, |session_id: Uuid| crate::push::subscription_place(session_id));
     reseal!(idempotency.reply, |hash: Vec<u8>| hash.clone());
     reseal!(webhook.sealed_secret, |id: Uuid| crate::webhooks::secret_place(id));
     reseal!(identity_provider.sealed_secret, |organisation_id: Uuid, id: Uuid| {

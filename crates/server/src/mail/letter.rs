@@ -91,47 +91,62 @@ impl std::fmt::Debug for Letter {
 }
 
 /// A mail as it is sent.
+#[derive(Clone)]
 pub(crate) struct Written {
-    pub subject: &'static str,
+    pub subject: String,
     pub text: String,
     pub html: String,
     pub pdf: Option<Vec<u8>>,
 }
 
-impl Written {
-    /// With the organisation's banner on top. The subject and the sender stay the server's.
-    pub(crate) fn branded(self, brand: Option<&Branding>, server: &str) -> Self {
-        let Some(brand) = brand else { return self };
-        let banner = format!("<body>{}", brand.mail_banner(server).into_string());
-        let text = format!("{}\n\n{}", brand.name_in_mail(), self.text);
-        Self { text, html: self.html.replacen("<body>", &banner, 1), ..self }
-    }
-}
-
 impl Letter {
+    /// The others are about a person's account. Replies to them and bounces must never reach an organisation.
+    pub(super) const fn is_from_organisation(&self) -> bool {
+        matches!(
+            self,
+            Self::Invitation { .. }
+                | Self::Asked { .. }
+                | Self::Report { .. }
+                | Self::GuestCode { .. }
+                | Self::Alert { .. }
+        )
+    }
+
     /// `account`: whether there is an account with the address. `None`: this mail is not sent.
-    pub(crate) fn write(&self, account: bool, server: &str, language: Language) -> Option<Written> {
+    pub(crate) fn write(
+        &self,
+        account: bool,
+        server: &str,
+        brand: Option<&Branding>,
+        language: Language,
+    ) -> Option<Written> {
+        let branded = brand.is_some();
+        let site = brand.and_then(|brand| brand.origin.as_deref()).unwrap_or(server);
         let t = texts(language).mail;
         let opening: String;
         let (subject, paragraphs, codes): (_, Vec<&str>, Vec<String>) = match self {
             Self::Alert { organisation, alert } => {
                 let (subject, happened, advice) = alert.words(organisation, language);
                 opening = happened;
-                (subject, vec![opening.as_str(), advice], Vec::new())
+                let link = alert.page().map(|path| format!("{site}{path}"));
+                (subject.to_owned(), vec![opening.as_str(), advice], Vec::from_iter(link))
             }
             Self::Register { code } if !account => {
-                (t.register_subject(), vec![t.register(), t.register_advice()], vec![code.clone()])
+                (t.register_subject(branded), vec![t.register(), t.register_advice()], vec![code.clone()])
             }
-            Self::Register { .. } => (t.registered_subject(), vec![t.registered(), t.registered_advice()], Vec::new()),
+            Self::Register { .. } => {
+                (t.registered_subject(branded), vec![t.registered(), t.registered_advice()], Vec::new())
+            }
             Self::Reset { .. } if !account => return None,
-            Self::Reset { code } => (t.reset_subject(), vec![t.reset(), t.reset_advice()], vec![code.clone()]),
+            Self::Reset { code } => (t.reset_subject(branded), vec![t.reset(), t.reset_advice()], vec![code.clone()]),
             Self::Invitation { code, anyone_with_link, from } => {
                 opening = match from {
+                    Some((inviter, team)) if branded => t.branded_invitation(&inert(inviter), &inert(team)),
                     Some((inviter, team)) => t.invitation_from(&inert(inviter), &inert(team)),
                     None => t.invitation().to_owned(),
                 };
                 (
-                    t.invitation_subject(),
+                    t.invitation_subject(branded),
                     vec![
                         opening.as_str(),
                         match anyone_with_link {
@@ -139,30 +154,34 @@ impl Letter {
                             false => t.invitation_for_you(),
                         },
                     ],
-                    vec![invitations::link(server, code)],
+                    vec![match brand.filter(|_| site != server) {
+                        // the desktop takes the server from this link, so it can't use the custom domain
+                        Some(brand) => format!("{server}/join?brand={}#code={code}", brand.organisation),
+                        None => invitations::link(server, code),
+                    }],
                 )
             }
             Self::Asked { links, still: true } => (
-                t.reminder_subject(),
+                t.reminder_subject().to_owned(),
                 vec![t.reminder(), t.reminder_advice()],
-                links.iter().map(|link| format!("{server}/review/{link}")).collect(),
+                links.iter().map(|link| format!("{site}/review/{link}")).collect(),
             ),
             Self::Asked { links, still: false } => (
-                t.review_subject(),
+                t.review_subject().to_owned(),
                 vec![t.review(), t.review_advice()],
-                links.iter().map(|link| format!("{server}/review/{link}")).collect(),
+                links.iter().map(|link| format!("{site}/review/{link}")).collect(),
             ),
-            Self::Report { .. } => (t.report_subject(), vec![t.report(), t.report_advice()], Vec::new()),
+            Self::Report { .. } => (t.report_subject().to_owned(), vec![t.report(), t.report_advice()], Vec::new()),
             Self::GuestCode { code } => {
-                (t.guest_code_subject(), vec![t.guest_code(), t.guest_code_advice()], vec![code.clone()])
+                (t.guest_code_subject().to_owned(), vec![t.guest_code(), t.guest_code_advice()], vec![code.clone()])
             }
             Self::PasswordChanged => {
-                (t.password_changed_subject(), vec![t.password_changed(), t.not_you()], Vec::new())
+                (t.password_changed_subject(branded), vec![t.password_changed(), t.not_you()], Vec::new())
             }
             Self::FactorChanged { on } => (
                 match on {
-                    true => t.factor_on_subject(),
-                    false => t.factor_off_subject(),
+                    true => t.factor_on_subject(branded),
+                    false => t.factor_off_subject(branded),
                 },
                 vec![
                     match on {
@@ -173,15 +192,22 @@ impl Letter {
                 ],
                 Vec::new(),
             ),
-            Self::FactorsChanged => (t.factors_changed_subject(), vec![t.factors_changed(), t.not_you()], Vec::new()),
-            Self::RecoveryCodesRenewed => (t.codes_renewed_subject(), vec![t.codes_renewed(), t.not_you()], Vec::new()),
-            Self::FactorGuessed => (t.guessing_subject(), vec![t.guessing(), t.guessing_advice()], Vec::new()),
-            Self::DeletionScheduled => (t.deletion_subject(), vec![t.deletion(), t.deletion_advice()], Vec::new()),
+            Self::FactorsChanged => {
+                (t.factors_changed_subject(branded), vec![t.factors_changed(), t.not_you()], Vec::new())
+            }
+            Self::RecoveryCodesRenewed => {
+                (t.codes_renewed_subject(branded), vec![t.codes_renewed(), t.not_you()], Vec::new())
+            }
+            Self::FactorGuessed => (t.guessing_subject(branded), vec![t.guessing(), t.guessing_advice()], Vec::new()),
+            Self::DeletionScheduled => {
+                (t.deletion_subject().to_owned(), vec![t.deletion(), t.deletion_advice()], Vec::new())
+            }
             Self::SessionEnded => {
-                (t.session_ended_subject(), vec![t.session_ended(), t.session_ended_advice()], Vec::new())
+                (t.session_ended_subject().to_owned(), vec![t.session_ended(), t.session_ended_advice()], Vec::new())
             }
         };
-        let mut text = String::new();
+        let footer = if branded { site.to_owned() } else { t.footer(server) };
+        let mut text = brand.map(|brand| format!("{}\n\n", brand.name_in_mail())).unwrap_or_default();
         for (number, paragraph) in paragraphs.iter().enumerate() {
             text.push_str(paragraph);
             text.push_str("\n\n");
@@ -189,12 +215,13 @@ impl Letter {
                 text.push_str(&format!("    {code}\n\n"));
             }
         }
-        text.push_str(&format!("{}\n", t.footer(server)));
+        text.push_str(&format!("{footer}\n"));
         let html = html! {
             (DOCTYPE)
             html lang=(language.code()) {
                 head { meta charset="utf-8"; title { (subject) } }
                 body {
+                    @if let Some(brand) = brand { (brand.mail_banner(site)) }
                     @for (number, paragraph) in paragraphs.iter().enumerate() {
                         p { (paragraph) }
                         @for code in codes.iter().filter(|_| number == 0) {
@@ -205,7 +232,7 @@ impl Letter {
                             }
                         }
                     }
-                    p { (t.footer(server)) }
+                    p { (footer) }
                 }
             }
         };
@@ -224,12 +251,12 @@ mod tests {
     #[test]
     fn a_code_goes_only_to_those_whom_it_is_for() {
         let register = Letter::Register { code: "AB12-CD34".into() };
-        assert!(register.write(false, "s", Language::English).unwrap().text.contains("AB12-CD34"));
-        let existing = register.write(true, "s", Language::English).unwrap();
+        assert!(register.write(false, "s", None, Language::English).unwrap().text.contains("AB12-CD34"));
+        let existing = register.write(true, "s", None, Language::English).unwrap();
         assert!(!existing.text.contains("AB12") && !existing.html.contains("AB12"));
         let reset = Letter::Reset { code: "AB12-CD34".into() };
-        assert!(reset.write(false, "s", Language::English).is_none());
-        assert!(reset.write(true, "s", Language::English).unwrap().html.contains("AB12-CD34"));
+        assert!(reset.write(false, "s", None, Language::English).is_none());
+        assert!(reset.write(true, "s", None, Language::English).unwrap().html.contains("AB12-CD34"));
         assert!(!format!("{reset:?}").contains("AB12"));
     }
 }

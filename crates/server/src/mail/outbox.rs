@@ -56,7 +56,7 @@ pub(crate) fn place(id: Uuid) -> Vec<u8> {
 
 /// Keeps a mail until it is taken. Wake the sender after the commit.
 pub(crate) async fn put(tx: &mut Tx, app: &App, to: String, letter: Letter) -> Result<(), Error> {
-    put_for(tx, app, None, crate::texts::active(), None, to, letter).await
+    put_for(tx, app, None, crate::texts::active(), crate::brand::active(), to, letter).await
 }
 
 /// As [`put`], for an email that is sent for an organisation. The language of the recipient's account overrides `language`.

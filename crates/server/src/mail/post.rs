@@ -75,15 +75,19 @@ async fn send(app: &App, smtp: &Smtp, transport: &Transport, mail: Waiting) -> R
     };
     let (account, preferred) = outbox::account(app, &to).await?;
     let language = preferred.or(language).and_then(|tag| locale::Language::from_tag(&tag)).unwrap_or_default();
-    let Some(written) = letter.write(account, app.origin(), language) else {
+    let Some(written) = letter.write(account, app.origin(), brand.as_ref(), language) else {
         return outbox::done(app, mail.id).await;
     };
-    let Some(message) = message(mail.id, &smtp.from, &to, written.branded(brand.as_ref(), app.origin())) else {
+    let own = brand.map_or_else(|| smtp.from.clone(), |brand| brand.sender(&smtp.from));
+    let from = Mailbox::new(own.name.clone(), smtp.from.email.clone());
+    let as_organisation = letter.is_from_organisation() && own != from;
+    let preferred = as_organisation.then(|| message(mail.id, &own, &to, written.clone())).flatten();
+    let Some(message) = message(mail.id, &from, &to, written) else {
         tracing::warn!(mail.id = %mail.id, "a mail has an address that no mail can go to and is given up");
         app.metrics.mail("given_up");
         return outbox::done(app, mail.id).await;
     };
-    let attempt = attempt(transport, message, TIMEOUT).await;
+    let attempt = attempt_with_fallback(transport, preferred, message).await;
     app.metrics.smtp_failing.set(matches!(attempt, Attempt::Blocked { .. }).into());
     // only the status is logged: the server's text may name the address
     match attempt {
@@ -122,6 +126,23 @@ enum Attempt {
         status: Option<u16>,
         why: &'static str,
     },
+}
+
+/// An SMTP server that isn't set up for an organisation's address must not cost the email.
+async fn attempt_with_fallback(transport: &Transport, preferred: Option<Message>, fallback: Message) -> Attempt {
+    let began = std::time::Instant::now();
+    if let Some(message) = preferred {
+        match attempt(transport, message, TIMEOUT).await {
+            Attempt::Refused(status) | Attempt::Blocked { status: Some(status), .. } => {
+                tracing::warn!(
+                    mail.status = status,
+                    "an email from an organisation's address was refused: trying --mail-from"
+                );
+            }
+            other => return other,
+        }
+    }
+    attempt(transport, fallback, TIMEOUT.saturating_sub(began.elapsed())).await
 }
 
 /// `limit` covers the whole conversation. The transport's own timeout only covers connecting.

@@ -174,6 +174,7 @@ pub(crate) async fn schedule_deletion(
         return Err(Error::field("name", "Type the organisation's name exactly to confirm."));
     }
     factor::fresh(&app, &signed).await?;
+    crate::brand::activate(&app, org).await;
     let mut tx = lock(&app, org).await?;
     let (retention, delete_at) = stored(&mut tx, org).await?;
     if retention.hold {

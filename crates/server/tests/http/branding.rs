@@ -36,10 +36,10 @@ both!(the_brand_is_on_guest_pages_and_emails_while_the_plan_includes_it, |store|
     prove(&mut browser, &link, &client).await;
     let page = browser.get(&link).await;
     assert!(page.says("Rye is back.") && page.says(&format!("/organizations/{ORG}/logo?v={logo}")));
-    let css =
-        "header.brand, button:not(.second) { background: rgb(255 212 0); color: #000000; border-color: transparent; }";
+    let css = page.body.split_once("<style>").unwrap().1.split_once("</style>").unwrap().0;
+    assert!(css.contains("background: rgb(255 212 0); color: #000000;") && !page.says("Sendoff"));
     let hash = base64::engine::general_purpose::STANDARD.encode(sha2::Sha256::digest(css));
-    assert!(page.says(css) && page.headers["content-security-policy"].to_str().unwrap().contains(&hash));
+    assert!(page.headers["content-security-policy"].to_str().unwrap().contains(&hash));
     let served = stage.http.get(&logo_url).send().await.unwrap();
     assert_eq!(served.headers()["cross-origin-resource-policy"], "cross-origin");
     assert_eq!(served.bytes().await.unwrap().len(), 1_000);

@@ -13,7 +13,7 @@ use domain::plan::{Billing, Level, Limit, Meter, Status};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use self::brand::BrandRow;
+pub use self::brand::BrandRow;
 use self::change::ChangeDialog;
 pub use self::notice::{PlanGate, PlanNotice, StorageGate};
 use self::offers::Offers;

@@ -1,0 +1,106 @@
+//! The brand and the host of the request that is being served.
+
+use std::cell::RefCell;
+
+use domain::id::OrganisationId;
+use uuid::Uuid;
+
+use super::Branding;
+use crate::app::App;
+use crate::database::Tx;
+use crate::database::statement::{execute, fetch_optional};
+use crate::id::FlowId;
+
+/// An organisation's custom domain.
+#[derive(Debug, Clone)]
+pub(super) struct Site {
+    pub organisation: OrganisationId,
+    pub origin: String,
+    /// Where its visitors sign in.
+    pub server: String,
+}
+
+#[derive(Debug, Default)]
+struct Context {
+    brand: Option<Branding>,
+    site: Option<Site>,
+}
+
+tokio::task_local! {
+    static CONTEXT: RefCell<Context>;
+}
+
+/// Wraps one request.
+pub(crate) fn scope<F: Future>(request: F) -> impl Future<Output = F::Output> {
+    CONTEXT.scope(RefCell::default(), request)
+}
+
+fn read<T>(part: impl FnOnce(&Context) -> Option<T>) -> Option<T> {
+    CONTEXT.try_with(|context| part(&context.borrow())).ok().flatten()
+}
+
+pub(super) fn set(brand: Branding, site: Option<Site>) {
+    let _ = CONTEXT.try_with(|context| context.replace(Context { brand: Some(brand), site }));
+}
+
+/// Gives this request's pages and emails the organisation's brand, if it has one. A custom domain keeps its own.
+pub(crate) async fn activate(app: &App, org: OrganisationId) {
+    if site().is_none()
+        && let Some(brand) = Branding::of(app, org).await
+    {
+        set(brand, None);
+    }
+}
+
+pub(crate) fn active() -> Option<Branding> {
+    read(|context| context.brand.clone())
+}
+
+pub(crate) fn is_active() -> bool {
+    active().is_some()
+}
+
+/// The active brand's name, or the product's.
+pub(crate) fn name() -> String {
+    active().map_or_else(|| "Sendoff".to_owned(), |brand| brand.name().to_owned())
+}
+
+/// The organisation whose custom domain this request came to.
+pub(crate) fn site() -> Option<OrganisationId> {
+    read(|context| Some(context.site.as_ref()?.organisation))
+}
+
+/// A custom domain serves only its own organisation.
+pub(crate) fn serves(org: OrganisationId) -> bool {
+    site().is_none_or(|site| site == org)
+}
+
+/// The origin that this request came to.
+pub(crate) fn origin(app: &App) -> String {
+    read(|context| Some(context.site.as_ref()?.origin.clone())).unwrap_or_else(|| app.origin().to_owned())
+}
+
+/// Signing in redirects between the server's host and the custom domain. This is the one that the request didn't come to.
+pub(crate) fn other_origin() -> Option<String> {
+    read(|context| match &context.site {
+        Some(site) => Some(site.server.clone()),
+        None => context.brand.as_ref()?.origin.clone(),
+    })
+}
+
+/// Gives all pages of a new sign-in the active brand.
+pub(crate) async fn mark_flow(tx: &mut Tx, flow: FlowId) -> Result<(), sqlx::Error> {
+    let Some(org) = active().map(|brand| brand.organisation) else { return Ok(()) };
+    execute!(tx, "UPDATE flow SET brand = $1 WHERE id = $2", org.uuid(), flow.uuid()).map(drop)
+}
+
+pub(crate) async fn activate_for_flow(app: &App, flow: FlowId) -> Result<(), sqlx::Error> {
+    let mut tx = app.database.read().await?;
+    let sql = "SELECT brand FROM flow WHERE id = $1 AND brand IS NOT NULL";
+    let found: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, flow.uuid())?;
+    drop(tx);
+    if let Some((org,)) = found {
+        activate(app, OrganisationId::new(org)).await;
+    }
+    Ok(())
+}
