@@ -62,6 +62,12 @@ fn an_owner_shares_a_client_link_and_adds_her_domain() {
     click(&window, "save-white-label");
     window.see("http://social.north.localhost:");
     look(&window, &judge, "white-label");
+    let data = base64::Engine::encode(&base64::prelude::BASE64_STANDARD, include_bytes!("../../icons/128x128.png"));
+    let logo = ada.call("read_media", json!({ "name": "logo.png", "data": data }))["media"]["id"].take();
+    ada.call("add_media", json!({ "media": [logo], "folder": "" }));
+    ada.call("save_brand", json!({ "brand": { "name": "North Star", "logo": logo } }));
+    window.find("//*[contains(@class, 'switch-profile')]//img");
+    window.shot("sidebar-logo");
 
     window.button("Revoke").click();
     click(&window, "confirm-yes");

@@ -1,4 +1,4 @@
-//! An organisation's custom domain and email sender. Each rests on a verified domain, and ends when that is removed.
+//! An organisation's custom domain and email sender. Each rests on a verified domain.
 
 use axum::extract::State;
 use domain::admin::Action;

@@ -11,7 +11,7 @@ use super::{DENIED, owner, record, stored, time};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::authorize::oidc;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
+use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
@@ -116,6 +116,7 @@ pub(crate) async fn add_domain(
     params(("id" = Uuid, Path), ("domain_id" = Uuid, Path)), responses(
     (status = 204),
     (status = 403, body = Problem),
+    (status = 409, description = "The custom domain depends on it", body = Problem),
 ))]
 pub(crate) async fn remove_domain(
     State(app): State<App>,
@@ -126,6 +127,9 @@ pub(crate) async fn remove_domain(
     factor::fresh(&app, &signed).await?;
     let mut tx = stored::lock(&app, org).await?;
     let domain = one(&mut tx, org, id).await?;
+    if count!(&mut tx, "SELECT count(*) FROM white_label WHERE domain_proof = $1", id)? > 0 {
+        return Err(Error::with(Code::Conflict, "Your custom domain depends on this one. Clear it first."));
+    }
     execute!(&mut tx, "DELETE FROM sso_domain WHERE id = $1", id)?;
     record(&mut tx, &app, org, signed.person, Action::DomainRemoved, &domain.domain).await?;
     tx.commit().await?;

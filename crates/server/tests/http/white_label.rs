@@ -24,6 +24,7 @@ impl Agency {
     async fn new(store: Store) -> Option<Self> {
         let dns = Scripted::start().await;
         let mut stage = Stage::with(store, |config| {
+            config.ask_guests_every = std::time::Duration::from_millis(100);
             config.sso_allow = vec![dns.exception()];
             config.dns_resolver = format!("{}/dns", dns.origin).parse().ok();
         })
@@ -128,6 +129,8 @@ both!(a_custom_domain_serves_only_its_organisation_and_takes_no_password, |store
     assert_branded(&custom.get("/review/expired").await);
     assert_eq!(custom.get("/docs").await.status, 404);
 
+    ada.send(&format!("DELETE {}", agency.verified), Value::Null).await.is(409);
+    agency.save(json!({ "domain": "" })).await.is(200);
     ada.send(&format!("DELETE {}", agency.verified), Value::Null).await.is(204);
     assert_eq!(ada.get(&format!("/organizations/{org}/white-label")).await.is(200)["url"], stage.origin);
 });
@@ -157,4 +160,27 @@ async fn emails_use_the_organisations_sender_except_for_account_codes() {
 
     mailbox.refuse("hello@agency.localhost", true);
     assert!(agency.invitation().await.contains("From: North <sendoff@example.com>"));
+}
+
+#[tokio::test]
+async fn a_guest_approves_on_the_custom_domain() {
+    let Some(agency) = Agency::new(Store::Sqlite).await else { return };
+    let (Agency { stage, ada, org, site, .. }, email) = (&agency, address("clara"));
+    let guest =
+        ada.send(&format!("POST /v1/orgs/{org}/guests"), json!({ "name": "Clara", "email": email })).await.is(200);
+    let chain = json!({ "name": "Client", "steps": [{ "approver_ids": [guest["person"]] }] });
+    ada.send(&format!("POST /organizations/{org}/approval-chains"), chain).await.is(201);
+    let (account, at) = (ada.manual_identity("Our page").await, crate::rest::tomorrow());
+    let post = ada
+        .send("POST /content", json!({ "text": "Rye", "platform_identity_ids": [account], "scheduled_at": at }))
+        .await
+        .id();
+
+    let (mut browser, link) = (agency.browser(), crate::guests::link(&email, &[]).await);
+    crate::guests::prove(&mut browser, &link, &email).await;
+    assert_branded(&browser.get(&link).await);
+    browser.post(&format!("{link}/decide"), &[("verdict", "approve"), ("note", "")]).await;
+    assert_eq!(ada.get(&format!("/content/{post}")).await.is(200)["status"], "scheduled");
+    let emails = stage.mailbox().all(&email).concat().replace("=\r\n", "");
+    assert!(emails.contains(&format!("{site}/review/")) && !emails.contains("Sendoff"), "{emails}");
 }
