@@ -72,7 +72,8 @@ impl Destination for Ghost {
 
     /// Ghost has no trash, so the post becomes a draft.
     fn take_down(_: &Context, post: &Remote) -> Result<()> {
-        let path = format!("{API}/posts/{}/", encode(&post.id));
+        // the default format is many times larger
+        let path = format!("{API}/posts/{}/?formats=html", encode(&post.id));
         let response = Request::get(&path).query("fields", "id,updated_at").send()?;
         if error(&response)["type"] == "NotFoundError" {
             return Ok(());

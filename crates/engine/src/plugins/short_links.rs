@@ -1,6 +1,5 @@
 //! Makes short links while a post is written. The publisher needs no shortener, because they are part of the draft.
 
-use contract::plugins::PluginProblem;
 use contract::posts::Written;
 use contract::short_links::{ListShorteners, ShortLink, ShortenLink, ShortenLinks, Shortener};
 use contract::{ApiError, Code};
@@ -9,7 +8,6 @@ use domain::{Key, Mutation, Record, Reject};
 use plugin_host::sdk::manifest::Kind;
 use plugin_host::{Failure, Violation};
 
-use super::refusal;
 use super::tools::{egress, failed};
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
@@ -67,7 +65,7 @@ async fn chosen(engine: &Engine, named: Option<String>) -> Result<String, ApiErr
         return Ok(id);
     }
     match shorteners(engine).await?.as_slice() {
-        [] => Err(refusal(PluginProblem::Missing, "Install a link shortener first, such as Shlink or Bitly.")),
+        [] => Err(ApiError::new(Code::NotFound, "Install a link shortener first, such as Shlink or Bitly.")),
         [only] => Ok(only.id.clone()),
         _ => Err(ApiError::new(Code::BadRequest, "Several link shorteners are installed. Name one in `plugin`.")),
     }
