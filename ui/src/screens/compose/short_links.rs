@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::edit::Edit;
 use crate::backend::{call, use_query};
-use crate::components::{Button, Look};
+use crate::components::Button;
 use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
@@ -76,7 +76,7 @@ pub fn ShortLinksBox(props: &Props) -> Html {
             <p class="hint" role="status">{ t.remaining(missing.len()) }</p>
             <div class="row">
                 if !missing.is_empty() { { for shorteners.iter().map(button) } }
-                if !made.is_empty() { <Button look={Look::Quiet} onclick={restore} disabled={*busy}>{ t.use_full() }</Button> }
+                if !made.is_empty() { <Button onclick={restore} disabled={*busy}>{ t.use_full() }</Button> }
             </div>
         </section>
     }
