@@ -87,8 +87,6 @@ fn an_owner_creates_a_token_and_a_webhook() {
         testkit::teams::allow_app(&format!("{}/oauth/authorize?{request}", server.origin), &ada.email)
             .contains("code=")
     );
-    window.button("Back to Team").click();
-    click(&window, "api");
     window.see("Ada · 127.0.0.1");
     look(&window, &judge, "api-apps");
     window.button("Revoke").click();

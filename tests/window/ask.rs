@@ -30,6 +30,9 @@ fn decide(window: &Window, draft: &str, button: &str, tab: &[&str], state: &str)
 
 #[test]
 fn three_drafts_are_proposed_two_accepted_and_one_undone() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
     let (window, _) = open_bakery(&desk, &model);
     window.press(&[key::CONTROL, "l"]);

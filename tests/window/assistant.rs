@@ -48,6 +48,9 @@ fn stored_models(window: &Window) -> Value {
 
 #[test]
 fn a_model_is_set_up_and_its_suggestions_are_reviewed_by_keyboard() {
+    if suite::skip_unless_full() {
+        return;
+    }
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
     let (window, persona) = open_bakery(&desk, &model);
     if let Some((program, file)) = testkit::model::real() {

@@ -8,6 +8,9 @@ use crate::desk::{Desk, PATIENCE};
 
 #[test]
 fn compose_warns_about_wording_and_shows_the_audiences_time() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();
     window.see("Welcome to Sendoff");

@@ -20,6 +20,9 @@ fn inspect(window: &Window, name: &str) {
 
 #[test]
 fn a_blog_article_becomes_a_post_after_its_approval() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let (Some((pds, _)), Some(desk), Some(mut blog)) = (servers(), Desk::new(), Blog::start()) else { return };
     let (ada, model) = (BlueskyPerson::new(pds, "ada"), ScriptedModel::start());
     blog.add("starter", "How to feed a starter", "Flour, water and patience.", 200);

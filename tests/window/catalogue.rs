@@ -54,7 +54,7 @@ fn a_plugin_is_installed_updated_used_and_removed() {
     window.see("Installed Oven 2.0.0.");
     window.show("#/trends", "#new-source");
     by_id("new-source").click();
-    window.find("//option[.='Oven']");
+    window.find("//select[option[.='Oven']]");
     window.set("source-kind", "oven");
     by_id("source-language");
     by_id("save-source").click();
@@ -86,7 +86,7 @@ fn a_plugin_is_installed_updated_used_and_removed() {
 
     window.show("#/automations", "#blank-rule");
     by_id("blank-rule").click();
-    window.find("//option[.='Run a plug-in']");
+    window.find("//select[option[.='Run a plug-in']]");
     window.set("rule-steps-0", "run_plugin");
     window.set("rule-steps-0-plugin", "\"oven\"");
     by_id("rule-steps-0-fields-heat").write("high");

@@ -82,6 +82,9 @@ fn choose_shape(window: &Window, shape: &str) {
 
 #[test]
 fn ada_makes_an_image_fit_and_crops_it_as_she_likes() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();
     window.see("Welcome to Sendoff");

@@ -66,6 +66,9 @@ fn until_all_sent(window: &Window) {
 
 #[test]
 fn answers_written_offline_land_once_in_the_right_threads() {
+    if suite::skip_unless_full() {
+        return;
+    }
     let (Some(root), Some((pds, _)), Some(mut desk)) = (servers::counterparts(), servers::servers(), Desk::new())
     else {
         return;

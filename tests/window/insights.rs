@@ -12,6 +12,9 @@ const REPLY: &str = "Two loaves, please & thank you";
 
 #[test]
 fn likes_and_replies_reach_the_screen_and_best_times_can_be_scheduled() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let (Some(root), Some((pds, _)), Some(mut desk)) = (servers::counterparts(), servers::servers(), Desk::new())
     else {
         return;
@@ -198,8 +201,7 @@ fn inspect(window: &Window, name: &str) {
     window.settle();
     picture(window, name);
     if let Some(axe) = Axe::installed() {
-        let both = testkit::suite::is_full();
-        assert_eq!(if both { axe.in_both_themes(window) } else { axe.violations(window) }, [""; 0], "{name}");
+        assert_eq!(axe.in_both_themes(window), [""; 0], "{name}");
     }
 }
 

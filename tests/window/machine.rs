@@ -12,6 +12,9 @@ use crate::desk::{Desk, go, signed_up};
 
 #[test]
 fn a_pasted_code_moves_the_workspace_to_the_machine() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let (Some(desk), Some((pds, _))) = (Desk::new(), servers()) else { return };
     let (machine, window) = (Machine::start(), desk.open());
     window.see("Welcome to Sendoff");

@@ -25,6 +25,9 @@ fn stored(window: &Window, wanted: &[&str]) {
 
 #[test]
 fn ada_writes_snippets_once_and_puts_them_into_posts_by_keys() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();
     window.see("Welcome to Sendoff");

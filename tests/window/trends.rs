@@ -17,6 +17,9 @@ fn inspect(window: &Window, axe: &Axe, name: &str) {
 
 #[test]
 fn a_rising_hashtag_becomes_an_idea_and_a_draft_by_keyboard() {
+    if testkit::suite::skip_unless_full() {
+        return;
+    }
     let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
     let port = scripted::serve(|request| {
         let today = scripted::now().as_second() / 86_400;

@@ -27,6 +27,8 @@ fn install(window: &Window, catalogue: &Catalogue) {
     by_id(window, "catalogue-key").write(catalogue.key.lines().last().unwrap());
     by_id(window, "save-catalogue").click();
     until_closed(window);
+    window.set("plugin-search", "WordPress");
+    until("the list is filtered", PATIENCE, || window.look_for("//li[@data-plugin='ghost']").is_none().then_some(()));
     window.find("//li[@data-plugin='wordpress' and contains(., '127.0.0.1')]//button[contains(., 'Install')]").click();
     by_id(window, "confirm-plugin").click();
     window.find("//li[@data-plugin='wordpress']//a[contains(., 'Connect')]").click();
@@ -34,9 +36,10 @@ fn install(window: &Window, catalogue: &Catalogue) {
 
 fn write(window: &Window, title: &str, seed: u8) {
     window.button("New post").click();
+    until("a new post is open", PATIENCE, || window.look_for("//*[@id='deliveries']//li").is_none().then_some(()));
+    window.field("Text of part 1").write("## Fresh today\nIt is **dark** & <b>sour</b>.\n\n- caraway\n- salt");
     window.see("Title: WordPress requires this");
     by_id(window, "option-plugin-wordpress-title").write(title);
-    window.field("Text of part 1").write("## Fresh today\nIt is **dark** & <b>sour</b>.\n\n- caraway\n- salt");
     crate::films::choose(window, ".compose-main input[type=file]", "loaf.png", &picture::png(600, 400, seed));
     window.find("//*[@class='pv-markdown' and contains(., '<b>sour</b>')]//strong[.='dark']");
     window.find("//*[contains(@class, 'pv-article')]//*[@class='pv-image']");
@@ -86,13 +89,12 @@ fn an_article_with_an_image_goes_to_a_real_wordpress_once_and_is_taken_down() {
     window.shot("wordpress-account");
 
     write(&window, "Rye is back", 1);
-    by_id(&window, "option-plugin-wordpress-category").click();
+    by_id(&window, "option-plugin-wordpress-category").write("Uncategorized");
     until("the site's categories are offered", PATIENCE, || {
         (window.script("return document.querySelector('.network-options datalist option')?.value", &[])
             == "Uncategorized")
             .then_some(())
     });
-    by_id(&window, "option-plugin-wordpress-category").write("Uncategorized");
     axe.inspect(&window, "wordpress-compose");
     window.wear("dark");
     axe.inspect(&window, "wordpress-compose-dark");

@@ -23,6 +23,7 @@ pub fn run(only_team: bool, language: Option<&str>) -> Result<()> {
     let mut shots = Command::new(built.join("examples/shots"));
     shots.current_dir(root());
     shots.args([built.join("sendoff-desktop"), built.join("sendoff"), folder]);
+    shots.env("SENDOFF_PLUGINS", crate::plugins::build()?);
     shots.args(only_team.then_some("team"));
     shots.envs(language.map(|language| ("SENDOFF_SHOTS_LANGUAGE", language)));
     execute(session.within(&mut shots))

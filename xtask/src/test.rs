@@ -3,7 +3,7 @@
 //! The tests in `tests/` drive the built programs, the real window and real servers. They find them by the variables set here.
 
 use crate::process::{beside, cargo, cargo_dev, cargo_target, note, run as execute, step};
-use crate::{counterparts, dist, prerequisites, suite, ui};
+use crate::{counterparts, dist, plugins, prerequisites, suite, ui};
 use anyhow::{Result, ensure};
 use std::path::PathBuf;
 
@@ -105,6 +105,7 @@ pub fn run(args: &Args) -> Result<()> {
     if args.lib {
         programs.retain(suite::Program::is_unit_tests);
     }
+    let catalogue = args.covers(&["testkit"]).then(plugins::build).transpose()?;
     if args.no_run {
         return Ok(());
     }
@@ -125,9 +126,11 @@ pub fn run(args: &Args) -> Result<()> {
         ("SENDOFF_TEST_SERVER", folder.join(dist::executable("sendoff-server"))),
         ("SENDOFF_TEST_CHEAP_VAULT", "1".into()),
     ];
+    variables.extend(catalogue.map(|folder| ("SENDOFF_PLUGINS", folder)));
     if args.full {
         variables.push(("SENDOFF_FULL_SUITE", "1".into()));
         if with_servers {
+            counterparts::install_wordpress()?;
             variables.push(("SENDOFF_APP_VIEW", counterparts::install_app_view()?));
             variables.push(("SENDOFF_TEXT_MODELS", counterparts::text_models::install()?));
         }

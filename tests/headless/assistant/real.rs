@@ -87,6 +87,9 @@ fn assert_good(request: &Value, kept: &[&str], suggestion: &Value) {
 
 #[test]
 fn a_real_model_runs_as_a_child_and_nothing_that_breaks_a_check_is_offered_as_good() {
+    if suite::skip_unless_full() {
+        return;
+    }
     let Some((program, file)) = testkit::model::real() else { return };
     let scene = Scene::bare();
     let persona = scene.persona("Bakery", &["threads"]);
@@ -99,7 +102,7 @@ fn a_real_model_runs_as_a_child_and_nothing_that_breaks_a_check_is_offered_as_go
     let tasks = thirty_tasks();
     assert_eq!(tasks.len(), 30);
     let (mut good, mut failed) = (0, Vec::new());
-    for (mut request, kept) in tasks.into_iter().step_by(suite::size(24, 1)) {
+    for (mut request, kept) in tasks {
         request["persona"] = persona.clone();
         let result = scene.ask("suggest_text", request.clone());
         for suggestion in result["suggestions"].as_array().unwrap() {
@@ -116,7 +119,7 @@ fn a_real_model_runs_as_a_child_and_nothing_that_breaks_a_check_is_offered_as_go
         }
     }
     println!("{good} suggestions passed, {} failed: {}", failed.len(), json!(failed));
-    assert!(!suite::is_full() || (good > 0 && !failed.is_empty()), "both outcomes are exercised");
+    assert!(good > 0 && !failed.is_empty(), "both outcomes are exercised");
 
     assert!(is_running());
     until_is("the idle server's running", &false, Duration::from_secs(20), || {

@@ -152,6 +152,9 @@ fn found(plant: Plant) -> (u64, String) {
 
 #[test]
 fn every_planted_fault_is_found() {
+    if suite::skip_unless_full() {
+        return;
+    }
     for plant in ALL {
         let (seed, what) = found(plant);
         println!("{plant:?} is found by seed {seed}: {what}");
