@@ -157,8 +157,9 @@ impl AccountKey {
     }
 }
 
-/// All counters of a server. Each process counts for itself; `throttle` adds the shared count for sign-ins.
+/// All counters of a server. Each process counts for itself; `throttle` adds the shared count.
 pub struct Limits {
+    pub(crate) batches: Cache<String, Arc<crate::throttle::Batch>>,
     requests: Limiter<IpAddr>,
     account: Limiter<AccountKey>,
     address: Limiter<IpAddr>,
@@ -179,6 +180,7 @@ impl std::fmt::Debug for Limits {
 impl Limits {
     pub fn new(quotas: Quotas) -> Self {
         Self {
+            batches: Cache::builder().max_capacity(KEYS_MAX).time_to_idle(FORGET_AFTER).build(),
             requests: Limiter::new(quotas.requests),
             account: Limiter::new(quotas.account),
             address: Limiter::new(quotas.address),

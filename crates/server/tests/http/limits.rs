@@ -171,3 +171,43 @@ async fn all_requests_of_one_address_are_counted() {
     }
     assert_eq!(statuses.iter().filter(|status| **status == 429).count(), 5);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn requests_count_across_replicas() {
+    if !crate::stage::has_postgres() {
+        return;
+    }
+    let one = Stage::with(Store::Postgres, |config| {
+        config.quotas.requests = Allowance { burst: 600.try_into().unwrap(), one_per: Duration::from_secs(60) };
+    })
+    .await;
+    let other = one.beside().await;
+    let status = async |stage: &Stage| stage.call(reqwest::Method::GET, "/healthz", None, None).await.0;
+    for stage in [&one, &other].repeat(300) {
+        assert_eq!(status(stage).await, 200);
+    }
+    let mut more = 0;
+    while more < 300 && status(&other).await == 200 {
+        more += 1;
+        // the shared count is written in the background
+        other.execute("SELECT count(*) FROM throttle").await;
+    }
+    assert!(more < 300, "the replica admitted a whole burst of its own");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn invitations_count_across_replicas() {
+    if !crate::stage::has_postgres() {
+        return;
+    }
+    let one = Stage::with(Store::Postgres, |config| config.quotas.mails = Quotas::default().mails).await;
+    let other = one.beside().await;
+    let Some((ada, org)) = crate::rest::bakery(&one).await else { return };
+    let ben = serde_json::json!({ "email": address("ben"), "role": "creator" });
+    let mut refused = Vec::new();
+    for stage in [&one, &other].repeat(2) {
+        let reply = ada.at(stage).send(&format!("POST /organizations/{org}/members"), ben.clone()).await;
+        refused.push(reply.status == 429);
+    }
+    assert_eq!(refused, [false, false, false, true]);
+}
