@@ -12,3 +12,4 @@ competitor = Wettbewerber
 trend-source = Trendquelle
 voice = Stimme
 contact = Kontakt
+idea-photo = Foto zu einer Idee

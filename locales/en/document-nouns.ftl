@@ -14,3 +14,4 @@ competitor = Competitor
 trend-source = Trend source
 voice = Voice
 contact = Contact
+idea-photo = Photo for an idea

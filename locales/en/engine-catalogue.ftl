@@ -58,7 +58,6 @@ may-use-scope = It asks for the permission { $scope }.
 may-request = Besides reading, it can send these requests: { $requests }
 # $name (String)
 connect-instead = { $name } is a destination. Connect it under Accounts.
-no-browser-sign-in = Only destinations can sign in through the browser.
 # $name (String)
 wrong-kind = { $name } is a different kind of plug-in and can’t be used here.
 # $label (String)
@@ -73,4 +72,3 @@ step-skipped = The plug-in skipped it: { $reason }
 popular = Popular now, according to the source.
 # $count (Number)
 popular-with-count = Popular now, with a count of { $count } at the source.
-inherits-accounts = It will use the logins that you saved for an earlier plug-in of this name.

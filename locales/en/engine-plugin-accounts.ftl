@@ -9,7 +9,7 @@ wrong-login = { $name } didn’t accept this login. Check what you entered.
 # $name (String), $why (String)
 not-connected = Couldn’t connect to { $name }. { $why }
 # $names (String)
-unknown-account = This login has only these accounts: { $names }.
+unknown-account = Each name must match exactly one of this login’s accounts: { $names }.
 # $name (String)
 only-by-plugin = { $name } accounts work only through the plug-in. Use connect_plugin.
 # $name (String), $why (String)

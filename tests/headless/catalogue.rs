@@ -213,3 +213,23 @@ fn a_plugin_moves_to_the_machine_whose_publisher_follows_updates() {
     ask(&laptop, "install_plugin", accepting(from_file(&oven("2.0.0", MORE))));
     runs_there("de", "Rye 2.0.0");
 }
+
+#[test]
+fn a_removed_plugins_logins_go_to_another_source_only_with_consent() {
+    let Some((mut ada, catalogue)) = with_catalogue() else { return };
+    ada.set("SENDOFF_PASSPHRASE", ada::PASSPHRASE);
+    ada::make_vault(&ada);
+    ada.always_unlock();
+    let package = wat_plugins::destination("oven", &wat_plugins::Misbehaviour::None);
+    catalogue.add(&package);
+    ask(&ada, "refresh_catalogues", json!({}));
+    ask(&ada, "install_plugin", by_id());
+    ask(
+        &ada,
+        "connect_plugin",
+        json!({ "plugin": "oven", "fields": { "site": catalogue.url(), "token": "secret-token" } }),
+    );
+    ask(&ada, "remove_plugin", by_id());
+    assert_eq!(problem(&ada, "install_plugin", from_file(&package)), "needs_consent");
+    ask(&ada, "install_plugin", by_id());
+}

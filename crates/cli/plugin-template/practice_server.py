@@ -36,9 +36,10 @@ class Handler(BaseHTTPRequestHandler):
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.end_headers()
-        self.wfile.write(json.dumps(reply).encode())
+        if self.command != "HEAD":
+            self.wfile.write(json.dumps(reply).encode())
 
-    do_GET = do_POST = do_DELETE = respond
+    do_HEAD = do_GET = do_POST = do_DELETE = respond
 
 
 with ThreadingHTTPServer(("127.0.0.1", PORT), Handler) as server:

@@ -59,7 +59,7 @@ pub struct PluginView {
     pub kind: PluginKind,
     /// What it may do, as sentences.
     pub permissions: Vec<String>,
-    /// [`BUILT_IN`], [`FILE`] or a catalogue's URL.
+    /// `built_in`, `file` or a catalogue's URL.
     pub source: String,
     pub installed: bool,
     pub enabled: bool,
@@ -117,7 +117,7 @@ pub struct InstallPlugin {
     /// Its id in a catalogue.
     #[serde(alias = "id")]
     pub plugin: Option<String>,
-    /// [`BUILT_IN`] or a catalogue's URL. By default where it came from, or else the first that has it.
+    /// `built_in` or a catalogue's URL. By default where it came from, or else the first that has it.
     pub catalogue: Option<String>,
     /// A package file.
     #[serde(alias = "file")]
@@ -178,7 +178,7 @@ pub struct ConfigurePlugin {
     #[serde(alias = "id")]
     pub plugin: String,
     /// By [`SetupField::key`].
-    #[serde(default)]
+    #[serde(default, alias = "fields")]
     pub values: BTreeMap<String, String>,
 }
 

@@ -55,6 +55,7 @@ pub mod scope;
 pub mod series;
 pub mod server;
 pub mod service;
+pub mod short_links;
 pub mod snippet;
 pub mod sorting;
 pub mod speaker;

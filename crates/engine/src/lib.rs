@@ -48,6 +48,7 @@ mod metrics_import;
 mod network;
 mod personas;
 mod plans;
+mod plugins;
 pub mod ports;
 mod posts;
 mod privacy;

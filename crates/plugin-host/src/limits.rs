@@ -8,8 +8,8 @@ const MB: usize = 1024 * 1024;
 pub const PACKAGE_BYTES: usize = 8 * MB;
 pub const MANIFEST_BYTES: usize = 64 * 1024;
 
-/// For one call. A unit is about one instruction.
-pub const FUEL: u64 = 500_000_000;
+/// For one call. A unit is about one instruction. It must be enough to parse the largest response.
+pub const FUEL: u64 = 2_000_000_000;
 pub const MEMORY_BYTES: usize = 64 * MB;
 /// For a result or a request.
 pub const OUTPUT_BYTES: usize = MB;

@@ -6,9 +6,10 @@
 use jiff::Timestamp;
 use serde_json::json;
 use tokio::sync::{mpsc, oneshot};
+use wasmi::errors::LimiterError;
 use wasmi::{
-    Caller, Config, CustomFuelCosts, Engine, Error, Extern, Linker, Memory, Module, Store, StoreLimits,
-    StoreLimitsBuilder, TrapCode, TypedFunc, TypedResumableCall,
+    Caller, Config, CustomFuelCosts, Engine, Error, Extern, Linker, Memory, Module, ResourceLimiter, Store, TrapCode,
+    TypedFunc, TypedResumableCall,
 };
 
 use crate::output::sentence;
@@ -16,6 +17,7 @@ use crate::sdk::abi::HostCall;
 use crate::{PackageError, Violation, limits, markdown, sdk};
 
 const ENTRY: &str = "sendoff_v1";
+const MAX_TABLE_ELEMENTS: usize = 100_000;
 
 /// After this much fuel, the sandbox checks whether anybody still waits for it.
 const FUEL_SLICE: u64 = 5_000_000;
@@ -31,7 +33,6 @@ pub(crate) type Requests = mpsc::Sender<(sdk::Request, oneshot::Sender<sdk::Resu
 pub(crate) struct Program(Module);
 
 struct State {
-    limits: StoreLimits,
     /// What hasn't been handed to the interpreter yet.
     fuel: u64,
     requests: Requests,
@@ -66,11 +67,9 @@ impl Program {
     }
 
     fn instantiate(&self, message: Vec<u8>, requests: Requests) -> Result<(Store<State>, TypedFunc<u32, ()>), Error> {
-        let memory = StoreLimitsBuilder::new().memories(1).memory_size(limits::MEMORY_BYTES);
-        let limits = memory.tables(1).table_elements(100_000).trap_on_grow_failure(true).build();
-        let state = State { limits, fuel: limits::FUEL - FUEL_SLICE, requests, message, result: None };
+        let state = State { fuel: limits::FUEL - FUEL_SLICE, requests, message, result: None };
         let mut store = Store::new(self.0.engine(), state);
-        store.limiter(|state| &mut state.limits);
+        store.limiter(|state| state);
         store.set_fuel(FUEL_SLICE)?;
         let mut linker = Linker::new(self.0.engine());
         linker.func_wrap("sendoff", "read", read)?;
@@ -110,7 +109,10 @@ impl State {
             HostCall::Http(request) => {
                 let (reply, response) = oneshot::channel();
                 self.requests.blocking_send((request, reply)).map_err(|_| Violation::Time)?;
-                json!(response.blocking_recv().map_err(|_| Violation::Time)?)
+                let mut response = response.blocking_recv().map_err(|_| Violation::Time)?;
+                let body = response.as_mut().map(|response| std::mem::take(&mut response.body)).unwrap_or_default();
+                self.message = format!("{}\n{body}", json!(response)).into_bytes();
+                return length(&self.message);
             }
             HostCall::Markdown(text) => json!(markdown::to_html(&text)),
             HostCall::ParseTime(text) => {
@@ -121,6 +123,29 @@ impl State {
         };
         self.message = reply.to_string().into_bytes();
         length(&self.message)
+    }
+}
+
+/// Not wasmi's `StoreLimits`, which also traps when growing only needs the next slice of fuel.
+impl ResourceLimiter for State {
+    fn memory_growing(&mut self, _: usize, desired: usize, _: Option<usize>) -> Result<bool, LimiterError> {
+        (desired <= limits::MEMORY_BYTES).then_some(true).ok_or(LimiterError::ResourceLimiterDeniedAllocation)
+    }
+
+    fn table_growing(&mut self, _: usize, desired: usize, _: Option<usize>) -> Result<bool, LimiterError> {
+        (desired <= MAX_TABLE_ELEMENTS).then_some(true).ok_or(LimiterError::ResourceLimiterDeniedAllocation)
+    }
+
+    fn instances(&self) -> usize {
+        1
+    }
+
+    fn tables(&self) -> usize {
+        1
+    }
+
+    fn memories(&self) -> usize {
+        1
     }
 }
 

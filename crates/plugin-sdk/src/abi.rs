@@ -44,6 +44,7 @@ pub enum ToolCall {
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HostCall {
+    /// The reply is one line with the result, followed by the plain body, which is thus parsed only once.
     Http(Request),
     Markdown(String),
     ParseTime(String),
@@ -56,9 +57,9 @@ pub fn run<C: DeserializeOwned>(input_len: usize, dispatch: fn(&Context, C)) {
     std::panic::set_hook(Box::new(|panic| {
         call::<()>(&HostCall::Panic(panic.to_string()));
     }));
-    match receive::<Input<C>>(input_len) {
-        Some(input) => dispatch(&input.context, input.call),
-        None => unsupported(),
+    match serde_json::from_str::<Input<C>>(&receive(input_len)) {
+        Ok(input) => dispatch(&input.context, input.call),
+        Err(_) => unsupported(),
     }
 }
 
@@ -106,16 +107,20 @@ fn finish<T: Serialize>(result: Result<T>) {
 }
 
 pub(crate) fn call<T: DeserializeOwned>(call: &HostCall) -> Option<T> {
-    let message = serde_json::to_vec(call).ok()?;
+    serde_json::from_str(&exchange(call)).ok()
+}
+
+pub(crate) fn exchange(call: &HostCall) -> String {
+    let message = serde_json::to_vec(call).unwrap_or_default();
     receive(host::call(message.as_ptr(), message.len()))
 }
 
 #[allow(unsafe_code)]
-fn receive<T: DeserializeOwned>(len: usize) -> Option<T> {
+fn receive(len: usize) -> String {
     let mut message = vec![0; len];
     // SAFETY: the host writes exactly the `len` bytes that it announced.
     unsafe { host::read(message.as_mut_ptr()) };
-    serde_json::from_str(std::str::from_utf8(&message).ok()?).ok()
+    String::from_utf8(message).unwrap_or_default()
 }
 
 #[cfg(target_arch = "wasm32")]

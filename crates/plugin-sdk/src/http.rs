@@ -125,7 +125,10 @@ impl Request {
 
     /// Any status is a response. A request that the manifest doesn't allow stops the plug-in.
     pub fn send(self) -> Result<Response> {
-        abi::call(&HostCall::Http(self)).ok_or_else(Error::unexpected)?
+        let reply = abi::exchange(&HostCall::Http(self));
+        let (head, body) = reply.split_once('\n').ok_or_else(Error::unexpected)?;
+        let head: Result<Response> = serde_json::from_str(head).map_err(|_| Error::unexpected())?;
+        Ok(Response { body: body.into(), ..head? })
     }
 
     /// Sends the request and reads the JSON of a successful response.

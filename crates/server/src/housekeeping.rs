@@ -73,7 +73,7 @@ pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
             now.saturating_sub(crate::rest::oauth::USED_MS),
         ),
         ("DELETE FROM webhook_delivery WHERE created_at <= $1", now.saturating_sub(30 * DAY_MS)),
-        ("DELETE FROM client_link WHERE expires_at <= $1", now.saturating_sub(30 * DAY_MS)),
+        ("DELETE FROM client_link WHERE coalesce(revoked_at, expires_at) <= $1", now.saturating_sub(30 * DAY_MS)),
         ("DELETE FROM push_subscription WHERE session_id IN (SELECT id FROM session WHERE ended_at <= $1)", now),
         ("DELETE FROM account_visit WHERE expires_at <= $1", now),
         ("DELETE FROM passkey_challenge WHERE expires_at <= $1", now),

@@ -11,12 +11,15 @@ use maud::{Markup, html};
 locale::texts! {
     "server-":
     alerts,
+    client_links,
     dates,
     errors,
     factor,
     guests,
     mail,
+    oauth,
     pages,
+    phone,
     provider,
     sign_in,
     sso,
@@ -60,6 +63,13 @@ pub(crate) fn fill(sentence: &str, markup: &Markup) -> Markup {
 
 pub(crate) fn strong(sentence: &str, text: &str) -> Markup {
     fill(sentence, &html! { strong { (text) } })
+}
+
+/// The text's first characters, with an ellipsis if it has more.
+pub(crate) fn excerpt(text: &str, most: usize) -> String {
+    let mut letters = text.chars();
+    let start: String = letters.by_ref().take(most).collect();
+    if letters.next().is_some() { format!("{}…", start.trim_end()) } else { start }
 }
 
 impl DatesTexts {

@@ -87,13 +87,15 @@ pub fn module(host_calls: &[Value], result: &Value) -> Vec<u8> {
     module.build(&body)
 }
 
-/// An automation step whose text is the reply to its host call, or its input without one. Quotes and backslashes become `'`.
+/// An automation step whose text is the reply to its host call, or its input without one. Quotes, backslashes and line breaks
+/// become `'`.
 pub fn echo(host_call: Option<&Value>) -> Vec<u8> {
     let mut module = Module::default();
     let call = host_call.map(|call| module.call(call)).unwrap_or_default();
     let byte = format!("(i32.load8_u offset={BUFFER} (local.get $at))");
     let unquote = for_each_byte(&format!(
-        "(if (i32.or (i32.eq {byte} (i32.const 34)) (i32.eq {byte} (i32.const 92)))
+        "(if (i32.or (i32.eq {byte} (i32.const 10))
+                (i32.or (i32.eq {byte} (i32.const 34)) (i32.eq {byte} (i32.const 92))))
             (then (i32.store8 offset={BUFFER} (local.get $at) (i32.const 39))))"
     ));
     let (before, after) = (r#"{"Ok":{"text":""#, r#""}}"#);
@@ -132,7 +134,7 @@ pub fn destination(id: &str, misbehaviour: &Misbehaviour) -> Vec<u8> {
     let misbehave = match misbehaviour {
         Misbehaviour::None => String::new(),
         // the constants cost fuel but no time, which keeps the tests short
-        Misbehaviour::Loops => format!("(loop $again {} (br $again))", "(drop (i32.const 0))".repeat(500)),
+        Misbehaviour::Loops => format!("(loop $again {} (br $again))", "(drop (i32.const 0))".repeat(2000)),
         Misbehaviour::Allocates => "(loop $again (drop (memory.grow (i32.const 400))) (br $again))".into(),
         Misbehaviour::Recurses => "(call $recurse)".into(),
         Misbehaviour::Traps => "unreachable".into(),

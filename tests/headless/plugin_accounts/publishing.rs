@@ -15,7 +15,7 @@ fn without_its_plugin_a_post_is_still_checked_and_waits_with_the_reason() {
     let mut thread = article("Rye");
     thread["first_comment"] = json!("More");
     let broken = [
-        (ada::content(&["Rye"]), "title: dev.to requires this"),
+        (ada::content(&["Rye"]), "Title: dev.to requires this"),
         (article(&"a".repeat(129)), "128 characters"),
         (thread, "Remove the first comment"),
     ];

@@ -88,6 +88,22 @@ fn only_the_writes_that_are_listed_for_a_call_are_sent() {
 }
 
 #[test]
+fn memory_can_grow_when_a_slice_of_fuel_runs_out() {
+    // growing and filling 32 MB uses most of the first slice
+    let module = r#"(module
+        (import "sendoff" "finish" (func $finish (param i32 i32)))
+        (memory (export "memory") 1)
+        (data (i32.const 0) "{\"Ok\":null}")
+        (func (export "sendoff_v1") (param i32)
+            (drop (memory.grow (i32.const 500)))
+            (memory.fill (i32.const 100) (i32.const 0) (i32.const 32000000))
+            (drop (memory.grow (i32.const 500)))
+            (call $finish (i32.const 0) (i32.const 11))))"#;
+    let plugin = Plugin::new(&manifest("notes"), &wat::parse_str(module).unwrap()).unwrap();
+    assert_eq!(block_on(Connected::new(plugin, &[&Site::responding(200)]).session().check()), Ok(()));
+}
+
+#[test]
 fn the_number_of_requests_is_limited() {
     let site = Site::responding(200);
     let result = prepare(plugin(&vec![Request::get("/"); limits::REQUESTS + 1], &publishing_request()), &[&site]);

@@ -34,6 +34,7 @@ locale::texts! {
     bring,
     calendar,
     campaigns,
+    catalogue,
     chains,
     chart,
     commands,
@@ -73,6 +74,8 @@ locale::texts! {
     networks,
     organisation_apps,
     personas,
+    plugin_accounts,
+    phone,
     plan,
     player,
     privacy,
@@ -84,6 +87,7 @@ locale::texts! {
     series,
     service_import,
     settings,
+    short_links,
     snippets,
     sorting,
     sso,
@@ -99,6 +103,7 @@ locale::texts! {
     vault,
     voice,
     welcome,
+    white_label,
     zones,
 }
 

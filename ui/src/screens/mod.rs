@@ -46,8 +46,8 @@ pub mod trash;
 pub mod trends;
 pub mod vault;
 pub mod welcome;
-pub mod zones;
 pub mod white_label;
+pub mod zones;
 
 /// The frame draws this one itself, so its code is in the first WASM file.
 pub use self::today::TodayScreen as FirstScreen;

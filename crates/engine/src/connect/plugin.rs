@@ -120,7 +120,7 @@ async fn keep(
     mut found: Vec<SignedIn>,
     command: &ConnectPlugin,
 ) -> Result<PluginFlow, ApiError> {
-    if !command.accounts.iter().all(|name| found.iter().any(|one| is_called(one, name))) {
+    if !command.accounts.iter().all(|name| found.iter().filter(|one| is_called(one, name)).count() == 1) {
         let names: Vec<&str> = found.iter().map(|one| one.profile.handle.as_str()).collect();
         return Err(bad_request(engine.texts().plugin_accounts.unknown_account(&names.join(", "))));
     }
@@ -143,5 +143,6 @@ async fn keep(
 
 fn is_called(account: &SignedIn, name: &str) -> bool {
     let (id, handle) = (account.profile.remote_id.as_str(), account.profile.handle.as_str());
-    [id, own_account_id(id), handle, handle.trim_start_matches(['#', '@'])].contains(&name)
+    [id, own_account_id(id), handle, handle.trim_start_matches(['#', '@']), &account.profile.display_name]
+        .contains(&name)
 }

@@ -40,7 +40,7 @@ impl Handle<RemovePlugin> for Call {
             return Err(refusal(PluginProblem::NotAllowed, sentence));
         }
         setup::forget(engine, id).await?;
-        stored::remove(engine, id).await
+        stored::remove(engine, &installed).await
     }
 }
 
@@ -58,12 +58,11 @@ impl Handle<AllowPlugin> for Call {
         if !organisation::may_manage(engine).await? {
             return Err(refusal(PluginProblem::NotAllowed, engine.texts().catalogue.admins_only()));
         }
-        if !command.allowed {
-            return Box::pin(organisation::disallow(engine, id)).await;
-        }
-        // only an update changes the version, so that it can't be downgraded this way
-        if organisation::find(engine, id).await?.is_some() {
+        if Box::pin(organisation::switch(engine, id, command.allowed)).await? {
             return Ok(());
+        }
+        if !command.allowed {
+            return Err(Reject::NotFound.into());
         }
         let Some(installed) = stored::find(engine, id).await? else {
             let install = InstallPlugin { plugin: Some(id.clone()), ..InstallPlugin::default() };

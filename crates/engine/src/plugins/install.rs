@@ -58,18 +58,22 @@ pub(super) async fn install(engine: &Engine, command: InstallPlugin) -> Result<P
     let previous = allowed.filter(|_| !is_allowed).or(installed);
     let mut warnings = Vec::from_iter((release.source == FILE).then(|| t.from_file().to_owned()));
     let mut new_permissions = Vec::new();
-    if let Some(previous) = &previous {
-        if !is_allowed {
-            check_succession(engine, previous, &release)?;
+    let agreed = match &previous {
+        Some(previous) if !is_allowed => {
+            check_succession(engine, previous, &release).map(|()| Some(previous.clone()))?
         }
+        None if has_accounts(engine, &release.manifest.id).await? => {
+            stored::removed(engine, &release.manifest.id).await?
+        }
+        other => other.clone(),
+    };
+    if let Some(previous) = &agreed {
         new_permissions = t.permissions(&release.manifest, Some(&previous.manifest));
         warnings.extend((previous.source != release.source).then(|| t.other_source().to_owned()));
         if release.wants_more_than(previous) && !command.accept && !command.dry_run {
             let changes = [new_permissions, warnings].concat().join(" ");
             return Err(refusal(PluginProblem::NeedsConsent, t.wants_more(name, &changes)));
         }
-    } else if !is_allowed && release.source != BUILT_IN && has_accounts(engine, &release.manifest.id).await? {
-        warnings.push(t.inherits_accounts().to_owned());
     }
     if !command.dry_run {
         if engine.team.is_some() && may_manage {

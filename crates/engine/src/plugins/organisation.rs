@@ -89,10 +89,10 @@ pub(super) async fn allow(engine: &Engine, release: &Release, package: &[u8]) ->
     write(engine, AllowedPlugin { plugin, name, allowed: true, manifest, sha256, source }).await
 }
 
-pub(super) async fn disallow(engine: &Engine, id: &str) -> Result<(), ApiError> {
-    let entry = engine.document::<AllowedPlugin>(AllowedPlugin::id_of(id)).await?;
-    let entry = entry.ok_or_else(|| Unavailable::Missing.error(engine, id))?;
-    write(engine, AllowedPlugin { allowed: false, ..entry.text }).await
+/// Keeps the version, whichever one this computer has. `false` if the plug-in was never on the list.
+pub(super) async fn switch(engine: &Engine, id: &str, allowed: bool) -> Result<bool, ApiError> {
+    let Some(entry) = engine.document::<AllowedPlugin>(AllowedPlugin::id_of(id)).await? else { return Ok(false) };
+    write(engine, AllowedPlugin { allowed, ..entry.text }).await.map(|()| true)
 }
 
 /// Always the whole entry, so that two admins' versions are never mixed.

@@ -48,9 +48,6 @@ pub(super) async fn configure(engine: &Engine, command: ConfigurePlugin) -> Resu
     if manifest.kind == Kind::Destination {
         return Err(refusal(PluginProblem::Invalid, t.connect_instead(&manifest.name)));
     }
-    if matches!(manifest.auth, Auth::Oauth2 { .. }) {
-        return Err(refusal(PluginProblem::Invalid, t.no_browser_sign_in()));
-    }
     engine.may_connect()?;
     let (site, explain) = (values.remove(SITE), |failure| failed(engine, manifest, &failure));
     let connection = plugin.sign_in(egress, site.as_deref(), &values).await.map_err(explain)?;

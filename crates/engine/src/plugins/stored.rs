@@ -3,6 +3,7 @@
 use contract::ApiError;
 use plugin_host::Manifest;
 use plugin_host::catalogue::sha256;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use store::bulk::{Batch, Cell, Row, Table};
 
@@ -14,7 +15,7 @@ const PLUGINS: Table<5> = Table { name: "plugin", columns: ["id", "manifest", "s
 const PACKAGES: Table<2> = Table { name: "plugin_package", columns: ["id", "package"] };
 
 /// One exact package of a plug-in, as it is installed or allowed.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Release {
     pub manifest: Manifest,
     pub sha256: String,
@@ -71,7 +72,19 @@ pub(super) async fn save(engine: &Engine, release: &Release, package: Option<Vec
     commit(engine, &manifest.id, batch).await
 }
 
-pub(super) async fn remove(engine: &Engine, id: &str) -> Result<(), ApiError> {
+fn removed_setting(id: &str) -> String {
+    format!("removed_plugin/{id}")
+}
+
+/// What the user had agreed to when they last removed this plug-in.
+pub(super) async fn removed(engine: &Engine, id: &str) -> Result<Option<Release>, ApiError> {
+    let stored = engine.store.setting(&removed_setting(id)).await.map_err(|error| storage(&error))?;
+    Ok(stored.and_then(|release| serde_json::from_value(release).ok()))
+}
+
+pub(super) async fn remove(engine: &Engine, release: &Release) -> Result<(), ApiError> {
+    let id = release.manifest.id.as_str();
+    engine.store.put_setting(&removed_setting(id), &json!(release)).await.map_err(|error| storage(&error))?;
     let mut batch = Batch::default();
     batch.delete(&PLUGINS, "id = ?", vec![id.into()]);
     batch.delete(&PACKAGES, "id = ?", vec![id.into()]);

@@ -156,6 +156,7 @@ impl PublisherTexts {
                 };
                 if has_advice(job) { format!("{state} {reason}") } else { format!("{reason} {state} {advice}") }
             }
+            JobState::Scheduled if matches!(job.reason, Some(Reason::Plugin { .. })) => reason,
             JobState::Scheduled | JobState::Claimed | JobState::Prepared if !job.begun() => {
                 self.late(network, &reason).trim_end().to_owned()
             }

@@ -17,6 +17,7 @@ mod listen;
 pub(crate) mod members;
 pub(crate) mod notices;
 mod once;
+mod phone;
 mod presence;
 mod purge;
 mod receive;

@@ -4,7 +4,6 @@ use domain::job::{Claims, Job, Lookup};
 use domain::network::options::Options;
 use domain::network::plugin::FieldKind;
 use jiff::Timestamp;
-use plugin_host::sdk::manifest::Delivery;
 use plugin_host::{Failure, Session, sdk};
 
 use super::{PluginAdapter, describe, errors, own_remote, remote};
@@ -83,19 +82,19 @@ impl PluginAdapter {
         claims: &Claims,
         sent_at: Timestamp,
     ) -> Lookup {
-        let unknowable =
-            || Lookup::Unknowable { detail: format!("The {} plug-in can't look for posts.", self.network.name()) };
-        if self.plugin.manifest().destination.delivery == Delivery::Unconfirmable {
-            return unknowable();
-        }
-        let candidates = match session.look_up(request, key, sent_at).await {
+        let mut candidates = match session.look_up(request, key, sent_at).await {
             Ok(candidates) => candidates,
-            Err(Failure::Unsupported) => return unknowable(),
+            Err(Failure::Unsupported) => {
+                return Lookup::Unknowable {
+                    detail: format!("The {} plug-in can't look for posts.", self.network.name()),
+                };
+            }
             Err(failure @ (Failure::Refused(_) | Failure::Stopped(_))) => {
                 return Lookup::Unknowable { detail: errors::detail(&failure).into_string() };
             }
             Err(failure) => return Lookup::Unknown { detail: errors::detail(&failure).into_string() },
         };
+        candidates.retain(|post| !claims.taken.contains(&post.id));
         // only the plug-in knows whether another unconfirmed request could have made the same post
         let mut is_contested = claims.pending.len() > RIVALS_MAX;
         for rival in &claims.pending {

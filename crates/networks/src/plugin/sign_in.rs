@@ -15,8 +15,6 @@ use crate::oauth::pkce::Verifier;
 use crate::oauth::{FLOW_LIFETIME, accept};
 use crate::server::Server;
 
-const NAME_MAX: usize = 200;
-
 /// What is kept while the user is in the browser.
 struct Flow {
     connection: Connection,
@@ -115,15 +113,11 @@ impl PluginAdapter {
 
     pub(super) fn profile(&self, connection: &Connection, account: &sdk::Account) -> Profile {
         let (manifest, site) = (self.plugin.manifest(), connection.site().unwrap_or_default());
-        let handle =
-            [&account.handle, &account.name].into_iter().find(|name| !name.trim().is_empty()).unwrap_or(&account.id);
-        let [handle, display_name] =
-            [handle, &account.name].map(|name| name.chars().filter(|c| !c.is_control()).take(NAME_MAX).collect());
         Profile {
             // user 1 of another site is another account
             remote_id: format!("plugin:{}:{site}#{}", manifest.id, account.id),
-            handle,
-            display_name,
+            handle: account.handle.clone(),
+            display_name: account.name.clone(),
             url: account.url.clone(),
             limits: Limits::Plugin(Box::new(describe::destination(manifest, site))),
         }

@@ -74,7 +74,7 @@ pub(crate) async fn submit(
     };
     match followed {
         // a whole team registers in one office, and nobody who knows their addresses keeps them from it
-        true => app.limits.mail_to_reader(AccountKey::of(&format!("follows {email}")))?,
+        true => crate::throttle::mail_to_reader(&app, AccountKey::of(&format!("follows {email}"))).await?,
         false => crate::throttle::mail(&app, from, AccountKey::of(&email)).await?,
     }
     let hash = match app.hashing.hash_new(asked.password, &email, &name).await {

@@ -3,7 +3,7 @@
 //! It is asked for between whatever else somebody proves and the program ([`flow::finish`](crate::authorize::flow::finish)), so that
 //! neither a mailed code nor a provider leads around it. It is looked after in the browser, because a program never sees a password.
 
-mod account;
+pub(crate) mod account;
 mod change;
 mod page;
 mod passkeys;

@@ -127,7 +127,8 @@ pub(crate) async fn again(
     let asking = asking.ok_or_else(not_asked)?;
     let guest = asking.guests.iter().find(|guest| guest.person.uuid() == asked.person).ok_or_else(not_asked)?;
     // counted apart from the codes that the guest asks for
-    app.limits.mail_of_member(org, signed.person, AccountKey::of(&format!("asked {}", guest.person)))?;
+    crate::throttle::mail_of_member(&app, org, signed.person, AccountKey::of(&format!("asked {}", guest.person)))
+        .await?;
     let wanted = Wanted::of(&asking, guest.person).ok_or_else(not_asked)?;
     match send(&app, org, guest.person, &[wanted], Why::Again).await? {
         0 => Err(not_asked()),

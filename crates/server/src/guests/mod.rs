@@ -5,8 +5,9 @@
 //! their name, under the same rules as the word of everybody else.
 
 mod links;
-mod page;
+pub(crate) mod page;
 mod people;
+pub(crate) mod preview;
 mod remind;
 mod visit;
 

@@ -79,7 +79,7 @@ pub(super) async fn pair(
     from: ClientAddress,
     Json(asked): Json<Pair>,
 ) -> Result<axum::Json<PairReply>, Error> {
-    app.limits.begin(from)?;
+    crate::throttle::begin(&app, from).await?;
     Box::pin(redeem(&app, &asked)).await.map(axum::Json)
 }
 

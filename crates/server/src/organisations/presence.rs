@@ -51,7 +51,7 @@ pub(crate) async fn put(
     Json(Presence { post, typing }): Json<Presence>,
 ) -> Result<StatusCode, Response> {
     let refused = |fault| Refused(fault).into_response();
-    app.limits.presence(signed.person).map_err(IntoResponse::into_response)?;
+    crate::throttle::presence(&app, signed.person).map_err(IntoResponse::into_response)?;
     app.ledger.member(org, signed.person).await.map_err(refused)?;
     if let Some(post) = post {
         let asked = BTreeSet::from([(signed.person, post)]);

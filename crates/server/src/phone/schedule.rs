@@ -6,7 +6,7 @@ use domain::id::PostId;
 use domain::mutation::PostsChange;
 use domain::post::{Post, PostStatus};
 use domain::team::Right;
-use jiff::ToSpan;
+use jiff::{Timestamp, ToSpan};
 use maud::{Markup, html};
 use uuid::Uuid;
 
@@ -21,7 +21,7 @@ use crate::rest::content::list::{Place, write_cursor};
 use crate::rest::content::publish::part_keys;
 use crate::texts::current;
 
-/// Manual posts from earlier days that are shown.
+/// Overdue posts that are shown for each status.
 const OVERDUE_MAX: usize = 10;
 
 /// The posts of today and the next six days.
@@ -36,13 +36,9 @@ async fn show(visit: &Visit, after: Option<Place>, notice: &Markup) -> Result<Re
     let week = Which::DueBefore(start.saturating_add(7.days()).timestamp());
     index::catch_up(&visit.app, visit.org()).await?;
     let from = after.unwrap_or((start.timestamp().as_millisecond(), Uuid::nil()));
-    let (mut ids, next) = list::find(visit, week, from, PAGE).await?;
-    if after.is_none() {
-        ids.extend(list::find(visit, Which::Status(PostStatus::YourTurn), START, OVERDUE_MAX).await?.0);
-        ids.sort();
-        ids.dedup();
-    }
-    let posts = list::load(visit, &ids).await?;
+    let (ids, next) = list::find(visit, week, from, PAGE).await?;
+    let mut posts = if after.is_none() { overdue(visit, start.timestamp()).await? } else { Vec::new() };
+    posts.extend(list::load(visit, &ids).await?);
     let known = list::accounts(visit, &posts).await?;
     let (t, date) = (current().phone, |post: &Post| visit.local(due(post)).date());
     let body = html! {
@@ -64,6 +60,17 @@ async fn show(visit: &Visit, after: Option<Place>, notice: &Markup) -> Result<Re
         (more(next.map(write_cursor)))
     };
     Ok(visit.page(Tab::Schedule, t.schedule(), &body))
+}
+
+/// Posts from earlier days that haven't gone out. A manual one stays scheduled while no computer is running.
+async fn overdue(visit: &Visit, today: Timestamp) -> Result<Vec<Post>, Error> {
+    let mut ids = Vec::new();
+    for status in [PostStatus::YourTurn, PostStatus::Scheduled] {
+        ids.extend(list::find(visit, Which::Status(status), START, OVERDUE_MAX).await?.0);
+    }
+    let mut posts = list::load(visit, &ids).await?;
+    posts.retain(|post| post.id.is_listed() && due(post) < today);
+    Ok(posts)
 }
 
 pub(super) fn change(visit: &Visit, posts: Vec<PostId>, change: PostsChange) -> Result<Mutation, Error> {

@@ -116,7 +116,7 @@ pub const TABLES: &[Table] = &[
     Table::new("white_label").of_organisation("domain, sender_name, sender_address"),
     Table::new("client_link")
         .of_person(PERSON, "organisation_id, created_at, expires_at")
-        .of_organisation("id, person_id, settings, created_at, expires_at, opened_at"),
+        .of_organisation("id, person_id, settings, created_at, expires_at, opened_at, revoked_at"),
     Table::new("push_key").exempt("the server's own key"),
     Table::new("push_subscription").follows("session"),
     Table::new("push_message").follows("push_subscription").of_organisation(""),

@@ -61,7 +61,8 @@ impl Candidates {
         let sql = "SELECT person_id, subject, directory_id, login, email, email_verified FROM sso_identity WHERE organisation_id = $1 \
                    UNION ALL SELECT id, NULL, NULL, NULL, email, true FROM belongs JOIN person ON id = person_id WHERE organisation_id = $1 \
                    UNION ALL SELECT person_id, subject, directory_id, NULL, NULL, false FROM belongs JOIN identity USING (person_id) WHERE organisation_id = $1 \
-                   UNION ALL SELECT accepted_by, NULL, NULL, NULL, email, false FROM invitation WHERE organisation_id = $1 AND accepted_by IS NOT NULL";
+                   UNION ALL SELECT accepted_by, NULL, NULL, NULL, email, false FROM invitation WHERE organisation_id = $1 \
+                   AND accepted_by IN (SELECT person_id FROM identity)";
         let all: Vec<Known> = fetch_all!(&mut store.tx, sql, store.org.uuid())?;
         let people = all.iter().map(|known| PersonId::new(known.person_id)).collect();
         let active = app.ledger.members_of(store.org, &people).await.map_err(|fault| refused(&fault))?;

@@ -82,10 +82,13 @@ pub(super) async fn save(
         match (old.active_since, new.active_since) {
             (Some(_), None) => {
                 let candidates = Candidates::load(app, &mut store).await?;
-                drop(store);
                 link = candidates.link(&old).or_else(|| candidates.link(&new));
                 new.link = link;
-                members::deactivate(app, org, &new).await?;
+                let stays = has_other_user(&mut store, &new).await?;
+                drop(store);
+                if !stays {
+                    members::deactivate(app, org, &new).await?;
+                }
             }
             (None, Some(_)) => {
                 drop(store);
@@ -95,11 +98,11 @@ pub(super) async fn save(
         }
     }
     let mut store = Store::lock(app, org).await?;
-    let (old, mut new) = prepare(&mut store, kind, id, write, body, app.clock.millis()).await?;
+    let (_, mut new) = prepare(&mut store, kind, id, write, body, app.clock.millis()).await?;
     new.link = link.or(new.link);
     store.save(&new).await?;
     // once more: a sign-in, an invitation or another request may have let them in since
-    let ends = new.active_since.is_none() && (old.active_since.is_some() || is_only_user(&mut store, &new).await?);
+    let ends = new.active_since.is_none() && new.link.is_some() && !has_other_user(&mut store, &new).await?;
     store.tx.commit().await?;
     if ends {
         members::deactivate(app, org, &new).await?;
@@ -108,11 +111,13 @@ pub(super) async fn save(
     Ok(new)
 }
 
-/// Whether this deactivated user has a member for whom no active user stands, as one would after a rehire.
-async fn is_only_user(store: &mut Store, user: &Resource) -> Result<bool, Error> {
+/// Whether another active user provably stands for the same member, as after a rehire.
+async fn has_other_user(store: &mut Store, user: &Resource) -> Result<bool, Error> {
     let Some(link) = user.link else { return Ok(false) };
     let all = store.select(Kind::User, Select::Person(link.person)).await?;
-    Ok(all.iter().all(|other| other.active_since.is_none()))
+    Ok(all
+        .iter()
+        .any(|other| other.id != user.id && other.active_since.is_some() && other.link.is_some_and(|link| link.proven)))
 }
 
 pub(super) async fn delete(app: &App, org: OrganisationId, kind: Kind, id: Uuid) -> Result<(), Error> {

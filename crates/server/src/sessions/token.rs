@@ -250,7 +250,7 @@ pub(crate) async fn redeem(app: &App, grant: CodeGrant, client: Client) -> Resul
 }
 
 /// PKCE with S256 (RFC 7636 section 4.6).
-fn verifies(verifier: &str, challenge: &str) -> bool {
+pub(crate) fn verifies(verifier: &str, challenge: &str) -> bool {
     let unreserved = verifier.bytes().all(|b| b.is_ascii_alphanumeric() || b"-._~".contains(&b));
     (43..=128).contains(&verifier.len()) && unreserved && URL_SAFE_NO_PAD.encode(Sha256::digest(verifier)) == challenge
 }

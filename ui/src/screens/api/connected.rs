@@ -1,6 +1,7 @@
 //! The apps that members have allowed to act as them.
 
 use contract::api::{ConnectedApp, ListConnectedApps, RevokeConnectedApp};
+use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
 use super::removal::{Removal, use_removal};
@@ -10,11 +11,19 @@ use crate::backend::use_query;
 use crate::components::{Button, Section, Skeleton, view};
 use crate::frame::context::use_frame;
 
+/// Consent is given in a browser, so no event announces a new app.
+const REFRESH_MS: u32 = 3_000;
+
 #[component]
 pub fn ConnectedApps(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let t = &texts.api;
     let apps = use_query(ListConnectedApps {});
+    use_effect_with(apps.retry.clone(), |retry| {
+        let retry = retry.clone();
+        let refreshing = Interval::new(REFRESH_MS, move || retry.emit(()));
+        move || drop(refreshing)
+    });
     let (ask, confirm) = use_removal();
     let row = |app: &ConnectedApp| {
         let facts = [

@@ -23,7 +23,9 @@ pub const JOIN: Shortcut = Shortcut::new(Route::Compose, "z", |t| t.compose.join
 pub fn joinable(draft: &Draft, layer: Layer, accounts: &[Account]) -> Vec<(AccountId, Network)> {
     let meant = |account: &&Account| layer == Layer::Base || layer == Layer::Account(account.id);
     let gets_thread = |account: &&Account| draft.content_for(account.id).is_some_and(|text| text.parts.len() > 1);
-    let without_threads = accounts.iter().filter(|account| !account.network.has_threads());
+    let without_threads = accounts
+        .iter()
+        .filter(|account| !account.destination().map_or(account.network.has_threads(), |own| own.threads));
     without_threads.filter(meant).filter(gets_thread).map(|account| (account.id, account.network)).collect()
 }
 

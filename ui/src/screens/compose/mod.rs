@@ -47,6 +47,7 @@ mod sample;
 mod save;
 mod save_line;
 mod shelf;
+mod short_links;
 mod start;
 mod stay_on;
 mod swaps;

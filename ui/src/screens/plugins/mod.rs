@@ -47,7 +47,8 @@ impl CatalogueTexts {
     }
 
     fn origin(self, plugin: &PluginView) -> String {
-        let parts = [self.version(&plugin.version), plugin.author.clone(), self.source(&plugin.source)];
+        let author = if plugin.source == BUILT_IN { String::new() } else { plugin.author.clone() };
+        let parts = [self.version(&plugin.version), author, self.source(&plugin.source)];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
     }
 }

@@ -115,5 +115,5 @@ pub(crate) async fn reply_to_conversation(
     let inbox = Inbox::of(&app, &caller, &membership).await?;
     let history = inbox.reply(inbox.open(id).await?, &reply).await?.history;
     let own = history.replies.iter().rfind(|one| one.author == caller.person()).ok_or(Code::NotFound)?;
-    Ok((StatusCode::ACCEPTED, axum::Json(Reply::of(own, &history.jobs))))
+    Ok((StatusCode::ACCEPTED, axum::Json(Reply::of(membership.id().uuid(), own, &history.jobs))))
 }

@@ -73,6 +73,7 @@ pub(crate) struct InboxMessage {
 #[schema(as = InboxReply)]
 pub(crate) struct Reply {
     id: Uuid,
+    organization_id: Uuid,
     creator_id: Uuid,
     text: String,
     /// `scheduled` while it is queued, and `published` once it is sent.
@@ -118,11 +119,12 @@ impl From<&Author> for MessageAuthor {
 
 impl From<Opened> for ConversationDetail {
     fn from(Opened { conversation, history, .. }: Opened) -> Self {
+        let org = conversation.organization_id;
         let replies = history.replies.iter().filter(|reply| !reply.deleted);
         Self {
             conversation,
             revision: history.current_revision(),
-            replies: replies.map(|reply| Reply::of(reply, &history.jobs)).collect(),
+            replies: replies.map(|reply| Reply::of(org, reply, &history.jobs)).collect(),
             messages: history.messages.into_iter().map(InboxMessage::from).collect(),
         }
     }
@@ -145,9 +147,10 @@ impl From<Message> for InboxMessage {
 }
 
 impl Reply {
-    pub(super) fn of(reply: &Post, jobs: &[Job]) -> Self {
+    pub(super) fn of(organization_id: Uuid, reply: &Post, jobs: &[Job]) -> Self {
         Self {
             id: reply.id.uuid(),
+            organization_id,
             creator_id: reply.author.uuid(),
             text: reply.draft.base.words(),
             status: reply.status,

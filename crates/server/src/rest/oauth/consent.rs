@@ -123,6 +123,7 @@ pub(super) async fn submit_consent(
     match Caller::in_browser(&app, signed).await?.member_of(&app, org).await {
         Err(error) if error.code == Code::SsoRequired => return sign_in(Some(org)).await,
         Err(error) if error.code == Code::SessionTooOld => return sign_in(None).await,
+        Err(error) if error.code == Code::FactorRequired => return Ok(page::factor_required(&error, org, &path)),
         membership => membership?.require_api(&app)?,
     }
     let code = grant(&app, &request, &access, org, signed.person).await?;

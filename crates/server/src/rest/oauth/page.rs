@@ -2,6 +2,7 @@
 
 use axum::response::{IntoResponse, Response};
 use domain::api::ApiScope;
+use domain::id::OrganisationId;
 use http::{HeaderValue, StatusCode, header};
 use maud::{Markup, html};
 
@@ -9,6 +10,7 @@ use super::request::{Access, Authorization};
 use super::{OauthError, redirect};
 use crate::app::App;
 use crate::authorize::pages::page;
+use crate::error::Error;
 use crate::rest::caller::Membership;
 use crate::texts::{OauthTexts, SLOT, current, fill};
 
@@ -91,6 +93,16 @@ fn with_any_form_target(mut response: Response) -> Response {
         *policy = changed;
     }
     response
+}
+
+pub(super) fn factor_required(error: &Error, org: OrganisationId, back: &str) -> Response {
+    let t = current();
+    let body = html! {
+        p role="alert" { (error.sentence()) }
+        p { a.button href=(format!("/phone/{org}/account")) target="_blank" { (t.phone.set_up_factor()) } }
+        p { a href=(back) { (t.pages.back()) } }
+    };
+    (StatusCode::FORBIDDEN, page(t.oauth.title(), &html! {}, &body, None)).into_response()
 }
 
 /// Anyone can register a redirect URL, so the browser follows it only after a click (RFC 9700 section 4.11.2).

@@ -76,16 +76,23 @@ impl Authorization {
         if asked.state.as_ref().is_some_and(|state| state.len() > STATE_MAX) {
             return Err(OauthError::new("invalid_request", "The state is longer than 2,048 bytes."));
         }
-        let scope = asked.scope.as_deref().unwrap_or_default();
-        let named = ApiScope::split(scope);
+        let asked_scopes = asked.scope.as_deref().unwrap_or_default();
+        let named = ApiScope::split(asked_scopes);
         let mcp_only = match Resource::parse(app, asked.resource.as_deref())? {
             Some(resource) => resource == Resource::Mcp,
             // older MCP clients name no resource, and no scope or one that they made up
             None => self.client.organisation.is_none() && named.is_empty(),
         };
-        let wants_default = named.is_empty() && (mcp_only || scope.is_empty());
-        let mut scopes = self.client.scopes.clone();
-        scopes.retain(|scope| (wants_default || named.contains(scope)) && (!mcp_only || mcp::SCOPES.contains(scope)));
+        let is_wanted = |scope: &ApiScope| match (mcp_only, asked_scopes.is_empty()) {
+            // the endpoint itself needs `content:read`
+            (true, _) => {
+                mcp::SCOPES.contains(scope)
+                    && (named.is_empty() || named.contains(scope) || *scope == ApiScope::ContentRead)
+            }
+            (false, true) => self.client.organisation.is_some() || *scope == ApiScope::ContentRead,
+            (false, false) => named.contains(scope),
+        };
+        let scopes: Vec<ApiScope> = self.client.scopes.iter().copied().filter(is_wanted).collect();
         if scopes.is_empty() {
             return Err(OauthError::new("invalid_scope", "The app may have none of the scopes that it asked for."));
         }

@@ -30,7 +30,7 @@ async fn measured_post(owner: &Client, account: &str, persona: PersonaId, text: 
         "id": post, "account": account, "post": post, "remote_id": text, "url": "", "published_at": then, "read_at": now,
         "has_time": true, "text": text, "format": "text", "has_link": false, "figures": { "likes": likes }, "source": "api",
     });
-    let day = json!({ "day": then.strftime("%F").to_string(), "followers": 40 });
+    let day = json!({ "day": then.strftime("%F").to_string(), "followers": 40, "activity": {} });
     let items = json!({ "items": [
         { "kind": "post", "post": measured, "samples": [] },
         { "kind": "day", "account": account, "day": day, "source": "api", "read_at": now },

@@ -19,7 +19,7 @@ async fn a_video_is_stored_without_its_location() {
     // padded beyond what is held in memory
     let padding = u32::try_from(imaging::FILE_MAX).unwrap();
     let large = [BREAD, &(padding + 8).to_be_bytes(), b"free", &vec![7; imaging::FILE_MAX]].concat();
-    let has_location = |bytes: &[u8]| bytes[..BREAD.len()].windows(5).any(|word| word == b"59.91" || word == b"Phone");
+    let has_location = |bytes: &[u8]| bytes[..BREAD.len()].windows(4).any(|word| word == b"Oslo");
     for video in [BREAD, &large] {
         let media = upload(&ada, video).await;
         let facts = json!([media["content_type"], media["width"], media["duration_ms"], media["size"]]);

@@ -44,6 +44,11 @@ both!(deactivation_ends_access_keeps_work_and_can_be_undone, |store| {
     token.get(&post).await.is(401);
     assert_eq!(company.signs_in("Ben").await.unwrap().person, ben.person);
 
+    // a disabled duplicate doesn't remove somebody who has an active user
+    let duplicate = json!({ "userName": "old-ben", "emails": [{ "value": "ben@bakery.example" }], "active": false });
+    directory.send("POST Users", duplicate).await.is(201);
+    assert_eq!(company.members().await.len(), 2);
+
     // an owner's removal outlasts routine updates, but not being provisioned again
     company.removes(&ben).await;
     assert_eq!(directory.activates(&id, true).await, 200);

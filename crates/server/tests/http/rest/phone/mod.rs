@@ -80,7 +80,7 @@ both!(holding_all_reaches_past_the_week_and_a_revoked_phone_is_signed_out, |stor
     assert!(page.says("Rye") && !page.says("Stollen"));
     target(&browser.post(&schedule, &[]).await);
     assert_eq!([status(&ada, &posts[0]).await, status(&ada, &posts[1]).await], ["held", "held"]);
-    for (action, expected) in [("resume", "scheduled"), ("hold", "held")] {
+    for (action, expected) in [("resume", "scheduled"), ("hold", "held"), ("resume", "scheduled")] {
         target(&browser.post(&format!("/phone/{org}/posts/{}", posts[0]), &[("action", action)]).await);
         assert_eq!(status(&ada, &posts[0]).await, expected);
     }
@@ -91,6 +91,8 @@ both!(holding_all_reaches_past_the_week_and_a_revoked_phone_is_signed_out, |stor
     ada.send(&format!("DELETE /v1/devices/{}", devices[0]["id"].as_str().unwrap()), Value::Null).await.is(204);
     assert!(target(&browser.get(&schedule).await).contains("/sign-in"));
     let mut browser = phone(&stage, &ada, "/phone").await;
+    stage.clock.advance(std::time::Duration::from_secs(3 * 86_400));
+    assert!(browser.get(&schedule).await.says("Rye"), "an overdue post stays listed");
     assert_eq!(browser.post("/phone/sign-out", &[]).await.status, 200);
     assert_eq!(browser.post(&schedule, &[]).await.status, 401);
 });
