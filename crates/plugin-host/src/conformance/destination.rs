@@ -64,7 +64,7 @@ impl Suite<'_> {
 
     async fn unusual_texts(&self, usual: &str) -> Verdict {
         let max_length = self.session.plugin.manifest().destination.max_length.min(1_000_000) as usize;
-        let longest = "Grüße aus der Backstube. ".chars().cycle().take(max_length).collect();
+        let longest = "Crème brûlée at the café. ".chars().cycle().take(max_length).collect();
         for text in [String::new(), "\"\\ <b>&amp; %s {x}\n👩‍👩‍👧 שלום 日本語".into(), longest] {
             match self.session.prepare(Post { text, ..self.post() }, &[]).await {
                 Ok(frozen) => expect(frozen != usual, "another request for another text", &frozen)?,

@@ -14,3 +14,9 @@ pub(crate) mod register;
 pub mod request;
 pub(crate) mod reset;
 pub(crate) mod sign_in;
+
+/// The paths that these types have in 0.2.0.
+pub mod provider {
+    pub use crate::sso::login::ProviderAnswer;
+    pub use crate::sso::sign_in::ConfirmForm;
+}

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use domain::id::{OrganisationId, PersonId};
+use domain::team::Role;
 use sqlx::AssertSqlSafe;
 use uuid::Uuid;
 
@@ -133,6 +134,21 @@ async fn refusals(app: &App, org: OrganisationId, only: Option<SessionId>) -> Re
 /// Whether one of the organisation's providers started or confirmed this session.
 pub(super) async fn is_confirmed(app: &App, session: SessionId, org: OrganisationId) -> Result<bool, Error> {
     Ok(sessions(app, org, Some(session)).await?.iter().any(Session::is_confirmed))
+}
+
+/// Whether this member must use the organisation's single sign-on.
+///
+/// # Errors
+/// The database doesn't answer.
+pub async fn must_use(app: &App, org: OrganisationId, person: PersonId) -> Result<bool, Error> {
+    if !Requirements::cached(app, org).await?.sso {
+        return Ok(false);
+    }
+    match app.ledger.member(org, person).await {
+        Ok(member) => Ok(member.role != Role::Owner),
+        Err(wire::Fault::AccessRevoked) => Ok(false),
+        Err(fault) => Err(refused(&fault)),
+    }
 }
 
 /// Lets a session into an organisation if it meets the requirements. It doesn't check membership.
