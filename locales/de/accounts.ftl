@@ -69,7 +69,7 @@ change = Ändern
 ## Manual posting
 
 by-hand-short = von Hand
-by-hand-what = Jedes davon geht auch ohne Verbindung: Wählen Sie das Netzwerk und dann das manuelle Posten. Sendoff prüft Ihren Beitrag und erinnert Sie, wenn er fällig ist.
+by-hand-what = Jedes eingebaute Netzwerk geht auch ohne Verbindung: Wählen Sie das Netzwerk und dann das manuelle Posten. Sendoff prüft Ihren Beitrag und erinnert Sie, wenn er fällig ist.
 by-hand-how = Es wird nichts angemeldet: Sie bleiben bei { $network } angemeldet, wo Sie es sind, und posten dort selbst.
 by-hand-name = Name des Kontos
 by-hand-name-hint = Ein Handle oder der Name einer Seite oder eines Kanals.

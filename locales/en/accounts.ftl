@@ -87,7 +87,7 @@ change = Change
 ## Manual posting
 
 by-hand-short = manual
-by-hand-what = Any of these also works without connecting it: choose the network, then “Post manually instead”. Sendoff checks your post and reminds you when it’s due.
+by-hand-what = Every built-in network also works without connecting it: choose the network, then “Post manually instead”. Sendoff checks your post and reminds you when it’s due.
 # $network (String)
 by-hand-how = No login needed. You post on { $network } yourself, in its app or your browser.
 by-hand-name = Account name

@@ -8,7 +8,7 @@ use testkit::scripted::{self, Response};
 use testkit::servers::exceptions;
 use testkit::teams::PASSWORD;
 use testkit::window::{Axe, Window};
-use testkit::{TeamServer, until};
+use testkit::{TeamServer, http, until};
 
 use crate::teams::{Laptop, PATIENCE, bakery, connects};
 use crate::{ada, servers_or_skip};
@@ -221,5 +221,31 @@ fn a_photo_becomes_a_manual_post_and_a_message_is_answered() {
     phone.tap("Sign out");
     phone.inspect("signed-out", "signed out");
     assert_eq!(network.state().readable_by("cleo").len(), 1);
+    phone.finish();
+}
+
+#[test]
+fn an_app_gets_its_code_from_the_consent_page() {
+    if suite::skip_unless_full() {
+        return;
+    }
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, _ben) = bakery(&server);
+    let Some(phone) = Phone::of(&ada) else { return };
+    let port =
+        scripted::serve(|request| Response::new(200, json!({ "has_code": !request.parameter("code").is_empty() })));
+    let callback = format!("http://127.0.0.1:{port}/callback");
+    let app = json!({ "client_name": "Planner", "redirect_uris": [callback], "token_endpoint_auth_method": "none" });
+    let (_, registered) = http::answer(http::client().post(format!("{}/oauth/register", server.origin)).json(&app));
+    let client = serde_json::from_str::<Value>(&registered).unwrap()["client_id"].take();
+    phone.browser.visit(&format!(
+        "{}/oauth/authorize?response_type=code&client_id={}&redirect_uri={callback}&scope=content:read\
+         &code_challenge_method=S256&code_challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM",
+        server.origin,
+        client.as_str().unwrap(),
+    ));
+    phone.inspect("consent", "Bakery");
+    phone.tap("Allow");
+    phone.browser.find("//pre[contains(., '\"has_code\":true')]");
     phone.finish();
 }

@@ -14,7 +14,8 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// Hands a film to a field for files, as a person who chooses it.
 pub fn choose(window: &Window, field: &str, name: &str, bytes: &[u8]) {
     let code = "const bytes = Uint8Array.from(atob(arguments[2]), c => c.charCodeAt(0)); const data = new DataTransfer(); \
-        data.items.add(new File([bytes], arguments[1], { type: '' })); const field = document.querySelector(arguments[0]); \
+        data.items.add(new File([bytes], arguments[1], { type: arguments[1].endsWith('.png') ? 'image/png' : '' })); \
+        const field = document.querySelector(arguments[0]); \
         field.files = data.files; field.dispatchEvent(new Event('change', { bubbles: true }))";
     let text = base64::engine::general_purpose::STANDARD.encode(bytes);
     window.script(code, &[json!(field), json!(name), json!(text)]);

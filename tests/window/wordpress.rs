@@ -37,7 +37,8 @@ fn install(window: &Window, catalogue: &Catalogue) {
 fn write(window: &Window, title: &str, seed: u8) {
     window.button("New post").click();
     until("a new post is open", PATIENCE, || window.look_for("//*[@id='deliveries']//li").is_none().then_some(()));
-    window.field("Text of part 1").write("## Fresh today\nIt is **dark** & <b>sour</b>.\n\n- caraway\n- salt");
+    let lines = ["## Fresh today", "It is **dark** & <b>sour</b>.", "", "- caraway", "- salt"];
+    window.field("Text of part 1").write(&lines.join(key::ENTER));
     window.see("Title: WordPress requires this");
     by_id(window, "option-plugin-wordpress-title").write(title);
     crate::films::choose(window, ".compose-main input[type=file]", "loaf.png", &picture::png(600, 400, seed));

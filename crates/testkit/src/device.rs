@@ -41,6 +41,7 @@ impl Failure {
 const NEED_THE_VAULT: &[&str] = &[
     "reply_to_conversation",
     "connect_with_password",
+    "connect_plugin",
     "start_connect",
     "check_account",
     "collect_inbox",

@@ -22,7 +22,7 @@ fn a_member_without_the_plugin_writes_and_the_publisher_sends_once_after_approva
     owner.ask("install_plugin", json!({ "plugin": "devto" }));
     let connected = owner.ask("connect_plugin", json!({ "plugin": "devto", "fields": devto.fields() }));
     let account = connected["account"].as_str().unwrap();
-    covers_everything(&owner, &[&owner], &json!({ "at_least": 1 }));
+    covers_everything(&owner, &[&owner], &json!("any"));
     owner.settles();
     let publisher = owner.ask("list_publishers", json!({}))[0]["id"].take();
     owner.ask("entrust_account", json!({ "account": account, "publisher": publisher }));

@@ -89,7 +89,7 @@ fn a_slack_error_with_status_200_fails_the_post_unless_it_may_have_arrived() {
     let slack = Service::start("slack");
     let Some(laptop) = Laptop::new("slack", &[&slack.url]) else { return };
     let account = laptop.connect(json!({ "plugin": "slack", "fields": slack.fields(), "accounts": ["C1"] }));
-    for (error, state) in [("is_archived", "failed"), ("fatal_error", "unsure")] {
+    for (error, state) in [("is_archived", "refused"), ("fatal_error", "unsure")] {
         let body = json!({ "ok": false, "error": error }).to_string();
         slack.proxy.fault(Fault::Instead { status: 200, kind: "application/json", body }, 1, Service::is_send);
         let job = laptop.publish(&ada::write(&laptop.program, &ada::content(&[error]), &[&account]));

@@ -50,8 +50,7 @@ impl Laptop {
     fn connect(&self, request: Value) -> String {
         let mut state = self.call("connect_plugin", request);
         if let Some(url) = state["url"].as_str() {
-            let visitor = browser::Visitor { name: String::new(), password: String::new(), declines: false };
-            let back = block_on(browser::walk(&url.parse().unwrap(), &visitor)).unwrap();
+            let back = testkit::platforms::approve(url).parse().unwrap();
             block_on(browser::go_back(&back, "false".as_ref())).unwrap();
             state = until("the sign-in ends", ada::LONG, || {
                 let progress = self.call("connect_progress", json!({ "flow": state["flow"] }));
@@ -88,7 +87,7 @@ impl Laptop {
                 let time = |value: &Value| value.as_str()?.parse::<jiff::Timestamp>().ok();
                 self.clock.sleep_through(time(&skipped)?.duration_since(time(&now)?).try_into().ok()?);
             }
-            matches!(job["state"].as_str(), Some("published" | "failed" | "unsure")).then_some(job)
+            matches!(job["state"].as_str(), Some("published" | "refused" | "unsure")).then_some(job)
         })
     }
 }

@@ -184,10 +184,10 @@ async fn requests_count_across_replicas() {
     let other = one.beside().await;
     let status = async |stage: &Stage| stage.call(reqwest::Method::GET, "/healthz", None, None).await.0;
     for stage in [&one, &other].repeat(300) {
-        assert_eq!(status(stage).await, 200);
+        assert_eq!(status(stage).await, 204);
     }
     let mut more = 0;
-    while more < 300 && status(&other).await == 200 {
+    while more < 300 && status(&other).await != 429 {
         more += 1;
         // the shared count is written in the background
         other.execute("SELECT count(*) FROM throttle").await;

@@ -6,6 +6,7 @@ mod google;
 mod shorteners;
 
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
@@ -29,6 +30,7 @@ struct State {
     posts: Vec<Stored>,
     uploads: usize,
     revoked: bool,
+    ahead: Duration,
 }
 
 #[derive(Debug)]
@@ -59,7 +61,10 @@ impl Service {
         };
         let state = Arc::<Mutex<State>>::default();
         let shared = Arc::clone(&state);
-        let proxy = Proxy::start(scripted::serve(move |request| answer(&mut shared.lock().unwrap(), request)));
+        let proxy = Proxy::start(scripted::serve(move |request| {
+            let mut state = shared.lock().unwrap();
+            Response { date: Some(scripted::now() + state.ahead), ..answer(&mut state, request) }
+        }));
         Self { url: proxy.url(), proxy, login, state }
     }
 
@@ -75,6 +80,11 @@ impl Service {
 
     pub fn uploads(&self) -> usize {
         self.state().uploads
+    }
+
+    /// Moves its `Date` header, because publishing pauses when the app's clock disagrees with it.
+    pub fn advance(&self, time: Duration) {
+        self.state().ahead += time;
     }
 
     pub fn revoke(&self) {
