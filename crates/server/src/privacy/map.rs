@@ -135,7 +135,7 @@ pub const TABLES: &[Table] = &[
     Table::new("identity_provider").of_organisation("id, settings, created_at, tested_at"),
     Table::new("sso_policy").of_organisation("required_at, max_session_hours, factor_required_at"),
     Table::new("provider_step").exempt("encrypted, and expires after 15 minutes"),
-    Table::new("scim_directory").of_organisation("token_created_at, roles"),
+    Table::new("scim_directory").of_organisation("roles"),
     Table::new("scim_resource").of_person(PERSON, "organisation_id, body").of_organisation("id, kind, person_id, body"),
     Table::new("sso_domain").of_organisation("domain, verified_at"),
     Table::new("sso_identity")

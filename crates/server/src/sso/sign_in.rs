@@ -172,6 +172,7 @@ pub(super) async fn identified(
 
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(as = ProviderConfirmForm)]
 pub struct ConfirmForm {
     flow: String,
 }

@@ -330,11 +330,13 @@ async fn a_restored_database_is_erased_again() {
     stage.stop().await;
     copy(&data, backup.path());
     let mut stage = stage.restart(|_| {}).await;
-    assert_eq!(erases(&stage, &ben, false).await.0, 204);
+    // 202 if the housekeeping that follows a start claims the erasure first
+    assert!(matches!(erases(&stage, &ben, false).await.0, 202 | 204));
+    let done = "SELECT count(*) FROM erasure WHERE due_at IS NULL";
+    until("the erasure is complete", async || (stage.count(done).await == 1).then_some(())).await;
     stage.stop().await;
     copy(backup.path(), &data);
     let stage = stage.restart(|_| {}).await;
-    let done = "SELECT count(*) FROM erasure WHERE due_at IS NULL";
     until("the erasure is repeated", async || (stage.count(done).await == 1).then_some(())).await;
     assert!(!dump(&stage).await.contains("quastenflosser"));
 }
