@@ -63,7 +63,9 @@ impl Service {
         let shared = Arc::clone(&state);
         let proxy = Proxy::start(scripted::serve(move |request| {
             let mut state = shared.lock().unwrap();
-            Response { date: Some(scripted::now() + state.ahead), ..answer(&mut state, request) }
+            let mut response = answer(&mut state, request);
+            response.date = Some(scripted::now() + state.ahead);
+            response
         }));
         Self { url: proxy.url(), proxy, login, state }
     }
