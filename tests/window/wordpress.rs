@@ -92,8 +92,7 @@ fn an_article_with_an_image_goes_to_a_real_wordpress_once_and_is_taken_down() {
     write(&window, "Rye is back", 1);
     by_id(&window, "option-plugin-wordpress-category").write("Uncategorized");
     until("the site's categories are offered", PATIENCE, || {
-        (window.script("return document.querySelector('.network-options datalist option')?.value", &[])
-            == "Uncategorized")
+        (window.script("return !!document.querySelector('datalist option[value=Uncategorized]')", &[]) == true)
             .then_some(())
     });
     axe.inspect(&window, "wordpress-compose");

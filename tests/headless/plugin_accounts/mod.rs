@@ -96,7 +96,6 @@ impl Fixture {
     }
 
     fn pass(&self, seconds: u64) {
-        self.server.advance(Duration::from_secs(seconds));
         self.clock.sleep_through(Duration::from_secs(seconds));
     }
 }

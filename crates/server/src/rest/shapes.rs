@@ -50,6 +50,7 @@ schemas! {
     ContentStatus = domain::post::PostStatus::ALL.map(domain::post::PostStatus::wire);
     ContentVisibility = domain::post::Visibility::ALL.map(domain::post::Visibility::wire);
     ConversationState = domain::inbox::State::ALL.map(domain::inbox::State::wire);
+    IdentityPlatform = domain::network::Network::ALL.map(domain::network::Network::wire).into_iter().chain(["plugin"]);
     Platform = domain::network::Network::ALL.map(domain::network::Network::wire);
     TokenScope = domain::api::ApiScope::ALL.map(domain::api::ApiScope::wire);
     WebhookEventType = domain::api::WebhookEvent::ALL.map(domain::api::WebhookEvent::wire);

@@ -1,7 +1,6 @@
 //! Google Business Profile. Its consent page agrees at once.
 
 use serde_json::{Value, json};
-use url::Url;
 
 use super::{PASSWORD, State, TOKEN, ok, route, with};
 use crate::scripted::{Request, Response, now};
@@ -9,18 +8,12 @@ use crate::scripted::{Request, Response, now};
 pub(super) fn answer(state: &mut State, request: &Request) -> Response {
     let error = |code: u16, status: &str| Response::new(code, json!({ "error": { "code": code, "status": status } }));
     match route(request, "/")[..] {
-        ["GET", "o", "oauth2", "v2", "auth"] => {
-            state.revoked = false;
-            let parameters = [("code", "consent".to_owned()), ("state", request.parameter("state"))];
-            let back = Url::parse_with_params(&request.parameter("redirect_uri"), parameters).expect("a URL");
-            Response::new(302, Value::Null).with("location", back.into())
-        }
         ["POST", "token"] if request.parameter("client_secret") != PASSWORD => {
             Response::new(401, json!({ "error": "invalid_client" }))
         }
         ["POST", "token"] if state.revoked => Response::new(400, json!({ "error": "invalid_grant" })),
         ["POST", "token"] => {
-            let refresh = (request.parameter("code") == "consent").then_some("plugin-service-refresh");
+            let refresh = (request.parameter("grant_type") == "authorization_code").then_some("plugin-service-refresh");
             ok(json!({ "access_token": TOKEN, "expires_in": 3599, "refresh_token": refresh }))
         }
         _ if !state.accepts_bearer(request) => error(401, "UNAUTHENTICATED"),

@@ -6,7 +6,6 @@ mod google;
 mod shorteners;
 
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::Duration;
 
 use serde_json::{Value, json};
 
@@ -30,7 +29,6 @@ struct State {
     posts: Vec<Stored>,
     uploads: usize,
     revoked: bool,
-    ahead: Duration,
 }
 
 #[derive(Debug)]
@@ -61,12 +59,7 @@ impl Service {
         };
         let state = Arc::<Mutex<State>>::default();
         let shared = Arc::clone(&state);
-        let proxy = Proxy::start(scripted::serve(move |request| {
-            let mut state = shared.lock().unwrap();
-            let mut response = answer(&mut state, request);
-            response.date = Some(scripted::now() + state.ahead);
-            response
-        }));
+        let proxy = Proxy::start(scripted::serve(move |request| answer(&mut shared.lock().unwrap(), request)));
         Self { url: proxy.url(), proxy, login, state }
     }
 
@@ -82,11 +75,6 @@ impl Service {
 
     pub fn uploads(&self) -> usize {
         self.state().uploads
-    }
-
-    /// Moves its `Date` header, because publishing pauses when the app's clock disagrees with it.
-    pub fn advance(&self, time: Duration) {
-        self.state().ahead += time;
     }
 
     pub fn revoke(&self) {

@@ -67,6 +67,7 @@ pub(crate) struct ContentInput {
 #[serde(deny_unknown_fields)]
 struct VariantInput {
     platform_identity_id: Uuid,
+    #[schema(nullable = false)]
     text: Option<String>,
     #[schema(value_type = Option<Object>)]
     options: Option<OptionsInput>,

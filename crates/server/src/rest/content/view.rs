@@ -72,6 +72,7 @@ pub(crate) struct ThreadPost {
 
 /// A different text or different options for one platform identity.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Variant {
     platform_identity_id: Uuid,
     text: String,

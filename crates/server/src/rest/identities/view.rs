@@ -9,15 +9,18 @@ use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 use crate::random::base64url;
-use crate::rest::shapes::{Time, page, tagged};
+use crate::rest::shapes::{IdentityPlatform, Time, page, tagged};
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub(crate) struct PlatformIdentity {
     pub id: Uuid,
     organization_id: Uuid,
-    /// One of `GET /platforms`, or `plugin:` and a plug-in's name.
-    #[schema(value_type = String, example = "bluesky")]
-    platform: Network,
+    #[schema(value_type = IdentityPlatform)]
+    platform: &'static str,
+    /// For a plug-in's account: its key in the `options` of content, such as `plugin:WordPress`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    plugin: Option<Network>,
     handle: String,
     display_name: String,
     profile_url: Option<String>,
@@ -40,7 +43,8 @@ impl PlatformIdentity {
         Self {
             id: account.id.uuid(),
             organization_id: organisation.id.uuid(),
-            platform: account.network,
+            platform: account.network.wire(),
+            plugin: account.network.is_plugin().then_some(account.network),
             handle: account.profile.handle.clone(),
             display_name: account.profile.display_name.clone(),
             profile_url: filled(&account.profile.url),
