@@ -1,6 +1,6 @@
 //! Google Business Profile. Its consent page agrees at once.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{PASSWORD, State, TOKEN, ok, route, with};
 use crate::scripted::{Request, Response, now};
