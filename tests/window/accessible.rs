@@ -309,8 +309,9 @@ impl Look<'_> {
         let name = window.find(last).attribute("aria-label");
         window.press(&[key::UP]);
         // the rest of its name changes when the last change has loaded
-        assert!(name.starts_with("Undo"), "{name}");
-        window.find(&format!("{last}[@aria-selected='true'][contains(., 'Undo')]"));
+        let word = name.split(|letter: char| !letter.is_alphabetic()).find(|word| !word.is_empty()).unwrap();
+        window.find(&format!("{last}[@aria-selected='true'][contains(., '{word}')]"));
+        window.find("//dialog[@open]//*[@role='option'][starts-with(@aria-label, 'Undo')]");
         window.type_keys("cal");
         self.at("the palette with something typed");
         // it has no veil, and keeps the focus all the same

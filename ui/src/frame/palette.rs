@@ -17,7 +17,7 @@ use crate::state::keys::{Cmd, Scope};
 const SEARCH_EVERY_MS: u32 = 80;
 /// So long the list waits for the posts; then it shows what it has.
 const WAITS_MS: u32 = 60;
-const COMMANDS_MAX: usize = 40;
+const COMMANDS_MAX: usize = 50;
 const POSTS_MAX: u32 = 20;
 /// No more lines fit into the palette. Those below have their name and their place, and nothing to lay out until somebody goes there.
 const IN_SIGHT: usize = 14;
