@@ -311,7 +311,7 @@ impl Look<'_> {
         // the rest of its name changes when the last change has loaded
         let word = name.split(|letter: char| !letter.is_alphabetic()).find(|word| !word.is_empty()).unwrap();
         window.find(&format!("{last}[@aria-selected='true'][contains(., '{word}')]"));
-        window.find("//dialog[@open]//*[@role='option'][starts-with(@aria-label, 'Undo')]");
+        window.find("//dialog[@open]//*[@role='option'][contains(., 'Undo')]");
         window.type_keys("cal");
         self.at("the palette with something typed");
         // it has no veil, and keeps the focus all the same
