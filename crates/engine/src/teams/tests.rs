@@ -125,7 +125,8 @@ impl Laptop {
     fn fresh(&self) -> Uuid {
         let number = self.ids.fetch_add(1, Ordering::Relaxed);
         // the tail of the folder's name tells copies of one device apart
-        let salt = self.folder.path().to_string_lossy().bytes().fold(7u128, |sum, byte| sum * 31 + u128::from(byte));
+        let name = self.folder.path().file_name().unwrap().as_encoded_bytes();
+        let salt = name.iter().fold(0u128, |salt, byte| salt << 8 | u128::from(*byte));
         Uuid::from_u128(salt << 32 | u128::from(number))
     }
 
