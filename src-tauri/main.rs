@@ -6,12 +6,25 @@ use std::process::ExitCode;
 
 #[expect(unsafe_code, reason = "only here it is certain that there is one thread")]
 fn main() -> ExitCode {
-    // the installed `sendoff` is a script that passes this flag, so that the engine is shipped once (ADR 111)
     #[cfg(target_os = "linux")]
     if std::env::args_os().nth(1).is_some_and(|first| first == "--command-line") {
-        return sendoff_cli::main(std::env::args_os().skip(2));
+        return run_command_line();
     }
     // SAFETY: nothing has run yet
     unsafe { adapters::drawing::choose() };
     sendoff_shell::run(std::env::args())
+}
+
+/// Becomes the `sendoff` beside this executable. An AppImage has no other way to its command line.
+#[cfg(target_os = "linux")]
+#[expect(clippy::print_stderr, reason = "this is the command line")]
+fn run_command_line() -> ExitCode {
+    use std::os::unix::process::CommandExt;
+
+    let error = match std::env::current_exe() {
+        Ok(own) => std::process::Command::new(own.with_file_name("sendoff")).args(std::env::args_os().skip(2)).exec(),
+        Err(error) => error,
+    };
+    eprintln!("Couldn't start `sendoff`, which must be in the same folder as `sendoff-desktop`: {error}");
+    ExitCode::FAILURE
 }

@@ -21,7 +21,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: publisher
-          image: sendoff-publisher:0.2.0
+          image: sendoff-publisher:0.3.0
           args: [serve]
           env:
             - name: SENDOFF_PASSPHRASE

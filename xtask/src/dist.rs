@@ -45,37 +45,21 @@ pub fn run(args: &Args) -> Result<()> {
 
 /// Builds the window and the command line as they are shipped, and returns their folder. `more` selects further targets.
 ///
-/// One cargo call builds both. Apart, their libraries would have different features and be compiled twice.
+/// Every cargo call selects both packages. Apart, their libraries would have different features and be compiled twice.
 pub fn build(more: &[&str]) -> Result<PathBuf> {
     prerequisites::for_building()?;
-    ui::build(ui::Profile::Release)?;
+    let programs = || {
+        let mut build = cargo();
+        build.args(["build", "--locked", "--profile", "dist", "--package", "sendoff", "--package", "sendoff-cli"]);
+        build.args(["--features", "sendoff/custom-protocol"]);
+        build
+    };
+    ui::build_beside_engine(ui::Profile::Release, &mut programs())?;
     step("programs (dist)");
-    let mut build = cargo();
-    build.args(["build", "--locked", "--profile", "dist", "--package", "sendoff"]);
-    if !cfg!(target_os = "linux") {
-        build.args(["--package", "sendoff-cli"]);
-    }
-    execute(build.args(["--features", "sendoff/custom-protocol", "--bins"]).args(more))?;
+    execute(programs().arg("--bins").args(more))?;
     let built = cargo_target()?.join("dist");
     plugins::build_into(&built)?;
-    #[cfg(target_os = "linux")]
-    write_cli_script(&built)?;
     Ok(built)
-}
-
-/// On Linux the window's executable contains the command line. `sendoff` starts it, also through a link and without a PATH.
-#[cfg(target_os = "linux")]
-fn write_cli_script(folder: &Path) -> Result<()> {
-    use std::os::unix::fs::PermissionsExt;
-
-    let script = format!(
-        "#!/bin/sh\nself=$(command -p readlink -f -- \"$0\") || exit\nexec \"${{self%/*}}/{DESKTOP}\" --command-line \"$@\"\n"
-    );
-    let partial = folder.join(CLI).with_extension("partial");
-    fs::write(&partial, script)
-        .and_then(|()| fs::set_permissions(&partial, fs::Permissions::from_mode(0o755)))
-        .and_then(|()| fs::rename(&partial, folder.join(CLI)))
-        .with_context(|| format!("could not write into {}", folder.display()))
 }
 
 /// Builds and bundles the programs. Returns the bundler's output, which has one folder for each format.
@@ -183,20 +167,6 @@ mod tests {
             fs::write(file, "").unwrap();
         }
         assert_eq!(installers(bundles.path()).unwrap(), published.map(|name| bundles.path().join(name)));
-    }
-
-    #[cfg(target_os = "linux")]
-    #[test]
-    fn the_script_passes_arguments_unchanged_through_a_link_and_without_a_path() {
-        let folder = tempfile::tempdir().unwrap();
-        let installed = folder.path().join("my $5 apps");
-        fs::create_dir(&installed).unwrap();
-        std::os::unix::fs::symlink("/bin/echo", installed.join(DESKTOP)).unwrap();
-        write_cli_script(&installed).unwrap();
-        let link = folder.path().join("link");
-        std::os::unix::fs::symlink(installed.join(CLI), &link).unwrap();
-        let printed = output(Command::new("/bin/sh").arg(link).args(["post", "a  $b *"]).env("PATH", "")).unwrap();
-        assert_eq!(printed.trim(), "--command-line post a  $b *");
     }
 
     #[test]

@@ -60,7 +60,8 @@ fn refresh_link_handlers(prefix: &Path) {
 
 fn on_linux(built: &Path, prefix: &Path) -> Result<()> {
     step(&format!("installing into {}", prefix.display()));
-    for name in [DESKTOP, CLI] {
+    // in this order, because 0.2.0's `sendoff` is a script that starts the window's executable, which now starts `sendoff`
+    for name in [CLI, DESKTOP] {
         replace(&built.join(name), &prefix.join("bin").join(name))?;
     }
     plugins::copy(&built.join(plugins::FOLDER), &prefix.join(PLUGINS))?;

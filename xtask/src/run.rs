@@ -25,7 +25,7 @@ fn prepare(release: bool) -> Result<PathBuf> {
         return Ok(dist::build(&[])?.join(program));
     }
     prerequisites::for_building()?;
-    ui::build(ui::Profile::Quick)?;
+    ui::build_beside_engine(ui::Profile::Quick, &mut cargo_dev("build"))?;
     step("program");
     execute(cargo_dev("build").args(["--package", "sendoff", "--bin", dist::DESKTOP]))?;
     let built = cargo_target()?.join("debug");

@@ -105,7 +105,8 @@ pub fn run(args: &Args) -> Result<()> {
     if args.lib {
         programs.retain(suite::Program::is_unit_tests);
     }
-    let catalogue = args.covers(&["testkit"]).then(plugins::build).transpose()?;
+    // installed programs must find their own
+    let catalogue = (args.covers(&["testkit"]) && args.installed.is_none()).then(plugins::build).transpose()?;
     if args.no_run {
         return Ok(());
     }
@@ -154,7 +155,8 @@ fn build(args: &Args) -> Result<Vec<suite::Program>> {
     crate::texts::prepare()?;
     let mut driven = Vec::new();
     if args.installed.is_none() && args.runs("window") {
-        ui::build(if args.full { ui::Profile::Release } else { ui::Profile::Quick })?;
+        let profile = if args.full { ui::Profile::Release } else { ui::Profile::Quick };
+        ui::build_beside_engine(profile, &mut cargo_dev("build"))?;
         driven.extend(["--package", "sendoff", "--bin", "sendoff-desktop"]);
     }
     if args.installed.is_none() && ["window", "headless", "released"].iter().any(|program| args.runs(program)) {

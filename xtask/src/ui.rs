@@ -5,12 +5,13 @@
 //! names as one, and `ui/assets/`. Files that did not change keep their time, so that cargo embeds them again only when it must.
 
 use crate::prerequisites::rust_target;
-use crate::process::{cargo, cargo_target, note, root, run, step, target};
+use crate::process::{beside, cargo, cargo_target, note, root, run, step, target};
 use crate::texts;
 use anyhow::{Context, Result, anyhow, bail};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::UNIX_EPOCH;
 
 const PACKAGE: &str = "sendoff-ui";
@@ -52,6 +53,20 @@ pub fn dist() -> PathBuf {
     target().join("ui-dist")
 }
 
+/// Builds the interface while `cargo_build` builds the command line, and with it the engine. Each of the two keeps only one
+/// core busy for minutes. The window's executable must come afterwards, because it embeds the interface.
+pub fn build_beside_engine(profile: Profile, cargo_build: &mut Command) -> Result<()> {
+    prepare_texts(profile)?;
+    beside(|| run(cargo_build.args(["--package", "sendoff-cli", "--bin", "sendoff"])), || build(profile)).map(drop)
+}
+
+fn prepare_texts(profile: Profile) -> Result<()> {
+    if profile == Profile::Release {
+        texts::remove_pseudo()?;
+    }
+    texts::prepare()
+}
+
 /// Builds the interface into [`dist`].
 pub fn build(profile: Profile) -> Result<()> {
     let index = root().join("ui/index.html");
@@ -61,10 +76,7 @@ pub fn build(profile: Profile) -> Result<()> {
         bail!("ui/index.html does not load boot.js, so the interface would never start");
     }
 
-    if profile == Profile::Release {
-        texts::remove_pseudo()?;
-    }
-    texts::prepare()?;
+    prepare_texts(profile)?;
     rust_target(WASM_TARGET)?;
     step(&format!("interface: WASM ({})", profile.cargo_name()));
     run(cargo().args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile.cargo_name()]))?;

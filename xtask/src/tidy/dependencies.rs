@@ -95,7 +95,6 @@ const RULES: &[Rule] = &[
             "analytics",
             "assistant",
             "automation",
-            "charts",
             "feeds",
             "report",
             "meaning",
@@ -143,7 +142,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "sendoff",
-        ours: &["contract", "engine", "adapters", "sendoff-cli", "locale"],
+        ours: &["contract", "engine", "adapters", "locale"],
         never: &["sea-orm", "sqlx", "libsqlite3-sys", "reqwest", "keyring"],
         never_below: &[],
     },
