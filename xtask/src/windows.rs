@@ -12,7 +12,7 @@ pub fn build(release: bool) -> Result<()> {
     }
     debian::ensure(debian::WINDOWS)?;
     prerequisites::rust_target(TARGET)?;
-    ui::build(ui::Profile::Release)?;
+    ui::build(if release { ui::Profile::Release } else { ui::Profile::Quick })?;
     step("Windows executables");
     let mut build = cargo();
     build.args(["build", "--target", TARGET, "--package", "sendoff", "--package", "sendoff-cli", "--bins"]);

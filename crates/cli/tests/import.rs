@@ -1,5 +1,4 @@
 //! `sendoff import` as a script uses it.
-#![cfg(unix)]
 #![expect(clippy::unwrap_used, reason = "a test fails by it")]
 
 use std::path::Path;

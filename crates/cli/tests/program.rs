@@ -1,5 +1,4 @@
 //! The program as it is started: its arguments, its streams and its exit codes.
-#![cfg(unix)]
 #![expect(clippy::unwrap_used, reason = "a test fails by it")]
 
 use std::io::{BufRead, BufReader, Write};
@@ -183,6 +182,11 @@ fn serving_says_what_happens_and_ends_when_asked() {
     assert!(said.any(|line| line.contains(r#""event":"serving""#) && line.contains("elsewhere")));
 
     for child in [&mut second, &mut serving] {
+        // Windows has no signal that asks one process to stop
+        if cfg!(windows) {
+            child.kill().unwrap();
+            continue;
+        }
         let asked = Command::new("kill").args(["-TERM", &child.id().to_string()]).status().unwrap();
         assert!(asked.success());
         assert_eq!(child.wait().unwrap().code(), Some(0));
