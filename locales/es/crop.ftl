@@ -1,0 +1,21 @@
+title = Recortar imagen
+crop = Recortar
+frame = Área de recorte. Muévela con las flechas
+keys = Las flechas mueven el área de recorte. Con Mayús mueves los bordes derecho e inferior; con Alt, el izquierdo y el superior; con Ctrl, avanzas píxel a píxel.
+says = { $width } por { $height } píxeles, a un { $left } % del borde izquierdo y un { $top } % del superior
+result = Resultado
+shapes = Proporción
+free = Libre
+own-shape = Original
+stays = La original se conserva en la biblioteca.
+reset = Restablecer
+apply = Recortar
+working = Recortando…
+
+cropped = Se recortó «{ $name }»
+cropped-from = Recorte de
+made-from = Creado a partir de
+versions = Versiones editadas
+version = { $width } × { $height } · { $kind }
+back-to-whole = Ver original
+show-crops = Recortes

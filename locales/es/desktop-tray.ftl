@@ -1,0 +1,12 @@
+open = Abrir Sendoff
+pause = Pausar envíos
+resume = Reanudar envíos
+quit = Salir
+publishing = Sendoff está enviando tus publicaciones
+locked = Sendoff: no se publica nada hasta que desbloquees la bóveda
+paused = Sendoff: los envíos están en pausa
+clock = Sendoff: el reloj puede estar mal; no se publica nada hasta que confirmes la hora
+elsewhere = Sendoff: otra instancia publica para este espacio de trabajo
+sample = Sendoff: espacio de ejemplo, no se publica nada
+not-open = Sendoff: el espacio de trabajo no está abierto
+workspace-locked = Sendoff: no se publica nada hasta que desbloquees el espacio de trabajo

@@ -1,0 +1,15 @@
+audience = Audiencia
+automation = Regla
+automation-level = Nivel de automatización
+automation-pause = Pausa de automatizaciones
+automation-policy = Límites de automatización
+brand = Marca
+model-policy = Política de IA
+fact = Dato clave
+report-preset = Plantilla de informe
+saved-search = Búsqueda guardada
+competitor = Competidor
+trend-source = Fuente de tendencias
+voice = Voz
+contact = Contacto
+idea-photo = Foto de una idea

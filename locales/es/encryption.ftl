@@ -1,0 +1,36 @@
+title = Cifrado del espacio de trabajo
+off = Desactivado. Quien pueda leer este disco puede ver tus publicaciones, mensajes y archivos.
+on = Activado. Las publicaciones, los mensajes, los archivos y las copias automáticas se cifran en este dispositivo.
+encrypting = Cifrando. Puedes seguir trabajando, pero el guardado y los envíos pueden pausarse un momento.
+decrypting = Descifrando. Puedes seguir trabajando, pero el guardado y los envíos pueden pausarse un momento.
+interrupted = El cambio se interrumpió, así que solo algunos archivos están cifrados. No se perdió nada.
+turn-on = Cifrar espacio de trabajo
+turn-off = Desactivar cifrado
+resume = Continuar
+turned-on = Espacio de trabajo cifrado
+turned-off = Cifrado desactivado
+ask-on = ¿Cifrar este espacio de trabajo?
+with-keyring = Incluye los datos de tus organizaciones en este dispositivo. El llavero del sistema lo desbloquea cuando inicias sesión. Sin llavero, usarás una frase de contraseña.
+with-passphrase = Incluye los datos de tus organizaciones en este dispositivo. Necesitarás tu frase de contraseña para abrir Sendoff, y tus scripts también.
+keep-key = Guarda bien tu clave de recuperación. Si pierdes el llavero o la frase de contraseña, solo ella puede abrir tu trabajo.
+save-key = Guarda después tu clave de recuperación. Si pierdes el llavero o la frase de contraseña, solo ella puede abrir tu trabajo.
+ask-off = ¿Desactivar el cifrado?
+ask-off-text = Tus publicaciones, mensajes y archivos volverán a ser legibles en este disco. Tus credenciales seguirán cifradas.
+
+offer = Protege tus borradores, mensajes y archivos por si pierdes este dispositivo o te lo roban.
+offer-action = Configurar cifrado
+offer-decline = No, gracias
+reminder = Tu espacio de trabajo está cifrado. Si pierdes el llavero o la frase de contraseña, solo esta clave lo abre.
+unconfirmed = Abre este espacio de trabajo cifrado si pierdes el llavero del sistema u olvidas tu frase de contraseña. Sin ella, perderías tu trabajo. Una clave nueva reemplaza las que se te hayan mostrado antes.
+vault-holds = La bóveda protege las credenciales de tus cuentas y la clave de este espacio de trabajo cifrado.
+
+locked-title = Este espacio de trabajo está bloqueado
+locked-warning = Las publicaciones programadas no saldrán de este dispositivo hasta que lo desbloquees.
+needs-passphrase = Está cifrado y se abre con tu frase de contraseña o tu clave de recuperación.
+keyring-locked = Su clave está en el llavero del sistema, que está bloqueado. Desbloquea el llavero y elige «Desbloquear».
+keyring-unavailable = Su clave está en el llavero del sistema, que no responde. Inicia el llavero y elige «Desbloquear», o usa tu clave de recuperación.
+key-missing = El llavero de este dispositivo no tiene su clave. Tu trabajo sigue aquí y se abre con tu clave de recuperación.
+unlock = Desbloquear
+use-passphrase = Usar la frase de contraseña
+use-keyring = Usar el llavero
+no-key = Si guardaste la clave en un archivo, busca «sendoff-recovery-key» en Documentos. Nadie puede abrir este espacio de trabajo sin una clave. Para empezar de cero, sal de Sendoff y renombra la carpeta del espacio de trabajo.

@@ -1,0 +1,15 @@
+title = Campañas
+campaign = Campaña
+starts = Inicio
+ends = Fin
+measure = Métrica
+result = Resultado
+goal = Objetivo
+progress = Del objetivo
+posts = Publicaciones
+engagements = Interacciones
+views = Vistas
+clicks = Clics en enlaces
+running-total = Acumulado
+running-total-and-goal = Acumulado · línea discontinua: objetivo
+note = Métricas totales de las publicaciones de cada campaña en las cuentas de este informe, desde el inicio de la campaña hasta el final del periodo.

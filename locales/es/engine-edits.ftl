@@ -1,0 +1,13 @@
+title-not-applied = No se aplicó una edición
+title-unconfirmed = Hay una edición sin confirmar
+waiting = Esta edición está en espera. { $why }
+not-applied = La edición no se aplicó en { $network }. { $why }
+unconfirmed = Sendoff no sabe si { $network } aplicó esta edición. Revisa la publicación allí.
+needs-publisher = El dispositivo que publica en esta cuenta debe tener abierto Sendoff 0.3 o posterior.
+paused = Los envíos están en pausa.
+sample = Las ediciones del espacio de ejemplo nunca se envían.
+post-gone = La publicación se retiró o ya no está guardada.
+not-direct = Esta cuenta ya no está conectada directamente.
+restored = Viene de una copia de seguridad y la publicación puede haber cambiado desde entonces.
+follow-up = Una automatización publicó esto bajo otra publicación, así que no se puede volver a publicar.
+server-too-old = El servidor de tu equipo necesita Sendoff 0.3 o posterior para editar lo ya publicado.

@@ -1,0 +1,4 @@
+workspace-name = Espacio siempre activo
+publisher-name = Máquina siempre activa
+moved = Tu espacio de trabajo ya está en la máquina
+moved-what = Ábrelo desde el menú superior de la barra lateral.

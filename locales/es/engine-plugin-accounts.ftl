@@ -1,0 +1,9 @@
+not-a-destination = El plugin { $name } no publica, así que no tiene cuentas.
+unknown-field = Este plugin solo tiene estos campos: { $keys }.
+bad-field = { $name } necesita un valor válido en «{ $label }».
+wrong-login = { $name } no aceptó estas credenciales. Revisa lo que escribiste.
+not-connected = No se pudo conectar con { $name }. { $why }
+unknown-account = Cada nombre debe coincidir con una sola de las cuentas de este acceso: { $names }.
+only-by-plugin = Las cuentas de { $name } solo funcionan con el plugin. Usa connect_plugin.
+not-prepared = El plugin { $name } no pudo preparar esta publicación. { $why }
+blocked = Esta publicación necesita un plugin que falta, está desactivado o no está permitido. Esperará a que esté disponible.

@@ -1,0 +1,82 @@
+title = Informe de redes sociales
+all-accounts = Todas las cuentas
+compared-with = { $period }, frente a { $previous }
+sample = Datos de ejemplo: estas métricas son ficticias
+empty = No hay métricas de este periodo.
+before = antes { $value }
+in-period = { $change } en este periodo
+summary = Resumen
+written-by = Escrito por el modelo de IA { $model }. Todas sus cifras aparecen en este informe.
+over-time = Evolución
+by-day = Por día
+by-week = Por semana
+dashed = línea discontinua: periodo anterior
+grey = gris: periodo anterior
+activity = { $figure } en publicaciones de cualquier fecha
+best-posts = Mejores publicaciones
+no-text = (sin texto)
+breakdowns = En detalle
+audience = Audiencia
+share = Porcentaje
+definitions = Definiciones
+dash = Un guion indica que la red no da esa métrica. No significa cero.
+totals = Totales
+figure = Métrica
+days = Días
+accounts = Cuentas
+post = Publicación
+published = Publicada
+date = Fecha
+network = Red
+account = Cuenta
+persona = Identidad
+format = Formato
+label = Etiqueta
+text = Texto
+link = Enlace
+source = Fuente
+no-summary = El informe no tiene resumen. { $reason }
+unchecked-summary = El texto del modelo no pasó las comprobaciones.
+no-logo = El logo no está en este dispositivo o no se puede leer, así que el informe no lo incluye.
+no-font = Ninguna fuente de este dispositivo tiene estos caracteres, así que aparecen como recuadros: { $characters }
+too-many = Solo se incluyen las { $limit } publicaciones más recientes. Elige un periodo más corto para ver las demás.
+
+country = País
+location = Ubicación
+age = Edad
+gender = Género
+industry = Sector
+job-title = Cargo
+seniority = Nivel profesional
+company-size = Tamaño de la empresa
+company = Empresa
+
+percentage = { $number } %
+day-and-month =
+    { $month ->
+        [1] { $day } ene
+        [2] { $day } feb
+        [3] { $day } mar
+        [4] { $day } abr
+        [5] { $day } may
+        [6] { $day } jun
+        [7] { $day } jul
+        [8] { $day } ago
+        [9] { $day } sep
+        [10] { $day } oct
+        [11] { $day } nov
+       *[12] { $day } dic
+    }
+with-year = { $date } { $year }
+inbox = Bandeja
+inbox-days = Bandeja por día
+inbox-received = Mensajes recibidos
+inbox-sent = Respuestas enviadas
+inbox-rate = Tasa de respuesta
+inbox-median = Tiempo de respuesta
+inbox-median-seconds = Mediana del tiempo de respuesta (segundos)
+inbox-mean-seconds = Tiempo medio de respuesta (segundos)
+inbox-slowest-seconds = Respuesta más lenta (segundos)
+inbox-minutes = { $minutes } min
+inbox-hours = { $hours } h { $minutes } min
+inbox-note = El tiempo de respuesta es la mediana del tiempo entre el primer mensaje sin contestar de una conversación y la siguiente respuesta, incluidos noches y fines de semana. La tasa de respuesta es el porcentaje de mensajes seguidos de una respuesta.

@@ -1,0 +1,22 @@
+wrong-key = { $service } no aceptó esta clave de API. Vuelve a copiarla y comprueba que no haya caducado y que tu plan esté activo.
+unreachable = { $service } no responde. Revisa tu conexión y la URL, si indicaste una, e inténtalo de nuevo.
+out-of-quota = Esta clave agotó su cuota de solicitudes en { $service }. Inténtalo más tarde.
+blocked = No es una URL https pública. Si alojas { $service } por tu cuenta, permítelo como servidor privado en Ajustes.
+wrong-url = No se encontró { $service } en esta URL. Escribe la que abres en el navegador.
+choose-one = Elige un solo canal para esta cuenta.
+choose-listed = Elige entre los canales que { $service } muestra para esta clave.
+channel-disabled = El canal { $channel } está desconectado o bloqueado en { $service }. Resuélvelo allí primero.
+channel-unsupported = Sendoff no puede publicar en { $channel } mediante { $service }.
+other-name = Elegiste «{ $new }», pero esta cuenta se llama «{ $old }». Si son la misma, cámbiala a publicación manual, renómbrala y vuelve a conectarla.
+not-carried =
+    { $count ->
+        [one] { $service } no puede enviar la publicación programada «{ $first }» debido a un hilo, un primer comentario, una opción o un archivo. Edítala o desprográmala antes de cambiar.
+       *[other] { $service } no puede enviar { $count } publicaciones programadas, como «{ $first }», debido a un hilo, un primer comentario, una opción o un archivo. Edítalas o desprográmalas antes de cambiar.
+    }
+login-elsewhere = Las credenciales de esta cuenta están en el dispositivo de otro miembro. Haz el cambio allí.
+still-sending = Se está enviando una publicación a esta cuenta. Espera a que salga antes de cambiar.
+single-posts-only = Sendoff no puede enviar hilos ni primeros comentarios mediante { $service }.
+no-media-host = { $service } descarga los archivos de una URL pública. Añade un bucket S3 en Ajustes o usa un servidor de equipo con dirección https.
+cannot-delete = { $service } no puede eliminar lo ya publicado. Elimina esta publicación en { $network }.
+accepted = { $service } aceptó la publicación y aún no la ha enviado.
+key-needed = Introduce tu clave de API de { $service }.

@@ -1,0 +1,11 @@
+burst = Una publicación de { $account } recibió { $replies } respuestas en una hora
+burst-advice = Abre la bandeja para leerlas o retener la cola.
+message-to = Mensaje para { $account } en { $network }
+message-missing = El mensaje se borró o aún no ha llegado a este dispositivo.
+login-missing = Solo puede ocultar el mensaje un dispositivo con sesión en esta cuenta.
+message-steps = Una regla para mensajes solo puede etiquetar, asignar, ocultar, notificar, esperar o llamar a un webhook.
+needs-message = Para asignar y ocultar hace falta el disparador «Llega un mensaje».
+no-inbox = Ninguna cuenta de esta regla tiene una bandeja que puedas leer. Conecta primero una cuenta.
+cannot-hide = En { $accounts } no se pueden ocultar respuestas, así que allí se omite ese paso.
+nobody-to-assign = Para asignar hace falta un equipo, así que se omite ese paso.
+assignee-lacks-inbox = La persona responsable se fue o no puede usar la bandeja. Elige a otra.

@@ -1,0 +1,11 @@
+empty = No hay mensajes en este periodo
+empty-text = Cuando te escriban, verás cuántos mensajes llegan y cuánto tardas en responder.
+received = Mensajes recibidos
+sent = Respuestas enviadas
+rate = Tasa de respuesta
+median = Tiempo (mediana)
+mean = Tiempo medio
+slowest = Tiempo máximo
+over-time = Evolución
+median-minutes = Mediana del tiempo de respuesta, en minutos
+note = El tiempo de respuesta va del primer mensaje sin contestar de una conversación a tu siguiente respuesta, incluidos noches y fines de semana. La tasa de respuesta es el porcentaje de mensajes seguidos de una respuesta.

@@ -1,0 +1,11 @@
+title = Cuadrícula de Instagram
+account = Cuenta de Instagram
+back = Volver al calendario
+hint = Arrastra una publicación prevista, o usa Mayús y una flecha. Las publicaciones intercambian sus horas en todas sus cuentas.
+older = Ver publicaciones anteriores
+empty = Aún no hay publicaciones
+no-account = Aún no hay cuenta de Instagram
+empty-text = Programa publicaciones en Instagram para ver cómo quedará tu perfil.
+write = Crear publicación
+cannot-move = Solo las publicaciones previstas pueden cambiar de lugar. Si editaste alguna, confírmala primero.
+same-time = Estas publicaciones tienen la misma hora. Reprograma una para ordenarlas.

@@ -1,0 +1,13 @@
+title = Apps de desarrollador
+about = X, LinkedIn, Instagram y otras redes necesitan una app de desarrollador. Introduce sus claves una vez y los miembros solo tendrán que iniciar sesión.
+add = Añadir una app
+network = Red
+who-can-read = El servidor del equipo guarda las claves cifradas. Pueden leerlas su operador y los miembros con permiso para conectar cuentas.
+saved = App guardada
+callback = URL de callback: { $url }
+replace = Reemplazar claves
+replace-what = Si el ID de cliente no cambia, las cuentas conectadas adoptan el nuevo secreto automáticamente. Si cambia, usan la app anterior hasta que las reconectes.
+remove = Quitar app
+remove-named = Quitar la app de { $name }
+remove-what = Los miembros ya no podrán iniciar sesión con ella. Las cuentas conectadas seguirán funcionando hasta que elimines la app en { $network }.
+removed = Se quitó la app

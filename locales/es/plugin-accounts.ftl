@@ -1,0 +1,13 @@
+more-networks = Más redes: WordPress, Slack y otros plugins
+open-plugins = Abrir plugins
+not-available = El plugin { $name } no está disponible en este dispositivo.
+required = Completa este campo.
+callback-url = Si te piden una URL de redirección, indica { $url }
+login-is-private = Sendoff cifra tus credenciales en este dispositivo. El plugin nunca las ve.
+connect = Conectar
+continue-in-browser = Continuar en el navegador
+not-set = Sin definir
+markdown-hint = Puedes usar Markdown en { $network }: ## Título, **negrita**, [enlace](https://…).
+through-plugin = mediante un plugin
+limits-source = Según el plugin
+needs-plugin = Requiere plugin

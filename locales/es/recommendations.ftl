@@ -1,0 +1,6 @@
+title = Recomendaciones
+sample = con datos de ejemplo
+dismiss = Descartar
+dismissed = Descartada.
+undo = Deshacer
+drafted = Borrador creado.

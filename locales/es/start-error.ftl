@@ -1,0 +1,10 @@
+title = Sendoff no pudo abrir este espacio de trabajo
+safe = No se cambió ni se eliminó nada.
+retry = Reintentar
+restore = Restaurar la última copia
+restore-text = Reemplaza la base de datos por la última copia legible. El archivo dañado se conserva junto a ella.
+aside = Empezar con un espacio vacío
+aside-text = Renombra y conserva el espacio de trabajo anterior y crea uno vacío.
+code = Código: { $code }
+ask-aside-title = ¿Empezar con un espacio de trabajo vacío?
+ask-aside = Tus publicaciones, identidades y cuentas se conservan en la carpeta renombrada, pero no aparecen en el nuevo espacio. Si quieres recuperarlas, restaura una copia de seguridad.

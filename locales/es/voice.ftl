@@ -1,0 +1,19 @@
+guide = Guía de voz
+edit = Editar guía de voz
+empty = Añade qué hacer y qué evitar, publicaciones de ejemplo y expresiones prohibidas.
+saved = Guía de voz guardada.
+dos = Qué hacer
+donts = Qué evitar
+per-line = Una pauta por línea.
+banned = Expresiones prohibidas
+banned-hint = Una por línea. El Editor te avisa si las usas.
+examples = Publicaciones de ejemplo
+examples-hint = Publicaciones que suenan justo como esta identidad. Vacía una para quitarla.
+example = Publicación de ejemplo { $number }
+example-count =
+    { $count ->
+        [one] { $count } publicación
+       *[other] { $count } publicaciones
+    }
+audiences = Audiencias guardadas
+manage = Gestionar audiencias

@@ -1,0 +1,10 @@
+hello = Te damos la bienvenida a Sendoff
+hello-text = Planifica, escribe y publica en todas tus redes sociales. ¿Cómo quieres empezar?
+write = Empezar a escribir
+write-text = Escribe un borrador ahora y elige después dónde publicarlo.
+connect = Conectar una cuenta
+connect-text = Bluesky y Mastodon se conectan al instante. Para X, LinkedIn, Instagram y otras redes, pega una clave de Buffer o Postiz, configura una app de desarrollador o publica manualmente.
+sample = Explorar el espacio de ejemplo
+sample-text = Pruébalo todo con un negocio ficticio. No se publica nada.
+join = Unirse a un equipo
+import = Importar publicaciones

@@ -1,0 +1,9 @@
+title = Cambiaron las reglas de una zona horaria
+what = Un país cambió sus reglas horarias después de que se programaran estas publicaciones. Elige si mantener la hora local o el momento original.
+planned = Se programó para { $local } en { $city }, pero ahora saldrá a las { $shown }, hora local.
+keep-clock = Mantener la hora local
+keep-clock-hint = Sale a la hora local que elegiste
+keep-instant = Mantener el momento original
+keep-instant-hint = Sale en el mismo momento, a otra hora local
+for-all = Para las { $count }
+more = y { $count } más
