@@ -43,6 +43,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "provisioning.md",
         "plans.md",
         "backup.md",
+        "upgrading.md",
         "plugin-catalogue.md",
         "privacy.md",
         "command-line.md",
