@@ -6,7 +6,7 @@ use crate::{prerequisites, texts, ui};
 use anyhow::Result;
 use std::process::Command;
 
-pub fn run(only_team: bool, language: Option<&str>) -> Result<()> {
+pub fn run(only_team: bool, language: Option<&str>, readme: &[String]) -> Result<()> {
     if language == Some("pseudo") {
         texts::write_pseudo()?;
     }
@@ -25,6 +25,9 @@ pub fn run(only_team: bool, language: Option<&str>) -> Result<()> {
     shots.args([built.join("sendoff-desktop"), built.join("sendoff"), folder]);
     shots.env("SENDOFF_PLUGINS", crate::plugins::build()?);
     shots.args(only_team.then_some("team"));
+    if !readme.is_empty() {
+        shots.arg("readme").args(readme);
+    }
     shots.envs(language.map(|language| ("SENDOFF_SHOTS_LANGUAGE", language)));
     execute(session.within(&mut shots))
 }

@@ -1,11 +1,12 @@
 //! `cargo xtask shots`: pictures of every screen from the real window, light and dark: with nothing in it, with the sample profile
 //! in two sizes, with ten thousand posts, and in a team.
 //!
-//! Arguments: the program, `sendoff`, the folder that the pictures go into, and `team` if only those of a team are wanted.
+//! Arguments: the program, `sendoff`, the folder that the pictures go into, and optionally `team` or `readme URL MODEL` for only those.
 //! With `SENDOFF_SHOTS_LANGUAGE`, each screen is taken once, in that language.
 
 mod details;
 mod language;
+mod readme;
 mod team;
 
 use std::fs;
@@ -26,19 +27,24 @@ fn main() -> Result<()> {
     let program = arguments.next().context("which program?")?.canonicalize()?;
     let sendoff = arguments.next().context("which sendoff?")?.canonicalize()?;
     let folder = arguments.next().context("where to?")?;
-    let only_team = arguments.next().is_some_and(|only| only == Path::new("team"));
+    let only: Vec<_> = arguments.map(|word| word.display().to_string()).collect();
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(&folder)?;
     unlock_keyring();
-    if only_team {
+    if only == ["team"] {
         return team::take(&program, folder);
     }
     let profile = tempfile::tempdir()?;
     let place = profile.path().join("profile");
     let window = Window::open(&program, &place, &[]);
     let shots = Shots { window, folder };
+    if let [tour, url, model] = only.as_slice()
+        && tour == "readme"
+    {
+        return shots.readme(url, model);
+    }
     shots.welcome();
     shots.empty();
     shots.sample();
