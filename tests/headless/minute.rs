@@ -185,3 +185,25 @@ fn an_update_waits_for_deliveries_and_deliveries_wait_for_an_update() {
     assert_eq!(mastodon.statuses_with(&scene.words).len(), 1);
     scene.laptop.end();
 }
+
+#[test]
+fn posts_of_one_account_that_are_due_together_give_one_notification() {
+    let (pds, mastodon) = servers_or_skip!();
+    let (folder, ground) = (tempfile::tempdir().unwrap(), Ground::default());
+    let laptop = Inside::start(folder.path(), &ground, &Arc::new(HandClock::real())).unwrap();
+    ada::set_up(&laptop, &mastodon.url);
+    let account = ada::connect_bluesky(&laptop, &testkit::BlueskyPerson::new(pds, "ada"));
+    let posts = ["Rye", "Spelt", "Emmer"].map(|text| ada::write(&laptop, &ada::content(&[text]), &[&account]));
+    let start = testkit::scripted::now();
+    for (post, seconds) in posts.iter().zip([3, 3, 5]) {
+        let local = (start + SignedDuration::from_secs(seconds)).strftime("%FT%T").to_string();
+        let when = json!({ "local": local, "zone": "UTC", "fold": "first" });
+        laptop.call("schedule_post", json!({ "post": post, "read": 1, "when": when })).unwrap();
+    }
+    until("the last post is announced", LONG, || {
+        ground.desktop.bodies().into_iter().find(|body| body.contains("Emmer"))
+    });
+    assert_eq!(laptop.call("count_posts", json!({})).unwrap()["published"], 3);
+    assert_eq!(ground.desktop.titles(), ["Your post is live"; 2]);
+    laptop.end();
+}

@@ -180,7 +180,7 @@ where
                 return Ok(Err(rejected));
             }
             Step::Done(Ok(commit)) => {
-                let committed = write(&transaction, &commit).await?;
+                let committed = write(&transaction, &set, &commit).await?;
                 transaction.commit().await?;
                 return Ok(Ok(committed));
             }
@@ -188,15 +188,20 @@ where
     }
 }
 
-async fn write(transaction: &DatabaseTransaction, commit: &Commit) -> Result<Committed, StoreError> {
+async fn write(transaction: &DatabaseTransaction, read: &WorkingSet, commit: &Commit) -> Result<Committed, StoreError> {
     if let Some(pending) = &commit.pending {
         replica::cast(transaction, &commit.writes).await?;
         replica::enqueue(transaction, pending).await?;
     }
     let mut touched = BTreeSet::new();
     for record in &commit.writes {
-        table::save(transaction, record).await?;
-        touched.insert(record.key());
+        let is_first_write = touched.insert(record.key());
+        match (read.get(record.key()).flatten(), record) {
+            (Some(Record::Post(stored)), Record::Post(post)) if is_first_write => {
+                table::post::update(transaction, stored, post).await?;
+            }
+            _ => table::save(transaction, record).await?,
+        }
     }
     job_log::append(transaction, &commit.job_log).await?;
     let mut posts = commit.writes.iter().filter_map(|record| match record {

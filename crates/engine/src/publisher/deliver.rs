@@ -81,7 +81,12 @@ pub(super) async fn deliver(
         };
         fail_point!("publisher-reported");
         match after.state {
-            JobState::Published => return notices::published(engine, &after).await,
+            JobState::Published => {
+                if after.post.is_listed() && lane.announced.lock().await.replace(after.due_at) != Some(after.due_at) {
+                    notices::published(engine, &after).await;
+                }
+                return;
+            }
             // the next part of a thread goes out at once
             JobState::Scheduled if after.not_before.is_none() => {
                 let Some(claimed) = team::claim(engine, &after).await else { return };

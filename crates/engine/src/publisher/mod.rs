@@ -64,6 +64,8 @@ const LATE_DISTANCE_S: i64 = 5 * 60;
 const LATE_S: i64 = 60;
 /// Jobs looked at in one tick.
 const BATCH: u64 = 200;
+/// Up to this many deliveries in flight take no place in a batch, so that those behind them are prepared ahead too.
+const AHEAD_MAX: usize = 1_000;
 
 /// What the publisher of one process keeps in mind between ticks.
 #[derive(Debug, Default)]
@@ -116,6 +118,8 @@ pub(crate) struct Lane {
     filming: tokio::sync::Mutex<()>,
     /// A thread goes out whole before the next delivery begins.
     sending: tokio::sync::Mutex<()>,
+    /// The due time of the last post that was announced as live. Posts that are due together get one notification.
+    announced: tokio::sync::Mutex<Option<Timestamp>>,
 }
 
 pub(crate) type SharedRunning = Arc<Mutex<Running>>;
@@ -196,7 +200,8 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     let ahead = if first { VIDEO_LEAD_S + Job::LEASE_S } else { VIDEO_LEAD_S };
     let until = plus(now, ahead);
     let accounts = team::accounts(engine).await;
-    let open = engine.store.jobs_to_look_at(accounts.as_ref(), until, BATCH).await;
+    let in_flight: Vec<JobId> = lock(running).in_flight.keys().copied().take(AHEAD_MAX).collect();
+    let open = engine.store.unattended_jobs(accounts.as_ref(), &in_flight, until, BATCH).await;
     let mut jobs = open.map_err(|error| storage(&error))?;
     // told of at once: after a night's sleep there may be many
     let mut missed = Vec::new();

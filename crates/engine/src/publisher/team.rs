@@ -74,7 +74,8 @@ async fn miss_if_nobody_did(engine: &Engine, job: &Job, now: Timestamp) -> Optio
 /// Those who have to agree to it have not, as far as is known here: it is not made ready, and nothing of it is uploaded. Whether
 /// it may go out is asked again by its ticket. A word that says otherwise is counted anew.
 pub(super) async fn waits_for_approval(engine: &Engine, job: &Job) -> bool {
-    let (Ok(Some(board)), Ok(accounts)) = (engine.board().await, engine.accounts().await) else { return false };
+    let Ok(Some(board)) = engine.board().await else { return false };
+    let Ok(accounts) = engine.accounts().await else { return false };
     let Ok(Record::Post(post)) = engine.record(Key::Post(job.post)).await else { return false };
     if !post.is_signed() {
         return false;

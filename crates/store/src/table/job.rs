@@ -122,6 +122,14 @@ fn open_to(accounts: Option<&BTreeSet<AccountId>>) -> Select<row::Entity> {
     }
 }
 
+/// As [`open_to`], without those of `in_flight` that are claimed or prepared.
+fn unattended(accounts: Option<&BTreeSet<AccountId>>, in_flight: &[JobId]) -> Select<row::Entity> {
+    let attended = "job.state IN (?, ?) AND job.id IN (SELECT value FROM json_each(?))";
+    let ids = serde_json::json!(in_flight).to_string();
+    let values = [JobState::Claimed.wire(), JobState::Prepared.wire(), ids.as_str()];
+    open_to(accounts).filter(Expr::cust_with_values(format!("NOT ({attended})"), values))
+}
+
 /// As [`open_by_wake`], of posts that this person signed off, to other accounts than these; `orphans`: and of those that nobody signed
 /// off who is still a member.
 fn open_signed_by(person: PersonId, orphans: bool, not_to: &BTreeSet<AccountId>) -> Select<row::Entity> {
@@ -230,6 +238,20 @@ impl Store {
     ) -> Result<Vec<Job>, StoreError> {
         let signed = open_signed_by(person, orphans, not_to).filter(row::Column::WakeAt.lte(micros(until)));
         self.jobs(signed.limit(limit)).await
+    }
+
+    /// As [`Store::jobs_to_look_at`], without the claimed and prepared ones that the caller has `in_flight`.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn unattended_jobs(
+        &self,
+        to: Option<&BTreeSet<AccountId>>,
+        in_flight: &[JobId],
+        until: Timestamp,
+        limit: u64,
+    ) -> Result<Vec<Job>, StoreError> {
+        self.jobs(unattended(to, in_flight).filter(row::Column::WakeAt.lte(micros(until))).limit(limit)).await
     }
 
     /// Deliveries that ended since then and may have an unconfirmed or unidentified part.
@@ -369,6 +391,16 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn deliveries_in_flight_are_left_out_only_while_claimed_or_prepared() {
+        use JobState::{Claimed, Prepared, Scheduled, Sending};
+        let states = (1..).zip([Claimed, Prepared, Scheduled, Sending, Prepared]);
+        let jobs: Vec<Job> = states.map(|(n, state): (u8, _)| in_state(n.into(), state, n.into())).collect();
+        let (_laptop, store) = with(jobs.clone()).await;
+        let in_flight: Vec<JobId> = jobs[..4].iter().map(|job| job.id).collect();
+        assert_eq!(store.unattended_jobs(None, &in_flight, second(30), 3).await.unwrap(), &jobs[2..]);
+    }
+
+    #[tokio::test]
     async fn every_question_about_deliveries_has_an_index() {
         let (_laptop, store) = with([]).await;
         let accounts = BTreeSet::from([account_id(1)]);
@@ -381,6 +413,7 @@ mod tests {
             (open_by_wake().filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
             (open_to(Some(&accounts)).filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
             (open_signed_by(ada(), true, &accounts).filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
+            (unattended(Some(&accounts), &[]).filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
             (with_remote_copy(), "job_with_remote_copy"),
             (super::in_state(JobState::Unsure), "job_by_state (state=?)"),
         ] {

@@ -98,6 +98,16 @@ pub(crate) async fn save_all(db: &impl ConnectionTrait, posts: &[&Post]) -> Resu
     Ok(())
 }
 
+/// Writes only what differs from the `stored` post. The steps of a delivery change its status or nothing.
+pub(crate) async fn update(db: &impl ConnectionTrait, stored: &Post, post: &Post) -> Result<(), StoreError> {
+    if stored.draft != post.draft {
+        save_all(db, &[post]).await?;
+    } else if stored != post {
+        db.execute_raw(insert(&[post])?).await?;
+    }
+    Ok(())
+}
+
 fn insert(posts: &[&Post]) -> Result<Statement, StoreError> {
     let rows = posts.iter().map(|post| row(post)).collect::<Result<Vec<_>, _>>()?;
     Ok(upsert(TABLE, COLUMNS, rows))
