@@ -24,6 +24,7 @@ mod start;
 mod stop;
 mod texts;
 mod tray;
+mod unload;
 mod updates;
 mod window;
 

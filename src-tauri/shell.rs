@@ -10,6 +10,7 @@ use crate::events::Happened;
 use crate::notifications::WindowNotifier;
 use crate::program::Program;
 use crate::tray::Tray;
+use crate::unload::Unloading;
 
 /// The last language, for the tray and notifications while the settings are locked.
 const LANGUAGE: &str = "language";
@@ -30,6 +31,7 @@ pub struct Shell {
     pub page_begun: Notify,
     /// A workspace that didn't open at the start is open now.
     pub opened: Notify,
+    pub unloading: Unloading,
     language: Mutex<Language>,
     stopped: AtomicBool,
 }
@@ -47,6 +49,7 @@ impl Shell {
             stays: Notify::new(),
             page_begun: Notify::new(),
             opened: Notify::new(),
+            unloading: Unloading::default(),
             language: Mutex::new(language.unwrap_or_default()),
             stopped: AtomicBool::new(false),
         }

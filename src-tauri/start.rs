@@ -128,6 +128,7 @@ fn set_up(
         // the program is ending if this fails
         let _ = handle.run_on_main_thread(move || tray::put_up(&app));
         links::register(&handle, named);
+        crate::unload::release_memory();
     })?;
     Ok(())
 }

@@ -48,7 +48,7 @@ pub fn once_stored(app: &AppHandle) {
     tauri::async_runtime::spawn(async move {
         let mut patience = ANSWER;
         if app.get_webview_window(window::MAIN).is_none() {
-            if !host.run(GetUpcoming {}).await.is_ok_and(|upcoming| upcoming.posts > 0) {
+            if !host.run(GetUpcoming {}).await.is_ok_and(|upcoming| upcoming.posts > 0 || upcoming.withdrawing) {
                 return app.exit(0);
             }
             window::open(&app);

@@ -29,9 +29,8 @@ pub fn remembered() -> StateFlags {
 /// Brings the window to the front, making it if there is none yet. For any thread.
 pub fn open(app: &AppHandle) {
     // a second start or a click in the Dock can come before `setup`, which opens the window anyway
-    if app.try_state::<Shell>().is_none() {
-        return;
-    }
+    let Some(shell) = app.try_state::<Shell>() else { return };
+    shell.unloading.cancel();
     if let Some(window) = app.get_webview_window(MAIN) {
         return reveal(&window);
     }
@@ -52,7 +51,9 @@ pub fn open(app: &AppHandle) {
 /// The system has no screen, or no web view.
 pub fn make(app: &AppHandle) -> tauri::Result<()> {
     let shell = app.state::<Shell>();
-    let mut builder = WebviewWindowBuilder::new(app, MAIN, WebviewUrl::default())
+    let route = shell.unloading.take_route();
+    let url = if route.is_empty() { WebviewUrl::default() } else { WebviewUrl::App(route.into()) };
+    let mut builder = WebviewWindowBuilder::new(app, MAIN, url)
         .title("Sendoff")
         .inner_size(1280.0, 800.0)
         .min_inner_size(900.0, 600.0)
@@ -127,6 +128,7 @@ pub fn close(window: &tauri::Window) {
         tauri::async_runtime::spawn(crate::locked::warn(app.clone(), true));
         return;
     }
+    crate::unload::schedule(app);
     let said = OpenOptions::new().write(true).create_new(true).open(shell.folder.join("said-it-keeps-running"));
     if said.is_ok() {
         let words = shell.texts().notices;

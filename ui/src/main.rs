@@ -31,6 +31,7 @@ const TOGETHER_MS: u32 = 150;
 fn main() {
     platform::mend_faults();
     i18n::preload();
+    frame::unload::set_up();
     // not the body itself: its other child is the frame through which every call of the program goes
     let place = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
     let place = Rc::new(Cell::new(place));

@@ -5,7 +5,7 @@ const wasm = globalThis.compiledAhead ??= WebAssembly.compileStreaming(fetch('./
 // For `ui/src/i18n/load.rs`. The language that was used last is fetched while the code compiles.
 const texts = new Map()
 const textsOf = (code) => {
-  if (!texts.has(code)) texts.set(code, fetch(`./texts/${code}.json`).then((response) => response.text()))
+  if (!texts.has(code)) texts.set(code, fetch(`./texts/${code}.json`).then((response) => response.json()))
   return texts.get(code)
 }
 globalThis.fetchTexts = (code) => textsOf(code).catch(showFailure)
@@ -43,6 +43,23 @@ const mend = (error) => {
 
 addEventListener('error', ({ error }) => mend(error))
 addEventListener('unhandledrejection', ({ reason }) => mend(reason))
+
+// For the shell's `unload.rs`: the route, or null if unloading the page would lose something.
+const NOT_STORED = 'dialog[open], .assistant-panel, .picker, .recovery-key'
+const SAVED_OR_FILTER = '.paper textarea, .filter-text input, [type=checkbox], [type=radio], [type=file]'
+const edited = new WeakSet()
+let isZoomed = false
+addEventListener('input', ({ target }) => edited.add(target), true)
+addEventListener('keydown', ({ ctrlKey, metaKey, key }) => {
+  if ((ctrlKey || metaKey) && ['+', '=', '-', '0'].includes(key)) isZoomed = key !== '0'
+}, true)
+addEventListener('wheel', ({ ctrlKey }) => { isZoomed ||= ctrlKey }, { passive: true })
+globalThis.routeIfIdle = () => {
+  const isUnsaved = (field) => edited.has(field) && field.value !== '' && !field.matches(SAVED_OR_FILTER)
+  const stays = isZoomed || document.querySelector(NOT_STORED) ||
+    [...document.querySelectorAll('input, textarea')].some(isUnsaved) || globalThis.hasUnsavedWork?.()
+  return stays ? null : location.hash
+}
 
 // in English, because the texts may be what failed to load
 const showFailure = (error) => {

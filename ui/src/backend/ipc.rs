@@ -1,6 +1,7 @@
 //! The one file that speaks to the program behind the window.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use contract::{ApiError, Code, Command};
 use js_sys::{Array, ArrayBuffer, Map, Uint8Array};
@@ -20,6 +21,12 @@ extern "C" {
 
 thread_local! {
     static CALLER: Cell<u64> = const { Cell::new(0) };
+    /// Each running [`call`] holds a clone.
+    static CALLS: Rc<()> = Rc::default();
+}
+
+pub fn is_calling() -> bool {
+    CALLS.with(Rc::strong_count) > 1
 }
 
 /// The number by which this window recognises the changes that it made itself: random, and exact in a JavaScript number.
@@ -50,6 +57,7 @@ pub async fn call<C: Command>(command: C) -> Result<C::Reply, ApiError> {
 
 /// Runs a command, and once more after setting up the vault if it needs one. The engine reports that before it changes anything.
 async fn with_vault(name: &'static str, body: &str) -> Result<String, ApiError> {
+    let _running = CALLS.with(Rc::clone);
     let answer = raw(name, body).await;
     if answer.as_ref().is_err_and(|error| error.code == Code::VaultMissing) && super::vault_gate::created().await {
         return raw(name, body).await;

@@ -7,7 +7,7 @@ mod query;
 mod vault_gate;
 
 pub use cache::same;
-pub use ipc::{Remedy, Unlock, call, caller, next_events, quit, repair_profile, stay, unlock_workspace};
+pub use ipc::{Remedy, Unlock, call, caller, is_calling, next_events, quit, repair_profile, stay, unlock_workspace};
 pub use lull::{invalidate_in_lull, is_typing, typed};
 pub use query::{Query, invalidate, prefetch, reset, use_query, use_query_if};
 pub use vault_gate::{vault_settled, when_vault_is_needed};

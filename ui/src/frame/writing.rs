@@ -42,6 +42,10 @@ pub fn is_busy() -> bool {
     WRITING.get().is_busy
 }
 
+pub fn is_idle() -> bool {
+    WRITING.get() == Writing::default() && !INTAKE.get()
+}
+
 /// Files begin to come into the library, or all of them are in.
 pub fn tell_intake(running: bool) {
     INTAKE.set(running);

@@ -1,7 +1,6 @@
 //! Loads the texts of the language in use. `cargo xtask ui` writes one file for each language, and `boot.js` fetches it.
 
-use std::collections::BTreeMap;
-
+use js_sys::Reflect;
 use locale::Language;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -21,13 +20,18 @@ extern "C" {
 }
 
 async fn load(language: Language) -> Option<()> {
-    let json = fetch_texts(language.code()).await.as_string()?;
     // an incomplete language comes with English
-    let languages: BTreeMap<String, BTreeMap<String, String>> = serde_json::from_str(&json).ok()?;
-    for (code, files) in languages {
-        locale::supply(Language::from_tag(&code)?, files);
+    for (code, files) in entries(&fetch_texts(language.code()).await) {
+        let files = entries(&files).into_iter().filter_map(|(name, source)| Some((name, source.as_string()?)));
+        locale::supply(Language::from_tag(&code)?, files.collect());
     }
     Some(())
+}
+
+/// The web view parses the JSON, because this code is still interpreted at startup.
+fn entries(object: &JsValue) -> Vec<(String, JsValue)> {
+    let entry = |key: JsValue| Some((key.as_string()?, Reflect::get(object, &key).ok()?));
+    Reflect::own_keys(object).map(|keys| keys.iter().filter_map(entry).collect()).unwrap_or_default()
 }
 
 pub fn last_used() -> Language {

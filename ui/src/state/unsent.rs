@@ -25,6 +25,10 @@ pub fn stop_storing() {
     });
 }
 
+pub fn is_any_in_memory() -> bool {
+    IN_MEMORY.with_borrow(|texts| texts.iter().flatten().any(|(_, text)| !text.trim().is_empty()))
+}
+
 pub fn keep(name: &str, text: &str) {
     IN_MEMORY.with_borrow_mut(|texts| match texts {
         Some(texts) => drop(texts.insert(name.to_owned(), text.to_owned())),

@@ -85,6 +85,8 @@ pub fn AskPanel(props: &Props) -> Html {
     let (typed, running) = (use_state_eq(String::new), use_state_eq(|| None));
     let (step, failed) = (use_state_eq(|| 1), use_state_eq(|| None));
     let state = State { typed, running, step, failed };
+    let has_question = !state.typed.is_empty() || state.failed.is_some();
+    crate::frame::unload::prevent_while("ask", move || has_question);
     html! { if props.open { <Panel {state} onclose={props.onclose.clone()} /> } }
 }
 

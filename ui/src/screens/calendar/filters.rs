@@ -51,6 +51,8 @@ pub fn Filters(props: &FiltersProps) -> Html {
     let labels = use_labels(state.filter.labels.iter().cloned());
     let counts = use_query(CountPosts {}).data;
     let menus = MENUS.into_iter().filter(|(cmd, _)| *cmd != Cmd::CalendarFilterStates || state.view != View::Drafts);
+    let has_personas = !state.filter.personas.is_empty() || props.personas.as_ref().is_some_and(|all| !all.is_empty());
+    let menus = menus.filter(|(cmd, _)| *cmd != Cmd::CalendarFilterPersonas || has_personas);
     use_commands(menus.map(|(cmd, menu)| Bound::new(cmd, move || platform::click(&format!(".{menu}")))).collect());
     let dispatch = |action: Action| {
         let state = state.dispatcher();
@@ -171,7 +173,9 @@ pub fn Filters(props: &FiltersProps) -> Html {
                 />
                 <Keys cmd={Cmd::CalendarFilter} />
             </span>
-            <Menu label={t.calendar.all_personas()} trigger={trigger(persona_text)} items={persona_items} class={classes!(chip(!filter.personas.is_empty()), by_persona)} many=true />
+            if has_personas {
+                <Menu label={t.calendar.all_personas()} trigger={trigger(persona_text)} items={persona_items} class={classes!(chip(!filter.personas.is_empty()), by_persona)} many=true />
+            }
             <Menu label={t.calendar.all_accounts()} trigger={trigger(account_text)} items={account_items} class={classes!(chip(!filter.accounts.is_empty()), by_account)} many=true />
             if state.view != View::Drafts {
                 <Menu label={t.calendar.all_states()} trigger={trigger(state_text)} items={state_items} class={classes!(chip(!filter.statuses.is_empty()), by_state)} many=true />

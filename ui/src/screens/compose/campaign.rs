@@ -40,6 +40,7 @@ pub fn use_tagging(sheet: Rc<Sheet>, personas: Rc<Vec<PersonaView>>, on_edit: Ca
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
+    /// Only its persona, labels and link tags, so that typing doesn't render this again.
     pub draft: Rc<Draft>,
     /// Labels that the writer can't remove.
     pub kept: BTreeSet<String>,

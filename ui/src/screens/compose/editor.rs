@@ -46,7 +46,7 @@ use super::leaving::use_confirm_on_leave;
 use super::mentioned::MentionsBox;
 use super::merge_review::{self, MergeReview};
 use super::notices::Notices;
-use super::options::Options;
+use super::options::{Options, swallowed_by_link};
 use super::outline::Outline;
 use super::part::{Fields, Focus, PartEditor};
 use super::persona::PersonaBox;
@@ -257,6 +257,9 @@ pub fn Editor(props: &Props) -> Html {
     let on_add = use_callback((hands.split.clone(), parts), |_: MouseEvent, (split, parts)| {
         split.emit((parts.saturating_sub(1), None))
     });
+    let on_set = use_callback(hands.change.clone(), |(network, key, value), change| {
+        change.emit(Change::Option { network, key, value });
+    });
     let persona = props.personas.iter().map(|view| &view.persona).find(|persona| Some(persona.id) == draft.persona);
     let whose = match layer {
         Layer::Base => None,
@@ -283,6 +286,10 @@ pub fn Editor(props: &Props) -> Html {
     let readers = audience(&draft, layer, &every).into_iter().map(|account| account.id).collect::<Vec<_>>();
     let readers = use_memo(readers, Clone::clone);
     let tagging = use_tagging(props.sheet.clone(), props.personas.clone(), hands.edit.clone());
+    let without_text = use_memo((draft.persona, draft.labels.clone(), draft.link_tags.clone()), |fields| {
+        let (persona, labels, link_tags) = fields.clone();
+        Draft { persona, labels, link_tags, ..Draft::default() }
+    });
     let wording = use_wording(&draft);
     let wording = [wording, super::checks::doubts(&draft, &targets, network_texts::rules(texts.language))].concat();
     let waits = targets.iter().any(|account| !account.is_by_hand());
@@ -305,7 +312,7 @@ pub fn Editor(props: &Props) -> Html {
     });
     html! {
         <>
-            <Header sheet={sheet.clone()} schedule={props.schedule.clone()} series={props.series.clone()} held={props.held} {status} {signed} {asks} {exists} {acting} name={draft.title.clone()} title={draft.shown_title()}
+            <Header sheet={sheet.clone()} schedule={props.schedule.clone()} series={props.series.clone()} held={props.held} {status} {signed} {asks} {exists} {acting} name={draft.title.clone()}
                 persona={persona.map(|persona| persona.text.name.clone()).unwrap_or_default()} belongs={Belongs { persona: draft.persona, audience: draft.audience, accounts: goes_to }} {awake}
                 blocked={blocked(props.merge.is_some(), &outline, &targets, &uploads, &found, t).or(option_blocks)} {on_blocked} {on_time} />
             <div class="compose">
@@ -321,7 +328,7 @@ pub fn Editor(props: &Props) -> Html {
                     <Layers accounts={targets.clone()} outline={outline.clone()} {layer} {locked} on_layer={hands.layer.clone()} on_edit={hands.edit.clone()} />
                     if !locked { <JoinOffer sheet={sheet.clone()} accounts={joinable(&draft, layer, &targets)} hands={hands.clone()} /> }
                     <ArticleTitles networks={networks.clone()} accounts={targets.clone()} options={content.options.clone()} {locked}
-                        on_set={hands.change.reform(|(network, key, value)| Change::Option { network, key, value })} />
+                        on_set={on_set.clone()} />
                     { for entries }
                     if has_comment {
                         <FirstComment {manual} readers={readers.clone()} text={content.first_comment.clone()} place={parts} passages={passages(&threads, &draft, whose, parts)} checks={checks.get(parts).cloned().unwrap_or_default()} {locked}
@@ -339,12 +346,12 @@ pub fn Editor(props: &Props) -> Html {
                     </div>
                     <Assisted models={draft.models_since(None)} />
                     <LanguageField text={words.clone()} chosen={content.language} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
-                    <Options text={words} warning={content.content_warning.clone()} visibility={content.visibility} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
+                    <Options swallowed={swallowed_by_link(&words)} warning={content.content_warning.clone()} visibility={content.visibility} accounts={targets.clone()} {layer} {locked} on_change={hands.change.clone()} />
                     <MediaHostWarning accounts={targets.clone()} has_files={content.pictures().next().is_some()} />
                     <NetworkOptions networks={networks.clone()} accounts={targets.clone()} options={content.options.clone()} {locked}
                         violations={targets.iter().flat_map(|account| domain::network::options::violations_with_files(account, content, |id| media.get(&id))).collect::<Vec<_>>()}
                         files={content.parts.iter().take(1).flat_map(|part| &part.images).filter_map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} on_media={hands.known.clone()}
-                        on_set={hands.change.reform(|(network, key, value)| Change::Option { network, key, value })} />
+                        {on_set} />
                     if let Some(taken) = (*taken).clone() { <TakenBar sheet={sheet.clone()} {taken} fresh={*fresh} {on_over} /> }
                 </div>
                 <aside class="insp" aria-label={t.inspector()}>
@@ -365,7 +372,7 @@ pub fn Editor(props: &Props) -> Html {
                         <CommentsBox {post} {threads} accounts={every.clone()} {layer} part={current_part.clone()} hands={hands.clone()} />
                     }
                     <PersonaBox personas={props.personas.clone()} accounts={every.clone()} persona={draft.persona} link_tags={draft.link_tags.clone()} {locked} on_edit={tagging.clone()} />
-                    <CampaignBox draft={draft.clone()} kept={kept.clone()} at={*time} {locked} on_edit={tagging.clone()} />
+                    <CampaignBox draft={without_text} kept={kept.clone()} at={*time} {locked} on_edit={tagging.clone()} />
                     <AudienceBox persona={draft.persona} audience={draft.audience} {locked} on_edit={hands.edit.clone()} />
                     <LabelsBox labels={Rc::new(draft.labels.clone())} {kept} {locked} on_edit={tagging} />
                     if let Some(idea) = props.idea.clone() { <IdeaBox {idea} /> }

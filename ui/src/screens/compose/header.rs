@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use super::audience::AudienceTime;
 use super::choice::{Choice, Reading};
-use super::desk::Sheet;
+use super::desk::{Sheet, use_sheet};
 use super::edit::Edit;
 use super::history::History;
 use super::picker::{Picker, label};
@@ -57,9 +57,8 @@ pub struct Props {
     pub exists: bool,
     /// Something is being done with it.
     pub acting: bool,
-    /// The name as written, and as shown.
+    /// The name as written.
     pub name: AttrValue,
-    pub title: AttrValue,
     /// Which computers have to be awake when it is due; empty if that is nobody's care.
     pub awake: AttrValue,
     /// Why it cannot be scheduled now.
@@ -257,7 +256,7 @@ pub fn Header(props: &Props) -> Html {
     let exists = props.exists;
 
     let hold = (props.held || waiting || props.status == PostStatus::YourTurn)
-        .then(|| holding(&props.sheet, props.held, &props.title, &toaster))
+        .then(|| holding(&props.sheet, props.held, &toaster))
         .flatten();
 
     let mut bound = Vec::new();
@@ -323,8 +322,6 @@ pub fn Header(props: &Props) -> Html {
     .collect();
 
     let together = use_team().is_some();
-    let title = use_behind_letters(&props.title);
-    let title = if title.is_empty() { t.new_post().into() } else { title };
     let rename = {
         let naming = naming.clone();
         Callback::from(move |_: MouseEvent| naming.set(true))
@@ -360,7 +357,7 @@ pub fn Header(props: &Props) -> Html {
     };
     html! {
         <>
-            <Bar {title} {beside} {sub}>
+            <TitleBar sheet={props.sheet.clone()} {beside} {sub}>
                 if !items.is_empty() {
                     <Menu label={t.more()} trigger={html! { <Glyph icon={Icon::More} /> }} {items} class={classes!("btn", "quiet", "icon-only")} end=true />
                 }
@@ -382,7 +379,7 @@ pub fn Header(props: &Props) -> Html {
                         }
                     </div>
                 }
-            </Bar>
+            </TitleBar>
             if let (true, Some(chosen)) = (*open, (*choice).clone()) {
                 <div class="picker-anchor">
                     <div class="menu-veil" onclick={forget.reform(|_: MouseEvent| ())} />
@@ -409,11 +406,33 @@ pub fn Header(props: &Props) -> Html {
     }
 }
 
+fn shown_title(sheet: &Sheet) -> String {
+    sheet.pipeline().draft().shown_title()
+}
+
+#[derive(Properties, PartialEq)]
+struct TitleBarProps {
+    sheet: Rc<Sheet>,
+    beside: Html,
+    sub: Html,
+    children: Html,
+}
+
+/// The title follows the text. The header's menus and dialogs aren't rendered again for that.
+#[component]
+fn TitleBar(props: &TitleBarProps) -> Html {
+    let (texts, ..) = use_frame();
+    let title = use_sheet(&props.sheet, shown_title);
+    let title = use_behind_letters(&*title);
+    let title = if title.is_empty() { texts.compose.new_post().to_owned() } else { title };
+    html! { <Bar {title} beside={props.beside.clone()} sub={props.sub.clone()}>{ props.children.clone() }</Bar> }
+}
+
 /// Puts the post on hold, or resumes it: neither touches what is written in it.
-pub(super) fn holding(sheet: &Sheet, held: bool, title: &str, toaster: &Toaster) -> Option<Callback<()>> {
-    let (post, title, toaster) = (sheet.post()?, title.to_owned(), toaster.clone());
+pub(super) fn holding(sheet: &Rc<Sheet>, held: bool, toaster: &Toaster) -> Option<Callback<()>> {
+    let (post, sheet, toaster) = (sheet.post()?, sheet.clone(), toaster.clone());
     let change = if held { PostsChange::Resume } else { PostsChange::Hold };
-    Some(Callback::from(move |()| toaster.change_posts(vec![post], change.clone(), &title, |_| {})))
+    Some(Callback::from(move |()| toaster.change_posts(vec![post], change.clone(), &shown_title(&sheet), |_| {})))
 }
 
 #[derive(Properties, PartialEq)]

@@ -33,7 +33,6 @@ struct Seen {
     mine: Option<Content>,
     refused: Option<ApiError>,
     status: PostStatus,
-    title: String,
     confirms_on_leave: bool,
 }
 
@@ -45,7 +44,6 @@ fn look(sheet: &Sheet) -> Seen {
         trouble: matches!(state, SaveState::NotSaved { .. } | SaveState::Conflict { .. }).then_some(state),
         refused: pipeline.refused().cloned(),
         status: pipeline.status(),
-        title: pipeline.draft().shown_title(),
         confirms_on_leave: sheet.confirms_on_leave(),
     }
 }
@@ -88,7 +86,7 @@ pub fn Notices(props: &Props) -> Html {
         html! { <Notice tone={NoticeTone::Warn} {actions}>{ t.in_review() }if seen.confirms_on_leave { { " " }{ t.leaving_confirms() } }</Notice> }
     });
     let held = props.held.then(|| {
-        let resume = holding(&props.sheet, true, &seen.title, &toaster);
+        let resume = holding(&props.sheet, true, &toaster);
         let actions = match resume {
             Some(resume) => html! { <Button id="resume-post" look={Look::Plain} onclick={resume.reform(|_: MouseEvent| ())}>{ texts.many.resume() }</Button> },
             None => Html::default(),

@@ -14,8 +14,8 @@ use crate::i18n::use_texts;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// All text of the post.
-    pub text: AttrValue,
+    /// From [`swallowed_by_link`].
+    pub swallowed: Option<String>,
     pub warning: AttrValue,
     pub visibility: Visibility,
     /// Those that the post goes to.
@@ -23,6 +23,11 @@ pub struct Props {
     pub layer: Layer,
     pub locked: bool,
     pub on_change: Callback<Change>,
+}
+
+/// The start of the text that Mastodon would take for part of a link.
+pub fn swallowed_by_link(text: &str) -> Option<String> {
+    swallowed(text).map(|words| words.chars().take(20).collect())
 }
 
 #[component]
@@ -55,12 +60,11 @@ pub fn Options(props: &Props) -> Html {
         Visibility::Unlisted => t.visibility_unlisted_is(),
         Visibility::Private => t.visibility_private_is(),
     };
-    let swallowed =
-        swallowed(&props.text).filter(|_| !props.locked).map(|words| words.chars().take(20).collect::<String>());
+    let swallowed = props.swallowed.as_deref().filter(|_| !props.locked);
     html! {
         <section class="card mastodon-options" aria-label={t.mastodon_only()}>
             <h2 class="xs muted">{ t.mastodon_only() }</h2>
-            if let Some(words) = swallowed { <Notice tone={NoticeTone::Warn}>{ t.link_swallows(&words) }</Notice> }
+            if let Some(words) = swallowed { <Notice tone={NoticeTone::Warn}>{ t.link_swallows(words) }</Notice> }
             <Field id="content-warning" label={t.warning()} hint={t.warning_hint()} optional=true>
                 <TextInput id="content-warning" value={props.warning.clone()} disabled={props.locked} oninput={props.on_change.reform(Change::Warning)} placeholder={t.warning_placeholder()} />
             </Field>

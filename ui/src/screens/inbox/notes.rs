@@ -32,6 +32,8 @@ pub fn NoteBox(&Props { conversation }: &Props) -> Html {
     let text = use_state_eq(typed);
     let oninput = setter(&text).reform(move |text: String| {
         UNFINISHED.with_borrow_mut(|notes| notes.insert(conversation, text.clone()));
+        let is_any = || UNFINISHED.with_borrow(|notes| notes.values().any(|note| !note.is_empty()));
+        crate::frame::unload::prevent_while("inbox notes", is_any);
         text
     });
     let set = oninput.clone();

@@ -103,6 +103,7 @@ pub fn PersonaEditor(props: &Props) -> Html {
                     let whole = state.borrow_mut().make_storable(t.new_persona());
                     if let (Some(persona), Some(notes)) = (state.borrow().persona, whole) {
                         LEFT.with_borrow_mut(|left| left.insert(persona, notes));
+                        crate::frame::unload::prevent_while("persona notes", || !LEFT.with_borrow(BTreeMap::is_empty));
                     }
                     latest.borrow().emit(());
                 }

@@ -106,6 +106,7 @@ const versions = async () => {
 // The page's clock stands still: its tick, twice a minute, would be taken for the late end of what was done before.
 for (let timer = setTimeout(() => {}); timer > 0; timer--) clearInterval(timer)
 ;(async () => {
-  for (const step of [month, alone, another, drag, filter, palette, versions]) await step()
+  const more = word ? [another, drag, filter, palette, versions] : []
+  for (const step of [month, alone, ...more]) await step()
   done({ names: Object.keys(times), ...times })
 })().catch((error) => done({ error: String(error) }))

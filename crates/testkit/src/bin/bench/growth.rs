@@ -7,7 +7,7 @@ use anyhow::Result;
 use serde_json::{Value, json};
 use testkit::window::Window;
 
-use crate::{AT_REST, OURS_READY, machine, page, row, sample, wait};
+use crate::{AT_REST, OURS_READY, Times, machine, page, row, sample, wait};
 
 /// How many posts, and what a person should not have to wait longer for, in milliseconds.
 const SIZES: [(u32, &str); 3] = [(1_000, "< 50"), (10_000, "< 50"), (100_000, "< 100")];
@@ -16,6 +16,7 @@ pub const WORDS: [&str; 12] =
     ["bread", "light", "coffee", "morning", "window", "loaves", "water", "butter", "orange", "flour", "dough", "night"];
 /// What the web view takes for the elements of a month that are ready-made, as `growth.js` calls it.
 const LIMIT: &str = "the month: the web view alone";
+const FIRST_PAINT: &str = "the month: first paint";
 /// Versions of the post whose history is looked at.
 const VERSIONS: u32 = 9;
 
@@ -38,10 +39,9 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
             }
             grown.entry(name).or_default().push(times.p50());
         }
-        let resident: f64 =
-            machine::memory(program).iter().filter(|(name, _)| name == "together").map(|one| one.1).sum();
-        row("megabytes at rest, all processes", &[resident / 1e6], "");
-        grown.entry("megabytes at rest, all processes".to_owned()).or_default().push(resident);
+        let megabytes = machine::usage(program)?.megabytes;
+        row("megabytes at rest, PSS", &[megabytes], "");
+        grown.entry("megabytes at rest, PSS".to_owned()).or_default().push(megabytes);
         window.kill();
     }
     println!("\n{:<60}{:>10}{:>10}", "how it grows, from 1,000 posts on", "x 10", "x 100");
@@ -51,6 +51,16 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// From Today to the painted month, in turns with the web view showing a ready-made copy of it.
+pub fn month(window: &Window) {
+    let rounds: Vec<Value> = WORDS.iter().map(|_| page::month(window)).collect();
+    let times = |name: &str| Times::new(rounds.iter().flat_map(|round| page::times(round, name).0).collect());
+    let (ours, alone) = (times(FIRST_PAINT), times(LIMIT));
+    row(FIRST_PAINT, &ours.both(), "");
+    row(LIMIT, &alone.both(), "");
+    row("  ratio", &[ours.p50() / alone.p50()], "<= 1.5");
 }
 
 /// A long post that was written in several goes.

@@ -34,7 +34,7 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
             starts.push(window.painted_at(Some("today")) - machine::begun(program)?);
             if start == STARTS {
                 std::thread::sleep(AT_REST);
-                *megabytes = machine::memory(program).last().context("the program has ended")?.1 / 1e6;
+                *megabytes = machine::usage(program)?.megabytes;
             }
             machine::end(program)?;
             window.kill();
@@ -45,7 +45,7 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
     println!("{:<60}{:>10}{PLUGINS:>10}{:>10}", "installed plug-ins", 0, "target");
     row("start to the first screen, milliseconds, p50", &[none.0, twenty.0], "");
     row("  ratio", &[twenty.0 / none.0], "< 1.05");
-    row("resident megabytes at rest", &[none.1, twenty.1], "");
+    row("megabytes at rest, PSS", &[none.1, twenty.1], "");
     row("  difference", &[twenty.1 - none.1], "< 20");
     Ok(())
 }

@@ -8,16 +8,35 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use anyhow::{Context, Result, ensure};
 use testkit::until;
 
-/// The resident memory of the program and of the processes that it started, in bytes, and all of it together.
-pub fn memory(program: &Path) -> Vec<(String, f64)> {
-    let own = processes().into_iter().find(|process| process.executable.as_deref() == Some(program));
-    let Some(own) = own else { return Vec::new() };
-    let mut all = vec![("program".to_owned(), own.resident)];
-    let children = processes().into_iter().filter(|process| process.parent == own.id);
-    all.extend(children.map(|process| (process.name, process.resident)));
-    let sum = all.iter().map(|(_, bytes)| bytes).sum();
-    all.push(("together".to_owned(), sum));
-    all
+/// What a program and all its descendants use.
+#[derive(Default)]
+pub struct Usage {
+    pub processes: usize,
+    /// The proportional set size: a shared page counts once.
+    pub megabytes: f64,
+    /// The part of it that is in no file, so the system can't drop it.
+    pub anonymous: f64,
+    pub cpu: Duration,
+}
+
+pub fn usage(program: &Path) -> Result<Usage> {
+    let all = processes();
+    let own = all.iter().find(|process| process.executable.as_deref() == Some(program));
+    let (mut usage, mut left) = (Usage::default(), vec![own.context("the program does not run")?.id]);
+    while let Some(id) = left.pop() {
+        // one that has ended has no executable
+        left.extend(all.iter().filter(|one| one.parent == id && one.executable.is_some()).map(|one| one.id));
+        let sizes = fs::read_to_string(format!("/proc/{id}/smaps_rollup"))?;
+        let megabytes = |name: &'static str| -> Result<f64> {
+            let line = sizes.lines().find_map(|line| line.strip_prefix(name)).context(name)?;
+            Ok(line.trim_end_matches("kB").trim().parse::<f64>()? * 1024.0 / 1e6)
+        };
+        usage.processes += 1;
+        usage.megabytes += megabytes("Pss:")?;
+        usage.anonymous += megabytes("Pss_Anon:")?;
+        usage.cpu += testkit::process::processor_time_of(id);
+    }
+    Ok(usage)
 }
 
 /// When the program was started, in milliseconds since 1970, to the hundredth of a second that the system keeps.
@@ -47,9 +66,7 @@ pub fn end(program: &Path) -> Result<()> {
 struct Running {
     id: u32,
     parent: u32,
-    name: String,
     executable: Option<PathBuf>,
-    resident: f64,
 }
 
 fn processes() -> Vec<Running> {
@@ -58,10 +75,7 @@ fn processes() -> Vec<Running> {
         let id = path.file_name()?.to_str()?.parse().ok()?;
         let status = fs::read_to_string(path.join("status")).ok()?;
         let line = |name: &str| status.lines().find_map(|line| line.strip_prefix(name)).map(str::trim);
-        let kilobytes: f64 = line("VmRSS:")?.trim_end_matches("kB").trim().parse().ok()?;
-        let executable = fs::read_link(path.join("exe")).ok();
-        let (parent, name) = (line("PPid:")?.parse().ok()?, line("Name:")?.to_owned());
-        Some(Running { id, parent, name, executable, resident: kilobytes * 1024.0 })
+        Some(Running { id, parent: line("PPid:")?.parse().ok()?, executable: fs::read_link(path.join("exe")).ok() })
     };
     folders.filter_map(|entry| one(entry.path())).collect()
 }

@@ -7,6 +7,7 @@ mod approvals;
 mod calls;
 mod encryption;
 mod facts;
+mod footprint;
 mod growth;
 mod installed_plugins;
 mod machine;
@@ -43,32 +44,36 @@ fn main() -> Result<()> {
         Ok("encryption") => return encryption::measure(&program, &sendoff, folder.path()),
         Ok("plugins") => return installed_plugins::measure(&program, &sendoff, folder.path()),
         Ok("team") => return team::measure(&program, folder.path()),
+        Ok("tray") => return footprint::in_tray(&program, &sendoff, &profile),
         _ => {}
     }
     sample(&sendoff, &profile, POSTS)?;
 
-    println!("{:<60}{:>10}{:>10}{:>10}", "milliseconds", "p50", "p99", "target");
+    heading("milliseconds", "p50", "p99");
     begin(&empty, &program, folder.path(), &profile)?;
+    without_a_program(&empty, folder.path(), &[]);
     let window = Window::open(&program, &profile, &[(adapters::log::VARIABLE.to_owned(), "debug".to_owned())]);
     wait(&window, OURS_READY);
     std::thread::sleep(AT_REST);
     let sizes = calls::measure(&window, &profile)?;
-    let typed = keystrokes(&window, &Value::Null);
-    visits(&window);
-    window.script("location.hash = '#/'", &[]);
+    keystrokes(&window, &Value::Null);
+    machine::end(&program)?;
+    window.kill();
+    without_a_program(&empty, folder.path(), &sizes);
+    footprint::with_window(&program, &empty, &profile)?;
+
+    heading("milliseconds", "p50", "p99");
+    let window = Window::open(&program, &profile, &[]);
     wait(&window, OURS_READY);
     std::thread::sleep(AT_REST);
-    let memory = machine::memory(&program);
+    growth::month(&window);
+    visits(&window);
     let persona = facts::measure(&window)?;
     println!("with these facts:");
     keystrokes(&window, &persona);
     window.kill();
-    without_a_program(&empty, folder.path(), &sizes, &typed);
+    footprint::in_tray(&program, &sendoff, &folder.path().join("scheduled"))?;
 
-    println!("\n{:<60}{:>10}", "megabytes at rest", "resident");
-    for (name, bytes) in memory {
-        row(&name, &[bytes / 1e6], "");
-    }
     println!("\n{:<60}{:>10}{:>10}", "kilobytes", "file", "gzip");
     for path in [program, sendoff].into_iter().chain(machine::wasm(&interface)?) {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -111,9 +116,9 @@ fn begin(empty: &Path, program: &Path, nowhere: &Path, profile: &Path) -> Result
     let [stock, alike, ours] = [stock, alike, ours].map(|mut times| Times::new(times.split_off(1)));
     row(&format!("start to the first screen, {POSTS} posts"), &ours.both(), "");
     row("start of an empty Tauri window", &stock.both(), "");
-    row("  ratio", &[ours.p50() / stock.p50()], "<= 1.5");
+    row("  ratio", &[ours.p50() / stock.p50()], "<= 1.3");
     row("start of an empty window that draws as the program does", &alike.both(), "");
-    row("  ratio", &[ours.p50() / alike.p50()], "");
+    row("  ratio", &[ours.p50() / alike.p50()], "<= 1.3");
     Ok(())
 }
 
@@ -133,21 +138,19 @@ fn wait(window: &Window, ready: &str) {
     });
 }
 
-/// The web view's own part: answers of these sizes, and letters in a plain field.
-fn without_a_program(empty: &Path, nowhere: &Path, sizes: &[(&str, usize)], ours: &page::Keystrokes) {
+/// The web view's own part: answers of these sizes, and letters in a plain field. It runs before and after Compose.
+fn without_a_program(empty: &Path, nowhere: &Path, sizes: &[(&str, usize)]) {
     let window = Window::open(empty, nowhere, &drawn_alike());
     wait(&window, EMPTY_READY);
     std::thread::sleep(AT_REST);
     calls::measure_empty(&window, sizes);
-    let plain = page::keystrokes(&window, KEYSTROKES);
+    let plain = page::keystrokes(&window, KEYSTROKES / 2);
     row("keystroke to repaint in a plain field", &plain.busy.both(), "");
     row("  with the wait for the screen's beat", &plain.shown.both(), "");
-    let ratio = [ours.shown.p50() / plain.shown.p50(), ours.shown.p99() / plain.shown.p99()];
-    row("  ratio, Compose to the plain field", &ratio, "");
     window.kill();
 }
 
-fn keystrokes(window: &Window, persona: &Value) -> page::Keystrokes {
+fn keystrokes(window: &Window, persona: &Value) {
     // for two networks, so that there are counters and a preview
     let accounts = window.call("list_accounts", &json!({}));
     let target = |network: &str| {
@@ -168,7 +171,6 @@ fn keystrokes(window: &Window, persona: &Value) -> page::Keystrokes {
     row("  the frame that shows it", &ours.frame.both(), "");
     row("  both: keystroke to repaint", &ours.busy.both(), "< 16");
     row("  with the wait for the screen's beat", &ours.shown.both(), "");
-    ours
 }
 
 /// Whatever a person asks for, the window answers to the next thing within this time.
@@ -220,6 +222,10 @@ impl Times {
     fn both(&self) -> [f64; 2] {
         [self.p50(), self.p99()]
     }
+}
+
+fn heading(name: &str, first: &str, second: &str) {
+    println!("\n{name:<60}{first:>10}{second:>10}{:>10}", "target");
 }
 
 fn row(name: &str, values: &[f64], target: &str) {

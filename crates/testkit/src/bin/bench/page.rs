@@ -57,6 +57,11 @@ pub fn growth(window: &Window, words: &[&str], post: &Value) -> Vec<(String, Tim
     all.into_iter().map(|(name, times)| (name, Times::new(times))).collect()
 }
 
+/// One round of [`growth`] that only opens the month.
+pub fn month(window: &Window) -> Value {
+    window.script_until_done(with_frames!("growth.js"), &[Value::Null, Value::Null])
+}
+
 /// Milliseconds from the call that joins an organisation to the end of the frame that shows its posts.
 pub fn joining(window: &Window, invitation: &Value) -> Times {
     let answer = window.script_until_done(with_frames!("joining.js"), std::slice::from_ref(invitation));
@@ -64,8 +69,8 @@ pub fn joining(window: &Window, invitation: &Value) -> Times {
 }
 
 /// By how much the page's timers come late while the vault is opened and all that waited is exchanged, by what goes on.
-pub fn catching_up(window: &Window, passphrase: &str) -> Vec<(String, Times)> {
-    by_name(&window.script_until_done(with_frames!("catching_up.js"), &[json!(passphrase)]))
+pub fn catching_up(window: &Window, passphrase: &str, drafts: usize) -> Vec<(String, Times)> {
+    by_name(&window.script_until_done(with_frames!("catching_up.js"), &[json!(passphrase), json!(drafts)]))
 }
 
 /// The longest frame of each scroll through a list.
@@ -88,7 +93,7 @@ fn by_name(answer: &Value) -> Vec<(String, Times)> {
     names.iter().filter_map(Value::as_str).map(|name| (name.to_owned(), times(answer, name))).collect()
 }
 
-fn times(answer: &Value, name: &str) -> Times {
+pub fn times(answer: &Value, name: &str) -> Times {
     if let Some(error) = answer.get("error") {
         eprintln!("{name} was not measured: {error}");
     }

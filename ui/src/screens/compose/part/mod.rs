@@ -146,13 +146,13 @@ pub fn PartEditor(props: &Props) -> Html {
     };
     let close_shelf = {
         let open = shelf_open.setter();
-        Callback::from(move |()| open.set(false))
+        use_callback((), move |(), ()| open.set(false))
     };
     let onpick = {
         let (on_shelf, open) = (props.hands.shelf.clone(), shelf_open.setter());
-        Callback::from(move |media: Vec<MediaId>| {
+        use_callback((on_shelf, index), move |media: Vec<MediaId>, (on_shelf, index)| {
             open.set(false);
-            on_shelf.emit((index, media));
+            on_shelf.emit((*index, media));
         })
     };
     let described = format!("part-{index}-says");

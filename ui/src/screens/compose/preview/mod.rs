@@ -24,7 +24,7 @@ use self::rich::{Kind, pieces};
 use crate::components::{Player, Segmented, Select, use_behind_letters};
 use crate::i18n::use_texts;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct Props {
     /// The accounts that the post goes to.
     pub accounts: Rc<Vec<Account>>,
@@ -41,8 +41,14 @@ const TABS_MAX: usize = 3;
 
 #[component]
 pub fn Preview(props: &Props) -> Html {
-    let t = &use_texts().compose;
     let content = use_behind_letters(&props.content);
+    html! { <Panel {content} ..props.clone() /> }
+}
+
+/// A component of its own, so that a keystroke renders it once, after the letter is shown.
+#[component]
+fn Panel(props: &Props) -> Html {
+    let t = &use_texts().compose;
     let account = props.accounts.iter().find(|account| Some(account.id) == props.shown);
     let Some(account) = account else {
         return html! {
@@ -83,8 +89,8 @@ pub fn Preview(props: &Props) -> Html {
                     <Select id="preview-account" {options} {value} {onchange} label={t.preview_account()} />
                 }
             </div>
-            { post(account, &content, &props.when) }
-            { self::options::details(account.network, &content, t.root()) }
+            { post(account, &props.content, &props.when) }
+            { self::options::details(account.network, &props.content, t.root()) }
         </section>
     }
 }

@@ -1,0 +1,58 @@
+//! A window that stays closed is unloaded, unless that would lose something.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use testkit::window::{Screen, choose_in_the_tray};
+use testkit::{suite, until};
+
+use crate::desk::{Desk, PATIENCE};
+
+#[test]
+fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
+    if suite::skip_unless_full() {
+        return;
+    }
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    window.show("#/settings", ".segmented");
+    let dark = "const at = [...document.querySelectorAll('.segmented label')].find(one => one.innerText.trim() === 'Dark') \
+        .getBoundingClientRect(); return [at.x + at.width / 2, at.y + at.height / 2].map(Math.round)";
+    let (x, y): (i16, i16) = serde_json::from_value(window.script(dark, &[])).unwrap();
+    let screen = Screen::with_the_window_of("sendoff-desktop");
+    let place = (40, 70, 1_280, 800);
+    screen.put(place);
+    until("the window has moved", PATIENCE, || (window.script("return screenX", &[]) == place.0).then_some(()));
+    screen.press_the_cross();
+    until("the window is destroyed", Duration::from_secs(90), || screen.place().is_none().then_some(()));
+
+    choose_in_the_tray("Open Sendoff", PATIENCE);
+    // WebDriver's page is gone, so only the screen can tell that Settings is shown and works
+    let screen = Screen::with_the_window_of("sendoff-desktop");
+    until("the window is where it was", PATIENCE, || screen.place().filter(|now| *now == place));
+    until("the page is light", PATIENCE, || (!screen.is_dark(3, 3)).then_some(()));
+    until("the theme changes", PATIENCE, || {
+        screen.click(x, y);
+        screen.is_dark(3, 3).then_some(())
+    });
+}
+
+#[test]
+fn only_text_that_is_not_saved_keeps_the_page() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    window.call("finish_welcome", &json!({}));
+    window.show("#/compose", ".paper textarea");
+    let route = || window.script("return routeIfIdle()", &[]);
+    let enter = |field: &str| {
+        let script = "document.querySelector(arguments[0]).focus(); \
+            document.execCommand('insertText', false, 'Rye'); return routeIfIdle()";
+        window.script(script, &[json!(field)])
+    };
+    assert_eq!(enter(".paper textarea"), Value::Null, "it isn't saved yet");
+    until("the saved draft lets the page go", PATIENCE, || route().as_str()?.starts_with("#/compose/").then_some(()));
+    assert_eq!(enter("#post-label"), Value::Null, "a label that wasn't added yet");
+}
