@@ -81,6 +81,10 @@ fn every_route_still_takes_its_requests_and_gives_its_replies() {
         let form = json!({ "required": ["flow"], "properties": { "flow": { "type": "string" } } });
         let content = &mut old["paths"]["/authorize/provider"]["post"]["requestBody"]["content"];
         content["application/x-www-form-urlencoded"]["schema"] = form;
+        // likewise, a guest's form never took a passkey
+        let form = json!({ "required": ["code"], "properties": { "code": { "type": "string" } } });
+        let content = &mut old["paths"]["/review/{link}/prove"]["post"]["requestBody"]["content"];
+        content["application/x-www-form-urlencoded"]["schema"] = form;
         assert!(old["paths"].as_object().is_some_and(|paths| !paths.is_empty()));
         let breaks = Documents { old: &old, new: &new }.breaks();
         assert!(breaks.is_empty(), "since {}:\n{}", release.name, breaks.join("\n"));

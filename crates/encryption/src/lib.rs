@@ -13,6 +13,12 @@ pub use stream::{MAGIC, is_encrypted};
 
 use std::io;
 
+/// A key, hash or id in lower-case hexadecimal.
+#[must_use]
+pub fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
 /// Why something can't be decrypted. Streams report it inside an [`io::Error`]; see [`Error::of`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum Error {

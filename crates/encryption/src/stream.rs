@@ -8,7 +8,7 @@ use std::iter::once;
 use age::x25519::Identity;
 use age::{DecryptError, Decryptor, Encryptor};
 use bech32::{Bech32, Hrp};
-use futures::{AsyncRead, AsyncWrite};
+use futures::AsyncRead;
 use zeroize::Zeroizing;
 
 use crate::{Error, Key, StreamReader, StreamWriter};
@@ -61,14 +61,6 @@ impl Key {
     pub fn decrypt<R: Read>(&self, input: R) -> io::Result<StreamReader<BufReader<R>>> {
         let decryptor = Decryptor::new_buffered(BufReader::new(input)).map_err(failure)?;
         decryptor.decrypt(once(&self.identity()? as _)).map_err(failure)
-    }
-
-    /// Like [`encrypt`](Self::encrypt). The stream is incomplete until it is closed.
-    ///
-    /// # Errors
-    /// The header can't be written.
-    pub async fn encrypt_async<W: AsyncWrite + Unpin>(&self, output: W) -> io::Result<StreamWriter<W>> {
-        self.encryptor()?.wrap_async_output(output).await
     }
 
     /// Like [`decrypt`](Self::decrypt), without seeking.

@@ -12,6 +12,7 @@ mod automations;
 mod avatars;
 mod backup;
 mod best_times;
+mod blocking;
 mod brand;
 mod campaigns;
 mod changes;

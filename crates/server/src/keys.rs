@@ -14,9 +14,8 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use chacha20poly1305::aead::{Aead, Payload};
-use chacha20poly1305::{KeyInit, XChaCha20Poly1305, XNonce};
-use hmac::{Hmac, Mac};
+use encryption::Key;
+use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 use zeroize::Zeroizing;
 
@@ -30,7 +29,6 @@ const BYTES: usize = 32;
 /// 32 random bytes have fewer different ones than this once in 10^13 draws; a typed text has fewer nearly always.
 const DIFFERENT: usize = 17;
 const NAME_BYTES: usize = 8;
-const NONCE: usize = 24;
 
 #[derive(Debug, thiserror::Error)]
 pub enum KeyError {
@@ -272,20 +270,12 @@ impl Keys {
     pub(crate) fn seal(&self, place: &[u8], plain: &[u8]) -> Result<Vec<u8>, NoRandomness> {
         self.load_added();
         let (_, key) = self.current(Use::Seal);
-        let nonce: [u8; NONCE] = random::bytes()?;
-        let cipher = XChaCha20Poly1305::new_from_slice(key.as_slice()).map_err(|_| NoRandomness)?;
-        let sealed = cipher.encrypt(&XNonce::from(nonce), Payload { msg: plain, aad: place });
-        Ok([nonce.as_slice(), &sealed.map_err(|_| NoRandomness)?].concat())
+        Key::from_bytes(*key).seal(place, plain).map_err(|_| NoRandomness)
     }
 
     /// `None` if no key of the file opens it, or it lay elsewhere.
     pub(crate) fn open_sealed(&self, place: &[u8], sealed: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
-        let (nonce, sealed) = sealed.split_at_checked(NONCE)?;
-        let nonce: [u8; NONCE] = nonce.try_into().ok()?;
-        self.find(|root| {
-            let cipher = XChaCha20Poly1305::new_from_slice(root.derive(Use::Seal).as_slice()).ok()?;
-            cipher.decrypt(&XNonce::from(nonce), Payload { msg: sealed, aad: place }).ok().map(Zeroizing::new)
-        })
+        self.find(|root| Key::from_bytes(*root.derive(Use::Seal)).open(place, sealed).ok().map(Zeroizing::new))
     }
 }
 

@@ -16,8 +16,9 @@ use domain::id::PersonaId;
 use facts::{ConflictKind, Index, Source};
 use tokio::sync::Mutex;
 
+use crate::blocking::blocking;
 use crate::engine::Engine;
-use crate::errors::{internal, storage};
+use crate::errors::storage;
 
 const CONTRADICTIONS_MAX: usize = 100;
 /// As many claims to avoid as fit in a prompt. The check uses all of them.
@@ -77,10 +78,6 @@ impl Indexed {
             .filter(|one| seen.insert([&one.statement, &one.found, &one.passage.text].map(String::clone)))
             .collect()
     }
-}
-
-async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, ApiError> {
-    tokio::task::spawn_blocking(work).await.map_err(|error| internal(&error))
 }
 
 async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {

@@ -83,6 +83,7 @@ async fn work(engine: &Shared, turn: &Turn) {
         Box::pin(remote),
         series::keep(Arc::clone(engine)),
         Box::pin(crate::inbox::keep(engine)),
+        Box::pin(crate::privacy::expire_daily(engine)),
         Box::pin(crate::listening::watch(engine)),
         Box::pin(crate::semantic_search::watch(engine)),
         watchers,

@@ -16,7 +16,7 @@ const TICK: Duration = Duration::from_secs(20);
 const SUSPENDED: Duration = Duration::from_secs(15);
 /// A system that saves power may delay every timer, and must still poll.
 const WAITS_MAX: usize = 10;
-/// The ticks of an hour. Conversations expire hourly, and the rest of a personal workspace daily.
+/// The ticks of an hour. Conversations expire hourly.
 const EXPIRY_TICKS: u64 = 180;
 /// How often the server is asked while it announces nothing, and how soon after the start.
 const SYNC: Duration = Duration::from_secs(60);
@@ -38,11 +38,6 @@ pub(crate) async fn keep(engine: &Shared) {
         }
         if let Err(error) = Box::pin(round(engine, tick % EXPIRY_TICKS == 0)).await {
             tracing::warn!(error.code = ?error.code, detail = error.detail.as_deref(), "messages are collected later");
-        }
-        if tick % (24 * EXPIRY_TICKS) == 0
-            && let Err(error) = Box::pin(engine.apply_personal_retention()).await
-        {
-            tracing::warn!(error.code = ?error.code, detail = error.detail.as_deref(), "retention is applied later");
         }
     }
 }

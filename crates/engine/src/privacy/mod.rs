@@ -12,6 +12,7 @@ use domain::privacy::Retention;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+pub(crate) use self::personal::expire_daily;
 use crate::dispatch::{Call, Handle};
 use crate::engine::Engine;
 use crate::teams::failure;

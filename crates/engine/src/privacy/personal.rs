@@ -1,5 +1,7 @@
 //! Retention in a personal workspace, which has no server to apply it.
 
+use std::time::Duration;
+
 use contract::inbox::SetInboxSettings;
 use contract::privacy::{Expired, Privacy};
 use contract::{ApiError, Origin, Tag};
@@ -14,6 +16,20 @@ use crate::{images, metrics};
 
 /// Holds every period but the inbox's, which is among the inbox's settings.
 const SETTING: &str = "retention";
+/// Startup comes first.
+const FIRST_RUN: Duration = Duration::from_secs(20);
+const DAY: Duration = Duration::from_secs(24 * 3600);
+
+/// Runs for as long as this process publishes the workspace, so only one process deletes.
+pub(crate) async fn expire_daily(engine: &Engine) {
+    engine.ports.clock.sleep(FIRST_RUN).await;
+    loop {
+        if let Err(error) = Box::pin(engine.apply_personal_retention()).await {
+            tracing::warn!(error.code = ?error.code, detail = error.detail.as_deref(), "retention is applied later");
+        }
+        engine.ports.clock.sleep(DAY).await;
+    }
+}
 
 fn check(retention: Retention) -> Result<(), ApiError> {
     retention
@@ -43,7 +59,7 @@ impl Engine {
     }
 
     /// Deletes expired posts, files, history and figures. The inbox deletes its own conversations.
-    pub(crate) async fn apply_personal_retention(&self) -> Result<(), ApiError> {
+    async fn apply_personal_retention(&self) -> Result<(), ApiError> {
         let retention = self.personal_retention().await?;
         if self.team.is_some() || retention == Retention::default() {
             return Ok(());

@@ -13,6 +13,7 @@ use contract::{ApiError, Code, Origin, Tag};
 use domain::id::{AccountId, PublisherId};
 use domain::team::{Organisation, Publisher, Right};
 use domain::{Key, Mutation, Record, Reject};
+use encryption::hex;
 use hpke::aead::ChaCha20Poly1305;
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
@@ -50,10 +51,6 @@ fn place(publisher: PublisherId) -> AccountId {
 /// What tells one sealed copy from another: a seal ends with the tag that authenticates it.
 fn end_of(sealed: &str) -> String {
     sealed.chars().rev().take(24).collect()
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn from_hex(text: &str) -> Option<Vec<u8>> {

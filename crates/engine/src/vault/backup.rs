@@ -43,7 +43,7 @@ impl Vault {
         let whole = serde_json::to_vec(&file).map_err(|_| VaultError::Damaged)?;
         Ok(BackupKeyFile {
             public: File { id: String::new(), passphrase: None, ..file },
-            sealed: self.sealed(&key, CONTEXT, &whole)?,
+            sealed: Self::sealed(&key, CONTEXT, &whole)?,
             fingerprint: BASE64.encode(Sha256::digest(&whole)),
         })
     }

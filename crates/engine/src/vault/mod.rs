@@ -193,8 +193,8 @@ impl Vault {
         let secret = self.recovery_secret()?;
         let mut file = File {
             version: 1,
-            check: self.sealed(&key, "vault|check", CHECK)?,
-            recovery: self.sealed(&recovery_wrapper(&secret), "vault|recovery", key.bytes())?,
+            check: Self::sealed(&key, "vault|check", CHECK)?,
+            recovery: Self::sealed(&recovery_wrapper(&secret), "vault|recovery", key.bytes())?,
             next_recovery: None,
             passphrase: None,
             confirmed: false,
@@ -221,7 +221,7 @@ impl Vault {
             return Err(VaultError::WrongKey);
         }
         let secret = self.recovery_secret()?;
-        let wrapped = self.sealed(&recovery_wrapper(&secret), "vault|recovery", key.bytes())?;
+        let wrapped = Self::sealed(&recovery_wrapper(&secret), "vault|recovery", key.bytes())?;
         if file.confirmed {
             file.next_recovery = Some(wrapped);
         } else {
@@ -252,7 +252,7 @@ impl Vault {
     fn entry_name(&self) -> Result<String, VaultError> {
         let mut id = [0u8; 16];
         self.entropy.fill(&mut id)?;
-        Ok(id.iter().map(|byte| format!("{byte:02x}")).collect())
+        Ok(encryption::hex(&id))
     }
 
     fn recovery_secret(&self) -> Result<Zeroizing<[u8; recovery::BYTES]>, VaultError> {
@@ -346,7 +346,7 @@ impl Vault {
     /// # Errors
     /// The vault is closed.
     pub fn seal(&self, account: AccountId, plain: &[u8]) -> Result<Vec<u8>, VaultError> {
-        Ok(self.key()?.seal(&place(account), plain, &*self.entropy)?)
+        Ok(self.key()?.seal(&place(account), plain)?)
     }
 
     /// # Errors
@@ -394,7 +394,7 @@ impl Vault {
                     salt: BASE64.encode(salt),
                     memory_kib,
                     passes,
-                    key: self.sealed(&wrapper, "vault|passphrase", key.bytes())?,
+                    key: Self::sealed(&wrapper, "vault|passphrase", key.bytes())?,
                 });
             }
         }
@@ -416,8 +416,8 @@ impl Vault {
         Key::from_slice(&key).filter(|key| opens(key, file)).ok_or(VaultError::WrongKey)
     }
 
-    fn sealed(&self, key: &Key, place: &str, plain: &[u8]) -> Result<String, VaultError> {
-        Ok(BASE64.encode(key.seal(place, plain, &*self.entropy)?))
+    fn sealed(key: &Key, place: &str, plain: &[u8]) -> Result<String, VaultError> {
+        Ok(BASE64.encode(key.seal(place, plain)?))
     }
 
     fn file(&self) -> Result<File, VaultError> {
@@ -474,7 +474,7 @@ fn opens(key: &Key, file: &File) -> bool {
 fn recovery_wrapper(secret: &[u8; recovery::BYTES]) -> Key {
     let digest: Zeroizing<[u8; 32]> =
         Zeroizing::new(Sha256::new().chain_update(b"sendoff/recovery/wrap").chain_update(secret).finalize().into());
-    Key::from_array(digest)
+    Key::from_array(&digest)
 }
 
 /// The memory in KiB and the passes for a new passphrase.
@@ -497,7 +497,7 @@ fn derive(passphrase: &str, salt: &[u8], memory_kib: u32, passes: u32) -> Result
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
         .hash_password_into(passphrase.as_bytes(), salt, key.as_mut_slice())
         .map_err(|_| VaultError::Damaged)?;
-    Ok(Key::from_array(key))
+    Ok(Key::from_array(&key))
 }
 
 fn write_file(path: &Path, file: &File) -> Result<(), VaultError> {

@@ -253,6 +253,7 @@ pub(crate) async fn send_code(
 
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(as = GuestProveForm)]
 pub struct ProveForm {
     #[schema(value_type = String)]
     code: SecretString,

@@ -108,11 +108,6 @@ impl Options {
         self.file(network, "document").is_some() || self.is_on(network, "document_from_images")
     }
 
-    /// Whether something else takes the place of the link card.
-    pub fn hides_card(&self, network: Network) -> bool {
-        self.is_story(network) || self.has_document(network) || self.poll(network).is_some()
-    }
-
     /// The index of the first entry of [`OptionSpec::excludes`] that is set.
     pub fn conflict(&self, network: Network, spec: &OptionSpec) -> Option<usize> {
         spec.excludes.iter().position(|entry| match entry.split_once('=') {
