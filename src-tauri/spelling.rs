@@ -20,7 +20,8 @@ pub fn switch_on(view: &WebView) {
 /// Locale names as dictionaries are called: `nb_NO`, without an encoding.
 fn languages<'a>(system: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     let mut names: Vec<&str> = system.filter(|name| name.contains('_') && !name.contains(['.', '@'])).collect();
-    for (language, usual) in [("en_", "en_US"), ("de_", "de_DE")] {
+    for (language, usual) in [("en_", "en_US"), ("de_", "de_DE"), ("es_", "es_ES"), ("fr_", "fr_FR"), ("pt_", "pt_BR")]
+    {
         if !names.iter().any(|name| name.starts_with(language)) {
             names.push(usual);
         }
@@ -34,7 +35,10 @@ mod tests {
 
     #[test]
     fn the_system_languages_come_first_and_keep_their_region() {
-        assert_eq!(languages(["C.UTF-8", "C"].into_iter()), ["en_US", "de_DE"]);
-        assert_eq!(languages(["en_GB.UTF-8", "en_GB", "en", "nb_NO", "C"].into_iter()), ["en_GB", "nb_NO", "de_DE"]);
+        assert_eq!(languages(["C.UTF-8", "C"].into_iter()), ["en_US", "de_DE", "es_ES", "fr_FR", "pt_BR"]);
+        assert_eq!(
+            languages(["en_GB.UTF-8", "en_GB", "en", "nb_NO", "C"].into_iter()),
+            ["en_GB", "nb_NO", "de_DE", "es_ES", "fr_FR", "pt_BR"]
+        );
     }
 }

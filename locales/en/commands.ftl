@@ -204,6 +204,9 @@ switch-language = Switch language
 switch-to =
     { $tag ->
         [de] Switch to German ({ $name })
+        [es] Switch to Spanish ({ $name })
+        [fr] Switch to French ({ $name })
+        [pt-BR] Switch to Portuguese ({ $name })
        *[other] Switch to { $name }
     }
 go-to-today = Go to Today

@@ -75,9 +75,9 @@ fn files_with(folder: &Path, text: &str) -> String {
 /// Chooses the language and appearance, and starts.
 fn welcome(window: &Window) {
     window.see("Welcome to Sendoff");
-    choose(window, "Deutsch");
+    window.set("interface-language", "de");
     window.see("Willkommen bei Sendoff");
-    choose(window, "English");
+    window.set("interface-language", "en");
     window.see("Welcome to Sendoff");
     choose(window, "Dark");
     until("it is dark", Duration::from_secs(20), || {

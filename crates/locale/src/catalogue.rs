@@ -128,6 +128,9 @@ pub const fn contains(mut keys: &[&str], key: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::path::Path;
+
+    use locale_source::{Kind, Message};
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 
@@ -156,6 +159,46 @@ mod tests {
         assert_eq!(posts(Language::German, Value::Digits(1284.0)), "1284 Posts");
         assert_eq!(posts(Language::English, Value::Digits(u64::MAX as f64)), "18446744073709552000 posts");
         assert_eq!(Language::German.number(format_args!("{:.2}", -1234.5)), "-1.234,50");
+    }
+
+    #[test]
+    fn zero_and_thousands_differ_between_the_romance_languages() {
+        const POSTS: &str = "posts = { $n ->\n [one] { $n } post\n *[other] { $n } posts\n}\n";
+        let catalogue = Catalogue::new("posts.ftl", &[("es", POSTS), ("fr", POSTS), ("pt-BR", POSTS)]);
+        let posts = |language| [0.0, 12345.5].map(|n| catalogue.format(language, "posts", &[("n", Value::Number(n))]));
+        assert_eq!(posts(Language::Spanish), ["0 posts", "12.345,5 posts"]);
+        assert_eq!(posts(Language::French), ["0 post", "12\u{202f}345,5 posts"]);
+        assert_eq!(posts(Language::Portuguese), ["0 post", "12.345,5 posts"]);
+    }
+
+    #[test]
+    fn every_message_of_every_language_formats() {
+        let locales = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../locales");
+        for language in Language::offered() {
+            for file in locale_source::names_in(&locales.join(language.code())).unwrap() {
+                let read = |tag: &str| locale_source::read(&locales.join(tag).join(&file)).unwrap().unwrap();
+                let catalogue = Catalogue::new("", vec![(language.code(), &*read(language.code()).leak())].leak());
+                let bundle = catalogue.bundle(language).unwrap_or_else(|| panic!("{language:?} {file} doesn't parse"));
+                for message in locale_source::read_english(&read("en"), &mut Vec::new()) {
+                    let Some(translated) = bundle.get_message(&message.id) else { continue };
+                    for number in [0.0, 1.0, 2.0, 1e6] {
+                        let (arguments, mut errors) = (arguments(&message, number), Vec::new());
+                        bundle.format_pattern(translated.value().unwrap(), Some(&arguments), &mut errors);
+                        assert!(errors.is_empty(), "{language:?} {file} {}: {errors:?}", message.id);
+                    }
+                }
+            }
+        }
+    }
+
+    fn arguments(message: &Message, number: f64) -> FluentArgs<'_> {
+        let value = |kind| match kind {
+            Kind::String => Value::String("Ada"),
+            Kind::Number => Value::Number(number),
+            Kind::Digits => Value::Digits(number),
+            Kind::Boolean => Value::Boolean(number > 0.0),
+        };
+        message.variables.iter().map(|variable| (variable.name.as_str(), value(variable.kind))).collect()
     }
 
     #[test]

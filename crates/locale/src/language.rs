@@ -10,13 +10,23 @@ pub enum Language {
     #[default]
     English,
     German,
+    Spanish,
+    French,
+    /// As written in Brazil.
+    Portuguese,
     /// Accented and lengthened English, for development.
     Pseudo,
 }
 
 /// Each language in the order of the variants, with its BCP 47 tag, which names its folder, and its own name.
-const TABLE: &[(Language, &str, &str)] =
-    &[(Language::English, "en", "English"), (Language::German, "de", "Deutsch"), (Language::Pseudo, "en-XA", "Ƥšéúðö")];
+const TABLE: &[(Language, &str, &str)] = &[
+    (Language::English, "en", "English"),
+    (Language::German, "de", "Deutsch"),
+    (Language::Spanish, "es", "Español"),
+    (Language::French, "fr", "Français"),
+    (Language::Portuguese, "pt-BR", "Português do Brasil"),
+    (Language::Pseudo, "en-XA", "Ƥšéúðö"),
+];
 
 /// An `Accept-Language` header's further entries are ignored.
 const PREFERENCES_MAX: usize = 32;
@@ -39,6 +49,16 @@ impl Language {
     /// In the language itself.
     pub fn name(self) -> &'static str {
         TABLE.get(self as usize).map_or("English", |row| row.2)
+    }
+
+    /// The language menu says so, and invites corrections.
+    pub fn is_machine_translated(self) -> bool {
+        matches!(self, Self::Spanish | Self::French | Self::Portuguese)
+    }
+
+    /// Whether "3/4" is 3 April. In English that depends on the country.
+    pub fn writes_day_first(self) -> bool {
+        matches!(self, Self::German | Self::Spanish | Self::French | Self::Portuguese)
     }
 
     /// The language for a tag such as `de-AT` or `de_AT.UTF-8`: the exact one, or else one with another region.
@@ -94,6 +114,9 @@ mod tests {
             ("en-GB, de", Some(Language::English)),
             ("tlh, en;q=0.5, DE ; Q=0.7", Some(Language::German)),
             ("de_CH.UTF-8", Some(Language::German)),
+            ("es-419,en;q=0.5", Some(Language::Spanish)),
+            ("fr_CA.UTF-8", Some(Language::French)),
+            ("pt-PT", Some(Language::Portuguese)),
             ("de;q=0, *", None),
             ("den", None),
             ("", None),

@@ -45,6 +45,10 @@ impl Language {
     }
 
     fn localize(self, number: &str, grouping: GroupingStrategy) -> String {
+        // every language in the table writes these alike, and a formatter is slow to build
+        if number.len() <= 3 && number.bytes().all(|byte| byte.is_ascii_digit()) {
+            return number.to_owned();
+        }
         let localized = || {
             let language = icu_locale_core::LanguageIdentifier::try_from_str(self.code()).ok()?;
             let formatter = DecimalFormatter::try_new(language.into(), grouping.into()).ok()?;

@@ -66,10 +66,9 @@ pub fn column_key(name: &str) -> String {
 pub fn boolean(value: &str) -> Option<bool> {
     match fold(value).trim_end_matches(['.', '\u{FE0F}']) {
         "true" | "yes" | "y" | "1" | "1.0" | "x" | "✓" | "✔" | "✅" | "☑" | "wahr" | "ja" | "vrai" | "oui"
-        | "verdadero" | "sí" | "si" => Some(true),
-        "false" | "no" | "n" | "0" | "0.0" | "-" | "☐" | "❌" | "falsch" | "nein" | "faux" | "non" | "falso" => {
-            Some(false)
-        }
+        | "verdadero" | "sí" | "si" | "verdadeiro" | "sim" => Some(true),
+        "false" | "no" | "n" | "0" | "0.0" | "-" | "☐" | "❌" | "falsch" | "nein" | "faux" | "non" | "falso"
+        | "não" => Some(false),
         _ => None,
     }
 }

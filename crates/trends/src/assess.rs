@@ -28,7 +28,8 @@ const HEADLINES_MIN: usize = 5;
 const WORDS_MAX: usize = 30;
 /// Frequent words that are never a topic. Others are ruled out by being no more frequent than before.
 const STOP_WORDS: &str = "the and for with from that this after about into over says new how why what are has was its \
-    der die das und für mit von den dem des ein eine nach auf ist sich nicht bei wie aus zum zur";
+    der die das und für mit von den dem des ein eine nach auf ist sich nicht bei wie aus zum zur \
+    los las del una por para con que les une pour dans sur avec est dos uma com não";
 
 /// What is looked for in a feed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

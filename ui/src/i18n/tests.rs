@@ -11,8 +11,8 @@ fn no_two_commands_are_equal() {
 }
 
 #[test]
-fn every_command_has_a_title_of_its_own_in_both_languages() {
-    for texts in [english(), german()] {
+fn every_command_has_a_title_of_its_own_in_every_language() {
+    for texts in Language::offered().map(texts) {
         let titles: BTreeSet<_> = Cmd::all().map(|cmd| (cmd.scope(), texts.command(cmd))).collect();
         assert_eq!(titles.len(), Cmd::all().count(), "{}", texts.language.code());
         assert!(titles.iter().all(|(_, title)| !title.is_empty()));
@@ -21,7 +21,7 @@ fn every_command_has_a_title_of_its_own_in_both_languages() {
 
 #[test]
 fn every_state_has_a_word_of_its_own() {
-    for texts in [english(), german()] {
+    for texts in Language::offered().map(texts) {
         let words: BTreeSet<_> = PostStatus::ALL.iter().map(|status| texts.status(*status)).collect();
         assert_eq!(words.len(), PostStatus::ALL.len(), "{}", texts.language.code());
     }

@@ -10,7 +10,7 @@ pub fn score(query: &str, text: &str) -> Option<i32> {
 }
 
 /// Small letters without the marks that people leave out while typing.
-fn fold(letter: char) -> impl Iterator<Item = char> {
+pub(super) fn fold(letter: char) -> impl Iterator<Item = char> {
     letter.to_lowercase().map(|small| match small {
         'á' | 'à' | 'â' | 'ä' | 'ã' | 'å' => 'a',
         'é' | 'è' | 'ê' | 'ë' => 'e',
@@ -20,6 +20,7 @@ fn fold(letter: char) -> impl Iterator<Item = char> {
         'ñ' => 'n',
         'ç' => 'c',
         'ß' => 's',
+        '’' => '\'',
         other => other,
     })
 }

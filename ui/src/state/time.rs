@@ -19,6 +19,12 @@ fn pick(words: &[&'static str], index: usize) -> &'static str {
     words.get(index).copied().unwrap_or_default()
 }
 
+/// For headings. Many languages write months and weekdays in lower case.
+fn capitalised(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
 impl TimeTexts {
     /// Monday first.
     pub fn weekdays(&self) -> [&'static str; 7] {
@@ -94,7 +100,7 @@ impl TimeTexts {
 
     /// "November 2026"
     pub fn month_title(&self, day: Date) -> String {
-        self.month_year(self.month(day), day.year())
+        capitalised(&self.month_year(self.month(day), day.year()))
     }
 
     /// "16–22 November 2026", "30 Nov – 6 Dec 2026"
@@ -108,6 +114,10 @@ impl TimeTexts {
 
     /// "Sunday, 22 November"; with the year if it is another than this one.
     pub fn long_day(&self, day: Date, today: Date) -> String {
+        capitalised(&self.long_day_in_sentence(day, today))
+    }
+
+    pub fn long_day_in_sentence(&self, day: Date, today: Date) -> String {
         let text = self.day_long(self.weekday(day), day.day(), pick(&self.months(), month_index(day)));
         if day.year() == today.year() { text } else { self.with_year(&text, day.year()) }
     }

@@ -27,9 +27,9 @@ pub fn first_weekday() -> Weekday {
     }
 }
 
-/// Reads "17:30", "1730", "17.30", "17h30", "5:30pm", "5 p.m." and "9". Without am or pm the clock has 24 hours.
+/// Reads "17:30", "1730", "17.30", "17 h 30", "5:30pm", "5 p.m." and "9". Without am or pm the clock has 24 hours.
 pub fn parse(text: &str) -> Option<Time> {
-    let text = text.trim().to_lowercase();
+    let text = text.trim().to_lowercase().replace(" h ", "h");
     let number = text.trim_end_matches(|c: char| !c.is_ascii_digit());
     let suffix: String = text.strip_prefix(number)?.chars().filter(|c| *c != '.' && !c.is_whitespace()).collect();
     let (hour, minute) = match number.split_once([':', '.', ',', 'h', ' ']) {

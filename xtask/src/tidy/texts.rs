@@ -3,8 +3,11 @@
 use super::files::Tracked;
 
 /// Ways to keep a translation in Rust, or to single out one language.
-const BANNED: [&str; 9] = [
+const BANNED: [&str; 12] = [
     "Language::German",
+    "Language::Spanish",
+    "Language::French",
+    "Language::Portuguese",
     "is_german",
     "german:",
     "Localized",
@@ -42,7 +45,7 @@ pub fn check(tracked: &Tracked) -> Vec<String> {
         for (number, line) in code.filter(|(_, line)| !line.trim_start().starts_with("//")) {
             if line.contains(GERMAN_LETTERS) || BANNED.iter().any(|banned| line.contains(banned)) {
                 wrong.push(format!(
-                    "{}:{number}: German belongs in locales/de (docs/architecture.md#a-text)",
+                    "{}:{number}: translations belong in locales/ (docs/architecture.md#a-text)",
                     file.path
                 ));
             }

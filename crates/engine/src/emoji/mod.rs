@@ -48,20 +48,30 @@ fn read(line: &'static str) -> Option<Emoji> {
 }
 
 impl Emoji {
-    fn view(&self, language: Language) -> EmojiView {
+    fn name(&self, language: Language) -> &'static str {
         let column = languages().position(|tag| tag == language.code()).unwrap_or(0);
-        let name = self.translations.get(column).copied().unwrap_or_default();
-        EmojiView { emoji: self.sign.to_owned(), name: name.to_owned(), group: self.group }
+        self.translations.get(column).copied().unwrap_or_default()
     }
 
-    /// How well it answers: every word must be found.
-    fn score(&self, wanted: &[String]) -> Option<u32> {
+    fn view(&self, language: Language) -> EmojiView {
+        EmojiView { emoji: self.sign.to_owned(), name: self.name(language).to_owned(), group: self.group }
+    }
+
+    /// How well it answers: every word must be found. Names in other languages rank lower.
+    fn score(&self, wanted: &[String], language: Language) -> Option<u32> {
+        let name = self.name(language).to_lowercase();
         wanted.iter().try_fold(0, |sum, word| {
-            let points = if self.translations.iter().any(|name| name.to_lowercase().starts_with(word)) {
+            let points = if name == *word {
+                7
+            } else if name.starts_with(word) {
+                6
+            } else if begins_word(&name, word) {
+                5
+            } else if self.translations.iter().any(|name| name.to_lowercase() == *word) {
                 4
-            } else if begins_word(&self.names, word) {
-                3
             } else if begins_word(&self.words, word) {
+                3
+            } else if begins_word(&self.names, word) {
                 2
             } else if self.names.contains(word) || self.words.contains(word) {
                 1
@@ -86,7 +96,7 @@ pub(crate) fn find(text: &str, group: Option<EmojiGroup>, language: Language, li
     let mut found: Vec<(u32, &Emoji)> = TABLE
         .iter()
         .filter(|emoji| !wanted.is_empty() || group.is_none_or(|group| emoji.group == group))
-        .filter_map(|emoji| Some((emoji.score(&wanted)?, emoji)))
+        .filter_map(|emoji| Some((emoji.score(&wanted, language)?, emoji)))
         .collect();
     found.sort_by_key(|(score, _)| Reverse(*score));
     found.into_iter().take(limit).map(|(_, emoji)| emoji.view(language)).collect()
@@ -115,13 +125,16 @@ mod tests {
     }
 
     #[test]
-    fn an_emoji_is_found_by_its_name_and_other_words_in_both_languages() {
+    fn an_emoji_is_found_by_its_name_and_other_words_in_every_language() {
         assert_eq!(signs("bread")[0], "🍞");
         assert_eq!(signs("Brot")[0], "🍞");
         assert!(signs("croiss").contains(&"🥐".to_owned()));
         assert!(signs("lächel").iter().any(|sign| sign == "😃" || sign == "🙂" || sign == "😊"));
         assert_eq!(signs("thumbs up")[0], "👍️");
         assert_eq!(signs("flag norway")[0], "🇳🇴");
+        for (language, bread) in [(Language::French, "pain"), (Language::Portuguese, "pão")] {
+            assert_eq!(find(bread, None, language, 1)[0].emoji, "🍞");
+        }
         assert!(signs("qqqq").is_empty());
     }
 

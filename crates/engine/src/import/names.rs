@@ -43,49 +43,62 @@ const NAMES: &[(Role, &str)] = &[
         Role::Text,
         "text message content post caption captions copy tweet toot body posttext postcopy postcontent postcaption postmessage \
          captiontext captioncopy copycaption copytext tweettext socialcopy nachricht beitrag beitragstext inhalt texte légende \
-         texto mensaje contenido testo tekst legenda текст 本文 投稿内容 内容",
+         texto mensaje contenido testo tekst legenda mensagem conteúdo contenu текст 本文 投稿内容 内容",
     ),
     (
         Role::PublishDate,
         "publishdate publishingdate publicationdate publishat publishon postdate postingdate postat scheduledat scheduledfor \
-         datescheduled dateofposting dateofpost datetopost scheduleddate scheduledate schedule scheduled sendat senddate golivedate postatspecifictime veröffentlichungsdatum",
+         datescheduled dateofposting dateofpost datetopost scheduleddate scheduledate schedule scheduled sendat senddate golivedate postatspecifictime veröffentlichungsdatum \
+         fechadepublicación datedepublication datadepublicação",
     ),
     (Role::Date, "date datetime dateandtime day when datum termin datumuhrzeit fecha data дата 日付 日時 日期"),
     (
         Role::Time,
-        "time hour timeofday timeofposting timetopost postingtime posttime publishtime publishingtime scheduledtime scheduletime sendtime uhrzeit zeit heure hora ora tijd \
+        "time hour timeofday timeofposting timetopost postingtime posttime publishtime publishingtime scheduledtime scheduletime sendtime uhrzeit zeit heure hora horário ora tijd \
          время 時間 時刻 时间",
     ),
-    (Role::Zone, "timezone tz zeitzone ampm"),
+    (Role::Zone, "timezone tz zeitzone zonahoraria fuseauhoraire fusohorário ampm"),
     (Role::Link, "url link links linkurl lien enlace"),
     (Role::Title, "title posttitle titel titre título"),
     (
         Role::Accounts,
-        "account accounts profile profiles socialprofile socialprofiles handle konto konten compte cuenta",
+        "account accounts profile profiles socialprofile socialprofiles handle konto konten compte cuenta comptes cuentas conta contas",
     ),
     (
         Role::Network,
         "network networks socialnetwork platform platforms socialplatform channel channels plattform netzwerk kanal réseau \
-         plataforma",
+         plataforma plateforme réseausocial red redsocial rede redesocial canal",
     ),
     (
         Role::Media,
         "media mediaurl mediaurls image images imageurl imageurls imagelink picture pictureurl photo photourl gifurl gifurls \
-         videourl videourls bild bilder",
+         videourl videourls bild bilder imagen imágenes imagem imagens média médias mídia",
     ),
-    (Role::Alt, "alt alttext alttexts alttextpicture imagealttext imagedescription alternativtext bildbeschreibung"),
-    (Role::Labels, "label labels tag tags etiketten schlagwörter"),
+    (
+        Role::Alt,
+        "alt alttext alttexts alttextpicture imagealttext imagedescription alternativtext bildbeschreibung \
+         textoalternativo textealternatif",
+    ),
+    (Role::Labels, "label labels tag tags etiketten schlagwörter etiquetas étiquettes"),
     (Role::Persona, "persona"),
-    (Role::FirstComment, "firstcomment firstcommenttext 1stcomment ersterkommentar"),
+    (
+        Role::FirstComment,
+        "firstcomment firstcommenttext 1stcomment ersterkommentar primercomentario premiercommentaire primeirocomentário",
+    ),
     (Role::Warning, "contentwarning cw inhaltswarnung"),
     (Role::Status, "status poststatus contentstatus publishstatus approvalstatus reviewstatus statut estado stato"),
     (Role::State, "state"),
-    (Role::Posted, "posted published sent veröffentlicht"),
-    (Role::Draft, "draft isdraft saveasdraft entwurf brouillon borrador"),
-    (Role::Approved, "approved approval clientapproved clientapproval ready readytopost freigabe freigegeben"),
+    (Role::Posted, "posted published sent veröffentlicht publicado publié"),
+    (Role::Draft, "draft isdraft saveasdraft entwurf brouillon borrador rascunho"),
+    (
+        Role::Approved,
+        "approved approval clientapproved clientapproval ready readytopost freigabe freigegeben \
+         aprobado approuvé aprovado",
+    ),
     (
         Role::Internal,
-        "comment comments note notes internalnotes remarks feedback owner assignee kommentar kommentare notizen",
+        "comment comments note notes internalnotes remarks feedback owner assignee kommentar kommentare notizen \
+         notas comentarios commentaires comentários observações",
     ),
 ];
 
@@ -152,13 +165,16 @@ pub(super) fn status(value: &str) -> Option<Status> {
         (
             Status::Ready,
             "scheduled approved ready readytopost readytopublish readytoschedule final queued ok yourturn missed failed geplant \
-             freigegeben bereit approuvé programmé aprobado programado",
+             freigegeben bereit approuvé programmé aprobado programado aprovado agendado aprobada programada aprovada agendada approuvée programmée",
         ),
-        (Status::Published, "published publishing posted live sent unsure veröffentlicht publié publicado"),
+        (
+            Status::Published,
+            "published publishing posted live sent unsure veröffentlicht publié publicado publiée publicada",
+        ),
         (
             Status::NotReady,
             "draft idea held hold onhold paused inreview review needsreview needsapproval pending pendingapproval inprogress wip \
-             todo notapproved changesrequested rejected cancelled canceled entwurf idee brouillon borrador",
+             todo notapproved changesrequested rejected cancelled canceled entwurf idee brouillon borrador rascunho idée ideia",
         ),
     ];
     let key = tabular::text::key(value);

@@ -115,7 +115,7 @@ pub fn PlanScreen() -> Html {
 }
 
 fn day(at: jiff::Timestamp, clock: &Clock) -> String {
-    clock.texts.time.long_day(clock.local(at).date(), clock.today())
+    clock.texts.time.long_day_in_sentence(clock.local(at).date(), clock.today())
 }
 
 /// What is about to happen to the plan, if anything.

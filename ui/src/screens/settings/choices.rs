@@ -1,4 +1,4 @@
-use contract::program::{Language, Theme};
+use contract::program::Theme;
 use yew::prelude::*;
 
 use crate::components::{Segmented, ZonePicker};
@@ -34,22 +34,6 @@ pub fn ThemeChoice(props: &ThemeChoiceProps) -> Html {
         _ => Theme::System,
     });
     html! { <Segmented label={t.settings.theme()} {options} value={key(props.value)} {onchange} /> }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct LanguageChoiceProps {
-    pub value: Language,
-    pub onchange: Callback<Language>,
-}
-
-/// Each language by its own name, so that it is found by those who read no other.
-#[component]
-pub fn LanguageChoice(props: &LanguageChoiceProps) -> Html {
-    let t = use_texts();
-    let options: Vec<(AttrValue, AttrValue)> =
-        Language::offered().map(|language| (language.code().into(), language.name().into())).collect();
-    let onchange = props.onchange.reform(|code: AttrValue| Language::from_tag(&code).unwrap_or_default());
-    html! { <Segmented label={t.settings.language()} {options} value={props.value.code()} {onchange} /> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,0 +1,74 @@
+//! The language menu, and the system's language at the first start.
+
+use contract::program::{Language, WeekStart};
+use js_sys::{Array, Function, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use yew::prelude::*;
+
+use super::Change;
+use crate::components::Select;
+use crate::frame::context::use_program;
+use crate::i18n::use_texts;
+use crate::platform;
+
+/// Remembered so that someone who switches back to English keeps it.
+const DETECTED: &str = "language-detected";
+
+#[derive(Properties, PartialEq)]
+pub struct LanguageChoiceProps {
+    pub value: Language,
+    pub onchange: Callback<Language>,
+}
+
+/// Lists each language by its own name, for those who read no other.
+#[component]
+pub fn LanguageChoice(props: &LanguageChoiceProps) -> Html {
+    let t = use_texts().settings;
+    let option = |language: Language| -> (AttrValue, AttrValue) {
+        let (code, name) = (language.code().into(), language.name());
+        (code, if language.is_machine_translated() { t.machine_translated(name).into() } else { name.into() })
+    };
+    let options: Vec<_> = Language::offered().map(option).collect();
+    let onchange = props.onchange.reform(|code: AttrValue| Language::from_tag(&code).unwrap_or_default());
+    html! {
+        <>
+            <Select id="interface-language" label={t.language()} {options} value={props.value.code()} {onchange} />
+            if props.value.is_machine_translated() {
+                <p class="hint translation-note">{ t.translation_note() }</p>
+            }
+        </>
+    }
+}
+
+/// Switches a new workspace from English to the system's language, with its region's first day of the week.
+#[hook]
+pub fn use_system_language(change: Change) {
+    let program = use_program();
+    let is_new = !program.welcomed && program.settings.language == Language::default();
+    use_effect_with((), move |()| {
+        let tag = platform::window().and_then(|window| window.navigator().language()).unwrap_or_default();
+        let language = Language::from_tag(&tag).unwrap_or_default();
+        if is_new && language != Language::default() && platform::recall(DETECTED).is_none() {
+            platform::remember(DETECTED, &tag);
+            change.set(|settings| {
+                settings.language = language;
+                settings.week_start = week_start(&tag).unwrap_or(settings.week_start);
+            });
+        }
+    });
+}
+
+fn week_start(tag: &str) -> Option<WeekStart> {
+    let member = |of: &JsValue, name: &str| Reflect::get(of, &name.into()).ok();
+    let function = |of: &JsValue, name: &str| member(of, name)?.dyn_into::<Function>().ok();
+    let class = function(&member(&js_sys::global(), "Intl")?, "Locale")?;
+    let locale: JsValue = Reflect::construct(&class, &Array::of1(&tag.into())).ok()?;
+    // older web views have a property instead of the method
+    let week = match function(&locale, "getWeekInfo") {
+        Some(method) => method.call0(&locale).ok()?,
+        None => member(&locale, "weekInfo")?,
+    };
+    let first = member(&week, "firstDay")?;
+    let days = [(1_u8, WeekStart::Monday), (6, WeekStart::Saturday), (7, WeekStart::Sunday)];
+    days.into_iter().find_map(|(number, day)| (first == number).then_some(day))
+}
