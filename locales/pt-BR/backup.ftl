@@ -1,0 +1,77 @@
+title = Backups
+off = Ainda não há backup fora deste computador.
+none-yet = Ainda não há um backup válido deste computador.
+last-good = Último backup válido: { $when } ({ $size }).
+tested = Restauração testada com sucesso: { $when }.
+not-tested = O Sendoff testa a restauração uma vez por semana.
+skipped =
+    { $count ->
+        [1] Não foi possível ler { $count } arquivo de mídia neste computador.
+       *[other] Não foi possível ler { $count } arquivos de mídia neste computador.
+    }
+attention = Seu trabalho recente está sem backup.
+set-up = Configurar backups
+manage = Gerenciar backups
+what = Faça backup diário de posts, mídia, logins e organizações. Os backups são criptografados, e sua chave de recuperação os restaura em qualquer computador.
+local-copies = O Sendoff também copia o banco de dados uma vez por dia e guarda as cinco últimas cópias neste computador. Elas não incluem mídia e se perdem se este disco falhar.
+sample = A demonstração não tem backup. Saia dela para configurar os backups do seu espaço de trabalho.
+save-key = Guarde sua chave de recuperação. Sem ela, não é possível restaurar um backup.
+location = Local
+folder = Pasta
+bucket = Bucket S3
+browse = Procurar…
+folder-hint = Use uma unidade externa ou de rede, ou uma pasta sincronizada com a nuvem.
+start = Ativar backups
+change = Alterar
+frequency = Frequência
+frequency-hint = Os backups são feitos com o Sendoff aberto e guardam só o que mudou.
+every-hours =
+    { $count ->
+        [1] A cada hora
+       *[other] A cada { $count } horas
+    }
+every-days =
+    { $count ->
+        [1] Todo dia
+       *[other] A cada { $count } dias
+    }
+keep = Manter backups por
+keep-hint = Os três últimos são sempre mantidos.
+days =
+    { $count ->
+        [1] { $count } dia
+       *[other] { $count } dias
+    }
+turn-off = Desativar
+test = Testar restauração
+back-up = Fazer backup agora
+backing-up = Fazendo backup…
+testing = Testando a restauração…
+restoring = Restaurando…
+restore-title = Restaurar backup
+restore-what = Traga seu espaço de trabalho para este computador. Nada é publicado antes da sua revisão.
+restore-folder-hint = A pasta em que você fez o backup. Ela contém “sendoff-backup”.
+find = Buscar backups
+back = Voltar
+snapshot = Backup
+snapshot-hint = O mais recente vem primeiro. Se estiver corrompido, tente um anterior.
+restore = Restaurar
+restored = Este espaço de trabalho foi restaurado de um backup ({ $when }). A publicação está pausada para que nada saia duas vezes.
+review = Revisar e retomar
+checking = Verificando o que foi publicado após o backup…
+nothing-waiting = Seu espaço pessoal não tem posts para o Sendoff enviar.
+found-published = Já publicados ({ $count })
+found-published-hint = Não serão reenviados.
+found-scheduled = A publicar ({ $count })
+found-scheduled-hint = Sairão no horário. Desagende os que você cancelou após o backup.
+found-unconfirmed = Talvez publicados ({ $count })
+found-unconfirmed-hint = O horário já passou, ou há algo parecido na rede. Você decide sobre cada um na tela Hoje.
+found-unchecked = Não verificados ({ $count })
+found-unchecked-hint = O horário ainda não chegou, mas eles podem ter sido publicados antes ou repassados a um agendador, organização ou máquina. Se uma conta estiver desconectada, reconecte-a primeiro.
+checked = Já conferi estes posts: manter agendados
+checked-hint = Caso contrário, você decide sobre cada um na tela Hoje.
+stopped = Nenhum outro computador publica por este espaço de trabalho
+stopped-hint = Pause de vez a publicação no computador antigo, se ele ainda existir. Se você migrou este espaço para uma máquina sempre ligada após o backup, não retome: pareie um novo espaço de trabalho com ela.
+stay-paused = Manter em pausa
+resume = Retomar publicação
+maybe-sent = Este post foi restaurado de um backup e, desde então, pode ter sido publicado ou agendado em outro lugar.

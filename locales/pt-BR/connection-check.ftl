@@ -1,0 +1,16 @@
+title = Testar conexão
+testing = Testando a conexão. Nada é publicado.
+again = Testar de novo
+summary-ok = Nenhum problema encontrado
+summary-warning = Conectada, mas algo precisa da sua atenção
+summary-failed = Não é possível publicar no momento
+summary-unknown = Nada para testar aqui
+token = Login
+permissions = Permissões
+app-mode = Modo do app
+quota = Cota
+media = Mídia
+ok = OK
+warning = Aviso
+failed = Falhou
+unknown = Não verificado

@@ -1,0 +1,12 @@
+open = Abrir o Sendoff
+pause = Pausar publicação
+resume = Retomar publicação
+quit = Encerrar
+publishing = O Sendoff está publicando seus posts
+locked = Sendoff: cofre bloqueado; nada será publicado até você desbloqueá-lo
+paused = Sendoff: publicação pausada
+clock = Sendoff: o relógio pode estar errado; nada será publicado até você confirmar a hora
+elsewhere = Sendoff: outra instância publica por este espaço de trabalho
+sample = Sendoff: demonstração, nada é publicado
+not-open = Sendoff: o espaço de trabalho não está aberto
+workspace-locked = Sendoff: espaço de trabalho bloqueado; nada será publicado até você desbloqueá-lo

@@ -1,0 +1,15 @@
+audience = Público
+automation = Regra
+automation-level = Nível de automação
+automation-pause = Pausa das automações
+automation-policy = Limites de automação
+brand = Identidade visual
+model-policy = Política de IA
+fact = Fato
+report-preset = Predefinição de relatório
+saved-search = Busca salva
+competitor = Concorrente
+trend-source = Fonte de tendências
+voice = Tom de voz
+contact = Contato
+idea-photo = Foto de uma ideia

@@ -1,0 +1,15 @@
+title = Campanhas
+campaign = Campanha
+starts = Início
+ends = Término
+measure = Métrica
+result = Resultado
+goal = Meta
+progress = Da meta
+posts = Posts
+engagements = Interações
+views = Visualizações
+clicks = Cliques no link
+running-total = Acumulado
+running-total-and-goal = Acumulado · tracejado: meta
+note = Métricas totais dos posts de cada campanha nas contas deste relatório, do início da campanha ao fim do período.

@@ -1,0 +1,13 @@
+title-not-applied = Uma edição não foi aplicada
+title-unconfirmed = Uma edição não foi confirmada
+waiting = Esta edição está aguardando. { $why }
+not-applied = A edição não foi aplicada no { $network }. { $why }
+unconfirmed = O Sendoff não sabe se o { $network } aplicou esta edição. Confira o post por lá.
+needs-publisher = O computador que publica nesta conta precisa estar com o Sendoff 0.3 ou posterior aberto.
+paused = A publicação está pausada.
+sample = Edições na demonstração nunca são enviadas.
+post-gone = O post foi tirado do ar ou não está mais armazenado.
+not-direct = Esta conta não está mais conectada diretamente.
+restored = Ela veio de um backup, e o post pode ter mudado desde então.
+follow-up = Uma automação publicou isto abaixo de outro post, então não é possível publicar de novo.
+server-too-old = O servidor da equipe precisa do Sendoff 0.3 ou posterior para editar posts publicados.

@@ -1,0 +1,9 @@
+not-a-destination = O plug-in { $name } não publica posts, por isso não tem contas.
+unknown-field = Este plug-in só tem estes campos: { $keys }.
+bad-field = O { $name } precisa de um valor válido em “{ $label }”.
+wrong-login = O { $name } não aceitou este login. Confira os dados.
+not-connected = Não foi possível conectar ao { $name }. { $why }
+unknown-account = Cada nome deve corresponder a exatamente uma conta deste login: { $names }.
+only-by-plugin = Contas do { $name } só funcionam pelo plug-in. Use connect_plugin.
+not-prepared = O plug-in { $name } não conseguiu preparar este post. { $why }
+blocked = Este post precisa de um plug-in ausente, desativado ou não permitido e vai aguardar até ele estar disponível.

@@ -1,0 +1,80 @@
+title = Relatório de redes sociais
+all-accounts = Todas as contas
+compared-with = { $period }, comparado com { $previous }
+sample = Demonstração: estes números são fictícios
+empty = Não há métricas neste período.
+before = antes: { $value }
+in-period = { $change } no período
+summary = Resumo
+written-by = Escrito pelo modelo de IA { $model }. Todos os números citados constam neste relatório.
+over-time = Evolução
+by-day = Por dia
+by-week = Por semana
+dashed = tracejado: período anterior
+grey = cinza: período anterior
+activity = { $figure } em posts de qualquer data
+best-posts = Melhores posts
+no-text = (sem texto)
+breakdowns = Em detalhes
+audience = Público
+share = Proporção
+definitions = Definições
+dash = Um traço indica que a rede não informa a métrica. Não significa zero.
+totals = Totais
+figure = Métrica
+days = Dias
+accounts = Contas
+post = Post
+published = Publicado
+date = Data
+network = Rede
+account = Conta
+persona = Persona
+format = Formato
+label = Etiqueta
+text = Texto
+link = Link
+source = Fonte
+no-summary = O relatório ficou sem resumo. { $reason }
+unchecked-summary = O texto do modelo não passou nas verificações.
+no-logo = O logo não está neste computador ou não pôde ser lido, então ficou fora do relatório.
+no-font = Nenhuma fonte deste computador tem estes caracteres, por isso eles aparecem como quadrados: { $characters }
+too-many = Só os { $limit } posts mais recentes são listados. Escolha um período menor para ver os outros.
+country = País
+location = Localização
+age = Idade
+gender = Gênero
+industry = Setor
+job-title = Cargo
+seniority = Senioridade
+company-size = Porte da empresa
+company = Empresa
+percentage = { $number }%
+day-and-month =
+    { $month ->
+        [1] { $day } jan
+        [2] { $day } fev
+        [3] { $day } mar
+        [4] { $day } abr
+        [5] { $day } mai
+        [6] { $day } jun
+        [7] { $day } jul
+        [8] { $day } ago
+        [9] { $day } set
+        [10] { $day } out
+        [11] { $day } nov
+       *[12] { $day } dez
+    }
+with-year = { $date } { $year }
+inbox = Caixa de entrada
+inbox-days = Caixa de entrada por dia
+inbox-received = Mensagens recebidas
+inbox-sent = Respostas enviadas
+inbox-rate = Taxa de resposta
+inbox-median = Tempo de resposta
+inbox-median-seconds = Tempo mediano de resposta (segundos)
+inbox-mean-seconds = Tempo médio de resposta (segundos)
+inbox-slowest-seconds = Resposta mais lenta (segundos)
+inbox-minutes = { $minutes } min
+inbox-hours = { $hours } h { $minutes } min
+inbox-note = O tempo de resposta é a mediana do intervalo entre a primeira mensagem não respondida de uma conversa e a resposta seguinte, incluindo noites e fins de semana. A taxa de resposta é a proporção de mensagens seguidas de uma resposta.

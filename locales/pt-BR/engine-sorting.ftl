@@ -1,0 +1,11 @@
+burst = Um post de { $account } recebeu { $replies } respostas em uma hora
+burst-advice = Abra a caixa de entrada para ler ou suspender a fila.
+message-to = Mensagem para { $account } no { $network }
+message-missing = A mensagem foi apagada ou ainda não chegou a este computador.
+login-missing = Só um computador conectado a esta conta pode ocultar a mensagem.
+message-steps = Uma regra de mensagens só pode etiquetar, atribuir, ocultar, notificar, aguardar ou chamar um webhook.
+needs-message = Atribuir e ocultar exigem o gatilho “Chega uma mensagem”.
+no-inbox = Nenhuma conta desta regra tem uma caixa de entrada que você possa ler. Conecte uma conta primeiro.
+cannot-hide = Não é possível ocultar respostas em { $accounts }, então lá essa etapa é ignorada.
+nobody-to-assign = Atribuir exige uma equipe, então essa etapa é ignorada.
+assignee-lacks-inbox = O responsável saiu ou não tem acesso à caixa de entrada. Escolha outra pessoa.

@@ -1,0 +1,11 @@
+empty = Nenhuma mensagem neste período
+empty-text = Quando as pessoas escreverem, você verá quantas mensagens chegam e em quanto tempo responde.
+received = Mensagens recebidas
+sent = Respostas enviadas
+rate = Taxa de resposta
+median = Tempo mediano
+mean = Tempo médio
+slowest = Resposta mais lenta
+over-time = Evolução
+median-minutes = Tempo mediano de resposta, em minutos
+note = O tempo de resposta vai da primeira mensagem não respondida de uma conversa até a sua resposta, incluindo noites e fins de semana. A taxa de resposta é a proporção de mensagens seguidas de uma resposta.

@@ -1,0 +1,11 @@
+title = Grade do Instagram
+account = Conta do Instagram
+back = Voltar ao calendário
+hint = Arraste um post planejado ou use Shift e uma seta. Os posts trocam de horário entre si, em todas as contas.
+older = Ver posts anteriores
+empty = Nenhum post ainda
+no-account = Nenhuma conta do Instagram ainda
+empty-text = Agende posts para o Instagram e veja como seu perfil vai ficar.
+write = Escrever post
+cannot-move = Só posts planejados podem trocar de lugar. Se você editou algum, confirme primeiro.
+same-time = Estes posts têm o mesmo horário. Reagende um para definir a ordem.

@@ -1,0 +1,13 @@
+title = Apps de desenvolvedor
+about = X, LinkedIn, Instagram e outras redes exigem um app de desenvolvedor. Informe as chaves uma vez, e os membros só precisam entrar.
+add = Adicionar app
+network = Rede
+who-can-read = O servidor da equipe guarda as chaves criptografadas. O operador e os membros que podem conectar contas conseguem lê-las.
+saved = App salvo
+callback = URL de callback: { $url }
+replace = Substituir chaves
+replace-what = Se o ID do cliente for o mesmo, as contas conectadas adotam o novo segredo automaticamente. Caso contrário, usam o app antigo até serem reconectadas.
+remove = Remover app
+remove-named = Remover o app de { $name }
+remove-what = Os membros não poderão mais entrar com ele. As contas conectadas funcionam até você excluir o app no { $network }.
+removed = App removido

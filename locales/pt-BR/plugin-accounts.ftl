@@ -1,0 +1,13 @@
+more-networks = Mais redes: WordPress, Slack e outros plug-ins
+open-plugins = Abrir plug-ins
+not-available = O plug-in { $name } não está disponível neste computador.
+required = Preencha este campo.
+callback-url = Se pedirem uma URL de redirecionamento, informe { $url }
+login-is-private = O Sendoff criptografa seu login neste computador. O plug-in nunca o vê.
+connect = Conectar
+continue-in-browser = Continuar no navegador
+not-set = Não definido
+markdown-hint = Você pode usar Markdown no { $network }: ## Título, **negrito**, [link](https://…).
+through-plugin = por plug-in
+limits-source = Informados pelo plug-in
+needs-plugin = Requer plug-in

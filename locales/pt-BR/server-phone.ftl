@@ -1,0 +1,137 @@
+browser = Navegador
+browser-on = Navegador no { $system }
+organisations = Suas organizações
+other-organisations = Trocar de organização
+no-organisation = Você ainda não está em uma organização. Primeiro aceite um convite no app para computador.
+sign-out = Sair
+signed-out = Você saiu
+no-access = Login necessário
+session-ended = Sua sessão terminou, então nada foi alterado. Entre e tente de novo.
+not-member = Este login não tem acesso à organização. Entre com a conta que você usa nela.
+set-up-factor = Configurar segundo fator
+approvals = Aprovações
+schedule = Agenda
+inbox = Mensagens
+ideas = Ideias
+settings = Opções
+today = Hoje
+tomorrow = Amanhã
+show-more = Ver mais
+earlier-entries =
+    { $count ->
+        [1] Há { $count } registro anterior no app para computador.
+       *[other] Há { $count } registros anteriores no app para computador.
+    }
+done-approved = Você aprovou o post.
+done-changes-requested = Você pediu ajustes.
+done-rejected = Você reprovou o post.
+done-commented = Comentário adicionado.
+done-held = O post está suspenso.
+done-all-held = Seus próximos posts estão suspensos.
+done-resumed = O post não está mais suspenso.
+done-posted = Marcado como publicado.
+done-replied = Sua resposta está na fila. O computador que publica nesta conta vai enviá-la.
+done-closed = Conversa concluída.
+done-idea-saved = Ideia salva.
+text-missing = Escreva algo primeiro.
+over-limit = Não foi possível salvar: o texto é longo demais ou a lista está cheia.
+already-sent = O envio deste post já começou.
+not-asked = Este post não está aguardando sua aprovação.
+just-changed = Houve alterações depois que você abriu a página, então nada foi feito. Confira e tente de novo.
+no-approvals = Nada aguarda sua aprovação.
+no-approvals-yet = Os primeiros posts em revisão aguardam outras pessoas.
+post = Post
+reply = Resposta
+edit = Edição de post publicado
+post-gone = Este post foi excluído, ou você não tem acesso a ele.
+also-held = Este post está suspenso. Mesmo aprovado, só será publicado depois de retomado.
+open-conversation = Abrir conversa
+hold = Suspender este post
+resume = Retomar este post
+your-comment = Seu comentário
+add-comment = Comentar
+activity = Revisões e comentários
+earlier-version = Versão anterior
+schedule-range = Hoje e os próximos seis dias
+nothing-scheduled = Nada agendado para estes dias.
+hold-all-open = Suspender todos os posts…
+hold-all = Suspender todos os posts
+hold-all-explained = Suspende todos os próximos posts que você pode editar, inclusive os das semanas seguintes. Retome um a um aqui, ou todos de uma vez no app para computador.
+remote-copies = Um post repassado ao agendador de uma rede ou serviço ainda pode sair enquanto o computador que o publica não ficar online para cancelá-lo.
+not-all-held =
+    { $count ->
+        [1] { $count } post não foi suspenso: o envio já começou, ou você não pode editá-lo.
+       *[other] { $count } posts não foram suspensos: o envio já começou, ou você não pode editá-los.
+    }
+post-now = Publique agora no { $network }
+copy-text = Copiar texto
+copied = Copiado
+share-files =
+    { $count ->
+        [1] Compartilhar arquivo
+       *[other] Compartilhar { $count } arquivos
+    }
+save-file = Salvar { $name }
+open-network = Abrir o { $network }
+post-link = Link do post (opcional)
+mark-posted = Marcar como publicado
+bad-link = Informe um link que comece com https:// ou deixe em branco.
+open-conversations = Conversas abertas
+inbox-empty = Nenhuma conversa aguarda resposta.
+unread = Nova
+about-post = Sobre “{ $text }”
+attachments =
+    { $count ->
+        [1] { $count } anexo, não exibido aqui
+       *[other] { $count } anexos, não exibidos aqui
+    }
+internal-note = Nota interna
+reply-public = Resposta pública
+reply-followers = Resposta visível para seguidores
+reply-direct = Resposta privada
+send-reply = Enviar resposta
+mark-done = Concluir
+reply-empty = Escreva a resposta primeiro.
+reply-too-long = A resposta é longa demais: { $used } de { $limit } caracteres.
+conversation-changed = Esta conversa tem uma nova mensagem ou resposta. Leia e tente de novo.
+message-deleted = Esta mensagem foi excluída.
+not-connected = Esta conta não envia respostas por aqui. Responda no { $network }.
+window-closed = O prazo de resposta do { $network } acabou.
+mentions-outsider = Esta resposta privada menciona { $name }, que poderia lê-la. Remova a menção.
+new-idea = Nova ideia
+idea-title = Ideia
+idea-note = Nota (opcional)
+idea-photo = Foto (opcional)
+photo-hint = Os dados de localização e da câmera são removidos.
+photo-uploading = Enviando…
+photo-failed = A foto não foi adicionada. Verifique a conexão e o armazenamento da organização e use um JPEG, PNG, WebP ou GIF de até 30 MB.
+photo-name = Foto, { $time }
+save-idea = Salvar ideia
+latest-ideas = No quadro
+notifications = Notificações
+push-offer = Receber notificações neste celular
+push-explained = Saiba quando um post precisar da sua aprovação ou for hora de publicar manualmente.
+push-unsupported = Este navegador não recebe notificações. No iPhone, é preciso o iOS 16.4 ou posterior.
+push-install = Primeiro adicione esta página à tela inicial e abra-a por lá.
+push-is-on = As notificações estão ativadas.
+push-denied = As notificações estão bloqueadas. Permita-as nas configurações do celular ou do navegador.
+push-failed = Não foi possível ativar as notificações. Verifique a conexão e tente de novo.
+push-turn-on = Ativar notificações
+push-turn-off = Desativar notificações
+install = Adicionar à tela inicial
+install-ios = iPhone: toque em Compartilhar e em Adicionar à Tela de Início.
+install-android = Android: abra o menu do navegador e toque em Adicionar à tela inicial.
+status-approved = Aprovado
+status-queued = Na fila
+status-draft = Rascunho
+status-in-review = Em revisão
+status-changes-requested = Ajustes pedidos
+status-rejected = Reprovado
+status-scheduled = Agendado
+status-held = Suspenso
+status-publishing = Publicando
+status-published = Publicado
+status-your-turn = Sua vez
+status-unsure = Não confirmado
+status-missed = Não enviado
+status-failed = Falhou

@@ -1,0 +1,10 @@
+title = O Sendoff não conseguiu abrir este espaço de trabalho
+safe = Nada foi alterado nem excluído.
+retry = Tentar de novo
+restore = Restaurar o último backup
+restore-text = Substitui o banco de dados pelo último backup legível. O arquivo corrompido é mantido ao lado dele.
+aside = Começar com um espaço vazio
+aside-text = Renomeia e mantém o espaço de trabalho antigo e cria um vazio.
+code = Código: { $code }
+ask-aside-title = Começar com um espaço de trabalho vazio?
+ask-aside = Seus posts, personas e contas ficam na pasta renomeada, mas não aparecem no novo espaço. Para recuperá-los, prefira restaurar um backup.

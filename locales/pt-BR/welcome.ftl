@@ -1,0 +1,10 @@
+hello = Boas-vindas ao Sendoff
+hello-text = Planeje, escreva e publique em todas as suas redes sociais. Como você quer começar?
+write = Começar a escrever
+write-text = Escreva um post agora e escolha depois onde publicar.
+connect = Conectar uma conta
+connect-text = Bluesky e Mastodon conectam na hora. Para X, LinkedIn, Instagram e outras redes, cole uma chave do Buffer ou Postiz, configure um app de desenvolvedor ou publique manualmente.
+sample = Explorar a demonstração
+sample-text = Experimente tudo em uma empresa fictícia. Nada é publicado.
+join = Participar de uma equipe
+import = Importar posts

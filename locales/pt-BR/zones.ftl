@@ -1,0 +1,9 @@
+title = As regras de fuso horário mudaram
+what = Um país mudou as regras de fuso horário depois do agendamento destes posts. Escolha entre manter a hora local ou o instante original.
+planned = Agendado para { $local } em { $city }, mas agora sairá em outro horário local: { $shown }.
+keep-clock = Manter hora local
+keep-clock-hint = Sai na hora local que você escolheu
+keep-instant = Manter instante original
+keep-instant-hint = Sai no mesmo instante, em outra hora local
+for-all = Para todos os { $count }
+more = e mais { $count }
