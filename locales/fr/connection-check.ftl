@@ -1,0 +1,16 @@
+title = Tester la connexion
+testing = Test de la connexion. Rien n’est publié.
+again = Relancer le test
+summary-ok = Aucun problème détecté
+summary-warning = Connecté, mais un point est à vérifier
+summary-failed = Publication impossible pour le moment
+summary-unknown = Rien à tester ici
+token = Identifiants
+permissions = Autorisations
+app-mode = Mode de l’appli
+quota = Quota
+media = Médias
+ok = OK
+warning = Avertissement
+failed = Échec
+unknown = Non vérifié

@@ -1,0 +1,10 @@
+late = En retard
+late-note = sur chaque compte, les posts en retard partent à cinq minutes d’intervalle
+late-why = Ce post n’est pas encore parti. Sur chaque compte, les posts en retard partent à cinq minutes d’intervalle.
+send-now = Envoyer maintenant
+sending-now = Envoi en cours
+server-says = Motif : { $words }
+account-refused = { $host } refuse ce compte : « { $words } ». Rien n’est publié tant que le problème persiste. Ouvrez le compte dans votre navigateur pour en voir la cause. Sendoff continue de vérifier.
+browser-sign-in-ends = Bluesky met fin à ce type de connexion après 14 jours : il faudra alors vous reconnecter. Pour programmer au-delà, utilisez un mot de passe d’application.
+sign-in-ends-first = La connexion du compte { $handle } expire le { $when }, avant ce post. Reconnectez-le à temps, sinon le post ne partira pas.
+email-unverified = Bluesky refuse les vidéos du compte { $handle } tant que son adresse e-mail n’est pas confirmée dans l’application Bluesky.

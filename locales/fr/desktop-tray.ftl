@@ -1,0 +1,12 @@
+open = Ouvrir Sendoff
+pause = Mettre la publication en pause
+resume = Reprendre la publication
+quit = Quitter
+publishing = Sendoff publie vos posts
+locked = Sendoff : rien n’est publié tant que le coffre est verrouillé
+paused = Sendoff : publication en pause
+clock = Sendoff : l’horloge semble déréglée ; confirmez l’heure pour reprendre la publication
+elsewhere = Sendoff : une autre instance publie pour cet espace de travail
+sample = Sendoff : espace de démo, rien n’est publié
+not-open = Sendoff : l’espace de travail n’est pas ouvert
+workspace-locked = Sendoff : rien n’est publié tant que l’espace de travail est verrouillé

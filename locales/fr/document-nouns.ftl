@@ -1,0 +1,15 @@
+audience = Audience
+automation = Règle
+automation-level = Niveau d’automatisation
+automation-pause = Pause des automatisations
+automation-policy = Limites des automatisations
+brand = Identité visuelle
+model-policy = Politique d’IA
+fact = Fait
+report-preset = Modèle de rapport
+saved-search = Recherche enregistrée
+competitor = Concurrent
+trend-source = Source de tendances
+voice = Style
+contact = Contact
+idea-photo = Photo d’une idée

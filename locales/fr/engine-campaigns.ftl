@@ -1,0 +1,15 @@
+title = Campagnes
+campaign = Campagne
+starts = Début
+ends = Fin
+measure = Indicateur
+result = Résultat
+goal = Objectif
+progress = Progression
+posts = Posts
+engagements = Interactions
+views = Vues
+clicks = Clics sur les liens
+running-total = Cumul
+running-total-and-goal = Cumul · pointillés : objectif
+note = Chiffres cumulés des posts de chaque campagne sur les comptes de ce rapport, du début de la campagne à la fin de la période.

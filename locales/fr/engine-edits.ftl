@@ -1,0 +1,13 @@
+title-not-applied = Modification non appliquée
+title-unconfirmed = Modification non confirmée
+waiting = Cette modification est en attente. { $why }
+not-applied = La modification n’a pas été appliquée sur { $network }. { $why }
+unconfirmed = Sendoff ignore si { $network } a appliqué cette modification. Vérifiez le post sur le réseau.
+needs-publisher = Sendoff 0.3 ou une version ultérieure doit être ouvert sur l’ordinateur qui publie pour ce compte.
+paused = La publication est en pause.
+sample = Dans la démo, les modifications ne sont jamais envoyées.
+post-gone = Le post a été dépublié ou n’est plus conservé.
+not-direct = Ce compte n’est plus connecté directement.
+restored = Elle provient d’une sauvegarde, et le post a pu changer depuis.
+follow-up = Une automatisation l’a publié sous un autre post : impossible de le republier.
+server-too-old = Pour modifier des posts publiés, votre serveur d’équipe doit utiliser Sendoff 0.3 ou une version ultérieure.

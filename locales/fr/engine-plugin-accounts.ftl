@@ -1,0 +1,9 @@
+not-a-destination = L’extension { $name } ne publie pas de posts et n’a donc pas de comptes.
+unknown-field = Cette extension n’a que ces champs : { $keys }.
+bad-field = { $name } exige une valeur valide pour « { $label } ».
+wrong-login = { $name } a refusé ces identifiants. Vérifiez votre saisie.
+not-connected = Connexion à { $name } impossible. { $why }
+unknown-account = Chaque nom doit désigner un seul des comptes de cette connexion : { $names }.
+only-by-plugin = Les comptes { $name } ne fonctionnent que via l’extension. Utilisez connect_plugin.
+not-prepared = L’extension { $name } n’a pas pu préparer ce post. { $why }
+blocked = Ce post nécessite une extension absente, désactivée ou non autorisée. Il attend qu’elle soit disponible.

@@ -1,0 +1,80 @@
+title = Rapport réseaux sociaux
+all-accounts = Tous les comptes
+compared-with = { $period } (comparaison : { $previous })
+sample = Données de démo : ces chiffres sont fictifs
+empty = Aucun chiffre pour cette période.
+before = contre { $value }
+in-period = { $change } sur la période
+summary = Synthèse
+written-by = Rédigée par le modèle d’IA { $model }. Chaque nombre cité figure dans ce rapport.
+over-time = Évolution
+by-day = Par jour
+by-week = Par semaine
+dashed = pointillés : période précédente
+grey = gris : période précédente
+activity = { $figure }, anciens posts compris
+best-posts = Meilleurs posts
+no-text = (sans texte)
+breakdowns = En détail
+audience = Audience
+share = Part
+definitions = Définitions
+dash = Un tiret indique que le réseau ne fournit pas ce chiffre. Il ne signifie pas zéro.
+totals = Totaux
+figure = Indicateur
+days = Jours
+accounts = Comptes
+post = Post
+published = Publié le
+date = Date
+network = Réseau
+account = Compte
+persona = Persona
+format = Format
+label = Étiquette
+text = Texte
+link = Lien
+source = Source
+no-summary = Le rapport n’a pas de synthèse. { $reason }
+unchecked-summary = Le texte du modèle a échoué aux vérifications.
+no-logo = Le logo, illisible ou absent de cet ordinateur, ne figure pas dans le rapport.
+no-font = Ces caractères, absents des polices de cet ordinateur, s’affichent comme des carrés : { $characters }
+too-many = Seuls les { $limit } derniers posts sont listés. Choisissez une période plus courte pour voir les autres.
+country = Pays
+location = Lieu
+age = Âge
+gender = Genre
+industry = Secteur
+job-title = Poste
+seniority = Niveau hiérarchique
+company-size = Taille de l’entreprise
+company = Entreprise
+percentage = { $number } %
+day-and-month =
+    { $month ->
+        [1] { $day } janv.
+        [2] { $day } févr.
+        [3] { $day } mars
+        [4] { $day } avr.
+        [5] { $day } mai
+        [6] { $day } juin
+        [7] { $day } juil.
+        [8] { $day } août
+        [9] { $day } sept.
+        [10] { $day } oct.
+        [11] { $day } nov.
+       *[12] { $day } déc.
+    }
+with-year = { $date } { $year }
+inbox = Messagerie
+inbox-days = Messagerie par jour
+inbox-received = Messages reçus
+inbox-sent = Réponses envoyées
+inbox-rate = Taux de réponse
+inbox-median = Délai de réponse
+inbox-median-seconds = Délai de réponse médian (secondes)
+inbox-mean-seconds = Délai de réponse moyen (secondes)
+inbox-slowest-seconds = Délai de réponse maximal (secondes)
+inbox-minutes = { $minutes } min
+inbox-hours = { $hours } h { $minutes } min
+inbox-note = Le délai de réponse est le temps médian entre le premier message en attente d’une conversation et la réponse suivante, nuits et week-ends compris. Le taux de réponse est la part des messages suivis d’une réponse.

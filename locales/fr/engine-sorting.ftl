@@ -1,0 +1,11 @@
+burst = Un post du compte { $account } a reçu { $replies } réponses en une heure
+burst-advice = Ouvrez la messagerie pour les lire ou suspendre la file d’attente.
+message-to = Message à { $account } sur { $network }
+message-missing = Le message a été effacé ou n’est pas encore arrivé sur cet ordinateur.
+login-missing = Seul un ordinateur connecté à ce compte peut masquer le message.
+message-steps = Une règle de messagerie peut seulement étiqueter, attribuer, masquer, notifier, attendre ou appeler un webhook.
+needs-message = L’attribution et le masquage nécessitent le déclencheur « Un message arrive ».
+no-inbox = Aucun compte de cette règle n’a de messagerie à laquelle vous avez accès. Connectez d’abord un compte.
+cannot-hide = Impossible de masquer des réponses sur { $accounts } : cette étape y est ignorée.
+nobody-to-assign = L’attribution nécessite une équipe : cette étape est ignorée.
+assignee-lacks-inbox = La personne désignée est partie ou n’a pas accès à la messagerie. Choisissez-en une autre.

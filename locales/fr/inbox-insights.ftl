@@ -1,0 +1,11 @@
+empty = Aucun message sur cette période
+empty-text = Dès qu’on vous écrira, vous verrez le nombre de messages reçus et vos délais de réponse.
+received = Messages reçus
+sent = Réponses envoyées
+rate = Taux de réponse
+median = Délai médian
+mean = Délai moyen
+slowest = Délai maximal
+over-time = Évolution
+median-minutes = Délai de réponse médian, en minutes
+note = Le délai court du premier message en attente d’une conversation à votre réponse suivante, nuits et week-ends compris. Le taux de réponse est la part des messages suivis d’une réponse.

@@ -1,0 +1,11 @@
+title = Grille Instagram
+account = Compte Instagram
+back = Retour au calendrier
+hint = Faites glisser un post prévu, ou appuyez sur Maj et une flèche. Les posts échangent leurs horaires, sur tous leurs comptes.
+older = Voir les posts plus anciens
+empty = Aucun post
+no-account = Aucun compte Instagram
+empty-text = Programmez des posts Instagram pour voir l’allure de votre profil.
+write = Rédiger un post
+cannot-move = Seuls les posts prévus peuvent changer de place. Si vous en avez modifié un, confirmez-le d’abord.
+same-time = Ces posts ont le même horaire. Reprogrammez-en un pour fixer leur ordre.

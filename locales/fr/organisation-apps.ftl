@@ -1,0 +1,13 @@
+title = Applications développeur
+about = X, LinkedIn, Instagram et d’autres réseaux exigent une application développeur. Saisissez ses clés une fois : les membres n’auront qu’à se connecter.
+add = Ajouter une application
+network = Réseau
+who-can-read = Le serveur d’équipe conserve les clés chiffrées. Son exploitant et les membres autorisés à connecter des comptes peuvent les lire.
+saved = Application enregistrée
+callback = URL de rappel : { $url }
+replace = Remplacer les clés
+replace-what = Si l’ID client ne change pas, les comptes connectés adoptent automatiquement le nouveau secret. Sinon, ils utilisent l’ancienne application jusqu’à leur reconnexion.
+remove = Retirer l’application
+remove-named = Retirer l’application { $name }
+remove-what = Les membres ne pourront plus s’en servir pour se connecter. Les comptes connectés fonctionnent tant que vous ne la supprimez pas sur { $network }.
+removed = Application retirée

@@ -1,0 +1,13 @@
+more-networks = Plus de réseaux : WordPress, Slack et autres extensions
+open-plugins = Ouvrir les extensions
+not-available = L’extension { $name } n’est pas disponible sur cet ordinateur.
+required = Remplissez ce champ.
+callback-url = Si une URL de redirection est demandée, saisissez { $url }
+login-is-private = Sendoff chiffre vos identifiants sur cet ordinateur. L’extension ne les voit jamais.
+connect = Connecter
+continue-in-browser = Continuer dans le navigateur
+not-set = Non défini
+markdown-hint = Vous pouvez utiliser Markdown pour { $network } : ## Titre, **gras**, [lien](https://…).
+through-plugin = via une extension
+limits-source = Indiquées par l’extension
+needs-plugin = Extension requise

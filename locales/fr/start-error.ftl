@@ -1,0 +1,10 @@
+title = Sendoff n’a pas pu ouvrir cet espace de travail
+safe = Rien n’a été modifié ni supprimé.
+retry = Réessayer
+restore = Restaurer la dernière sauvegarde
+restore-text = Remplace la base de données par la dernière sauvegarde lisible. Le fichier endommagé est conservé à côté.
+aside = Repartir d’un espace vide
+aside-text = Renomme et conserve l’ancien espace, puis en crée un vide.
+code = Code : { $code }
+ask-aside-title = Repartir d’un espace vide ?
+ask-aside = Vos posts, personas et comptes restent dans le dossier renommé, mais n’apparaîtront pas dans le nouvel espace. Pour les retrouver, restaurez plutôt une sauvegarde.

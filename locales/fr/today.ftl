@@ -1,0 +1,79 @@
+going-out = Au programme
+going-out-note = encore { $left } aujourd’hui
+next-in = prochain { $relative }
+all-out = tout est publié pour aujourd’hui
+nothing-today = Rien de programmé aujourd’hui.
+next-is = À suivre :
+nothing-planned = Rien de programmé. Rédigez un post et choisissez son horaire.
+held = Suspendus
+held-note =
+    { $count ->
+        [one] { $count } post ne partira pas
+       *[other] { $count } posts ne partiront pas
+    }
+held-late = Son horaire est passé. Réactivez-le pour décider de la suite.
+sign-off = Confirmer les modifications
+signed-off = Modifications de « { $title } » confirmées
+drafts = Brouillons
+all-drafts = Tout voir ({ $count })
+accounts = Comptes
+all-accounts = Tout voir ({ $count })
+connect = Connecter un compte
+reconnect = Reconnecter
+no-accounts = Aucun compte connecté. Connectez-en un pour publier.
+week = Publiés en sept jours
+week-total =
+    { $count ->
+        [one] { $count } post
+       *[other] { $count } posts
+    }
+week-note = au total
+week-none = Rien n’a été publié ces sept derniers jours.
+week-day = { $day } : { $posts }
+trouble = À traiter
+blocked = Ne partira pas
+open-post = Ouvrir le post
+trouble-more = En voir { $count } de plus
+trouble-due = prévu : { $when }
+open-profile = Ouvrir le profil
+it-is-there = Marquer comme publié
+post-by-hand = Publier moi-même
+send-again = Renvoyer
+publish-now = Publier maintenant
+try-again = Réessayer
+other-time = Reprogrammer
+edit = Modifier
+skip = Ignorer
+log = Historique
+said-there = Marqué comme publié
+said-again = Publication en cours
+said-skip = Ignoré : il ne sera pas publié
+there-title = Marquer comme publié
+there-text = Sendoff ne le renverra pas. Les parties restantes suivront, sauf si vous les avez ignorées.
+there-url = Lien du post
+there-url-hint = Collez le lien pour pouvoir ouvrir le post depuis Sendoff.
+there-url-wrong = Le lien doit commencer par https://
+there-url-of-part = Lien de la partie { $part }
+there-url-use = Si Sendoff ne trouve pas le post, il lui faut ce lien pour y répondre, collecter ses chiffres ou le dépublier.
+add-link = Ajouter le lien
+found = Il est finalement arrivé et n’a donc pas été renvoyé.
+found-and-stopped = Il est finalement en ligne. Plus rien ne sera envoyé.
+part-unconfirmed = La partie { $part } sur { $all } n’est pas confirmée, mais est peut-être en ligne.
+may-be-live = Le post n’est pas confirmé, mais est peut-être en ligne.
+skip-rest = Ignorer la suite
+publish-rest = Publier la suite
+again-title = Le renvoyer ?
+again-text = Sendoff revérifie s’il le peut. Si le post est sur { $account } sans être détecté, il paraîtra deux fois. Vérifiez d’abord le profil.
+again-yes = Non publié : renvoyer
+start-title = Premiers pas
+start-account = Connecter un compte
+start-account-text = Treize réseaux au choix. Vos identifiants restent chiffrés sur cet ordinateur.
+start-post = Rédiger un post
+start-post-text = Tout s’enregistre au fil de la frappe. Rien n’est publié avant que vous le programmiez.
+start-schedule = Programmer un post
+start-schedule-text = Choisissez un horaire, et Sendoff le publie, même fenêtre fermée.
+start-sample = Explorer la démo
+start-guide = Lire le guide
+start-hide = Masquer
+start-progress = { $done } sur { $all }
+start-done = terminé

@@ -1,0 +1,10 @@
+hello = Bienvenue dans Sendoff
+hello-text = Planifiez, rédigez et publiez sur tous vos réseaux sociaux. Par où voulez-vous commencer ?
+write = Commencer à écrire
+write-text = Rédigez un post, vous choisirez ensuite où le publier.
+connect = Connecter un compte
+connect-text = Bluesky et Mastodon se connectent directement. Pour X, LinkedIn, Instagram et les autres, collez une clé Buffer ou Postiz, créez une application développeur ou publiez manuellement.
+sample = Explorer l’espace de démo
+sample-text = Essayez tout dans une entreprise fictive. Rien n’est publié.
+join = Rejoindre une équipe
+import = Importer des posts

@@ -1,0 +1,9 @@
+title = Un fuseau horaire a changé
+what = Un pays a modifié ses règles horaires après la programmation de ces posts. Choisissez de garder l’heure locale ou l’instant d’origine.
+planned = Horaire prévu à { $city } : { $local }. Le post partira désormais à { $shown }, heure locale.
+keep-clock = Garder l’heure locale
+keep-clock-hint = Part à l’heure locale choisie
+keep-instant = Garder l’instant d’origine
+keep-instant-hint = Part au même instant, à une autre heure locale
+for-all = Pour les { $count }
+more = et { $count } de plus
