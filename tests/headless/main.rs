@@ -77,7 +77,6 @@ mod slow_line;
 mod snippets;
 mod sso;
 mod teams;
-mod thousand;
 mod threads;
 mod trash;
 mod trends;

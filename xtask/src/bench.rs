@@ -43,7 +43,7 @@ pub fn run(dev: bool, part: Option<&str>) -> Result<()> {
     let mut due = driver("bench-due");
     session.within(&mut due);
     due.env("SENDOFF_CLI", exe("sendoff")).env("SENDOFF_COUNTERPARTS", counterparts::folder());
-    execute(&mut due)
+    execute(due.args(dev.then_some("--quick")))
 }
 
 /// What a call into each built-in plug-in costs without its HTTP.
@@ -58,17 +58,16 @@ fn plugin_calls(sendoff: &std::path::Path) -> Result<()> {
     Ok(())
 }
 
-/// The server for teams, beside what the disk, the database and empty requests allow, and beside express-pouchdb.
+/// Only the server is optimised. Its driver is cheap in a development build, and prints its own share of the CPU.
 pub fn server() -> Result<()> {
     counterparts::install_pouchdb()?;
-    step("programs");
-    // the program itself too, whose memory is measured
-    let programs =
-        ["--package", "server", "--bin", "sendoff-server", "--package", "testkit", "--example", "bench-server"];
-    execute(cargo().args(["build", "--release"]).args(programs))?;
+    step("server (release)");
+    execute(cargo().args(["build", "--release", "--locked", "--package", "server", "--bin", "sendoff-server"]))?;
+    step("benchmark driver");
+    execute(cargo_dev("build").args(["--package", "testkit", "--example", "bench-server"]))?;
     step("measuring");
-    execute(cargo().args(["run", "--quiet", "--release", "--package", "domain", "--example", "approvals"]))?;
-    let bench = format!("release/examples/bench-server{}", std::env::consts::EXE_SUFFIX);
-    let mut bench = Command::new(cargo_target()?.join(bench));
-    execute(bench.env("SENDOFF_COUNTERPARTS", counterparts::folder()))
+    let built = cargo_target()?;
+    let mut driver = Command::new(built.join(dist::executable("debug/examples/bench-server")));
+    driver.env("SENDOFF_TEST_SERVER", built.join(dist::executable("release/sendoff-server")));
+    execute(driver.env("SENDOFF_COUNTERPARTS", counterparts::folder()))
 }

@@ -105,9 +105,21 @@ impl Process {
     /// # Panics
     /// It has ended.
     pub fn peak_memory_kb(&self) -> u64 {
+        self.status_kb("VmHWM:")
+    }
+
+    /// Its resident memory.
+    ///
+    /// # Panics
+    /// It has ended.
+    pub fn memory_kb(&self) -> u64 {
+        self.status_kb("VmRSS:")
+    }
+
+    fn status_kb(&self, field: &str) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.child.id())).expect("it runs");
-        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).expect("a peak");
-        peak.trim_end_matches("kB").trim().parse().expect("a number")
+        let value = status.lines().find_map(|line| line.strip_prefix(field)).expect(field);
+        value.trim_end_matches("kB").trim().parse().expect("a number")
     }
 
     /// Sets the peak to what is resident now.
@@ -123,10 +135,7 @@ impl Process {
     /// # Panics
     /// It has ended.
     pub fn processor_time(&self) -> std::time::Duration {
-        let stat = fs::read_to_string(format!("/proc/{}/stat", self.child.id())).expect("it runs");
-        // user and system time, in hundredths of a second
-        let fields = stat.rsplit(')').next().unwrap_or_default().split_whitespace().skip(11).take(2);
-        std::time::Duration::from_millis(10 * fields.map(|ticks| ticks.parse::<u64>().expect("a number")).sum::<u64>())
+        processor_time_of(self.child.id())
     }
 
     #[cfg(unix)]
@@ -147,6 +156,17 @@ impl Process {
     pub fn end(mut self) -> ExitStatus {
         self.ended().unwrap_or_default()
     }
+}
+
+/// The processor time that a process has used so far.
+///
+/// # Panics
+/// It has ended.
+pub fn processor_time_of(id: u32) -> std::time::Duration {
+    let stat = fs::read_to_string(format!("/proc/{id}/stat")).expect("it runs");
+    // user and system time, in hundredths of a second
+    let fields = stat.rsplit(')').next().unwrap_or_default().split_whitespace().skip(11).take(2);
+    std::time::Duration::from_millis(10 * fields.map(|ticks| ticks.parse::<u64>().expect("a number")).sum::<u64>())
 }
 
 impl Drop for Process {

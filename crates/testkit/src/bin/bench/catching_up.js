@@ -1,4 +1,4 @@
-const [passphrase, done] = arguments
+const [passphrase, drafts, done] = arguments
 const TICK = 4
 // a change of the page is laid out and painted within so many milliseconds
 const DRAWING = 100
@@ -21,11 +21,14 @@ const late = async (work) => {
 ;(async () => {
   const rest = await late(() => pause(2000))
   await ask('unlock_vault', { passphrase })
+  const begun = performance.now(), duration = []
   const busy = await late(async () => {
     await ask('sync_now')
-    while ((await ask('get_team')).waiting_count > 0) await pause(250)
+    while ((await ask('get_team')).waiting_count > 0) await pause(50)
+    while ((await ask('count_posts')).draft < drafts) await pause(50)
+    duration.push(performance.now() - begun)
     await pause(500)
   })
-  const times = { 'at rest': rest.waiting, 'while it catches up': busy.waiting, 'while it draws what came': busy.drawing }
+  const times = { 'at rest': rest.waiting, 'while it catches up': busy.waiting, 'while it draws what came': busy.drawing, duration }
   done({ names: Object.keys(times), ...times })
 })().catch((error) => done({ error: JSON.stringify(error) }))

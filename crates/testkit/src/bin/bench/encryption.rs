@@ -29,17 +29,26 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
             window.kill();
         }
     }
-    let mut medians = BTreeMap::<String, Vec<f64>>::new();
-    for (profile, mut starts) in profiles {
+    let mut measured = BTreeMap::<String, BTreeMap<usize, Vec<f64>>>::new();
+    let mut add = |name: &str, side: usize, times: &[f64]| {
+        measured.entry(name.to_owned()).or_default().entry(side).or_default().extend(times);
+    };
+    for (side, (_, starts)) in profiles.iter_mut().enumerate() {
         // the first start fills the system's caches
-        medians.entry("start to the first screen".to_owned()).or_default().push(Times::new(starts.split_off(1)).p50());
-        let window = Window::open(program, &profile, &[]);
-        wait(&window, OURS_READY);
-        std::thread::sleep(AT_REST);
-        for (name, times) in page::growth(&window, &WORDS, &with_history(&window)) {
-            medians.entry(name).or_default().push(times.p50());
+        add("start to the first screen", side, &starts.split_off(1));
+    }
+    // in turns, because the machine's speed drifts
+    for words in WORDS.chunks(4) {
+        for (side, (profile, _)) in profiles.iter().enumerate() {
+            let window = Window::open(program, profile, &[]);
+            wait(&window, OURS_READY);
+            std::thread::sleep(AT_REST);
+            for (name, times) in page::growth(&window, words, &with_history(&window)) {
+                add(&name, side, &times.0);
+            }
+            machine::end(program)?;
+            window.kill();
         }
-        window.kill();
     }
     println!(
         "{:<60}{:>10}{:>10}{:>10}",
@@ -48,7 +57,8 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
         "encrypted",
         "target"
     );
-    for (name, values) in medians {
+    for (name, sides) in measured {
+        let values: Vec<f64> = sides.into_values().map(|times| Times::new(times).p50()).collect();
         if let [plain, encrypted] = values.as_slice() {
             row(&name, &values, "");
             row("  ratio", &[encrypted / plain], "<= 1.15");

@@ -60,8 +60,11 @@ pub fn measure(program: &Path, folder: &Path) -> Result<()> {
     let window = open();
     let what = format!("milliseconds late: {CAME} posts come, {PENDING} changes wait");
     println!("\n{what:<60}{:>10}{:>10}{:>10}", "p99", "at most", "target");
-    for (name, late) in page::catching_up(&window, PASSPHRASE) {
-        row(&format!("a timer of the window, {name}"), &[late.p99(), late.worst()], "<= 8");
+    for (name, late) in page::catching_up(&window, PASSPHRASE, POSTS + PENDING + CAME) {
+        match name.as_str() {
+            "duration" => row("the whole catch-up, with an unoptimised server", &[late.worst()], "<= 400"),
+            _ => row(&format!("a timer of the window, {name}"), &[late.p99(), late.worst()], "<= 8"),
+        }
     }
     window.kill();
     Ok(())

@@ -1,272 +1,141 @@
-//! How fast the server is, beside what the machine can do at best in the same run: `cargo xtask bench --server`. With words, only those
-//! parts: `memory`, `sqlite`, `postgres`, `pouchdb`; and of a database only `rates` or `growth`, if one of them is named.
+//! `cargo xtask bench --server`: the `sendoff-server` that `SENDOFF_TEST_SERVER` names, with encryption and its default rate limits.
+//!
+//! Arguments choose among `memory`, `sqlite`, `postgres`, `replicas` and `pouchdb`. `--quick` skips the large organisations.
 
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::panic,
     clippy::indexing_slicing,
-    clippy::disallowed_methods,
     missing_debug_implementations
 )]
 
-#[path = "../../../../server/examples/load/crowd.rs"]
-mod crowd;
-mod desk;
-mod limits;
-mod memory;
+mod client;
+mod connection;
+mod deployment;
+mod measure;
 mod pouchdb;
 
-use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use futures::StreamExt as _;
-use http::Method;
-use serde_json::{Value, json};
-
-use crowd::{Desk, Pushes, Serving, organisation, quantile};
+use ledger::Hub;
 use testkit::postgres::{Cluster, Syncs};
 
-/// Those who push at the same time, each with one connection.
-const CALLERS: usize = 256;
-const ORGANISATIONS: usize = 100;
-/// Callers of each of them.
-const WRITERS: usize = 4;
-/// Time of one figure.
-const TIME: Duration = Duration::from_secs(5);
-/// Rows of an organisation when a pull of the newest is timed.
-const SIZES: [usize; 4] = [1_000, 10_000, OF_A_DESK, 1_000_000];
-/// At this size a desk joins.
-const OF_A_DESK: usize = 100_000;
+use client::Client;
+use connection::Connection;
+use deployment::Deployment;
+use measure::{disk_syncs, event_latency, percentile, row, throughput, timed};
 
-/// A figure beside what is wanted of it.
-fn tell(what: &str, figure: String, wanted: &str, beside: &str) {
-    println!("{what:<58} {figure:>16}   {wanted:<22} {beside}");
-}
+const PARTS: [&str; 5] = ["memory", "sqlite", "postgres", "replicas", "pouchdb"];
+const PATIENCE: Duration = Duration::from_secs(60);
+/// Numbers of organisations, and of the clients that they have in all.
+const LOADS: [(usize, usize); 2] = [(1, 256), (100, 400)];
+const POSTS_PER_PUSH: [usize; 2] = [1, 16];
+/// The new rows in a timed pull.
+const PAGE: usize = 250;
+const PULLS: usize = 20;
+const SHORT_PAUSE: Duration = Duration::from_millis(20);
 
-fn rate(each: f64) -> String {
-    format!("{each:.0}/s")
-}
-
-struct Burst<D> {
-    mutations: usize,
-    /// Mutations a second.
-    each: f64,
-    /// How long a push took, in words.
-    waits: String,
-    desks: Vec<D>,
-}
-
-/// Has these desks push as fast as they are answered, each with so many in a push.
-async fn burst<D: Pushes>(desks: Vec<D>, posts: usize, time: Duration) -> Burst<D> {
-    let (begun, end) = (Instant::now(), Instant::now() + time);
-    let one = |mut desk: D| async move {
-        let mut waits = Vec::new();
-        while Instant::now() < end {
-            let asked = Instant::now();
-            assert!(desk.push(posts).await, "a push was refused");
-            waits.push(asked.elapsed());
-        }
-        (waits, desk)
-    };
-    let tasks: Vec<_> = desks.into_iter().map(|desk| tokio::spawn(one(desk))).collect();
-    let (waits, desks): (Vec<_>, Vec<_>) = futures::future::try_join_all(tasks).await.unwrap().into_iter().unzip();
-    let mut waits = waits.concat();
-    let mutations = waits.len() * posts;
-    let each = mutations as f64 / begun.elapsed().as_secs_f64();
-    let waits = format!("p50 {:.0} ms, p99 {:.0} ms", quantile(&mut waits, 0.5), quantile(&mut waits, 0.99));
-    Burst { mutations, each, waits, desks }
-}
-
-/// How many of one organisation were written at once, in words. Not of longer pushes: they are told only of the last batch that took
-/// something of them.
-fn in_a_batch(mutations: usize, posts: usize, desks: &[Desk]) -> String {
-    let batches: BTreeSet<_> =
-        desks.iter().flat_map(|desk| desk.commits.iter().map(|head| (&desk.place, head))).collect();
-    if posts == 1 { format!(" ({:.1} in a batch)", mutations as f64 / batches.len() as f64) } else { String::new() }
-}
-
-/// Milliseconds from the start of a push to this `word` on another live stream: the middle and the 99th of a hundred.
-async fn live(mut writer: impl Pushes, listen: reqwest::RequestBuilder, word: &'static str) -> (f64, f64) {
-    let answer = listen.send().await.unwrap();
-    assert_eq!(answer.status().as_u16(), 200);
-    let mut events = answer.bytes_stream();
-    let (told, mut heard) = tokio::sync::mpsc::unbounded_channel();
-    let listening = tokio::spawn(async move {
-        while let Some(Ok(bytes)) = events.next().await {
-            if String::from_utf8_lossy(&bytes).contains(word) && told.send(Instant::now()).is_err() {
-                return;
+fn main() {
+    let (quick, chosen): (Vec<_>, Vec<_>) = std::env::args().skip(1).partition(|argument| argument == "--quick");
+    assert!(chosen.iter().all(|part| PARTS.contains(&part.as_str())), "choose among {PARTS:?}");
+    let sizes: &[usize] = if quick.is_empty() { &[1_000, 100_000] } else { &[1_000] };
+    row("", "result", "target", "");
+    for part in PARTS.into_iter().filter(|part| chosen.is_empty() || chosen.iter().any(|one| one == part)) {
+        match part {
+            "memory" => memory(),
+            "pouchdb" => pouchdb::measure(),
+            "sqlite" => {
+                println!("\nSQLite");
+                pushes(None, 1);
+                pulls(None, sizes);
             }
-        }
-    });
-    let mut waits = Vec::new();
-    for round in 0..400 {
-        while heard.try_recv().is_ok() {}
-        let asked = Instant::now();
-        assert!(writer.push(1).await);
-        let at = heard.recv().await.expect("the stream lives");
-        if round >= 20 {
-            waits.push(at.saturating_duration_since(asked));
-        }
-        tokio::time::sleep(Duration::from_millis(5)).await;
-    }
-    listening.abort();
-    (quantile(&mut waits, 0.5), quantile(&mut waits, 0.99))
-}
-
-/// Milliseconds of a pull of the newest 500 rows, and of one that brings nothing.
-async fn pulls(desk: &mut Desk) -> (f64, f64) {
-    let mut cursor = None::<String>;
-    loop {
-        let page = pull(desk, cursor.as_deref(), 2_000).await;
-        cursor = page["cursor"].as_str().map(str::to_owned);
-        if page["complete"] == true {
-            break;
+            _ => match Cluster::start(Syncs::Always) {
+                None => println!("\n{part}: not measured, because PostgreSQL isn't installed"),
+                Some(cluster) if part == "replicas" => {
+                    println!("\nTwo replicas on PostgreSQL, with each organisation's clients on both");
+                    pushes(Some(&cluster), 2);
+                }
+                Some(cluster) => {
+                    println!("\nPostgreSQL");
+                    pushes(Some(&cluster), 1);
+                    pulls(Some(&cluster), sizes);
+                }
+            },
         }
     }
-    let (mut new, mut nothing) = (Vec::new(), Vec::new());
-    for _ in 0..20 {
-        assert!(desk.push(250).await);
-        let asked = Instant::now();
-        let page = pull(desk, cursor.as_deref(), 500).await;
-        new.push(asked.elapsed());
-        cursor = page["cursor"].as_str().map(str::to_owned);
-        let asked = Instant::now();
-        pull(desk, cursor.as_deref(), 500).await;
-        nothing.push(asked.elapsed());
-    }
-    (quantile(&mut new, 0.5), quantile(&mut nothing, 0.5))
 }
 
-async fn pull(desk: &Desk, cursor: Option<&str>, limit: usize) -> Value {
-    let asked = json!({ "client": desk.client, "cursor": cursor, "seen_n": 0, "limit": limit });
-    desk.asks(Method::POST, "pull").json(&asked).send().await.unwrap().json().await.unwrap()
-}
-
-async fn measures(name: &str, serving: Serving, only: &[String]) {
-    let named = |part: &str| only.iter().any(|one| one == part);
-    let http = reqwest::Client::builder().pool_max_idle_per_host(CALLERS).build().unwrap();
-    println!("\n{name}");
-    if named("rates") || !named("growth") {
-        rates(&serving, &http).await;
-    }
-    if named("growth") || !named("rates") {
-        growth(&serving, &http).await;
-    }
-    serving.end().await;
-}
-
-/// How many changes get through, and how soon others hear of one.
-async fn rates(serving: &Serving, http: &reqwest::Client) {
-    let app = serving.app.clone();
-    let disk = limits::disk(serving.folder.path(), TIME / 2);
-    let inserts = limits::inserts(&app, CALLERS, TIME).await;
-    let hello = limits::hello(&serving.origin, CALLERS, TIME).await;
-    println!(
-        "{} fdatasync of the disk of temporary files, {} bare inserts, {} empty requests",
-        rate(disk),
-        rate(inserts),
-        rate(hello)
-    );
-
-    let (org, members) = organisation(&app, 8).await;
-    let desks = |origin: &str| {
-        (0..CALLERS).map(|n| Desk::new(http, origin, org, &members[n % members.len()])).collect::<Vec<_>>()
+fn memory() {
+    // the server allows 1,024 connections, and 16 streams for each user
+    const LISTENERS: usize = 900;
+    let server = Deployment::start(None, 1, &[LISTENERS / 15]);
+    let settled_kb = || {
+        std::thread::sleep(Duration::from_secs(2));
+        server.replicas[0].process.memory_kb() as f64
     };
-    for posts in [1, 16] {
-        let Burst { mutations, each, waits, desks } = burst(desks(&serving.origin), posts, TIME).await;
-        let beside = format!(
-            "{:.1} x fdatasync{}, {:.1} x bare inserts, {:.2} x empty requests; {waits}",
-            each / disk,
-            in_a_batch(mutations, posts, &desks),
-            each / inserts,
-            each / hello
-        );
-        tell(
-            &format!("one organisation, {CALLERS} callers, {posts} in a push"),
-            rate(each),
-            ">= 8000/s (SQLite 5000)",
-            &beside,
-        );
-    }
-    let mut many = Vec::new();
-    for _ in 0..ORGANISATIONS {
-        let (org, mut members) = organisation(&app, 1).await;
-        many.push((org, members.remove(0)));
-    }
-    for posts in [1, 16] {
-        let desks = many.iter().cycle().take(WRITERS * ORGANISATIONS);
-        let desks = desks.map(|(org, who)| Desk::new(http, &serving.origin, *org, who)).collect();
-        let Burst { mutations, each, waits, desks } = burst(desks, posts, TIME).await;
-        let batch = in_a_batch(mutations, posts, &desks);
-        tell(
-            &format!("{ORGANISATIONS} organisations, {WRITERS} callers each, {posts} in a push"),
-            rate(each),
-            ">= 5000/s",
-            &format!("{:.1} x fdatasync{batch}, {:.2} x empty requests; {waits}", each / disk, each / hello),
-        );
-    }
-    let (quiet, people) = organisation(&app, 2).await;
-    let of = |nth: usize| Desk::new(http, &serving.origin, quiet, &people[nth]);
-    let (p50, p99) = live(of(0), of(1).asks(Method::GET, "live"), "poke").await;
-    tell(
-        "from the start of a push to the word on another stream",
-        format!("p99 {p99:.1} ms"),
-        "<= 50 ms",
-        &format!("p50 {p50:.1} ms"),
-    );
+    let idle = settled_kb();
+    let listen = |number| Client::new(server.port(0), &server.organisations[0], number).listen();
+    let _streams: Vec<_> = (0..LISTENERS).map(listen).collect();
+    let each = (settled_kb() - idle) / LISTENERS as f64;
+    row("idle memory", &format!("{:.1} MB", idle / 1024.0), "<= 60 MB", "");
+    row(&format!("memory for each of {LISTENERS} event streams"), &format!("{each:.1} kB"), "<= 25 kB", "");
 }
 
-/// What pulls and a desk take while an organisation grows.
-async fn growth(serving: &Serving, http: &reqwest::Client) {
-    let (growing, people) = organisation(&serving.app, 2).await;
-    let mut writer = Desk::new(http, &serving.origin, growing, &people[0]);
-    let mut rows = 0;
-    for size in SIZES {
-        while rows < size {
-            assert!(writer.push(250).await);
-            rows += 250;
-        }
-        let mut reader = Desk::new(http, &serving.origin, growing, &people[1]);
-        let (new, nothing) = pulls(&mut reader).await;
-        rows += 20 * 250;
-        tell(
-            &format!("a pull of 250 new rows of {rows}"),
-            format!("{new:.1} ms"),
-            "does not grow",
-            &format!("of nothing {nothing:.1} ms"),
-        );
-        if size == OF_A_DESK {
-            desk::measures(serving, growing, &people[1], &mut writer, rows).await;
-            rows += desk::PENDING + desk::CAME;
+fn load_name((organisations, clients): (usize, usize), posts: usize) -> String {
+    format!("organisations: {organisations}, clients: {clients}, posts per push: {posts}")
+}
+
+fn pushes(cluster: Option<&Cluster>, replicas: usize) {
+    let server = Deployment::start(cluster, replicas, &[2]);
+    let syncs = disk_syncs(server.folder.path());
+    row("baseline: fdatasync", &format!("{syncs:.0}/s"), "", "");
+    let connections = (0..64).map(|number| Connection::open(server.port(number), None)).collect();
+    let (empty, note) = throughput(connections, |connection| drop(connection.call("GET /healthz", "")));
+    row("baseline: empty requests", &format!("{empty:.0}/s"), "", &note);
+
+    let [mut writer, reader] = [0, 1].map(|number| Client::new(server.port(number), &server.organisations[0], number));
+    let (what, target, period) = match replicas {
+        1 => ("push to another client's event stream", "<= 50 ms", SHORT_PAUSE),
+        _ => ("push to an event stream of the other replica", "", Hub::POLL),
+    };
+    event_latency(what, target, period, reader.listen(), "poke", || writer.push(1));
+    drop(server);
+
+    for load @ (organisations, clients) in LOADS {
+        let members = if organisations == 1 { 8 } else { 1 };
+        let server = Deployment::start(cluster, replicas, &vec![members; organisations]);
+        let client = |number: usize| {
+            Client::new(server.port(number), &server.organisations[number * organisations / clients], number)
+        };
+        let target = if organisations == 1 && cluster.is_some() { ">= 8000/s" } else { ">= 5000/s" };
+        for posts in POSTS_PER_PUSH {
+            let (requests, note) = throughput((0..clients).map(client).collect(), |client| client.push(posts));
+            let rate = requests * posts as f64;
+            let note = format!("{:.1} x fdatasync, {:.2} x empty requests; {note}", rate / syncs, rate / empty);
+            row(&load_name(load, posts), &format!("{rate:.0}/s"), target, &note);
         }
     }
 }
 
-#[tokio::main]
-async fn main() {
-    let _ = rustls::crypto::ring::default_provider().install_default();
-    let connections = 8 * CALLERS;
-    let only: Vec<String> = std::env::args().skip(1).collect();
-    let wanted = |part: &str| only.is_empty() || only.iter().any(|one| one == part);
-    if wanted("memory") {
-        memory::measures().await;
-    }
-    if wanted("sqlite") {
-        measures("SQLite", Serving::start(None, connections).await, &only).await;
-    }
-    if wanted("pouchdb") {
-        pouchdb::measures().await;
-    }
-    if !wanted("postgres") {
-        return;
-    }
-    match Cluster::start(Syncs::Always) {
-        Some(cluster) => {
-            let addresses = cluster.database();
-            let database = (addresses.serving, Some(addresses.owner));
-            measures("PostgreSQL", Serving::start(Some(database), connections).await, &only).await;
+fn pulls(cluster: Option<&Cluster>, sizes: &[usize]) {
+    let server = Deployment::start(cluster, 1, &[1]);
+    let mut client = Client::new(server.port(0), &server.organisations[0], 0);
+    let (mut rows, mut cursor) = (0, None);
+    for size in sizes {
+        while rows < *size {
+            client.push(PAGE);
+            rows += PAGE;
         }
-        None => println!("PostgreSQL is not installed: nothing measured with it"),
+        while !client.pull(&mut cursor) {}
+        let round = |_| {
+            client.push(PAGE);
+            let mut pull = || timed(|| assert!(client.pull(&mut cursor)));
+            (pull(), pull())
+        };
+        let (mut new, mut empty): (Vec<_>, Vec<_>) = (0..PULLS).map(round).unzip();
+        rows += PULLS * PAGE;
+        let [new, empty] = [&mut new, &mut empty].map(|times| format!("{:.1} ms", percentile(times, 50)));
+        row(&format!("pulling {PAGE} new rows out of {rows}"), &new, "no growth", &format!("an empty pull: {empty}"));
     }
 }

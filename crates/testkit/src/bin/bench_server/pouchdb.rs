@@ -1,96 +1,74 @@
-//! The same posts from the same callers to express-pouchdb, with a database for each organisation. It has the easier task: it asks
-//! nobody who they are, checks no rule, and answers before anything has reached the disk.
+//! The same load on express-pouchdb, with a database for each organisation.
 
 use std::path::PathBuf;
-use std::process::Stdio;
-use std::time::Instant;
+use std::process::Command;
 
 use serde_json::{Value, json};
-use tokio::io::{AsyncBufReadExt as _, BufReader};
-use tokio::process::Command;
+use testkit::process::Process;
+use testkit::until;
 
-use crate::crowd::{Pushes, draft, fresh, quantile};
-use crate::{Burst, CALLERS, ORGANISATIONS, TIME, WRITERS, burst, live, memory, rate, tell};
+use crate::client::{DRAFT, new_id};
+use crate::connection::Connection;
+use crate::measure::{event_latency, percentile, row, throughput, timed};
+use crate::{LOADS, PAGE, PATIENCE, POSTS_PER_PUSH, PULLS, SHORT_PAUSE, load_name};
 
-#[derive(Clone)]
-struct Database {
-    http: reqwest::Client,
-    place: String,
+fn push(connection: &mut Connection, database: &str, posts: usize) {
+    let docs: Vec<_> = (0..posts).map(|_| format!(r#"{{"_id":"{}","draft":{}}}"#, new_id(), *DRAFT)).collect();
+    let reply =
+        connection.call(&format!("POST /{database}/_bulk_docs"), &format!(r#"{{"docs":[{}]}}"#, docs.join(",")));
+    assert_eq!(reply.matches(r#""ok":true"#).count(), posts, "{reply}");
 }
 
-impl Database {
-    async fn new(http: &reqwest::Client, origin: &str) -> Self {
-        let place = format!("{origin}/of-{}", fresh());
-        http.put(&place).send().await.unwrap().error_for_status().unwrap();
-        Self { http: http.clone(), place }
-    }
-
-    fn changes(&self, query: &str) -> reqwest::RequestBuilder {
-        self.http.get(format!("{}/_changes?{query}", self.place))
-    }
-
-    /// Milliseconds of a pull of 250 new rows, in the median, while it grows from none to 5,000.
-    async fn pulls(mut self) -> f64 {
-        let (mut since, mut waits) = (json!(0), Vec::new());
-        for _ in 0..20 {
-            assert!(self.push(250).await);
-            let asked = Instant::now();
-            let answer = self.changes(&format!("include_docs=true&since={since}")).send().await.unwrap();
-            let mut page: Value = answer.json().await.unwrap();
-            waits.push(asked.elapsed());
-            assert_eq!(page["results"].as_array().unwrap().len(), 250);
-            since = page["last_seq"].take();
-        }
-        quantile(&mut waits, 0.5)
-    }
-}
-
-impl Pushes for Database {
-    async fn push(&mut self, posts: usize) -> bool {
-        let docs: Vec<Value> = (0..posts).map(|_| json!({ "_id": fresh(), "draft": draft() })).collect();
-        let asked = self.http.post(format!("{}/_bulk_docs", self.place)).json(&json!({ "docs": docs }));
-        let verdicts: Vec<Value> = asked.send().await.unwrap().json().await.unwrap();
-        verdicts.iter().filter(|verdict| verdict["ok"] == true).count() == posts
-    }
-}
-
-pub async fn measures() {
-    let Some(installed) = std::env::var_os("SENDOFF_COUNTERPARTS").map(PathBuf::from) else {
-        return println!("express-pouchdb is installed by `cargo xtask bench --server`: nothing measured with it");
+pub fn measure() {
+    let installed = std::env::var_os("SENDOFF_COUNTERPARTS").map(PathBuf::from);
+    let Some(installed) = installed.filter(|folder| folder.join("pouchdb").is_dir()) else {
+        return println!("\nexpress-pouchdb: not measured; `cargo xtask bench --server` installs it");
     };
     let folder = tempfile::tempdir().unwrap();
     let mut node = Command::new(installed.join("bin/node"));
     node.arg(installed.join("pouchdb/start.mjs")).arg(folder.path()).current_dir(folder.path());
-    let mut server = node.stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
-    let said = BufReader::new(server.stdout.as_mut().unwrap()).lines().next_line().await.unwrap().expect("it starts");
-    let origin = format!("http://127.0.0.1:{}", said.strip_prefix("READY ").unwrap());
-    let http = reqwest::Client::builder().pool_max_idle_per_host(WRITERS * ORGANISATIONS).build().unwrap();
+    let server = Process::start(node);
+    let port: u16 = until("express-pouchdb starts", PATIENCE, || {
+        server.said().lines().find_map(|line| line.strip_prefix("READY ")?.parse().ok())
+    });
+    let connect = || Connection::open(port, None);
+    let create = || {
+        let name = format!("db-{}", new_id());
+        connect().call(&format!("PUT /{name}"), "");
+        name
+    };
 
-    println!("\nexpress-pouchdb: without sign-in, rules or fdatasync");
-    if cfg!(target_os = "linux") {
-        tell("the program, idle", format!("{:.1} MB", memory::resident(server.id().unwrap())), "", "");
-    }
-    let mut databases = Vec::new();
-    for (count, callers) in [(1, CALLERS), (ORGANISATIONS, WRITERS * ORGANISATIONS)] {
-        while databases.len() < count {
-            databases.push(Database::new(&http, &origin).await);
-        }
-        for posts in [1, 16] {
-            let Burst { each, waits, .. } =
-                burst(databases.iter().cycle().take(callers).cloned().collect(), posts, TIME).await;
-            let what = format!("organisations: {count}, {callers} callers, {posts} in a push");
-            tell(&what, rate(each), "", &waits);
+    println!("\nexpress-pouchdb, which has no authentication, rules, encryption or fdatasync");
+    row("idle memory", &format!("{:.1} MB", server.memory_kb() as f64 / 1024.0), "", "");
+    for load @ (organisations, clients) in LOADS {
+        let databases: Vec<_> = (0..organisations).map(|_| create()).collect();
+        for posts in POSTS_PER_PUSH {
+            let clients = databases.iter().cycle().take(clients).map(|database| (connect(), database)).collect();
+            let (requests, note) = throughput(clients, |(connection, database): &mut (Connection, &String)| {
+                push(connection, database, posts)
+            });
+            row(&load_name(load, posts), &format!("{:.0}/s", requests * posts as f64), "", &note);
         }
     }
-    let quiet = Database::new(&http, &origin).await;
-    // its answer begins with the first heartbeat
-    let (p50, p99) = live(quiet.clone(), quiet.changes("feed=continuous&heartbeat=1000"), "seq").await;
-    tell(
-        "from the start of a push to the word on another stream",
-        format!("p99 {p99:.1} ms"),
-        "",
-        &format!("p50 {p50:.1} ms"),
-    );
-    let pull = Database::new(&http, &origin).await.pulls().await;
-    tell("a pull of 250 new rows of 5000", format!("{pull:.1} ms"), "", "");
+
+    let (database, mut stream, mut client) = (create(), connect(), connect());
+    // its response begins with the first heartbeat
+    stream.begin(&format!("GET /{database}/_changes?feed=continuous&heartbeat=1000"), "");
+    event_latency("push to another client's event stream", "", SHORT_PAUSE, stream, "seq", || {
+        push(&mut client, &database, 1)
+    });
+
+    let (database, mut since) = (create(), json!(0));
+    let round = |_| {
+        push(&mut client, &database, PAGE);
+        let mut page = String::new();
+        let time =
+            timed(|| page = client.call(&format!("GET /{database}/_changes?include_docs=true&since={since}"), ""));
+        let mut page: Value = serde_json::from_str(&page).unwrap();
+        assert_eq!(page["results"].as_array().unwrap().len(), PAGE);
+        since = page["last_seq"].take();
+        time
+    };
+    let median = percentile(&mut (0..PULLS).map(round).collect::<Vec<_>>(), 50);
+    row(&format!("pulling {PAGE} new rows out of {}", PULLS * PAGE), &format!("{median:.1} ms"), "", "");
 }
