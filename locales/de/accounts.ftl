@@ -133,6 +133,10 @@ choose-which = Welche möchten Sie verbinden?
 
 limit-characters = { $count } Zeichen
 limit-images-of-size = { $count } Bilder zu { $megabytes } MB
-limit-images = { $count } Bilder
+limit-images =
+    { $count ->
+        [one] { $count } Bild
+       *[other] { $count } Bilder
+    }
 limit-image-size = Bilder zu { $megabytes } MB
 no-limits = Keine bekannten Grenzen

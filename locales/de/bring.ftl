@@ -26,7 +26,7 @@ accounts-left =
 left = „{ $title }“ bleibt: { $why }
 more-left =
     { $count ->
-        [one] { $count } Beitrag mehr bleiben
-       *[other] { $count } Beiträge mehr bleiben
+        [one] { $count } weiterer Beitrag übersprungen
+       *[other] { $count } weitere Beiträge übersprungen
     }
 taken-back = Alles ist, wo es war.

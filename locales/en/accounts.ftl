@@ -162,7 +162,11 @@ limit-characters = { $count } characters
 # $count (Digits), $megabytes (String)
 limit-images-of-size = { $count } images, up to { $megabytes } MB each
 # $count (Digits)
-limit-images = { $count } images
+limit-images =
+    { $count ->
+        [one] { $count } image
+       *[other] { $count } images
+    }
 # $megabytes (String)
 limit-image-size = images up to { $megabytes } MB
 no-limits = No known limits

@@ -32,7 +32,7 @@ left = “{ $title }” was skipped: { $why }
 # $count (Number)
 more-left =
     { $count ->
-        [one] { $count } post more skipped
-       *[other] { $count } posts more skipped
+        [one] { $count } more post skipped
+       *[other] { $count } more posts skipped
     }
 taken-back = Transfer undone.

@@ -97,7 +97,7 @@ engagements-received = Engagements received
 # $posts (Number), $city (String)
 responses-note =
     { $posts ->
-        [one] Based on { $posts } post that Sendoff watched in their first days, in { $city } time. People mostly respond soon after you post, so use “What works” to choose a time.
+        [one] Based on { $posts } post that Sendoff watched in its first days, in { $city } time. People mostly respond soon after you post, so use “What works” to choose a time.
        *[other] Based on { $posts } posts that Sendoff watched in their first days, in { $city } time. People mostly respond soon after you post, so use “What works” to choose a time.
     }
 no-responses = This appears once Sendoff has collected figures during a post’s first hours.

@@ -1,11 +1,21 @@
 saved = Changes are saved automatically
 sections = Sections
+group-basics = Basics
+group-data = Data and security
+group-advanced = Advanced
+simple-view = Simple view
+# "More" is the message `more` in frame.ftl.
+simple-view-hint = Keeps screens under “More” in the sidebar until you use them, and hides empty panels.
 appearance = General
 theme = Appearance
 theme-system = System
 theme-light = Light
 theme-dark = Dark
 language = Language
+# An entry of the language menu.
+# $language (String)
+machine-translated = { $language } (machine-translated)
+translation-note = This translation was made by a machine. Corrections are welcome: see CONTRIBUTING.md in Sendoff’s source code.
 person = Your name
 zone = Time zone
 zone-hint = Times are shown in this time zone. Each post keeps the time zone it was scheduled in.

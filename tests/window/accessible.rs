@@ -22,6 +22,30 @@ fn no_screen_shuts_anybody_out() {
     assert!(found.is_empty(), "{} violations:\n\n{}", found.len(), found.join("\n\n"));
 }
 
+/// The screens that need a team server are also checked with content, by their own tests.
+#[test]
+fn every_row_of_the_screen_table_is_accessible_with_each_of_its_tabs() {
+    if suite::skip_unless_full() {
+        return;
+    }
+    let (Some(axe), Some(mut desk)) = (Axe::installed(), Desk::new()) else { return };
+    let rows = include_str!("../../ui/src/screens/mod.rs").lines();
+    let paths: Vec<&str> = rows.filter_map(|row| Some(row.split_once("\" => ")?.0.split_once('"')?.1)).collect();
+    assert!(paths.contains(&"/") && paths.contains(&"/vault"), "{paths:?}");
+    desk.without_motion();
+    let window = desk.open();
+    window.resize(1280, 800);
+    window.button("Start writing").click();
+    window.field("Text of part 1");
+    let mut look = Look { window: &window, axe, found: Vec::new(), places: 0 };
+    paths.iter().for_each(|path| look.tabs("empty", path));
+    window.call("open_sample", &json!({}));
+    window.see("Sample workspace");
+    paths.iter().for_each(|path| look.tabs("sample", path));
+    assert!(look.places >= 2 * (paths.len() + 9), "the tabs of Calendar and Insights were not found");
+    assert!(look.found.is_empty(), "{}", look.found.join("\n\n"));
+}
+
 struct Look<'a> {
     window: &'a Window,
     axe: Axe,
@@ -47,6 +71,20 @@ impl Look<'_> {
         self.at(route);
         self.stands_still(route);
         self.fits_twice_as_large(route);
+    }
+
+    /// A screen's tabs are its first segmented control, unless that is a setting.
+    fn tabs(&mut self, workspace: &str, path: &str) {
+        let route = format!("#{path}");
+        self.window.show(&route, "main h1");
+        self.at(&format!("{workspace} {path}"));
+        let others = "const tabs = document.querySelector('main .segmented:not(.setting *, dialog *)'); \
+            return [...tabs?.querySelectorAll('input:not(:checked)') ?? []].map((tab) => tab.value)";
+        for tab in self.window.script(others, &[]).as_array().unwrap() {
+            self.window.find(&format!("//main//fieldset/label[input[@value={tab}]]")).click();
+            self.window.show(&route, &format!(".segmented .on [value={tab}]"));
+            self.at(&format!("{workspace} {path} {tab}"));
+        }
     }
 
     fn stands_still(&mut self, place: &str) {

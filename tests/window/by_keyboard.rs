@@ -42,7 +42,8 @@ fn the_first_start_needs_no_pointer() {
     hands.are_at("MAIN#screen");
 
     // the attempt to sign in created the vault
-    hands.press("Save the key");
+    window.see("Save your recovery key");
+    hands.press("Save your recovery key");
     hands.press("Show a new key");
     let recovery = window.find("//*[@class='recovery-key']").read();
     hands.are_at("H2# Save your recovery key");
@@ -50,8 +51,8 @@ fn the_first_start_needs_no_pointer() {
     // a key that was written down earlier is kept by entering it
     window.press(&["g"]);
     window.press(&["t"]);
-    window.find("//*[@id='save-key']");
-    hands.press("Save the key");
+    window.find("//*[@id='hide-checklist']");
+    hands.press("Save your recovery key");
     hands.press("I already have a key");
     window.press(&[key::TAB]);
     hands.are_at("INPUT#recovery-key");

@@ -242,9 +242,15 @@ pub fn zoom(window: &Window, by: u32) {
     until("the page is zoomed", PATIENCE, || (wide() == 1_280 / u64::from(by)).then_some(()));
 }
 
-/// Goes to a screen by the sidebar.
+/// Goes to a screen by the sidebar, under More if it is there.
 pub fn go(window: &Window, screen: &str) {
-    window.find(&format!("//nav//a[contains(., '{screen}')]")).click();
+    let (link, more) =
+        (format!("//nav//a[contains(., '{screen}')]"), "//*[@id='more-screens'][@aria-expanded='false']");
+    window.find(&format!("{link} | {more}"));
+    if window.look_for(&link).is_none() {
+        window.find(more).click();
+    }
+    window.find(&link).click();
     window.find(&format!("//nav//a[@aria-current='page'][contains(., '{screen}')]"));
 }
 

@@ -1,4 +1,4 @@
-//! A new user on a computer without a keyring: the first draft, the first login, the checklist and help.
+//! A new user, with and without a keyring: the first draft, login and scheduled post, the checklist and help.
 
 use serde_json::{Value, json};
 use testkit::window::{Axe, Window, key};
@@ -18,6 +18,7 @@ fn a_new_user_writes_first_and_sets_up_the_rest_when_it_is_needed() {
     inspect(&window, "welcome");
 
     writes_a_draft(&window);
+    assert_eq!(program(&window)["vault"], "missing");
     go(&window, "Today");
     window.see("1 of 3 done");
     let link = |text: &str| window.find(&format!("//main//a[contains(., '{text}')]")).attribute("href");
@@ -41,6 +42,42 @@ fn a_new_user_writes_first_and_sets_up_the_rest_when_it_is_needed() {
     assert_eq!(window.script(hidden, &[]), 0, "the sidebar fits without scrolling");
 }
 
+#[test]
+fn a_post_is_scheduled_on_a_direct_account_in_at_most_twelve_actions() {
+    let (Some((pds, _)), Some(desk)) = (servers::servers(), Desk::new()) else { return };
+    let ada = BlueskyPerson::new(pds, "ada");
+    let window = desk.open();
+    window.see("Welcome to Sendoff");
+    use_local_server(&window, pds);
+
+    writes_a_draft(&window);
+    window.find("//*[@id='compose-connect']").click();
+    window.find("//*[@id='choose-bluesky']").click();
+    for (field, text) in
+        [("INPUT#connect-handle", &ada.handle), ("INPUT#connect-password", &ada.app_password("sendoff"))]
+    {
+        until(field, PATIENCE, || window.focus().starts_with(field).then_some(()));
+        window.type_at_once(&[], text);
+        window.press(&[key::ENTER]);
+    }
+    window.find("//body[not(.//dialog[@open])]//*[@id='compose-accounts']/button[@aria-pressed='true']");
+    window.button("Pick a time").click();
+    window.button("Tomorrow").click();
+    window.find("//*[@role='dialog']//button[contains(., 'Schedule')]").click();
+    window.see("Scheduled for");
+    assert_eq!(window.call("list_accounts", &json!({}))[0]["waiting"], 1);
+    assert_eq!(window.script("return actions.length", &[]), 11);
+    window.shot("first-scheduled");
+    go(&window, "Today");
+    window.see("3 of 4 done");
+    window.shot("first-today");
+}
+
+fn use_local_server(window: &Window, pds: &Pds) {
+    let settings = json!({ "private_servers": pds.exceptions(), "plc_directory": pds.plc, "bluesky_server": pds.url });
+    window.call("change_settings", &json!({ "settings": settings }));
+}
+
 fn inspect(window: &Window, name: &str) {
     if let Some(axe) = Axe::installed() {
         axe.inspect(window, name);
@@ -53,12 +90,13 @@ fn program(window: &Window) -> Value {
 
 /// The page itself counts the actions: each click, each key outside a text field, and typing into each field.
 pub fn count_actions(window: &Window) {
+    // The driver repeats a click whose target moved. It stops the miss at the window, so the document sees one click.
     let count = "window.actions = []; \
         const note = (event) => { \
             if (!event.isTrusted) return; \
             const typing = event.type === 'keydown' && event.key.length === 1 && event.target.matches('textarea, input'); \
             if (!typing || actions.at(-1) !== event.target) actions.push(typing ? event.target : event.type) }; \
-        for (const kind of ['click', 'keydown']) addEventListener(kind, note, true)";
+        addEventListener('keydown', note, true); document.addEventListener('click', note, true)";
     window.script(count, &[]);
 }
 
@@ -71,13 +109,11 @@ fn writes_a_draft(window: &Window) {
     until("the draft is stored", PATIENCE, || stored().then_some(()));
     let actions = window.script("return actions.length", &[]).as_u64().unwrap();
     assert!((2..=3).contains(&actions), "{actions} actions from an empty profile to a typed draft");
-    assert_eq!(program(window)["vault"], "missing");
 }
 
 fn connects_with_a_passphrase(window: &Window, pds: &Pds) {
     let ada = BlueskyPerson::new(pds, "ada");
-    let settings = json!({ "private_servers": pds.exceptions(), "plc_directory": pds.plc, "bluesky_server": pds.url });
-    window.call("change_settings", &json!({ "settings": settings }));
+    use_local_server(window, pds);
     let by_id = |id: &str| window.find(&format!("//*[@id='{id}']"));
     go(window, "Accounts");
     by_id("connect-account").click();

@@ -1,3 +1,4 @@
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -63,6 +64,9 @@ pub fn PostRow(props: &PostRowProps) -> Html {
     let redraw = use_force_update();
     let image = thumbnail(line, &redraw);
     let exact = |at| format!("{}, {}", clock.full(at), clock.relative(at));
+    let has_personas = props.personas.as_ref().is_some_and(|all| !all.is_empty());
+    let is_first = Cell::new(!has_personas);
+    let separator = || if is_first.replace(false) { "" } else { " · " };
     html! {
         <li class="post-row" onfocusin={props.onfocusin.clone()}>
             <To
@@ -91,11 +95,11 @@ pub fn PostRow(props: &PostRowProps) -> Html {
                         }
                         if let Some(persona) = persona {
                             <><Dot color={persona.text.color} /><bdi class="cut">{ persona.text.name }</bdi></>
-                        } else {
+                        } else if has_personas {
                             { t.frame.no_persona() }
                         }
                         if !line.networks.is_empty() {
-                            <span aria-hidden="true">{ "·" }</span>
+                            if !is_first.replace(false) { <span aria-hidden="true">{ "·" }</span> }
                             { network_icons(&line.networks) }
                         }
                         if line.repeats {
@@ -103,18 +107,18 @@ pub fn PostRow(props: &PostRowProps) -> Html {
                         }
                         if line.comments > 0 {
                             <span class="repeats num" title={t.comments.open(line.comments)}>
-                                { " · " }<Glyph icon={Icon::Comment} />{ " " }<span aria-hidden="true">{ line.comments }</span>
+                                { separator() }<Glyph icon={Icon::Comment} />{ " " }<span aria-hidden="true">{ line.comments }</span>
                                 <span class="visually-hidden">{ t.comments.open(line.comments) }</span>
                             </span>
                         }
                         if let Some(theirs) = theirs {
-                            <span>{ format!(" · {theirs}") }</span>
+                            <span>{ format!("{}{theirs}", separator()) }</span>
                         }
                         if !senders.is_empty() {
-                            <span class="cut">{ format!(" · {}", t.remote_scheduling.sent_by(&senders)) }</span>
+                            <span class="cut">{ format!("{}{}", separator(), t.remote_scheduling.sent_by(&senders)) }</span>
                         }
                         if props.written {
-                            <time title={exact(line.updated_at)}>{ format!(" · {}", t.frame.edited(&clock.relative(line.updated_at))) }</time>
+                            <time title={exact(line.updated_at)}>{ format!("{}{}", separator(), t.frame.edited(&clock.relative(line.updated_at))) }</time>
                         }
                     </span>
                 </span>

@@ -18,6 +18,7 @@ mod routes;
 mod shell;
 mod shortcuts;
 mod sidebar;
+pub mod simple_view;
 pub mod standing;
 mod state_line;
 mod switcher;
@@ -25,6 +26,7 @@ mod sync_chip;
 pub mod team;
 mod toasts;
 pub mod type_ahead;
+pub mod unload;
 pub mod writing;
 
 pub use dialogs::DialogsProps;

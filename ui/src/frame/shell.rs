@@ -18,6 +18,7 @@ use super::keyboard::use_keyboard;
 use super::palette::Palette;
 use super::routes::Routes;
 use super::sidebar::{Sidebar, use_collapsed};
+use super::simple_view::SimpleViewProvider;
 use super::team::{Invitation, show, use_farewell};
 use super::toasts::ToastsView;
 use super::writing;
@@ -66,11 +67,13 @@ pub fn Shell(props: &ShellProps) -> Html {
         <ContextProvider<Clock> context={props.clock.clone()}>
         <ContextProvider<Toaster> context={toaster.clone()}>
         <ContextProvider<Offers> context={offers.clone()}>
-            if welcomed {
-                <Frame toasts={toasts.clone()} {offers} invitation={(*invitation).clone()} {on_invitation_over} />
-            } else {
-                <Later part={Part::Welcome} />
-            }
+            <SimpleViewProvider>
+                if welcomed {
+                    <Frame toasts={toasts.clone()} {offers} invitation={(*invitation).clone()} {on_invitation_over} />
+                } else {
+                    <Later part={Part::Welcome} />
+                }
+            </SimpleViewProvider>
             <VaultOnDemand />
             <super::quit::QuitDialog />
             <ToastsView {toasts} {toaster} />
@@ -231,7 +234,7 @@ fn Frame(props: &FrameProps) -> Html {
                 </aside>
             }
             <div class={classes!("app", narrow.then_some("narrow"), collapsed.then_some("collapsed"), chat.is_open.then_some("with-ask"))}>
-                <Sidebar {collapsed} {toggle} {ask} />
+                <Sidebar {collapsed} {toggle} {ask} asking={chat.is_open} />
                 <main class="main" id="screen" tabindex="-1"><crate::components::RemoteWarnings /><Routes /></main>
                 <Later wanted={chat.is_open} part={Part::Ask(chat.is_open, chat.close)} />
             </div>
@@ -252,6 +255,8 @@ fn use_title_and_focus(t: &'static Texts) {
         let name = match route {
             Route::Post { .. } => t.frame.compose(),
             Route::InstagramGrid => t.instagram_grid.title(),
+            Route::Api => t.api.title(),
+            Route::WhiteLabel => t.white_label.title(),
             Route::Audit => t.audit.title(),
             Route::SingleSignOn => t.sso.title(),
             Route::Privacy => t.privacy.title(),

@@ -5,6 +5,7 @@ use yew_router::prelude::*;
 
 use super::context::use_program;
 use super::kept::use_calendar;
+use super::simple_view::{ASK, Listed, use_list_in_sidebar, use_simple_view};
 use super::state_line::StateLine;
 use super::switcher::Switcher;
 use super::sync_chip::SyncChip;
@@ -23,6 +24,8 @@ pub struct SidebarProps {
     pub collapsed: bool,
     pub toggle: Callback<()>,
     pub ask: Callback<()>,
+    /// The Ask panel is open.
+    pub asking: bool,
 }
 
 /// Navigation, the personas, and how the program is doing.
@@ -30,7 +33,7 @@ pub struct SidebarProps {
 pub fn Sidebar(props: &SidebarProps) -> Html {
     let t = use_texts();
     let program = use_program();
-    let route = use_route::<Route>().unwrap_or(Route::Today);
+    let current = listed_as(use_route::<Route>().unwrap_or(Route::Today));
     let go = use_go();
     let has_chains = use_has_chains();
     let waiting = use_to_approve().count;
@@ -40,12 +43,49 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
         Route::Inbox if unread > 0 => Some((t.inbox.capped(unread), t.inbox.badge_count(unread))),
         _ => None,
     };
-    let list = |group: Group| {
-        let offered = Entry::offered(Workspace { is_sample: program.sample, has_chains });
-        let entries = offered
-            .filter(|(_, item)| item.group == group)
-            .map(|(to, item)| entry(to, item, t, route, badge(to), props.collapsed));
-        html! { <ul class="nav">{ for entries }</ul> }
+    let entries = |wanted: &dyn Fn(Route, Group) -> bool| -> Vec<Html> {
+        Entry::offered(Workspace { is_sample: program.sample, has_chains })
+            .filter(|(to, item)| wanted(*to, item.group))
+            .map(|(to, item)| entry(to, item, t, to == current, badge(to), props.collapsed))
+            .collect()
+    };
+    let list = |group: Group| html! { <ul class="nav">{ entries(&|_, other| other == group) }</ul> };
+
+    use_list_in_sidebar(Entry::of(current).map(|_| current.to_path()));
+    use_list_in_sidebar(props.asking.then(|| ASK.to_owned()));
+    let (listed, expanded, toggle_more) = use_more();
+    let has_ask = listed.as_ref().is_none_or(|listed| listed.contains(ASK));
+    let screens = if let Some(listed) = listed {
+        let is_listed = |to: Route| listed.contains(&to.to_path()) || badge(to).is_some();
+        let [used, rest] =
+            [true, false].map(|wanted| entries(&|to, group| group != Group::Footer && is_listed(to) == wanted));
+        let title = |text: &'static str| props.collapsed.then_some(text);
+        html! {
+            <>
+                <ul class="nav">{ used }</ul>
+                if !rest.is_empty() || !has_ask {
+                    <div class="side-group">
+                        <button type="button" id="more-screens" class="nav-link" aria-expanded={expanded.to_string()} title={title(t.frame.more())} onclick={toggle_more}>
+                            <Glyph icon={if expanded { Icon::Down } else { Icon::Right }} /><span class="grow">{ t.frame.more() }</span>
+                        </button>
+                        if expanded { <ul class="nav">{ rest }</ul> }
+                        if expanded && !has_ask {
+                            <button type="button" id="open-ask" class="nav-link" title={title(t.ask.title())} onclick={props.ask.reform(|_| ())}>
+                                <Glyph icon={Icon::Sparkle} /><span class="grow">{ t.ask.title() }</span><Keys cmd={Cmd::Ask} />
+                            </button>
+                        }
+                    </div>
+                }
+            </>
+        }
+    } else {
+        html! {
+            <>
+                { list(Group::Daily) }
+                <div class="side-group"><h2 class="cap">{ t.frame.group_content() }</h2>{ list(Group::Content) }</div>
+                <div class="side-group"><h2 class="cap">{ t.frame.group_workspace() }</h2>{ list(Group::Workspace) }</div>
+            </>
+        }
     };
     let toggle_label = if props.collapsed { t.frame.expand() } else { t.frame.collapse() };
     html! {
@@ -63,12 +103,10 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
                 >
                     <Glyph icon={Icon::Plus} /><span>{ t.frame.new_post() }</span><Keys cmd={Cmd::NewPost} />
                 </button>
-                <IconButton id="open-ask" icon={Icon::Sparkle} label={t.ask.command()} onclick={props.ask.reform(|_| ())} />
+                if has_ask { <IconButton id="open-ask" icon={Icon::Sparkle} label={t.ask.command()} onclick={props.ask.reform(|_| ())} /> }
             </div>
             <div class="side-scroll">
-                { list(Group::Daily) }
-                <div class="side-group"><h2 class="cap">{ t.frame.group_content() }</h2>{ list(Group::Content) }</div>
-                <div class="side-group"><h2 class="cap">{ t.frame.group_workspace() }</h2>{ list(Group::Workspace) }</div>
+                { screens }
                 // below the screens, so that none of them moves from under the pointer when a persona comes or goes
                 <Personas collapsed={props.collapsed} />
             </div>
@@ -79,22 +117,41 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     }
 }
 
+/// What the simple view lists above More, whether More is expanded, and what toggles it.
+/// The list is frozen while More is expanded, so that no entry moves from under the pointer.
+#[hook]
+fn use_more() -> (Option<Listed>, bool, Callback<MouseEvent>) {
+    let listed = use_simple_view();
+    let frozen = use_state_eq(|| None::<Listed>);
+    let collapse = frozen.setter();
+    use_effect_with(listed.is_some(), move |_| collapse.set(None));
+    let next = listed.clone().filter(|_| frozen.is_none());
+    let toggle = frozen.setter().to_callback().reform(move |_| next.clone());
+    (listed.map(|listed| (*frozen).clone().unwrap_or(listed)), frozen.is_some(), toggle)
+}
+
+/// The entry that is highlighted for a route.
+fn listed_as(route: Route) -> Route {
+    match route {
+        Route::Post { .. } => Route::Compose,
+        Route::Plugins | Route::Vault => Route::Settings,
+        Route::InstagramGrid => Route::Calendar,
+        Route::Audit | Route::Api | Route::WhiteLabel | Route::Plan | Route::SingleSignOn | Route::Privacy => {
+            Route::Team
+        }
+        other => other,
+    }
+}
+
 /// `badge`: a count, and how it is read aloud.
 fn entry(
     to: Route,
     item: &Entry,
     t: &'static Texts,
-    route: Route,
+    here: bool,
     badge: Option<(String, String)>,
     collapsed: bool,
 ) -> Html {
-    let here = match route {
-        Route::Post { .. } => to == Route::Compose,
-        Route::Plugins => to == Route::Settings,
-        Route::InstagramGrid => to == Route::Calendar,
-        Route::Audit | Route::Plan | Route::SingleSignOn | Route::Privacy => to == Route::Team,
-        other => to == other,
-    };
     html! {
         <li key={to.to_path()}>
             <To route={to} class={classes!("nav-link", here.then_some("on"))} {here} title={collapsed.then(|| AttrValue::Static((item.title)(t)))}>

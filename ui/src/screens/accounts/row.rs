@@ -169,7 +169,7 @@ fn sample(account: &Account, texts: &'static Texts) -> Html {
 fn health(view: &AccountView, texts: &'static Texts, clock: &Clock) -> Html {
     let (t, account) = (&texts.accounts, &view.account);
     let (class, word) = match account.health {
-        _ if account.is_by_hand() => ("soon", t.by_hand_short()),
+        _ if account.is_by_hand() => ("well", t.by_hand_short()),
         _ if view.plugin_problem.is_some() => ("sick", texts.plugin_accounts.needs_plugin()),
         Health::Healthy if account.ends_soon(clock.now).is_some() => ("soon", t.health_ends()),
         Health::Healthy => ("well", t.health_well()),

@@ -62,7 +62,7 @@ pub fn Checklist(props: &Props) -> Html {
     }
     let no_accounts = props.outline.targets.is_empty().then(|| {
         let onclick = Callback::from(|_: MouseEvent| crate::platform::focus_id("compose-accounts"));
-        line(Icon::Warning, "bad", html! { { t.blocked_accounts() } }, onclick)
+        line(Icon::Info, "hint", html! { { t.blocked_accounts() } }, onclick)
     });
     let unread = props.unread.then(|| {
         let onclick = Callback::from(|_: MouseEvent| crate::platform::click(&format!("#{REVIEW}")));

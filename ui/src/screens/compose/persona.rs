@@ -14,6 +14,7 @@ use yew::prelude::*;
 use super::edit::Edit;
 use crate::backend::use_query;
 use crate::components::{Dot, Select, Switch};
+use crate::frame::simple_view::use_simple_view;
 use crate::frame::team::use_open_team;
 use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
@@ -37,6 +38,10 @@ pub fn PersonaBox(props: &Props) -> Html {
     let go = use_go();
     let snippets = use_query(ListSnippets {}).data;
     let team = use_open_team();
+    let simple = use_simple_view().is_some();
+    if simple && props.personas.is_empty() {
+        return Html::default();
+    }
     let chosen = props.personas.iter().map(|view| &view.persona).find(|persona| Some(persona.id) == props.persona);
     if props.personas.is_empty() {
         return html! {

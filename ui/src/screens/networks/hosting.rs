@@ -116,7 +116,8 @@ pub fn MediaHostWarning(props: &WarningProps) -> Html {
     else {
         return Html::default();
     };
-    let actions = html! { <To route={Route::Settings} class="btn">{ t.open_settings() }</To> };
+    let onclick = Callback::from(|()| crate::platform::focus_when_drawn("bucket-add"));
+    let actions = html! { <To route={Route::Settings} class="btn" {onclick}>{ t.open_settings() }</To> };
     html! { <Notice tone={NoticeTone::Warn} {actions}><p>{ t.missing(account.service().map_or(account.network.name(), |service| service.name())) }</p></Notice> }
 }
 

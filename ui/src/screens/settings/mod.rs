@@ -4,6 +4,7 @@ mod change;
 mod choices;
 mod data;
 mod formats;
+mod language;
 mod person;
 mod publishing;
 mod servers;
@@ -22,6 +23,7 @@ use self::publishing::PublishingSection;
 use self::servers::Servers;
 use crate::components::{Bar, Switch, To};
 use crate::frame::context::{use_frame, use_program};
+use crate::frame::simple_view::{Action, use_change_view, use_simple_view};
 use crate::frame::team::use_team;
 use crate::platform;
 use crate::route::Route;
@@ -30,7 +32,8 @@ use crate::screens::networks::hosting;
 use crate::screens::plan;
 
 pub use self::change::{Change, use_settings};
-pub use self::choices::{LanguageChoice, ThemeChoice, ZoneChoice};
+pub use self::choices::{ThemeChoice, ZoneChoice};
+pub use self::language::{LanguageChoice, use_system_language};
 pub use self::servers::AddServer;
 
 /// The longest name of a person; the same as a persona's.
@@ -48,21 +51,30 @@ pub fn SettingsScreen() -> Html {
     let (settings, change) = use_settings();
     let words = &t.settings;
     let team = use_team().is_some_and(|team| !team.is_sample());
-    let sections = [
-        ("you", words.appearance()),
-        ("notifications", words.notifications()),
-        ("publishing", words.publishing()),
-        ("ai", t.assistant.section()),
-        ("vault", words.vault()),
-        ("bucket", t.hosting.section()),
-        ("plugins", t.catalogue.title()),
-        ("servers", words.servers()),
-        ("plan", t.plan.group()),
-        ("data", words.data()),
-        ("retention", t.privacy.retention()),
-        ("sample", words.sample()),
-        ("updates", t.updates.title()),
-        ("about", words.about()),
+    let groups = [
+        (
+            words.group_basics(),
+            vec![
+                ("you", words.appearance()),
+                ("publishing", words.publishing()),
+                ("notifications", words.notifications()),
+            ],
+        ),
+        (
+            words.group_data(),
+            vec![("data", words.data()), ("vault", words.vault()), ("retention", t.privacy.retention())],
+        ),
+        (
+            words.group_advanced(),
+            vec![
+                ("plugins", t.catalogue.title()),
+                ("bucket", t.hosting.section()),
+                ("servers", words.servers()),
+                ("ai", t.assistant.section()),
+                ("plan", t.plan.group()),
+            ],
+        ),
+        ("Sendoff", vec![("sample", words.sample()), ("updates", t.updates.title()), ("about", words.about())]),
     ];
     let jump = |id: &'static str| {
         Callback::from(move |event: MouseEvent| {
@@ -76,28 +88,31 @@ pub fn SettingsScreen() -> Html {
             <Bar title={t.frame.settings()} sub={html! { if team { { t.team.settings_shared() } } else { { words.saved() } } }} />
             <div class="settings">
                 <nav class="settings-nav" aria-label={words.sections()}>
-                    <ul>
-                        { for sections.into_iter().filter(|(id, _)| !(team && matches!(*id, "retention" | "sample"))).map(|(id, name)| html! {
-                            <li key={id}><a href={format!("#settings-{id}")} class="nav-link" onclick={jump(id)}>{ name }</a></li>
-                        }) }
-                    </ul>
+                    { for groups.into_iter().map(|(group, sections)| html! { <>
+                        <p class="cap" aria-hidden="true">{ group }</p>
+                        <ul aria-label={group}>
+                            { for sections.into_iter().filter(|(id, _)| !(team && matches!(*id, "retention" | "sample"))).map(|(id, name)| html! {
+                                <li key={id}><a href={format!("#settings-{id}")} class="nav-link" onclick={jump(id)}>{ name }</a></li>
+                            }) }
+                        </ul>
+                    </> }) }
                 </nav>
                 <div class="settings-column">
                     <Group id="you" title={words.appearance()}><You settings={settings.clone()} change={change.clone()} /></Group>
-                    <Group id="notifications" title={words.notifications()}>
-                        <Notifications settings={settings.clone()} change={change.clone()} />
-                    </Group>
                     <Group id="publishing" title={words.publishing()}>
                         <PublishingSection settings={settings.clone()} change={change.clone()} />
                     </Group>
-                    <Group id="ai" title={t.assistant.section()}><assistant::AiSettings /></Group>
-                    <Group id="vault" title={words.vault()}><Vault /></Group>
-                    <Group id="bucket" title={t.hosting.title()}><hosting::BucketSettings /></Group>
-                    <Group id="plugins" title={t.catalogue.title()}><crate::screens::plugins::PluginsRow /></Group>
-                    <Group id="servers" title={words.servers()}><Servers settings={settings.clone()} change={change.clone()} /></Group>
-                    <Group id="plan" title={t.plan.group()}><plan::PlanRows /></Group>
+                    <Group id="notifications" title={words.notifications()}>
+                        <Notifications settings={settings.clone()} change={change.clone()} />
+                    </Group>
                     <Group id="data" title={words.data()}><Data /></Group>
+                    <Group id="vault" title={words.vault()}><Vault /></Group>
                     if !team { <Group id="retention" title={t.privacy.retention()}><crate::screens::privacy::PersonalRetention /></Group> }
+                    <Group id="plugins" title={t.catalogue.title()}><crate::screens::plugins::PluginsRow /></Group>
+                    <Group id="bucket" title={t.hosting.title()}><hosting::BucketSettings /></Group>
+                    <Group id="servers" title={words.servers()}><Servers settings={settings.clone()} change={change.clone()} /></Group>
+                    <Group id="ai" title={t.assistant.section()}><assistant::AiSettings /></Group>
+                    <Group id="plan" title={t.plan.group()}><plan::PlanRows /></Group>
                     // it is opened beside the own profile
                     if !team { <Group id="sample" title={words.sample()}><Sample /></Group> }
                     <Group id="updates" title={t.updates.title()}><updates::Updates {settings} {change} /></Group>
@@ -130,6 +145,8 @@ fn Group(props: &GroupProps) -> Html {
 fn You(props: &PartProps) -> Html {
     let (t, ..) = use_frame();
     let PartProps { settings, change } = props;
+    let (team, sample) = (use_team(), use_program().sample);
+    let (simple, on_simple) = (use_simple_view().is_some(), use_change_view().reform(Action::Switch));
     let on_theme = {
         let change = change.clone();
         Callback::from(move |theme| change.set(move |settings| settings.theme = theme))
@@ -153,6 +170,9 @@ fn You(props: &PartProps) -> Html {
                 <p class="hint">{ t.settings.zone_hint() }</p>
             </div>
             <Formats settings={settings.clone()} change={change.clone()} />
+            if team.is_none() && !sample {
+                <div class="setting"><Switch id="simple-view" label={t.settings.simple_view()} hint={t.settings.simple_view_hint()} on={simple} onchange={on_simple} /></div>
+            }
         </>
     }
 }

@@ -110,8 +110,8 @@ pub fn Own() -> Html {
         <>
             <Bar title={t.title()} />
             <div class="team">
-                <MachineSection />
                 { view(&teams, html! { <Skeleton rows=4 /> }, content) }
+                <MachineSection />
             </div>
             { match (*asking).clone() {
                 Some(Asking::SignIn(start)) => html! { <SignInDialog {start} onclose={signed} /> },

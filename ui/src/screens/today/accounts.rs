@@ -3,6 +3,7 @@ use domain::account::Health;
 use jiff::Timestamp;
 use yew::prelude::*;
 
+use super::start::CardProps;
 use crate::backend::use_query;
 use crate::components::{Avatar, Section, Skeleton, To, view};
 use crate::frame::context::{Clock, use_frame};
@@ -14,10 +15,13 @@ const SHOWN_MAX: usize = 7;
 
 /// The accounts and how they are.
 #[component]
-pub fn AccountsCard() -> Html {
+pub fn AccountsCard(props: &CardProps) -> Html {
     let (t, clock, _) = use_frame();
     let accounts = use_query(ListAccounts {});
     let count = accounts.data.as_ref().map_or(0, |list| list.len());
+    if count == 0 && props.beside_checklist {
+        return Html::default();
+    }
     let note = html! {
         if count > SHOWN_MAX {
             <To route={Route::Accounts} class="more-link">{ t.today.all_accounts(count) }</To>
@@ -82,6 +86,9 @@ fn health(view: &AccountView, t: &'static Texts, clock: &Clock) -> Html {
         }
         (Health::Healthy, None) if account.sample => {
             html! { <span class="xs muted">{ t.frame.sample_account() }</span> }
+        }
+        (Health::Healthy, None) if account.is_by_hand() => {
+            html! { <span class="xs muted">{ t.accounts.by_hand_short() }</span> }
         }
         (Health::Healthy, None) => html! { <span class="xs muted">{ t.frame.healthy() }</span> },
     }

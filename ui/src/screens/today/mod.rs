@@ -23,12 +23,13 @@ use self::chart::Week;
 use self::held::OnHold;
 use self::late::Late;
 pub use self::start::show_checklist;
-use self::start::{Checklist, EncryptionOffer, RecoveryReminder, has_scheduled};
+use self::start::{Checklist, EncryptionOffer, RecoveryReminder, has_scheduled, is_checklist_kept};
 use self::trouble::Troubles;
 use crate::backend::use_query;
 use crate::components::{Bar, Button, Icon, Look, PostRow, Section, Skeleton, To, use_first_frame, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::kept::use_calendar;
+use crate::frame::simple_view::use_simple_view;
 use crate::frame::team::use_to_approve;
 use crate::later::{Later, Part};
 use crate::platform;
@@ -94,6 +95,12 @@ fn Content(props: &ContentProps) -> Html {
     let seen = *use_memo((), |()| rows_seen(platform::window_height(), problems));
     let cut = use_first_frame(today.going_out.len() > seen).then_some(seen);
     let scheduled = has_scheduled(today);
+    let published = today.published.iter().any(|day| day.posts > 0);
+    let simple = use_simple_view().is_some();
+    let redraw = use_force_update();
+    let onhide = use_callback((), move |(), ()| redraw.force_update());
+    // the other cards don't repeat the checklist's steps
+    let guided = simple && is_checklist_kept();
     // first what needs the user, then what goes out, then what can wait
     html! {
         <>
@@ -118,8 +125,8 @@ fn Content(props: &ContentProps) -> Html {
                 <Later part={Part::OutdatedPosts} wanted=false />
                 <ToApprove personas={personas.clone()} />
                 <SentBack lines={today.waiting.clone()} personas={personas.clone()} />
-                <Checklist written={scheduled || today.draft_count > 0} {scheduled} draft={today.drafts.first().map(|line| line.post)} />
-                <GoingOut today={today.clone()} personas={personas.clone()} {cut} />
+                <Checklist written={scheduled || today.draft_count > 0} {scheduled} draft={today.drafts.first().map(|line| line.post)} {onhide} />
+                if scheduled || !guided { <GoingOut today={today.clone()} personas={personas.clone()} {cut} /> }
                 if cut.is_none() {
                     if !today.held.is_empty() {
                         <OnHold today={today.clone()} personas={personas.clone()} />
@@ -138,10 +145,12 @@ fn Content(props: &ContentProps) -> Html {
                 }
             </div>
             <aside class="today-side">
-                <RecoveryReminder />
-                <AccountsCard />
-                if scheduled {
-                    <Section title={t.today.week()}><Week days={today.published.clone()} /></Section>
+                <RecoveryReminder beside_checklist={guided} />
+                <AccountsCard beside_checklist={guided} />
+                if published || (scheduled && !simple) {
+                    <Section title={t.today.week()} note={html! { if simple { <To route={Route::Insights} class="more-link">{ t.insights.title() }</To> } }}>
+                        <Week days={today.published.clone()} />
+                    </Section>
                 }
                 <EncryptionOffer />
             </aside>

@@ -22,6 +22,10 @@ pub fn show_checklist() {
     platform::remember(REMEMBERED, SHOWN);
 }
 
+pub fn is_checklist_kept() -> bool {
+    platform::recall(REMEMBERED).as_deref() == Some(SHOWN)
+}
+
 /// Whether Today knows of any post that has a time.
 pub fn has_scheduled(today: &Today) -> bool {
     let listed = today.going_out.len() + today.trouble.len() + today.blocked.len() + today.held.len();
@@ -34,6 +38,7 @@ pub struct ChecklistProps {
     pub scheduled: bool,
     /// The latest draft, which the last step opens.
     pub draft: Option<PostId>,
+    pub onhide: Callback<()>,
 }
 
 /// The first things to do in one's own workspace.
@@ -66,10 +71,10 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     if !is_own || complete || !wanted {
         return Html::default();
     }
-    let hide = move |_: MouseEvent| {
+    let hide = props.onhide.reform(move |_: MouseEvent| {
         platform::remember(REMEMBERED, HIDDEN);
         redraw.force_update();
-    };
+    });
     html! {
         <Section title={t.today.start_title()} note={t.today.start_progress(done, steps.len())}>
             <div class="card start">
@@ -102,13 +107,18 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct CardProps {
+    pub beside_checklist: bool,
+}
+
 /// Stays until the recovery key is saved, and blocks nothing.
 #[component]
-pub fn RecoveryReminder() -> Html {
+pub fn RecoveryReminder(props: &CardProps) -> Html {
     let (t, ..) = use_frame();
     let program = use_program();
     html! {
-        if program.vault == VaultState::Unconfirmed {
+        if program.vault == VaultState::Unconfirmed && !(props.beside_checklist && program.encrypted) {
             <Section title={t.vault.key()}>
                 <div class="card quiet-card stack">
                     <p>{ if program.encrypted { t.encryption.reminder() } else { t.vault.reminder_text() } }</p>

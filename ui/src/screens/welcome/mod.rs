@@ -9,11 +9,12 @@ use crate::backend::call;
 use crate::components::{Button, Glyph, Icon, Look};
 use crate::frame::commands::{begin_with, open_sample};
 use crate::frame::context::use_frame;
+use crate::frame::simple_view::{Action, use_change_view};
 use crate::platform;
 use crate::route::{Route, use_go};
 use crate::screens::accounts::{Connect, ConnectDialog};
 use crate::screens::backup::RestoreDialog;
-use crate::screens::settings::{LanguageChoice, ThemeChoice, use_settings};
+use crate::screens::settings::{LanguageChoice, ThemeChoice, use_settings, use_system_language};
 use crate::screens::today::show_checklist;
 use crate::state::keys::Cmd;
 
@@ -25,6 +26,8 @@ pub fn WelcomeScreen() -> Html {
     let t = &texts.welcome;
     let go = use_go();
     let (settings, change) = use_settings();
+    use_system_language(change.clone());
+    let change_view = use_change_view();
     let connecting = use_state_eq(|| false);
     let restoring = use_state_eq(|| false);
     let restore = restoring.setter().to_callback();
@@ -32,8 +35,9 @@ pub fn WelcomeScreen() -> Html {
 
     // the route changes first, so the frame opens on it and keys typed meanwhile wait for the editor
     let finish = |route: Route, first: Option<Cmd>| {
-        let (toaster, go) = (toaster.clone(), go.clone());
+        let (toaster, go, change_view) = (toaster.clone(), go.clone(), change_view.clone());
         Callback::from(move |()| {
+            change_view.emit(Action::Switch(true));
             show_checklist();
             begin_with(first);
             go.emit(route);

@@ -20,6 +20,7 @@ use super::hands::Hands;
 use super::insert;
 use crate::components::{Button, Icon, IconButton};
 use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::simple_view::use_simple_view;
 use crate::frame::team::use_may;
 use crate::platform;
 use crate::state::comments::{About, Thread, next};
@@ -133,6 +134,10 @@ pub fn CommentsBox(props: &Props) -> Html {
         }));
     }
     use_commands(bound);
+    let simple = use_simple_view().is_some();
+    if simple && props.threads.is_empty() && writing.is_none() {
+        return Html::default();
+    }
     let (open, settled): (Vec<&Thread>, Vec<&Thread>) = props.threads.iter().partition(|thread| thread.is_open());
     let draw = |thread: &&Thread| {
         let id = thread.id();

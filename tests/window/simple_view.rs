@@ -1,0 +1,87 @@
+//! A new workspace shows little, and more as it is used.
+
+use serde_json::json;
+use testkit::window::{Axe, Window, key};
+use testkit::{until, until_is};
+
+use crate::desk::{Desk, PATIENCE, go};
+
+const ESSENTIAL: &str = "Today Compose Calendar Accounts More";
+const MORE: &str = "//*[@id='more-screens']";
+const EVERYTHING: &str = "//nav[not(.//*[@id='more-screens'])][.//*[@id='open-ask']]//a[contains(., 'Automations')]";
+
+fn shows(window: &Window, selector: &str, texts: &str) {
+    let code = "return [...document.querySelectorAll(arguments[0])].map((e) => e.textContent).join(' ')";
+    until_is(selector, &json!(texts), PATIENCE, || window.script(code, &[json!(selector)]));
+}
+
+fn lists(window: &Window, entries: &str) {
+    shows(window, ".side-scroll .grow", entries);
+}
+
+fn start(desk: &Desk) -> Window {
+    let window = desk.open();
+    window.button("Start writing").click();
+    until("the editor has the focus", PATIENCE, || window.focus().starts_with("TEXTAREA").then_some(()));
+    lists(&window, ESSENTIAL);
+    window
+}
+
+#[test]
+fn the_sidebar_starts_short_and_grows_with_use() {
+    let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
+    let window = start(&desk);
+    assert!(window.look_for("//*[@id='open-ask']").is_none());
+
+    go(&window, "Ideas");
+    let rest = "Inbox Insights Ideas Trends Listening Library Automations Personas Audiences Facts Team Ask";
+    lists(&window, &format!("{ESSENTIAL} {rest}"));
+    axe.inspect(&window, "simple-more");
+    window.find(MORE).write(key::ENTER);
+    lists(&window, "Today Compose Calendar Ideas Accounts More");
+
+    window.type_keys("gl");
+    lists(&window, "Today Compose Calendar Ideas Library Accounts More");
+    window.command("go to facts");
+    let grown = "Today Compose Calendar Ideas Library Accounts Facts More";
+    lists(&window, grown);
+    window.script("document.body.id = 'before'; location.reload()", &[]);
+    window.find("//body[not(@id='before')]//nav");
+    lists(&window, grown);
+
+    go(&window, "Settings");
+    window.find("//*[@id='simple-view']").click();
+    window.find(EVERYTHING);
+    window.find("//*[@id='simple-view']").click();
+    lists(&window, ESSENTIAL);
+    window.shot("simple-settings");
+}
+
+#[test]
+fn empty_panels_wait_until_they_are_needed_and_the_sample_shows_everything() {
+    if suite::skip_unless_full() {
+        return;
+    }
+    let Some(desk) = Desk::new() else { return };
+    let window = start(&desk);
+    window.type_keys("Rye");
+    window.see("saved just now");
+    shows(&window, ".box-head h2", "Preview Checks Labels");
+    window.shot("simple-compose");
+    window.press(&[key::ALT, "c"]);
+    until("the comment has the focus", PATIENCE, || window.focus().contains("#comment-text").then_some(()));
+
+    go(&window, "Today");
+    window.see("1 of 4 done");
+    shows(&window, ".today h2", "Get started Drafts");
+    window.shot("simple-today");
+    window.find("//*[@id='hide-checklist']").click();
+    shows(&window, ".today h2", "Going out Drafts Recovery key Accounts");
+
+    window.call("open_sample", &json!({}));
+    window.find(EVERYTHING);
+    go(&window, "Trends");
+    window.button("Leave").click();
+    window.see("Rye");
+    lists(&window, ESSENTIAL);
+}
