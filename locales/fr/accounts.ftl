@@ -40,7 +40,7 @@ sign-in = Connexion
 by-app-password = mot de passe d’application
 by-browser = navigateur
 ends = expire { $when }
-ends-never = renouvelée automatiquement
+ends-never = renouvellement auto
 waiting = Programmé
 waiting-are =
     { $count ->

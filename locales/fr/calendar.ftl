@@ -6,11 +6,11 @@ form = Affichage
 today = Aujourd’hui
 earlier = Précédent
 later = Suivant
-filter = Filtrer par texte
-all-personas = Tous les personas
-all-accounts = Tous les comptes
-all-states = Tous les statuts
-all-labels = Toutes les étiquettes
+filter = Filtrer
+all-personas = Tout persona
+all-accounts = Tout compte
+all-states = Tout statut
+all-labels = Toute étiquette
 labels-n =
     { $count ->
         [one] { $count } étiquette
@@ -132,7 +132,7 @@ days-later =
         [one] { $count } jour plus tard
        *[other] { $count } jours plus tard
     }
-all-audiences = Toutes les audiences
+all-audiences = Toute audience
 audience-count =
     { $count ->
         [one] { $count } audience

@@ -14,7 +14,7 @@ collected =
        *[other] { $count } nouveaux messages
     }
 nothing-new = Aucun nouveau message
-checked = Dernier relevé : { $when }
+checked = Dernier relevé { $when }
 accounts-need-attention =
     { $count ->
         [one] { $count } compte à vérifier
@@ -72,7 +72,7 @@ picked =
        *[other] { $count } sélectionnées
     }
 selection = Conversations sélectionnées
-mark-done = Clore
+mark-done = Marquer comme traité
 marked-done =
     { $count ->
         [one] Conversation traitée

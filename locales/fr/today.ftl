@@ -21,7 +21,7 @@ all-accounts = Tout voir ({ $count })
 connect = Connecter un compte
 reconnect = Reconnecter
 no-accounts = Aucun compte connecté. Connectez-en un pour publier.
-week = Publiés en sept jours
+week = Publiés ces 7 derniers jours
 week-total =
     { $count ->
         [one] { $count } post
