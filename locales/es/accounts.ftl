@@ -123,6 +123,10 @@ choose-which = ¿Cuáles quieres conectar?
 
 limit-characters = { $count } caracteres
 limit-images-of-size = { $count } imágenes de hasta { $megabytes } MB cada una
-limit-images = { $count } imágenes
+limit-images =
+    { $count ->
+        [one] { $count } imagen
+       *[other] { $count } imágenes
+    }
 limit-image-size = imágenes de hasta { $megabytes } MB
 no-limits = Sin límites conocidos

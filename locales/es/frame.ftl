@@ -1,6 +1,6 @@
 skip-to-content = Saltar al contenido
 main-navigation = Principal
-new-post = Crear publicación
+new-post = Redactar
 today = Hoy
 compose = Editor
 calendar = Calendario
