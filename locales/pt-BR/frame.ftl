@@ -12,8 +12,8 @@ open-posts =
         [1] { $count } post em aberto
        *[other] { $count } posts em aberto
     }
-collapse = Recolher barra
-expand = Expandir barra
+collapse = Recolher barra lateral
+expand = Expandir barra lateral
 saved-here = Tudo salvo neste computador
 saving = Salvando…
 paused = Publicação pausada desde { $since }
@@ -21,12 +21,12 @@ resume = Retomar
 clock-jumped = O relógio pode estar errado em { $by }. Nada será publicado até você confirmar a hora.
 clock-looked = A hora está certa
 elsewhere = Outra instância do Sendoff publica por este espaço de trabalho
-sample-state = A demonstração não publica
+sample-state = A demo não publica
 vault-closed = Cofre bloqueado: posts aguardando
 vault-open = Desbloquear o cofre
 sample-banner = Demonstração: nada aqui é real.
 sample-leave = Sair
-palette-open = Buscar ou executar
+palette-open = Buscar ou executar comando
 palette-hint = Busque posts ou execute um comando
 palette-label = Comandos e posts
 palette-commands = Em todas as telas
