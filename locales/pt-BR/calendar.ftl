@@ -7,10 +7,10 @@ today = Hoje
 earlier = Anterior
 later = Seguinte
 filter = Filtrar por texto
-all-personas = Personas
-all-accounts = Contas
-all-states = Status
-all-labels = Etiquetas
+all-personas = Todas as personas
+all-accounts = Todas as contas
+all-states = Todos os status
+all-labels = Todas as etiquetas
 labels-n =
     { $count ->
         [1] { $count } etiqueta
@@ -128,7 +128,7 @@ days-later =
         [1] { $count } dia depois
        *[other] { $count } dias depois
     }
-all-audiences = Públicos
+all-audiences = Todos os públicos
 audience-count =
     { $count ->
         [1] { $count } público
