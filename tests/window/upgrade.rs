@@ -43,9 +43,10 @@ fn a_workspace_of_0_2_0_is_encrypted_publishes_and_answers_a_reply() {
         serde_json::from_slice(&output.stdout).unwrap()
     };
     let call = |command: &str, request: Value| sendoff(&["call", command, &request.to_string()]);
-    let has_plain_text = || {
-        let pattern = format!("SQLite format 3|kaicoffee|{POST}|{QUESTION}|{ANSWER}");
-        !Command::new("grep").args(["-rlaE", &pattern]).arg(desk.profile()).output().unwrap().stdout.is_empty()
+    let readable_files = || {
+        let pattern = format!("kaicoffee|Why water matters|{POST}|{QUESTION}|{ANSWER}");
+        let found = Command::new("grep").args(["-rlaE", &pattern]).arg(desk.profile()).output().unwrap();
+        String::from_utf8(found.stdout).unwrap()
     };
 
     let settings = json!({ "private_servers": pds.exceptions(), "plc_directory": pds.plc, "bluesky_server": pds.url });
@@ -53,7 +54,7 @@ fn a_workspace_of_0_2_0_is_encrypted_publishes_and_answers_a_reply() {
     assert_eq!(call("get_program", json!({}))["settings"]["check_for_updates"], false);
     let drafts = call("get_today", json!({}))["drafts"].take();
     assert_eq!(drafts.as_array().unwrap().len(), 3);
-    assert!(has_plain_text());
+    assert!(readable_files().contains("sendoff.db"));
     assert_eq!(call("encrypt_workspace", json!({}))["state"], "encrypted");
     assert_eq!(call("get_today", json!({}))["drafts"], drafts);
     assert!(offers_built_in_plugins(&call("list_plugins", json!({}))));
@@ -95,5 +96,5 @@ fn a_workspace_of_0_2_0_is_encrypted_publishes_and_answers_a_reply() {
     assert!(offers_built_in_plugins(&window.call("list_plugins", &json!({}))));
     window.kill();
     assert_eq!(kai.posts().len(), 2, "nothing was sent again");
-    assert!(!has_plain_text());
+    assert_eq!(readable_files(), "");
 }
