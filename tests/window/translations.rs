@@ -50,12 +50,13 @@ fn the_first_start_follows_the_system_until_the_user_chooses() {
     let window = desk.open();
     wait_for_language(&window, "pt-BR");
     window.see("CONTRIBUTING.md");
+    assert!(!window.text().contains("Welcome"));
     window.shot("pt-BR-welcome");
     assert_eq!(settings(&window)["week_start"], "sunday");
 
     window.set("interface-language", "en");
     window.see("Welcome to Sendoff");
-    window.find("//option[.='Français (machine-translated)']");
+    window.find("//select[option='Français (machine-translated)']");
     window.script("document.body.hidden = true; location.reload()", &[]);
     window.find("//body[not(@hidden)]//*[@id='interface-language']");
     window.settle();

@@ -26,7 +26,9 @@ pub fn LanguageChoice(props: &LanguageChoiceProps) -> Html {
     let t = use_texts().settings;
     let option = |language: Language| -> (AttrValue, AttrValue) {
         let (code, name) = (language.code().into(), language.name());
-        (code, if language.is_machine_translated() { t.machine_translated(name).into() } else { name.into() })
+        // the chosen language has the note instead, so that its name fits the closed menu
+        let is_marked = language.is_machine_translated() && language != props.value;
+        (code, if is_marked { t.machine_translated(name).into() } else { name.into() })
     };
     let options: Vec<_> = Language::offered().map(option).collect();
     let onchange = props.onchange.reform(|code: AttrValue| Language::from_tag(&code).unwrap_or_default());
