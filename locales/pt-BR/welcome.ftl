@@ -6,5 +6,5 @@ connect = Conectar uma conta
 connect-text = Bluesky e Mastodon conectam na hora. Para X, LinkedIn, Instagram e outras redes, cole uma chave do Buffer ou Postiz, configure um app de desenvolvedor ou publique manualmente.
 sample = Explorar a demonstração
 sample-text = Experimente tudo em uma empresa fictícia. Nada é publicado.
-join = Entrar em equipe
+join = Entrar em uma equipe
 import = Importar posts
