@@ -19,6 +19,7 @@ impl Shots {
         window.see("Welcome to Sendoff");
         window.resize(width, height);
         window.call("finish_welcome", &json!({}));
+        window.show("#/", READY);
         window.command("Open the sample workspace");
         window.see_within("nothing here is real", PATIENCE);
 
