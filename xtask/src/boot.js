@@ -45,7 +45,7 @@ addEventListener('error', ({ error }) => mend(error))
 addEventListener('unhandledrejection', ({ reason }) => mend(reason))
 
 // For the shell's `unload.rs`: the route, or null if unloading the page would lose something.
-const NOT_STORED = 'dialog[open], .assistant-panel, .picker, .recovery-key'
+const NOT_STORED = 'dialog[open], .assistant-panel, .picker, .recovery-key, .toast.error'
 const SAVED_OR_FILTER = '.paper textarea, .filter-text input, [type=checkbox], [type=radio], [type=file]'
 const edited = new WeakSet()
 let isZoomed = false
