@@ -1,8 +1,8 @@
 title = Approbations
 step-state-later = à venir
 step-state-open = en attente
-step-state-met = approuvée
-step-state-stuck = bloquée
+step-state-met = approuvé
+step-state-stuck = bloqué
 asks-you = à vous
 approved-by = Approuvé par { $names }
 waits = Attend { $who }
