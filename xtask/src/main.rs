@@ -23,6 +23,7 @@ mod test;
 mod texts;
 mod tidy;
 mod ui;
+mod wasm_names;
 mod windows;
 
 use clap::{Args, Parser, Subcommand};
@@ -63,6 +64,9 @@ enum Command {
         /// A short tour in this language, such as `german` or `pseudo`, which also lists clipped text
         #[arg(long, conflicts_with = "team")]
         language: Option<String>,
+        /// Only the README's, with this model's answer in the assistant
+        #[arg(long, num_args = 2, value_names = ["URL", "MODEL"], conflicts_with_all = ["team", "language"])]
+        readme: Vec<String>,
     },
     /// Give an AI model everyday writing tasks and count those that pass the checks
     Eval(eval::Args),
@@ -163,7 +167,7 @@ fn main() -> ExitCode {
         Command::Plugins { lint: false } => plugins::build().map(drop),
         Command::Test(args) => test::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
-        Command::Shots { team, language } => shots::run(team, language.as_deref()),
+        Command::Shots { team, language, readme } => shots::run(team, language.as_deref(), &readme),
         Command::Texts(args) => texts::run(&args),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {

@@ -176,6 +176,10 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
     fs::remove_file(&first)?;
     for entry in fs::read_dir(&parts)? {
         let entry = entry?;
+        if release && entry.path().extension().is_some_and(|end| end == "wasm") {
+            let stripped = crate::wasm_names::strip(&fs::read(entry.path())?).context("a WASM part is cut short")?;
+            fs::write(entry.path(), stripped)?;
+        }
         fs::rename(entry.path(), out.join(entry.file_name()))?;
     }
     fs::write(&stamp_file, stamp).with_context(|| format!("could not write {}", stamp_file.display()))
