@@ -11,8 +11,29 @@ fn main() -> ExitCode {
         return run_command_line();
     }
     // SAFETY: nothing has run yet
-    unsafe { adapters::drawing::choose() };
+    unsafe {
+        adapters::drawing::choose();
+        #[cfg(target_os = "linux")]
+        choose_wasm_interpreter();
+    }
     sendoff_shell::run(std::env::args())
+}
+
+/// WebKitGTK 2.50's default interpreter reads its state from below the stack pointer after a call with many arguments. A signal
+/// at that moment, such as the garbage collector's, crashes the page. That version still has the older interpreter, which is safe.
+///
+/// # Safety
+/// It changes the environment, so the process must have no other thread yet.
+#[cfg(target_os = "linux")]
+#[expect(unsafe_code, reason = "the web process takes this option from its environment alone")]
+unsafe fn choose_wasm_interpreter() {
+    const IN_PLACE: &str = "JSC_useWasmIPInt";
+    // SAFETY: the version is a constant, and the caller says that nobody else reads the environment
+    unsafe {
+        if webkit2gtk::ffi::webkit_get_minor_version() == 50 && std::env::var_os(IN_PLACE).is_none() {
+            std::env::set_var(IN_PLACE, "0");
+        }
+    }
 }
 
 /// Becomes the `sendoff` beside this executable. An AppImage has no other way to its command line.
