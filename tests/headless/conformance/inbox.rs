@@ -64,6 +64,8 @@ impl Scene {
             (done["account"].take(), Server::Platform(platform))
         };
         ask("set_inbox_account", json!({ "account": account, "automatic": false }));
+        // the cases count requests, and figures would be collected in between
+        ask("set_collection", json!({ "account": account, "automatic": false }));
         Self { app, clock, server, network, abilities: network.inbox().unwrap(), account, _folder: folder }
     }
 
