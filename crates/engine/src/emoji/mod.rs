@@ -13,8 +13,9 @@ struct Emoji {
     group: EmojiGroup,
     /// Its name in each of [`languages`].
     translations: Vec<&'static str>,
-    /// Everything that it is found by, in small letters: all names, then the other words.
+    /// All names in lower case, separated by tabs.
     names: String,
+    /// Other keywords, in lower case.
     words: String,
 }
 
@@ -44,7 +45,7 @@ fn read(line: &'static str) -> Option<Emoji> {
     };
     let translations: Vec<_> = fields.by_ref().take(languages().count()).collect();
     let words = fields.collect::<Vec<_>>().join(" ").to_lowercase();
-    Some(Emoji { sign, group, names: translations.join(" ").to_lowercase(), translations, words })
+    Some(Emoji { sign, group, names: translations.join("\t").to_lowercase(), translations, words })
 }
 
 impl Emoji {
@@ -67,7 +68,7 @@ impl Emoji {
                 6
             } else if begins_word(&name, word) {
                 5
-            } else if self.translations.iter().any(|name| name.to_lowercase() == *word) {
+            } else if self.names.split('\t').any(|name| name == word) {
                 4
             } else if begins_word(&self.words, word) {
                 3
