@@ -5,6 +5,7 @@
 pub mod dry_run;
 pub mod file;
 pub mod matching;
+pub mod recipes;
 pub mod recycle;
 pub mod template;
 pub mod times;

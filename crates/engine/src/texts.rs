@@ -14,11 +14,9 @@ locale::texts! {
     inbox,
     listening,
     machine,
-    metrics,
     notices,
     plugin_accounts,
     publisher,
-    recipes,
     recommendations,
     remote_scheduling,
     replies,
@@ -28,4 +26,10 @@ locale::texts! {
     sorting,
     trends,
     vault,
+}
+
+impl Texts {
+    pub(crate) fn metrics(&self) -> analytics::definitions::MetricsTexts {
+        analytics::definitions::texts(self.language).metrics
+    }
 }

@@ -20,7 +20,7 @@ use domain::id::{DocumentId, PostId};
 use domain::mutation::PostsChange;
 use domain::{Key, Mutation, Reject};
 
-use super::{Rule, Runner, features, is_paused, keep, log, outside, policy, recipes, retry, setting, storage, views};
+use super::{Rule, Runner, features, is_paused, keep, log, outside, policy, retry, setting, storage, views};
 use crate::dispatch::{Call, Handle};
 use crate::engine::{Engine, Note};
 use crate::locks::FileLock;
@@ -170,7 +170,11 @@ impl Handle<SetAutomationPolicy> for Call {
 impl Handle<ListAutomationRecipes> for Call {
     async fn handle(&self, _: ListAutomationRecipes) -> Result<Vec<Recipe>, ApiError> {
         let engine = &*self.engine;
-        let all = recipes::all(engine.texts().recipes, &engine.zone(), features::model::is_set_up(engine).await);
+        let all = automation::recipes::in_language(
+            engine.texts().language,
+            &engine.zone(),
+            features::model::is_set_up(engine).await,
+        );
         Ok(all
             .into_iter()
             .map(|one| Recipe { key: one.key.to_owned(), description: one.description, text: one.rule })

@@ -12,7 +12,6 @@ mod log;
 mod notices;
 mod outside;
 mod problems;
-pub(crate) mod recipes;
 mod repeats;
 mod replies;
 mod retry;

@@ -35,7 +35,7 @@ impl Handle<GetPostMetrics> for Call {
         for result in found {
             results.push(history(engine, result).await?);
         }
-        Ok(PostMetrics { results, waiting, definitions: engine.texts().metrics.definitions() })
+        Ok(PostMetrics { results, waiting, definitions: engine.texts().metrics().definitions() })
     }
 }
 

@@ -171,7 +171,7 @@ impl Engine {
             }
         };
         let audience_name = |id| audiences.iter().find(|one| one.id == id).map(|one| one.text.name.clone());
-        let t = self.texts().metrics;
+        let t = self.texts().metrics();
         let or_words = |name: Option<String>, none: &str| name.unwrap_or_else(|| none.to_owned());
         let mut sources: BTreeSet<Source> = slices.iter().map(|slice| slice.source).collect();
         sources.extend(selection.accounts.iter().any(|account| account.sample).then_some(Source::Sample));
@@ -209,7 +209,7 @@ impl Engine {
             posts,
             found,
             sources,
-            definitions: self.texts().metrics.definitions(),
+            definitions: self.texts().metrics().definitions(),
         })
     }
 

@@ -15,7 +15,6 @@ mod share;
 mod status;
 mod sums;
 mod tables;
-mod texts;
 mod write;
 
 pub(crate) use self::background::keep;

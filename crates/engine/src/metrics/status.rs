@@ -180,7 +180,7 @@ impl Engine {
     }
 
     fn sentence(&self, account: &Account, note: &CollectionNote) -> String {
-        let (t, network) = (self.texts().metrics, account.network.name());
+        let (t, network) = (self.texts().metrics(), account.network.name());
         match &note.trouble {
             Trouble::Failed { .. } => t.failed(network),
             Trouble::SignedOut => t.signed_out().to_owned(),

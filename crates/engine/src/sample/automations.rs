@@ -28,10 +28,9 @@ const LOG: [(u8, i64, &str, Outcome, Why); 8] = [
 
 fn rules(zone: &str) -> Vec<Automation> {
     let recipe = |key: &str, voice: Voice| {
-        let found =
-            crate::automations::recipes::all(crate::texts::texts(locale::Language::English).recipes, zone, false)
-                .into_iter()
-                .find(|recipe| recipe.key == key);
+        let found = automation::recipes::in_language(locale::Language::English, zone, false)
+            .into_iter()
+            .find(|recipe| recipe.key == key);
         found.map(|recipe| Automation { enabled: true, persona: Some(voice.persona()), ..recipe.rule })
     };
     let blog = recipe("blog_to_social", Voice::Bakery).map(|rule| Automation {

@@ -108,7 +108,7 @@ impl Builder {
     }
 
     fn recipe(&self, key: &str) -> Result<Automation, Reject> {
-        let recipes = crate::automations::recipes::all(crate::texts::texts(self.language).recipes, &self.zone, false);
+        let recipes = automation::recipes::in_language(self.language, &self.zone, false);
         let recipe = recipes.into_iter().find(|recipe| recipe.key == key).ok_or(Reject::NotFound)?;
         Ok(Automation { enabled: true, persona: Some(Persona::Shop.id()), ..recipe.rule })
     }

@@ -7,18 +7,25 @@ use domain::document::automation::Automation;
 use domain::queue::Day;
 use domain::sorting::Category;
 use jiff::civil::Time;
+use locale::Language;
 
-use crate::texts::RecipesTexts;
+locale::texts! { "engine-": recipes }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Recipe {
+pub struct Recipe {
     pub key: &'static str,
     pub description: String,
     pub rule: Automation,
 }
 
+/// [`in_language`] for English or German, as version 0.2.0 offered it.
+pub fn all(german: bool, zone: &str, has_model: bool) -> Vec<Recipe> {
+    in_language(if german { Language::German } else { Language::English }, zone, has_model)
+}
+
 /// `zone` is the user's. Without a model, "blog to social" uses a template.
-pub(crate) fn all(t: RecipesTexts, zone: &str, has_model: bool) -> Vec<Recipe> {
+pub fn in_language(language: Language, zone: &str, has_model: bool) -> Vec<Recipe> {
+    let t = texts(language).recipes;
     let recipe = |key, name: &str, description: &str, when, steps| Recipe {
         key,
         description: description.to_owned(),
@@ -103,16 +110,15 @@ pub(crate) fn all(t: RecipesTexts, zone: &str, has_model: bool) -> Vec<Recipe> {
 
 #[cfg(test)]
 mod tests {
-    use automation::file;
     use domain::document::Body as _;
     use locale::Language;
 
-    use crate::texts::texts;
+    use crate::file;
 
     #[test]
     fn recipes_are_valid_in_every_language_and_survive_an_export() {
         for (language, has_model) in Language::all().flat_map(|language| [(language, false), (language, true)]) {
-            for recipe in super::all(texts(language).recipes, "Europe/Oslo", has_model) {
+            for recipe in super::in_language(language, "Europe/Oslo", has_model) {
                 assert_eq!(recipe.rule.clone().checked().as_ref(), Ok(&recipe.rule));
                 assert_eq!(
                     file::import(&file::export(&recipe.rule)).unwrap().steps,

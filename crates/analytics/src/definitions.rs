@@ -1,13 +1,17 @@
 //! What each figure is called, and what it means.
 
-use contract::analytics::Definition;
-use domain::metrics::{Format, Metric};
+use std::sync::LazyLock;
 
-use crate::texts::MetricsTexts;
+use domain::metrics::{Format, Metric};
+use domain::network::descriptor::Words;
+use locale::Language;
+
+locale::texts! { "engine-": metrics }
 
 impl MetricsTexts {
-    pub(super) fn definitions(self) -> Vec<Definition> {
-        let all = [
+    /// Each figure's field name in replies, its name and its definition.
+    fn figures(self) -> [(&'static str, &'static str, &'static str); 16] {
+        [
             ("posts", self.posts(), self.posts_definition()),
             ("followers", self.followers(), self.followers_definition()),
             ("follower_change", self.follower_change(), self.follower_change_definition()),
@@ -24,12 +28,20 @@ impl MetricsTexts {
             ("rate_by_followers", self.rate_by_followers(), self.rate_by_followers_definition()),
             ("activity", self.activity(), self.activity_definition()),
             ("usual", self.usual(), self.usual_definition()),
-        ];
-        all.map(|(figure, name, text)| Definition { figure: figure.into(), name: name.into(), text: text.into() })
+        ]
+    }
+
+    pub fn definitions(self) -> Vec<contract::analytics::Definition> {
+        self.figures()
+            .map(|(figure, name, text)| contract::analytics::Definition {
+                figure: figure.into(),
+                name: name.into(),
+                text: text.into(),
+            })
             .into()
     }
 
-    pub(super) fn format_name(self, format: Format) -> &'static str {
+    pub fn format_name(self, format: Format) -> &'static str {
         match format {
             Format::Text => self.format_text(),
             Format::Image => self.format_image(),
@@ -40,7 +52,7 @@ impl MetricsTexts {
         }
     }
 
-    pub(super) fn metric_name(self, metric: Metric) -> &'static str {
+    pub fn metric_name(self, metric: Metric) -> &'static str {
         match metric {
             Metric::Views => self.metric_views(),
             Metric::Reach => self.metric_reach(),
@@ -52,5 +64,49 @@ impl MetricsTexts {
             Metric::Clicks => self.metric_clicks(),
             Metric::ReportedEngagements => self.metric_reported_engagements(),
         }
+    }
+}
+
+/// A definition in English and German, as version 0.2.0 offered it. [`MetricsTexts`] has every language.
+#[derive(Debug, Clone, Copy)]
+pub struct Definition {
+    pub figure: &'static str,
+    pub name: Words,
+    pub text: Words,
+}
+
+pub static DEFINITIONS: LazyLock<Vec<Definition>> = LazyLock::new(|| {
+    let [english, german] = english_and_german().map(MetricsTexts::figures);
+    let pair = |((figure, en, text_en), (_, de, text_de))| Definition {
+        figure,
+        name: Words { en, de },
+        text: Words { en: text_en, de: text_de },
+    };
+    english.into_iter().zip(german).map(pair).collect()
+});
+
+pub fn format_name(format: Format) -> Words {
+    let [en, de] = english_and_german().map(|t| t.format_name(format));
+    Words { en, de }
+}
+
+pub fn metric_name(metric: Metric) -> Words {
+    let [en, de] = english_and_german().map(|t| t.metric_name(metric));
+    Words { en, de }
+}
+
+fn english_and_german() -> [MetricsTexts; 2] {
+    [Language::English, Language::German].map(|language| texts(language).metrics)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_released_names_give_english_and_german() {
+        assert_eq!((DEFINITIONS[0].figure, DEFINITIONS[0].name), ("posts", Words { en: "Posts", de: "Beiträge" }));
+        assert_eq!(format_name(Format::Poll).get("de-AT"), "Umfrage");
+        assert_eq!(metric_name(Metric::Reach).get("fr"), "reach");
     }
 }
