@@ -14,24 +14,24 @@ fn main() -> ExitCode {
     unsafe {
         adapters::drawing::choose();
         #[cfg(target_os = "linux")]
-        choose_wasm_interpreter();
+        compile_wasm_synchronously();
     }
     sendoff_shell::run(std::env::args())
 }
 
-/// WebKitGTK 2.50's default interpreter reads its state from below the stack pointer after a call with many arguments. A signal
-/// at that moment, such as the garbage collector's, crashes the page. That version still has the older interpreter, which is safe.
+/// WebKitGTK sends the page's thread a signal after each WASM function that it compiles, and a signal at the wrong instruction
+/// corrupts that thread's stack (ADR 145). With these options the thread waits for the compiler, where the signal is harmless.
+/// The optimising compiler is off, because waiting for it would take too long.
 ///
 /// # Safety
 /// It changes the environment, so the process must have no other thread yet.
 #[cfg(target_os = "linux")]
-#[expect(unsafe_code, reason = "the web process takes this option from its environment alone")]
-unsafe fn choose_wasm_interpreter() {
-    const IN_PLACE: &str = "JSC_useWasmIPInt";
-    // SAFETY: the version is a constant, and the caller says that nobody else reads the environment
-    unsafe {
-        if webkit2gtk::ffi::webkit_get_minor_version() == 50 && std::env::var_os(IN_PLACE).is_none() {
-            std::env::set_var(IN_PLACE, "0");
+#[expect(unsafe_code, reason = "the web process takes these options from its environment alone")]
+unsafe fn compile_wasm_synchronously() {
+    for option in ["JSC_useConcurrentJIT", "JSC_useOMGJIT"] {
+        if std::env::var_os(option).is_none() {
+            // SAFETY: the caller says that nobody else reads the environment
+            unsafe { std::env::set_var(option, "0") };
         }
     }
 }
