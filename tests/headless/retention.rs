@@ -1,6 +1,7 @@
 //! Retention in a personal workspace.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use jiff::SignedDuration;
 use serde_json::{Value, json};
@@ -8,6 +9,7 @@ use testkit::inside::{Ground, Inside};
 use testkit::{HandClock, picture, until};
 
 use crate::ada;
+use crate::metrics::{Computer, ask};
 use crate::privacy::holding;
 
 #[test]
@@ -67,5 +69,22 @@ fn old_published_and_deleted_posts_go_without_a_trace_and_the_rest_stays() {
     for (post, status) in [(draft, "draft"), (scheduled, "scheduled")] {
         assert_eq!(laptop.call("get_post", json!({ "post": post })).unwrap()["post"]["status"], status);
         laptop.call("list_versions", json!({ "post": post })).unwrap();
+    }
+}
+
+#[test]
+fn history_that_expires_later_is_deleted_in_the_background() {
+    let Computer { program, clock, folder: _folder, .. } = Computer::new();
+    let period = json!({ "retention": { "audit_days": 30 } });
+    ask(&program, "set_retention", period.clone());
+    // twice, because the first deletion may be the one after startup
+    for text in ["quinces", "medlars"] {
+        ada::write(&program, &ada::content(&[text]), &[]);
+        clock.set_by(SignedDuration::from_hours(31 * 24));
+        let expired = || ask(&program, "preview_retention", period.clone())["audit_entries"].take();
+        until("the history is deleted", ada::LONG, || {
+            clock.sleep_through(Duration::from_secs(24 * 3600));
+            (expired() == 0).then_some(())
+        });
     }
 }
