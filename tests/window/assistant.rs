@@ -233,11 +233,6 @@ const FIRST_WORD: &str = "
     observer.observe(document.getElementById('assistant'), { subtree: true, childList: true, characterData: true })
     document.getElementById('assistant-run').click()";
 
-fn median(mut values: Vec<f64>) -> f64 {
-    values.sort_by(f64::total_cmp);
-    values[values.len() / 2]
-}
-
 #[test]
 fn the_first_word_shows_at_once_and_typing_keeps_its_speed() {
     if suite::skip_unless_full() {
@@ -275,9 +270,9 @@ fn the_first_word_shows_at_once_and_typing_keeps_its_speed() {
         streaming.extend(typing());
         stop();
     }
-    let (quiet, streaming) = (median(quiet), median(streaming));
+    let (quiet, streaming) = (suite::median(quiet), suite::median(streaming));
     println!(
         "first word after {delays:?} ms; a keystroke takes {quiet:.1} ms, and {streaming:.1} ms while a model streams"
     );
-    assert!(median(delays) <= 100.0 && streaming <= quiet * 1.2 + 1.0);
+    assert!(suite::median(delays) <= 100.0 && streaming <= quiet * 1.2 + 1.0);
 }

@@ -14,6 +14,15 @@ use std::time::{Duration, Instant};
 
 /// These take longest, so all others fit beside them.
 const FIRST: [&str; 2] = ["window", "headless"];
+/// Their tests that put a bound on a measured time. They run one by one at the end, when nothing else uses the machine.
+const TIMED: [&str; 6] = [
+    "assistant::facts::a_check_against_ten_thousand_passages_",
+    "assistant::suggestions::a_whole_answer_takes_",
+    "assistant::the_first_word_shows_at_once_",
+    "inbox::large::a_page_takes_",
+    "kept::a_program_that_is_killed_",
+    "metrics::large::the_overview_takes_",
+];
 /// Some of its tests compare times: little runs beside it any more.
 const LAST: &str = "http";
 /// A program that says nothing for so long hangs, and is ended: no test takes half of it.
@@ -30,6 +39,8 @@ pub struct Program {
     is_unit_tests: bool,
     /// The tests to run, if the program is split.
     only: Vec<String>,
+    /// Whether those are the [`TIMED`] ones.
+    is_timed: bool,
 }
 
 /// The test programs that `cargo test` builds for this selection.
@@ -39,14 +50,19 @@ pub fn programs(cargo_test: &mut Command, selection: &[&str]) -> Result<Vec<Prog
 }
 
 /// Splits the longest programs in two, one half for each lane, so that both lanes stay busy to the end.
+/// Their [`TIMED`] tests become a third part.
 pub fn split_longest(programs: Vec<Program>) -> Result<Vec<Program>> {
     let (longest, mut programs): (Vec<_>, Vec<_>) =
         programs.into_iter().partition(|program| FIRST.contains(&program.name.as_str()));
     for program in longest {
         let listed = output(Command::new(&program.executable).args(["--list", "--format", "terse"]))?;
-        let tests: Vec<&str> = listed.lines().filter_map(|line| line.strip_suffix(": test")).collect();
+        let tests = listed.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned);
+        let (timed, tests): (Vec<_>, Vec<_>) = tests.partition(|test| TIMED.iter().any(|name| test.starts_with(name)));
+        if !timed.is_empty() {
+            programs.push(Program { only: timed, is_timed: true, ..program.clone() });
+        }
         for half in 0..2 {
-            let only = tests.iter().skip(half).step_by(2).map(|test| (*test).to_owned()).collect();
+            let only = tests.iter().skip(half).step_by(2).cloned().collect();
             programs.push(Program { only, ..program.clone() });
         }
     }
@@ -78,7 +94,14 @@ fn program(message: &str) -> Result<Option<Program>> {
     let Target { name, kind } = message.target.context("a test program without a name")?;
     let folder = message.manifest_path.as_deref().and_then(Path::parent).context("a test program without a package")?;
     let is_unit_tests = kind != ["test"];
-    Ok(Some(Program { name, executable, folder: folder.to_path_buf(), is_unit_tests, only: Vec::new() }))
+    Ok(Some(Program {
+        name,
+        executable,
+        folder: folder.to_path_buf(),
+        is_unit_tests,
+        only: Vec::new(),
+        is_timed: false,
+    }))
 }
 
 /// Runs them all, whatever fails: one run tells everything that is broken. `prepare` gives each command its arguments and variables.
@@ -89,6 +112,7 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     });
     let isolation = Isolation::detect();
     note(isolation.describe());
+    let (timed, programs): (Vec<_>, Vec<_>) = programs.into_iter().partition(|program| program.is_timed);
     let waiting = Mutex::new(programs.into_iter());
     let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).next();
     // each lane has a desktop of its own
@@ -100,6 +124,8 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     };
     let (mut finished, more) = beside(|| lane("one"), || lane("two"))?;
     finished.extend(more);
+    *waiting.lock().unwrap_or_else(PoisonError::into_inner) = timed.into_iter();
+    finished.extend(lane("timed")?);
     finished.sort_by_key(|program| std::cmp::Reverse(program.took));
     step("seconds by test program");
     for program in &finished {
@@ -114,6 +140,9 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
         print(report);
     }
     step("result");
+    for Failed { report, .. } in &failed {
+        print(&panics(report));
+    }
     print(&summary);
     if let Some(page) = std::env::var_os("GITHUB_STEP_SUMMARY") {
         let mut page = std::fs::File::options().create(true).append(true).open(page)?;
@@ -154,6 +183,9 @@ impl Program {
         if let Some(session) = session {
             session.within(&mut command);
         }
+        if self.is_timed {
+            command.arg("--test-threads=1");
+        }
         if !self.only.is_empty() {
             command.arg("--exact").args(&self.only);
         }
@@ -185,6 +217,12 @@ impl Program {
         let failed = (!status.success()).then(|| Failed { name: self.name.clone(), report });
         Ok(Finished { name: self.name.clone(), took: begun.elapsed(), tally, failed })
     }
+}
+
+/// Each panic's place and the start of its message, for a reader who sees only the end of the output.
+fn panics(report: &[String]) -> Vec<String> {
+    let pairs = report.iter().zip(report.iter().skip(1)).filter(|(place, _)| place.contains(" panicked at "));
+    pairs.map(|(place, message)| format!("{place} {message:.300}")).collect()
 }
 
 /// Of the tests that were said to be slow, those that never came to an end.

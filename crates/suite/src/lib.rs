@@ -66,3 +66,18 @@ pub fn processor_time() -> Duration {
     let nanoseconds = stat.split_whitespace().next().and_then(|field| field.parse().ok()).filter(|time| *time > 0);
     nanoseconds.map_or_else(|| START.elapsed(), Duration::from_nanos)
 }
+
+/// The middle value. NaN if there is none.
+pub fn median(values: impl IntoIterator<Item = f64>) -> f64 {
+    let mut all: Vec<f64> = values.into_iter().collect();
+    all.sort_by(f64::total_cmp);
+    all.get(all.len() / 2).copied().unwrap_or(f64::NAN)
+}
+
+/// How many times as long the second side takes, from times that were measured in turns.
+///
+/// Each time is compared with its neighbour, which met the same load. The fastest time of each side would not do: on a busy
+/// machine, one call that happens to find a free core decides it.
+pub fn paired_ratio([first, second]: &[Vec<f64>; 2]) -> f64 {
+    median(first.iter().zip(second).map(|(first, second)| second / first))
+}

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{Connection as _, SqliteConnection};
-use testkit::suite::size;
+use testkit::suite::{paired_ratio, size};
 
 use super::{collect, connect, says};
 use crate::metrics::{Computer, ask};
@@ -55,20 +55,21 @@ fn a_page_takes_no_longer_with_ten_times_the_messages() {
         (json!({ "search": "emmer loaves" }), 50),
         (json!({ "search": "nowhere" }), 0),
     ] {
-        let mut best = [Duration::MAX; 2];
-        for _ in 0..size(9, 25) {
-            for (computer, best) in both.iter().zip(&mut best) {
+        let mut times = [Vec::new(), Vec::new()];
+        for _ in 0..41 {
+            for (computer, times) in both.iter().zip(&mut times) {
                 let begun = Instant::now();
                 let page = testkit::block_on(computer.program.host().call("list_conversations", filter.clone(), 0));
-                *best = begun.elapsed().min(*best);
+                times.push(begun.elapsed().as_secs_f64() * 1_000.0);
                 let page: Value = serde_json::from_str(&page.unwrap()).unwrap();
                 assert_eq!(page["conversations"].as_array().unwrap().len(), rows);
             }
         }
-        let [tenth, whole] = best;
-        println!("page of {filter}: {whole:?} with {messages} messages, {tenth:?} with a tenth");
+        let ratio = paired_ratio(&times);
+        let [tenth, whole] = times.map(|times| times.into_iter().fold(f64::MAX, f64::min));
+        println!("page of {filter}: {whole:.0} ms with {messages} messages, {tenth:.0} with a tenth; ratio {ratio:.2}");
         // a search that finds nothing reads everything, and is only printed
-        assert!(rows == 0 || (whole < 2 * tenth && whole < size(Duration::MAX, Duration::from_millis(50))), "{filter}");
+        assert!(rows == 0 || (ratio < 2.0 && whole < size(f64::MAX, 50.0)), "{filter}");
     }
 }
 

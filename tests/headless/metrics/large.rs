@@ -1,12 +1,12 @@
 //! The overview of a long history: 20 accounts, 28 posts a day and ten samples of each post.
 
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use serde_json::json;
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{Connection as _, SqliteConnection};
-use testkit::suite::size;
+use testkit::suite::{paired_ratio, size};
 
 use super::{Computer, ask};
 use crate::ada;
@@ -67,20 +67,21 @@ fn the_overview_takes_no_longer_with_ten_times_the_history() {
     // the short form has a shorter period too, so that the smaller workspace still fills it and the one before
     let (posts, days) = size((20_000, 30), (100_000, 90));
     let both = [workspace(posts / 10), workspace(posts)];
-    let mut best = [Duration::MAX; 2];
-    for _ in 0..size(7, 25) {
-        for (computer, best) in both.iter().zip(&mut best) {
+    let mut times = [Vec::new(), Vec::new()];
+    for _ in 0..25 {
+        for (computer, times) in both.iter().zip(&mut times) {
             let begun = Instant::now();
             let answer = testkit::block_on(computer.program.host().call("get_insights", json!({ "days": days }), 0));
-            *best = begun.elapsed().min(*best);
+            times.push(begun.elapsed().as_secs_f64() * 1_000.0);
             let answer: serde_json::Value = serde_json::from_str(&answer.unwrap()).unwrap();
             assert!(answer["previous_totals"]["summary"]["posts"].as_i64().unwrap() > 27 * days);
         }
     }
-    let [tenth, whole] = best;
-    println!("overview of {days} days: {whole:?} with {posts} posts, {tenth:?} with a tenth");
+    let ratio = paired_ratio(&times);
+    let [tenth, whole] = times.map(|times| times.into_iter().fold(f64::MAX, f64::min));
+    println!("overview of {days} days: {whole:.0} ms with {posts} posts, {tenth:.0} with a tenth; ratio {ratio:.2}");
     // only the ratio: the time itself depends on the build and on what else the machine does
-    assert!(whole < 2 * tenth);
+    assert!(ratio < 2.0);
 }
 
 #[test]

@@ -76,11 +76,7 @@ async fn push_rate_with_and_without_a_plan() {
             ratios.push(seconds[0] / seconds[1]);
             rates.push(5.0 * CLIENTS as f64 / seconds[0]);
         }
-        let median = |mut all: Vec<f64>| {
-            all.sort_by(f64::total_cmp);
-            all[all.len() / 2]
-        };
-        let (rate, change) = (median(rates), (median(ratios) - 1.0) * 100.0);
+        let (rate, change) = (suite::median(rates), (suite::median(ratios) - 1.0) * 100.0);
         println!("{name}: {rate:.0} pushes/s without a plan, {change:+.1}% with one (medians of {ROUNDS} rounds)");
         assert!(change >= -5.0, "a plan may cost at most 5% of the push rate");
     }

@@ -50,12 +50,6 @@ both!(the_pages_say_the_same_of_everybody, |store| {
     assert_eq!(mailbox.all(&unknown).len(), 1, "no mail about a password of nobody");
 });
 
-fn median(values: impl Iterator<Item = f64>) -> f64 {
-    let mut values: Vec<f64> = values.collect();
-    values.sort_by(f64::total_cmp);
-    values[values.len() / 2]
-}
-
 /// In the median of 500 they differ by less than a twentieth. Each is compared with its neighbour in time: on a machine that
 /// is busy now and then, the median of a whole series falls among the quick or among the slow by chance.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -86,7 +80,7 @@ async fn the_pages_take_the_same_time_for_everybody() {
             }
             rounds.push(took);
         }
-        let ratios = [1, 2].map(|who| median(rounds.iter().map(|took| took[who] / took[0])));
+        let ratios = [1, 2].map(|who| suite::median(rounds.iter().map(|took| took[who] / took[0])));
         println!("sign-in of who is shut out and of nobody, to that of somebody, {} times: {ratios:.3?}", rounds.len());
         if ratios.iter().all(|ratio| (ratio - 1.0).abs() < 0.05) {
             return;

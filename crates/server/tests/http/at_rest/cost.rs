@@ -50,10 +50,7 @@ async fn pushes_encrypted_against_plain() {
             ratios.push(seconds[1] / seconds[0]);
             rates.push(PUSHES as f64 * CLIENTS as f64 / seconds[0]);
         }
-        let [ratio, rate] = [ratios, rates].map(|mut all| {
-            all.sort_by(f64::total_cmp);
-            all[all.len() / 2]
-        });
+        let [ratio, rate] = [ratios, rates].map(suite::median);
         println!("{store:?}: {rate:.0} plain pushes/s; encrypted ones take {ratio:.3} times as long");
         worst = worst.max(ratio);
     }

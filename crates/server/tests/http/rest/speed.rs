@@ -13,7 +13,7 @@ use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, Buf
 use super::{Client, bakery, tomorrow};
 use crate::both;
 use crate::stage::{Stage, Store, until};
-use suite::size;
+use suite::{median, paired_ratio, size};
 
 const CONNECTIONS: usize = 32;
 
@@ -57,11 +57,6 @@ async fn rate(stage: &Stage, paths: &[String], token: &str) -> f64 {
     });
     let done: usize = futures::future::join_all(callers).await.into_iter().map(Result::unwrap).sum();
     done as f64 / began.elapsed().as_secs_f64()
-}
-
-pub fn median(mut all: Vec<f64>) -> f64 {
-    all.sort_by(f64::total_cmp);
-    all[all.len() / 2]
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -131,15 +126,14 @@ both!(a_page_costs_the_same_in_a_large_organisation, |store| {
             let cursor = if query == "cursor=" { cursor.as_str().unwrap() } else { "" };
             asked.push((Connection::to(stage.address).await, format!("/content?{query}{cursor}"), &client.token));
         }
-        for _ in 0..size(15, 41) {
+        for _ in 0..41 {
             for (times, (connection, path, token)) in times.iter_mut().zip(&mut asked) {
                 let began = Instant::now();
                 connection.get(path, token).await;
                 times.push(began.elapsed().as_secs_f64() * 1_000.0);
             }
         }
-        // neighbouring requests meet the same load from other tests, which the fastest of each side needn't
-        let ratio = median(times[0].iter().zip(&times[1]).map(|(few, many)| many / few).collect());
+        let ratio = paired_ratio(&times);
         let [few, many] = times.map(median);
         println!("{store:?}, /content?{query}: {few:.1} ms at {} posts, {many:.1} ms at {}", counts[0], counts[1]);
         assert!(ratio <= 2.0, "{query}: {many:.1} ms against {few:.1} ms");

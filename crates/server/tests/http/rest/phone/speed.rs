@@ -7,12 +7,11 @@ use domain::id::PostId;
 use domain::mutation::{ImportedPost, PartKeys, When};
 use domain::post::Target;
 use domain::schedule::Schedule;
-use suite::size;
+use suite::{median, paired_ratio, size};
 
 use super::{bakery, member, phone, requires_approval, tomorrow};
 use crate::both;
 use crate::rest::apply;
-use crate::rest::speed::median;
 use crate::stage::{Browser, Stage};
 
 /// An approver's phone and page, in an organisation where every fourth post waits for them.
@@ -44,7 +43,7 @@ both!(the_page_of_approvals_costs_the_same_in_a_large_organisation, |store| {
     let Some(few) = with_posts(&small, counts[0]).await else { return };
     let (mut phones, mut times) = ([few, with_posts(&large, counts[1]).await.unwrap()], [Vec::new(), Vec::new()]);
     assert_eq!(large.count("SELECT count(*) FROM content_index").await, counts[1] as i64);
-    for _ in 0..size(11, 41) {
+    for _ in 0..size(21, 41) {
         for (times, (browser, home)) in times.iter_mut().zip(&mut phones) {
             let began = Instant::now();
             let page = browser.get(home).await;
@@ -53,8 +52,7 @@ both!(the_page_of_approvals_costs_the_same_in_a_large_organisation, |store| {
             assert!(page.says("Show more") && page.body.len() < 60_000);
         }
     }
-    // neighbouring requests meet the same load from other tests
-    let ratio = median(times[0].iter().zip(&times[1]).map(|(few, many)| many / few).collect());
+    let ratio = paired_ratio(&times);
     let [few, many] = times.map(median);
     println!(
         "{store:?}, approvals: {few:.1} ms at {} posts, {many:.1} ms at {}; ratio {ratio:.2}",
