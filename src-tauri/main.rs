@@ -21,17 +21,24 @@ fn main() -> ExitCode {
 
 /// WebKitGTK sends the page's thread a signal after each WASM function that it compiles, and a signal at the wrong instruction
 /// corrupts that thread's stack (ADR 145). With these options the thread waits for the compiler, where the signal is harmless.
-/// The optimising compiler is off, because waiting for it would take too long.
 ///
 /// # Safety
 /// It changes the environment, so the process must have no other thread yet.
 #[cfg(target_os = "linux")]
 #[expect(unsafe_code, reason = "the web process takes these options from its environment alone")]
 unsafe fn compile_wasm_synchronously() {
-    for option in ["JSC_useConcurrentJIT", "JSC_useOMGJIT"] {
+    for (option, value) in [
+        ("JSC_useConcurrentJIT", "0"),
+        // waiting for the optimising compilers would take too long
+        ("JSC_useOMGJIT", "0"),
+        ("JSC_useDFGJIT", "0"),
+        ("JSC_useFTLJIT", "0"),
+        // the default of 150 compiles many functions that hardly run
+        ("JSC_thresholdForBBQOptimizeAfterWarmUp", "2000"),
+    ] {
         if std::env::var_os(option).is_none() {
             // SAFETY: the caller says that nobody else reads the environment
-            unsafe { std::env::set_var(option, "0") };
+            unsafe { std::env::set_var(option, value) };
         }
     }
 }
