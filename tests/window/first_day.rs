@@ -236,17 +236,10 @@ fn schedule(window: &Window) {
     let zone = jiff::tz::TimeZone::get(&text("zone")).unwrap();
     let soon = now.checked_add(jiff::SignedDuration::from_secs(75)).unwrap().to_zoned(zone);
     window.button("Pick a time").click();
-    fill(window, "schedule-date", &soon.strftime("%Y-%m-%d").to_string());
-    fill(window, "schedule-time", &soon.strftime("%H:%M").to_string());
+    window.set("schedule-date", &soon.strftime("%Y-%m-%d").to_string());
+    window.set("schedule-time", &soon.strftime("%H:%M").to_string());
     window.find("//*[@role='dialog']//button[contains(., 'Schedule') and not(@disabled)]").click();
     window.see("Scheduled");
-}
-
-/// Fields for dates and times show their parts in the order of the person's region: this sets them as choosing does.
-fn fill(window: &Window, id: &str, value: &str) {
-    let code = "const field = document.getElementById(arguments[0]); field.value = arguments[1]; \
-                field.dispatchEvent(new InputEvent('input', { bubbles: true })); return field.value";
-    assert_eq!(window.script(code, &[json!(id), json!(value)]), json!(value));
 }
 
 fn post_shown(window: &Window) -> String {
