@@ -33,6 +33,15 @@ const READS_GERMAN: &[&str] = &[
     "crates/trends/src/assess.rs",
     "ui/src/state/fuzzy.rs",
 ];
+/// Lines that keep the two-language functions of version 0.2.0 working, by file and beginning. Their texts are in `locales/`.
+const RELEASED: [(&str, &str); 6] = [
+    ("crates/analytics/src/definitions.rs", "text: Words { en: text_en,"),
+    ("crates/analytics/src/definitions.rs", "[Language::English, Language::German]"),
+    ("crates/automation/src/recipes.rs", "pub fn all(german: bool,"),
+    ("crates/automation/src/recipes.rs", "in_language(if german"),
+    ("crates/domain/src/network/descriptor.rs", "pub de: &'static str,"),
+    ("crates/domain/src/network/descriptor.rs", "if language.starts_with("),
+];
 
 pub fn check(tracked: &Tracked) -> Vec<String> {
     let mut wrong = Vec::new();
@@ -43,6 +52,9 @@ pub fn check(tracked: &Tracked) -> Vec<String> {
         }
         let code = (1..).zip(file.text.lines().take_while(|line| !line.ends_with("mod tests {")));
         for (number, line) in code.filter(|(_, line)| !line.trim_start().starts_with("//")) {
+            if RELEASED.iter().any(|(path, start)| file.path == *path && line.trim_start().starts_with(start)) {
+                continue;
+            }
             if line.contains(GERMAN_LETTERS) || BANNED.iter().any(|banned| line.contains(banned)) {
                 wrong.push(format!(
                     "{}:{number}: translations belong in locales/ (docs/architecture.md#a-text)",
