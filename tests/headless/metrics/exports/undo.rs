@@ -45,7 +45,7 @@ fn undoing_an_earlier_import_keeps_what_later_ones_gave() {
 fn a_cancelled_import_stores_nothing() {
     let bakery = Bakery::on("instagram");
     // holds the import between reading and storing
-    let lock = std::fs::File::create(bakery.computer.folder.path().join("metrics.lock")).unwrap();
+    let lock = std::fs::File::create(bakery.computer.folder.path().join("profile/metrics.lock")).unwrap();
     lock.lock().unwrap();
     std::thread::scope(|scope| {
         let import = scope.spawn(|| bakery.refusal(file("meta-instagram-posts.csv")));
