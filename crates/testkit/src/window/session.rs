@@ -35,7 +35,9 @@ pub fn watch_notifications() -> Process {
     if let Some(folder) = std::env::var_os("XDG_CONFIG_HOME").map(|base| Path::new(&base).join("dunst")) {
         // the menu of all buttons goes through this program, which chooses as a person would
         let menu = format!("[global]\ndmenu = {}\n", menu().display());
-        let written = std::fs::create_dir_all(&folder).and_then(|()| std::fs::write(folder.join("dunstrc"), menu));
+        // urgent notifications stay, and redrawing their ages every second takes a third of a core from later tests
+        let settings = menu + "show_age_threshold = -1\n";
+        let written = std::fs::create_dir_all(&folder).and_then(|()| std::fs::write(folder.join("dunstrc"), settings));
         written.expect("the settings of the notification service are written");
     }
     end_the_running_service();
