@@ -18,6 +18,9 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// A dialog is closed within this.
 const CLOSING: Duration = Duration::from_secs(1);
+/// A script's function that calls its argument once the last render's effects, such as moving the focus, have run. After a slow
+/// render Yew leaves them to a timer, and timers run in order. Server pages have no effects, and may have no timers.
+const AFTER_EFFECTS: &str = "(window.__TAURI_INTERNALS__ ? setTimeout : (now) => now())";
 
 /// The window of one running program. Both end when this is dropped.
 #[derive(Debug)]
@@ -205,6 +208,9 @@ impl Window {
         while begun.elapsed() < patience {
             last = self.text();
             if last.contains(words) {
+                // a page that has gone meanwhile has no effects left
+                self.post("/execute/async", &json!({ "script": format!("{AFTER_EFFECTS}(arguments[0])"), "args": [] }))
+                    .ok();
                 return;
             }
             backoff.pause();
@@ -350,8 +356,11 @@ impl Element<'_> {
     }
 
     fn is_shown(&self) -> bool {
-        let code = "const r = arguments[0].getBoundingClientRect(); return r.width > 0 && r.height > 0";
-        self.window.post("/execute/sync", &json!({ "script": code, "args": [self.reference()] }))
+        let code = format!(
+            "const [it, done] = arguments; \
+            {AFTER_EFFECTS}(() => {{ const r = it.getBoundingClientRect(); done(r.width > 0 && r.height > 0) }})"
+        );
+        self.window.post("/execute/async", &json!({ "script": code, "args": [self.reference()] }))
             == Ok(Value::Bool(true))
     }
 
