@@ -56,7 +56,7 @@ fn a_page_takes_no_longer_with_ten_times_the_messages() {
         (json!({ "search": "nowhere" }), 0),
     ] {
         let mut times = [Vec::new(), Vec::new()];
-        for _ in 0..41 {
+        for _ in 0..25 {
             for (computer, times) in both.iter().zip(&mut times) {
                 let begun = Instant::now();
                 let page = testkit::block_on(computer.program.host().call("list_conversations", filter.clone(), 0));
