@@ -1,5 +1,3 @@
-use std::io::Read;
-
 use contract::accounts::StartConnect;
 use contract::edits::{EditPublishedPost, RepublishPost};
 use contract::library::ReadMedia;
@@ -21,7 +19,7 @@ use crate::outcome::{Outcome, warn};
 use crate::{publish, session, sign_in, unlock};
 
 /// Bytes of a request: an image of 30 MB as Base64, and more than enough for anything else.
-const LARGEST: u64 = 64 * 1024 * 1024;
+const REQUEST_MAX_MB: u64 = 64;
 /// The number of a caller without a window.
 pub const CALLER: u64 = 0;
 
@@ -101,15 +99,8 @@ pub fn list() -> Outcome {
 fn read(request: Option<&str>) -> Result<Value, String> {
     let text = match request {
         None => return Ok(json!({})),
-        Some("-") => {
-            let mut text = String::new();
-            let read = std::io::stdin().take(LARGEST + 1).read_to_string(&mut text);
-            read.map_err(|error| format!("The request could not be read from standard input: {error}"))?;
-            if text.len() as u64 > LARGEST {
-                return Err("The request is too large.".to_owned());
-            }
-            text
-        }
+        Some("-") => crate::input::text(REQUEST_MAX_MB)
+            .map_err(|error| format!("The request could not be read from standard input: {error}"))?,
         Some(text) => text.to_owned(),
     };
     // the error names a place and a form, never the contents

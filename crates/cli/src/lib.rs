@@ -7,6 +7,7 @@ mod demo;
 mod describe;
 mod edit;
 mod import;
+mod input;
 mod mcp;
 mod media;
 mod outcome;

@@ -1,6 +1,5 @@
 //! `sendoff post`: writes a post and publishes or schedules it, in one step.
 
-use std::io::Read;
 use std::path::PathBuf;
 
 use contract::accounts::ListAccounts;
@@ -23,7 +22,7 @@ use crate::time::{self, At};
 use crate::{media, publish, session, unlock};
 
 /// Bytes of a text from standard input: more than any network takes.
-const TEXT_MAX: u64 = 1024 * 1024;
+const TEXT_MAX_MB: u64 = 1;
 
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
@@ -58,8 +57,8 @@ pub async fn run(place: Place, ask: bool, mut arguments: Arguments) -> Outcome {
         return Outcome::Usage("There are more --alt texts than --media files.".to_owned());
     }
     if arguments.text == "-" {
-        match read_text() {
-            Ok(text) => arguments.text = text,
+        match crate::input::text(TEXT_MAX_MB) {
+            Ok(text) => text.trim_end_matches(['\r', '\n']).clone_into(&mut arguments.text),
             Err(error) => return Outcome::Usage(format!("The text couldn't be read from standard input: {error}")),
         }
     }
@@ -70,14 +69,6 @@ pub async fn run(place: Place, ask: bool, mut arguments: Arguments) -> Outcome {
     let outcome = post(&host, ask, arguments).await.unwrap_or_else(Outcome::Refused);
     host.shutdown().await;
     outcome
-}
-
-fn read_text() -> std::io::Result<String> {
-    let mut text = String::new();
-    if std::io::stdin().take(TEXT_MAX + 1).read_to_string(&mut text)? as u64 > TEXT_MAX {
-        return Err(std::io::Error::other("it's larger than 1 MB"));
-    }
-    Ok(text.trim_end_matches(['\r', '\n']).to_owned())
 }
 
 async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, ApiError> {

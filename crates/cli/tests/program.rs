@@ -68,6 +68,29 @@ fn what_one_call_writes_the_next_one_reads() {
 }
 
 #[test]
+fn standard_input_may_be_a_file_as_windows_saves_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let (profile, file) = (folder.path().join("profile"), folder.path().join("input"));
+    let with_input = |arguments: [&str; 3], bytes: Vec<u8>| {
+        std::fs::write(&file, bytes).unwrap();
+        sendoff(&profile).args(arguments).stdin(std::fs::File::open(&file).unwrap()).output().unwrap()
+    };
+    let utf_8: fn(&str) -> Vec<u8> = |text| text.into();
+    let utf_16: fn(&str) -> Vec<u8> = |text| text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for encode in [utf_8, utf_16] {
+        let created = reply(&with_input(["post", "-", "--draft"], encode("\u{feff}Café 🥖\r\nOpen today\r\n")));
+        let request = format!("\u{feff}{}\r\n", json!({ "post": created["post"] }));
+        let saved = reply(&with_input(["call", "get_post", "-"], encode(&request)));
+        assert_eq!(saved["post"]["draft"]["base"]["parts"][0]["text"], "Café 🥖\nOpen today");
+    }
+    for (bytes, cause) in [(b"Caf\xe9".to_vec(), "UTF-8"), (utf_16("Rye"), "UTF-8"), (vec![b'a'; 1_048_577], "1 MB")] {
+        let refused = with_input(["post", "-", "--draft"], bytes);
+        assert_eq!(code(&refused), 2);
+        assert!(String::from_utf8_lossy(&refused.stderr).contains(cause), "{refused:?}");
+    }
+}
+
+#[test]
 fn an_error_of_a_command_is_json_on_the_other_stream() {
     let folder = tempfile::tempdir().unwrap();
     let nobody = json!({ "post": "01936f00-0000-7000-8000-000000000000" }).to_string();
