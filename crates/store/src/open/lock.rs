@@ -72,7 +72,13 @@ impl ProfileLock {
     }
 
     pub(crate) fn release(&self) -> Result<(), OpenError> {
-        self.file.unlock().or_else(tolerate)
+        const ERROR_LOCK_VIOLATION: i32 = 33;
+        const ERROR_NOT_LOCKED: i32 = 158;
+        self.file.unlock().or_else(|error| match error.raw_os_error() {
+            // How Wine and Windows say that no lock is left. Wine always does, because Rust unlocks twice.
+            Some(ERROR_LOCK_VIOLATION | ERROR_NOT_LOCKED) if cfg!(windows) => Ok(()),
+            _ => tolerate(error),
+        })
     }
 }
 
