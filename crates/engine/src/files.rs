@@ -89,6 +89,30 @@ pub(crate) fn private(path: &Path) -> io::Result<File> {
     options.open(path)
 }
 
+/// Deletes a folder that may hold a workspace. An encrypted one has a read-only lock file, and on Windows only some file systems
+/// delete such a file.
+pub(crate) fn remove_workspace(folder: &Path) -> io::Result<()> {
+    #[cfg(windows)]
+    make_writable(folder);
+    std::fs::remove_dir_all(folder)
+}
+
+#[cfg(windows)]
+#[expect(clippy::permissions_set_readonly_false, reason = "on Windows it only clears an attribute")]
+fn make_writable(folder: &Path) {
+    for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
+        let Ok(metadata) = entry.metadata() else { continue };
+        let mut permissions = metadata.permissions();
+        if metadata.is_dir() {
+            make_writable(&entry.path());
+        } else if metadata.is_file() && permissions.readonly() {
+            permissions.set_readonly(false);
+            // the deletion reports what remains
+            std::fs::set_permissions(entry.path(), permissions).ok();
+        }
+    }
+}
+
 /// How long ago something was written; `None` if nobody can say.
 pub(crate) fn age(entry: &std::fs::DirEntry, now: Timestamp) -> Option<Duration> {
     let written = entry.metadata().and_then(|data| data.modified()).ok()?;

@@ -15,6 +15,7 @@ use super::task::Task;
 use super::{blocking, failure, schedule, swap};
 use crate::engine::Engine;
 use crate::errors::{self, internal, storage, storage_io};
+use crate::files::remove_workspace;
 use crate::host::{Host, WELCOMED};
 use crate::publisher::restored;
 use crate::vault::{Vault, VaultError, protect};
@@ -25,7 +26,7 @@ struct Staging(PathBuf);
 impl Staging {
     fn create(own: &Engine) -> Result<Self, ApiError> {
         let path = own.folder.join(swap::STAGING);
-        std::fs::remove_dir_all(&path).ok();
+        remove_workspace(&path).ok();
         std::fs::create_dir(&path).map_err(|error| storage_io(&error))?;
         Ok(Self(path))
     }
@@ -33,7 +34,7 @@ impl Staging {
 
 impl Drop for Staging {
     fn drop(&mut self) {
-        std::fs::remove_dir_all(&self.0).ok();
+        remove_workspace(&self.0).ok();
     }
 }
 

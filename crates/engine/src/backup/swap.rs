@@ -7,6 +7,7 @@ use contract::ApiError;
 use jiff::Timestamp;
 
 use crate::errors::storage_io;
+use crate::files::remove_workspace;
 use crate::locks::FileLock;
 
 pub(super) const STAGING: &str = "restore.new";
@@ -70,7 +71,11 @@ fn finish(profile: &Path, ready: &Path) -> io::Result<()> {
         sync(ready)?;
     }
     move_all(ready, profile)?;
-    fs::remove_dir_all(ready)
+    // the workspace is complete, so leftovers must not keep it from opening
+    if let Err(error) = remove_workspace(ready) {
+        tracing::warn!(%error, "a restore's temporary folder was not deleted");
+    }
+    Ok(())
 }
 
 /// Completes a committed restore, or deletes an interrupted one. Runs before the workspace is opened.
@@ -79,7 +84,7 @@ pub(crate) fn finish_restore(profile: &Path) -> Result<(), ApiError> {
     if staging.exists()
         && let Ok(Some(_unused)) = FileLock::try_take(&profile.join(super::LOCK))
     {
-        fs::remove_dir_all(staging).ok();
+        remove_workspace(&staging).ok();
     }
     if ready.exists() { finish(profile, &ready).map_err(|error| storage_io(&error)) } else { Ok(()) }
 }

@@ -101,7 +101,7 @@ impl Host {
 
     async fn remove_sample(&self) -> Result<(), ApiError> {
         let folder = self.0.options.place.sample.clone();
-        let removed = tokio::task::spawn_blocking(move || std::fs::remove_dir_all(folder)).await;
+        let removed = tokio::task::spawn_blocking(move || crate::files::remove_workspace(&folder)).await;
         match removed.map_err(|error| internal(&error))? {
             Err(error) if error.kind() != ErrorKind::NotFound => return Err(storage_io(&error)),
             _ => {}

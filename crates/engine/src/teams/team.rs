@@ -320,7 +320,7 @@ pub(super) async fn remove_if_left(folder: PathBuf) -> Result<(), ApiError> {
         if !mark.exists() {
             return Ok(());
         }
-        match std::fs::remove_dir_all(folder) {
+        match crate::files::remove_workspace(&folder) {
             Err(error) if error.kind() != ErrorKind::NotFound => Err(error),
             _ => std::fs::remove_file(mark),
         }
