@@ -342,6 +342,10 @@ impl Teams {
             if let Some(team) = &engine.team {
                 team.end();
             }
+            // Windows can't delete an open database. Elsewhere, calls that are under way may finish with it.
+            if cfg!(windows) {
+                Box::pin(engine.store.retire()).await;
+            }
         }
         if let Err(error) = team::remove_if_left(folder).await {
             tracing::warn!(error.code = ?error.code, "the profile of an organisation is removed at the next start");
