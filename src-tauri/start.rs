@@ -148,7 +148,10 @@ fn happened(app: &AppHandle, event: RunEvent) {
     match event {
         // the last window went away, which is no reason to stop publishing
         RunEvent::ExitRequested { code: None, api, .. } => api.prevent_exit(),
-        RunEvent::Exit => stop::finish(app),
+        RunEvent::Exit => {
+            stop::finish(app);
+            adapters::skip_exit_handlers(0);
+        }
         #[cfg(target_os = "macos")]
         RunEvent::Reopen { .. } => window::open(app),
         _ => {}

@@ -32,6 +32,11 @@ use crate::outcome::Outcome;
 
 /// Runs the command line. `arguments` doesn't include the program's name.
 pub fn main(arguments: impl Iterator<Item = OsString>) -> ExitCode {
+    execute(arguments).into()
+}
+
+/// Like [`main`], with the exit code as a number.
+pub fn execute(arguments: impl Iterator<Item = OsString>) -> u8 {
     let arguments = Arguments::parse_from(std::iter::once("sendoff".into()).chain(arguments));
     adapters::protect_process();
     let runtime = match tokio::runtime::Runtime::new() {

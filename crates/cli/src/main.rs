@@ -1,5 +1,7 @@
 //! `sendoff` as an executable of its own.
 
 fn main() -> std::process::ExitCode {
-    sendoff_cli::main(std::env::args_os().skip(1))
+    let code = sendoff_cli::execute(std::env::args_os().skip(1));
+    adapters::skip_exit_handlers(code);
+    code.into()
 }

@@ -1,5 +1,4 @@
 use std::io::Write;
-use std::process::ExitCode;
 
 use contract::ApiError;
 
@@ -25,9 +24,9 @@ pub enum Outcome {
 
 impl Outcome {
     /// Says it, and names the exit code.
-    pub fn report(self) -> ExitCode {
+    pub fn report(self) -> u8 {
         let (code, said) = match self {
-            Self::Done => return ExitCode::SUCCESS,
+            Self::Done => return 0,
             Self::Reply(reply) => return print(&reply, 0),
             Self::Unpublished(reply) => return print(&reply, 4),
             Self::Unverified(reply) => return print(&reply, 5),
@@ -38,7 +37,7 @@ impl Outcome {
         };
         // with nobody to read it, the exit code says it
         let _ = writeln!(std::io::stderr(), "{said}");
-        ExitCode::from(code)
+        code
     }
 }
 
@@ -47,14 +46,14 @@ pub fn warn(message: &str) {
     let _ = writeln!(std::io::stderr(), "{}", serde_json::json!({ "warning": message }));
 }
 
-fn print(reply: &str, code: u8) -> ExitCode {
+fn print(reply: &str, code: u8) -> u8 {
     match writeln!(std::io::stdout(), "{reply}") {
-        Ok(()) => ExitCode::from(code),
+        Ok(()) => code,
         // the command ran; whoever asked stopped reading
-        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => ExitCode::from(code),
+        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => code,
         Err(error) => {
             let _ = writeln!(std::io::stderr(), "The command ran, but its reply couldn't be written: {error}");
-            ExitCode::FAILURE
+            1
         }
     }
 }

@@ -149,6 +149,20 @@ fn a_profile_that_does_not_open_is_told_from_a_command_that_fails() {
     assert_eq!(std::fs::read(&database).unwrap(), vec![b'x'; 8192], "a damaged database was written to");
 }
 
+/// SQLCipher's cleanup can crash a process whose command succeeded (ADR 146).
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+#[test]
+fn no_library_is_cleaned_up_at_exit() {
+    let folder = tempfile::tempdir().unwrap();
+    let cleans_up = |arguments: &[&str]| {
+        let output = run(sendoff(folder.path()).env("LD_DEBUG", "files").args(arguments));
+        assert_eq!(code(&output), 0);
+        String::from_utf8_lossy(&output.stderr).contains("calling fini")
+    };
+    assert!(cleans_up(&["--version"]), "the loader doesn't report an ordinary exit");
+    assert!(!cleans_up(&["call", "get_program"]));
+}
+
 #[test]
 fn the_table_is_listed_without_a_profile() {
     let folder = tempfile::tempdir().unwrap();

@@ -6,6 +6,7 @@
 mod clock;
 pub mod drawing;
 mod entropy;
+mod exit;
 mod keyring;
 pub mod links;
 pub mod log;
@@ -29,6 +30,7 @@ mod os;
 
 pub use clock::SystemClock;
 pub use entropy::SystemEntropy;
+pub use exit::skip_exit_handlers;
 pub use keyring::SystemKeyring;
 pub use networks::SystemNetworks;
 pub use notifier::SystemNotifier;
