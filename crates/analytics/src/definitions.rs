@@ -1,5 +1,6 @@
 //! What each figure is called, and what it means.
 
+use std::ops::Deref;
 use std::sync::LazyLock;
 
 use domain::metrics::{Format, Metric};
@@ -75,7 +76,30 @@ pub struct Definition {
     pub text: Words,
 }
 
-pub static DEFINITIONS: LazyLock<Vec<Definition>> = LazyLock::new(|| {
+pub const DEFINITIONS: &Definitions = &Definitions;
+
+/// Behaves like the slice that version 0.2.0 offered.
+#[derive(Debug)]
+pub struct Definitions;
+
+impl Deref for Definitions {
+    type Target = [Definition];
+
+    fn deref(&self) -> &[Definition] {
+        &LOADED
+    }
+}
+
+impl IntoIterator for &Definitions {
+    type Item = &'static Definition;
+    type IntoIter = std::slice::Iter<'static, Definition>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        LOADED.iter()
+    }
+}
+
+static LOADED: LazyLock<Vec<Definition>> = LazyLock::new(|| {
     let [english, german] = english_and_german().map(MetricsTexts::figures);
     let pair = |((figure, en, text_en), (_, de, text_de))| Definition {
         figure,
@@ -106,6 +130,8 @@ mod tests {
     #[test]
     fn the_released_names_give_english_and_german() {
         assert_eq!((DEFINITIONS[0].figure, DEFINITIONS[0].name), ("posts", Words { en: "Posts", de: "Beiträge" }));
+        let slice: &'static [Definition] = DEFINITIONS;
+        assert_eq!((slice.len(), Vec::from_iter(DEFINITIONS).len()), (16, 16));
         assert_eq!(format_name(Format::Poll).get("de-AT"), "Umfrage");
         assert_eq!(metric_name(Metric::Reach).get("fr"), "reach");
     }
