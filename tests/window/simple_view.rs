@@ -55,6 +55,11 @@ fn the_sidebar_starts_short_and_grows_with_use() {
     window.find("//*[@id='simple-view']").click();
     lists(&window, ESSENTIAL);
     window.shot("simple-settings");
+
+    window.find(MORE).click();
+    window.find("//*[@class='side-group']/*[@id='open-ask']").click();
+    window.find(MORE).click();
+    window.find("//*[@class='side-actions']//*[@id='open-ask']");
 }
 
 #[test]

@@ -80,6 +80,8 @@ fn a_page_whose_process_ended_comes_back_where_it_was() {
     let [x, y] = [0, 1].map(|part| i16::try_from(at[part].as_i64().unwrap()).unwrap());
     let screen = Screen::with_the_window_of("sendoff-desktop");
     assert!(!screen.is_dark(3, 3));
+    let synchronous = window.page_environment().iter().any(|pair| pair == "JSC_useConcurrentJIT=0");
+    assert!(synchronous, "compiling in the background crashes the page now and then (ADR 145)");
 
     window.kill_the_page();
     until("the settings answer again", Duration::from_secs(60), || {

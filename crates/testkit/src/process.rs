@@ -79,13 +79,28 @@ impl Process {
     /// There is none.
     #[cfg(unix)]
     pub fn kill_only(&self, name: &str) {
+        for one in self.members_named(name) {
+            rustix::process::kill_process(one, Signal::KILL).expect("it runs");
+        }
+    }
+
+    /// The `NAME=value` pairs that a program in its group was started with.
+    ///
+    /// # Panics
+    /// No such program runs.
+    #[cfg(unix)]
+    pub fn environment_of(&self, name: &str) -> Vec<String> {
+        let path = format!("/proc/{}/environ", self.members_named(name)[0].as_raw_nonzero());
+        String::from_utf8_lossy(&std::fs::read(path).expect("it runs")).split('\0').map(str::to_owned).collect()
+    }
+
+    #[cfg(unix)]
+    fn members_named(&self, name: &str) -> Vec<Pid> {
         // proc_pid_comm(5): of a longer name only this much is known
         let known: String = name.chars().take(15).collect();
         let named: Vec<Pid> = members(self.pid()).filter(|one| one.name == known).map(|one| one.id).collect();
         assert!(!named.is_empty(), "no {name} is running");
-        for one in named {
-            rustix::process::kill_process(one, Signal::KILL).expect("it runs");
-        }
+        named
     }
 
     /// Asks it to end, and waits until it did.

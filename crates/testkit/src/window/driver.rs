@@ -138,6 +138,11 @@ impl Window {
         self.driver.kill_only("WebKitWebProcess");
     }
 
+    /// The environment of the page's process.
+    pub fn page_environment(&self) -> Vec<String> {
+        self.driver.environment_of("WebKitWebProcess")
+    }
+
     /// Opens an address.
     ///
     /// # Panics
