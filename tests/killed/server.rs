@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
-use testkit::suite::size;
+use testkit::suite::{progress, size};
 
 use crate::caller::{Book, Caller, Figures, Line, client};
 use crate::dice::Dice;
@@ -12,7 +12,7 @@ use crate::program::Program;
 use crate::team::Team;
 use crate::{number, seed};
 
-/// Kills in the default and the full suite. The latter take five minutes of two cores.
+/// Kills in the default and the full suite.
 const KILLS: (u64, u64) = (60, 2_000);
 /// Teams that are served beside each other: while one waits for the disk, another one computes.
 const LANES: u64 = 4;
@@ -80,6 +80,9 @@ async fn serves(mut dice: Dice, kills: u64) -> Done {
     while done.kills < kills {
         let of_team = KILLS_OF_A_TEAM.min(kills - done.kills);
         lives(&mut dice, of_team, &mut done).await;
+        if done.kills < kills {
+            progress(format_args!("{} of this lane's {kills} server kills are done", done.kills));
+        }
     }
     done
 }

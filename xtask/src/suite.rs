@@ -54,6 +54,7 @@ pub fn programs(cargo_test: &mut Command, selection: &[&str]) -> Result<Vec<Prog
 pub fn split_longest(programs: Vec<Program>) -> Result<Vec<Program>> {
     let (longest, mut programs): (Vec<_>, Vec<_>) =
         programs.into_iter().partition(|program| FIRST.contains(&program.name.as_str()));
+    let has_all = longest.len() == FIRST.len();
     for program in longest {
         let listed = output(Command::new(&program.executable).args(["--list", "--format", "terse"]))?;
         let tests = listed.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned);
@@ -65,6 +66,10 @@ pub fn split_longest(programs: Vec<Program>) -> Result<Vec<Program>> {
             let only = tests.iter().skip(half).step_by(2).cloned().collect();
             programs.push(Program { only, ..program.clone() });
         }
+    }
+    let timed = programs.iter().filter(|program| program.is_timed).flat_map(|program| &program.only);
+    if has_all && let Some(name) = TIMED.iter().find(|name| !timed.clone().any(|test| test.starts_with(*name))) {
+        bail!("no test's name starts with {name}: update TIMED in xtask/src/suite.rs");
     }
     Ok(programs)
 }

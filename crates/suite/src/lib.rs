@@ -46,6 +46,11 @@ pub fn missing(reason: impl Display) {
     skip(reason);
 }
 
+/// Prints past the test's captured output. `cargo xtask test` takes a test program that stays silent for a hung one.
+pub fn progress(message: impl Display) {
+    let _ = writeln!(std::io::stdout(), "{message}");
+}
+
 /// A file or folder of third-party conformance data, which isn't in the repository. `None` if it is [`missing`].
 pub fn data(path: &str) -> Option<PathBuf> {
     let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data");
