@@ -75,16 +75,18 @@ fn old_published_and_deleted_posts_go_without_a_trace_and_the_rest_stays() {
 #[test]
 fn history_that_expires_later_is_deleted_in_the_background() {
     let Computer { program, clock, folder: _folder, .. } = Computer::new();
-    let period = json!({ "retention": { "audit_days": 30 } });
-    ask(&program, "set_retention", period.clone());
+    let period = |days: u32| json!({ "retention": { "audit_days": days } });
+    let older_than_a_month = || ask(&program, "preview_retention", period(30))["audit_entries"].as_u64().unwrap();
+    ask(&program, "set_retention", period(60));
     // twice, because the first deletion may be the one after startup
     for text in ["quinces", "medlars"] {
         ada::write(&program, &ada::content(&[text]), &[]);
         clock.set_by(SignedDuration::from_hours(31 * 24));
-        let expired = || ask(&program, "preview_retention", period.clone())["audit_entries"].take();
+        assert_ne!(older_than_a_month(), 0);
+        clock.set_by(SignedDuration::from_hours(31 * 24));
         until("the history is deleted", ada::LONG, || {
             clock.sleep_through(Duration::from_secs(24 * 3600));
-            (expired() == 0).then_some(())
+            (older_than_a_month() == 0).then_some(())
         });
     }
 }
