@@ -15,12 +15,14 @@ use std::time::{Duration, Instant};
 /// These take longest, so all others fit beside them.
 const FIRST: [&str; 2] = ["window", "headless"];
 /// Their tests that put a bound on a measured time. They run one by one at the end, when nothing else uses the machine.
-const TIMED: [&str; 6] = [
+const TIMED: [&str; 8] = [
     "assistant::facts::a_check_against_ten_thousand_passages_",
     "assistant::suggestions::a_whole_answer_takes_",
     "assistant::the_first_word_shows_at_once_",
     "inbox::large::a_page_takes_",
     "kept::a_program_that_is_killed_",
+    "live::ada_sees_that_ben_has_",
+    "live::ben_s_words_are_on_",
     "metrics::large::the_overview_takes_",
 ];
 /// Some of its tests compare times: little runs beside it any more.
