@@ -242,7 +242,12 @@ async fn on_terms(State(terms): State<Terms>, path: MatchedPath, mut request: Re
     let Terms { app, policy, body_max, time_max } = terms;
     DefaultBodyLimit::max(body_max).apply(&mut request);
     let time = time_max.map(|time| with_its_body(time, request.headers(), body_max));
+    let is_http1 = request.version() == http::Version::HTTP_11;
     let mut response = in_time(time, policy::admit(&app, policy, request, next)).await;
+    // an unread body ends the connection, and a client that isn't told loses its next request
+    if is_http1 && response.status() == http::StatusCode::PAYLOAD_TOO_LARGE {
+        response.headers_mut().insert(header::CONNECTION, http::HeaderValue::from_static("close"));
+    }
     crate::rest::mcp::add_challenge(&app, path.as_str(), &mut response);
     observe::mark(&mut response, &path, policy);
     response

@@ -57,7 +57,9 @@ both!(a_bad_request_names_its_field_and_changes_nothing, |store| {
         ada.send(&format!("PUT /content/{post}"), body).await.blames(422, field);
     }
     ada.send("POST /content", json!({})).await.blames(422, "text");
-    ada.send("POST /content", json!({ "text": "a".repeat(600_000) })).await.is(413);
+    let too_large = ada.send("POST /content", json!({ "text": "a".repeat(600_000) })).await;
+    assert_eq!(too_large.headers["connection"], "close");
+    too_large.is(413);
     for (query, field) in [("limit=0", "limit"), ("limit=x", "limit"), ("status=x", "status"), ("cursor=x", "cursor")] {
         ada.get(&format!("/content?{query}")).await.blames(422, field);
     }
