@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use crate::outcome::{Outcome, warn};
 use crate::{publish, session, sign_in, unlock};
 
-/// Bytes of a request: an image of 30 MB as Base64, and more than enough for anything else.
+/// Room for an image of 30 MB as Base64, and more than enough for anything else.
 const REQUEST_MAX_MB: u64 = 64;
 /// The number of a caller without a window.
 pub const CALLER: u64 = 0;

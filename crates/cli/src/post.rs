@@ -21,7 +21,7 @@ use crate::outcome::{Outcome, warn};
 use crate::time::{self, At};
 use crate::{media, publish, session, unlock};
 
-/// Bytes of a text from standard input: more than any network takes.
+/// More than any network takes.
 const TEXT_MAX_MB: u64 = 1;
 
 #[derive(Debug, clap::Args)]
