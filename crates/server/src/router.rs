@@ -7,6 +7,7 @@ use std::collections::btree_map::Entry;
 use std::time::Duration;
 
 use axum::Router;
+use axum::body::HttpBody as _;
 use axum::extract::{DefaultBodyLimit, MatchedPath, Request, State};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
@@ -242,12 +243,7 @@ async fn on_terms(State(terms): State<Terms>, path: MatchedPath, mut request: Re
     let Terms { app, policy, body_max, time_max } = terms;
     DefaultBodyLimit::max(body_max).apply(&mut request);
     let time = time_max.map(|time| with_its_body(time, request.headers(), body_max));
-    let is_http1 = request.version() == http::Version::HTTP_11;
     let mut response = in_time(time, policy::admit(&app, policy, request, next)).await;
-    // an unread body ends the connection, and a client that isn't told loses its next request
-    if is_http1 && response.status() == http::StatusCode::PAYLOAD_TOO_LARGE {
-        response.headers_mut().insert(header::CONNECTION, http::HeaderValue::from_static("close"));
-    }
     crate::rest::mcp::add_challenge(&app, path.as_str(), &mut response);
     observe::mark(&mut response, &path, policy);
     response
@@ -270,7 +266,13 @@ async fn observed_within_limits(State(app): State<App>, request: Request, next: 
             Ok(()) => on_its_host(&app, request, next).await,
             Err(error) => error.into_response(),
         };
-    crate::brand::scope(crate::texts::scope(observe::observe(&app, request, within_limits))).await
+    let has_http1_body = request.version() == http::Version::HTTP_11 && !request.body().is_end_stream();
+    let mut response = crate::brand::scope(crate::texts::scope(observe::observe(&app, request, within_limits))).await;
+    // An error may leave the body unread, which ends the connection. A client that isn't told loses its next request.
+    if has_http1_body && response.status() >= http::StatusCode::BAD_REQUEST {
+        response.headers_mut().insert(header::CONNECTION, http::HeaderValue::from_static("close"));
+    }
+    response
 }
 
 async fn on_its_host(app: &App, request: Request, next: Next) -> Response {

@@ -141,6 +141,20 @@ async fn raw(stage: &Stage, bytes: &[u8]) -> TcpStream {
     stream
 }
 
+#[tokio::test]
+async fn an_error_sent_before_the_body_arrives_says_that_the_connection_closes() {
+    let stage = Stage::new(Store::Sqlite).await;
+    for (request, status) in [("GET /v1/me", 401), ("POST /nothing", 404), ("POST /healthz", 405)] {
+        let head = format!("{request} HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n");
+        let mut answer = String::new();
+        raw(&stage, head.as_bytes()).await.read_to_string(&mut answer).await.unwrap();
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{answer}");
+        assert!(answer.contains("\r\nconnection: close\r\n"), "{answer}");
+    }
+    let without_a_body = stage.http.get(format!("{}/v1/me", stage.origin)).send().await.unwrap();
+    assert_eq!((without_a_body.status().as_u16(), without_a_body.headers().get("connection")), (401, None));
+}
+
 /// Longer than any test: a bound of this length cannot be what ended a connection.
 const NEVER: Duration = Duration::from_secs(3_600);
 
