@@ -7,6 +7,8 @@ use std::fmt::Write as _;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
+use sqlx::sqlite::SqliteConnectOptions;
+use sqlx::{Connection as _, SqliteConnection};
 use testkit::suite::size;
 use testkit::{BlueskyPerson, TeamServer, until};
 
@@ -15,8 +17,6 @@ use crate::entrusted::until_published_by;
 use crate::servers_or_skip;
 use crate::teams::{Laptop, connects, joins};
 
-/// From the plan to the moment: time enough to make them ready.
-const AHEAD_S: i64 = 45;
 /// What is later than that is not sent by itself.
 const GRACE_S: u32 = 75;
 /// A claim holds for a minute.
@@ -56,10 +56,26 @@ fn posts(laptop: &Laptop, of: &[Account], status: &str) -> (usize, Vec<String>) 
     (usize::try_from(page["total"].as_u64().unwrap()).unwrap(), posts)
 }
 
-/// Plans all posts of these accounts for the same second.
-fn plan(laptop: &Laptop, accounts: &[&[Account]]) {
-    let now: jiff::Timestamp = laptop.ask("get_program", json!({}))["now"].as_str().unwrap().parse().unwrap();
-    let at = now.checked_add(jiff::SignedDuration::from_secs(AHEAD_S)).unwrap().strftime("%Y-%m-%d %H:%M:%S");
+fn now(laptop: &Laptop) -> jiff::Timestamp {
+    laptop.ask("get_program", json!({}))["now"].as_str().unwrap().parse().unwrap()
+}
+
+/// Reads the publisher's own database: a teammate who is busy publishing may hear of it only after the posts are due.
+fn has_prepared(publisher: &Laptop, organisation: &str, account: &Account) -> bool {
+    let file = publisher.profile().join("teams").join(organisation).join("sendoff.db");
+    testkit::block_on(async {
+        let options = SqliteConnectOptions::new().filename(file).read_only(true);
+        let mut database = SqliteConnection::connect_with(&options).await.unwrap();
+        let query = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM job WHERE state = 'prepared' AND account = $1)");
+        query.bind(&account.id).fetch_one(&mut database).await.unwrap()
+    })
+}
+
+/// Plans all posts of these accounts for the same second, and returns it.
+fn plan(laptop: &Laptop, accounts: &[&[Account]]) -> jiff::Timestamp {
+    // importing and syncing grow with the number of posts, and preparing begins 40 seconds ahead
+    let due = jiff::Timestamp::from_second(now(laptop).as_second() + size(45, 75)).unwrap();
+    let at = due.strftime("%Y-%m-%d %H:%M:%S");
     let mut table = String::new();
     for account in accounts.iter().copied().flatten() {
         for text in account.texts() {
@@ -70,6 +86,7 @@ fn plan(laptop: &Laptop, accounts: &[&[Account]]) {
     let body = json!({ "table": table, "columns": columns, "accounts": [], "zone": "UTC" });
     let imported = laptop.ask("import_posts", body);
     assert_eq!((&imported["posts"], &imported["left_out"]), (&json!(10 * each()), &json!(0)));
+    due
 }
 
 #[test]
@@ -111,13 +128,16 @@ fn five_hundred_posts_of_one_moment_are_there_once_whoever_stops() {
     ben.settles();
 
     let (mut serving, publishing) = (ada.serves(), office.serves());
-    plan(&ben, &[&adas, &offices, &bens]);
-    let (_, waiting) = posts(&ben, &offices, "scheduled");
+    let organisation = ben.ask("get_teams", json!({}))["teams"][0]["organisation"].take();
+    let due = plan(&ben, &[&adas, &offices, &bens]);
     until("the office makes its posts ready", LONG, || {
-        waiting.iter().step_by(10).any(|post| ada::jobs(&ben, post)[0]["state"] == "prepared").then_some(())
+        offices.iter().any(|account| has_prepared(&office, organisation.as_str().unwrap(), account)).then_some(())
     });
     publishing.stands_still();
     let stood = Instant::now();
+    let ahead = due.duration_since(now(&ben));
+    println!("the office was paused {ahead:#} before the posts were due");
+    assert!(ahead.is_positive());
     until("Ada's laptop is at work", LONG, || (posts(&ben, &adas, "published").0 >= size(4, 20)).then_some(()));
     serving.kill();
     assert!(posts(&ben, &adas, "published").0 < adas.len() * each(), "it was killed at work");
