@@ -2,6 +2,7 @@
 
 mod every_network;
 mod gotosocial;
+mod refused_ticket;
 mod team;
 
 use std::sync::Arc;

@@ -110,11 +110,15 @@ pub(super) async fn claim(engine: &Engine, job: &Job) -> Option<Job> {
 /// The delivery with its ticket, if it counts. One that the server refused is as it was, and there is nothing to report.
 pub(super) async fn ticket(engine: &Engine, done: &Done) -> Option<Job> {
     let granted = done.job()?;
+    let is_ours =
+        |job: &Job| job.state == JobState::Sending && job.fence == granted.fence && job.attempt == granted.attempt;
     if engine.is_granted(done.mid).await {
         let job = if engine.team.is_some() { current(engine, granted).await? } else { granted.clone() };
-        let same = job.state == JobState::Sending && job.fence == granted.fence && job.attempt == granted.attempt;
-        return same.then_some(job);
+        return Some(job).filter(is_ours);
     }
+    // after a refusal, another computer may hold a ticket with the same number (ADR 147)
+    let _suspended = engine.suspend_sync().await?;
+    current(engine, granted).await.filter(is_ours)?;
     let outcome = Outcome::NeverSent { detail: engine.texts().publisher.team_server_unreachable().to_owned() };
     let report = Mutation::Report { job: granted.id, attempt: granted.attempt, outcome };
     step_noting(engine, report, String::new()).await;
@@ -125,7 +129,8 @@ pub(super) async fn ticket(engine: &Engine, done: &Done) -> Option<Job> {
 /// rules refuse it here too by now.
 pub(super) async fn is_still_ready(engine: &Engine, prepared: &Job) -> bool {
     let Some(job) = current(engine, prepared).await else { return false };
-    engine.team.is_some() && job.state == JobState::Prepared && job.fence == prepared.fence
+    let in_time = job.begun() || engine.now() <= job.latest_start();
+    engine.team.is_some() && in_time && job.state == JobState::Prepared && job.fence == prepared.fence
 }
 
 async fn current(engine: &Engine, job: &Job) -> Option<Job> {

@@ -236,6 +236,12 @@ impl Engine {
         was_taken().await || self.exchange_in_turn(team, &turn).await.is_ok() && was_taken().await
     }
 
+    /// Until the guard is dropped, no process syncs this organisation.
+    pub(crate) async fn suspend_sync(&self) -> Option<(MutexGuard<'_, ()>, FileLock)> {
+        let turn = self.team.as_ref()?.exchanging.lock().await;
+        Some((turn, FileLock::take(&self.folder.join("turn.lock")).await.ok()?))
+    }
+
     /// Leaves the organisation at its server. Whether that has taken it, and whatever is only here lies with those who manage it.
     pub(crate) async fn leave(&self, team: &Team) -> Result<bool, ApiError> {
         let mid = self.mutate(Mutation::Leave).await?.mid;

@@ -1,5 +1,6 @@
 use domain::Mutation;
 use domain::id::PostId;
+use domain::job::Outcome;
 use jiff::Timestamp;
 use sea_orm::{ConnectionTrait, QueryResult, Value};
 use uuid::Uuid;
@@ -144,7 +145,30 @@ pub(super) async fn refuse(
         db.execute_raw(statement(sql, values)).await?;
     }
     db.execute_raw(statement("DELETE FROM pending WHERE mid = ?", [id.into()])).await?;
+    void_return_of_ticket(db, pending).await?;
     Ok(!by_program)
+}
+
+/// Whether this gives back a ticket that the server may still refuse. Then it would give back another computer's, which has the same
+/// number, so it waits for the answer (ADR 147).
+async fn returns_undecided_ticket(db: &impl ConnectionTrait, pending: &Pending) -> Result<bool, StoreError> {
+    if pending.sent || pending.name != "report" {
+        return Ok(false);
+    }
+    let Ok(Mutation::Report { job, outcome: Outcome::NeverSent { .. }, .. }) = pending.mutation() else {
+        return Ok(false);
+    };
+    let sql = "SELECT 1 FROM pending WHERE n < ? AND name = 'begin_send' AND body ->> 'job' = ?";
+    Ok(db.query_one_raw(statement(sql, [signed(pending.n).into(), job.to_string().into()])).await?.is_some())
+}
+
+/// The outbox can't have gaps, so the report stays and names ticket 0, which every server refuses.
+async fn void_return_of_ticket(db: &impl ConnectionTrait, refused: &Pending) -> Result<(), StoreError> {
+    let Ok(Mutation::BeginSend { job, .. }) = refused.mutation() else { return Ok(()) };
+    let sql = "UPDATE pending SET body = json_set(body, '$.attempt', 0) \
+               WHERE sent = 0 AND name = 'report' AND body ->> 'job' = ? AND body ->> '$.outcome.outcome' = 'never_sent'";
+    db.execute_raw(statement(sql, [job.to_string().into()])).await?;
+    Ok(())
 }
 
 pub(super) async fn one(db: &impl ConnectionTrait, which: &str, value: Value) -> Result<Option<Pending>, StoreError> {
@@ -202,7 +226,9 @@ impl Store {
         let mut room = bytes;
         let mut next = Vec::new();
         for pending in self.pending_after(after, limit).await? {
-            if !next.is_empty() && pending.body.len() > room {
+            if (!next.is_empty() && pending.body.len() > room)
+                || returns_undecided_ticket(&self.readers, &pending).await?
+            {
                 break;
             }
             room = room.saturating_sub(pending.body.len());
