@@ -25,6 +25,8 @@ const TIMED: [&str; 8] = [
     "live::ben_s_words_are_on_",
     "metrics::large::the_overview_takes_",
 ];
+/// It keeps several servers under full load, which starves any test beside it, so it runs alone.
+const LOAD_TEST: &str = "killed";
 /// Some of its tests compare times: little runs beside it any more.
 const LAST: &str = "http";
 /// A program that says nothing for so long hangs, and is ended: no test takes half of it.
@@ -119,7 +121,8 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     });
     let isolation = Isolation::detect();
     note(isolation.describe());
-    let (timed, programs): (Vec<_>, Vec<_>) = programs.into_iter().partition(|program| program.is_timed);
+    let (alone, programs): (Vec<_>, Vec<_>) =
+        programs.into_iter().partition(|program| program.is_timed || program.name == LOAD_TEST);
     let waiting = Mutex::new(programs.into_iter());
     let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).next();
     // each lane has a desktop of its own
@@ -131,8 +134,8 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     };
     let (mut finished, more) = beside(|| lane("one"), || lane("two"))?;
     finished.extend(more);
-    *waiting.lock().unwrap_or_else(PoisonError::into_inner) = timed.into_iter();
-    finished.extend(lane("timed")?);
+    *waiting.lock().unwrap_or_else(PoisonError::into_inner) = alone.into_iter();
+    finished.extend(lane("alone")?);
     finished.sort_by_key(|program| std::cmp::Reverse(program.took));
     step("seconds by test program");
     for program in &finished {
