@@ -76,6 +76,7 @@ mod sign_ins;
 mod slow_line;
 mod snippets;
 mod sso;
+mod team_server;
 mod teams;
 mod threads;
 mod trash;

@@ -376,10 +376,8 @@ impl TeamServer {
 
 impl Drop for TeamServer {
     fn drop(&mut self) {
-        for Running { stop, served } in [self.running.take(), self.second.take()].into_iter().flatten() {
-            drop(stop);
-            served.abort();
-        }
+        // This asks them to stop. Aborting them would leave their background jobs running in the runtime that all tests share.
+        (self.running, self.second) = (None, None);
     }
 }
 
