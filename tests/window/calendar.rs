@@ -26,6 +26,7 @@ fn every_key_acts_on_the_post_that_has_the_focus() {
     plan.shows_the_same_post_in_every_view();
     plan.opens_the_whole_day();
     plan.goes_as_the_arrows_point();
+    plan.follows_quick_moves();
     plan.finds_nothing();
 }
 
@@ -275,6 +276,23 @@ impl<'a> Plan<'a> {
         self.is_at(&self.crowd[8]);
         self.press(&[key::LEFT]);
         self.is_at(&self.morrow);
+    }
+
+    /// All presses come before the first reply, and take the post into another week: first alone, then as a selection.
+    fn follows_quick_moves(&self) {
+        let move_a_week = |to: Date, left_behind: &str| {
+            let code = "const press = { key: 'ArrowRight', code: 'ArrowRight', shiftKey: true, bubbles: true }; \
+                for (let i = 0; i < 7; i++) document.activeElement.dispatchEvent(new KeyboardEvent('keydown', press))";
+            self.window.script(code, &[]);
+            self.due(&self.morrow, to, 9);
+            let is_shown = format!("return !!document.getElementById('event-{left_behind}')");
+            self.is(&json!(false), || self.window.script(&is_shown, &[]));
+            self.is_at(&self.morrow);
+        };
+        move_a_week(self.day.checked_add(8.days()).unwrap(), &self.eve);
+        self.press(&["x"]);
+        self.window.find("//*[contains(@class, 'ev ')][contains(@class, 'picked')]");
+        move_a_week(self.day.checked_add(15.days()).unwrap(), &self.crowd[8]);
     }
 
     fn finds_nothing(&self) {

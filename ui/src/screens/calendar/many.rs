@@ -9,12 +9,11 @@ use domain::post::PostStatus;
 use jiff::civil::Date;
 use yew::prelude::*;
 
-use super::moving::Target;
+use super::moving::{PendingMoves, Target};
 use crate::frame::context::{Bound, Clock, Toaster};
 use crate::state::calendar::{Action, CalendarState};
 use crate::state::current::Place;
 use crate::state::keys::Cmd;
-use crate::state::month::moved;
 
 /// The posts that keys and presses change together, and the way to do it.
 #[derive(Clone, PartialEq)]
@@ -33,6 +32,7 @@ impl Many {
         state: UseReducerDispatcher<CalendarState>,
         current: Option<Place>,
         today: Date,
+        pending: Rc<PendingMoves>,
     ) -> Self {
         let change = {
             let (lines, toaster, state) = (lines.clone(), toaster.clone(), state.clone());
@@ -40,24 +40,28 @@ impl Many {
                 let posts: Vec<PostId> = lines.iter().map(|line| line.post).take(PostsChange::POSTS_MAX).collect();
                 let title = lines.first().map(|line| line.title.clone()).unwrap_or_default();
                 let current = current.filter(|place| posts.contains(&place.post));
-                if let (PostsChange::Shift { .. }, Some(place)) = (&change, current) {
+                if let (PostsChange::Shift { days }, Some(place)) = (&change, current) {
                     state.dispatch(Action::Follow(place));
+                    let line = lines.iter().find(|line| line.post == place.post);
+                    if let Some((line, shown)) = line.zip(place.day) {
+                        pending.add(line, shown, *days);
+                    }
                 }
-                let (state, asked) = (state.clone(), change.clone());
+                let (state, asked, pending) = (state.clone(), change.clone(), pending.clone());
                 let live: Vec<PostId> =
                     lines.iter().filter(|line| line.status == PostStatus::Published).map(|line| line.post).collect();
                 let teller = toaster.clone();
                 toaster.change_posts(posts, change, &title, move |answer| {
-                    let Some(answer) = answer else { return };
+                    let Some(answer) = answer else { return pending.clear() };
                     if asked == PostsChange::Delete && live.iter().any(|post| answer.changed.contains(post)) {
                         teller.say_still_live();
                     }
                     match asked {
-                        PostsChange::Shift { days } => {
-                            // the calendar goes along with the current one
-                            if let Some(place) = current.filter(|place| answer.changed.contains(&place.post)) {
-                                let day = place.day.map(|day| moved(day, days));
-                                state.dispatch(Action::Moved { place: Place { day, ..place }, today });
+                        // the calendar goes along with the current one
+                        PostsChange::Shift { .. } => {
+                            match pending.done().filter(|to| answer.changed.contains(&to.post)) {
+                                Some(place) => state.dispatch(Action::Moved { place, today }),
+                                None => pending.clear(),
                             }
                         }
                         PostsChange::Delete

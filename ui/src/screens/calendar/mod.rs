@@ -54,7 +54,7 @@ use self::list::List;
 use self::many::Many;
 use self::month::Month;
 use self::move_dialog::MoveDialog;
-use self::moving::use_moving;
+use self::moving::{PendingMoves, move_post};
 use self::picked_bar::PickedBar;
 use self::timing::{NUDGES, NewTime, proposed, use_retiming};
 use self::week::Week;
@@ -141,8 +141,9 @@ pub fn CalendarScreen() -> Html {
         true => all().into_iter().filter(|line| picked.contains(&line.post)).cloned().collect(),
         false => line.iter().cloned().collect(),
     };
-    let many = Many::new(Rc::new(together), &toaster, state.dispatcher(), selected, today);
-    let move_one = use_moving(&toaster, &clock, &state);
+    let pending = use_memo((), |()| PendingMoves::default());
+    let many = Many::new(Rc::new(together), &toaster, state.dispatcher(), selected, today, pending.clone());
+    let move_one = move_post(&toaster, &clock, &state, pending);
     let move_to = use_steady(many.or_one(&clock, &move_one));
     let retime = use_retiming(&state, &many);
     let write_at = use_steady(timing::write_at(&clock, &state.filter, &go));

@@ -1,5 +1,9 @@
 //! Moving a planned post to another day.
 
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::rc::Rc;
+
 use contract::posts::PostLine;
 use domain::id::PostId;
 use domain::mutation::PostsChange;
@@ -20,31 +24,56 @@ pub enum Target {
     By(i32),
 }
 
-/// A move that was asked for, until the calendar shows it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Move {
+/// A post as it will be after every move that was requested.
+#[derive(Debug, Clone, Copy)]
+struct Destination {
     post: PostId,
-    /// The version that the calendar shows.
-    shown: u32,
-    /// Where it will stand.
+    /// Each move adds one.
+    version: u32,
     day: Date,
 }
 
-/// From which day to which a press leads, after a move that the calendar does not show yet.
-fn way(line: &PostLine, stands: Date, target: Target, last: Option<Move>) -> [Date; 2] {
-    let last = last.filter(|last| last.post == line.post && last.shown == line.version);
-    let from = last.map_or(stands, |last| last.day);
-    match target {
-        Target::Day(day) => [from, day],
-        Target::By(days) => [from, month::moved(from, days)],
+/// Moves of the current post that the calendar doesn't show yet. It may refresh while only some of them are done.
+#[derive(Debug, Default)]
+pub struct PendingMoves {
+    last: Cell<Option<Destination>>,
+    unanswered: RefCell<VecDeque<Place>>,
+}
+
+impl PendingMoves {
+    /// `shown` is the day on which the calendar shows `line`.
+    fn destination(&self, line: &PostLine, shown: Date) -> Destination {
+        let pending = self.last.get().filter(|to| to.post == line.post && to.version > line.version);
+        pending.unwrap_or(Destination { post: line.post, version: line.version, day: shown })
+    }
+
+    pub fn add(&self, line: &PostLine, shown: Date, days: i32) {
+        let Destination { post, version, day } = self.destination(line, shown);
+        let day = month::moved(day, days);
+        self.last.set(Some(Destination { post, version: version.saturating_add(1), day }));
+        self.unanswered.borrow_mut().push_back(Place { post, day: Some(day) });
+    }
+
+    /// Where the post is now that one more move is done. Moves can finish in any order, so they are counted.
+    pub fn done(&self) -> Option<Place> {
+        self.unanswered.borrow_mut().pop_front()
+    }
+
+    /// Call this when a move was refused.
+    pub fn clear(&self) {
+        self.last.set(None);
+        self.unanswered.borrow_mut().clear();
     }
 }
 
 /// Moves a planned post so that the viewer sees it on a day; it keeps its time of day in its own zone, and stays the current
 /// post. It is asked for as for many, so that one rule says what may move.
-#[hook]
-pub fn use_moving(toaster: &Toaster, clock: &Clock, state: &CalendarHandle) -> Callback<(PostLine, Target)> {
-    let last = use_mut_ref(|| None::<Move>);
+pub fn move_post(
+    toaster: &Toaster,
+    clock: &Clock,
+    state: &CalendarHandle,
+    pending: Rc<PendingMoves>,
+) -> Callback<(PostLine, Target)> {
     let (toaster, clock, state) = (toaster.clone(), clock.clone(), state.dispatcher());
     Callback::from(move |(line, target): (PostLine, Target)| {
         let Some(due) = line.due_at else {
@@ -52,17 +81,21 @@ pub fn use_moving(toaster: &Toaster, clock: &Clock, state: &CalendarHandle) -> C
             return;
         };
         let (post, stands, today) = (line.post, clock.local(due).date(), clock.today());
-        let [from, day] = way(&line, stands, target, *last.borrow());
-        let days = from.until(day).map_or(0, |span| span.get_days());
+        let days = match target {
+            Target::By(days) => days,
+            Target::Day(day) => pending.destination(&line, stands).day.until(day).map_or(0, |span| span.get_days()),
+        };
         if days == 0 {
             return;
         }
-        *last.borrow_mut() = Some(Move { post, shown: line.version, day });
+        pending.add(&line, stands, days);
         state.dispatch(Action::Follow(Place { post, day: Some(stands) }));
-        let (last, state) = (last.clone(), state.clone());
-        toaster.change_posts(vec![post], PostsChange::Shift { days }, &line.title, move |answer| match answer {
-            Some(_) => state.dispatch(Action::Moved { place: Place { post, day: Some(day) }, today }),
-            None => *last.borrow_mut() = None,
+        let (pending, state) = (pending.clone(), state.clone());
+        toaster.change_posts(vec![post], PostsChange::Shift { days }, &line.title, move |answer| {
+            match answer.and_then(|_| pending.done()) {
+                Some(place) => state.dispatch(Action::Moved { place, today }),
+                None => pending.clear(),
+            }
         });
     })
 }
@@ -95,16 +128,22 @@ mod tests {
 
     #[test]
     fn presses_that_come_too_fast_add_up() {
-        let (line, here) = (line(), date(2026, 10, 23));
-        let next = here.tomorrow().unwrap();
-        let step = |by, last| way(&line, here, Target::By(by), last);
-        assert_eq!(step(1, None), [here, next]);
-        let asked = Move { post: line.post, shown: 1, day: next };
-        assert_eq!(step(1, Some(asked)), [next, date(2026, 10, 25)]);
-        assert_eq!(way(&line, here, Target::Day(here), Some(asked)), [next, here], "dragged back");
-        let shown = Move { shown: 0, ..asked };
-        assert_eq!(step(1, Some(shown)), [here, next], "an earlier one is over");
-        let other = Move { post: PostId::new(uuid::Uuid::from_u128(2)), ..asked };
-        assert_eq!(step(1, Some(other)), [here, next], "another post's is not this one's");
+        let (pending, day) = (PendingMoves::default(), |day| date(2026, 10, day));
+        let done = || pending.done()?.day;
+        let press = |line: PostLine, shown, days| {
+            pending.add(&line, day(shown), days);
+            done()
+        };
+        let at_version = |version| PostLine { version, ..line() };
+        pending.add(&line(), day(23), 1);
+        pending.add(&line(), day(23), 1);
+        assert_eq!([done(), done(), done()], [Some(day(24)), Some(day(25)), None]);
+        assert_eq!(press(at_version(2), 24, 1), Some(day(26)), "only the first move is shown");
+        assert_eq!(press(at_version(5), 25, 1), Some(day(26)), "all are shown, and the last was undone");
+        pending.add(&at_version(6), day(26), -7);
+        pending.clear();
+        assert_eq!(press(at_version(6), 26, 1), Some(day(27)), "a refused move doesn't count");
+        let other = PostLine { post: PostId::new(uuid::Uuid::from_u128(2)), ..line() };
+        assert_eq!(press(other, 23, 1), Some(day(24)), "another post starts from its own day");
     }
 }
