@@ -140,14 +140,17 @@ fn a_post_that_is_approved_on_a_phone_is_published_once() {
 
     assert_eq!(browser.devtools("Page.getInstallabilityErrors", &json!({}))["installabilityErrors"], json!([]));
     browser.devtools("ServiceWorker.enable", &json!({}));
-    let data = json!({ "title": "Bakery", "body": "A post is due", "url": "/phone/x" }).to_string();
-    browser.devtools(
-        "ServiceWorker.deliverPushMessage",
-        &json!({ "origin": server.origin, "registrationId": "0", "data": data }),
-    );
+    let data = json!({ "title": "Bakery", "body": "A post is due", "tag": "due", "url": "/phone/x" }).to_string();
+    let push = json!({ "origin": server.origin, "registrationId": "0", "data": data });
     let shown =
         "navigator.serviceWorker.ready.then((one) => one.getNotifications()).then((all) => all.map((one) => one.data))";
-    testkit::until_is("the worker's notification", &json!(["/phone/x"]), PATIENCE, || phone.resolve(shown));
+    testkit::until_is("the worker's notification", &json!(["/phone/x"]), PATIENCE, || {
+        // Listing makes Chromium forget a notification that is stored but not displayed yet, so a push follows each
+        // listing. They replace each other by their tag.
+        let listed = phone.resolve(shown);
+        browser.devtools("ServiceWorker.deliverPushMessage", &push);
+        listed
+    });
     phone.finish();
 }
 
