@@ -127,18 +127,20 @@ impl Server {
 
     async fn run(self, stop: BoxFuture<'static, ()>) {
         let (ended, mut end) = tokio::sync::watch::channel(());
-        let mail = tokio::spawn(mail::deliver(self.app.clone()));
-        let cleaning = tokio::spawn(housekeeping::run(self.app.clone()));
-        let witnessed = tokio::spawn(witness::deliver(self.app.clone()));
-        let asking = tokio::spawn(guests::ask(self.app.clone()));
-        let webhooks = tokio::spawn(crate::webhooks::run(self.app.clone()));
-        let alerts = tokio::spawn(crate::alerts::run(self.app.clone()));
-        let encryption = tokio::spawn(crate::at_rest::jobs::run(self.app.clone()));
-        let key_file = tokio::spawn(keys::rotate::watch(self.app.clone()));
+        // dropping the set ends them, so they also end if this future is cancelled
+        let mut jobs = tokio::task::JoinSet::new();
+        jobs.spawn(mail::deliver(self.app.clone()));
+        jobs.spawn(housekeeping::run(self.app.clone()));
+        jobs.spawn(witness::deliver(self.app.clone()));
+        jobs.spawn(guests::ask(self.app.clone()));
+        jobs.spawn(crate::webhooks::run(self.app.clone()));
+        jobs.spawn(crate::alerts::run(self.app.clone()));
+        jobs.spawn(crate::at_rest::jobs::run(self.app.clone()));
+        jobs.spawn(keys::rotate::watch(self.app.clone()));
         let listening = self.app.clone();
         // other servers on the same database commit too
-        let hub = tokio::spawn(async move { listening.ledger.hub().poll(listening.ledger.store(), Hub::POLL).await });
-        let presence = tokio::spawn(organisations::presence::run(self.app.clone()));
+        jobs.spawn(async move { listening.ledger.hub().poll(listening.ledger.store(), Hub::POLL).await });
+        jobs.spawn(organisations::presence::run(self.app.clone()));
         let metrics = self.metrics.map(|listener| {
             let app = self.app.clone();
             let ended = async move {
@@ -148,16 +150,7 @@ impl Server {
         });
         self.listener.serve(self.app.clone(), stop).await;
         drop(ended);
-        mail.abort();
-        cleaning.abort();
-        witnessed.abort();
-        asking.abort();
-        webhooks.abort();
-        alerts.abort();
-        encryption.abort();
-        key_file.abort();
-        hub.abort();
-        presence.abort();
+        drop(jobs);
         if let Some(metrics) = metrics {
             let _ = metrics.await;
         }

@@ -376,7 +376,7 @@ impl TeamServer {
 
 impl Drop for TeamServer {
     fn drop(&mut self) {
-        // This asks them to stop. Aborting them would leave their background jobs running in the runtime that all tests share.
+        // asks them to stop and close their databases
         (self.running, self.second) = (None, None);
     }
 }
