@@ -47,6 +47,13 @@ impl PendingMoves {
         pending.unwrap_or(Destination { post: line.post, version: line.version, day: shown })
     }
 
+    fn days_to(&self, line: &PostLine, shown: Date, target: Target) -> i32 {
+        match target {
+            Target::By(days) => days,
+            Target::Day(day) => self.destination(line, shown).day.until(day).map_or(0, |span| span.get_days()),
+        }
+    }
+
     pub fn add(&self, line: &PostLine, shown: Date, days: i32) {
         let Destination { post, version, day } = self.destination(line, shown);
         let day = month::moved(day, days);
@@ -81,10 +88,7 @@ pub fn move_post(
             return;
         };
         let (post, stands, today) = (line.post, clock.local(due).date(), clock.today());
-        let days = match target {
-            Target::By(days) => days,
-            Target::Day(day) => pending.destination(&line, stands).day.until(day).map_or(0, |span| span.get_days()),
-        };
+        let days = pending.days_to(&line, stands, target);
         if days == 0 {
             return;
         }
@@ -136,6 +140,7 @@ mod tests {
         };
         let at_version = |version| PostLine { version, ..line() };
         pending.add(&line(), day(23), 1);
+        assert_eq!(pending.days_to(&line(), day(23), Target::Day(day(23))), -1, "dragged back");
         pending.add(&line(), day(23), 1);
         assert_eq!([done(), done(), done()], [Some(day(24)), Some(day(25)), None]);
         assert_eq!(press(at_version(2), 24, 1), Some(day(26)), "only the first move is shown");
