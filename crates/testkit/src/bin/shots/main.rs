@@ -337,6 +337,9 @@ impl Shots {
 
     fn sample(&self) {
         self.window.call("open_sample", &json!({ "kind": "stress" }));
+        // this sample has no facts of its own
+        let persona = self.window.call("list_personas", &json!({})).pointer("/0/persona/id").cloned();
+        self.window.call("save_fact", &json!({ "persona": persona, "text": "A rye loaf costs €6.50." }));
         self.window.show("#/", ".bar h1");
         for screen in SCREENS {
             self.all(screen.name, || {
