@@ -6,7 +6,7 @@ use std::path::Path;
 #[path = "commands.rs"]
 mod commands;
 // the table alone: with the contract and the domain, half of the program would be compiled for this script too
-#[path = "../crates/contract/src/table.rs"]
+#[path = "../crates/model/contract/src/table.rs"]
 mod table;
 
 macro_rules! names {

@@ -251,8 +251,7 @@ fn every_network_is_connected_through_the_api_and_a_video_goes_out() {
     }
     assert!(identities.values().all(|identity| identity["status"] == "connected"), "{identities:?}");
 
-    std::fs::write(reader.folder.path().join("rye.mp4"), include_bytes!("../../crates/testkit/films/bread.mp4"))
-        .unwrap();
+    std::fs::write(reader.folder.path().join("rye.mp4"), include_bytes!("../support/testkit/films/bread.mp4")).unwrap();
     let video = reader.shell(r#"curl -sS -X POST "$SERVER/media" -H "Authorization: Bearer $TOKEN" -T rye.mp4"#);
     let ids = [Network::YouTube, Network::X].map(|network| &identities[&network]["id"]);
     let post = json!({ "text": "Rye in motion", "media": [{ "id": video["id"] }], "platform_identity_ids": ids });

@@ -220,7 +220,7 @@ fn a_spreadsheet_is_imported_from_its_bytes() {
         let data = base64::engine::general_purpose::STANDARD.encode(bytes);
         json!({ "name": name, "data": data, "accounts": [scene.account], "zone": "Europe/Berlin" })
     };
-    let plan = request("plan.xlsx", include_bytes!("../../crates/tabular/tests/files/plan.xlsx"));
+    let plan = request("plan.xlsx", include_bytes!("../../crates/lib/tabular/tests/files/plan.xlsx"));
     let preview = scene.laptop.call("preview_import", plan.clone()).unwrap();
     assert_eq!(preview["rows"][0]["text"], "Rye is back 🥖");
     assert_eq!(preview["rows"][1]["when"]["local"], "2031-03-07T17:00:00");

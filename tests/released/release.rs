@@ -21,7 +21,7 @@ pub const PATIENCE: Duration = Duration::from_secs(60);
 const PORT_PATIENCE: Duration = Duration::from_secs(180);
 
 pub fn fixtures(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../released").join(name)
 }
 
 pub fn all() -> impl Iterator<Item = Release> {

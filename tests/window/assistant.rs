@@ -220,8 +220,8 @@ fn plan_a_week(window: &Window, model: &ScriptedModel, persona: &Value) {
     inspect(window, "assistant-week");
 }
 
-const FRAMES: &str = include_str!("../../crates/testkit/src/bin/bench/frames.js");
-const KEYSTROKES: &str = include_str!("../../crates/testkit/src/bin/bench/keystrokes.js");
+const FRAMES: &str = include_str!("../bench/window/frames.js");
+const KEYSTROKES: &str = include_str!("../bench/window/keystrokes.js");
 /// Starts a suggestion, and answers with the time at which its first word has been painted.
 const FIRST_WORD: &str = "
     const done = arguments[0]

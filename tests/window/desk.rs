@@ -201,7 +201,7 @@ fn executable(path: &Path, words: &str) {
 }
 
 fn program() -> Option<PathBuf> {
-    let usual = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/debug/sendoff-desktop");
+    let usual = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/debug/sendoff-desktop");
     let program = std::env::var_os("SENDOFF_DESKTOP").map_or(usual, PathBuf::from);
     let missing = match (program.exists(), std::env::var_os("DISPLAY")) {
         (true, Some(_)) => return Some(program.canonicalize().unwrap()),

@@ -7,7 +7,7 @@ use testkit::{until, until_is};
 
 use crate::desk::{Desk, PATIENCE};
 
-const PHOTO: &[u8] = include_bytes!("../../crates/imaging/src/heif/samples/grid-turned.heic");
+const PHOTO: &[u8] = include_bytes!("../../crates/lib/imaging/src/heif/samples/grid-turned.heic");
 const OPTIONS: &str = "//button[@aria-label='Publishing options']";
 
 fn draft(window: &Window) -> Value {

@@ -9,7 +9,7 @@ use testkit::{film, picture, until_is};
 use crate::desk::Desk;
 use crate::films::choose;
 
-const PDF: &[u8] = include_bytes!("../../crates/facts/tests/files/reportlab.pdf");
+const PDF: &[u8] = include_bytes!("../../crates/lib/facts/tests/files/reportlab.pdf");
 
 /// Opens a new draft for manual accounts on these networks.
 fn compose(window: &Window, networks: &[&str]) -> Value {

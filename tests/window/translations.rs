@@ -6,8 +6,7 @@ use testkit::window::Window;
 
 use crate::desk::{Desk, PATIENCE};
 
-const INSPECT: &str =
-    concat!(include_str!("../../crates/testkit/src/bin/shots/inspect.js"), "return inspect(new Set(), arguments[0]);");
+const INSPECT: &str = concat!(include_str!("../shots/inspect.js"), "return inspect(new Set(), arguments[0]);");
 const LANGUAGES: [(&str, &str); 3] = [("spanish", "es"), ("french", "fr"), ("portuguese", "pt-BR")];
 const SCREENS: [&str; 8] =
     ["calendar", "inbox", "approvals", "insights", "ideas", "automations", "accounts", "settings"];

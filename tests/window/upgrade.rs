@@ -14,7 +14,7 @@ use testkit::{BlueskyPerson, programs, servers, suite, until};
 use crate::desk::{Desk, PATIENCE, choose, go};
 
 /// Its accounts are manual, its update check is off, and its automations and outside sources are paused.
-const RELEASE_0_2_0: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/3f03c9ee");
+const RELEASE_0_2_0: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../released/3f03c9ee");
 const POST: &str = "Huila is back on Friday.";
 const QUESTION: &str = "As whole beans too?";
 const ANSWER: &str = "Yes, in every size.";

@@ -1,4 +1,4 @@
-//! `cargo xtask sim`: the simulator of team work (`crates/sim`).
+//! `cargo xtask sim`: the simulator of team work (`tests/support/sim`).
 
 use crate::SimArgs;
 use crate::process::{cargo, run as execute};

@@ -94,7 +94,7 @@ impl Laptop {
 
 #[test]
 fn each_passes_the_conformance_suite_and_says_what_it_was_checked_against() {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../plugins");
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../plugins");
     let (mut count, mut failed) = (0, Vec::new());
     for folder in fs::read_dir(sources).unwrap().map(Result::unwrap) {
         let Ok(manifest) = fs::read_to_string(folder.path().join("plugin.toml")) else { continue };

@@ -10,7 +10,7 @@ const BANNED: &[(&str, &str, &str)] = &[
 ];
 
 /// The rules answer the same to the same question, everywhere and every time.
-const RULES: &str = "crates/domain/src";
+const RULES: &str = "crates/model/domain/src";
 const BANNED_IN_RULES: &[(&str, &str, &str)] = &[
     ("Hash", "Map", "its order differs from run to run: BTreeMap has one"),
     ("Hash", "Set", "its order differs from run to run: BTreeSet has one"),
@@ -51,8 +51,8 @@ mod tests {
     #[test]
     fn what_has_no_order_stays_out_of_the_rules_alone() {
         let text = format!("use std::collections::{}{};\n", BANNED_IN_RULES[0].0, BANNED_IN_RULES[0].1);
-        assert_eq!(check(&Tracked::planted(&[("crates/domain/src/post.rs", text.as_str())])).len(), 1);
-        assert!(check(&Tracked::planted(&[("crates/engine/src/lib.rs", text.as_str())])).is_empty());
+        assert_eq!(check(&Tracked::planted(&[("crates/model/domain/src/post.rs", text.as_str())])).len(), 1);
+        assert!(check(&Tracked::planted(&[("crates/app/engine/src/lib.rs", text.as_str())])).is_empty());
     }
 
     #[test]

@@ -422,7 +422,7 @@ mod tests {
     #[test]
     fn names_are_read_from_ids() {
         assert_eq!(crate_name("registry+https://github.com/rust-lang/index#serde_json@1.0.1"), "serde_json");
-        assert_eq!(crate_name("path+file:///a/crates/domain#0.1.0"), "domain");
+        assert_eq!(crate_name("path+file:///a/crates/model/domain#0.1.0"), "domain");
         assert_eq!(crate_name("path+file:///a#sendoff@0.1.0"), "sendoff");
     }
 }

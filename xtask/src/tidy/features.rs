@@ -24,7 +24,7 @@ fn missing<'a>(workspace: &'a str, fixed: &'a str) -> Vec<String> {
     let shared = |name: &str| !name.starts_with(INTERFACE_ONLY) && fixed.iter().any(|(other, _)| *other == name);
     let differing = workspace.difference(&fixed).filter(|(name, _)| shared(name));
     differing
-        .map(|(name, features)| format!("crates/features must turn on these features of {name}: {features}"))
+        .map(|(name, features)| format!("tests/support/features must turn on these features of {name}: {features}"))
         .collect()
 }
 
@@ -37,6 +37,6 @@ mod tests {
         let fixed = "serde v1|std\ntokio v1|net\n";
         assert!(missing("serde v1|std (*)\ntokio v1|net\nproptest v1|std\n", fixed).is_empty());
         let wrong = missing("serde v1|std\ntokio v1|net,test-util\n", fixed);
-        assert_eq!(wrong, ["crates/features must turn on these features of tokio v1: net,test-util"]);
+        assert_eq!(wrong, ["tests/support/features must turn on these features of tokio v1: net,test-util"]);
     }
 }

@@ -23,7 +23,7 @@ pub fn check(tracked: &Tracked) -> Vec<String> {
         if let Some(screen) = name.and_then(|name| screens.get(name.split(['.', '/']).next()?)) {
             wrong.push(format!("{path}: belongs in {SCREENS}{screen}"));
         }
-        if path.starts_with("crates/engine/src/handlers") {
+        if path.starts_with("crates/app/engine/src/handlers") {
             wrong.push(format!("{path}: a command belongs in its feature's folder"));
         }
     }
@@ -76,7 +76,7 @@ mod tests {
 
     #[test]
     fn a_features_files_are_in_its_folder() {
-        for path in ["ui/styles/team.css", "ui/src/i18n/team.rs", "crates/engine/src/handlers/posts.rs"] {
+        for path in ["ui/styles/team.css", "ui/src/i18n/team.rs", "crates/app/engine/src/handlers/posts.rs"] {
             assert_eq!(violations(path, ""), 1, "{path}");
         }
         for path in ["ui/styles/forms.css", "ui/src/i18n/errors.rs", "ui/src/screens/team/style.css"] {

@@ -20,27 +20,28 @@ const BANNED: [&str; 12] = [
 const GERMAN_LETTERS: [char; 8] = ['ä', 'ö', 'ü', 'Ä', 'Ö', 'Ü', 'ß', '„'];
 
 /// Not the interface: the list of languages, the sample's content and tools.
-const EXEMPT: [&str; 5] = ["crates/locale/", "crates/engine/src/sample/", "crates/sim/", "crates/testkit/", "xtask/"];
+const EXEMPT: [&str; 5] =
+    ["crates/model/locale/", "crates/app/engine/src/sample/", "tests/support/sim/", "tests/support/testkit/", "xtask/"];
 /// These recognise German in what users write or import.
 const READS_GERMAN: &[&str] = &[
-    "crates/assistant/src/",
-    "crates/domain/src/text/mention.rs",
-    "crates/engine/src/import/names.rs",
-    "crates/engine/src/metrics/search.rs",
-    "crates/meaning/src/",
-    "crates/networks/src/language.rs",
-    "crates/tabular/src/dates.rs",
-    "crates/trends/src/assess.rs",
+    "crates/lib/assistant/src/",
+    "crates/model/domain/src/text/mention.rs",
+    "crates/app/engine/src/import/names.rs",
+    "crates/app/engine/src/metrics/search.rs",
+    "crates/lib/meaning/src/",
+    "crates/net/networks/src/language.rs",
+    "crates/lib/tabular/src/dates.rs",
+    "crates/lib/trends/src/assess.rs",
     "ui/src/state/fuzzy.rs",
 ];
 /// Lines that keep the two-language functions of version 0.2.0 working, by file and beginning. Their texts are in `locales/`.
 const RELEASED: [(&str, &str); 6] = [
-    ("crates/analytics/src/definitions.rs", "text: Words { en: text_en,"),
-    ("crates/analytics/src/definitions.rs", "[Language::English, Language::German]"),
-    ("crates/automation/src/recipes.rs", "pub fn all(german: bool,"),
-    ("crates/automation/src/recipes.rs", "in_language(if german"),
-    ("crates/domain/src/network/descriptor.rs", "pub de: &'static str,"),
-    ("crates/domain/src/network/descriptor.rs", "if language.starts_with("),
+    ("crates/lib/analytics/src/definitions.rs", "text: Words { en: text_en,"),
+    ("crates/lib/analytics/src/definitions.rs", "[Language::English, Language::German]"),
+    ("crates/lib/automation/src/recipes.rs", "pub fn all(german: bool,"),
+    ("crates/lib/automation/src/recipes.rs", "in_language(if german"),
+    ("crates/model/domain/src/network/descriptor.rs", "pub de: &'static str,"),
+    ("crates/model/domain/src/network/descriptor.rs", "if language.starts_with("),
 ];
 
 pub fn check(tracked: &Tracked) -> Vec<String> {
@@ -83,7 +84,7 @@ mod tests {
             let in_test = format!("mod tests {{\n{line}");
             assert_eq!(found("ui/src/app.rs", line), 1, "{line}");
             assert_eq!(found("ui/src/app.rs", &in_test), 0);
-            assert_eq!(found("crates/engine/src/sample/people.rs", line), 0);
+            assert_eq!(found("crates/app/engine/src/sample/people.rs", line), 0);
         }
     }
 }

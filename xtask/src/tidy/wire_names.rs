@@ -3,8 +3,8 @@
 use super::files::Tracked;
 use std::collections::BTreeMap;
 
-const CONTRACT: &str = "crates/contract/src";
-const TABLE: &str = "crates/contract/src/table.rs";
+const CONTRACT: &str = "crates/model/contract/src";
+const TABLE: &str = "crates/model/contract/src/table.rs";
 
 pub fn check(tracked: &Tracked) -> Vec<String> {
     let Some(table) = tracked.get(TABLE) else {
@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn a_copy_elsewhere_in_the_contract_is_found_and_elsewhere_is_not_looked_at() {
         let copy = "const NAME: &str = \"get_post\";";
-        assert_eq!(check(&Tracked::planted(&[(TABLE, ROW), ("crates/contract/src/posts.rs", copy)])).len(), 1);
+        assert_eq!(check(&Tracked::planted(&[(TABLE, ROW), ("crates/model/contract/src/posts.rs", copy)])).len(), 1);
         assert!(check(&Tracked::planted(&[(TABLE, ROW), ("tests/story.rs", copy)])).is_empty());
     }
 

@@ -72,7 +72,7 @@ fn insights(program: &impl Program) -> Value {
 }
 
 fn file(name: &str) -> Value {
-    let path = format!("{}/../../tests/headless/metrics/exports/files/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../headless/metrics/exports/files/{name}", env!("CARGO_MANIFEST_DIR"));
     json!({ "name": name, "data": STANDARD.encode(std::fs::read(path).unwrap()) })
 }
 

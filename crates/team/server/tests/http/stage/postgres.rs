@@ -1,0 +1,58 @@
+//! A throw-away PostgreSQL for this test program; it ends when the program does.
+
+#[path = "../../../../../../tests/support/testkit/src/postgres.rs"]
+#[allow(dead_code)]
+mod cluster;
+
+use std::process::Command;
+use std::sync::OnceLock;
+
+pub use cluster::free_port;
+use cluster::{Addresses, Cluster, Syncs};
+use server::config::Config;
+use tokio::sync::OnceCell;
+
+use super::counterpart::skipped;
+
+/// Whether there is a PostgreSQL; says so if not, and fails where everything must run.
+pub fn has_postgres() -> bool {
+    let there = Cluster::is_installed();
+    if !there {
+        skipped("PostgreSQL is not installed");
+    }
+    there
+}
+
+fn cluster() -> &'static Cluster {
+    static CLUSTER: OnceLock<Option<Cluster>> = OnceLock::new();
+    CLUSTER.get_or_init(|| Cluster::start(Syncs::Never)).as_ref().expect("asked for with `has_postgres`")
+}
+
+/// One of the programs that came with it, such as `pg_dump`.
+pub fn postgres_program(name: &str) -> Command {
+    cluster().program(name)
+}
+
+/// The addresses of a new, empty database: of the role that serves and owns nothing, and of the owner, who is a superuser here.
+pub async fn database() -> (String, String) {
+    let made = tokio::task::spawn_blocking(|| cluster().database());
+    let Addresses { serving, owner } = made.await.unwrap();
+    (serving, owner)
+}
+
+/// As [`database`], with the server's tables: a copy of one that was migrated once.
+pub async fn migrated_database() -> (String, String) {
+    static TEMPLATE: OnceCell<Addresses> = OnceCell::const_new();
+    let migrate = async || {
+        let ((serving, owner), folder) = (database().await, tempfile::tempdir().unwrap());
+        let mut config = Config::local(folder.path().join("data")).unwrap();
+        config.database_url = Some(serving.clone().into());
+        config.database_owner_url = Some(owner.clone().into());
+        server::server::migrate(&config).await.unwrap();
+        Addresses { serving, owner }
+    };
+    let template = TEMPLATE.get_or_init(migrate).await;
+    let made = tokio::task::spawn_blocking(|| cluster().database_from(template));
+    let Addresses { serving, owner } = made.await.unwrap();
+    (serving, owner)
+}
