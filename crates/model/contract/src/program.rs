@@ -157,6 +157,9 @@ pub struct Program {
     /// The folder of this profile is no safe place for a database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub misplaced: Option<Misplaced>,
+    /// Background jobs that keep failing, by name, such as `publisher` or `inbox`. They are restarted automatically.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub failing_jobs: Vec<String>,
 }
 
 /// Why a folder is no safe place for a database.

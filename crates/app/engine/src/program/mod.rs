@@ -35,6 +35,7 @@ impl Handle<GetProgram> for Call {
             publishing: self.host.publishing_state(engine),
             now: engine.now(),
             misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
+            failing_jobs: Vec::new(),
         })
     }
 }
