@@ -71,6 +71,7 @@ const RULES: &[Rule] = &[
     Rule { package: "automation", ours: &["domain", "locale"], never: &[], never_below: PURE },
     Rule { package: "yew-anchored", ours: &[], never: &[], never_below: &[] },
     Rule { package: "background", ours: &[], never: STORAGE, never_below: &["tauri"] },
+    Rule { package: "boxed", ours: &[], never: &[], never_below: PURE },
     Rule { package: "charts", ours: &[], never: &[], never_below: PURE },
     Rule { package: "feeds", ours: &[], never: &[], never_below: PURE },
     Rule { package: "report", ours: &["charts"], never: &[], never_below: PURE },
