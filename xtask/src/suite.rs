@@ -1,7 +1,7 @@
 //! Running the test programs: two at once, because most tests wait for servers and for one another more than they compute.
 
 use crate::isolation::Isolation;
-use crate::process::{beside, note, output, step};
+use crate::process::{beside, note, output, step, target};
 use crate::session::Session;
 use crate::tally::{self, Tally};
 use anyhow::{Context, Result, bail};
@@ -119,7 +119,7 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
         let name = program.name.as_str();
         (name == LAST, FIRST.iter().position(|first| *first == name).unwrap_or(FIRST.len()))
     });
-    let isolation = Isolation::detect();
+    let (begun, isolation) = (Instant::now(), Isolation::detect());
     note(isolation.describe());
     let (alone, programs): (Vec<_>, Vec<_>) =
         programs.into_iter().partition(|program| program.is_timed || program.name == LOAD_TEST);
@@ -136,11 +136,7 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     finished.extend(more);
     *waiting.lock().unwrap_or_else(PoisonError::into_inner) = alone.into_iter();
     finished.extend(lane("alone")?);
-    finished.sort_by_key(|program| std::cmp::Reverse(program.took));
-    step("seconds by test program");
-    for program in &finished {
-        note(&format!("{:>6.1}  {}", program.took.as_secs_f32(), program.name));
-    }
+    report_times(&mut finished, begun.elapsed())?;
     let mut summary = vec![isolation.describe().to_owned()];
     summary.extend(tally::summary(finished.iter().map(|program| &program.tally)));
     let failed: Vec<Failed> = finished.into_iter().filter_map(|program| program.failed).collect();
@@ -164,10 +160,35 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     bail!("failed: {}", failed.iter().map(|failed| failed.name.as_str()).collect::<Vec<_>>().join(", "))
 }
 
+/// Prints the time of each program and of the slowest tests, and writes every test's time to a file.
+fn report_times(finished: &mut [Finished], total: Duration) -> Result<()> {
+    let mut tests = Vec::new();
+    finished.sort_by_key(|program| std::cmp::Reverse(program.took));
+    step("wall and CPU seconds by test program");
+    let row = |took: Duration, cpu: Option<f32>, name: &str| {
+        let cpu = cpu.map_or_else(|| "?".to_owned(), |cpu| format!("{cpu:.1}"));
+        note(&format!("{:>7.1} {cpu:>7}  {name}", took.as_secs_f32()));
+    };
+    for Finished { name, took, cpu_s, threads, tally, .. } in &*finished {
+        row(*took, *cpu_s, name);
+        tests.extend(tally.times(*threads).map(|(test, seconds)| (seconds, format!("{seconds:.2}\t{name}\t{test}\n"))));
+    }
+    row(total, finished.iter().map(|program| program.cpu_s).sum(), "total");
+    tests.sort_by(|one, other| other.0.total_cmp(&one.0));
+    let file = target().join("test-times.tsv");
+    step(&format!("slowest tests; all are in {}", file.display()));
+    tests.iter().take(10).for_each(|(_, line)| note(line.trim_end()));
+    std::fs::create_dir_all(target())?;
+    Ok(std::fs::write(file, tests.into_iter().map(|(_, line)| line).collect::<String>())?)
+}
+
 #[derive(Debug)]
 struct Finished {
     name: String,
     took: Duration,
+    /// With every process that it started. Measured on Linux only.
+    cpu_s: Option<f32>,
+    threads: usize,
     tally: Tally,
     failed: Option<Failed>,
 }
@@ -187,14 +208,22 @@ impl Program {
     fn run(&self, isolation: Isolation, session: Option<&Session>, prepare: impl Fn(&mut Command)) -> Result<Finished> {
         let begun = Instant::now();
         let (mut tally, skip_log) = (Tally::default(), tempfile::NamedTempFile::new()?);
+        let cpu_report = tempfile::NamedTempFile::new()?;
         let mut command = isolation.command(&self.executable);
+        if cfg!(target_os = "linux") {
+            // this path stays valid if cargo replaces xtask meanwhile
+            let isolated = std::mem::replace(&mut command, Command::new("/proc/self/exe"));
+            command.arg("supervise").arg(cpu_report.path()).arg(isolated.get_program());
+            command.arg("--").args(isolated.get_args()).stdin(Stdio::piped());
+        }
+        // most tests wait for servers more than they compute, but window tests take turns at the desktop
+        let cores = std::thread::available_parallelism().map_or(2, usize::from);
+        let threads = if self.is_timed || self.name == "window" { 1 } else { cores * 3 / 2 };
+        command.env("RUST_TEST_THREADS", threads.to_string());
         command.env("SENDOFF_SKIP_LOG", skip_log.path());
         prepare(command.current_dir(&self.folder));
         if let Some(session) = session {
             session.within(&mut command);
-        }
-        if self.is_timed {
-            command.arg("--test-threads=1");
         }
         if !self.only.is_empty() {
             command.arg("--exact").args(&self.only);
@@ -202,14 +231,20 @@ impl Program {
         let mut child =
             command.stdout(Stdio::piped()).spawn().with_context(|| format!("could not start {}", self.name))?;
         let said = child.stdout.take().map(lines).context("its output is not there")?;
+        // `wait` would close it, which tells the supervisor to kill the program
+        let mut input = child.stdin.take();
         let mut report = Vec::new();
         loop {
             let line = match said.recv_timeout(SILENCE) {
-                Ok(line) => tally.read(line?, &std::fs::read_to_string(&skip_log)?),
+                Ok(line) => tally.read(line?, begun.elapsed().as_secs_f32(), &std::fs::read_to_string(&skip_log)?),
                 Err(RecvTimeoutError::Disconnected) => break,
                 Err(RecvTimeoutError::Timeout) => {
-                    child.kill()?;
+                    if input.take().is_none() {
+                        child.kill()?;
+                    }
                     report = unended(&report);
+                    // with one thread, the unfinished line names the test
+                    report.extend(said.recv_timeout(Duration::from_secs(30)).into_iter().flatten());
                     report.push(format!("ended: it said nothing for {} s", SILENCE.as_secs()));
                     break;
                 }
@@ -225,7 +260,8 @@ impl Program {
             tally.note_failure();
         }
         let failed = (!status.success()).then(|| Failed { name: self.name.clone(), report });
-        Ok(Finished { name: self.name.clone(), took: begun.elapsed(), tally, failed })
+        let cpu_s = std::fs::read_to_string(cpu_report)?.parse().ok();
+        Ok(Finished { name: self.name.clone(), took: begun.elapsed(), cpu_s, threads, tally, failed })
     }
 }
 

@@ -10,13 +10,17 @@ pub struct Tally {
     /// One reason for each skipped test.
     skipped: Vec<String>,
     failed_names: Vec<String>,
+    /// Each test with the second at which it ended, in that order.
+    ends: Vec<(String, f32)>,
 }
 
 impl Tally {
-    /// Takes a line of one test program with its skip log so far, and returns the line to show.
-    pub fn read(&mut self, line: String, skip_log: &str) -> String {
+    /// Takes a line of one test program with the seconds since its start and its skip log so far, and returns the line to show.
+    pub fn read(&mut self, line: String, at: f32, skip_log: &str) -> String {
         let mut skips: BTreeMap<_, _> = skip_log.lines().filter_map(|line| line.split_once('\t')).collect();
-        match line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... ")) {
+        let result = line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... "));
+        self.ends.extend(result.map(|(name, _)| (name.to_owned(), at)));
+        match result {
             Some((name, "ok")) if skips.contains_key(name) => return format!("test {name} ... skipped"),
             Some((name, "FAILED")) => self.failed_names.push(name.to_owned()),
             _ => {}
@@ -33,6 +37,14 @@ impl Tally {
         self.skipped = skips.into_values().map(str::to_owned).collect();
         line.replace(&format!("{passed} passed"), &format!("{} passed", self.passed))
             .replace(&format!("{ignored} ignored"), &format!("{} ignored", ignored + self.skipped.len()))
+    }
+
+    /// Each test's seconds, which the stable harness doesn't print. It starts tests in the order of their names: `threads` at
+    /// once, then another whenever one ends.
+    pub fn times(&self, threads: usize) -> impl Iterator<Item = (&str, f32)> {
+        let starts = std::iter::repeat_n(0.0, threads).chain(self.ends.iter().map(|(_, end)| *end));
+        let by_name: BTreeMap<_, _> = self.ends.iter().map(|(name, end)| (name.as_str(), end)).collect();
+        by_name.into_iter().zip(starts).map(|((name, end), start)| (name, end - start))
     }
 
     /// A program that crashes or hangs prints no result.
@@ -60,9 +72,18 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_test_is_timed_from_when_a_thread_became_free() {
+        let mut tally = Tally::default();
+        for (name, at) in [("b", 1.0), ("c", 4.0), ("a", 5.0), ("d", 6.0)] {
+            tally.read(format!("test {name} ... ok"), at, "");
+        }
+        assert_eq!(tally.times(2).collect::<Vec<_>>(), [("a", 5.0), ("b", 1.0), ("c", 3.0), ("d", 2.0)]);
+    }
+
+    #[test]
     fn a_skipped_test_counts_once_and_never_as_passed() {
         let mut tally = Tally::default();
-        let mut read = |line: &str| tally.read(line.to_owned(), "b\tno data\nb\tno data\nc\tno server\n");
+        let mut read = |line: &str| tally.read(line.to_owned(), 0.0, "b\tno data\nb\tno data\nc\tno server\n");
         assert_eq!(read("test a ... ok"), "test a ... ok");
         assert_eq!(read("test b ... ok"), "test b ... skipped");
         assert_eq!(read("test c ... FAILED"), "test c ... FAILED");

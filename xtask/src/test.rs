@@ -7,7 +7,7 @@ use crate::{counterparts, dist, plugins, prerequisites, suite, ui};
 use anyhow::{Result, ensure};
 use std::path::PathBuf;
 
-/// Only the full suite builds this package.
+/// Only the full suite builds this package, which has its own workspace.
 const FULL_ONLY: &str = "loro-comparison";
 /// Packages whose tests use system programs: PostgreSQL, ffmpeg, a keyring, a session bus.
 const NEED_SYSTEM: &[&str] = &[
@@ -73,7 +73,7 @@ impl Args {
         let mut selection = match self.package.as_deref() {
             Some(package) => vec!["--package", package],
             // xtask is running, and Windows cannot replace a running program
-            None => vec!["--workspace", "--exclude", "xtask", "--exclude", FULL_ONLY],
+            None => vec!["--workspace", "--exclude", "xtask"],
         };
         match self.test.as_deref() {
             Some(name) => selection.extend(["--test", name]),
@@ -117,10 +117,7 @@ pub fn run(args: &Args) -> Result<()> {
     step("tests");
     let folder = cargo_target()?.join("debug");
     let shipped = std::path::absolute(args.installed.as_ref().unwrap_or(&folder))?;
-    // most tests wait for servers more than they compute
-    let threads = std::thread::available_parallelism().map_or(2, usize::from) * 3 / 2;
     let mut variables: Vec<(&str, PathBuf)> = vec![
-        ("RUST_TEST_THREADS", threads.to_string().into()),
         ("SENDOFF_COUNTERPARTS", counterparts::folder()),
         ("SENDOFF_DESKTOP", shipped.join(dist::executable(dist::DESKTOP))),
         ("SENDOFF_CLI", shipped.join(dist::executable(dist::CLI))),
@@ -148,7 +145,11 @@ pub fn run(args: &Args) -> Result<()> {
 }
 
 fn build(args: &Args) -> Result<Vec<suite::Program>> {
-    let alone = |package: &str| suite::programs(cargo().arg("test"), &["--package", package, "--tests"]);
+    let alone = |package: &str| {
+        let manifest = if package == FULL_ONLY { "tests/loro/Cargo.toml" } else { "xtask/Cargo.toml" };
+        let selection = ["--locked", "--manifest-path", manifest, "--package", package, "--tests"];
+        suite::programs(cargo().arg("test").env("CARGO_TARGET_DIR", cargo_target()?), &selection)
+    };
     if let Some(package @ ("xtask" | FULL_ONLY)) = args.package.as_deref() {
         return alone(package);
     }
