@@ -1,6 +1,8 @@
 //! `#[boxed]` makes an `async fn` return a boxed future, so that its body is compiled and proved `Send` once, and not again for
 //! each caller (ADR 45).
 
+mod async_impl;
+
 use proc_macro::TokenStream;
 use quote::{ToTokens, quote};
 use syn::visit_mut::{self, VisitMut};
@@ -37,6 +39,15 @@ pub fn boxed(_: TokenStream, item: TokenStream) -> TokenStream {
     let body = &function.block.stmts;
     function.block.stmts = parse_quote!(Box::pin(async move { #(let _ = &#arguments;)* #(#body)* }));
     function.into_token_stream().into()
+}
+
+/// Implements an `#[async_trait]` trait for a type of the same crate, and compiles much faster than `#[async_trait]` on the `impl`
+/// (ADR 152). Each `async fn` takes `self` and has no type parameters.
+#[proc_macro_attribute]
+pub fn async_impl(_: TokenStream, item: TokenStream) -> TokenStream {
+    let mut item = parse_macro_input!(item as syn::ItemImpl);
+    let bodies = async_impl::move_bodies(&mut item);
+    quote!(#item #bodies).into()
 }
 
 struct NameElided<'a>(&'a Lifetime);
