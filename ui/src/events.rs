@@ -8,7 +8,7 @@ use std::sync::Once;
 use contract::{Event, Origin, Tag};
 use futures::future::{Either, select};
 use gloo_timers::future::TimeoutFuture;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{caller, invalidate, invalidate_in_lull, next_events};

@@ -8,9 +8,10 @@ use contract::videos::{AbandonVideo, AppendVideo, BeginVideo, CancelEncode, Fini
 use domain::id::MediaId;
 use domain::video::Video;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, DataTransfer, DragEvent, File, FileList, FileReader};
 use yew::Callback;
+use yew::platform::spawn_local;
 
 use crate::backend::call;
 

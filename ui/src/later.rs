@@ -9,8 +9,8 @@ use std::task::{Context, Poll, Waker};
 
 use contract::{ApiError, Code};
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::components::ErrorPanel;

@@ -1,9 +1,13 @@
 //! The one file that speaks to the program behind the window.
 
 use std::cell::Cell;
+use std::marker::PhantomData;
+use std::pin::Pin;
 use std::rc::Rc;
+use std::task::{Context, Poll, ready};
 
 use contract::{ApiError, Code, Command};
+use futures::future::LocalBoxFuture;
 use js_sys::{Array, ArrayBuffer, Map, Uint8Array};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -49,30 +53,48 @@ pub fn caller() -> u64 {
 ///
 /// # Errors
 /// What the program answered, or `Code::Internal` if the two ends do not understand each other.
-pub async fn call<C: Command>(command: C) -> Result<C::Reply, ApiError> {
-    let body = encode(&command)?;
-    let answer = with_vault(C::NAME, &body).await?;
-    decode(&answer)
+pub fn call<C: Command>(command: C) -> Call<C::Reply> {
+    Call(send(C::NAME, encode(&command)), PhantomData)
+}
+
+type Answer = LocalBoxFuture<'static, Result<String, ApiError>>;
+
+/// The future of [`call`]. Only its decoding is compiled for each type of reply.
+#[must_use]
+pub struct Call<T>(Answer, PhantomData<fn() -> T>);
+
+impl<T: DeserializeOwned> Future for Call<T> {
+    type Output = Result<T, ApiError>;
+
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        Poll::Ready(decode(&ready!(self.0.as_mut().poll(context))?))
+    }
 }
 
 /// Runs a command, and once more after setting up the vault if it needs one. The engine reports that before it changes anything.
-async fn with_vault(name: &'static str, body: &str) -> Result<String, ApiError> {
-    let _running = CALLS.with(Rc::clone);
-    let answer = raw(name, body).await;
-    if answer.as_ref().is_err_and(|error| error.code == Code::VaultMissing) && super::vault_gate::created().await {
-        return raw(name, body).await;
-    }
-    answer
+fn send(name: &'static str, body: Result<String, ApiError>) -> Answer {
+    Box::pin(async move {
+        let (body, _running) = (body?, CALLS.with(Rc::clone));
+        let answer = raw(name, &body).await;
+        if answer.as_ref().is_err_and(|error| error.code == Code::VaultMissing) && super::vault_gate::created().await {
+            return raw(name, &body).await;
+        }
+        answer
+    })
 }
 
 /// The request of a command as JSON text.
 pub(super) fn encode<C: Command>(command: &C) -> Result<String, ApiError> {
-    serde_json::to_string(command).map_err(|error| misunderstanding(&error.to_string()))
+    serde_json::to_string(command).map_err(bad_json)
 }
 
 /// The reply of a command from its JSON text.
 pub(super) fn decode<T: DeserializeOwned>(answer: &str) -> Result<T, ApiError> {
-    serde_json::from_str(answer).map_err(|error| misunderstanding(&error.to_string()))
+    serde_json::from_str(answer).map_err(bad_json)
+}
+
+fn bad_json(error: serde_json::Error) -> ApiError {
+    misunderstanding(&error.to_string())
 }
 
 /// Runs a command by name; body and answer are JSON texts.
@@ -157,7 +179,7 @@ pub async fn unlock_workspace(how: Unlock) -> Result<(), ApiError> {
 }
 
 async fn open_again(how: impl Serialize) -> Result<(), ApiError> {
-    let body = serde_json::to_string(&Repair { how }).map_err(|error| misunderstanding(&error.to_string()))?;
+    let body = serde_json::to_string(&Repair { how }).map_err(bad_json)?;
     raw("repair_profile", &body).await.map(|_| ())
 }
 

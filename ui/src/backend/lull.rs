@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 
 use contract::Tag;
 use gloo_timers::future::TimeoutFuture;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 
 use super::invalidate;
 

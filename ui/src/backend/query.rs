@@ -1,5 +1,6 @@
 //! The hook that shows the answer of a reading command and fetches it again when a change names one of its tags.
 
+use std::any::Any;
 use std::cell::RefCell;
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -8,7 +9,7 @@ use std::rc::Rc;
 use contract::{Access, ApiError, Command, Tag};
 use gloo_timers::callback::Timeout;
 use serde::de::DeserializeOwned;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::cache::{Cache, Key, same};
@@ -18,11 +19,20 @@ use super::ipc;
 const ANSWER_MS: u32 = 8_000;
 
 type Listener = Rc<dyn Fn()>;
+type Decode = fn(&str) -> Result<Rc<dyn Any>, ApiError>;
+
+fn decode<T: DeserializeOwned + 'static>(text: &str) -> Result<Rc<dyn Any>, ApiError> {
+    Ok(Rc::new(ipc::decode::<T>(text)?))
+}
+
+fn key(name: &'static str, body: Result<String, ApiError>) -> Option<Key> {
+    Some(Key { name, body: body.ok()?.into() })
+}
 
 #[derive(Default)]
 struct Store {
     cache: Cache,
-    fetchers: HashMap<Key, fn(Key)>,
+    decoders: HashMap<&'static str, Decode>,
     listeners: HashMap<Key, Vec<(u64, Listener)>>,
     last: u64,
 }
@@ -32,7 +42,7 @@ thread_local! {
 }
 
 /// What a query shows.
-pub struct Query<T> {
+pub struct Query<T: ?Sized> {
     /// The last answer; stays while a new one is fetched.
     pub data: Option<Rc<T>>,
     /// Why the last fetch failed.
@@ -65,34 +75,43 @@ impl<T> PartialEq for Query<T> {
 }
 
 /// Shows the answer of `command`. The same request in two places is one fetch.
-#[hook]
-pub fn use_query<C: Command>(command: C) -> Query<C::Reply> {
+pub fn use_query<C: Command>(command: C) -> impl Hook<Output = Query<C::Reply>> {
     use_query_if(Some(command))
 }
 
 /// Like [`use_query`]; `None` asks nothing and shows nothing.
+pub fn use_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<C::Reply>> {
+    use_typed(command.and_then(|command| key(C::NAME, ipc::encode(&command))), C::ACCESS)
+}
+
 #[hook]
-pub fn use_query_if<C: Command>(command: Option<C>) -> Query<C::Reply> {
-    let key =
-        command.and_then(|command| ipc::encode(&command).ok()).map(|body| Key { name: C::NAME, body: body.into() });
+fn use_typed<T: DeserializeOwned + 'static>(key: Option<Key>, access: Access) -> Query<T> {
+    let Query { data, error, fetching, previous, retry } = use_untyped(key, access, decode::<T>);
+    Query { data: data.and_then(|data| data.downcast().ok()), error, fetching, previous, retry }
+}
+
+#[hook]
+fn use_untyped(key: Option<Key>, access: Access, decode: Decode) -> Query<dyn Any> {
     let redraw = use_force_update();
     // not in an effect: an answer could come between the drawing and that, and nobody would hear of it
-    use_memo(key.clone(), |key| key.clone().map(|key| Watch::begin::<C>(key, Rc::new(move || redraw.force_update()))));
+    use_memo(key.clone(), |key| {
+        key.clone().map(|key| Watch::begin(key, access, decode, Rc::new(move || redraw.force_update())))
+    });
     let retry = use_callback(key.clone(), move |(), key| {
         if let Some(key) = key
             && STORE.with_borrow_mut(|store| store.cache.refetch(key))
         {
-            fetch::<C::Reply>(key.clone());
+            fetch(key.clone());
             notify(key);
         }
     });
-    let last = use_mut_ref(|| None::<Rc<C::Reply>>);
+    let last = use_mut_ref(|| None);
     let Some(key) = key else {
         *last.borrow_mut() = None;
         return Query { data: None, error: None, fetching: false, previous: false, retry };
     };
     let shown = STORE.with_borrow(|store| store.cache.shown(&key));
-    let data = shown.data.and_then(|data| data.downcast::<C::Reply>().ok());
+    let data = shown.data;
     if let Some(data) = &data {
         *last.borrow_mut() = Some(data.clone());
     }
@@ -109,12 +128,11 @@ pub fn use_query_if<C: Command>(command: Option<C>) -> Query<C::Reply> {
 
 /// Asks for what is about to be shown, and says when the answer is there or will not come.
 pub fn prefetch<C: Command>(command: &C, settled: impl FnOnce() + 'static) {
-    let Ok(body) = ipc::encode(command) else { return settled() };
-    let key = Key { name: C::NAME, body: body.into() };
-    let needed = STORE.with_borrow_mut(|store| store.attach::<C>(&key));
+    let Some(key) = key(C::NAME, ipc::encode(command)) else { return settled() };
+    let needed = STORE.with_borrow_mut(|store| store.attach(&key, C::ACCESS, decode::<C::Reply>));
     spawn_local(async move {
         if needed {
-            fetched::<C::Reply>(key.clone()).await;
+            fetched(key.clone()).await;
         }
         STORE.with_borrow_mut(|store| store.cache.detach(&key));
         settled();
@@ -123,7 +141,7 @@ pub fn prefetch<C: Command>(command: &C, settled: impl FnOnce() + 'static) {
 
 /// These tags changed, here or elsewhere.
 pub fn invalidate(tags: &[Tag]) {
-    run(STORE.with_borrow_mut(|store| store.cache.invalidate(tags)));
+    STORE.with_borrow_mut(|store| store.cache.invalidate(tags)).into_iter().for_each(fetch);
 }
 
 /// The window shows another profile now: nothing that was known counts.
@@ -132,25 +150,14 @@ pub fn reset() {
     for key in &keys {
         notify(key);
     }
-    run(keys);
-}
-
-fn run(keys: Vec<Key>) {
-    for key in keys {
-        let fetcher = STORE.with_borrow(|store| store.fetchers.get(&key).copied());
-        if let Some(fetcher) = fetcher {
-            fetcher(key);
-        }
-    }
+    keys.into_iter().for_each(fetch);
 }
 
 impl Store {
     /// `true`: it has to be fetched now.
-    fn attach<C: Command>(&mut self, key: &Key) -> bool {
-        let tags: &'static [Tag] = match C::ACCESS {
-            Access::Reads(tags) | Access::Writes(tags) => tags,
-        };
-        self.fetchers.insert(key.clone(), fetch::<C::Reply>);
+    fn attach(&mut self, key: &Key, access: Access, decode: Decode) -> bool {
+        let (Access::Reads(tags) | Access::Writes(tags)) = access;
+        self.decoders.insert(key.name, decode);
         self.cache.attach(key, tags)
     }
 }
@@ -162,14 +169,14 @@ struct Watch {
 }
 
 impl Watch {
-    fn begin<C: Command>(key: Key, listener: Listener) -> Self {
+    fn begin(key: Key, access: Access, decode: Decode, listener: Listener) -> Self {
         let (number, needed) = STORE.with_borrow_mut(|store| {
             store.last += 1;
             store.listeners.entry(key.clone()).or_default().push((store.last, listener));
-            (store.last, store.attach::<C>(&key))
+            (store.last, store.attach(&key, access, decode))
         });
         if needed {
-            fetch::<C::Reply>(key.clone());
+            fetch(key.clone());
         }
         Self { key, number }
     }
@@ -198,17 +205,18 @@ fn notify(key: &Key) {
     }
 }
 
-fn fetch<T: DeserializeOwned + 'static>(key: Key) {
-    spawn_local(fetched::<T>(key));
+fn fetch(key: Key) {
+    spawn_local(fetched(key));
 }
 
-async fn fetched<T: DeserializeOwned + 'static>(key: Key) {
+async fn fetched(key: Key) {
+    let Some(decode) = STORE.with_borrow(|store| store.decoders.get(key.name).copied()) else { return };
     let asked = STORE.with_borrow(|store| (store.cache.epoch(), store.cache.asked(&key)));
     let overdue = {
         let key = key.clone();
         Timeout::new(ANSWER_MS, move || {
             if STORE.with_borrow_mut(|store| store.cache.overdue(&key, asked.0, asked.1)) {
-                fetch::<T>(key);
+                fetch(key);
             }
         })
     };
@@ -222,13 +230,13 @@ async fn fetched<T: DeserializeOwned + 'static>(key: Key) {
         if STORE.with_borrow(|store| store.cache.knows(&key, fingerprint)) {
             return Ok(None);
         }
-        ipc::decode::<T>(&text).map(|data| Some(Rc::new(data) as Rc<dyn std::any::Any>))
+        decode(&text).map(Some)
     });
     let settled = STORE.with_borrow_mut(|store| store.cache.settle(&key, asked, fingerprint, result));
     if settled.changed {
         notify(&key);
     }
     if settled.again {
-        fetch::<T>(key);
+        fetch(key);
     }
 }

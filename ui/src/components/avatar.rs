@@ -7,7 +7,7 @@ use domain::id::AccountId;
 use domain::network::Network;
 use domain::people::PersonaColor;
 use unicode_segmentation::UnicodeSegmentation;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::network_icon::logo;

@@ -1,7 +1,7 @@
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlDialogElement, Node};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::close_warning::CloseWarning;

@@ -12,7 +12,7 @@ use domain::id::MediaId;
 use domain::video::VideoCodec;
 use futures::future::abortable;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::source::Source;

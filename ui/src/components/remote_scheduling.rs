@@ -4,7 +4,7 @@ use contract::accounts::AccountView;
 use contract::remote_scheduling::{
     AbandonRemoteCopy, ListRemoteWarnings, Sender, SetRemoteScheduling, SyncRemoteSchedule,
 };
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::{Button, Confirm, Look, Notice, NoticeTone, Select, To};

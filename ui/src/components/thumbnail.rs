@@ -7,7 +7,7 @@ use contract::pictures::GetThumbnails;
 use contract::posts::PostLine;
 use domain::id::PostId;
 use gloo_timers::future::TimeoutFuture;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

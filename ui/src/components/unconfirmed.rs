@@ -4,7 +4,7 @@ use contract::Code;
 use contract::publishing::{DecideJob, JobDecided};
 use domain::id::JobId;
 use domain::job::{Decision, Job, JobPart};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -3,7 +3,7 @@
 use contract::many::Left;
 use contract::teams::{BringToTeam, Brought, Sync, TakeBackFromTeam, TeamLine};
 use domain::id::PostId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::use_frame;

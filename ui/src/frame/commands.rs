@@ -6,7 +6,7 @@ use contract::program::{ChangeSettings, Language, LeaveSample, OpenSample, Publi
 use contract::publishing::SetPublishing;
 use contract::teams::SyncNow;
 use domain::id::OrganisationId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::{Bound, Offers, Toaster, use_commands, use_program, use_toaster};

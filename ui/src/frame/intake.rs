@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use contract::library::{AddMedia, MediaRead, ReadMedia};
 use domain::id::MediaId;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

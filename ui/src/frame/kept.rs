@@ -4,7 +4,7 @@ use contract::calendar::GetCalendar;
 use contract::posts::Filter;
 use contract::program::{ChangeSettings, Program, Settings};
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::{use_clock, use_program};

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use contract::upcoming::{GetUpcoming, Upcoming};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::{Toaster, use_frame};

@@ -7,7 +7,7 @@ use contract::Code;
 use contract::posts::Hit;
 use contract::semantic_search::FindPostsByMeaning;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -11,7 +11,7 @@ use contract::{ApiError, Command, Profile};
 use domain::id::{OrganisationId, PersonaId};
 use domain::team::Permission;
 use gloo_timers::future::TimeoutFuture;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::Toaster;

@@ -9,8 +9,8 @@ use std::collections::VecDeque;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, Element, Event, HtmlDocument, HtmlElement, KeyboardEvent};
+use yew::platform::spawn_local;
 
 use crate::{later, platform};
 

@@ -3,7 +3,7 @@
 use js_sys::Reflect;
 use locale::Language;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::{Texts, texts};

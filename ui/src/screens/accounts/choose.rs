@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use contract::accounts::{AccountChoice, ChooseAccounts};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::connection_check::{CheckConnection, ConnectionCheck, Finding, Status, Topic};
 use domain::id::AccountId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

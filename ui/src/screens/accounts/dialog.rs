@@ -9,7 +9,7 @@ use contract::organisation_apps::ListOrganisationApps;
 use domain::id::AccountId;
 use domain::network::descriptor::WayBack;
 use gloo_timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::browser::Browser;

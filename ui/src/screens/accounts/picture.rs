@@ -2,8 +2,8 @@
 
 use contract::pictures::{RefreshAvatars, SetAvatar};
 use domain::account::Account;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::components::{Icon, MenuItem, use_avatar};

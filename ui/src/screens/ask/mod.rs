@@ -9,8 +9,8 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::ask::{AskAssistant, ClearAssistantChat, GetAssistantChat};
 use contract::models::{GetAssistant, ModelFault};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlTextAreaElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 use yew_router::prelude::use_route;
 

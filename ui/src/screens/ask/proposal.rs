@@ -2,7 +2,7 @@
 
 use contract::accounts::ListAccounts;
 use contract::ask::{AcceptProposal, DismissProposal, Proposal, ProposalState, ProposedChange};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

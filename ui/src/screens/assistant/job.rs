@@ -6,7 +6,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::assistant::{CancelModelJob, Progress, SuggestText, Suggestions, WatchModelJob};
 use gloo_timers::future::TimeoutFuture;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, is_typing};

@@ -9,7 +9,7 @@ use contract::models::{
     CatalogueModel, ChangeAssistant, ChooseModel, DeleteModel, FindModelServers, INSTALL_JOB, InstallModel,
     ModelServer, ModelView,
 };
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::job;

@@ -7,7 +7,7 @@ use contract::assistant::{AcceptPlannedPost, PlanWeek, PlannedPost, Suggestions,
 use contract::models::GetAssistant;
 use contract::personas::ListPersonas;
 use domain::id::PersonaId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::job::Streaming;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::models::{Assistant, ChooseModel, ListModels, ModelFault};
 use contract::vault::Secret;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::job;

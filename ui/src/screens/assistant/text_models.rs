@@ -2,7 +2,7 @@
 
 use contract::Code;
 use contract::models::{DeleteModel, InstallModel, ModelPurpose, TextModel};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::local::Installing;

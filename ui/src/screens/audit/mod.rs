@@ -8,7 +8,7 @@ use std::rc::Rc;
 use contract::Code;
 use contract::guests::{AuditFormat, AuditLine, AuditPage, AuditRange, ExportAudit, ListAudit};
 use domain::witness::Topic;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::range::{Chosen, RangeFields};

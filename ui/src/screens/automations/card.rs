@@ -9,7 +9,7 @@ use domain::automation::{Level, Trigger};
 use domain::document::Body as _;
 use domain::document::automation::Automation;
 use domain::id::DocumentId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::Open;

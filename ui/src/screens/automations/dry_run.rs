@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::automations::{DryRun, DryRunAutomation, ProblemKind, RuleProblem};
 use contract::{ApiError, Code};
 use domain::automation::Outcome;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

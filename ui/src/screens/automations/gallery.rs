@@ -4,8 +4,9 @@ use contract::automations::{AutomationSaved, ImportAutomation, ListAutomationRec
 use contract::personas::ListPersonas;
 use domain::automation::{Step, Trigger};
 use domain::document::automation::Automation;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

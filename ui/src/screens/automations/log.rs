@@ -3,7 +3,7 @@
 use contract::automations::{ListAutomationRuns, RetryAutomationRun, RunView};
 use domain::automation::Outcome;
 use domain::id::DocumentId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::choices::{Named, Names};

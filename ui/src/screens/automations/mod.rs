@@ -24,7 +24,7 @@ use domain::document::automation::Automation;
 use domain::id::DocumentId;
 use domain::plan::{Feature, Need};
 use domain::team::Permission;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::card::{RuleCard, card_id};

@@ -7,7 +7,7 @@ mod settings;
 
 use contract::backup::{BackupStatus, BackupTask, CancelBackup, GetBackupStatus};
 use contract::{ApiError, Code, Command};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 pub use self::restore::RestoreDialog;

@@ -6,7 +6,7 @@ use contract::posts::{Filter, ListPosts, PostLine};
 use contract::{ApiError, Event, Tag};
 use domain::id::PostId;
 use domain::post::PostStatus;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::empty::NothingHere;

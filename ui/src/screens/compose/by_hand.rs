@@ -5,7 +5,7 @@ use contract::publishing::SaveImages;
 use domain::account::Account;
 use domain::id::JobId;
 use domain::post::{Content, Part};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -17,7 +17,7 @@ use domain::mutation::When;
 use domain::post::{Content, Draft};
 use gloo_timers::callback::Timeout;
 use jiff::Timestamp;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::edit::{self, Edit};

@@ -10,7 +10,7 @@ use domain::mutation::PostsChange;
 use domain::post::PostStatus;
 use domain::schedule::Schedule;
 use jiff::Timestamp;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::audience::AudienceTime;

@@ -7,7 +7,7 @@ use domain::account::Account;
 use domain::language::LanguageCode;
 use domain::network::Network;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::edit::{Change, Layer};

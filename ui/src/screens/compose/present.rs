@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use contract::teams::{Attend, ListPresent, Present};
 use domain::id::PostId;
 use gloo_timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query_if};

@@ -7,7 +7,7 @@ use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::post::Draft;
 use domain::short_links::ShortLinks;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::edit::Edit;

@@ -15,8 +15,8 @@ use domain::media::Media;
 use domain::post::{Draft, Image};
 use domain::text::film::VideoRoom;
 use gloo_timers::callback::{Interval, Timeout};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::desk::Sheet;

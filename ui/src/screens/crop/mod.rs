@@ -11,7 +11,7 @@ use domain::network::options::Options;
 use domain::text::fit::shapes;
 use domain::text::{ImageFacts, NetworkRules, PartText, Rule, check};
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::stage::Stage;

@@ -13,7 +13,7 @@ use domain::edit::Obstacle;
 use domain::id::{AccountId, PostId};
 use domain::post::{Draft, Outgoing};
 use domain::text::{ImageFacts, PartText, measure};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::republish::Republish;

@@ -2,7 +2,7 @@
 
 use contract::edits::{LiveAccount, RepublishPost};
 use domain::id::PostId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -3,7 +3,7 @@
 use contract::Code;
 use contract::program::ExportAll;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::Props;

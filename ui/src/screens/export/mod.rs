@@ -7,7 +7,7 @@ use contract::Code;
 use contract::export::{ExportFormat, ExportPosts};
 use contract::posts::Filter;
 use domain::post::PostStatus;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 pub use self::everything::EverythingDialog;

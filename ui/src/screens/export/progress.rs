@@ -2,7 +2,7 @@
 
 use contract::transfers::{CancelTransfer, TransferProgress, TransferState};
 use gloo_timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

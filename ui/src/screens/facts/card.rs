@@ -1,7 +1,7 @@
 //! One fact in the list.
 
 use contract::facts::{DeleteFact, FactKind, FactView, GetFact};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::form::Editing;

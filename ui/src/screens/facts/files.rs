@@ -3,8 +3,8 @@
 use contract::facts::{FactSaved, ImportFact, SourceProblem};
 use contract::{ApiError, BadInput};
 use domain::id::PersonaId;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -3,7 +3,7 @@
 use contract::facts::ImportFact;
 use domain::document::Problem;
 use domain::id::PersonaId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

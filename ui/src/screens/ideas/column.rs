@@ -59,7 +59,7 @@ pub fn ColumnBox(props: &ColumnProps) -> Html {
             // it is there for all to see
             let (toaster, line) = (toaster.clone(), line.clone());
             line.set(String::new());
-            wasm_bindgen_futures::spawn_local(async move {
+            yew::platform::spawn_local(async move {
                 let added = SaveIdea { idea: None, text, column: Some(id), base: None };
                 if let Err(error) = crate::backend::call(added).await {
                     toaster.fail(&error);

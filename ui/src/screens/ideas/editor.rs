@@ -7,7 +7,7 @@ use domain::id::{ColumnId, IdeaId};
 use domain::idea::{Idea, IdeaText};
 use domain::team::Permission;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::{Hands, named};

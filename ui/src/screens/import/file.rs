@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use contract::BadInput;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::components::{Button, Icon, Look};

@@ -15,7 +15,7 @@ use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, Imported,
 use contract::{ApiError, Code};
 use domain::id::AccountId;
 use domain::service::Service;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::file::{Choose, Table};

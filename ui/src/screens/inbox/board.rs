@@ -10,7 +10,7 @@ use contract::inbox::{
 use domain::id::ConversationId;
 use domain::inbox::State;
 use gloo_timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::actions::Actions;

@@ -3,7 +3,7 @@
 use contract::replies::{DecideReply, ListReplies, ReplyDecision, ReplyState, ReplyView};
 use domain::id::{ConversationId, JobId};
 use domain::network::Network;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::setter;

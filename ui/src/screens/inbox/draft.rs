@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use contract::replies::{GetReplyForm, ReplyDraft, SaveReplyDraft};
 use domain::id::ConversationId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -5,8 +5,8 @@ use contract::posts::ImportImage;
 use domain::id::MediaId;
 use domain::media::Media;
 use domain::post::Image;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::draft::Draft;

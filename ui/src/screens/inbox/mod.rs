@@ -23,7 +23,7 @@ mod state;
 mod texts;
 
 use contract::inbox::{CollectInbox, GetInboxSummary, InboxCollector, ListInboxAccounts};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::board::Board;

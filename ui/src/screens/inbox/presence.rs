@@ -3,7 +3,7 @@
 use contract::inbox::{AttendConversation, ListConversationViewers};
 use domain::id::ConversationId;
 use gloo_timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

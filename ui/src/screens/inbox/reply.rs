@@ -8,8 +8,8 @@ use contract::{ApiError, Tag};
 use domain::Reject;
 use domain::text::{Measure, Rule};
 use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::assist::Assist;

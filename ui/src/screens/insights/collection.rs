@@ -6,7 +6,7 @@ use contract::analytics::{CollectMetrics, Collection, Collector, SetCollection};
 use domain::id::AccountId;
 use domain::metrics::{CollectionSettings, Trouble};
 use domain::network::cost::dollars;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

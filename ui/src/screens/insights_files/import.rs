@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use contract::metrics_import::{ImportMetrics, MetricsImported};
 use contract::{ApiError, Code};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::history::History;

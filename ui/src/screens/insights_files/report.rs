@@ -7,7 +7,7 @@ use contract::reports::{
 use domain::document::Body as _;
 use domain::document::report_preset::{ReportPeriod, ReportPreset};
 use domain::id::DocumentId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::ReportButtonProps;

@@ -6,8 +6,8 @@ use contract::reports::GetReportDefaults;
 use domain::document::report_preset::{Paper, ReportPeriod, ReportPreset, Section};
 use domain::id::MediaId;
 use jiff::civil::Date;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

@@ -8,7 +8,7 @@ use domain::media::{Media, MediaText};
 use domain::post::Content;
 use domain::team::Permission;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::share::Share;

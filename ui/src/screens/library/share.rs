@@ -2,7 +2,7 @@
 
 use contract::library::{PublicAddress, ShareMedia};
 use domain::id::MediaId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

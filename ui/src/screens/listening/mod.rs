@@ -6,7 +6,7 @@ mod post;
 
 use contract::listening::{DeleteSearch, ListSearches, RunSearches, SaveSearch, SearchSaved, SearchView};
 use domain::id::DocumentId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::add::AddField;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use contract::accounts::ListAccounts;
 use contract::machine::{GetMachines, MoveStep, MoveToMachine};
 use domain::id::{AccountId, OrganisationId};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::use_query;

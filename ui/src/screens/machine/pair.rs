@@ -2,7 +2,7 @@
 
 use contract::machine::PairMachine;
 use contract::vault::Secret;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::moving::MoveDialog;

@@ -6,8 +6,8 @@ use contract::posts::{GetImage, ImageSize, ImportImage};
 use contract::{ApiError, BadFile};
 use domain::id::MediaId;
 use domain::media::{Fit, Media, MediaType};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::frame_field::FramePicker;

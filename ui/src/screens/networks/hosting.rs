@@ -4,7 +4,7 @@ use contract::media_host::{ForgetBucket, GetMediaHost, ListUploads, SaveBucket};
 use contract::vault::Secret;
 use domain::account::Account;
 use domain::network::descriptor::MediaTransport;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query, use_query_if};

@@ -7,7 +7,7 @@ use contract::program::OpenLink;
 use contract::vault::Secret;
 use domain::network::Network;
 use domain::network::descriptor::{WayBack, callback_url, localhost_callback_url};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

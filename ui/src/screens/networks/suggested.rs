@@ -3,8 +3,8 @@
 use contract::network::ListOptionChoices;
 use domain::id::AccountId;
 use domain::network::options::Options;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -11,7 +11,7 @@ use domain::link_tags::LinkTags;
 use domain::network::Network;
 use domain::people::{Persona, PersonaText};
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::editing::{Editing, Fault, Notes};

@@ -8,8 +8,8 @@ use domain::document::Body as _;
 use domain::document::brand::Brand;
 use domain::id::MediaId;
 use domain::plan::{Feature, Need, decide};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

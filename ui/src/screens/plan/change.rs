@@ -3,7 +3,7 @@
 use contract::plans::{ChangePlan, GetPlan, PlanPreview};
 use contract::{ApiError, Code};
 use domain::plan::{Feature, Level, LimitChange, Payment};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::money::{money, period};

@@ -10,7 +10,7 @@ mod texts;
 use contract::Code;
 use contract::plans::{GetPlan, GetSubscription, OpenBillingPortal, PlanOverview, PlanPreview};
 use domain::plan::{Billing, Level, Limit, Meter, Status};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 pub use self::brand::BrandRow;

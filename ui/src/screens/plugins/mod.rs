@@ -9,8 +9,8 @@ use contract::automations::ImportAutomation;
 use contract::plugins::{
     BUILT_IN, FILE, InstallPlugin, ListPlugins, PluginInstalled, PluginKind, PluginView, Plugins, RecipeView,
 };
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::catalogues::Catalogues;

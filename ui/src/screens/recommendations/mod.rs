@@ -3,7 +3,7 @@
 use contract::recommendations::{
     DismissRecommendation, FollowRecommendation, ListRecommendations, Recommendation, Subject,
 };
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

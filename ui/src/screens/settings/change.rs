@@ -1,7 +1,7 @@
 use std::rc::Rc;
 
 use contract::program::{ChangeSettings, Settings};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

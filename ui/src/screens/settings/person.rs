@@ -1,6 +1,6 @@
 use contract::program::NamePerson;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::NAME_MAX;

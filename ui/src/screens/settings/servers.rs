@@ -2,7 +2,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use contract::program::Settings;
 use domain::network::descriptor::{self, DESCRIPTORS};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::{Change, PartProps};

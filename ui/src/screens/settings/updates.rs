@@ -1,7 +1,7 @@
 //! Settings, Updates: the daily check, and an update's way from found to installed.
 
 use contract::updates::{AdvanceUpdate, GetUpdate, UpdateFault, UpdateState, UpdateStep};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::PartProps;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use contract::{ApiError, Code};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{Remedy, repair_profile};

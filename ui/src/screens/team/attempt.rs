@@ -1,7 +1,7 @@
 //! Runs a command that needs the team server, and that may ask for the second factor.
 
 use contract::{ApiError, Code, Command};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::Prove;

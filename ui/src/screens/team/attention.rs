@@ -3,7 +3,7 @@
 use contract::ApiError;
 use contract::teams::{GetTeam, NotTaken, Refused, RefusedFile, Settle, SettleRefused};
 use domain::Reject;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::prove::Prove;

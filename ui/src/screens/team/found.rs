@@ -1,7 +1,7 @@
 use contract::ApiError;
 use contract::teams::FoundTeam;
 use domain::team::Organisation;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::host;

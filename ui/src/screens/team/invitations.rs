@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::Code;
 use contract::teams::{Invitation, Invite, ListInvitations, RevokeInvitation};
 use domain::team::OwnRole;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::devices::{Absent, is_offline};

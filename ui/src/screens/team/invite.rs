@@ -4,7 +4,7 @@ use contract::guests::AddGuest;
 use contract::teams::Invite;
 use contract::{ApiError, Code};
 use domain::team::{OwnRole, Personas, Role};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::hand_over::HandOver;

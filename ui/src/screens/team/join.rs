@@ -2,7 +2,7 @@
 
 use contract::ApiError;
 use contract::teams::{JoinTeam, Teams};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::host;

@@ -1,6 +1,6 @@
 use contract::teams::LeaveTeam;
 use contract::{ApiError, Code};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::components::{Confirm, Notice, NoticeTone};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use contract::teams::{CancelTeamSignIn, TeamSignInProgress};
 use gloo_timers::callback::Interval;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::sign_in::{Action, Order, SignIn, Step};

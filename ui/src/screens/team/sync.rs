@@ -1,7 +1,7 @@
 //! How the open organisation stands to its server: what waits, what was refused, and what can be done.
 
 use contract::teams::{GetTeam, Sync, SyncNow, Team, Waiting};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::attention::{Attention, RefusedFiles};

@@ -11,7 +11,7 @@ use domain::id::{AccountId, PostId};
 use domain::job::Job;
 use domain::network::Network;
 use domain::post::PostStatus;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

@@ -13,7 +13,7 @@ use contract::trends::{CheckTrends, DraftTrend, ListTrends, MuteTopic, SaveTrend
 use domain::document::trend_source::TrendSource;
 use domain::id::DocumentId;
 use domain::plan::{Feature, Need};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::card::{Action, TrendCard, card_id};

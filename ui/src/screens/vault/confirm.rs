@@ -1,5 +1,5 @@
 use contract::vault::{ConfirmRecoveryKey, Secret};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

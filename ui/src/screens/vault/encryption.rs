@@ -2,7 +2,7 @@
 
 use contract::at_rest::{DecryptWorkspace, EncryptWorkspace, Encryption, EncryptionState, GetEncryption};
 use contract::vault::VaultState;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{call, use_query};

@@ -1,7 +1,7 @@
 //! An encrypted workspace that is locked. There is no frame yet, and nothing here can replace the workspace.
 
 use contract::vault::{RecoverVault, Secret, UnlockVault, VaultState};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::protect::{Choice, Protect};

@@ -1,5 +1,5 @@
 use contract::vault::{CreateVault, ReplaceVault, Secret};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::key::ShowKey;

@@ -1,5 +1,5 @@
 use contract::vault::{Secret, UnlockVault};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::recover::Recover;

@@ -1,6 +1,6 @@
 use contract::vault::{CreateVault, Protection, UnlockVault};
 use contract::{ApiError, Code, Tag};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::protect::{Choice, Protect};

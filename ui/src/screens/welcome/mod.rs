@@ -2,7 +2,7 @@
 
 use contract::program::{FinishWelcome, Language, Theme};
 use domain::id::AccountId;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

@@ -8,7 +8,7 @@ use contract::campaigns::ListCampaigns;
 use contract::models::GetAssistant;
 use contract::snippets::ListSnippets;
 use domain::snippet::Snippet;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::Subject;

@@ -3,7 +3,7 @@
 use contract::assistant::{CheckVoice, Hint};
 use domain::id::PersonaId;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

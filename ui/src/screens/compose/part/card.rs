@@ -7,7 +7,7 @@ use contract::cards::ReadCard;
 use domain::post::Card;
 use domain::text::bluesky::{Feature, facets};
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

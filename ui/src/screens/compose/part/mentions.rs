@@ -10,8 +10,8 @@ use domain::mentions::{Style, being_typed};
 use domain::network::Network;
 use domain::text::mention;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;

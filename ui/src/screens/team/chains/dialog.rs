@@ -3,7 +3,7 @@
 use contract::ApiError;
 use contract::approvals::SaveChain;
 use domain::approval::{Chain, Order};
-use wasm_bindgen_futures::spawn_local;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::covers::{CoversFields, error};
