@@ -18,6 +18,8 @@ mod session;
 mod shots;
 mod sim;
 mod suite;
+#[cfg(target_os = "linux")]
+mod supervise;
 mod tally;
 mod test;
 mod texts;
@@ -54,8 +56,13 @@ enum Command {
     },
     /// Bring this machine to a green suite, real servers and the real window included
     Test(test::Args),
+    #[cfg(target_os = "linux")]
+    #[command(hide = true)]
+    Supervise(supervise::Args),
     /// Install what the suite needs and build the programs it drives, without running it
     Prepare,
+    /// Download the third-party conformance data that some tests read
+    Data,
     /// Take pictures of every screen from the real window into target/shots
     Shots {
         /// Only those of a team
@@ -166,7 +173,10 @@ fn main() -> ExitCode {
         Command::Plugins { lint: true } => plugins::lint(),
         Command::Plugins { lint: false } => plugins::build().map(drop),
         Command::Test(args) => test::run(&args),
+        #[cfg(target_os = "linux")]
+        Command::Supervise(args) => supervise::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
+        Command::Data => counterparts::install_data(),
         Command::Shots { team, language, readme } => shots::run(team, language.as_deref(), &readme),
         Command::Texts(args) => texts::run(&args),
         Command::Bench(args) if args.server => bench::server(),

@@ -52,11 +52,15 @@ pub fn progress(message: impl Display) {
 }
 
 /// A file or folder of third-party conformance data, which isn't in the repository. `None` if it is [`missing`].
+///
+/// It is in the folder that `SENDOFF_CONFORMANCE_DATA` names, else in a copy beside the checkout, else where `cargo xtask data` puts it.
 pub fn data(path: &str) -> Option<PathBuf> {
-    let usual = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../../shared/data");
-    let found = std::env::var_os("SENDOFF_CONFORMANCE_DATA").map_or_else(|| usual.into(), PathBuf::from).join(path);
+    let root = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."));
+    let beside = Some(root.join("../shared/data")).filter(|folder| folder.exists());
+    let given = std::env::var_os("SENDOFF_CONFORMANCE_DATA").map(PathBuf::from);
+    let found = given.or(beside).unwrap_or_else(|| root.join("target/conformance-data")).join(path);
     if !found.exists() {
-        missing(format_args!("SENDOFF_CONFORMANCE_DATA has no {path}"));
+        missing(format_args!("the conformance data has no {path}: run `cargo xtask data`"));
         return None;
     }
     Some(found)
