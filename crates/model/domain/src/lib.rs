@@ -31,6 +31,7 @@ pub mod id;
 pub mod idea;
 pub mod inbox;
 pub mod job;
+mod json;
 pub mod language;
 pub mod link_tags;
 pub mod media;

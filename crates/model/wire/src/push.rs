@@ -6,7 +6,6 @@ use domain::mutation::{PostsChange, Stood};
 use domain::post::Draft;
 use domain::{Mutation, Reject};
 use jiff::Timestamp;
-use serde::de::value::{MapDeserializer, StrDeserializer};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use uuid::Uuid;
@@ -175,7 +174,7 @@ impl Envelope {
         if self.v < crate::MUTATION_VERSION_MIN {
             return Opened::Older;
         }
-        match serde_json::from_str::<Mutation>(self.body.get()) {
+        match Mutation::from_json(self.body.get()) {
             Ok(Mutation::WriteDocument(write)) if write.version > write.kind.version() => Opened::Newer,
             Ok(mutation) => Opened::Known(Box::new(mutation)),
             Err(error) => match serde_json::from_str::<Kind<'_>>(self.body.get()) {
@@ -188,27 +187,9 @@ impl Envelope {
 
 /// This build has a mutation of that kind. Asks the enum itself, so that there is no second list of names.
 pub fn is_known(kind: &str) -> bool {
-    let fields = std::iter::once(("mutation", StrDeserializer::<Probe>::new(kind)));
-    !matches!(Mutation::deserialize(MapDeserializer::new(fields)), Err(Probe::UnknownKind))
-}
-
-/// Tells an unknown variant from all other errors.
-#[derive(Debug, thiserror::Error)]
-enum Probe {
-    #[error("unknown kind")]
-    UnknownKind,
-    #[error("something else")]
-    Other,
-}
-
-impl serde::de::Error for Probe {
-    fn custom<T: std::fmt::Display>(_: T) -> Self {
-        Self::Other
-    }
-
-    fn unknown_variant(_: &str, _: &'static [&'static str]) -> Self {
-        Self::UnknownKind
-    }
+    // an error type of our own would tell this case apart too, but would compile the whole parser a second time
+    let bare = serde_json::json!({ "mutation": kind }).to_string();
+    !Mutation::from_json(&bare).is_err_and(|error| error.to_string().starts_with("unknown variant"))
 }
 
 #[derive(Debug, Serialize, Deserialize)]
