@@ -71,6 +71,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read, or the query is wrong.
+    #[boxed::boxed]
     pub async fn bulk_query(&self, sql: &'static str, values: Vec<Cell>) -> Result<Vec<Row>, StoreError> {
         Ok(self.readers.query_all_raw(statement(sql.to_owned(), values)).await?.into_iter().map(Row).collect())
     }

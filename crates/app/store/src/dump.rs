@@ -132,6 +132,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read. A receiver that has gone away is not an error.
+    #[boxed::boxed]
     pub async fn dump(&self, seed: &[u8], chunks: Sender<Vec<u8>>) -> Result<(), StoreError> {
         // detached, so that a slow upload doesn't occupy one of the readers
         let mut db = self.readers.pool().await.get_sqlite_connection_pool().acquire().await?.detach();
@@ -149,6 +150,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn unpublished_posts(&self) -> Result<Vec<Post>, StoreError> {
         let query = "SELECT id, data FROM post WHERE status <> 'published' ORDER BY due_sort, id";
         let rows: Vec<(String, String)> =
@@ -160,6 +162,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn has_content(&self) -> Result<bool, StoreError> {
         let tables = [
             "post",
@@ -194,6 +197,7 @@ impl DumpLoader {
     ///
     /// # Errors
     /// The disk fails.
+    #[boxed::boxed]
     pub async fn create(dir: &Path, key: Option<&encryption::Key>) -> Result<Self, OpenError> {
         let path = dir.join(files::DATABASE);
         files::make_private_dir(dir)?;
@@ -206,6 +210,7 @@ impl DumpLoader {
 
     /// # Errors
     /// The chunk is malformed, or the disk fails.
+    #[boxed::boxed]
     pub async fn load(&mut self, chunk: &[u8]) -> Result<(), StoreError> {
         let (mut values, mut columns) = (Vec::new(), 1);
         sqlx::query("BEGIN").execute(&mut self.db).await?;
@@ -254,6 +259,7 @@ impl DumpLoader {
     ///
     /// # Errors
     /// The disk fails.
+    #[boxed::boxed]
     pub async fn finish(self) -> Result<(), OpenError> {
         self.db.close().await.map_err(StoreError::from)?;
         files::sync_file(&self.path)

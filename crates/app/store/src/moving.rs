@@ -106,6 +106,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn pack(&self, state: &Value) -> Result<bool, StoreError> {
         let mut writer = self.writer.lock().await;
         let tx = begin(&writer.connection().await?).await?;
@@ -130,6 +131,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn packed(&self, number: u32) -> Result<Option<Value>, StoreError> {
         self.setting(&format!("{MOVE}/{number}")).await
     }
@@ -138,6 +140,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn unpack(&self) -> Result<(), StoreError> {
         let mut writer = self.writer.lock().await;
         let tx = begin(&writer.connection().await?).await?;
@@ -154,6 +157,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn finish_move(&self) -> Result<(), StoreError> {
         let mut writer = self.writer.lock().await;
         let tx = begin(&writer.connection().await?).await?;
@@ -169,6 +173,7 @@ impl Store {
     ///
     /// # Errors
     /// Some tables may have been copied. It is safe to repeat.
+    #[boxed::boxed]
     pub async fn copy_history(&self, backup: &Path) -> Result<(), StoreError> {
         let _one_writer = self.writer.lock().await;
         let db = connect::single(self.options()).await?;

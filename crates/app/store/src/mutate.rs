@@ -121,6 +121,7 @@ impl Store {
         self.execute_with(statement, true).await
     }
 
+    #[boxed::boxed]
     async fn execute_with(&self, statement: Statement, overwrite: bool) -> Result<u64, StoreError> {
         let mut writer = self.writer.lock().await;
         let connection = writer.connection().await?;
@@ -143,6 +144,7 @@ impl Store {
 const NOT_STORED: &str = "a change was not stored";
 
 /// A transaction that writes: it has the database's lock from its beginning on.
+#[boxed::boxed]
 pub(crate) async fn begin(connection: &DatabaseConnection) -> Result<DatabaseTransaction, StoreError> {
     let options = TransactionOptions {
         sqlite_transaction_mode: Some(SqliteTransactionMode::Immediate),
@@ -155,7 +157,8 @@ pub(crate) async fn begin(connection: &DatabaseConnection) -> Result<DatabaseTra
 ///
 /// # Errors
 /// The database cannot be read, or the rule has seen all of it already.
-pub(crate) async fn load(db: &impl ConnectionTrait, set: &mut WorkingSet, keys: ReadSet) -> Result<(), StoreError> {
+#[boxed::boxed]
+pub(crate) async fn load(db: &DatabaseTransaction, set: &mut WorkingSet, keys: ReadSet) -> Result<(), StoreError> {
     let missing: Vec<Key> = keys.iter().copied().filter(|key| set.get(*key).is_none()).collect();
     if missing.is_empty() {
         return Err(StoreError::Undecided { asked: keys.into_iter().collect() });
@@ -188,6 +191,7 @@ where
     }
 }
 
+#[boxed::boxed]
 async fn write(transaction: &DatabaseTransaction, read: &WorkingSet, commit: &Commit) -> Result<Committed, StoreError> {
     if let Some(pending) = &commit.pending {
         replica::cast(transaction, &commit.writes).await?;

@@ -22,7 +22,7 @@ impl Readers {
     }
 }
 
-#[migrations::async_trait]
+#[boxed::async_impl]
 impl ConnectionTrait for Readers {
     fn get_database_backend(&self) -> DbBackend {
         DbBackend::Sqlite

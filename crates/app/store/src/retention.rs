@@ -36,6 +36,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn expiry(&self, cutoffs: &Cutoffs) -> Result<Expiry, StoreError> {
         let (db, mut expiry, mut ids) = (&self.readers, Expiry::default(), HashSet::new());
         if let Some(latest) = cutoffs.posts.max(cutoffs.messages) {
@@ -69,6 +70,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be written. The next call continues.
+    #[boxed::boxed]
     pub async fn expire(&self, cutoffs: &Cutoffs) -> Result<Expiry, StoreError> {
         let mut expiry = self.expiry(cutoffs).await?;
         // The history goes first, because it is found through the records.

@@ -68,12 +68,14 @@ impl Store {
     }
 
     /// [`Store::end`], and lets go of the files.
+    #[boxed::boxed]
     pub async fn close(self) {
         self.end().await;
     }
 
     /// Ends all connections once nobody uses them; the last one moves the log into the database. A store that is only dropped is as
     /// safe, and leaves that work and a look at the whole database to the next start.
+    #[boxed::boxed]
     pub async fn end(&self) {
         self.writer.lock().await.discard().await;
         self.watch.lock().await.close().await;
@@ -84,6 +86,7 @@ impl Store {
     }
 
     /// [`Store::end`] for a profile that this process opens again: the lock is released, and late writes fail.
+    #[boxed::boxed]
     pub async fn retire(&self) {
         self.writer.lock().await.retired = true;
         self.end().await;
@@ -94,6 +97,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn change(&self) -> Result<i64, StoreError> {
         let mut watch = self.watch.lock().await;
         let connection = match watch.connection.clone() {
@@ -111,6 +115,7 @@ impl Store {
     ///
     /// # Errors
     /// [`OpenError::Corrupt`] with SQLite's words.
+    #[boxed::boxed]
     pub async fn verify(&self) -> Result<(), OpenError> {
         let tables = connect::check(self.options()).await;
         let mut whole = self.integrity().await?;

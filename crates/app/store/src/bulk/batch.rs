@@ -41,6 +41,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn bulk_commit(&self, batch: Batch) -> Result<(), StoreError> {
         if batch.is_empty() {
             return Ok(());

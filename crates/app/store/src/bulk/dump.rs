@@ -23,6 +23,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn dumps(&self) -> Result<Vec<Dump>, StoreError> {
         let mut dumps = vec![self.begin_dump("job_log", "delivery-log".to_owned(), 1_000_000).await?];
         let sql = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name GLOB 'bulk_metric_*' \
@@ -62,6 +63,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn next_lines(&self, dump: &mut Dump) -> Result<Option<String>, StoreError> {
         let keys = dump.keys.join(", ");
         let last: Vec<String> = (0..dump.keys.len()).map(|index| format!("?1 ->> {index}")).collect();

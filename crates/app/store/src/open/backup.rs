@@ -39,6 +39,7 @@ impl Store {
     ///
     /// # Errors
     /// The disk is full or fails, or the copy is not sound, and is not kept; [`OpenError::InUse`] while another one is made.
+    #[boxed::boxed]
     pub async fn backup(&self, now: Timestamp) -> Result<PathBuf, OpenError> {
         let schema = migrate::known(&migrations::local::migrations());
         make(&self.dir.join(DATABASE), &self.dir, schema, now, || self.key()).await
@@ -49,6 +50,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Store::backup`].
+    #[boxed::boxed]
     pub async fn backup_when_due(&self, now: Timestamp) -> Result<Option<PathBuf>, OpenError> {
         let newest = Self::backups(&self.dir)?.first().and_then(|backup| backup.made_at);
         if newest.is_some_and(|made_at| now.duration_since(made_at).abs() < SignedDuration::from_hours(24)) {
@@ -87,6 +89,7 @@ impl Store {
     ///
     /// # Errors
     /// [`OpenError::NoBackup`], in which case nothing was moved; [`OpenError::InUse`]; the disk.
+    #[boxed::boxed]
     pub async fn restore_backup(dir: &Path, now: Timestamp) -> Result<Backup, OpenError> {
         Self::restore_backup_with_key(dir, now, None).await
     }
@@ -95,6 +98,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Store::restore_backup`].
+    #[boxed::boxed]
     pub async fn restore_backup_with_key(dir: &Path, now: Timestamp, key: Option<&Key>) -> Result<Backup, OpenError> {
         connect::assert_engine().await?;
         let lock = ProfileLock::new(dir)?;

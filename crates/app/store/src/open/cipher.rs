@@ -49,6 +49,7 @@ impl DatabaseFiles {
     ///
     /// # Errors
     /// The folder can't be read.
+    #[boxed::boxed]
     pub async fn of(dir: &Path) -> Result<Self, OpenError> {
         let lock = ProfileLock::named(dir, BACKUP_LOCK)?;
         let waited = tokio::task::spawn_blocking(move || lock.wait_alone().map(|()| lock)).await;
@@ -98,6 +99,7 @@ impl Store {
     ///
     /// # Errors
     /// [`OpenError::InUse`] if another process has it open.
+    #[boxed::boxed]
     pub async fn exclusive(&self) -> Result<Exclusive, OpenError> {
         let lock = self.lock.clone();
         tokio::task::spawn_blocking(move || Exclusive::take(lock)).await.unwrap_or(Err(OpenError::InUse))
@@ -107,6 +109,7 @@ impl Store {
     ///
     /// # Errors
     /// The disk is full or fails, or the database is damaged. The store stays usable.
+    #[boxed::boxed]
     pub async fn convert(&self, key: &Key, form: Form) -> Result<(), OpenError> {
         let mut writer = self.writer.lock().await;
         let (database, from, to) = (self.dir.join(DATABASE), self.key(), form.key(key));
@@ -138,6 +141,7 @@ impl Store {
     ///
     /// # Errors
     /// The disk is full or fails, or [`OpenError::Corrupt`]. Its content is then unchanged.
+    #[boxed::boxed]
     pub async fn convert_file(database: &Path, key: &Key, form: Form) -> Result<(), OpenError> {
         connect::assert_engine().await?;
         let (from, to) = (key_for(database, Some(key))?, form.key(key));

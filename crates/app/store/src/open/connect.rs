@@ -128,6 +128,7 @@ impl Writer {
     }
 
     /// The connection, made anew if the last one failed.
+    #[boxed::boxed]
     pub(crate) async fn connection(&mut self) -> Result<DatabaseConnection, StoreError> {
         if let Some(connection) = &self.connection {
             return Ok(connection.clone());
@@ -165,6 +166,7 @@ impl Writer {
 
     /// Gives a connection up whose state is not known. After a failed `fsync` the kernel may have dropped pages that
     /// SQLite believes written, so such a connection must never commit again.
+    #[boxed::boxed]
     pub(crate) async fn discard(&mut self) {
         if let Some(connection) = self.connection.take() {
             let _ = connection.close().await;

@@ -20,6 +20,7 @@ impl Store {
     ///
     /// # Errors
     /// See [`OpenError`]. A newer, damaged or missing database is never written to, replaced or emptied.
+    #[boxed::boxed]
     pub async fn open(dir: &Path, now: Timestamp) -> Result<Self, OpenError> {
         Self::open_with(dir, now, &migrations::local::migrations()).await
     }
@@ -28,6 +29,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Store::open`]. A wrong or missing key is [`OpenError::Corrupt`], so the caller must rule that out.
+    #[boxed::boxed]
     pub async fn open_with_key(dir: &Path, now: Timestamp, key: Option<&Key>) -> Result<Self, OpenError> {
         Self::open_keyed(dir, now, &migrations::local::migrations(), key).await
     }
@@ -37,6 +39,7 @@ impl Store {
     ///
     /// # Errors
     /// [`OpenError::Exists`] while there is a database, and everything [`Store::open`] may say.
+    #[boxed::boxed]
     pub async fn create_anew(dir: &Path, now: Timestamp) -> Result<Self, OpenError> {
         Self::create_anew_with_key(dir, now, None).await
     }
@@ -45,6 +48,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Store::create_anew`].
+    #[boxed::boxed]
     pub async fn create_anew_with_key(dir: &Path, now: Timestamp, key: Option<&Key>) -> Result<Self, OpenError> {
         connect::assert_engine().await?;
         let migrations = migrations::local::migrations();

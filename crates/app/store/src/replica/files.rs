@@ -15,6 +15,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn unsent_files(&self, besides: &[MediaId], limit: u32) -> Result<Vec<MediaId>, StoreError> {
         let sql = "SELECT id FROM media WHERE NOT deleted AND id NOT IN (SELECT media FROM media_sent) \
             AND id NOT IN (SELECT value FROM json_each(?)) ORDER BY created_at, id LIMIT ?";
@@ -30,6 +31,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn names_of_files(&self, files: &[MediaId]) -> Result<BTreeMap<MediaId, String>, StoreError> {
         let sql = "SELECT id, data ->> 'name' FROM media WHERE NOT deleted AND id IN (SELECT value FROM json_each(?))";
         let rows = self.readers.query_all_raw(statement(sql, [listed(files)])).await?;
@@ -44,6 +46,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn file_was_sent(&self, media: MediaId) -> Result<(), StoreError> {
         let sql = "INSERT OR IGNORE INTO media_sent (media) VALUES (?)";
         self.execute(statement(sql, [media.to_string().into()])).await.map(|_| ())

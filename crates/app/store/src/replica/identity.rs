@@ -15,6 +15,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn fork_replica(&self, client: Uuid, nonce: &str) -> Result<(), StoreError> {
         let (client, nonce) = (client.to_string(), nonce.to_owned());
         self.in_transaction(async move |db| {
@@ -32,6 +33,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn requeue(&self, last_n: u64) -> Result<(), StoreError> {
         self.in_transaction(async move |db| {
             requeue_all(db, last_n).await?;
@@ -50,6 +52,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn forget_cursor(&self) -> Result<(), StoreError> {
         self.execute(statement("UPDATE replica SET cursor = NULL", [])).await.map(|_| ())
     }
@@ -59,6 +62,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn set_pending_aside(&self, n: u64, refusal: &str, now: jiff::Timestamp) -> Result<(), StoreError> {
         let refusal = refusal.to_owned();
         self.in_transaction(async move |db| {

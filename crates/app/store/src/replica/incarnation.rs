@@ -44,6 +44,7 @@ impl Store {
     ///
     /// # Errors
     /// [`OpenError::Store`] if this is no profile of an organisation, or it cannot be written. Nothing may be exchanged.
+    #[boxed::boxed]
     pub async fn check_replica_nonce(&self, outside: &Path, fresh: (Uuid, &str)) -> Result<bool, OpenError> {
         let no_replica = || StoreError::Unreadable { table: "replica", id: String::new() };
         let replica = self.replica().await?.ok_or_else(no_replica)?;

@@ -49,6 +49,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn replica(&self) -> Result<Option<Replica>, StoreError> {
         read(&self.readers).await
     }
@@ -57,6 +58,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn begin_replica(&self, replica: &Replica) -> Result<(), StoreError> {
         let sql = "INSERT INTO replica (one, organisation, client, nonce, last_n, epoch, cursor) VALUES (1, ?, ?, ?, ?, ?, ?)";
         let values: [Value; 6] = [

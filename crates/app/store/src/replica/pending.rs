@@ -186,6 +186,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn pending(&self, limit: u32) -> Result<Vec<Pending>, StoreError> {
         self.pending_after(0, limit).await
     }
@@ -202,6 +203,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn pending_count(&self) -> Result<u64, StoreError> {
         let row = self.readers.query_one_raw(statement("SELECT count(*) FROM pending", [])).await?;
         Ok(row.map_or(Ok(0), |row| row.try_get_by_index(0)).map(unsigned)?)
@@ -211,6 +213,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn was_taken(&self, mid: Uuid) -> Result<bool, StoreError> {
         let sql = "SELECT count(*) FROM acked WHERE mid = ?";
         let row = self.readers.query_one_raw(statement(sql, [mid.to_string().into()])).await?;
@@ -222,6 +225,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was frozen.
+    #[boxed::boxed]
     pub async fn send_pending(&self, after: u64, limit: u32, bytes: usize) -> Result<Vec<Pending>, StoreError> {
         let mut room = bytes;
         let mut next = Vec::new();
@@ -251,6 +255,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn attention(&self) -> Result<Vec<Attention>, StoreError> {
         let sql =
             "SELECT mid, v, name, post, reject, body, made_at, refused_at FROM attention ORDER BY refused_at, mid";
@@ -275,6 +280,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was deleted.
+    #[boxed::boxed]
     pub async fn settle_attention(&self, mid: Uuid) -> Result<bool, StoreError> {
         Ok(self.execute(statement("DELETE FROM attention WHERE mid = ?", [mid.to_string().into()])).await? > 0)
     }
@@ -283,6 +289,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was deleted.
+    #[boxed::boxed]
     pub async fn forget_acked(&self, durable: u64, before: Timestamp) -> Result<u64, StoreError> {
         let values = [signed(durable).into(), micros(before).into()];
         self.execute(statement("DELETE FROM acked WHERE seq <= ? AND acked_at < ?", values)).await

@@ -14,6 +14,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be written.
+    #[boxed::boxed]
     pub async fn forget_sent_files(&self, files: &[MediaId]) -> Result<(), StoreError> {
         let files = serde_json::Value::from_iter(files.iter().map(MediaId::to_string)).to_string();
         let sql = "DELETE FROM media_sent WHERE media IN (SELECT value FROM json_each(?))";
@@ -24,6 +25,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be written.
+    #[boxed::boxed]
     pub async fn forget_history_of(&self, posts: &[PostId]) -> Result<(), StoreError> {
         let posts = serde_json::Value::from_iter(posts.iter().map(PostId::to_string)).to_string();
         let sql = "UPDATE mutation_log SET name = 'forgotten', data = '{}', inverse = NULL, subject = NULL, undoes = NULL \
@@ -37,6 +39,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be written, or another process is reading it. Try again later.
+    #[boxed::boxed]
     pub async fn purge_history(&self) -> Result<(), StoreError> {
         let mut writer = self.writer.lock().await;
         let connection = writer.connection().await?;
@@ -67,6 +70,7 @@ impl Store {
     ///
     /// # Errors
     /// The disk fails.
+    #[boxed::boxed]
     pub async fn renew_backups(&self, now: jiff::Timestamp) -> Result<(), OpenError> {
         let new = self.backup(now).await?;
         for old in Self::backups(&self.dir)?.into_iter().filter(|backup| backup.path != new) {

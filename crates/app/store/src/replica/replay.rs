@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::{Key, Mutation, Reject, Step, WorkingSet, WriteSet};
 use jiff::Timestamp;
-use sea_orm::ConnectionTrait;
+use sea_orm::{ConnectionTrait, DatabaseTransaction};
 
 use super::pending::Pending;
 use super::{shadow, signed, statement};
@@ -12,7 +12,7 @@ use crate::{mutate, table};
 /// Does what waits again, on top of what the server says, one change after the other over records in memory: trips to the database for
 /// each of them would take longer than all the rest. Answers what they changed.
 pub(super) async fn replay<F>(
-    db: &impl ConnectionTrait,
+    db: &DatabaseTransaction,
     waiting: &[Pending],
     decide: &mut F,
 ) -> Result<Vec<Key>, StoreError>
@@ -63,7 +63,7 @@ where
 /// Loads what all of them ask for, in as many questions as the longest of them needs alone. What they decide is not looked at: those
 /// before them may change it.
 async fn read_ahead<F>(
-    db: &impl ConnectionTrait,
+    db: &DatabaseTransaction,
     set: &mut WorkingSet,
     changes: &[(&Pending, Mutation)],
     decide: &mut F,

@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::{Key, Mutation, Record, Reject, Step, WorkingSet, WriteSet};
 use jiff::Timestamp;
-use sea_orm::{ConnectionTrait, DatabaseConnection, QueryResult, Statement};
+use sea_orm::{ConnectionTrait, DatabaseConnection, DatabaseTransaction, QueryResult, Statement};
 use uuid::Uuid;
 
 use super::pending;
@@ -94,6 +94,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn scope_sums(&self) -> Result<BTreeMap<String, u128>, StoreError> {
         sums(&self.readers).await
     }
@@ -102,6 +103,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn confirmed(&self) -> Result<Vec<ConfirmedRow>, StoreError> {
         let rows = self.readers.query_all_raw(statement("SELECT key, scope, row_seq, hash FROM confirmed", [])).await?;
         let read = |row: &QueryResult| {
@@ -137,6 +139,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was changed.
+    #[boxed::boxed]
     pub async fn take_ahead(&self, rows: &[PulledRow]) -> Result<(), StoreError> {
         let mut writer = self.writer.lock().await;
         let connection = writer.connection().await?;
@@ -167,33 +170,7 @@ where
     F: FnMut(&WorkingSet, &Mutation, Timestamp) -> Step<Result<WriteSet, Reject>>,
 {
     let db = mutate::begin(connection).await?;
-    let coming = pulled.rows.iter().map(|row| row.record.key()).collect();
-    let mut taken = Taken { touched: shadow::lift(&db, &coming).await?.into_iter().collect(), refused: 0 };
-    let mut sums = Sums::default();
-    if pulled.whole {
-        forget(&db, "1 = 1", None, &mut taken.touched).await?;
-        db.execute_unprepared("DELETE FROM scope_sum").await?;
-    }
-    for scope in &pulled.dropped {
-        sums.leave(&db, "scope = ?", Some(scope.clone())).await?;
-        forget(&db, "scope = ?", Some(scope.clone()), &mut taken.touched).await?;
-    }
-    taken.touched.extend(bring(&db, &pulled.rows, &mut sums).await?);
-    for exit in &pulled.exits {
-        #[cfg(feature = "planted")]
-        if domain::planted::is(domain::planted::Planted::ExitNotTaken) {
-            continue;
-        }
-        let sql = "SELECT 1 FROM confirmed WHERE key = ? AND scope = ? AND row_seq <= ?";
-        let name = shadow::text(exit.key)?;
-        let values = [name.clone().into(), exit.scope.clone().into(), signed(exit.row_seq).into()];
-        if db.query_one_raw(statement(sql, values)).await?.is_some() {
-            sums.leave(&db, "key = ?", Some(name.clone())).await?;
-            forget(&db, "key = ?", Some(name), &mut taken.touched).await?;
-        }
-    }
-    sums.store(&db).await?;
-    taken.refused = settle(&db, &pulled.answers, now).await?;
+    let mut taken = take_confirmed(&db, pulled, now).await?;
     let mut waiting = pending::all(&db).await?;
     // what the server has decided on is in what came, or was refused: it waits here until the answer comes, which got lost
     waiting.retain(|pending| pending.n > pulled.last_n);
@@ -205,6 +182,39 @@ where
     let values = [pulled.cursor.clone().into(), pulled.epoch.to_string().into(), signed(pulled.last_n).into()];
     db.execute_raw(statement("UPDATE replica SET cursor = ?, epoch = ?, last_n = max(last_n, ?)", values)).await?;
     db.commit().await?;
+    Ok(taken)
+}
+
+/// Replaces the results of pending changes with the server's state.
+#[boxed::boxed]
+async fn take_confirmed(db: &DatabaseTransaction, pulled: &Pulled, now: Timestamp) -> Result<Taken, StoreError> {
+    let coming = pulled.rows.iter().map(|row| row.record.key()).collect();
+    let mut taken = Taken { touched: shadow::lift(db, &coming).await?.into_iter().collect(), refused: 0 };
+    let mut sums = Sums::default();
+    if pulled.whole {
+        forget(db, "1 = 1", None, &mut taken.touched).await?;
+        db.execute_unprepared("DELETE FROM scope_sum").await?;
+    }
+    for scope in &pulled.dropped {
+        sums.leave(db, "scope = ?", Some(scope.clone())).await?;
+        forget(db, "scope = ?", Some(scope.clone()), &mut taken.touched).await?;
+    }
+    taken.touched.extend(bring(db, &pulled.rows, &mut sums).await?);
+    for exit in &pulled.exits {
+        #[cfg(feature = "planted")]
+        if domain::planted::is(domain::planted::Planted::ExitNotTaken) {
+            continue;
+        }
+        let sql = "SELECT 1 FROM confirmed WHERE key = ? AND scope = ? AND row_seq <= ?";
+        let name = shadow::text(exit.key)?;
+        let values = [name.clone().into(), exit.scope.clone().into(), signed(exit.row_seq).into()];
+        if db.query_one_raw(statement(sql, values)).await?.is_some() {
+            sums.leave(db, "key = ?", Some(name.clone())).await?;
+            forget(db, "key = ?", Some(name), &mut taken.touched).await?;
+        }
+    }
+    sums.store(db).await?;
+    taken.refused = settle(db, &pulled.answers, now).await?;
     Ok(taken)
 }
 

@@ -76,6 +76,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn accounts(&self) -> Result<Vec<Account>, StoreError> {
         let rows = row::Entity::find().order_by_asc(row::Column::CreatedAt).order_by_asc(row::Column::Id);
         rows.all(&self.readers).await?.iter().map(row::Model::record).collect()
@@ -85,6 +86,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn account_by_remote(
         &self,
         network: Network,

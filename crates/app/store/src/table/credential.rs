@@ -65,6 +65,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn put_credential(&self, credential: &Credential) -> Result<(), StoreError> {
         self.put_credentials(std::slice::from_ref(credential)).await
     }
@@ -73,6 +74,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn put_credentials(&self, credentials: &[Credential]) -> Result<(), StoreError> {
         if credentials.is_empty() {
             return Ok(());
@@ -91,6 +93,7 @@ impl Store {
 
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn credential(&self, account: AccountId) -> Result<Option<Credential>, StoreError> {
         let row = row::Entity::find_by_id(account.to_string()).one(&self.readers).await?;
         row.map(row::Model::credential).transpose()
@@ -100,6 +103,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was deleted.
+    #[boxed::boxed]
     pub async fn delete_credential(&self, account: AccountId) -> Result<bool, StoreError> {
         let delete = row::Entity::delete_many().filter(row::Column::Account.eq(account.to_string()));
         Ok(self.execute_and_overwrite(delete.build(DbBackend::Sqlite)).await? > 0)
@@ -109,6 +113,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn all_credentials(&self) -> Result<Vec<Credential>, StoreError> {
         let rows = row::Entity::find().order_by_asc(row::Column::Account).all(&self.readers).await?;
         rows.into_iter().map(row::Model::credential).collect()

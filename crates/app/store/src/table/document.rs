@@ -39,6 +39,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn documents_of(&self, kind: &str, persona: PersonaId) -> Result<Vec<Document>, StoreError> {
         let sql = "SELECT id, data FROM document WHERE type = ? AND deleted = 0 AND data ->> '$.body.persona' = ? \
                    ORDER BY created_at, id";
@@ -49,6 +50,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn documents(&self, kind: Option<&str>) -> Result<Vec<Document>, StoreError> {
         let of_type = if kind.is_some() { "type = ? AND" } else { "" };
         let sql = format!("SELECT id, data FROM document WHERE {of_type} deleted = 0 ORDER BY created_at, id");

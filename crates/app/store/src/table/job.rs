@@ -156,6 +156,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_with_remote_copy(&self) -> Result<Vec<Job>, StoreError> {
         self.jobs(with_remote_copy()).await
     }
@@ -164,6 +165,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_of_post(&self, post: PostId) -> Result<Vec<Job>, StoreError> {
         self.jobs(of_post(post)).await
     }
@@ -172,6 +174,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_of_posts(&self, posts: &[PostId]) -> Result<Vec<Job>, StoreError> {
         self.jobs(of_posts(posts)).await
     }
@@ -180,6 +183,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_of_account(
         &self,
         account: AccountId,
@@ -193,6 +197,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_sent_since(&self, account: AccountId, since: Timestamp) -> Result<Vec<Job>, StoreError> {
         let ended = row::Column::FinishedAt;
         let rows = row::Entity::find()
@@ -206,6 +211,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn open_jobs(&self, limit: u64) -> Result<Vec<Job>, StoreError> {
         self.jobs(open_by_due(limit)).await
     }
@@ -214,6 +220,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_to_look_at(
         &self,
         to: Option<&BTreeSet<AccountId>>,
@@ -228,6 +235,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn signed_jobs_to_look_at(
         &self,
         person: PersonId,
@@ -244,6 +252,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn unattended_jobs(
         &self,
         to: Option<&BTreeSet<AccountId>>,
@@ -258,6 +267,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_to_recheck(&self, since: Timestamp) -> Result<Vec<Job>, StoreError> {
         let stopped = [JobState::Unsure, JobState::Skipped, JobState::Refused, JobState::Missed, JobState::Cancelled];
         let stopped = row::Entity::find()
@@ -275,6 +285,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn jobs_in_state(&self, state: JobState) -> Result<Vec<Job>, StoreError> {
         self.jobs(in_state(state)).await
     }

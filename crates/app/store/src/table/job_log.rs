@@ -52,6 +52,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn add_to_job_log(&self, entry: &JobLogEntry) -> Result<(), StoreError> {
         self.execute(row::Entity::insert(new_row(entry)).build(DbBackend::Sqlite)).await.map(drop)
     }
@@ -60,6 +61,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn job_log(&self, job: JobId) -> Result<Vec<JobLogEntry>, StoreError> {
         let rows = row::Entity::find().filter(row::Column::Job.eq(job.to_string())).order_by_asc(row::Column::N);
         let entry = |row: row::Model| JobLogEntry { job, at: instant(row.at), step: row.step, detail: row.detail };

@@ -118,6 +118,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn media(&self, ids: &[MediaId]) -> Result<Vec<Media>, StoreError> {
         let rows = row::Entity::find().filter(row::Column::Id.is_in(ids.iter().map(MediaId::to_string)));
         let found: Vec<Media> =
@@ -129,6 +130,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn library(&self) -> Result<Vec<Media>, StoreError> {
         let rows = row::Entity::find()
             .filter(row::Column::Deleted.eq(false))
@@ -141,6 +143,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn media_uses(&self) -> Result<BTreeMap<MediaId, u32>, StoreError> {
         let sql = "SELECT m.media AS media, COUNT(*) AS posts FROM post_media m JOIN post p ON p.id = m.post \
                    WHERE p.deleted = 0 GROUP BY m.media";
@@ -155,6 +158,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_with(&self, media: MediaId, limit: u32) -> Result<Vec<UsingPost>, StoreError> {
         let sql = "SELECT p.id AS id, p.title AS title, p.first_line AS first_line, p.status AS status, p.due_at AS due_at \
                    FROM post_media m JOIN post p ON p.id = m.post WHERE m.media = ? AND p.deleted = 0 \
@@ -169,6 +173,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn made_of(&self, media: MediaId, limit: u32) -> Result<Vec<Media>, StoreError> {
         let rows = row::Entity::find()
             .filter(row::Column::Deleted.eq(false))
@@ -183,6 +188,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn all_media(&self) -> Result<Vec<Media>, StoreError> {
         let rows = row::Entity::find().order_by_asc(row::Column::CreatedAt).order_by_asc(row::Column::Id);
         rows.all(&self.readers).await?.iter().map(row::Model::record).collect()

@@ -66,6 +66,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn members(&self) -> Result<Vec<Member>, StoreError> {
         let rows = row::Entity::find().order_by_asc(row::Column::JoinedAt).order_by_asc(row::Column::Person);
         rows.all(&self.readers).await?.iter().map(row::Model::record).collect()

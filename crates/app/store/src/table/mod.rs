@@ -41,6 +41,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn record(&self, key: Key) -> Result<Option<Record>, StoreError> {
         load(&self.readers, key).await
     }
@@ -49,6 +50,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts(&self, ids: &[PostId]) -> Result<BTreeMap<PostId, Post>, StoreError> {
         post::find_all(&self.readers, ids).await
     }

@@ -294,6 +294,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn last_mutation(&self) -> Result<u64, StoreError> {
         let newest: Option<i64> = row::Entity::find()
             .select_only()
@@ -310,6 +311,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn mutations_since(&self, seq: u64, limit: u64) -> Result<Vec<LoggedMutation>, StoreError> {
         let rows = row::Entity::find()
             .filter(row::Column::Seq.gt(i64::try_from(seq).unwrap_or(i64::MAX)))
@@ -322,6 +324,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn mutations_named(
         &self,
         names: &[&str],
@@ -340,6 +343,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn mutations_of_post(
         &self,
         post: PostId,
@@ -359,6 +363,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn changes_of(&self, actor: PersonId, since: Timestamp) -> Result<Vec<LoggedChange>, StoreError> {
         let newest = self.last_mutation().await?;
         let from = i64::try_from(newest.saturating_sub(CHANGES_MAX)).unwrap_or(i64::MAX);
@@ -388,6 +393,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn log_entry(&self, seq: u64) -> Result<Option<LoggedMutation>, StoreError> {
         let row = row::Entity::find_by_id(i64::try_from(seq).unwrap_or(i64::MAX)).one(&self.readers).await?;
         row.map(|row| row.logged()).transpose()

@@ -67,6 +67,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn personas(&self) -> Result<Vec<Persona>, StoreError> {
         let rows = row::Entity::find().order_by_asc(row::Column::CreatedAt).order_by_asc(row::Column::Id);
         rows.all(&self.readers).await?.iter().map(row::Model::record).collect()

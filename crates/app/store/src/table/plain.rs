@@ -118,6 +118,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn comments_of(&self, post: PostId) -> Result<Vec<Comment>, StoreError> {
         // as the index has it
         let sql = "SELECT data FROM comment WHERE json_extract(data, '$.post') = ? ORDER BY created_at, id";
@@ -130,6 +131,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn open_comments(&self) -> Result<BTreeMap<PostId, u32>, StoreError> {
         // as the index has it
         let sql = "SELECT json_extract(data, '$.post'), count(*) FROM comment WHERE deleted = 0 \
@@ -146,6 +148,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn idea_of(&self, post: PostId) -> Result<Option<Idea>, StoreError> {
         // as the index has it
         let sql = "SELECT data FROM idea WHERE json_extract(data, '$.post') = ? AND deleted = 0 ORDER BY id LIMIT 1";

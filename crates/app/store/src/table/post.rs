@@ -182,6 +182,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn merged_posts(&self) -> Result<BTreeSet<PostId>, StoreError> {
         let rows = self.readers.query_all_raw(Statement::from_string(DbBackend::Sqlite, MERGED)).await?;
         rows.iter()
@@ -196,6 +197,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn labels(&self, of: &[PostId]) -> Result<BTreeMap<String, u64>, StoreError> {
         let statement = match of {
             [] => Statement::from_string(DbBackend::Sqlite, LABELLED),
@@ -217,6 +219,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn planned_after(&self, from: Timestamp) -> Result<Vec<Planned>, StoreError> {
         use row::Column as C;
         let waiting = [PostStatus::Scheduled, PostStatus::Held].map(PostStatus::wire);
@@ -237,6 +240,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn texts_with_mentions(&self, limit: u64) -> Result<Vec<String>, StoreError> {
         use row::Column as C;
         let found = row::Entity::find().select_only().column(C::Body).filter(C::Deleted.eq(false));
@@ -279,6 +283,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn counts_by_status(&self) -> Result<BTreeMap<PostStatus, u64>, StoreError> {
         let rows: Vec<(String, i64)> = row::Entity::find()
             .select_only()
@@ -296,6 +301,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn statuses(&self, posts: &[PostId]) -> Result<BTreeMap<PostId, PostStatus>, StoreError> {
         let mut statuses = BTreeMap::new();
         // fewer than a statement has places for values
@@ -319,6 +325,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_in_review(&self, limit: u64) -> Result<Vec<Post>, StoreError> {
         let in_review = [PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
         let rows: Vec<(String, String)> = row::Entity::find()
@@ -339,6 +346,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn waiting_posts(&self) -> Result<Vec<PostId>, StoreError> {
         let counted = PostStatus::AHEAD.into_iter().chain([PostStatus::YourTurn, PostStatus::Publishing]);
         let ids: Vec<String> = row::Entity::find()
@@ -357,6 +365,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn counts_by_persona(&self, statuses: &[PostStatus]) -> Result<BTreeMap<PersonaId, u64>, StoreError> {
         let rows: Vec<(String, i64)> = row::Entity::find()
             .select_only()
@@ -376,6 +385,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn waiting_in_series(&self, series: SeriesId) -> Result<Vec<(PostId, Timestamp)>, StoreError> {
         let rows: Vec<(String, i64)> = waiting_in(series).into_tuple().all(&self.readers).await?;
         rows.iter().map(|(id, due)| Ok((parsed(TABLE, id, id)?, instant(*due)))).collect()
@@ -385,6 +395,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn due_times(
         &self,
         status: PostStatus,

@@ -106,6 +106,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_page(
         &self,
         filter: &PostFilter,
@@ -150,6 +151,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_between(
         &self,
         from: Timestamp,
@@ -176,6 +178,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_count(&self, filter: &PostFilter) -> Result<u64, StoreError> {
         let statement = Query::new(filter, Order::Changed.index()).count();
         let row = match self.readers.query_one_raw(statement.clone()).await.map_err(StoreError::from) {

@@ -12,6 +12,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_ahead(&self, persona: PersonaId) -> Result<Vec<Post>, StoreError> {
         let sql = "SELECT id, data FROM post INDEXED BY post_by_status \
                    WHERE deleted = 0 AND status IN (?, ?, ?) AND persona = ? ORDER BY due_at";

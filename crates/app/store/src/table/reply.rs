@@ -28,6 +28,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn replies_in(&self, conversation: ConversationId) -> Result<Vec<Post>, StoreError> {
         let ids = PostId::replies(conversation);
         let values = vec![ids.start().to_string().into(), ids.end().to_string().into(), REPLY.into()];
@@ -38,6 +39,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn edits_of(&self, post: PostId) -> Result<Vec<Post>, StoreError> {
         let ids = post.edits();
         let values = vec![ids.start().to_string().into(), ids.end().to_string().into(), EDIT.into()];
@@ -48,6 +50,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn unsent_replies(&self) -> Result<Vec<Post>, StoreError> {
         let unsent: Vec<_> = PostStatus::ALL.into_iter().filter(|status| *status != PostStatus::Published).collect();
         let sql = "SELECT id, data FROM post WHERE deleted = ? AND status IN (SELECT value FROM json_each(?)) \
@@ -59,6 +62,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be written.
+    #[boxed::boxed]
     pub async fn forget_reply_history(&self, conversation: ConversationId) -> Result<(), StoreError> {
         let sql = "UPDATE mutation_log SET name = 'forgotten', data = '{}', inverse = NULL, subject = NULL, undoes = NULL \
                    WHERE (name = 'reply' AND instr(data, ?)) \

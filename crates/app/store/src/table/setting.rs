@@ -29,6 +29,7 @@ mod row {
 impl Store {
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn setting(&self, name: &str) -> Result<Option<Value>, StoreError> {
         let row = row::Entity::find_by_id(name).one(&self.readers).await?;
         row.map(|row| from_json(TABLE, name, &row.value)).transpose()
@@ -36,6 +37,7 @@ impl Store {
 
     /// # Errors
     /// Nothing was written.
+    #[boxed::boxed]
     pub async fn put_setting(&self, name: &str, value: &Value) -> Result<(), StoreError> {
         let row = row::ActiveModel { name: Set(name.to_owned()), value: Set(to_json(TABLE, name, value)?) };
         let insert = row::Entity::insert(row)
@@ -47,6 +49,7 @@ impl Store {
     ///
     /// # Errors
     /// Nothing was deleted.
+    #[boxed::boxed]
     pub async fn delete_setting(&self, name: &str) -> Result<bool, StoreError> {
         let delete = row::Entity::delete_many().filter(row::Column::Name.eq(name));
         Ok(self.execute(delete.build(DbBackend::Sqlite)).await? > 0)

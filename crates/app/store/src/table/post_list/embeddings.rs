@@ -30,6 +30,7 @@ pub struct UnindexedPost {
 impl Store {
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn count_unindexed_posts(&self, model: &str) -> Result<u64, StoreError> {
         let rows = self.bulk_query(concat!("SELECT count(*)", unindexed!()), vec![model.into()]).await?;
         rows.first().map_or(Ok(0), |row| row.get::<i64>(0).map(i64::unsigned_abs))
@@ -39,6 +40,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn unindexed_posts(&self, model: &str, limit: u32) -> Result<Vec<UnindexedPost>, StoreError> {
         let sql = concat!(
             "SELECT p.id, p.updated_at, p.title || ' ' || substr(p.body, 1, 2000)",
@@ -51,6 +53,7 @@ impl Store {
 
     /// # Errors
     /// The database can't be written.
+    #[boxed::boxed]
     pub async fn index_posts(&self, model: &str, posts: Vec<(UnindexedPost, Vec<u8>)>) -> Result<(), StoreError> {
         let rows: Vec<[Cell; 4]> = posts
             .into_iter()
@@ -63,6 +66,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be written.
+    #[boxed::boxed]
     pub async fn prune_post_index(&self, model: Option<&str>) -> Result<(), StoreError> {
         if !self.bulk_query("SELECT 1 FROM bulk_post_embedding LIMIT 1", Vec::new()).await?.is_empty() {
             let outdated = "model IS NOT ?1 OR NOT EXISTS (SELECT 1 FROM post p INDEXED BY post_by_change WHERE p.deleted = 0 \
@@ -74,6 +78,7 @@ impl Store {
 
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn post_vectors(&self, model: &str) -> Result<Vec<(PostId, Vec<u8>)>, StoreError> {
         let sql = "SELECT e.post, e.vector FROM post p INDEXED BY post_by_change CROSS JOIN bulk_post_embedding e \
             WHERE p.deleted = 0 AND e.post = p.id AND e.updated_at = p.updated_at AND e.model = ?1";
@@ -88,6 +93,7 @@ impl Store {
     ///
     /// # Errors
     /// The database can't be read.
+    #[boxed::boxed]
     pub async fn posts_with_ids(&self, ids: &[PostId]) -> Result<Vec<PostRow>, StoreError> {
         if ids.is_empty() {
             return Ok(Vec::new());

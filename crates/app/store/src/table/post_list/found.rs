@@ -20,6 +20,7 @@ impl Store {
     ///
     /// # Errors
     /// The database cannot be read.
+    #[boxed::boxed]
     pub async fn posts_found(&self, text: &str, limit: u32) -> Result<Vec<FoundPost>, StoreError> {
         match self.found(text, limit).await {
             Err(StoreError::SearchIndex) => {
