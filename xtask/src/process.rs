@@ -43,8 +43,8 @@ pub fn cargo() -> Command {
     command
 }
 
-/// A cargo subcommand with the features that all development builds share (`tests/support/features`). Choose targets by `--bin`,
-/// `--test`, `--tests` or `--example`: cargo's default targets would include the whole workspace.
+/// A cargo subcommand with the features that all development builds share (`tests/support/features`). Choose targets by
+/// `--lib`, `--bin`, `--test`, `--tests` or `--example`: cargo's default targets would include the whole workspace.
 pub fn cargo_dev(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--package", "features"]);

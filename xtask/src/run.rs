@@ -1,7 +1,7 @@
 //! `cargo xtask run`: from a fresh machine to the open window.
 
-use crate::process::{cargo_dev, cargo_target, exit_code, note, run as execute, step};
-use crate::{dist, plugins, prerequisites, ui};
+use crate::process::{beside, cargo_dev, cargo_target, exit_code, note, run as execute, step};
+use crate::{dist, plugins, prerequisites, texts, ui};
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
@@ -24,13 +24,30 @@ fn prepare(release: bool) -> Result<PathBuf> {
     if release {
         return Ok(dist::build(&[])?.join(program));
     }
+    let built = cargo_target()?.join("debug");
+    if !built.join(&program).exists() {
+        announce_first_build();
+    }
     prerequisites::for_building()?;
-    ui::build_beside_engine(ui::Profile::Quick, &mut cargo_dev("build"))?;
+    texts::prepare()?;
+    // the window embeds the interface, but the engine and its adapters needn't wait for it
+    let engine = || execute(cargo_dev("build").args(["--package", "adapters", "--lib"]));
+    beside(engine, || ui::build(ui::Profile::Quick))?;
     step("program");
     execute(cargo_dev("build").args(["--package", "sendoff", "--bin", dist::DESKTOP]))?;
-    let built = cargo_target()?.join("debug");
     plugins::build_into(&built)?;
     Ok(built.join(program))
+}
+
+fn announce_first_build() {
+    // docs/performance.md has the measurement. A slow or busy processor takes twice as long
+    const CPU_MINUTES: usize = 24;
+    // our largest crates wait for one another, so more cores than this gain little
+    const USEFUL_CORES: usize = 6;
+    let cores = std::thread::available_parallelism().map_or(2, usize::from);
+    let minutes = CPU_MINUTES.div_ceil(cores.min(USEFUL_CORES));
+    step(&format!("the first build takes about {minutes} to {} minutes on this computer", minutes * 2));
+    note("later ones compile only what changed");
 }
 
 fn needs_display() -> Result<()> {
