@@ -1,11 +1,13 @@
 //! Calls and queries. [`call`] runs a command once; [`use_query`] shows an answer and keeps it true.
 
+mod action;
 mod cache;
 mod ipc;
 mod lull;
 mod query;
 mod vault_gate;
 
+pub use action::{Action, use_action};
 pub use cache::same;
 pub use ipc::{Remedy, Unlock, call, caller, is_calling, next_events, quit, repair_profile, stay, unlock_workspace};
 pub use lull::{invalidate_in_lull, is_typing, typed};

@@ -4,11 +4,10 @@ use contract::accounts::AccountView;
 use contract::remote_scheduling::{
     AbandonRemoteCopy, ListRemoteWarnings, Sender, SetRemoteScheduling, SyncRemoteSchedule,
 };
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::{Button, Confirm, Look, Notice, NoticeTone, Select, To};
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::frame::context::use_frame;
 use crate::route::Route;
 
@@ -66,19 +65,17 @@ pub fn SenderLine(SenderProps { sender }: &SenderProps) -> Html {
 fn WarningActions(SenderProps { sender }: &SenderProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, job) = (texts.remote_scheduling, sender.job);
-    let (asking, busy) = (use_state_eq(|| false), use_state_eq(|| false));
+    let (asking, action) = (use_state_eq(|| false), use_action());
     let retry = {
-        let (toaster, busy) = (toaster.clone(), busy.setter());
+        let (toaster, action) = (toaster.clone(), action.clone());
         Callback::from(move |_: MouseEvent| {
-            let (toaster, busy) = (toaster.clone(), busy.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let toaster = toaster.clone();
+            action.spawn(async move {
                 match call(SyncRemoteSchedule {}).await {
                     Ok(left) if left.iter().any(|one| one.job == job) => toaster.complain(t.still_unconfirmed()),
                     Ok(_) => {}
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -89,7 +86,7 @@ fn WarningActions(SenderProps { sender }: &SenderProps) -> Html {
     let onyes = ask(false).reform(move |()| toaster.run(AbandonRemoteCopy { job }, t.abandoned()));
     html! {
         <>
-            <Button look={Look::Plain} busy={*busy} onclick={retry}>{ t.check_again() }</Button>
+            <Button look={Look::Plain} busy={action.is_busy()} onclick={retry}>{ t.check_again() }</Button>
             <Button look={Look::Quiet} onclick={ask(true).reform(|_: MouseEvent| ())}>{ t.abandon() }</Button>
             if *asking {
                 <Confirm open=true title={t.abandon_title()} yes={t.abandon()} {onyes} onclose={ask(false)}>

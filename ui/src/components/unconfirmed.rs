@@ -7,7 +7,7 @@ use domain::job::{Decision, Job, JobPart};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Dialog, Field, Look, TextInput};
 use crate::frame::context::{Toaster, Undoable, use_frame};
 use crate::i18n::Texts;
@@ -49,7 +49,7 @@ pub fn MarkAsPosted(props: &Props) -> Html {
     let job = &props.job;
     let url = use_state_eq(String::new);
     let refusal = use_state_eq(|| None::<AttrValue>);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let is_open_question = job.may_be_there(props.by_hand, clock.now);
     let adds_link = job.needs_link() && !is_open_question;
     let index = if adds_link { job.parts.iter().position(JobPart::is_unidentified) } else { job.next_part() };
@@ -71,18 +71,17 @@ pub fn MarkAsPosted(props: &Props) -> Html {
     };
     let confirm = {
         let (url, job, onclose) = (url.trim().to_owned(), job.id, props.onclose.clone());
-        let (refusal, busy) = (refusal.setter(), busy.clone());
+        let (refusal, action) = (refusal.setter(), action.clone());
         Callback::from(move |()| {
             if (adds_link || !url.is_empty()) && !url.starts_with("https://") && !url.starts_with("http://") {
                 return refusal.set(Some(t.today.there_url_wrong().into()));
             }
-            if *busy {
+            if action.is_busy() {
                 return;
             }
-            busy.set(true);
             let decision = Decision::ItIsThere { url: url.clone() };
-            let (toaster, onclose, refusal, busy) = (toaster.clone(), onclose.clone(), refusal.clone(), busy.setter());
-            spawn_local(async move {
+            let (toaster, onclose, refusal) = (toaster.clone(), onclose.clone(), refusal.clone());
+            action.spawn(async move {
                 match call(DecideJob { job, decision }).await {
                     Ok(done) => {
                         toaster.done(t.today.said_there(), &done);
@@ -92,7 +91,6 @@ pub fn MarkAsPosted(props: &Props) -> Html {
                     Err(error) if error.code == Code::BadRequest => refusal.set(Some(error.message.into())),
                     Err(error) => refusal.set(Some(t.error(&error).into())),
                 }
-                busy.set(false);
             });
         })
     };
@@ -104,7 +102,7 @@ pub fn MarkAsPosted(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ t.frame.cancel() }</Button>
-            <Button look={Look::Go} busy={*busy} onclick={confirm.reform(|_: MouseEvent| ())}>{ yes }</Button>
+            <Button look={Look::Go} busy={action.is_busy()} onclick={confirm.reform(|_: MouseEvent| ())}>{ yes }</Button>
         </>
     };
     let label = match index.filter(|_| job.parts.len() > 1 && !props.by_hand) {

@@ -3,12 +3,11 @@
 use contract::many::Left;
 use contract::teams::{BringToTeam, Brought, Sync, TakeBackFromTeam, TeamLine};
 use domain::id::PostId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::use_frame;
 use super::team::{put_down, use_teams};
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Dialog, Look, Segmented};
 use crate::i18n::{BringTexts, Texts};
 
@@ -63,16 +62,16 @@ pub fn BringDialog(props: &Props) -> Html {
     let teams = use_bringable();
     let chosen = use_state_eq(|| None::<AttrValue>);
     let how = use_state_eq(|| AttrValue::from(COPY));
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let done = use_state_eq(|| None::<Done>);
     let options: Vec<(AttrValue, AttrValue)> =
         teams.iter().map(|team| (team.organisation.to_string().into(), team.name.clone().into())).collect();
     let key = (*chosen).clone().or_else(|| options.first().map(|(key, _)| key.clone())).unwrap_or_default();
     let target = teams.iter().find(|team| team.organisation.to_string() == key.as_str()).cloned();
     let close = {
-        let (done, busy, onclose) = (done.clone(), busy.clone(), props.onclose.clone());
+        let (done, action, onclose) = (done.clone(), action.clone(), props.onclose.clone());
         Callback::from(move |()| {
-            if *busy {
+            if action.is_busy() {
                 return;
             }
             let moved = done.as_ref().is_some_and(|done| done.moved && !done.brought.posts.is_empty());
@@ -81,14 +80,13 @@ pub fn BringDialog(props: &Props) -> Html {
         })
     };
     let go = {
-        let (busy, done, toaster, target) = (busy.setter(), done.setter(), toaster.clone(), target.clone());
+        let (action, done, toaster, target) = (action.clone(), done.setter(), toaster.clone(), target.clone());
         let (posts, moved) = (props.posts.clone(), how.as_str() == MOVE);
         Callback::from(move |_: MouseEvent| {
             let Some(team) = target.clone() else { return };
             let command = BringToTeam { organisation: team.organisation, posts: posts.clone(), keep: !moved };
-            let (busy, done, toaster) = (busy.clone(), done.clone(), toaster.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (done, toaster) = (done.clone(), toaster.clone());
+            action.spawn(async move {
                 // what was typed last comes along too
                 if put_down().await {
                     match call(command).await {
@@ -98,18 +96,16 @@ pub fn BringDialog(props: &Props) -> Html {
                 } else {
                     toaster.complain(toaster.texts.team.unsaved());
                 }
-                busy.set(false);
             });
         })
     };
     let undo = {
-        let (busy, done, toaster, onclose) = (busy.setter(), done.clone(), toaster.clone(), props.onclose.clone());
+        let (action, done, toaster, onclose) = (action.clone(), done.clone(), toaster.clone(), props.onclose.clone());
         Callback::from(move |_: MouseEvent| {
             let Some(Done { team, moved, brought }) = (*done).clone() else { return };
             let command = TakeBackFromTeam { organisation: team.organisation, posts: brought.posts, moved };
-            let (busy, done, toaster, onclose) = (busy.clone(), done.setter(), toaster.clone(), onclose.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (done, toaster, onclose) = (done.setter(), toaster.clone(), onclose.clone());
+            action.spawn(async move {
                 match call(command).await {
                     Ok(back) => {
                         done.set(None);
@@ -121,7 +117,6 @@ pub fn BringDialog(props: &Props) -> Html {
                     }
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -139,7 +134,7 @@ pub fn BringDialog(props: &Props) -> Html {
             },
             html! {
                 <>
-                    if !brought.posts.is_empty() { <Button busy={*busy} onclick={undo}>{ texts.frame.undo() }</Button> }
+                    if !brought.posts.is_empty() { <Button busy={action.is_busy()} onclick={undo}>{ texts.frame.undo() }</Button> }
                     <Button look={Look::Go} onclick={finish}>{ texts.frame.done() }</Button>
                 </>
             },
@@ -165,7 +160,7 @@ pub fn BringDialog(props: &Props) -> Html {
             html! {
                 <>
                     <Button onclick={finish}>{ texts.frame.cancel() }</Button>
-                    <Button id="bring-go" look={Look::Go} busy={*busy} onclick={go}>{ t.go() }</Button>
+                    <Button id="bring-go" look={Look::Go} busy={action.is_busy()} onclick={go}>{ t.go() }</Button>
                 </>
             },
         ),

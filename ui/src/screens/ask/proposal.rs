@@ -2,10 +2,9 @@
 
 use contract::accounts::ListAccounts;
 use contract::ask::{AcceptProposal, DismissProposal, Proposal, ProposalState, ProposedChange};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Icon, Look, NetworkIcon, Notice, NoticeTone, To};
 use crate::frame::context::use_frame;
 use crate::route::Route;
@@ -20,15 +19,13 @@ pub struct Props {
 pub fn ProposalCard(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, Proposal { id, state, change, undo }) = (texts.ask, &props.proposal);
-    let (busy, error) = (use_state_eq(|| false), use_state_eq(|| None));
+    let (work, error) = (use_action(), use_state_eq(|| None));
     let accept = |schedule: bool| {
-        let (command, busy, error) = (AcceptProposal { proposal: id.clone(), schedule }, busy.setter(), error.setter());
+        let (command, work, error) = (AcceptProposal { proposal: id.clone(), schedule }, work.clone(), error.setter());
         move |_: MouseEvent| {
-            let (command, busy, error) = (command.clone(), busy.clone(), error.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (command, error) = (command.clone(), error.clone());
+            work.spawn(async move {
                 error.set(call(command).await.map_or_else(Some, |accepted| accepted.not_scheduled));
-                busy.set(false);
             });
         }
     };
@@ -59,8 +56,8 @@ pub fn ProposalCard(props: &Props) -> Html {
     } else {
         html! {
             <div key="open" class="row wrap">
-                <Button look={if is_open { Look::Go } else { Look::Plain }} busy={*busy} onclick={accept(false)}>{ action }</Button>
-                if change.schedulable_at().is_some() { <Button busy={*busy} onclick={accept(true)}>{ texts.assistant.schedule() }</Button> }
+                <Button look={if is_open { Look::Go } else { Look::Plain }} busy={work.is_busy()} onclick={accept(false)}>{ action }</Button>
+                if change.schedulable_at().is_some() { <Button busy={work.is_busy()} onclick={accept(true)}>{ texts.assistant.schedule() }</Button> }
                 if is_open { <Button look={Look::Quiet} onclick={dismiss}>{ t.dismiss() }</Button> }
             </div>
         }

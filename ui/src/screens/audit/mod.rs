@@ -8,11 +8,10 @@ use std::rc::Rc;
 use contract::Code;
 use contract::guests::{AuditFormat, AuditLine, AuditPage, AuditRange, ExportAudit, ListAudit};
 use domain::witness::Topic;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::range::{Chosen, RangeFields};
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{
     Avatar, Bar, Button, Glyph, Icon, Menu, MenuItem, Notice, NoticeTone, Section, Segmented, Skeleton, To, view,
 };
@@ -37,7 +36,7 @@ pub fn AuditScreen() -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.audit;
     let topic = use_state_eq(|| None::<Topic>);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let chosen = use_state_eq(Chosen::default);
     let range = chosen.range(&clock);
     let newest = use_query(ListAudit { before: None, topic: *topic, range });
@@ -60,18 +59,16 @@ pub fn AuditScreen() -> Html {
     // and so with a copy
     let refused = use_state_eq(|| None::<AuditFormat>);
     let export = {
-        let (busy, refused, toaster, topic) = (busy.setter(), refused.setter(), toaster.clone(), *topic);
+        let (action, refused, toaster, topic) = (action.clone(), refused.setter(), toaster.clone(), *topic);
         Callback::from(move |format: AuditFormat| {
-            let (busy, refused, toaster) = (busy.clone(), refused.clone(), toaster.clone());
-            busy.set(true);
+            let (refused, toaster) = (refused.clone(), toaster.clone());
             refused.set(None);
-            spawn_local(async move {
+            action.spawn(async move {
                 match call(ExportAudit { topic, range, format }).await {
                     Ok(written) => toaster.say(t.exported(written.lines, &written.path)),
                     Err(error) if error.code == Code::FactorNeeded => refused.set(Some(format)),
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -96,13 +93,12 @@ pub fn AuditScreen() -> Html {
             let before = older.before.unwrap_or(page.before);
             let more = {
                 let (older, answered, toaster) = (older.clone(), answered.setter(), toaster.clone());
-                let (busy, barred, topic) = (busy.setter(), barred.setter(), *topic);
+                let (action, barred, topic) = (action.clone(), barred.setter(), *topic);
                 Callback::from(move |()| {
                     let (older, answered, toaster) = (older.clone(), answered.clone(), toaster.clone());
-                    let (busy, barred) = (busy.clone(), barred.clone());
-                    busy.set(true);
+                    let barred = barred.clone();
                     barred.set(None);
-                    spawn_local(async move {
+                    action.spawn(async move {
                         match call(ListAudit { before, topic, range }).await {
                             Ok(page) => {
                                 let lines = older.lines.iter().cloned().chain(page.lines).collect();
@@ -111,7 +107,6 @@ pub fn AuditScreen() -> Html {
                             Err(error) if error.code == Code::FactorNeeded => barred.set(Some(behind)),
                             Err(error) => toaster.fail(&error),
                         }
-                        busy.set(false);
                     });
                 })
             };
@@ -122,7 +117,7 @@ pub fn AuditScreen() -> Html {
                     if *barred == Some(behind) {
                         <Prove again={more} />
                     } else if before.is_some() {
-                        <Button id="audit-older" busy={*busy} onclick={more.reform(|_: MouseEvent| ())}>{ t.older() }</Button>
+                        <Button id="audit-older" busy={action.is_busy()} onclick={more.reform(|_: MouseEvent| ())}>{ t.older() }</Button>
                     } else if range.since.is_none() {
                         <p class="sm muted">{ t.end() }</p>
                     }

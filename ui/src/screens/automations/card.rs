@@ -16,7 +16,7 @@ use super::Open;
 use super::choices::Names;
 use super::problems::{Problems, use_new_queue};
 use super::sentence::sentence;
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Dot, Glyph, Icon, Look, Menu, MenuItem, Notice, NoticeTone};
 use crate::frame::context::{Clock, Toaster, use_frame, use_program};
 use crate::i18n::AutomationsTexts;
@@ -64,7 +64,7 @@ fn status(rule: &AutomationView, is_sample: bool, clock: &Clock) -> String {
 pub fn RuleCard(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let is_sample = use_program().sample;
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let (t, rule, id) = (texts.automations, &props.rule, props.rule.id);
     let name = &rule.text.name;
     let (onqueue, queue_dialog) = use_new_queue();
@@ -98,15 +98,13 @@ pub fn RuleCard(props: &Props) -> Html {
         }
     };
     let check = {
-        let (toaster, busy) = (toaster.clone(), busy.setter());
+        let (toaster, action) = (toaster.clone(), action.clone());
         Callback::from(move |flood: FloodChoice| {
-            let (toaster, busy) = (toaster.clone(), busy.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let toaster = toaster.clone();
+            action.spawn(async move {
                 if let Err(error) = call(CheckAutomation { automation: id, flood }).await {
                     toaster.fail(&error);
                 }
-                busy.set(false);
             });
         })
     };
@@ -158,8 +156,8 @@ pub fn RuleCard(props: &Props) -> Html {
         if let Some(onclick) = take_feed {
             <Button {onclick}>{ t.use_this_feed() }</Button>
         } else if props.may && matches!(rule.trouble, Some(Trouble::Flood { .. })) {
-            <Button busy={*busy} onclick={check.reform(|_: MouseEvent| FloodChoice::Skip)}>{ t.skip_them() }</Button>
-            <Button busy={*busy} onclick={check.reform(|_: MouseEvent| FloodChoice::Run)}>{ t.run_the_rule() }</Button>
+            <Button busy={action.is_busy()} onclick={check.reform(|_: MouseEvent| FloodChoice::Skip)}>{ t.skip_them() }</Button>
+            <Button busy={action.is_busy()} onclick={check.reform(|_: MouseEvent| FloodChoice::Run)}>{ t.run_the_rule() }</Button>
         }
     };
     let on_autopilot = rule.level == Level::Autopilot && rule.text.schedules();
@@ -196,7 +194,7 @@ pub fn RuleCard(props: &Props) -> Html {
                         <Button icon={Icon::Signed} onclick={props.onopen.reform(move |_: MouseEvent| Open::SignOff(id))}>{ t.sign_off_for_autopilot() }</Button>
                     }
                     if rule.runs_here && rule.text.enabled {
-                        <Button look={Look::Quiet} icon={Icon::Refresh} busy={*busy} onclick={check.reform(|_: MouseEvent| FloodChoice::Ask)}>{ t.check_now() }</Button>
+                        <Button look={Look::Quiet} icon={Icon::Refresh} busy={action.is_busy()} onclick={check.reform(|_: MouseEvent| FloodChoice::Ask)}>{ t.check_now() }</Button>
                     }
                     <Button look={Look::Quiet} icon={Icon::Compose} onclick={props.onopen.reform(move |_: MouseEvent| edit.clone())}>{ t.edit() }</Button>
                 }

@@ -3,11 +3,10 @@
 use contract::automations::{ListAutomationRuns, RetryAutomationRun, RunView};
 use domain::automation::Outcome;
 use domain::id::DocumentId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::choices::{Named, Names};
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Icon, Look, Skeleton, Status, To, view};
 use crate::frame::context::use_frame;
 use crate::route::Route;
@@ -83,13 +82,12 @@ pub struct RetryProps {
 #[component]
 pub fn RetryButton(props: &RetryProps) -> Html {
     let (texts, _, toaster) = use_frame();
-    let (t, busy) = (texts.automations, use_state_eq(|| false));
+    let (t, action) = (texts.automations, use_action());
     let request = RetryAutomationRun { automation: props.run.automation, key: props.run.key.clone() };
-    let set_busy = busy.setter();
+    let running = action.clone();
     let onclick = move |_: MouseEvent| {
-        let (request, toaster, busy) = (request.clone(), toaster.clone(), set_busy.clone());
-        busy.set(true);
-        spawn_local(async move {
+        let (request, toaster) = (request.clone(), toaster.clone());
+        running.spawn(async move {
             match call(request).await {
                 Ok(run) => {
                     let stopped = matches!(run.outcome, Outcome::Stopped | Outcome::Failed);
@@ -98,12 +96,11 @@ pub fn RetryButton(props: &RetryProps) -> Html {
                 }
                 Err(error) => toaster.fail(&error),
             }
-            busy.set(false);
         });
     };
     let label = match props.run.outcome {
         Outcome::Skipped => t.run_anyway(),
         _ => t.run_again(),
     };
-    html! { <Button icon={Icon::Refresh} busy={*busy} {onclick}>{ label }</Button> }
+    html! { <Button icon={Icon::Refresh} busy={action.is_busy()} {onclick}>{ label }</Button> }
 }

@@ -5,7 +5,8 @@ use contract::media_host::SaveBucket;
 use contract::vault::Secret;
 use yew::prelude::*;
 
-use super::use_action;
+use super::error_notice;
+use crate::backend::use_action;
 use crate::components::{Button, Field, Icon, Segmented, TextInput};
 use crate::i18n::use_texts;
 use crate::screens::networks::hosting::bucket_fields;
@@ -67,10 +68,10 @@ pub fn LocationFields(props: &Props) -> Html {
                 <Field id="backup-folder" label={t.folder()} hint={props.hint}>
                     <div class="row">
                         <TextInput id="backup-folder" class="grow" autofocus=true value={location.folder.clone()} {oninput} onenter={props.onenter.clone()} />
-                        <Button icon={Icon::Folder} busy={*action.busy} onclick={browse}>{ t.browse() }</Button>
+                        <Button icon={Icon::Folder} busy={action.is_busy()} onclick={browse}>{ t.browse() }</Button>
                     </div>
                 </Field>
-                { action.notice(texts) }
+                { error_notice(&action, texts) }
             }
         </>
     }

@@ -5,15 +5,14 @@ mod restore;
 mod review;
 mod settings;
 
+use contract::Code;
 use contract::backup::{BackupStatus, BackupTask, CancelBackup, GetBackupStatus};
-use contract::{ApiError, Code, Command};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 pub use self::restore::RestoreDialog;
 use self::review::ReviewDialog;
 pub use self::settings::BackupsDialog;
-use crate::backend::{call, use_query};
+use crate::backend::{Action, use_query};
 use crate::components::{Button, Look, Notice, NoticeTone};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::{BackupTexts, Texts};
@@ -34,45 +33,18 @@ impl BackupTexts {
     }
 }
 
-/// Runs a dialog's commands one at a time, and keeps the last error.
-#[derive(Clone)]
-pub struct Action {
-    pub busy: UseStateHandle<bool>,
-    error: UseStateHandle<Option<ApiError>>,
-}
-
-#[hook]
-pub fn use_action() -> Action {
-    Action { busy: use_state_eq(|| false), error: use_state(|| None) }
-}
-
-impl Action {
-    pub fn run<C: Command>(&self, command: C, then: impl FnOnce(C::Reply) + 'static) {
-        let Self { busy, error } = self.clone();
-        if *busy {
-            return;
-        }
-        busy.set(true);
-        error.set(None);
-        spawn_local(async move {
-            error.set(call(command).await.map(then).err());
-            busy.set(false);
-        });
-    }
-
-    pub fn notice(&self, texts: &Texts) -> Html {
-        self.error.as_ref().map_or_else(Html::default, |error| {
-            html! {
-                <Notice tone={NoticeTone::Bad}>
-                    <p>{ texts.error(error) }</p>
+pub fn error_notice(action: &Action, texts: &Texts) -> Html {
+    action.error().map_or_else(Html::default, |error| {
+        html! {
+            <Notice tone={NoticeTone::Bad}>
+                <p>{ texts.error(error) }</p>
                 if error.code == Code::AddressNotAllowed { <AllowServer /> }
-                    if let Some(detail) = &error.detail {
-                        <details class="raw"><summary>{ texts.frame.details() }</summary><pre>{ detail }</pre></details>
-                    }
-                </Notice>
-            }
-        })
-    }
+                if let Some(detail) = &error.detail {
+                    <details class="raw"><summary>{ texts.frame.details() }</summary><pre>{ detail }</pre></details>
+                }
+            </Notice>
+        }
+    })
 }
 
 /// For a bucket on the local network. The welcome screen has no way to Settings.

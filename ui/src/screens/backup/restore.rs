@@ -6,7 +6,8 @@ use contract::vault::Secret;
 use yew::prelude::*;
 
 use super::location::{Location, LocationFields};
-use super::{DialogProps, Progress, use_action};
+use super::{DialogProps, Progress, error_notice};
+use crate::backend::use_action;
 use crate::components::{Button, Dialog, Field, Look, Select, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;
@@ -22,7 +23,7 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
     let choice = use_state_eq(Choice::default);
     {
         let choice = choice.setter();
-        use_effect_with(action.error.as_ref().map(|error| error.code), move |code| {
+        use_effect_with(action.error().map(|error| error.code), move |code| {
             if matches!(code, Some(Code::KeyringUnavailable | Code::KeyringDenied)) {
                 choice.set(Choice { by_passphrase: true, ..Choice::default() });
             }
@@ -55,7 +56,7 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
             }
         })
     };
-    let busy = *action.busy;
+    let busy = action.is_busy();
     let onclose = props.onclose.reform(move |()| {
         if busy {
             toaster.run_quietly(CancelBackup {});
@@ -87,7 +88,7 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
                 </Field>
             }
             <Progress />
-            { action.notice(texts) }
+            { error_notice(&action, texts) }
         </Dialog>
     }
 }

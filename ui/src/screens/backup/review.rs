@@ -3,8 +3,8 @@
 use contract::backup::{CheckRestore, ConfirmRestore, RestoreFinding, RestoredDelivery};
 use yew::prelude::*;
 
-use super::{DialogProps, use_action};
-use crate::backend::use_query;
+use super::{DialogProps, error_notice};
+use crate::backend::{use_action, use_query};
 use crate::components::{Button, Dialog, Look, Switch, view};
 use crate::frame::context::use_frame;
 use crate::i18n::BackupTexts;
@@ -49,7 +49,7 @@ pub fn ReviewDialog(props: &DialogProps) -> Html {
     let footer = html! {
         <>
             <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ t.stay_paused() }</Button>
-            <Button id="restore-resume" look={Look::Go} busy={*action.busy} disabled={!*stopped || check.data.is_none()} onclick={resume}>{ t.resume() }</Button>
+            <Button id="restore-resume" look={Look::Go} busy={action.is_busy()} disabled={!*stopped || check.data.is_none()} onclick={resume}>{ t.resume() }</Button>
         </>
     };
     html! {
@@ -64,7 +64,7 @@ pub fn ReviewDialog(props: &DialogProps) -> Html {
                 </>
             }) }
             <Switch id="restore-stopped" label={t.stopped()} hint={t.stopped_hint()} on={*stopped} onchange={stopped.setter().to_callback()} />
-            { action.notice(texts) }
+            { error_notice(&action, texts) }
         </Dialog>
     }
 }

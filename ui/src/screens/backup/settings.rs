@@ -7,8 +7,8 @@ use contract::vault::VaultState;
 use yew::prelude::*;
 
 use super::location::{Location, LocationFields};
-use super::{DialogProps, Progress, RestoreDialog, use_action};
-use crate::backend::use_query;
+use super::{DialogProps, Progress, RestoreDialog, error_notice};
+use crate::backend::{use_action, use_query};
 use crate::components::{Button, Dialog, Field, Look, Notice, NoticeTone, Select};
 use crate::frame::context::{use_frame, use_program};
 use crate::route::{Route, use_go};
@@ -30,7 +30,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
     if *restoring {
         return html! { <RestoreDialog onclose={props.onclose.clone()} /> };
     }
-    let disabled = *action.busy || status.progress.is_some() || program.sample;
+    let disabled = action.is_busy() || status.progress.is_some() || program.sample;
     let change = changing.setter().to_callback();
     let save = {
         let (action, location, change) = (action.clone(), location.clone(), change.clone());
@@ -66,7 +66,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
                     } else {
                         <Button look={Look::Quiet} {disabled} onclick={move |_: MouseEvent| restoring.set(true)}>{ t.restore_title() }</Button>
                     }
-                    <Button look={Look::Go} busy={*action.busy} disabled={program.sample} onclick={save.reform(|_: MouseEvent| ())}>{ t.start() }</Button>
+                    <Button look={Look::Go} busy={action.is_busy()} disabled={program.sample} onclick={save.reform(|_: MouseEvent| ())}>{ t.start() }</Button>
                 </>
             },
         ),
@@ -117,7 +117,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
             )
         }
     };
-    let problem = status.problem.clone().filter(|_| action.error.is_none());
+    let problem = status.problem.clone().filter(|_| action.error().is_none());
     html! {
         <Dialog open=true wide=true title={t.title()} onclose={props.onclose.clone()} {footer}>
             if program.vault == VaultState::Unconfirmed {
@@ -125,7 +125,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
             }
             { body }
             <Progress />
-            { action.notice(texts) }
+            { error_notice(&action, texts) }
             if let Some(problem) = problem { <Notice tone={NoticeTone::Bad}>{ problem }</Notice> }
         </Dialog>
     }

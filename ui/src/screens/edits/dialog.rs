@@ -13,11 +13,10 @@ use domain::edit::Obstacle;
 use domain::id::{AccountId, PostId};
 use domain::post::{Draft, Outgoing};
 use domain::text::{ImageFacts, PartText, measure};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::republish::Republish;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Dialog, Field, Look, Notice, NoticeTone, Select, TextArea};
 use crate::frame::context::use_frame;
 use crate::i18n::EditsTexts;
@@ -105,7 +104,7 @@ pub fn EditDialog(props: &Props) -> Html {
     let (seen, wordings) = &*opened;
     let typed = use_state_eq(|| wordings.iter().map(|one| one.suggestion(&props.data)).collect::<Vec<_>>());
     let (index, unticked) = (use_state_eq(|| 0_usize), use_state_eq(BTreeSet::<AccountId>::new));
-    let (busy, error) = (use_state_eq(|| false), use_state_eq(|| None::<ApiError>));
+    let (action, error) = (use_action(), use_state_eq(|| None::<ApiError>));
     let Some((wording, text)) = wordings.get(*index).zip(typed.get(*index)) else { return Html::default() };
     let part = wording.part;
 
@@ -143,15 +142,14 @@ pub fn EditDialog(props: &Props) -> Html {
     let disabled = chosen.is_empty();
     let save = {
         let request = EditPublishedPost { post, text: text.clone(), accounts: chosen, part, revision };
-        let (busy, error, onclose) = (busy.clone(), error.setter(), props.onclose.clone());
+        let (action, error, onclose) = (action.clone(), error.setter(), props.onclose.clone());
         Callback::from(move |()| {
-            if disabled || *busy {
+            if disabled || action.is_busy() {
                 return;
             }
-            busy.set(true);
-            let (request, busy, error) = (request.clone(), busy.setter(), error.clone());
+            let (request, error) = (request.clone(), error.clone());
             let (onclose, toaster) = (onclose.clone(), toaster.clone());
-            spawn_local(async move {
+            action.spawn(async move {
                 match call(request).await {
                     Ok(done) => {
                         toaster.say(if done.state == EditState::AwaitingApproval {
@@ -163,7 +161,6 @@ pub fn EditDialog(props: &Props) -> Html {
                     }
                     Err(failure) => error.set(Some(failure)),
                 }
-                busy.set(false);
             });
         })
     };
@@ -191,7 +188,7 @@ pub fn EditDialog(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="edit-save" look={Look::Go} busy={*busy} {disabled} onclick={save.reform(|_: MouseEvent| ())}>{ t.save() }</Button>
+            <Button id="edit-save" look={Look::Go} busy={action.is_busy()} {disabled} onclick={save.reform(|_: MouseEvent| ())}>{ t.save() }</Button>
         </>
     };
     html! {

@@ -2,10 +2,9 @@
 
 use contract::edits::{LiveAccount, RepublishPost};
 use domain::id::PostId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Confirm, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 use crate::frame::team::use_has_chains;
@@ -25,7 +24,7 @@ pub struct Props {
 pub fn Republish(props: &Props) -> Html {
     let ((texts, _, toaster), go, has_chains) = (use_frame(), use_go(), use_has_chains());
     let (t, live, network) = (texts.edits, &props.live, props.live.network.name());
-    let (open, busy, deleted) = (use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false));
+    let (open, action, deleted) = (use_state_eq(|| false), use_action(), use_state_eq(|| false));
     let error = use_state_eq(|| None::<String>);
     let set_open = open.setter().to_callback();
     let onyes = {
@@ -37,12 +36,11 @@ pub fn Republish(props: &Props) -> Html {
             account: Some(live.account),
             already_deleted: *deleted,
         };
-        let (busy, error, of) = (busy.setter(), error.setter(), live.network);
+        let (action, error, of) = (action.clone(), error.setter(), live.network);
         Callback::from(move |()| {
-            busy.set(true);
-            let (request, busy, error) = (request.clone(), busy.clone(), error.clone());
+            let (request, error) = (request.clone(), error.clone());
             let (toaster, go) = (toaster.clone(), go.clone());
-            spawn_local(async move {
+            action.spawn(async move {
                 match call(request).await {
                     Ok(copy) => {
                         toaster.say(t.said_republished(of.name()));
@@ -52,7 +50,6 @@ pub fn Republish(props: &Props) -> Html {
                     }
                     Err(failure) => error.set(Some(super::explain(&failure, texts))),
                 }
-                busy.set(false);
             });
         })
     };
@@ -68,7 +65,7 @@ pub fn Republish(props: &Props) -> Html {
         <>
             <Button onclick={set_open.reform(|_: MouseEvent| true)}>{ t.republish_offer() }</Button>
             if *open {
-                <Confirm open=true title={t.republish_title(network)} yes={if checked { t.republish_only() } else { t.republish() }} busy={*busy} {onyes} onclose={set_open.reform(|()| false)}>
+                <Confirm open=true title={t.republish_title(network)} yes={if checked { t.republish_only() } else { t.republish() }} busy={action.is_busy()} {onyes} onclose={set_open.reform(|()| false)}>
                     <p>{ t.lost(&live.handle) }</p>
                     if !counted.is_empty() { <p><b>{ counted.join(" · ") }</b></p> }
                     if live.parts.len() > 1 { <p>{ t.whole_thread() }</p> }

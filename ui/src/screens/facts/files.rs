@@ -4,10 +4,9 @@ use contract::facts::{FactSaved, ImportFact, SourceProblem};
 use contract::{ApiError, BadInput};
 use domain::id::PersonaId;
 use web_sys::{File, HtmlInputElement};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, Notice, NoticeTone};
 use crate::files::{files_of, read_whole};
 use crate::frame::context::use_frame;
@@ -32,13 +31,12 @@ async fn import(persona: PersonaId, file: &File) -> Result<FactSaved, ApiError> 
 #[hook]
 pub fn use_files(persona: PersonaId) -> Files {
     let (texts, _, toaster) = use_frame();
-    let (input, busy, refused) = (use_node_ref(), use_state_eq(|| false), use_state_eq(Vec::<String>::new));
+    let (input, action, refused) = (use_node_ref(), use_action(), use_state_eq(Vec::<String>::new));
     let add = {
-        let (busy, refused) = (busy.setter(), refused.setter());
+        let (action, refused) = (action.clone(), refused.setter());
         Callback::from(move |files: Vec<File>| {
-            let (busy, refused, toaster) = (busy.clone(), refused.clone(), toaster.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (refused, toaster) = (refused.clone(), toaster.clone());
+            action.spawn(async move {
                 let mut reasons = Vec::new();
                 for file in &files {
                     match import(persona, file).await {
@@ -47,7 +45,6 @@ pub fn use_files(persona: PersonaId) -> Files {
                     }
                 }
                 refused.set(reasons);
-                busy.set(false);
             });
         })
     };
@@ -74,7 +71,7 @@ pub fn use_files(persona: PersonaId) -> Files {
         button: html! {
             <>
                 <input ref={input} type="file" class="hidden" id="fact-file" multiple=true accept={ACCEPTED} tabindex="-1" aria-hidden="true" {onchange} />
-                <Button icon={Icon::Folder} busy={*busy} {onclick}>{ texts.facts.add_files() }</Button>
+                <Button icon={Icon::Folder} busy={action.is_busy()} {onclick}>{ texts.facts.add_files() }</Button>
             </>
         },
         refusals: refused

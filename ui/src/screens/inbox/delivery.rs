@@ -3,11 +3,10 @@
 use contract::replies::{DecideReply, ListReplies, ReplyDecision, ReplyState, ReplyView};
 use domain::id::{ConversationId, JobId};
 use domain::network::Network;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::setter;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Confirm, Glyph, Icon, JobLogDialog, Look, Notice, NoticeTone, Picture, To};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
@@ -29,21 +28,19 @@ const fn needs_decision(reply: &ReplyView) -> bool {
 pub fn Delivery(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let (t, reply) = (&texts.inbox_reply, &props.reply);
-    let (busy, confirming, log) = (use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| None::<JobId>));
+    let (action, confirming, log) = (use_action(), use_state_eq(|| false), use_state_eq(|| None::<JobId>));
     let decide = {
-        let (reply, busy, confirming, oncancelled) =
-            (reply.id, busy.setter(), confirming.setter(), props.oncancelled.clone());
+        let (reply, action, confirming, oncancelled) =
+            (reply.id, action.clone(), confirming.setter(), props.oncancelled.clone());
         Callback::from(move |decision: ReplyDecision| {
             confirming.set(false);
-            busy.set(true);
-            let (toaster, busy, oncancelled) = (toaster.clone(), busy.clone(), oncancelled.clone());
-            spawn_local(async move {
+            let (toaster, oncancelled) = (toaster.clone(), oncancelled.clone());
+            action.spawn(async move {
                 match call(DecideReply { reply, decision }).await {
                     Ok(()) if decision == ReplyDecision::Cancel => oncancelled.emit(()),
                     Ok(()) => {}
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -57,7 +54,7 @@ pub fn Delivery(props: &Props) -> Html {
             ReplyDecision::Cancel => (t.cancel(), run),
             ReplyDecision::MarkAsSent => (t.mark_sent(), run),
         };
-        html! { <Button busy={*busy} {onclick}>{ name }</Button> }
+        html! { <Button busy={action.is_busy()} {onclick}>{ name }</Button> }
     });
     let (class, icon, state) = match reply.state {
         ReplyState::Queued => ("scheduled", Icon::Clock, t.queued()),

@@ -23,7 +23,6 @@ mod state;
 mod texts;
 
 use contract::inbox::{CollectInbox, GetInboxSummary, InboxCollector, ListInboxAccounts};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::board::Board;
@@ -31,7 +30,7 @@ use self::keys::bind;
 pub use self::review::{OpenReply, RepliedTo};
 pub use self::settings::InboxNotifications;
 use self::settings::SettingsDialog;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Bar, Button, Empty, Glyph, Icon, IconButton, MenuItem, Skeleton, To, view};
 use crate::frame::context::{use_commands, use_frame, use_program};
 use crate::route::Route;
@@ -106,15 +105,14 @@ pub fn InboxScreen() -> Html {
 #[hook]
 fn use_collect() -> (bool, Callback<CollectInbox>) {
     let (texts, _, toaster) = use_frame();
-    let busy = use_state_eq(|| false);
-    let is_busy = *busy;
+    let action = use_action();
+    let is_busy = action.is_busy();
     let collect = Callback::from(move |request: CollectInbox| {
         if is_busy {
             return;
         }
-        busy.set(true);
-        let (t, busy, toaster) = (&texts.inbox, busy.setter(), toaster.clone());
-        spawn_local(async move {
+        let (t, toaster) = (&texts.inbox, toaster.clone());
+        action.spawn(async move {
             match call(request).await {
                 Ok(found) if found.messages > 0 => toaster.say(t.collected(found.messages)),
                 Ok(found) => match found.accounts.iter().filter(|account| !account.problems.is_empty()).count() {
@@ -123,7 +121,6 @@ fn use_collect() -> (bool, Callback<CollectInbox>) {
                 },
                 Err(error) => toaster.fail(&error),
             }
-            busy.set(false);
         });
     });
     (is_busy, collect)

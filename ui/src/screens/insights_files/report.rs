@@ -7,12 +7,11 @@ use contract::reports::{
 use domain::document::Body as _;
 use domain::document::report_preset::{ReportPeriod, ReportPreset};
 use domain::id::DocumentId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::ReportButtonProps;
 use super::report_form::{Form, ReportForm};
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{
     Button, Dialog, Field, Icon, IconButton, Look, Notice, NoticeTone, Segmented, Select, TextInput,
 };
@@ -47,7 +46,7 @@ pub fn ReportDialog(props: &Props) -> Html {
     let form = use_state_eq(|| blank.clone());
     let chosen = use_state_eq(|| None::<DocumentId>);
     let format = use_state_eq(ReportFormat::default);
-    let (busy, tried) = (use_state_eq(|| false), use_state_eq(|| false));
+    let (action, tried) = (use_action(), use_state_eq(|| false));
     let done = use_state_eq(|| None::<ExportedReport>);
     let preset = presets.iter().find(|preset| Some(preset.id) == *chosen);
 
@@ -82,7 +81,7 @@ pub fn ReportDialog(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| toaster.run(DeleteReportPreset { preset }, said.clone()))
     });
     let export = {
-        let (busy, done, toaster) = (busy.setter(), done.setter(), toaster.clone());
+        let (action, done, toaster) = (action.clone(), done.setter(), toaster.clone());
         let (from, to) = form.days.unzip();
         let request = ExportReport {
             format: *format,
@@ -92,9 +91,8 @@ pub fn ReportDialog(props: &Props) -> Html {
             ..ExportReport::default()
         };
         Callback::from(move |_: MouseEvent| {
-            let (busy, done, toaster, request) = (busy.clone(), done.clone(), toaster.clone(), request.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (done, toaster, request) = (done.clone(), toaster.clone(), request.clone());
+            action.spawn(async move {
                 match call(request).await {
                     Ok(report) => {
                         done.set(Some(report));
@@ -102,7 +100,6 @@ pub fn ReportDialog(props: &Props) -> Html {
                     }
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -111,17 +108,15 @@ pub fn ReportDialog(props: &Props) -> Html {
     if let Some(report) = &*done {
         let (path, done) = (report.path.clone(), done.setter());
         let save_as = {
-            let (path, toaster, busy) = (path.clone(), toaster.clone(), busy.setter());
+            let (path, toaster, action) = (path.clone(), toaster.clone(), action.clone());
             Callback::from(move |_: MouseEvent| {
-                let (path, toaster, busy) = (path.clone(), toaster.clone(), busy.clone());
-                busy.set(true);
-                spawn_local(async move {
+                let (path, toaster) = (path.clone(), toaster.clone());
+                action.spawn(async move {
                     match call(SaveReportAs { path }).await {
                         Ok(Some(copy)) => toaster.say(t.saved_as(&copy)),
                         Ok(None) => {}
                         Err(error) => toaster.fail(&error),
                     }
-                    busy.set(false);
                 });
             })
         };
@@ -129,7 +124,7 @@ pub fn ReportDialog(props: &Props) -> Html {
             <>
                 <Button look={Look::Quiet} onclick={Callback::from(move |_: MouseEvent| done.set(None))}>{ t.back() }</Button>
                 <Button onclick={close}>{ texts.frame.done() }</Button>
-                <Button id="report-save-as" icon={Icon::Download} busy={*busy} onclick={save_as}>{ t.save_as() }</Button>
+                <Button id="report-save-as" icon={Icon::Download} busy={action.is_busy()} onclick={save_as}>{ t.save_as() }</Button>
                 <Button id="report-open" look={Look::Go} icon={Icon::Link}
                     onclick={Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenReport { path: path.clone() }))}>{ t.open() }</Button>
             </>
@@ -169,11 +164,11 @@ pub fn ReportDialog(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button onclick={close}>{ texts.frame.cancel() }</Button>
-            <Button id="report-go" look={Look::Go} icon={Icon::Download} busy={*busy} onclick={export}>{ t.go(format_name) }</Button>
+            <Button id="report-go" look={Look::Go} icon={Icon::Download} busy={action.is_busy()} onclick={export}>{ t.go(format_name) }</Button>
         </>
     };
     html! {
-        <Dialog open=true title={t.title()} wide=true sticky={*busy || *form != blank} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true title={t.title()} wide=true sticky={action.is_busy() || *form != blank} onclose={props.onclose.clone()} {footer}>
             <div class="stack">
                 <div class="files-columns">
                     <Field id="report-preset" label={t.preset()}>

@@ -2,10 +2,9 @@
 
 use contract::library::{PublicAddress, ShareMedia};
 use domain::id::MediaId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Field, Icon, TextInput};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
@@ -21,18 +20,16 @@ pub fn Share(props: &ShareProps) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.library;
     let address = use_state_eq(|| None::<PublicAddress>);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let ask = {
-        let (address, busy, toaster, media) = (address.setter(), busy.setter(), toaster.clone(), props.media);
+        let (address, action, toaster, media) = (address.setter(), action.clone(), toaster.clone(), props.media);
         Callback::from(move |_: MouseEvent| {
-            let (address, busy, toaster) = (address.clone(), busy.clone(), toaster.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (address, toaster) = (address.clone(), toaster.clone());
+            action.spawn(async move {
                 match call(ShareMedia { media }).await {
                     Ok(made) => address.set(Some(made)),
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -44,7 +41,7 @@ pub fn Share(props: &ShareProps) -> Html {
     });
     html! {
         <>
-            <div class="row"><Button id="media-share" icon={Icon::Link} busy={*busy} onclick={ask}>{ t.share() }</Button></div>
+            <div class="row"><Button id="media-share" icon={Icon::Link} busy={action.is_busy()} onclick={ask}>{ t.share() }</Button></div>
             if let Some(address) = &*address {
                 <Field id="media-address" label={t.address()} hint={t.address_until(&clock.time(address.expires_at))}>
                     <div class="row">

@@ -6,13 +6,12 @@ mod post;
 
 use contract::listening::{DeleteSearch, ListSearches, RunSearches, SaveSearch, SearchSaved, SearchView};
 use domain::id::DocumentId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::add::AddField;
 pub use self::competitors::Competitors;
 use self::post::PostCard;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Bar, Button, Empty, Icon, IconButton, Notice, NoticeTone, Skeleton, pick_chip, view};
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame, use_program, use_toaster};
 use crate::frame::team::use_team;
@@ -39,19 +38,17 @@ impl Undoable for SearchSaved {
 /// Whether a command is running, and the callback that starts it.
 #[hook]
 fn use_run<C: contract::Command + 'static>() -> (bool, Callback<C>) {
-    let (toaster, busy) = (use_toaster(), use_state_eq(|| false));
-    let setter = busy.setter();
+    let (toaster, action) = (use_toaster(), use_action());
+    let is_busy = action.is_busy();
     let run = Callback::from(move |command: C| {
-        let (toaster, busy) = (toaster.clone(), setter.clone());
-        busy.set(true);
-        spawn_local(async move {
+        let toaster = toaster.clone();
+        action.spawn(async move {
             if let Err(error) = call(command).await {
                 toaster.fail(&error);
             }
-            busy.set(false);
         });
     });
-    (*busy, run)
+    (is_busy, run)
 }
 
 #[component]

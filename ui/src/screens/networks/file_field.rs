@@ -11,7 +11,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::frame_field::FramePicker;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Icon, IconButton, Picture};
 use crate::frame::context::use_frame;
 use crate::screens::compose::ShelfDialog;
@@ -66,20 +66,18 @@ async fn obtain(source: Source, types: &[MediaType], bytes: u32) -> Result<Media
 pub fn FileField(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.fields;
-    let (busy, browsing) = (use_state_eq(|| false), use_state_eq(|| false));
+    let (action, browsing) = (use_action(), use_state_eq(|| false));
     let (id, types, bytes) = (props.id.clone(), props.types, props.bytes);
     let take = {
-        let (busy, onchange) = (busy.setter(), props.onchange.clone());
+        let (action, onchange) = (action.clone(), props.onchange.clone());
         Callback::from(move |source: Option<Source>| {
             let Some(source) = source else { return };
-            let (busy, onchange, toaster) = (busy.clone(), onchange.clone(), toaster.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (onchange, toaster) = (onchange.clone(), toaster.clone());
+            action.spawn(async move {
                 match obtain(source, types, bytes).await {
                     Ok(media) => onchange.emit(Some(media)),
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -118,7 +116,7 @@ pub fn FileField(props: &Props) -> Html {
             if !props.disabled {
                 <div class="row wrap">
                     <input id={format!("{}-file", props.id)} type="file" {accept} hidden=true {onchange} />
-                    <Button id={props.id.clone()} busy={*busy} onclick={choose}>{ t.choose_file() }</Button>
+                    <Button id={props.id.clone()} busy={action.is_busy()} onclick={choose}>{ t.choose_file() }</Button>
                     { frames.unwrap_or_default() }
                     <IconButton icon={Icon::Library} label={t.choose_from_library()} onclick={browse(true).reform(|_: MouseEvent| ())} />
                     if props.is_set { <IconButton icon={Icon::Trash} label={props.remove.clone()} onclick={remove} /> }

@@ -4,10 +4,9 @@ use contract::media_host::{ForgetBucket, GetMediaHost, ListUploads, SaveBucket};
 use contract::vault::Secret;
 use domain::account::Account;
 use domain::network::descriptor::MediaTransport;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{call, use_query, use_query_if};
+use crate::backend::{call, use_action, use_query, use_query_if};
 use crate::components::{Button, Field, Notice, NoticeTone, TextInput, To};
 use crate::frame::context::use_frame;
 use crate::i18n::HostingTexts;
@@ -53,7 +52,7 @@ pub fn BucketSettings() -> Html {
     let t = &texts.hosting;
     let host = use_query(GetMediaHost {}).data;
     let typed = use_state_eq(<[String; 5]>::default);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let Some(host) = host else { return Html::default() };
     if let Some(bucket) = &host.bucket {
         let onclick = Callback::from(move |_: MouseEvent| toaster.run(ForgetBucket {}, t.removed()));
@@ -64,15 +63,14 @@ pub fn BucketSettings() -> Html {
             </div>
         };
     }
-    let fields = bucket_fields(*t, "bucket", &typed, &typed.setter().to_callback(), *busy);
+    let fields = bucket_fields(*t, "bucket", &typed, &typed.setter().to_callback(), action.is_busy());
     let save = {
-        let (typed, busy) = (typed.clone(), busy.setter());
+        let (typed, action) = (typed.clone(), action.clone());
         Callback::from(move |_: MouseEvent| {
             let [endpoint, region, name, key_id, secret] = (*typed).clone();
             let request = SaveBucket { endpoint, region, name, key_id: Secret(key_id), secret: Secret(secret) };
-            let (typed, busy, toaster) = (typed.setter(), busy.clone(), toaster.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (typed, toaster) = (typed.setter(), toaster.clone());
+            action.spawn(async move {
                 match call(request).await {
                     Ok(()) => {
                         typed.set(Default::default());
@@ -80,7 +78,6 @@ pub fn BucketSettings() -> Html {
                     }
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -92,7 +89,7 @@ pub fn BucketSettings() -> Html {
                 <summary id="bucket-add">{ t.add() }</summary>
                 <div class="stack">
                     { fields }
-                    <div><Button id="bucket-save" busy={*busy} onclick={save}>{ t.save() }</Button></div>
+                    <div><Button id="bucket-save" busy={action.is_busy()} onclick={save}>{ t.save() }</Button></div>
                 </div>
             </details>
         </div>

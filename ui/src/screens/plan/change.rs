@@ -1,14 +1,13 @@
 //! The dialog that shows what a change of plan does, and makes it.
 
+use contract::Code;
 use contract::plans::{ChangePlan, GetPlan, PlanPreview};
-use contract::{ApiError, Code};
 use domain::plan::{Feature, Level, LimitChange, Payment};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::money::{money, period};
 use super::offers::allowance;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Dialog, Glyph, Icon, Look, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
@@ -24,8 +23,7 @@ pub struct Props {
 pub fn ChangeDialog(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, preview) = (&texts.plan, &props.preview);
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<ApiError>);
+    let action = use_action();
     let checkout = use_state_eq(|| None::<String>);
     let finish = {
         let (toaster, onclose, said) = (toaster.clone(), props.onclose.clone(), t.changed(&preview.plan.terms.name));
@@ -47,20 +45,16 @@ pub fn ChangeDialog(props: &Props) -> Html {
         }
     });
     let confirm = {
-        let (busy, failed, checkout) = (busy.setter(), failed.setter(), checkout.setter());
+        let (action, checkout) = (action.clone(), checkout.setter());
         let command = ChangePlan { plan: preview.plan.terms.id.clone(), interval: preview.interval };
         Callback::from(move |()| {
-            let (busy, failed, checkout) = (busy.clone(), failed.clone(), checkout.clone());
+            let checkout = checkout.clone();
             let (command, finish) = (command.clone(), finish.clone());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
-                match call(command).await.map(|changed| changed.checkout_url) {
-                    Ok(None) => finish.emit(()),
-                    Ok(url) => checkout.set(url),
-                    Err(error) => failed.set(Some(error)),
-                }
-                busy.set(false);
+            action.try_spawn(async move {
+                call(command).await.map(|changed| match changed.checkout_url {
+                    None => finish.emit(()),
+                    url => checkout.set(url),
+                })
             });
         })
     };
@@ -77,7 +71,7 @@ pub fn ChangeDialog(props: &Props) -> Html {
             if let Some(url) = &*checkout {
                 <Button icon={Icon::Copy} onclick={toaster.copies(url)}>{ t.copy_link() }</Button>
             } else if let Some(go) = go {
-                <Button id="change-plan" look={Look::Go} busy={*busy} onclick={confirm.reform(|_: MouseEvent| ())}>{ go }</Button>
+                <Button id="change-plan" look={Look::Go} busy={action.is_busy()} onclick={confirm.reform(|_: MouseEvent| ())}>{ go }</Button>
             }
         </>
     };
@@ -86,9 +80,9 @@ pub fn ChangeDialog(props: &Props) -> Html {
     html! {
         <Dialog open=true wide=true title={t.change_title(&preview.plan.terms.name)} onclose={props.onclose.clone()} {footer}>
             <div class="stack plan-change">
-                if failed.as_ref().is_some_and(|error| error.code == Code::FactorNeeded) {
+                if action.error().is_some_and(|error| error.code == Code::FactorNeeded) {
                     <Prove again={confirm} />
-                } else if let Some(error) = &*failed {
+                } else if let Some(error) = action.error() {
                     <Notice tone={NoticeTone::Bad}>
                         { if error.code == Code::BadRequest { t.refused(&error.message) } else { texts.error(error) } }
                     </Notice>

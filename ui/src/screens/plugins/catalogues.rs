@@ -3,10 +3,11 @@
 use contract::plugins::{AddCatalogue, CatalogueView, RefreshCatalogues, RemoveCatalogue};
 use yew::prelude::*;
 
+use crate::backend::use_action;
 use crate::components::{Button, Field, FormDialog, Icon, Look, Section, TextInput};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
-use crate::screens::backup::{DialogProps, use_action};
+use crate::screens::backup::{DialogProps, error_notice};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -47,11 +48,11 @@ pub fn Catalogues(Props { catalogues }: &Props) -> Html {
             <div class="stack">
                 <p class="muted">{ t.catalogues_explained() }</p>
                 if !catalogues.is_empty() { <ul class="card plugin-list">{ for rows }</ul> }
-                { action.notice(texts) }
+                { error_notice(&action, texts) }
                 <div class="row wrap">
                     <Button id="add-catalogue" icon={Icon::Plus} onclick={add.reform(|_: MouseEvent| true)}>{ t.add_catalogue() }</Button>
                     if !catalogues.is_empty() {
-                        <Button icon={Icon::Refresh} busy={*action.busy} onclick={refresh}>{ t.check_for_updates() }</Button>
+                        <Button icon={Icon::Refresh} busy={action.is_busy()} onclick={refresh}>{ t.check_for_updates() }</Button>
                     }
                 </div>
             </div>
@@ -81,7 +82,7 @@ fn AddDialog(DialogProps { onclose }: &DialogProps) -> Html {
             <Field id="catalogue-key" label={t.public_key()} hint={t.public_key_hint()}>
                 <TextInput id="catalogue-key" placeholder="RW…" value={(*key).clone()} oninput={key.setter().to_callback()} onenter={onsave} />
             </Field>
-            { action.notice(texts) }
+            { error_notice(&action, texts) }
         </FormDialog>
     }
 }

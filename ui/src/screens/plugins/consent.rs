@@ -3,9 +3,10 @@
 use contract::plugins::{InstallPlugin, PluginInstalled, PluginView};
 use yew::prelude::*;
 
+use crate::backend::use_action;
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone};
 use crate::frame::context::use_frame;
-use crate::screens::backup::use_action;
+use crate::screens::backup::error_notice;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -51,7 +52,7 @@ pub fn Consent(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="confirm-plugin" look={Look::Go} busy={*action.busy} {onclick}>{ confirm }</Button>
+            <Button id="confirm-plugin" look={Look::Go} busy={action.is_busy()} {onclick}>{ confirm }</Button>
         </>
     };
     html! {
@@ -66,7 +67,7 @@ pub fn Consent(props: &Props) -> Html {
                 <p class="sm muted">{ t.sandbox() }</p>
                 if !plugin.checked_against.is_empty() { <p class="sm muted">{ t.checked_against(&plugin.checked_against) }</p> }
                 if props.for_organisation && !plugin.allowed { <p>{ t.allows_for_everyone() }</p> }
-                { action.notice(texts) }
+                { error_notice(&action, texts) }
             </div>
         </Dialog>
     }

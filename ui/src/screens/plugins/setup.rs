@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use contract::plugins::{ConfigurePlugin, PluginView, SetupField};
 use yew::prelude::*;
 
+use crate::backend::use_action;
 use crate::components::{Field, FormDialog, Select, Switch, TextInput};
 use crate::frame::context::use_frame;
-use crate::screens::backup::use_action;
+use crate::screens::backup::error_notice;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -66,7 +67,7 @@ pub fn SetupDialog(Props { plugin, onclose }: &Props) -> Html {
             }
             { for plugin.settings.iter().map(|setting| field("plugin-setting", setting, &values, &onchange)) }
             <p class="sm muted">{ t.kept_in_vault() }</p>
-            { action.notice(texts) }
+            { error_notice(&action, texts) }
         </FormDialog>
     }
 }

@@ -5,14 +5,13 @@ use std::rc::Rc;
 use contract::Code;
 use contract::teams::{Invitation, Invite, ListInvitations, RevokeInvitation};
 use domain::team::OwnRole;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::devices::{Absent, is_offline};
 use super::hand_over::HandOver;
 use super::prove::Prove;
 use super::roles::role_name;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Icon, IconButton, Section, Skeleton, view};
 use crate::frame::context::use_frame;
 
@@ -78,25 +77,23 @@ fn Row(props: &RowProps) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.team;
     let Invitation { id, email, role, expires_at, .. } = props.invitation.clone();
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     // the server refused it until the person proves their second factor
     let barred = use_state_eq(|| false);
     let send = {
-        let (toaster, busy, barred) = (toaster.clone(), busy.setter(), barred.setter());
+        let (toaster, action, barred) = (toaster.clone(), action.clone(), barred.setter());
         let (request, on_link) = (again(&props.invitation), props.on_link.clone());
         Callback::from(move |()| {
-            let (toaster, busy, barred) = (toaster.clone(), busy.clone(), barred.clone());
+            let (toaster, barred) = (toaster.clone(), barred.clone());
             let (request, on_link) = (request.clone(), on_link.clone());
-            busy.set(true);
             barred.set(false);
-            spawn_local(async move {
+            action.spawn(async move {
                 match call(request).await {
                     Ok(Invitation { link: None, email, .. }) => toaster.say(t.said_invited(&email)),
                     Ok(invitation) => on_link.emit(invitation),
                     Err(error) if error.code == Code::FactorNeeded => barred.set(true),
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -114,7 +111,7 @@ fn Row(props: &RowProps) -> Html {
                     <time title={clock.full(expires_at)}>{ if expired { t.expired().to_owned() } else { t.expires(&clock.relative(expires_at)) } }</time>
                 </span>
             </span>
-            <Button icon={Icon::Refresh} busy={*busy} onclick={send.reform(|_: MouseEvent| ())}>{ t.invite_again() }</Button>
+            <Button icon={Icon::Refresh} busy={action.is_busy()} onclick={send.reform(|_: MouseEvent| ())}>{ t.invite_again() }</Button>
             <IconButton icon={Icon::Trash} label={t.revoke_named(&email)} onclick={revoke} />
             if *barred { <Prove again={send} /> }
         </li>

@@ -1,16 +1,15 @@
 use std::rc::Rc;
 
+use contract::Code;
 use contract::guests::AddGuest;
 use contract::teams::Invite;
-use contract::{ApiError, Code};
 use domain::team::{OwnRole, Personas, Role};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::hand_over::HandOver;
 use super::prove::Prove;
 use super::role_fields::{RoleFields, is_nobody};
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Dialog, Field, Icon, Look, Notice, NoticeTone, Switch, TextInput};
 use crate::frame::context::use_frame;
 use crate::frame::team::{is_machine, use_team};
@@ -37,14 +36,13 @@ pub fn InviteDialog(props: &Props) -> Html {
     let personas = use_state_eq(|| Personas::All);
     let anyone = use_state_eq(|| false);
     let tried = use_state_eq(|| false);
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<ApiError>);
+    let action = use_action();
     let link = use_state_eq(|| None::<String>);
     let (wrong, nobody) = (!looks_like_mail(email.trim()), is_nobody(*role, &personas));
     let guest = role.is_outside();
     let nameless = guest && name.trim().is_empty();
     let send = {
-        let (tried, busy, failed, onclose) = (tried.setter(), busy.clone(), failed.setter(), props.onclose.clone());
+        let (tried, action, onclose) = (tried.setter(), action.clone(), props.onclose.clone());
         let link = link.setter();
         let only = match &*personas {
             Personas::Only(these) if !role.may_manage_personas() => Some(these.iter().copied().collect::<Vec<_>>()),
@@ -54,14 +52,12 @@ pub fn InviteDialog(props: &Props) -> Html {
         let anyone_with_link = *anyone;
         Callback::from(move |()| {
             tried.set(true);
-            if wrong || nobody || nameless || *busy {
+            if wrong || nobody || nameless || action.is_busy() {
                 return;
             }
-            let (busy, failed, link, onclose) = (busy.setter(), failed.clone(), link.clone(), onclose.clone());
+            let (link, onclose) = (link.clone(), onclose.clone());
             let (toaster, email, name, personas) = (toaster.clone(), email.clone(), name.clone(), only.clone());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
+            action.try_spawn(async move {
                 let (done, said) = if guest {
                     let said = t.said_guest(&name);
                     (call(AddGuest { email, name, personas }).await.map(|_| None), said)
@@ -70,15 +66,13 @@ pub fn InviteDialog(props: &Props) -> Html {
                     let invited = call(Invite { email, role, personas, anyone_with_link }).await;
                     (invited.map(|invitation| invitation.link), said)
                 };
-                match done {
-                    Ok(None) => {
+                done.map(|given| match given {
+                    None => {
                         onclose.emit(());
                         toaster.say(said);
                     }
-                    Ok(given) => link.set(given),
-                    Err(error) => failed.set(Some(error)),
-                }
-                busy.set(false);
+                    given => link.set(given),
+                })
             });
         })
     };
@@ -88,7 +82,7 @@ pub fn InviteDialog(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="invite-go" look={Look::Go} icon={if guest { Icon::Plus } else { Icon::Send }} busy={*busy} onclick={send.reform(|_: MouseEvent| ())}>{ if guest { t.guest_go() } else { t.invite_go() } }</Button>
+            <Button id="invite-go" look={Look::Go} icon={if guest { Icon::Plus } else { Icon::Send }} busy={action.is_busy()} onclick={send.reform(|_: MouseEvent| ())}>{ if guest { t.guest_go() } else { t.invite_go() } }</Button>
         </>
     };
     let fault = *tried && wrong;
@@ -104,19 +98,19 @@ pub fn InviteDialog(props: &Props) -> Html {
     html! {
         <Dialog open=true form=true title={t.invite_title(&props.name)} onclose={props.onclose.clone()} {footer}>
             <div class="stack invite">
-                if failed.as_ref().is_some_and(|error| error.code == Code::FactorNeeded) {
+                if action.error().is_some_and(|error| error.code == Code::FactorNeeded) {
                     <Prove again={send.clone()} />
-                } else if let Some(error) = (*failed).clone() {
+                } else if let Some(error) = action.error().cloned() {
                     <Notice tone={NoticeTone::Bad}><p>{ texts.error(&error) }</p></Notice>
                 }
                 <Field id="invite-email" label={t.email()} hint={what} error={fault.then(|| AttrValue::from(t.email_wrong()))}>
                     <TextInput id="invite-email" kind="email" value={(*email).clone()} oninput={let email = email.setter(); Callback::from(move |text| email.set(text))}
-                        placeholder="ben@example.org" autofocus=true readonly={*busy} wrong={fault} onenter={send.clone()} />
+                        placeholder="ben@example.org" autofocus=true readonly={action.is_busy()} wrong={fault} onenter={send.clone()} />
                 </Field>
                 if guest {
                     <Field id="guest-name" label={t.guest_name()} hint={t.guest_name_hint()} error={(*tried && nameless).then(|| AttrValue::from(t.guest_name_missing()))}>
                         <TextInput id="guest-name" value={(*name).clone()} oninput={let name = name.setter(); Callback::from(move |text| name.set(text))}
-                            readonly={*busy} wrong={*tried && nameless} onenter={send} />
+                            readonly={action.is_busy()} wrong={*tried && nameless} onenter={send} />
                     </Field>
                 }
                 <RoleFields {roles} own={props.own.clone()} role={*role} personas={(*personas).clone()} wrong={*tried && nobody}

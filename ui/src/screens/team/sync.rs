@@ -1,14 +1,13 @@
 //! How the open organisation stands to its server: what waits, what was refused, and what can be done.
 
 use contract::teams::{GetTeam, Sync, SyncNow, Team, Waiting};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::attention::{Attention, RefusedFiles};
 use super::host;
 use super::sign_in::SignIn;
 use super::sign_in_dialog::SignInDialog;
-use crate::backend::{call, use_query_if};
+use crate::backend::{call, use_action, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, Section, Skeleton, To, view};
 use crate::frame::context::use_frame;
 use crate::frame::standing::{explanation, standing};
@@ -36,7 +35,7 @@ fn Open(props: &OpenProps) -> Html {
     let t = &texts.team;
     let team = use_query_if(Some(GetTeam {}));
     let signing = use_state_eq(|| None::<String>);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     if let Some(server) = (*signing).clone() {
         let signing = signing.setter();
         let onclose = Callback::from(move |done: Option<String>| {
@@ -49,15 +48,13 @@ fn Open(props: &OpenProps) -> Html {
     }
     let now = team.data.as_deref().and_then(Option::as_ref);
     let exchange = {
-        let (busy, toaster) = (busy.clone(), toaster);
+        let (action, toaster) = (action.clone(), toaster);
         Callback::from(move |_: MouseEvent| {
-            let (busy, toaster) = (busy.setter(), toaster.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let toaster = toaster.clone();
+            action.spawn(async move {
                 if let Err(error) = call(SyncNow {}).await {
                     toaster.fail(&error);
                 }
-                busy.set(false);
             });
         })
     };
@@ -70,7 +67,7 @@ fn Open(props: &OpenProps) -> Html {
                 } else if matches!(team.sync, Sync::SignedOut | Sync::SessionTooOld) {
                     <Button id="sync-sign-in" look={Look::Go} icon={Icon::Key} onclick={let (signing, server) = (signing.setter(), team.server.clone()); move |_: MouseEvent| signing.set(Some(server.clone()))}>{ t.sign_in_again() }</Button>
                 } else {
-                    <Button id="sync-now" look={Look::Go} icon={Icon::Refresh} busy={*busy} onclick={exchange}>{ t.exchange_now() }</Button>
+                    <Button id="sync-now" look={Look::Go} icon={Icon::Refresh} busy={action.is_busy()} onclick={exchange}>{ t.exchange_now() }</Button>
                 }
             </>
         },

@@ -11,10 +11,9 @@ use domain::id::{AccountId, PostId};
 use domain::job::Job;
 use domain::network::Network;
 use domain::post::PostStatus;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Skeleton, view};
 use crate::frame::context::use_frame;
 use crate::i18n::TrashTexts;
@@ -40,7 +39,7 @@ pub fn DeleteDialog(props: &Props) -> Html {
     let accounts = use_query(ListAccounts {}).data;
     let ticked = use_state_eq(BTreeSet::<AccountId>::new);
     let failures = use_state_eq(Vec::<String>::new);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     // as it was when the dialog opened: it must not change its words while it closes
     let in_trash = *use_memo(read.data.is_some(), |_| read.data.as_ref().is_some_and(|view| view.post.deleted));
 
@@ -55,13 +54,12 @@ pub fn DeleteDialog(props: &Props) -> Html {
     let stays = stays.into_iter().collect::<Vec<_>>().join(", ");
 
     let confirm = {
-        let (chosen, onclose, failures, busy) =
-            (chosen.clone(), props.onclose.clone(), failures.setter(), busy.setter());
+        let (chosen, onclose, failures, action) =
+            (chosen.clone(), props.onclose.clone(), failures.setter(), action.clone());
         Callback::from(move |_: MouseEvent| {
             let (chosen, toaster, onclose) = (chosen.clone(), toaster.clone(), onclose.clone());
-            let (failures, busy) = (failures.clone(), busy.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let failures = failures.clone();
+            action.spawn(async move {
                 let mut failed = Vec::new();
                 for (account, network) in &chosen {
                     let answer = call(TakeDownPost { post, accounts: vec![*account] }).await;
@@ -98,7 +96,6 @@ pub fn DeleteDialog(props: &Props) -> Html {
                     }
                 }
                 failures.set(failed);
-                busy.set(false);
             });
         })
     };
@@ -118,7 +115,7 @@ pub fn DeleteDialog(props: &Props) -> Html {
         };
         html! {
             <label class="choice" key={id.to_string()}>
-                <input type="checkbox" {checked} disabled={*busy} {onchange} />
+                <input type="checkbox" {checked} disabled={action.is_busy()} {onchange} />
                 <span>{ label(t, network, &handle) }</span>
             </label>
         }
@@ -148,7 +145,7 @@ pub fn DeleteDialog(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button onclick={props.onclose.reform(|_: MouseEvent| false)}>{ texts.frame.cancel() }</Button>
-            <Button id="confirm-yes" look={Look::Danger} busy={*busy} {disabled} onclick={confirm}>{ yes }</Button>
+            <Button id="confirm-yes" look={Look::Danger} busy={action.is_busy()} {disabled} onclick={confirm}>{ yes }</Button>
         </>
     };
     let title = if in_trash { t.take_down_title() } else { t.delete_title() };

@@ -1,8 +1,7 @@
 use contract::vault::{ConfirmRecoveryKey, Secret};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::use_action;
 use crate::components::{Button, Field, Icon, TextInput};
 use crate::frame::context::use_frame;
 
@@ -16,34 +15,26 @@ pub struct ConfirmProps {
 pub fn Confirm(props: &ConfirmProps) -> Html {
     let (t, _, toaster) = use_frame();
     let typed = use_state_eq(String::new);
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<String>);
+    let action = use_action();
+    let failed = action.error().map(|error| t.error(error));
     let confirm = {
-        let (typed, busy, failed, ondone) = (typed.clone(), busy.clone(), failed.setter(), props.ondone.clone());
+        let (typed, action, ondone) = (typed.clone(), action.clone(), props.ondone.clone());
         Callback::from(move |()| {
-            if typed.trim().is_empty() || *busy {
+            if typed.trim().is_empty() {
                 return;
             }
-            let (busy, failed, ondone, toaster) = (busy.setter(), failed.clone(), ondone.clone(), toaster.clone());
+            let (ondone, toaster) = (ondone.clone(), toaster.clone());
             let key = Secret(typed.trim().to_owned());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
-                match call(ConfirmRecoveryKey { key }).await {
-                    Ok(()) => {
-                        toaster.say(t.vault.confirmed());
-                        ondone.emit(());
-                    }
-                    Err(error) => failed.set(Some(t.error(&error))),
-                }
-                busy.set(false);
+            action.run(ConfirmRecoveryKey { key }, move |()| {
+                toaster.say(t.vault.confirmed());
+                ondone.emit(());
             });
         })
     };
     html! {
         <>
             <p>{ t.vault.confirm_text() }</p>
-            <Field id="recovery-key" label={t.vault.key()} hint={t.vault.key_hint()} error={(*failed).clone().map(AttrValue::from)}>
+            <Field id="recovery-key" label={t.vault.key()} hint={t.vault.key_hint()} error={failed.clone().map(AttrValue::from)}>
                 <TextInput
                     id="recovery-key"
                     class="mono"
@@ -54,7 +45,7 @@ pub fn Confirm(props: &ConfirmProps) -> Html {
                 />
             </Field>
             <div class="row wrap">
-                <Button icon={Icon::Check} busy={*busy} disabled={typed.trim().is_empty()} onclick={confirm.reform(|_| ())}>{ t.vault.confirm() }</Button>
+                <Button icon={Icon::Check} busy={action.is_busy()} disabled={typed.trim().is_empty()} onclick={confirm.reform(|_| ())}>{ t.vault.confirm() }</Button>
             </div>
         </>
     }

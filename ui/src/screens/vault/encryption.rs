@@ -2,10 +2,9 @@
 
 use contract::at_rest::{DecryptWorkspace, EncryptWorkspace, Encryption, EncryptionState, GetEncryption};
 use contract::vault::VaultState;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone};
 use crate::frame::context::{use_frame, use_program};
 
@@ -16,24 +15,18 @@ pub fn EncryptionSetting() -> Html {
     let program = use_program();
     let status = use_query(GetEncryption {}).data;
     let asking = use_state_eq(|| false);
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<String>);
+    let work = use_action();
+    let failed = work.error().map(|error| texts.error(error));
     let Some(&Encryption { state, percent }) = status.as_deref() else { return Html::default() };
 
     let convert = |encrypt: bool| {
-        let (asking, busy, failed, toaster) = (asking.setter(), busy.setter(), failed.setter(), toaster.clone());
+        let (asking, work, toaster) = (asking.setter(), work.clone(), toaster.clone());
         Callback::from(move |_: MouseEvent| {
             asking.set(false);
-            busy.set(true);
-            failed.set(None);
-            let (busy, failed, toaster) = (busy.clone(), failed.clone(), toaster.clone());
-            spawn_local(async move {
+            let toaster = toaster.clone();
+            work.try_spawn(async move {
                 let result = if encrypt { call(EncryptWorkspace {}).await } else { call(DecryptWorkspace {}).await };
-                match result {
-                    Ok(_) => toaster.say(if encrypt { t.turned_on() } else { t.turned_off() }),
-                    Err(error) => failed.set(Some(texts.error(&error))),
-                }
-                busy.set(false);
+                result.map(|_| toaster.say(if encrypt { t.turned_on() } else { t.turned_off() }))
             });
         })
     };
@@ -56,12 +49,12 @@ pub fn EncryptionSetting() -> Html {
         <div class="setting">
             <div class="row">
                 <div class="grow"><span class="label">{ t.title() }</span><p class="hint">{ text }</p></div>
-                <Button id="encryption" busy={*busy || percent.is_some()} disabled={program.vault.needs_opening()} {onclick}>{ action }</Button>
+                <Button id="encryption" busy={work.is_busy() || percent.is_some()} disabled={program.vault.needs_opening()} {onclick}>{ action }</Button>
             </div>
             if let Some(percent) = percent {
                 <div class="row"><progress class="grow" max="100" value={percent.to_string()} aria-label={text} /></div>
             }
-            if let Some(text) = &*failed {
+            if let Some(text) = &failed {
                 <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice>
             }
             <Dialog open={*asking} title={if is_plain { t.ask_on() } else { t.ask_off() }} onclose={ask.reform(|()| false)} {footer}>

@@ -1,10 +1,9 @@
 use contract::vault::{CreateVault, ReplaceVault, Secret};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::key::ShowKey;
 use super::protect::{Choice, Protect};
-use crate::backend::call;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, Look, Notice, NoticeTone, use_focus_on_step};
 use crate::frame::context::use_frame;
 
@@ -32,27 +31,21 @@ pub fn MakeVault(props: &MakeVaultProps) -> Html {
     let (t, ..) = use_frame();
     let step = use_state_eq(|| props.renewed.clone().map_or(Step::Choose, Step::Show));
     let choice = use_state_eq(Choice::default);
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<String>);
+    let action = use_action();
+    let failed = action.error().map(|error| t.error(error));
     let protection = choice.protection();
     let make = {
-        let (step, busy, failed, choice) = (step.setter(), busy.clone(), failed.setter(), choice.clone());
+        let (step, action, choice) = (step.setter(), action.clone(), choice.clone());
         let replaces = props.onkeep.is_some();
         Callback::from(move |()| {
-            let Some(protection) = choice.protection().filter(|_| !*busy) else { return };
-            let (step, busy, failed) = (step.clone(), busy.setter(), failed.clone());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
+            let Some(protection) = choice.protection().filter(|_| !action.is_busy()) else { return };
+            let step = step.clone();
+            action.try_spawn(async move {
                 let made = match replaces {
                     true => call(ReplaceVault { protection }).await,
                     false => call(CreateVault { protection }).await,
                 };
-                match made {
-                    Ok(recovery) => step.set(Step::Show(recovery.key)),
-                    Err(error) => failed.set(Some(t.error(&error))),
-                }
-                busy.set(false);
+                made.map(|recovery| step.set(Step::Show(recovery.key)))
             });
         })
     };
@@ -62,14 +55,14 @@ pub fn MakeVault(props: &MakeVaultProps) -> Html {
         Step::Choose => html! {
             <>
                 <header class="vault-head"><h2>{ t.vault.make_title() }</h2><p>{ t.vault.make_text() }</p></header>
-                <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={make.clone()} disabled={*busy} />
-                if let Some(text) = &*failed {
+                <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={make.clone()} disabled={action.is_busy()} />
+                if let Some(text) = &failed {
                     <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice>
                 }
                 <div class="row">
-                    <Button look={Look::Go} icon={Icon::Vault} busy={*busy} disabled={protection.is_none()} onclick={make.reform(|_| ())}>{ t.vault.make() }</Button>
+                    <Button look={Look::Go} icon={Icon::Vault} busy={action.is_busy()} disabled={protection.is_none()} onclick={make.reform(|_| ())}>{ t.vault.make() }</Button>
                     if let Some(onkeep) = &props.onkeep {
-                        <Button look={Look::Quiet} disabled={*busy} onclick={onkeep.reform(|_: MouseEvent| ())}>{ t.frame.cancel() }</Button>
+                        <Button look={Look::Quiet} disabled={action.is_busy()} onclick={onkeep.reform(|_: MouseEvent| ())}>{ t.frame.cancel() }</Button>
                     }
                 </div>
             </>

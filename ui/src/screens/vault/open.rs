@@ -1,10 +1,9 @@
 use contract::vault::{Secret, UnlockVault};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::recover::Recover;
 use super::secret::SecretField;
-use crate::backend::call;
+use crate::backend::use_action;
 use crate::components::{Button, Icon, Look, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 
@@ -70,25 +69,14 @@ pub fn AskKeyring() -> Html {
 #[hook]
 fn use_unlock() -> (Callback<Option<Secret>>, bool, Option<String>) {
     let (t, _, toaster) = use_frame();
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<String>);
+    let action = use_action();
+    let failed = action.error().map(|error| t.error(error));
     let open = {
-        let (busy, failed) = (busy.clone(), failed.setter());
+        let action = action.clone();
         Callback::from(move |passphrase: Option<Secret>| {
-            if *busy {
-                return;
-            }
-            let (busy, failed, toaster) = (busy.setter(), failed.clone(), toaster.clone());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
-                match call(UnlockVault { passphrase }).await {
-                    Ok(()) => toaster.say(t.vault.opened()),
-                    Err(error) => failed.set(Some(t.error(&error))),
-                }
-                busy.set(false);
-            });
+            let toaster = toaster.clone();
+            action.run(UnlockVault { passphrase }, move |()| toaster.say(t.vault.opened()));
         })
     };
-    (open, *busy, (*failed).clone())
+    (open, action.is_busy(), failed)
 }

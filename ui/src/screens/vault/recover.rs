@@ -1,9 +1,8 @@
 use contract::vault::{RecoverVault, Secret, VaultState};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::protect::{Choice, Protect};
-use crate::backend::call;
+use crate::backend::use_action;
 use crate::components::{Button, Field, Icon, Look, Notice, NoticeTone, TextInput};
 use crate::frame::context::{use_frame, use_program};
 
@@ -22,38 +21,30 @@ pub fn Recover(props: &RecoverProps) -> Html {
     // where there is no keyring, a passphrase is the way
     let by_passphrase = matches!(program.vault, VaultState::KeyringUnavailable | VaultState::NeedsPassphrase);
     let choice = use_state_eq(|| Choice { by_passphrase, ..Choice::default() });
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<String>);
+    let action = use_action();
+    let failed = action.error().map(|error| t.error(error));
     let ready = !typed.trim().is_empty() && choice.protection().is_some();
     let recover = {
-        let (typed, choice, busy, failed) = (typed.clone(), choice.clone(), busy.clone(), failed.setter());
+        let (typed, choice, action) = (typed.clone(), choice.clone(), action.clone());
         Callback::from(move |()| {
-            let Some(protection) = choice.protection().filter(|_| !*busy && !typed.trim().is_empty()) else { return };
-            let (busy, failed, toaster) = (busy.setter(), failed.clone(), toaster.clone());
+            let Some(protection) = choice.protection().filter(|_| !typed.trim().is_empty()) else { return };
+            let toaster = toaster.clone();
             let key = Secret(typed.trim().to_owned());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
-                match call(RecoverVault { key, protection }).await {
-                    Ok(()) => toaster.say(t.vault.recovered()),
-                    Err(error) => failed.set(Some(t.error(&error))),
-                }
-                busy.set(false);
-            });
+            action.run(RecoverVault { key, protection }, move |()| toaster.say(t.vault.recovered()));
         })
     };
     let form = html! {
         <div class="stack recover">
             <p>{ t.vault.recover_text() }</p>
             <Field id="recover-key" label={t.vault.key()} hint={t.vault.key_hint()}>
-                <TextInput id="recover-key" class="mono" value={(*typed).clone()} oninput={typed.setter().to_callback()} disabled={*busy} />
+                <TextInput id="recover-key" class="mono" value={(*typed).clone()} oninput={typed.setter().to_callback()} disabled={action.is_busy()} />
             </Field>
-            <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={recover.clone()} disabled={*busy} />
-            if let Some(text) = &*failed {
+            <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={recover.clone()} disabled={action.is_busy()} />
+            if let Some(text) = &failed {
                 <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice>
             }
             <div class="row">
-                <Button look={Look::Go} icon={Icon::Key} busy={*busy} disabled={!ready} onclick={recover.reform(|_| ())}>{ t.vault.recover() }</Button>
+                <Button look={Look::Go} icon={Icon::Key} busy={action.is_busy()} disabled={!ready} onclick={recover.reform(|_| ())}>{ t.vault.recover() }</Button>
             </div>
         </div>
     };

@@ -1,8 +1,7 @@
 use contract::vault::{RenewRecoveryKey, Secret};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::use_action;
 use crate::components::{Button, Icon, Look, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 
@@ -19,32 +18,21 @@ pub struct RenewProps {
 #[component]
 pub fn Renew(props: &RenewProps) -> Html {
     let (t, ..) = use_frame();
-    let busy = use_state_eq(|| false);
-    let failed = use_state_eq(|| None::<String>);
+    let action = use_action();
+    let failed = action.error().map(|error| t.error(error));
     let renew = {
-        let (onrenewed, busy, failed) = (props.onrenewed.clone(), busy.clone(), failed.setter());
+        let (onrenewed, action) = (props.onrenewed.clone(), action.clone());
         Callback::from(move |_: MouseEvent| {
-            if *busy {
-                return;
-            }
-            let (onrenewed, busy, failed) = (onrenewed.clone(), busy.setter(), failed.clone());
-            busy.set(true);
-            failed.set(None);
-            spawn_local(async move {
-                match call(RenewRecoveryKey {}).await {
-                    Ok(recovery) => onrenewed.emit(recovery.key),
-                    Err(error) => failed.set(Some(t.error(&error))),
-                }
-                busy.set(false);
-            });
+            let onrenewed = onrenewed.clone();
+            action.run(RenewRecoveryKey {}, move |recovery| onrenewed.emit(recovery.key));
         })
     };
-    let failure = html! { if let Some(text) = &*failed { <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice> } };
+    let failure = html! { if let Some(text) = &failed { <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice> } };
     if props.first {
         return html! {
             <>
                 { failure }
-                <div class="row"><Button look={Look::Go} icon={Icon::Key} busy={*busy} onclick={renew}>{ t.vault.show_key() }</Button></div>
+                <div class="row"><Button look={Look::Go} icon={Icon::Key} busy={action.is_busy()} onclick={renew}>{ t.vault.show_key() }</Button></div>
             </>
         };
     }
@@ -54,7 +42,7 @@ pub fn Renew(props: &RenewProps) -> Html {
             <div class="stack recover">
                 <p>{ t.vault.key_lost_text() }</p>
                 { failure }
-                <div class="row"><Button icon={Icon::Key} busy={*busy} onclick={renew}>{ t.vault.renew() }</Button></div>
+                <div class="row"><Button icon={Icon::Key} busy={action.is_busy()} onclick={renew}>{ t.vault.renew() }</Button></div>
             </div>
         </details>
     }

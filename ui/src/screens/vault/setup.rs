@@ -4,7 +4,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::protect::{Choice, Protect};
-use crate::backend::{call, invalidate, vault_settled};
+use crate::backend::{call, invalidate, use_action, vault_settled};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone};
 use crate::i18n::use_texts;
 use crate::platform;
@@ -20,7 +20,7 @@ pub fn VaultSetup(props: &VaultSetupProps) -> Html {
     let t = use_texts();
     let asking = use_state_eq(|| false);
     let choice = use_state_eq(|| Choice { by_passphrase: true, ..Choice::default() });
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let failed = use_state_eq(|| None::<String>);
     let finish = props.ondone.reform(vault_settled);
     {
@@ -42,34 +42,32 @@ pub fn VaultSetup(props: &VaultSetupProps) -> Html {
         }
     });
     let submit = {
-        let (finish, choice, busy, failed) = (finish.clone(), choice.clone(), busy.clone(), failed.setter());
+        let (finish, choice, action, failed) = (finish.clone(), choice.clone(), action.clone(), failed.setter());
         Callback::from(move |()| {
-            let Some(protection) = choice.protection().filter(|_| !*busy) else { return };
-            let (finish, busy, failed) = (finish.clone(), busy.setter(), failed.clone());
-            busy.set(true);
+            let Some(protection) = choice.protection().filter(|_| !action.is_busy()) else { return };
+            let (finish, failed) = (finish.clone(), failed.clone());
             failed.set(None);
-            spawn_local(async move {
+            action.spawn(async move {
                 match create(protection).await {
                     Ok(()) => finish.emit(true),
                     Err(error) => failed.set(Some(t.error(&error))),
                 }
-                busy.set(false);
             });
         })
     };
     let cancel = finish.reform(|()| false);
     let footer = html! {
         <>
-            <Button look={Look::Quiet} disabled={*busy} onclick={cancel.reform(|_| ())}>{ t.frame.cancel() }</Button>
-            <Button id="vault-continue" look={Look::Go} busy={*busy} disabled={choice.protection().is_none()} onclick={submit.reform(|_| ())}>
+            <Button look={Look::Quiet} disabled={action.is_busy()} onclick={cancel.reform(|_| ())}>{ t.frame.cancel() }</Button>
+            <Button id="vault-continue" look={Look::Go} busy={action.is_busy()} disabled={choice.protection().is_none()} onclick={submit.reform(|_| ())}>
                 { t.vault.setup_continue() }
             </Button>
         </>
     };
     html! {
-        <Dialog open={*asking} title={t.vault.make_title()} sticky={*busy} warning={t.frame.close_running()} onclose={cancel} {footer}>
+        <Dialog open={*asking} title={t.vault.make_title()} sticky={action.is_busy()} warning={t.frame.close_running()} onclose={cancel} {footer}>
             <p>{ t.vault.setup_text() }</p>
-            <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={submit} disabled={*busy} />
+            <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={submit} disabled={action.is_busy()} />
             if let Some(text) = &*failed {
                 <Notice tone={NoticeTone::Bad}>{ text.clone() }</Notice>
             }

@@ -2,10 +2,9 @@
 
 use contract::accounts::ListAccounts;
 use contract::metrics_import::{ListMetricsImports, MetricsImport, UndoMetricsImport};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Confirm};
 use crate::frame::context::use_frame;
 
@@ -21,15 +20,15 @@ pub fn History(props: &Props) -> Html {
     let imports = use_query(ListMetricsImports {});
     let accounts = use_query(ListAccounts {});
     let chosen = use_state_eq(|| None::<MetricsImport>);
-    let busy = use_state_eq(|| false);
+    let action = use_action();
     let choose = chosen.setter().to_callback();
     let undo = {
-        let (import, busy, onundone) = (chosen.as_ref().map(|import| import.id), busy.setter(), props.onundone.clone());
+        let (import, action, onundone) =
+            (chosen.as_ref().map(|import| import.id), action.clone(), props.onundone.clone());
         Callback::from(move |()| {
             let Some(import) = import else { return };
-            let (busy, toaster, onundone) = (busy.clone(), toaster.clone(), onundone.clone());
-            busy.set(true);
-            spawn_local(async move {
+            let (toaster, onundone) = (toaster.clone(), onundone.clone());
+            action.spawn(async move {
                 match call(UndoMetricsImport { import }).await {
                     Ok(_) => {
                         toaster.say(t.undone());
@@ -37,7 +36,6 @@ pub fn History(props: &Props) -> Html {
                     }
                     Err(error) => toaster.fail(&error),
                 }
-                busy.set(false);
             });
         })
     };
@@ -71,7 +69,7 @@ pub fn History(props: &Props) -> Html {
             <h3>{ t.history() }</h3>
             <ul class="stack" id="metrics-imports">{ for imports.iter().map(row) }</ul>
             if let Some(import) = &*chosen {
-                <Confirm open=true title={t.undo_title()} yes={t.undo_yes()} busy={*busy} onyes={undo} onclose={choose.reform(|()| None)}>
+                <Confirm open=true title={t.undo_title()} yes={t.undo_yes()} busy={action.is_busy()} onyes={undo} onclose={choose.reform(|()| None)}>
                     <p class="files-path">{ t.undo_effect(&name(import)) }</p>
                 </Confirm>
             }
