@@ -40,6 +40,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn create_automation_webhook(
         &self,
         access: &SecretString,
@@ -54,6 +55,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn automation_events(
         &self,
         access: &SecretString,
@@ -76,6 +78,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn email_report(
         &self,
         access: &SecretString,

@@ -21,6 +21,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn offer(&self, access: &SecretString, org: OrganisationId, offer: &Offer) -> Result<Standing, Failure> {
         let request = Request::post(self.at(&format!("/v1/orgs/{org}/media?part_size={SMALL_PART_BYTES}")));
         match self.answer(self.send_signed(patient(request.json(offer)), access).await?)? {
@@ -35,6 +36,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn send_part(
         &self,
         access: &SecretString,
@@ -53,6 +55,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn complete(
         &self,
         access: &SecretString,
@@ -67,6 +70,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`]; [`Failure::Refused`] with 404 while nobody has sent it.
+    #[boxed::boxed]
     pub async fn read_part(
         &self,
         access: &SecretString,

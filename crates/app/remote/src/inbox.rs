@@ -10,6 +10,7 @@ use crate::{Failure, Server, TIME_MAX, patient};
 impl Server {
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn push_inbox(
         &self,
         access: &SecretString,
@@ -22,6 +23,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn pull_inbox(
         &self,
         access: &SecretString,

@@ -19,8 +19,18 @@ impl Server {
         path: &str,
         body: Option<&Value>,
     ) -> Result<T, Failure> {
-        let unreadable = |error: &dyn std::fmt::Display| Failure::BadAnswer { detail: error.to_string() };
-        let method: Method = method.parse().map_err(|error| unreadable(&error))?;
+        serde_json::from_slice(&self.json_bytes(access, method, path, body).await?).map_err(unreadable)
+    }
+
+    #[boxed::boxed]
+    async fn json_bytes(
+        &self,
+        access: Option<&SecretString>,
+        method: &str,
+        path: &str,
+        body: Option<&Value>,
+    ) -> Result<Vec<u8>, Failure> {
+        let method: Method = method.parse().map_err(unreadable)?;
         let mut request = Request::new(method, self.at(path)).redirects(0).max_response_bytes(PAGE_MAX);
         if let Some(access) = access {
             request = request.bearer(access.expose_secret());
@@ -30,7 +40,10 @@ impl Server {
         }
         let response = self.egress.send(patient(request)).await?;
         self.succeeded(&response)?;
-        let body = if response.body.is_empty() { b"null".as_slice() } else { response.body.as_slice() };
-        serde_json::from_slice(body).map_err(|error| unreadable(&error))
+        Ok(if response.body.is_empty() { b"null".to_vec() } else { response.body })
     }
+}
+
+fn unreadable(error: impl std::fmt::Display) -> Failure {
+    Failure::BadAnswer { detail: error.to_string() }
 }

@@ -146,6 +146,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn mutation_version(&self) -> Result<u16, Failure> {
         let meta: Meta = self.answer(self.send(Request::get(self.at("/v1/meta"))).await?)?;
         Ok(meta.mutation_version)
@@ -155,6 +156,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn check(&self) -> Result<(), Failure> {
         let meta: Meta = self.answer(self.send(Request::get(self.at("/v1/meta"))).await?)?;
         if meta.server != "sendoff" {

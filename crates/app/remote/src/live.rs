@@ -21,6 +21,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn live(&self, access: &SecretString, org: OrganisationId) -> Result<Live, Failure> {
         let request = Request::get(self.at(&format!("/v1/orgs/{org}/live"))).header("accept", "text/event-stream");
         let request = request.bearer(access.expose_secret()).max_response_bytes(ANSWER_MAX);
@@ -39,6 +40,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`]; [`Failure::Refused`] with 404 for a post that the server does not know yet, or that the person may not see.
+    #[boxed::boxed]
     pub async fn attend(&self, access: &SecretString, org: OrganisationId, said: &Presence) -> Result<(), Failure> {
         let request = Request::put(self.at(&format!("/v1/orgs/{org}/presence"))).json(said);
         self.in_sync(&self.send_signed(request, access).await?)
@@ -51,6 +53,7 @@ impl Live {
     ///
     /// # Errors
     /// [`Failure::Unreachable`], when nothing was heard for longer than the server is silent, too; [`Failure::BadAnswer`].
+    #[boxed::boxed]
     pub async fn next(&mut self) -> Result<Option<LiveEvent>, Failure> {
         while let Some(event) = self.0.next().await? {
             match serde_json::from_str(&event.data) {

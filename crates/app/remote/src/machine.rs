@@ -23,6 +23,7 @@ impl Server {
     ///
     /// # Errors
     /// Nothing answers.
+    #[boxed::boxed]
     pub async fn found_at(&self, address: &Address) -> Result<Option<Self>, Failure> {
         let trial = Self::new(Egress::new(self.egress.policy())?, self.origin.clone());
         trial.reach_at(address);

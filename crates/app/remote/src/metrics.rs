@@ -12,6 +12,7 @@ const ANSWER_BYTES: usize = 2 * PAGE_BYTES + ITEM_BYTES;
 impl Server {
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn push_metrics(
         &self,
         access: &SecretString,
@@ -24,6 +25,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn pull_metrics(
         &self,
         access: &SecretString,
@@ -40,6 +42,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn claim_collection(
         &self,
         access: &SecretString,

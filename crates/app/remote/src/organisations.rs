@@ -131,6 +131,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn organisations(&self, access: &SecretString) -> Result<Vec<Membership>, Failure> {
         let response = self.send_signed(Request::get(self.at("/v1/orgs")), access).await?;
         self.answer::<Memberships>(response).map(|list| list.organisations)
@@ -140,6 +141,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn found(&self, access: &SecretString, id: OrganisationId, name: &str) -> Result<Membership, Failure> {
         let request = Request::post(self.at("/v1/orgs")).json(&json!({ "id": id, "name": name }));
         self.answer(self.send_signed(request, access).await?)
@@ -147,6 +149,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn invitations(&self, access: &SecretString, org: OrganisationId) -> Result<Vec<Invitation>, Failure> {
         let request = Request::get(self.at(&format!("/v1/orgs/{org}/invitations")));
         self.answer::<Invitations>(self.send_signed(request, access).await?).map(|list| list.invitations)
@@ -154,6 +157,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn invite(
         &self,
         access: &SecretString,
@@ -166,6 +170,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn revoke_invitation(&self, access: &SecretString, org: OrganisationId, id: Uuid) -> Result<(), Failure> {
         let request = Request::delete(self.at(&format!("/v1/orgs/{org}/invitations/{id}")));
         self.done(&self.send_signed(request, access).await?)
@@ -175,6 +180,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn accept(&self, access: &SecretString, code: &SecretString) -> Result<OrganisationId, Failure> {
         let request = Request::post(self.at("/v1/invitations/accept")).json(&json!({ "code": code.expose_secret() }));
         self.answer::<Joined>(self.send_signed(request, access).await?).map(|joined| joined.organisation)
@@ -182,6 +188,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn guests(&self, access: &SecretString, org: OrganisationId) -> Result<Vec<Guest>, Failure> {
         let request = Request::get(self.at(&format!("/v1/orgs/{org}/guests")));
         self.answer::<Guests>(self.send_signed(request, access).await?).map(|list| list.guests)
@@ -189,6 +196,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn add_guest(
         &self,
         access: &SecretString,
@@ -203,6 +211,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn guest_links(
         &self,
         access: &SecretString,
@@ -217,6 +226,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn ask_guest(
         &self,
         access: &SecretString,
@@ -231,6 +241,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn revoke_link(&self, access: &SecretString, org: OrganisationId, link: Uuid) -> Result<(), Failure> {
         let request = Request::delete(self.at(&format!("/v1/orgs/{org}/links/{link}")));
         self.done(&self.send_signed(request, access).await?)
@@ -238,6 +249,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn public_address(
         &self,
         access: &SecretString,
@@ -252,6 +264,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn audit(
         &self,
         access: &SecretString,
@@ -276,6 +289,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn entrust(
         &self,
         access: &SecretString,
@@ -293,6 +307,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn entrusted(
         &self,
         access: &SecretString,
@@ -307,6 +322,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn took(
         &self,
         access: &SecretString,

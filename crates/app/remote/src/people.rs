@@ -43,6 +43,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn account_page(&self, access: &SecretString) -> Result<String, Failure> {
         self.page(access, "/v1/me/account-page").await
     }
@@ -51,6 +52,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn factor_page(&self, access: &SecretString) -> Result<String, Failure> {
         self.page(access, "/v1/me/factor-page").await
     }
@@ -67,12 +69,14 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn me(&self, access: &SecretString) -> Result<Me, Failure> {
         self.answer(self.send_signed(Request::get(self.at("/v1/me")), access).await?)
     }
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn devices(&self, access: &SecretString) -> Result<Vec<Device>, Failure> {
         let response = self.send_signed(Request::get(self.at("/v1/devices")), access).await?;
         self.answer::<Devices>(response).map(|list| list.devices)
@@ -80,6 +84,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn rename_device(&self, access: &SecretString, device: Uuid, name: &str) -> Result<(), Failure> {
         let request = Request::new(egress::Method::PATCH, self.at(&format!("/v1/devices/{device}")));
         self.done(&self.send_signed(request.json(&json!({ "name": name })), access).await?)
@@ -87,6 +92,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn revoke_device(&self, access: &SecretString, device: Uuid) -> Result<(), Failure> {
         let request = Request::delete(self.at(&format!("/v1/devices/{device}")));
         self.done(&self.send_signed(request, access).await?)

@@ -27,6 +27,7 @@ struct Portal {
 impl Server {
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn plans(&self, access: &SecretString) -> Result<Vec<Plan>, Failure> {
         let response = self.send_signed(Request::get(self.at("/plans")), access).await?;
         self.answer::<List<Plan>>(response).map(|list| list.data)
@@ -34,6 +35,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn billing(&self, access: &SecretString, org: OrganisationId) -> Result<Billing, Failure> {
         self.answer(self.send_signed(Request::get(self.at(&format!("/organizations/{org}/plan"))), access).await?)
     }
@@ -42,6 +44,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn usage(&self, access: &SecretString, org: OrganisationId) -> Result<Vec<Meter>, Failure> {
         let request = Request::get(self.at(&format!("/organizations/{org}/usage")));
         let list = self.answer::<List<Value>>(self.send_signed(request, access).await?)?;
@@ -52,6 +55,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn change_plan(
         &self,
         access: &SecretString,
@@ -66,6 +70,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn billing_portal(&self, access: &SecretString, org: OrganisationId) -> Result<String, Failure> {
         let request = Request::post(self.at(&format!("/organizations/{org}/billing-portal")));
         self.answer::<Portal>(self.send_signed(request, access).await?).map(|portal| portal.url)

@@ -5,15 +5,10 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::id::PersonId;
 use ed25519_dalek::{Signer, SigningKey};
-use egress::{Request, TokenCall, TokenError};
-use oauth2::basic::{
-    BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType,
-};
-use oauth2::{
-    AuthUrl, AuthorizationCode, ClientId, CsrfToken, EndpointNotSet, EndpointSet, ExtraTokenFields, PkceCodeChallenge,
-    PkceCodeVerifier, RedirectUrl, RefreshToken, StandardRevocableToken, StandardTokenResponse, TokenResponse,
-    TokenUrl,
-};
+use egress::oauth::{Grant, OAuthClient, consent_url};
+use egress::{Request, TokenError};
+use oauth2::basic::BasicTokenType;
+use oauth2::{PkceCodeChallenge, PkceCodeVerifier, TokenResponse};
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 use url::Url;
@@ -37,11 +32,8 @@ impl PkceVerifier {
 
     /// The public half, by the method S256.
     pub fn challenge(&self) -> String {
-        PkceCodeChallenge::from_code_verifier_sha256(&self.typed()).as_str().to_owned()
-    }
-
-    fn typed(&self) -> PkceCodeVerifier {
-        PkceCodeVerifier::new(self.0.expose_secret().to_owned())
+        let verifier = PkceCodeVerifier::new(self.0.expose_secret().to_owned());
+        PkceCodeChallenge::from_code_verifier_sha256(&verifier).as_str().to_owned()
     }
 }
 
@@ -121,31 +113,14 @@ pub struct Tokens {
 }
 
 /// What the server adds to a standard token response.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Deserialize)]
 struct Whose {
     person_id: PersonId,
     device_id: Uuid,
 }
 
-impl ExtraTokenFields for Whose {}
-
-type Given = StandardTokenResponse<Whose, BasicTokenType>;
-
-type Client = oauth2::Client<
-    BasicErrorResponse,
-    Given,
-    BasicTokenIntrospectionResponse,
-    StandardRevocableToken,
-    BasicRevocationErrorResponse,
-    EndpointSet,
-    EndpointNotSet,
-    EndpointNotSet,
-    EndpointNotSet,
-    EndpointSet,
->;
-
-fn bad_address(error: url::ParseError) -> Failure {
-    Failure::BadAnswer { detail: error.to_string() }
+fn parse(url: &str) -> Result<Url, Failure> {
+    Url::parse(url).map_err(|error| Failure::BadAnswer { detail: error.to_string() })
 }
 
 impl Server {
@@ -154,22 +129,15 @@ impl Server {
     /// # Errors
     /// The server's address is none.
     pub fn authorize_url(&self, redirect: &str, state: &str, verifier: &PkceVerifier) -> Result<Url, Failure> {
-        let client =
-            self.client(CLIENT_ID)?.set_redirect_uri(RedirectUrl::new(redirect.to_owned()).map_err(bad_address)?);
-        let request = client.authorize_url(|| CsrfToken::new(state.to_owned()));
-        Ok(request.set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier.typed())).url().0)
-    }
-
-    fn client(&self, id: &str) -> Result<Client, Failure> {
-        Ok(oauth2::Client::new(ClientId::new(id.to_owned()))
-            .set_auth_uri(AuthUrl::new(self.at("/authorize")).map_err(bad_address)?)
-            .set_token_uri(TokenUrl::new(self.at("/v1/token")).map_err(bad_address)?))
+        parse(redirect)?;
+        Ok(consent_url(parse(&self.at("/authorize"))?, CLIENT_ID, redirect, state, Some(&verifier.challenge())))
     }
 
     /// Redeems the code that the browser brought back, for a session of this device under `name`.
     ///
     /// # Errors
     /// [`Failure`]; a code counts once.
+    #[boxed::boxed]
     pub async fn redeem(
         &self,
         code: &SecretString,
@@ -178,44 +146,44 @@ impl Server {
         key: DeviceKey,
         name: &str,
     ) -> Result<Tokens, Failure> {
-        let proof = key.prove(Purpose::Enroll, self.origin(), code.expose_secret());
-        let client =
-            self.client(CLIENT_ID)?.set_redirect_uri(RedirectUrl::new(redirect.to_owned()).map_err(bad_address)?);
-        let call = TokenCall::new(&self.egress, egress::DEFAULT_TIMEOUT);
-        let request = client
-            .exchange_code(AuthorizationCode::new(code.expose_secret().to_owned()))
-            .set_pkce_verifier(verifier.typed())
-            .add_extra_param("device_public_key", URL_SAFE_NO_PAD.encode(key.public()))
-            .add_extra_param("device_name", name)
-            .add_extra_param("device_proof", proof);
-        let given = request.request_async(&call).await;
-        self.tokens(call.finish(given), key)
+        parse(redirect)?;
+        let (code, verifier) = (code.expose_secret(), Some(verifier.0.expose_secret()));
+        let (public, proof) = (URL_SAFE_NO_PAD.encode(key.public()), key.prove(Purpose::Enroll, self.origin(), code));
+        let device = [("device_public_key", public.as_str()), ("device_name", name), ("device_proof", &proof)];
+        self.tokens(CLIENT_ID, Grant::Code { code, redirect, verifier }, &device, key).await
     }
 
     /// Renews a session. If the answer gets lost, asking again with the same session gives the same answer, for half a minute.
     ///
     /// # Errors
     /// [`Failure::SignedOut`]: the session has ended.
+    #[boxed::boxed]
     pub async fn renew(&self, session: Session) -> Result<Tokens, Failure> {
         let Session { key, refresh_token } = session;
         let proof = key.prove(Purpose::Refresh, self.origin(), refresh_token.expose_secret());
         // servers refuse a `client_id` in this grant, and an empty one is not sent
-        let (client, token) = (self.client("")?, RefreshToken::new(refresh_token.expose_secret().to_owned()));
-        let call = TokenCall::new(&self.egress, egress::DEFAULT_TIMEOUT);
-        let given =
-            client.exchange_refresh_token(&token).add_extra_param("device_proof", proof).request_async(&call).await;
-        match self.tokens(call.finish(given), key) {
+        match self.tokens("", Grant::Refresh(refresh_token.expose_secret()), &[("device_proof", &proof)], key).await {
             Err(Failure::Refused { code, .. }) if code == "invalid_grant" => Err(Failure::SignedOut),
             tokens => tokens,
         }
     }
 
-    fn tokens(&self, given: Result<Given, TokenError>, key: DeviceKey) -> Result<Tokens, Failure> {
+    async fn tokens(
+        &self,
+        id: &str,
+        grant: Grant<'_>,
+        extra: &[(&str, &str)],
+        key: DeviceKey,
+    ) -> Result<Tokens, Failure> {
+        let token_url = parse(&self.at("/v1/token"))?.into();
+        let client = OAuthClient { id, secret: None, basic: false, token_url, extra };
+        let given = client.tokens(&self.egress, egress::DEFAULT_TIMEOUT, grant).await;
         let unusable = || Failure::BadAnswer { detail: "it gives no usable tokens".to_owned() };
-        let given = given.map_err(|error| match error {
+        let (given, response) = given.map_err(|error| match error {
             TokenError::NoAnswer(error) => error.into(),
             TokenError::Answer(response) => self.succeeded(&response).err().unwrap_or_else(unusable),
         })?;
+        let whose: Whose = response.json().map_err(|_| unusable())?;
         if *given.token_type() != BasicTokenType::Bearer {
             return Err(Failure::BadAnswer { detail: "it gives tokens of another kind".to_owned() });
         }
@@ -223,8 +191,8 @@ impl Server {
         Ok(Tokens {
             access: given.access_token().secret().as_str().into(),
             expires_in: given.expires_in().and_then(|time| time.as_secs().try_into().ok()).ok_or_else(unusable)?,
-            person: given.extra_fields().person_id,
-            device: given.extra_fields().device_id,
+            person: whose.person_id,
+            device: whose.device_id,
             session: Session { key, refresh_token },
         })
     }
@@ -233,6 +201,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn sign_out(&self, access: &SecretString) -> Result<(), Failure> {
         let response = self.send_signed(Request::post(self.at("/v1/sign-out")), access).await?;
         self.done(&response)

@@ -27,12 +27,14 @@ pub struct Unsent {
 impl Server {
     /// # Errors
     /// [`Failure`]; after [`Failure::Unreachable`] nobody knows whether it arrived: the same again is safe.
+    #[boxed::boxed]
     pub async fn push(&self, access: &SecretString, org: OrganisationId, push: &Push) -> Result<PushReply, Failure> {
         self.synced(self.exchange(access, org, "push", push).await?)
     }
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn pull(&self, access: &SecretString, org: OrganisationId, pull: &Pull) -> Result<PullReply, Failure> {
         self.synced(self.exchange(access, org, "pull", pull).await?)
     }
@@ -41,6 +43,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn newest(&self, access: &SecretString, org: OrganisationId) -> Result<Newest, Failure> {
         self.synced(self.read(access, org, "newest").await?)
     }
@@ -49,6 +52,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn written(
         &self,
         access: &SecretString,
@@ -60,6 +64,7 @@ impl Server {
 
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn quarantine(
         &self,
         access: &SecretString,
@@ -73,6 +78,7 @@ impl Server {
     ///
     /// # Errors
     /// [`Failure`].
+    #[boxed::boxed]
     pub async fn unsent(
         &self,
         access: &SecretString,

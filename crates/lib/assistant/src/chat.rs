@@ -159,7 +159,7 @@ impl Endpoint {
         tools: &[ToolDefinition],
         max_tokens: u32,
         timeout: Duration,
-        on_text: impl FnMut(&str) + Send,
+        mut on_text: impl FnMut(&str) + Send,
     ) -> Result<Answer, Error> {
         let options = options(self.host(), self.is_self_hosted(), model, max_tokens);
         let mut opened = self.open(model, messages, tools, options.clone(), timeout).await?;
@@ -168,7 +168,7 @@ impl Endpoint {
         {
             opened = self.open(model, messages, tools, options, timeout).await?;
         }
-        let mut answer = self.answer(opened, on_text).await?;
+        let mut answer = self.answer(opened, &mut on_text).await?;
         answer.tool_calls.finish(messages.len());
         if !tools.is_empty() && answer.tool_calls.calls.is_empty() && has_unparsed_call(answer.prose()) {
             return Err(Error::UnparsedToolCall);
@@ -194,7 +194,8 @@ impl Endpoint {
         matches!(self.refusal(status, body), Error::Refused(_)).then(Map::new)
     }
 
-    async fn answer(&self, opened: Opened, on_text: impl FnMut(&str) + Send) -> Result<Answer, Error> {
+    #[boxed::boxed]
+    async fn answer(&self, opened: Opened, on_text: &mut (dyn FnMut(&str) + Send)) -> Result<Answer, Error> {
         match opened {
             Opened::Events(events) => {
                 tokio::time::timeout(TOTAL_TIMEOUT, self.read(events, on_text)).await.unwrap_or(Err(Error::Slow))
@@ -211,6 +212,7 @@ impl Endpoint {
         }
     }
 
+    #[boxed::boxed]
     async fn open(
         &self,
         model: &str,

@@ -25,8 +25,15 @@ pub async fn fetch(
     egress: &Egress,
     file: &File,
     folder: &Path,
-    on_progress: impl FnMut(u64, u64) + Send,
+    mut on_progress: impl FnMut(u64, u64) + Send,
 ) -> Result<PathBuf, Error> {
+    download(egress, file, folder, &mut on_progress).await
+}
+
+pub(crate) type Progress<'a> = &'a mut (dyn FnMut(u64, u64) + Send);
+
+#[boxed::boxed]
+async fn download(egress: &Egress, file: &File, folder: &Path, on_progress: Progress<'_>) -> Result<PathBuf, Error> {
     let (path, partial) = (file.path(folder), file.partial_path(folder));
     if fs::try_exists(&path).await? {
         return Ok(path);
@@ -43,12 +50,7 @@ pub async fn fetch(
     Ok(path)
 }
 
-async fn append(
-    egress: &Egress,
-    file: &File,
-    partial: &Path,
-    mut on_progress: impl FnMut(u64, u64),
-) -> Result<(), Error> {
+async fn append(egress: &Egress, file: &File, partial: &Path, on_progress: Progress<'_>) -> Result<(), Error> {
     let mut done = fs::metadata(partial).await.map_or(0, |file| file.len());
     let mut stream = open(egress, &file.url, done).await?;
     let resumes = stream.header("content-range").is_some_and(|range| range.starts_with(&format!("bytes {done}-")));
@@ -106,7 +108,7 @@ fn sha256(path: &Path) -> std::io::Result<String> {
     let (mut file, mut hash, mut buffer) = (std::fs::File::open(path)?, Sha256::new(), vec![0; 1 << 20]);
     loop {
         match file.read(&mut buffer)? {
-            0 => return Ok(hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect()),
+            0 => return Ok(hex::encode(hash.finalize())),
             read => hash.update(buffer.get(..read).unwrap_or_default()),
         }
     }

@@ -45,6 +45,7 @@ impl Connections {
     }
 
     /// Asks a server on another computer what it is, once, because Ollama and its like need other options than a provider.
+    #[boxed::boxed]
     pub async fn identify(&self, endpoint: Endpoint) -> Endpoint {
         if endpoint.is_loopback() || endpoint.is_preset() {
             return endpoint;

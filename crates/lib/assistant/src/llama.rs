@@ -55,6 +55,7 @@ impl Server {
     ///
     /// # Errors
     /// It can't be started, ends by itself or takes more than five minutes.
+    #[boxed::boxed]
     pub async fn start(launch: Launch, key: &str, log: &Path) -> Result<Self, Error> {
         let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?.port();
         let endpoint = Connections::default().endpoint(&format!("http://127.0.0.1:{port}"), &[])?.with_key(key);

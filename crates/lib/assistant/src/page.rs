@@ -1,7 +1,7 @@
 //! The readable text of a web page, to draft a post from.
 
 use domain::assist::Source;
-use html5gum::{DefaultEmitter, Token, Tokenizer};
+use html_tokens::{Token, tokens};
 
 const TEXT_MAX: usize = 20_000;
 /// Elements whose text isn't the article's.
@@ -9,11 +9,9 @@ const SKIPPED: [&[u8]; 8] = [b"script", b"style", b"noscript", b"template", b"na
 
 /// The title, the description and the paragraphs.
 pub fn read(html: &str, link: &str) -> Source {
-    let mut emitter = DefaultEmitter::default();
-    emitter.naively_switch_states(true);
     let (mut title, mut text) = (String::new(), String::new());
     let (mut skipped, mut in_title, mut in_paragraph) = (0_usize, false, false);
-    for token in Tokenizer::new_with_emitter(html, emitter).flatten() {
+    for token in tokens(html.as_bytes()) {
         match token {
             Token::StartTag(tag) => match tag.name.as_slice() {
                 name if SKIPPED.contains(&name) => skipped += usize::from(!tag.self_closing),

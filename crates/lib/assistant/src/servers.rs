@@ -36,6 +36,7 @@ pub struct Listing {
 impl Endpoint {
     /// # Errors
     /// The server can't be reached, refuses the key or isn't OpenAI-compatible.
+    #[boxed::boxed]
     pub async fn list(&self) -> Result<Listing, Error> {
         let request = Request::get(self.at("models")).max_response_bytes(LIST_MAX);
         let request = if self.is_loopback() { request.timeout(LOCAL_TIMEOUT).fresh_connection() } else { request };
@@ -65,6 +66,7 @@ impl Endpoint {
     ///
     /// # Errors
     /// The server is on this computer and doesn't answer.
+    #[boxed::boxed]
     pub async fn is_local(&self, model: &str) -> Result<bool, Error> {
         Ok(self.is_loopback() && self.runs_here(model, &self.tags().await?.unwrap_or_default()))
     }
@@ -96,6 +98,11 @@ impl Endpoint {
     /// # Errors
     /// Ollama reports an error, or stops before it reports success.
     pub async fn pull(&self, model: &str, mut on_progress: impl FnMut(u64, u64) + Send) -> Result<(), Error> {
+        self.pull_model(model, &mut on_progress).await
+    }
+
+    #[boxed::boxed]
+    async fn pull_model(&self, model: &str, on_progress: crate::download::Progress<'_>) -> Result<(), Error> {
         let request = Request::post(self.at_root("api/pull")).json(&json!({ "model": model }));
         let mut stream = self.egress.stream(request.timeout(PULL_TIMEOUT).fresh_connection()).await?;
         let mut line = Vec::new();

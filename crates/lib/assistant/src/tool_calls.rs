@@ -180,6 +180,7 @@ pub(crate) fn has_unparsed_call(text: &str) -> bool {
 
 impl Endpoint {
     /// llama-server silently drops the tools if the model's chat template has no place for them, so it is asked first.
+    #[boxed::boxed]
     pub async fn ignores_tools(&self) -> bool {
         if self.is_preset() || !self.list().await.is_ok_and(|listing| listing.kind == Kind::LlamaServer) {
             return false;

@@ -1,6 +1,6 @@
 //! Plain text from markup.
 
-use html5gum::{DefaultEmitter, Token, Tokenizer};
+use html_tokens::{Token, tokens};
 
 /// Elements whose content is not part of the text.
 const HIDDEN: &[&str] = &["script", "style", "template", "noscript", "iframe", "svg"];
@@ -31,12 +31,10 @@ const BLOCKS: &[&str] = &[
 
 /// The visible text of an HTML fragment, one line per block, cut to `max_chars` with an ellipsis.
 pub fn plain_text(html: &str, max_chars: usize) -> String {
-    let mut emitter = DefaultEmitter::default();
-    emitter.naively_switch_states(true);
     let mut text = String::new();
     let mut hidden: Option<&str> = None;
     let among = |names: &[&'static str], name: &[u8]| names.iter().copied().find(|known| known.as_bytes() == name);
-    for token in Tokenizer::new_with_emitter(html, emitter).flatten() {
+    for token in tokens(html.as_bytes()) {
         match (token, hidden) {
             (Token::EndTag(tag), Some(open)) if tag.name.as_slice() == open.as_bytes() => hidden = None,
             (_, Some(_)) => {}

@@ -1,6 +1,6 @@
 //! Checks and repairs an XML document before it is parsed.
 
-use html5gum::{Token, Tokenizer};
+use html_tokens::{Token, markup_tokens};
 use quick_xml::Reader;
 use quick_xml::events::Event;
 use url::Url;
@@ -69,7 +69,7 @@ fn starts_with_reference(text: &str) -> bool {
 }
 
 fn is_html(document: &str) -> bool {
-    let root = Tokenizer::new(document).flatten().find_map(|token| match token {
+    let root = markup_tokens(document.as_bytes()).find_map(|token| match token {
         Token::StartTag(tag) => Some(tag.name),
         _ => None,
     });
@@ -78,7 +78,7 @@ fn is_html(document: &str) -> bool {
 
 /// Names the page's feed if it announces one.
 fn web_page(html: &str, base: Option<&Url>) -> FeedError {
-    let feed = Tokenizer::new(html).flatten().find_map(|token| {
+    let feed = markup_tokens(html.as_bytes()).find_map(|token| {
         let Token::StartTag(tag) = token else { return None };
         let of = |name: &[u8]| tag.attributes.get(name).map(|value| String::from_utf8_lossy(value).into_owned());
         let kind = of(b"type")?.to_ascii_lowercase();

@@ -111,6 +111,7 @@ impl Egress {
     ///
     /// # Errors
     /// See [`EgressError`]; [`EgressError::never_sent`] tells whether sending again is certainly safe.
+    #[boxed::boxed]
     pub async fn send(&self, request: Request) -> Result<Response, EgressError> {
         let Request { method, url, headers, body, timeout, max_response_bytes, redirects, .. } = request;
         let deadline = Instant::now() + timeout;
@@ -146,6 +147,7 @@ impl Egress {
     ///
     /// # Errors
     /// As [`Egress::send`].
+    #[boxed::boxed]
     pub async fn events(&self, request: Request, bounds: EventBounds) -> Result<Opened, EgressError> {
         // before the policy is looked at: a change after that look ends the stream
         let given_up = self.shared.given_up.subscribe();
@@ -174,6 +176,7 @@ impl Egress {
     ///
     /// # Errors
     /// As [`Egress::send`].
+    #[boxed::boxed]
     pub async fn stream(&self, request: Request) -> Result<ByteStream, EgressError> {
         let Request { method, url, headers, body, timeout, exceptions, .. } = request;
         let hop = Hop { method, url: url?, headers, body, deadline: Instant::now() + timeout };

@@ -69,6 +69,7 @@ impl EventStream {
     /// # Errors
     /// [`EgressError::TooLarge`], [`EgressError::Timeout`] when no event came in time, [`EgressError::Io`] when the connection failed, when
     /// the policy changed or when connections were given up. After an error the stream is over.
+    #[boxed::boxed]
     pub async fn next(&mut self) -> Result<Option<ServerEvent>, EgressError> {
         if self.over {
             return Ok(None);

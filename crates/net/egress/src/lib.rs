@@ -16,6 +16,7 @@ mod error;
 mod events;
 mod failure;
 mod multipart;
+pub mod oauth;
 mod pinned;
 mod policy;
 mod redirect;

@@ -31,6 +31,7 @@ impl ByteStream {
     ///
     /// # Errors
     /// The connection failed, or nothing came within the request's timeout.
+    #[boxed::boxed]
     pub async fn next(&mut self) -> Result<Option<Bytes>, EgressError> {
         match tokio::time::timeout(self.idle_max, self.response.chunk()).await {
             Ok(chunk) => chunk.map_err(|error| failure::in_response(&error, &self.target)),

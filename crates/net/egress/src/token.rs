@@ -12,6 +12,8 @@ use url::form_urlencoded;
 
 use crate::{Egress, EgressError, Request, Response};
 
+pub(crate) const NOT_BUILT: EgressError = EgressError::BadRequest { reason: "the token request cannot be built" };
+
 /// The HTTP client for one token request.
 #[derive(Debug)]
 pub struct TokenCall {
@@ -45,20 +47,12 @@ impl TokenCall {
         result.map_err(|error| match (error, answer) {
             (RequestTokenError::Request(error), _) => TokenError::NoAnswer(error),
             (_, Some(response)) => TokenError::Answer(Box::new(response)),
-            (_, None) => TokenError::NoAnswer(EgressError::BadRequest { reason: "the token request cannot be built" }),
+            (_, None) => TokenError::NoAnswer(NOT_BUILT),
         })
     }
 
     async fn send(&self, request: HttpRequest) -> Result<HttpResponse, EgressError> {
-        // RFC 6749 section 3.2 treats an empty parameter as absent, so a caller omits `client_id` by leaving it empty
-        let form =
-            form_urlencoded::parse(request.body()).filter(|(name, value)| name != "client_id" || !value.is_empty());
-        let mut guarded = Request::post(request.uri().to_string()).form(form);
-        for (name, value) in request.headers() {
-            guarded = guarded.header(name, value.to_str().unwrap_or_default());
-        }
-        // codes and refresh tokens work once: don't risk one on a pooled connection that the server has closed
-        let response = self.egress.send(guarded.timeout(self.timeout).fresh_connection()).await?;
+        let response = send(&self.egress, self.timeout, request).await?;
         // without headers, so that JSON under another content type is accepted too
         let mut plain = HttpResponse::new(response.body.clone());
         if !response.is_success() {
@@ -67,6 +61,17 @@ impl TokenCall {
         *self.answer.lock().unwrap_or_else(PoisonError::into_inner) = Some(response);
         Ok(plain)
     }
+}
+
+pub(crate) async fn send(egress: &Egress, timeout: Duration, request: HttpRequest) -> Result<Response, EgressError> {
+    // RFC 6749 section 3.2 treats an empty parameter as absent, so a caller omits `client_id` by leaving it empty
+    let form = form_urlencoded::parse(request.body()).filter(|(name, value)| name != "client_id" || !value.is_empty());
+    let mut guarded = Request::post(request.uri().to_string()).form(form);
+    for (name, value) in request.headers() {
+        guarded = guarded.header(name, value.to_str().unwrap_or_default());
+    }
+    // codes and refresh tokens work once: don't risk one on a pooled connection that the server has closed
+    egress.send(guarded.timeout(timeout).fresh_connection()).await
 }
 
 impl<'c> AsyncHttpClient<'c> for TokenCall {

@@ -48,6 +48,7 @@ impl Upload {
     ///
     /// # Errors
     /// The file cannot be read, or is shorter than stated.
+    #[boxed::boxed]
     pub async fn chunk(&self, start: usize, most: usize) -> io::Result<Bytes> {
         let start = start.min(self.len());
         let end = start.saturating_add(most).min(self.len());

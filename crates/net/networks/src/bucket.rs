@@ -71,6 +71,7 @@ fn element(xml: &str, name: &str) -> Option<String> {
 ///
 /// # Errors
 /// The bucket can't be reached, or refuses.
+#[boxed::boxed]
 pub async fn run(egress: &Egress, bucket: &Bucket, object: &str, action: Action<'_>) -> Result<String, CallError> {
     Ok(send(egress, bucket, object, action).await?.0)
 }
@@ -79,6 +80,7 @@ pub async fn run(egress: &Egress, bucket: &Bucket, object: &str, action: Action<
 ///
 /// # Errors
 /// The bucket can't be reached, or refuses.
+#[boxed::boxed]
 pub async fn fetch(egress: &Egress, bucket: &Bucket, object: &str, action: Action<'_>) -> Result<Vec<u8>, CallError> {
     Ok(send(egress, bucket, object, action).await?.1)
 }

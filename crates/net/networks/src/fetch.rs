@@ -83,6 +83,7 @@ impl From<EgressError> for FetchError {
 ///
 /// # Errors
 /// Any answer other than a success or "not modified".
+#[boxed::boxed]
 pub async fn fetch(egress: &Egress, get: Get<'_>) -> Result<Fetched, FetchError> {
     let typed = Url::parse(get.url.trim()).map_err(|_| FetchError::BadUrl)?;
     let mut response = egress.send(request(&typed, &get)).await?;

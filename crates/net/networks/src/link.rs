@@ -230,14 +230,10 @@ mod tests {
     #[test]
     fn a_damaged_link_never_gives_an_id_that_could_leave_its_path_segment() {
         let pieces = ["/", "..", "%2F", "?", "#", "@", "é", " ", "&v=../", "\\", ",", "_"];
-        let (mut seed, mut accepted) = (7_usize, 0);
-        let mut below = |most: usize| {
-            seed = seed.wrapping_mul(1_103_515_245).wrapping_add(12_345);
-            (seed >> 16) % most
-        };
+        let (mut random, mut accepted) = (fastrand::Rng::with_seed(7), 0);
         for (network, link, _) in LINKS.iter().cycle().take(4_000) {
             let mut link = (*link).to_owned();
-            link.insert_str(below(link.len() + 1), pieces[below(pieces.len())]);
+            link.insert_str(random.usize(..=link.len()), pieces[random.usize(..pieces.len())]);
             if let Ok(id) = read(*network, &link) {
                 let url = Url::parse(&format!("https://api.example/posts/{id}/x")).unwrap();
                 assert_eq!(segments(&url), ["posts", id.as_str(), "x"], "{link}");

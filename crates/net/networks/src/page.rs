@@ -5,7 +5,7 @@ mod charset;
 use std::time::Duration;
 
 use egress::{Egress, Request, Response};
-use html5gum::{StartTag, Token, Tokenizer};
+use html_tokens::{StartTag, Token, markup_tokens};
 use url::Url;
 
 pub use self::charset::decode;
@@ -34,6 +34,7 @@ pub struct Page {
 ///
 /// # Errors
 /// It cannot be read, or is no page. A picture that cannot be read is left out.
+#[boxed::boxed]
 pub async fn read(egress: &Egress, url: &str) -> Result<Page, CallError> {
     read_with(egress, url, |url| Request::get(url).timeout(TIMEOUT)).await
 }
@@ -42,6 +43,7 @@ pub async fn read(egress: &Egress, url: &str) -> Result<Page, CallError> {
 ///
 /// # Errors
 /// As [`read`], or the server is not public.
+#[boxed::boxed]
 pub async fn read_public(egress: &Egress, url: &str) -> Result<Page, CallError> {
     read_with(egress, url, |url| Request::get(url).timeout(TIMEOUT).public_only()).await
 }
@@ -77,6 +79,7 @@ async fn read_with(egress: &Egress, url: &str, get: fn(&Url) -> Request) -> Resu
 ///
 /// # Errors
 /// It cannot be read, or has more than `most` bytes.
+#[boxed::boxed]
 pub async fn read_file(egress: &Egress, url: &str, most: usize) -> Result<Vec<u8>, CallError> {
     let request = Request::get(url).timeout(FILE_TIMEOUT).max_response_bytes(most).redirects(REDIRECTS).public_only();
     let response = egress.send(request).await?;
@@ -111,7 +114,7 @@ impl Said {
         let mut plain = Self::default();
         let mut open = Self::default();
         let mut in_title = false;
-        for Ok(token) in Tokenizer::new(html) {
+        for token in markup_tokens(html.as_bytes()) {
             match token {
                 Token::StartTag(tag) => match tag.name.as_slice() {
                     b"title" => in_title = plain.title.is_empty(),

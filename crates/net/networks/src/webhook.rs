@@ -20,6 +20,7 @@ pub fn is_forbidden(egress: &Egress, url: &str) -> bool {
 ///
 /// # Errors
 /// The request was refused here, or got no answer.
+#[boxed::boxed]
 pub async fn post(egress: &Egress, url: &str, body: &serde_json::Value, key: &str) -> Result<u16, NotSent> {
     // a Sendoff server ignores what carries the second header, so rules can't start each other in a loop
     let request = Request::post(url).header("idempotency-key", key).header("x-sendoff-automation", "1");

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use egress::Egress;
+use egress::oauth::{Grant, OAuthClient, consent_url};
 use hmac::{Hmac, KeyInit, Mac};
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -30,6 +31,7 @@ impl Plugin {
     /// Checks what the user entered, and trades a password for a token if the manifest says so.
     ///
     /// If the manifest asks for no site, `site` replaces all its hosts, for example with a test server.
+    #[boxed::boxed]
     pub async fn sign_in(
         &self,
         egress: &Egress,
@@ -52,10 +54,10 @@ impl Plugin {
             return Err(Failure::Unsupported);
         };
         let scope = Scope::new(self.manifest(), connection.site());
-        let mut url = scope.target(&scope.resolve(authorize_url)?);
-        let (scopes, challenge) = (scopes.join(" "), URL_SAFE_NO_PAD.encode(Sha256::digest(verifier)));
-        let values = ["code", connection.value("client_id"), redirect, &scopes, state, &challenge, "S256"];
-        url.query_pairs_mut().extend_pairs(CONSENT_PARAMETERS.into_iter().zip(values)).extend_pairs(parameters);
+        let page = scope.target(&scope.resolve(authorize_url)?);
+        let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(verifier));
+        let mut url = consent_url(page, connection.value("client_id"), redirect, state, Some(&challenge));
+        url.query_pairs_mut().append_pair("scope", &scopes.join(" ")).extend_pairs(parameters);
         Ok(url)
     }
 }
@@ -83,24 +85,27 @@ impl Session<'_> {
         Ok(connection)
     }
 
+    #[boxed::boxed]
     pub async fn finish_oauth(&self, code: &str, redirect: &str, verifier: &str) -> Result<Connection, Failure> {
-        let grant = ("grant_type", "authorization_code");
-        self.request_tokens(vec![grant, ("code", code), ("redirect_uri", redirect), ("code_verifier", verifier)]).await
+        self.request_tokens(Grant::Code { code, redirect, verifier: Some(verifier) }).await
     }
 
     /// [`Failure::SignIn`] means that the user must connect again.
+    #[boxed::boxed]
     pub async fn refresh(&self) -> Result<Connection, Failure> {
         match self.connection.secrets.refresh_token.as_str() {
             "" => Err(Failure::SignIn),
-            token => self.request_tokens(vec![("grant_type", "refresh_token"), ("refresh_token", token)]).await,
+            token => self.request_tokens(Grant::Refresh(token)).await,
         }
     }
 
-    async fn request_tokens<'a>(&'a self, mut form: Vec<(&'a str, &'a str)>) -> Result<Connection, Failure> {
+    async fn request_tokens(&self, grant: Grant<'_>) -> Result<Connection, Failure> {
         let Auth::Oauth2 { token_url, .. } = &self.plugin.manifest().auth else { return Err(Failure::SignIn) };
-        form.extend(["client_id", "client_secret"].map(|key| (key, self.connection.value(key))));
+        let (request, token_url) = (Request::post(token_url).anonymous(), self.scope().resolve(token_url)?.into());
+        let (id, secret) = (self.connection.value("client_id"), Some(self.connection.value("client_secret")));
+        let mut form = OAuthClient { id, secret, basic: false, token_url, extra: &[] }.form(grant)?;
         form.retain(|(_, value)| !value.is_empty());
-        let response = self.send_own(Request::post(token_url).form(&form).anonymous()).await?;
+        let response = self.send_own(Request { body: sdk::Body::Form(form), ..request }).await?;
         let body: Value = response.json().unwrap_or_default();
         if matches!(text_at(&body, "/error").as_deref(), Some("invalid_grant" | "invalid_client")) {
             return Err(Failure::SignIn);
@@ -179,8 +184,7 @@ fn fill(template: &Value, connection: &Connection) -> Option<Value> {
 
 fn jwt(secret: &str, audience: &str, now: Timestamp) -> Option<String> {
     let (id, hex) = secret.split_once(':').filter(|(id, hex)| !id.is_empty() && !hex.is_empty())?;
-    let key = (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok());
-    let mut mac = Hmac::<Sha256>::new_from_slice(&key.collect::<Option<Vec<u8>>>()?).ok()?;
+    let mut mac = Hmac::<Sha256>::new_from_slice(&hex::decode(hex).ok()?).ok()?;
     let header = json!({ "alg": "HS256", "kid": id, "typ": "JWT" });
     let claims = json!({ "aud": audience, "exp": now.as_second() + 300, "iat": now.as_second() });
     let signed = [header, claims].map(|part| URL_SAFE_NO_PAD.encode(part.to_string())).join(".");

@@ -87,5 +87,5 @@ pub fn version(manifest: &Manifest) -> Option<Version> {
 
 /// In lower-case hex.
 pub fn sha256(package: &[u8]) -> String {
-    Sha256::digest(package).iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(Sha256::digest(package))
 }

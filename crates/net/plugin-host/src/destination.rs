@@ -34,6 +34,7 @@ pub enum Outcome {
 
 impl Session<'_> {
     /// At least one account.
+    #[boxed::boxed]
     pub async fn connect(&self) -> Result<Vec<Account>, Failure> {
         let accounts: Vec<Account> = self.call(json!(Call::Connect), Grant::default()).await?.result()?;
         if accounts.is_empty() {
@@ -54,12 +55,14 @@ impl Session<'_> {
         })?)
     }
 
+    #[boxed::boxed]
     pub async fn choices(&self, field: &str) -> Result<Vec<Choice>, Failure> {
         let choices = self.call(json!(Call::Choices(field.into())), Grant::default()).await?.result()?;
         Ok(list(choices, |choice: Choice| Ok(Choice { value: id(choice.value)?, label: name(&choice.label) }))?)
     }
 
     /// Uploads `files`, which are in the order of `post.media`, and returns the frozen request. It holds no secret.
+    #[boxed::boxed]
     pub async fn prepare(&self, mut post: Post, files: &[Upload]) -> Result<String, Failure> {
         for (handle, (media, file)) in post.media.iter_mut().zip(files).enumerate() {
             (media.handle, media.bytes) = (handle, file.len() as u64);
@@ -82,6 +85,7 @@ impl Session<'_> {
     }
 
     /// Sends a frozen request exactly once, and follows no redirect. The caller must hold the delivery's ticket.
+    #[boxed::boxed]
     pub async fn send(&self, frozen: &str, key: &str) -> Outcome {
         let attempt = async {
             let sent = thaw(frozen, key, self.now)?;
@@ -127,6 +131,7 @@ impl Session<'_> {
     }
 
     /// The posts that a frozen request may have created.
+    #[boxed::boxed]
     pub async fn look_up(&self, frozen: &str, key: &str, first_ticket_at: Timestamp) -> Result<Vec<Remote>, Failure> {
         if self.plugin.manifest().destination.delivery == Delivery::Unconfirmable {
             return Err(Failure::Unsupported);
@@ -135,6 +140,7 @@ impl Session<'_> {
         Ok(list(self.call(json!(call), Grant::default()).await?.result()?, output::remote)?)
     }
 
+    #[boxed::boxed]
     pub async fn take_down(&self, post: &Remote) -> Result<(), Failure> {
         let writes = &self.plugin.manifest().requests.take_down;
         if writes.is_empty() {
@@ -143,6 +149,7 @@ impl Session<'_> {
         self.call(json!(Call::TakeDown(post.clone())), Grant { writes, files: &[] }).await?.result()
     }
 
+    #[boxed::boxed]
     pub async fn figures(&self, cursor: Option<&str>) -> Result<Figures, Failure> {
         let page: Figures =
             self.call(json!(Call::Figures(cursor.map(String::from))), Grant::default()).await?.result()?;

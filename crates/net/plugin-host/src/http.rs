@@ -8,7 +8,7 @@ use crate::output::name;
 use crate::redact::redact;
 use crate::sdk::manifest::Auth;
 use crate::sdk::{Body, Media, Method, Part, Request, Response, Values};
-use crate::session::{Grant, Pending};
+use crate::session::Grant;
 use crate::{Failure, Session, Violation, limits};
 
 /// Prefixes of headers that change what a request means to the server, or that could fetch a secret in pieces.
@@ -74,22 +74,16 @@ impl Session<'_> {
         }
     }
 
-    pub(crate) fn transmit<'a>(
-        &'a self,
-        request: &'a Request,
-        url: &'a Url,
-        files: &'a [File],
-    ) -> Pending<'a, Response> {
-        Box::pin(async move {
-            let outgoing = self.build(request, url, files)?;
-            let response = match self.transport {
-                Transport::Egress(egress) => egress.send(outgoing).await?,
-                Transport::Scripted(server) => return server.respond(self, request.method, url),
-            };
-            let headers = response.headers.iter();
-            let headers = headers.filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.into())));
-            Ok(Response { status: response.status, headers: Values(headers.collect()), body: response.text().into() })
-        })
+    #[boxed::boxed]
+    pub(crate) async fn transmit(&self, request: &Request, url: &Url, files: &[File]) -> Result<Response, Failure> {
+        let outgoing = self.build(request, url, files)?;
+        let response = match self.transport {
+            Transport::Egress(egress) => egress.send(outgoing).await?,
+            Transport::Scripted(server) => return server.respond(self, request.method, url),
+        };
+        let headers = response.headers.iter();
+        let headers = headers.filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.into())));
+        Ok(Response { status: response.status, headers: Values(headers.collect()), body: response.text().into() })
     }
 
     fn build(&self, request: &Request, url: &Url, files: &[File]) -> Result<egress::Request, Failure> {

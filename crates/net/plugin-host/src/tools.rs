@@ -10,15 +10,18 @@ use crate::{Failure, Session, Violation};
 
 impl Session<'_> {
     /// Tests a shortener's login.
+    #[boxed::boxed]
     pub async fn check(&self) -> Result<(), Failure> {
         self.call(json!(ToolCall::Check), Grant::default()).await?.result()
     }
 
+    #[boxed::boxed]
     pub async fn shorten(&self, url: &str) -> Result<String, Failure> {
         let short: String = self.call(json!(ToolCall::Shorten(url.into())), self.run_grant()).await?.result()?;
         Ok(web_url(&short).ok_or(Violation::Rubbish)?.into())
     }
 
+    #[boxed::boxed]
     pub async fn trends(&self, query: TrendQuery) -> Result<Vec<Trend>, Failure> {
         let mut trends: Vec<Trend> = self.call(json!(ToolCall::Trends(query)), Grant::default()).await?.result()?;
         trends.retain(|trend| !trend.title.trim().is_empty());
@@ -27,6 +30,7 @@ impl Session<'_> {
         })?)
     }
 
+    #[boxed::boxed]
     pub async fn run_step(&self, item: Item) -> Result<StepResult, Failure> {
         Ok(match self.call(json!(ToolCall::Run(item)), self.run_grant()).await?.result()? {
             StepResult::Skip(reason) => StepResult::Skip(sentence(&reason)),

@@ -1,6 +1,6 @@
 //! The text of a web page with its headings, lists and tables. The footer is kept, because opening hours are often there.
 
-use html5gum::{DefaultEmitter, Token, Tokenizer};
+use html_tokens::{Token, tokens};
 
 use super::{one_line, table_row};
 
@@ -87,10 +87,8 @@ impl Writer {
 }
 
 pub fn page(html: &str) -> Page {
-    let mut emitter = DefaultEmitter::default();
-    emitter.naively_switch_states(true);
     let (mut writer, mut title, mut skipped) = (Writer::default(), String::new(), 0_usize);
-    for token in Tokenizer::new_with_emitter(html, emitter).flatten() {
+    for token in tokens(html.as_bytes()) {
         let (name, opens) = match token {
             Token::StartTag(tag) => (tag.name, !tag.self_closing),
             Token::EndTag(tag) => (tag.name, false),

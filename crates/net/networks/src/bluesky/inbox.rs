@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use async_trait::async_trait;
 use domain::job::{Remote, plus};
 use egress::{Request, Response};
 use jiff::Timestamp;
@@ -167,7 +166,7 @@ impl Bluesky {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Inbox for Bluesky {
     fn access(&self, credential: &Credential, source: Source) -> Access {
         match source {

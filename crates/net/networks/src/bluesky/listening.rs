@@ -1,6 +1,5 @@
 //! Source: the lexicons `app.bsky.feed.searchPosts`, `app.bsky.actor.getProfile` and `app.bsky.feed.getAuthorFeed`.
 
-use async_trait::async_trait;
 use egress::{Request, Response};
 use jiff::Timestamp;
 use serde_json::Value;
@@ -37,7 +36,7 @@ impl Bluesky {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Listener for Bluesky {
     /// The public AppView refuses searches (bluesky-social/atproto#3423), so the account's server passes them on.
     async fn search(&self, credential: &Credential, query: &str, now: Timestamp) -> Result<Read<Found>, CallError> {

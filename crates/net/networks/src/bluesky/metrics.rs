@@ -1,6 +1,5 @@
 //! Counts come from an AppView. Source: the lexicons `app.bsky.actor.getProfile` and `app.bsky.feed.getAuthorFeed`.
 
-use async_trait::async_trait;
 use domain::metrics::{Figures, Format, PostReading};
 use egress::{Request, Response};
 use jiff::Timestamp;
@@ -97,7 +96,7 @@ fn time(post: &Value) -> Option<Timestamp> {
     [post.time("/record/createdAt"), post.time("/indexedAt")].into_iter().flatten().min()
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Reader for Bluesky {
     fn terms(&self) -> Terms {
         Terms::FREE

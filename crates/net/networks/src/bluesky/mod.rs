@@ -22,7 +22,6 @@ mod xrpc;
 
 use std::fmt;
 
-use async_trait::async_trait;
 use domain::account::{Profile, SignIn};
 use domain::job::{Claims, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
@@ -175,7 +174,7 @@ fn profile_record(stored: &Stored) -> Request {
         .query("rkey", "self")
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for Bluesky {
     fn network(&self) -> Network {
         Network::Bluesky

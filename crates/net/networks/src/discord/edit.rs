@@ -1,6 +1,5 @@
 //! Edits a message. Its files stay, because the request names no `attachments`.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use egress::{Method, Request};
 use serde_json::{Value, json};
@@ -17,7 +16,7 @@ fn request(api: &Client<'_>, method: Method, remote: &Remote) -> Request {
     if is_webhook(api) { in_thread(of(home(api, "/messages")), &remote.cid) } else { of(messages(api, &remote.cid)) }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editing for Discord {
     async fn edit_body(
         &self,

@@ -1,6 +1,5 @@
 //! Replies to the bot and mentions of it in its channel, and the threads below its posts. A webhook can't read.
 
-use async_trait::async_trait;
 use egress::Request;
 use serde_json::{Value, json};
 
@@ -77,7 +76,7 @@ fn message_path(api: &Client<'_>, target: &Target) -> String {
     format!("{}/{}", messages_path(api, &target.thread), segment(&target.id))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for Discord {
     fn access(&self, session: &Session, _: Source) -> Access {
         if session.kind == WEBHOOK { Access::NotOffered } else { Access::Granted }

@@ -4,7 +4,6 @@ mod edit;
 mod inbox;
 mod permissions;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::{Figures, Format};
@@ -114,7 +113,7 @@ async fn history(
     Ok((all.iter().filter(|one| id_at(one, "/author/id") == bot).cloned().collect(), next))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Discord {
     fn network(&self) -> Network {
         NETWORK

@@ -1,6 +1,5 @@
 //! Edits the message of a post or comment, or a video's description.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use serde_json::{Value, json};
 
@@ -16,7 +15,7 @@ fn holder(remote: &Remote) -> (&str, &'static str) {
     filled(&remote.cid).map_or((&remote.id, "message"), |video| (video, "description"))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editing for Facebook {
     async fn edit_body(
         &self,

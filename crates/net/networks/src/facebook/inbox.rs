@@ -1,6 +1,5 @@
 //! A Page's comments, the posts that tag it, and Messenger.
 
-use async_trait::async_trait;
 use domain::job::Outcome;
 use egress::Request;
 use serde_json::{Value, json};
@@ -25,7 +24,7 @@ fn stamp(post: &Value) -> Option<String> {
     Some(format!("{count} {}", post.text("/comments/data/0/id")?))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for Facebook {
     fn access(&self, session: &Session, source: Source) -> Access {
         session.access_with(if source == Source::Messages { "pages_messaging" } else { "pages_read_user_content" })

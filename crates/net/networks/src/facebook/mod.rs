@@ -8,7 +8,6 @@ mod schedule;
 mod story;
 mod video;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::{Figures, Format};
@@ -109,7 +108,7 @@ async fn feed_post(api: &Client<'_>, input: &PrepareInput<'_>, is_scheduled: boo
     Ok(Frozen::new(node(api, &api.session.id, "feed"), present(body), input.text))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Facebook {
     fn network(&self) -> Network {
         NETWORK

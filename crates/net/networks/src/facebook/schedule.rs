@@ -2,7 +2,6 @@
 
 use std::ops::RangeInclusive;
 
-use async_trait::async_trait;
 use domain::job::{Claims, Lookup, Outcome};
 use domain::post::Content;
 use egress::Request;
@@ -97,7 +96,7 @@ async fn by_request(api: &Client<'_>, frozen: &Frozen, claims: &Claims) -> Resul
     Ok(id.map_or(ScheduledStatus::Absent, |id| ScheduledStatus::Waiting { id }))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Scheduler for Facebook {
     /// Meta's pages name 29 days for reels, and 30 days or more for the rest.
     fn lead_s(&self) -> RangeInclusive<i64> {

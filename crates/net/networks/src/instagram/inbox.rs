@@ -1,6 +1,5 @@
 //! Comments and direct messages. Instagram reports mentions only by webhook.
 
-use async_trait::async_trait;
 use domain::job::Outcome;
 use serde_json::{Value, json};
 
@@ -24,7 +23,7 @@ fn stamp(post: &Value) -> Option<String> {
     Some(format!("{count} {}", text_at(post, &["/comments/data/0/id"])))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for Instagram {
     fn access(&self, session: &Session, source: Source) -> Access {
         match source {

@@ -3,7 +3,6 @@
 mod inbox;
 pub(crate) mod tags;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::{Figures, Format};
@@ -73,7 +72,7 @@ fn fields(
     Ok(joined(fields, more))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Instagram {
     fn network(&self) -> Network {
         NETWORK

@@ -1,6 +1,5 @@
 //! Edits a post's commentary with a partial update.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use serde_json::{Value, json};
 
@@ -14,7 +13,7 @@ fn path(remote: &Remote) -> String {
     format!("/rest/posts/{}", segment(&remote.id))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editing for LinkedIn {
     async fn edit_body(&self, _: &Client<'_>, input: &EditInput<'_>, _: &Frozen) -> Result<Value, PrepareError> {
         Ok(json!({ "patch": { "$set": { "commentary": mentions::commentary(input.text, input.mentions) } } }))

@@ -1,6 +1,5 @@
 //! A company page's comments and mentions. Its notifications only name them, so each new one is read by itself.
 
-use async_trait::async_trait;
 use domain::job::plus;
 use egress::Request;
 use serde_json::{Value, json};
@@ -76,7 +75,7 @@ async fn mention(api: &Client<'_>, notification: &Value, urn: &str) -> Result<Me
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for LinkedIn {
     fn access(&self, session: &Session, _: Source) -> Access {
         if is_page(&session.id) { session.access_with("r_organization_social_feed") } else { Access::NotOffered }

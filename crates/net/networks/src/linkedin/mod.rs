@@ -6,7 +6,6 @@ mod inbox;
 mod media;
 pub(crate) mod mentions;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::Format;
@@ -116,7 +115,7 @@ async fn latest(api: &Client<'_>, start: u64) -> Result<Vec<Value>, CallError> {
     .await
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for LinkedIn {
     fn network(&self) -> Network {
         NETWORK

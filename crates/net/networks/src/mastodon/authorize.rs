@@ -1,9 +1,9 @@
 //! Signing in with the browser: registration of this program on the server, PKCE, redeeming the code.
 
 use domain::account::SignIn;
+use egress::oauth::{Grant, OAuthClient, consent_url};
 use egress::{Request, Response, TokenError};
 use jiff::Timestamp;
-use oauth2::AuthType;
 use secrecy::ExposeSecret;
 use serde::Deserialize;
 use serde_json::json;
@@ -15,10 +15,9 @@ use crate::adapter::{Callback, OAuthPending, OAuthStart, SignedIn};
 use crate::credential::Secret;
 use crate::entropy::NoRandomness;
 use crate::error::{CallError, ConnectError, Detail, RefreshError};
-use crate::oauth::code::CodeClient;
 use crate::oauth::metadata::{AuthorizationServer, lists};
 use crate::oauth::pkce::Verifier;
-use crate::oauth::{FLOW_LIFETIME, accept, missing_scopes};
+use crate::oauth::{self, accept, missing_scopes};
 use crate::server::Server;
 use crate::wire::{self, Verdict};
 
@@ -68,19 +67,13 @@ impl Mastodon {
             token_endpoint: endpoints.token,
             revocation_endpoint: endpoints.revocation,
         };
-        let mut authorize_url =
-            client(&app).authorize_url(endpoints.authorization, &start.redirect, scope, &start.state, &verifier);
+        let (id, challenge) = (app.client_id.expose(), verifier.challenge());
+        let mut url = consent_url(endpoints.authorization, id, start.redirect.as_str(), &start.state, Some(&challenge));
+        url.query_pairs_mut().append_pair("scope", scope);
         // otherwise the browser answers for whoever it is signed in as (since Mastodon 2.6; others ignore it)
-        authorize_url.query_pairs_mut().append_pair("force_login", "true");
-        let flow = Flow { verifier, app, server, redirect: start.redirect };
-        Ok(OAuthPending {
-            authorize_url,
-            state: start.state,
-            expires_at: now.checked_add(FLOW_LIFETIME).unwrap_or(now),
-            issuer: endpoints.issuer,
-            iss_required: endpoints.iss_required,
-            inner: Box::new(flow),
-        })
+        url.query_pairs_mut().append_pair("force_login", "true");
+        let pending = oauth::pending(url, start.state, now, Flow { verifier, app, server, redirect: start.redirect });
+        Ok(OAuthPending { issuer: endpoints.issuer, iss_required: endpoints.iss_required, ..pending })
     }
 
     /// From the server's metadata (Mastodon 4.3 and later), else the addresses that all servers have had from the
@@ -168,7 +161,9 @@ impl Mastodon {
         let Flow { verifier, app, server, redirect } = *flow;
         let secrets = [code.expose_secret(), verifier.expose(), app.client_secret.expose()];
         let unusable = || ConnectError::Refused { status: 200, detail: Detail::new("no usable tokens", &[]) };
-        let answer = match client(&app).redeem(&self.egress, code.expose_secret(), &redirect, &verifier).await {
+        let grant =
+            Grant::Code { code: code.expose_secret(), redirect: redirect.as_str(), verifier: Some(verifier.expose()) };
+        let answer = match oauth::tokens(&self.egress, client(&app), grant).await {
             Ok(answer) => answer,
             Err(TokenError::NoAnswer(error)) => return Err(refused_by(&server, error.into())),
             Err(TokenError::Answer(response)) => {
@@ -201,6 +196,7 @@ impl Mastodon {
     ///
     /// # Errors
     /// See [`ConnectError`].
+    #[boxed::boxed]
     pub async fn sign_in_token(
         &self,
         server: Server,
@@ -242,7 +238,7 @@ impl Mastodon {
         let temporary = |detail| RefreshError::Temporary { detail };
         // a token that cannot be renewed either still works or has ended: then a call has said so
         let Some(refresh) = stored.refresh.clone() else { return Err(RefreshError::Ended) };
-        let answer = client(&stored.app).refresh(&self.egress, &refresh).await;
+        let answer = oauth::tokens(&self.egress, client(&stored.app), Grant::Refresh(refresh.expose())).await;
         let response = match answer {
             Ok(answer) => {
                 stored.token = answer.access_token;
@@ -274,9 +270,9 @@ impl Mastodon {
     }
 }
 
-fn client(app: &App) -> CodeClient<'_> {
-    let (id, secret) = (&app.client_id, Some(&app.client_secret));
-    CodeClient { id, secret, auth: AuthType::RequestBody, token_url: app.token_endpoint.clone() }
+fn client(app: &App) -> OAuthClient<'_> {
+    let (id, secret) = (app.client_id.expose(), Some(app.client_secret.expose()));
+    OAuthClient { id, secret, basic: false, token_url: app.token_endpoint.to_string(), extra: &[] }
 }
 
 fn usual(server: &Server) -> Result<Endpoints, ConnectError> {

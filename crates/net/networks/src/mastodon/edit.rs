@@ -1,6 +1,5 @@
 //! Edits a status. The server removes the files, poll, warning and language that an edit leaves out, so they are read and sent again.
 
-use async_trait::async_trait;
 use domain::job::{Lookup, Outcome, Remote};
 use egress::{Request, Response};
 use jiff::Timestamp;
@@ -61,7 +60,7 @@ impl Mastodon {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editor for Mastodon {
     async fn prepare_edit(&self, credential: &Credential, input: &EditInput<'_>) -> Result<FrozenEdit, PrepareError> {
         let (stored, now) = (Stored::read(credential)?, input.now);

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use async_trait::async_trait;
 use domain::job::Remote;
 use domain::post::Visibility;
 use domain::reply::with_mention;
@@ -143,7 +142,7 @@ impl Mastodon {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Inbox for Mastodon {
     fn access(&self, _credential: &Credential, source: Source) -> Access {
         if source == Source::Notifications { Access::Granted } else { Access::NotOffered }

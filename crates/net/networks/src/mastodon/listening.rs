@@ -1,6 +1,5 @@
 //! Source: mastodon/documentation, `methods/search.md`, `methods/timelines.md` and `methods/accounts.md`.
 
-use async_trait::async_trait;
 use egress::{Request, Response};
 use jiff::Timestamp;
 use serde_json::Value;
@@ -57,7 +56,7 @@ fn statuses(response: &Response, pointer: &str) -> Result<Vec<Value>, CallError>
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Listener for Mastodon {
     /// Many servers have no text search and answer with an empty list, so the query is also read as one hashtag.
     async fn search(&self, credential: &Credential, query: &str, now: Timestamp) -> Result<Read<Found>, CallError> {

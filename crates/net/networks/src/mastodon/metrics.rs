@@ -1,6 +1,5 @@
 //! Source: mastodon/documentation, `methods/accounts.md`, `methods/statuses.md` and `entities/Status.md`.
 
-use async_trait::async_trait;
 use domain::metrics::{Figures, Format, PostReading};
 use egress::{Request, Response};
 use jiff::Timestamp;
@@ -60,7 +59,7 @@ pub(super) fn is_post(status: &Value) -> bool {
         && status.text("/visibility") != Some("direct")
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Reader for Mastodon {
     fn terms(&self) -> Terms {
         Terms::FREE

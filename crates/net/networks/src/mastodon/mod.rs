@@ -18,7 +18,6 @@ mod stored;
 
 use std::fmt;
 
-use async_trait::async_trait;
 use domain::account::{Limits, Profile};
 use domain::job::{Claims, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
@@ -98,7 +97,7 @@ fn read<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
     response.json().map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for Mastodon {
     fn network(&self) -> Network {
         Network::Mastodon

@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use async_trait::async_trait;
 use domain::account::{Account, Limits};
 use domain::job::{Lookup, Outcome};
 use domain::media::MediaType;
@@ -101,7 +100,7 @@ impl Mastodon {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl RemoteScheduler for Mastodon {
     /// Servers set no upper limit.
     fn lead_s(&self) -> RangeInclusive<i64> {

@@ -1,11 +1,15 @@
 //! What the networks' browser sign-ins share.
 
-pub(crate) mod code;
 pub(crate) mod dpop;
 pub(crate) mod metadata;
 pub(crate) mod pkce;
 
+use std::any::Any;
+
+use egress::oauth::{Grant, OAuthClient};
+use egress::{Egress, TokenError, Url};
 use jiff::{SignedDuration, Timestamp};
+use oauth2::TokenResponse as _;
 use secrecy::SecretString;
 use serde::Deserialize;
 
@@ -32,6 +36,26 @@ pub(crate) struct TokenAnswer {
     /// The account's DID on Bluesky.
     #[serde(default)]
     pub sub: Option<String>,
+}
+
+/// Asks a token endpoint that follows the standard.
+pub(crate) async fn tokens(egress: &Egress, app: OAuthClient<'_>, grant: Grant<'_>) -> Result<TokenAnswer, TokenError> {
+    let (tokens, _) = app.tokens(egress, crate::wire::SEND_TIMEOUT, grant).await?;
+    Ok(TokenAnswer {
+        access_token: Secret::new(tokens.access_token().secret().as_str()),
+        token_type: tokens.token_type().as_ref().to_owned(),
+        refresh_token: tokens.refresh_token().map(|token| Secret::new(token.secret().as_str())),
+        scope: tokens.scopes().map(|scopes| scopes.iter().map(|scope| scope.as_str()).collect::<Vec<_>>().join(" ")),
+        expires_in: tokens.expires_in().and_then(|time| i64::try_from(time.as_secs()).ok()),
+        sub: None,
+    })
+}
+
+/// A flow whose callback may name the consent page's origin as its issuer, as Google's does.
+pub(crate) fn pending(authorize_url: Url, state: String, now: Timestamp, flow: impl Any + Send + Sync) -> OAuthPending {
+    let issuer = authorize_url.origin().ascii_serialization();
+    let expires_at = now.checked_add(FLOW_LIFETIME).unwrap_or(now);
+    OAuthPending { authorize_url, state, expires_at, issuer, iss_required: false, inner: Box::new(flow) }
 }
 
 /// Takes the code out of a callback, after everything that can be checked without the network was checked.

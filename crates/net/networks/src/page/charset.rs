@@ -2,7 +2,7 @@
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8};
-use html5gum::{StartTag, Token, Tokenizer};
+use html_tokens::{StartTag, Token, markup_tokens};
 
 /// The page as text. A byte order mark counts most, then the `Content-Type` header, then a `<meta>` tag wherever it is: a browser
 /// that meets one late starts again. Without any of them the encoding is guessed.
@@ -31,7 +31,7 @@ fn named_in(content_type: &str) -> Option<&'static Encoding> {
 }
 
 fn declared(page: &[u8]) -> Option<&'static Encoding> {
-    let found = Tokenizer::new(page).flatten().find_map(|token| match token {
+    let found = markup_tokens(page).find_map(|token| match token {
         Token::StartTag(tag) if tag.name.as_slice() == b"meta" => of_meta(&tag),
         _ => None,
     });

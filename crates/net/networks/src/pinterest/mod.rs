@@ -1,6 +1,5 @@
 //! Pinterest, through API v5. Images go inside the request that creates the pin.
 
-use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use domain::account::Profile;
@@ -116,7 +115,7 @@ async fn with_images(frozen: &Frozen, files: &[ImageFile]) -> Result<Value, Prep
     Ok(Value::Object(body))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Pinterest {
     fn network(&self) -> Network {
         NETWORK

@@ -2,7 +2,6 @@
 
 use std::sync::atomic::{AtomicI64, Ordering};
 
-use async_trait::async_trait;
 use domain::account::SignIn;
 use domain::job::{Claims, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
@@ -45,7 +44,7 @@ impl Api {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for Api {
     fn network(&self) -> Network {
         self.platform.network()
@@ -283,7 +282,7 @@ impl Adapter for Api {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Reader for Api {
     fn terms(&self) -> Terms {
         Terms::FREE

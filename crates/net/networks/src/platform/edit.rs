@@ -32,7 +32,7 @@ impl Client<'_> {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editor for Api {
     async fn prepare_edit(&self, credential: &Credential, input: &EditInput<'_>) -> Result<FrozenEdit, PrepareError> {
         let session = self.session(credential)?;

@@ -142,7 +142,7 @@ impl Api {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Inbox for Api {
     fn access(&self, credential: &Credential, source: Source) -> Access {
         match (self.platform.messaging(), self.session(credential)) {

@@ -71,7 +71,7 @@ impl Api {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl RemoteScheduler for Api {
     fn lead_s(&self) -> RangeInclusive<i64> {
         self.own_scheduler().map_or(0..=0, Scheduler::lead_s)

@@ -1,12 +1,12 @@
 //! The authorization code flow with the user's own app.
 //!
-//! The `oauth2` crate doesn't fit here: Meta and LinkedIn send no `token_type`, TikTok renames `client_id` and hashes the PKCE verifier
-//! differently, and Reddit reports errors with status 200.
+//! The answers are read here, because Meta and LinkedIn send no `token_type` and Reddit reports errors with status 200.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use domain::account::{Profile, SignIn};
 use domain::job::plus;
+use egress::oauth::{Grant, OAuthClient, consent_url};
 use egress::{Egress, Request};
 use jiff::Timestamp;
 use secrecy::ExposeSecret as _;
@@ -19,7 +19,7 @@ use crate::adapter::{Callback, ImportedTokens, OAuthPending, OAuthStart, SignedI
 use crate::credential::{Credential, Secret};
 use crate::error::{CallError, ConnectError, Detail, RefreshError};
 use crate::oauth::pkce::Verifier;
-use crate::oauth::{FLOW_LIFETIME, accept, missing_scopes};
+use crate::oauth::{accept, missing_scopes, pending};
 use crate::reader::Fields as _;
 use crate::wire::{self, Verdict};
 
@@ -63,6 +63,11 @@ impl OAuth {
         extra: &[],
         token_extra: &[],
     };
+
+    /// A standard field under this network's name for it.
+    fn renamed(&self, (name, value): (String, String)) -> (String, String) {
+        (if name == "client_id" { self.id_name.to_owned() } else { name }, value)
+    }
 }
 
 /// What is kept while the user is in the browser.
@@ -85,28 +90,17 @@ pub(super) fn begin(egress: &Egress, platform: &dyn Platform, start: OAuthStart)
         Client { egress, platform, session: &session, now, ahead_s: None }.url_on(oauth.consent.0, oauth.consent.1);
     let scopes =
         [oauth.scopes.0, oauth.scopes.1].join(" ").split_whitespace().collect::<Vec<_>>().join(oauth.separator);
-    let mut query =
-        vec![(oauth.id_name, keys.client_id.expose_secret()), ("response_type", "code"), ("scope", &scopes)];
-    query.extend(
-        [("redirect_uri", redirect.as_str()), ("state", &state)].into_iter().chain(oauth.extra.iter().copied()),
-    );
     let challenge = match oauth.pkce {
-        Pkce::Hex => Sha256::digest(verifier.expose()).iter().map(|byte| format!("{byte:02x}")).collect(),
-        Pkce::Standard | Pkce::None => verifier.challenge(),
+        Pkce::None => None,
+        Pkce::Standard => Some(verifier.challenge()),
+        Pkce::Hex => Some(hex::encode(Sha256::digest(verifier.expose()))),
     };
-    if oauth.pkce != Pkce::None {
-        query.extend([("code_challenge", challenge.as_str()), ("code_challenge_method", "S256")]);
-    }
-    let authorize_url = Url::parse_with_params(&page, query).map_err(|_| ConnectError::ServerMissing)?;
-    Ok(OAuthPending {
-        // Google names its issuer in the callback; the others name none
-        issuer: authorize_url.origin().ascii_serialization(),
-        iss_required: false,
-        authorize_url,
-        state,
-        expires_at: now.checked_add(FLOW_LIFETIME).unwrap_or(now),
-        inner: Box::new(Flow { session, verifier, redirect }),
-    })
+    let mut url = Url::parse(&page).map_err(|_| ConnectError::ServerMissing)?;
+    let id = keys.client_id.expose_secret();
+    let standard = consent_url(url.clone(), id, redirect.as_str(), &state, challenge.as_deref());
+    let fields = standard.query_pairs().into_owned().map(|field| oauth.renamed(field));
+    url.query_pairs_mut().clear().extend_pairs(fields).append_pair("scope", &scopes).extend_pairs(oauth.extra);
+    Ok(pending(url, state, now, Flow { session, verifier, redirect }))
 }
 
 pub(super) async fn finish(
@@ -121,12 +115,10 @@ pub(super) async fn finish(
     let flow = pending.inner.downcast::<Flow>().ok().filter(|flow| flow.session.network == platform.network());
     let Flow { session, verifier, redirect } = *flow.ok_or(ConnectError::NotOurAnswer { reason: "network" })?;
     let oauth = platform.oauth(&session.kind).ok_or(ConnectError::TokenNeeded)?;
-    let mut form =
-        vec![("grant_type", "authorization_code"), ("code", code.expose_secret()), ("redirect_uri", redirect.as_str())];
-    form.extend((oauth.pkce != Pkce::None).then(|| ("code_verifier", verifier.expose())));
-    form.extend(oauth.token_extra.iter().copied());
+    let verifier = (oauth.pkce != Pkce::None).then(|| verifier.expose());
+    let grant = Grant::Code { code: code.expose_secret(), redirect: redirect.as_str(), verifier };
     let api = Client { egress, platform, session: &session, now, ahead_s: None };
-    let tokens = token_call(&api, oauth, form).await.map_err(|error| match error {
+    let tokens = token_call(&api, oauth, grant).await.map_err(|error| match error {
         CallError::Refused { detail, .. } => ConnectError::KeysRefused { detail },
         error => api.not_connected(error),
     })?;
@@ -169,7 +161,7 @@ pub(super) async fn import(
 pub(super) async fn refresh(api: &Client<'_>) -> Result<Session, RefreshError> {
     let session = api.session;
     let (oauth, token) = api.platform.oauth(&session.kind).zip(session.refresh.as_ref()).ok_or(RefreshError::Ended)?;
-    let tokens = token_call(api, oauth, vec![("grant_type", "refresh_token"), ("refresh_token", token.expose())]).await;
+    let tokens = token_call(api, oauth, Grant::Refresh(token.expose())).await;
     tokens.and_then(|tokens| session.with_tokens(&tokens, api.now)).map_err(|error| match error {
         CallError::Refused { .. } | CallError::SignInRefused => RefreshError::Ended,
         CallError::RateLimited { until } => RefreshError::RateLimited { until },
@@ -178,21 +170,20 @@ pub(super) async fn refresh(api: &Client<'_>) -> Result<Session, RefreshError> {
 }
 
 /// Only an error in the token endpoint's or the API's own words is [`CallError::Refused`].
-async fn token_call<'a>(
-    api: &Client<'a>,
-    oauth: &OAuth,
-    mut form: Vec<(&'a str, &'a str)>,
-) -> Result<Value, CallError> {
+async fn token_call(api: &Client<'_>, oauth: &OAuth, grant: Grant<'_>) -> Result<Value, CallError> {
     let app = api.session.app.as_ref().ok_or(CallError::SignInRefused)?;
     let (id, secret) = (app.id.expose(), app.secret.as_ref().map_or("", Secret::expose));
+    let extra = if matches!(grant, Grant::Code { .. }) { oauth.token_extra } else { &[] };
+    let token_url = api.url_on(oauth.token.0, oauth.token.1);
+    let mut request = Request::post(&token_url).timeout(wire::SEND_TIMEOUT);
+    let form = OAuthClient { id, secret: Some(secret), basic: oauth.basic, token_url, extra }.form(grant)?;
     let mut secrets = api.session.secrets();
-    secrets.extend(form.iter().filter(|(name, _)| name.starts_with("code")).map(|(_, value)| *value));
-    let mut request = Request::post(api.url_on(oauth.token.0, oauth.token.1)).timeout(wire::SEND_TIMEOUT);
+    secrets.extend(form.iter().filter(|(name, _)| name.starts_with("code")).map(|(_, value)| value.as_str()));
     if oauth.basic {
+        // plain Basic authentication: the `oauth2` crate's header would percent-encode the keys
         request = request.header("authorization", format!("Basic {}", STANDARD.encode(format!("{id}:{secret}"))));
-    } else {
-        form.extend([(oauth.id_name, id), ("client_secret", secret)]);
     }
+    let form = form.iter().cloned().map(|field| oauth.renamed(field));
     let response = api.exchange(api.platform.with_headers(request.form(form), api.session)).await?;
     let body: Value = response.json().unwrap_or_default();
     // Instagram wraps its tokens in a list

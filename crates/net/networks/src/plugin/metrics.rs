@@ -1,6 +1,5 @@
 //! A plug-in's figures.
 
-use async_trait::async_trait;
 use domain::metrics::{Figures, Format};
 use jiff::Timestamp;
 use plugin_host::sdk;
@@ -22,7 +21,7 @@ impl PluginAdapter {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Reader for PluginAdapter {
     fn terms(&self) -> Terms {
         Terms::FREE

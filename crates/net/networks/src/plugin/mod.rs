@@ -6,7 +6,6 @@ mod metrics;
 mod publish;
 mod sign_in;
 
-use async_trait::async_trait;
 use domain::job::{Claims, Lookup, Outcome, Remote};
 use domain::network::Network;
 use domain::network::options::Options;
@@ -68,7 +67,7 @@ fn own_remote(post: &Remote) -> sdk::Remote {
     sdk::Remote { id: post.id.clone(), url: post.url.clone() }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for PluginAdapter {
     fn network(&self) -> Network {
         self.network

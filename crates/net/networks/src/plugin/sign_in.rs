@@ -12,7 +12,7 @@ use super::{PluginAdapter, describe, errors};
 use crate::adapter::{Callback, OAuthPending, SignedIn};
 use crate::error::ConnectError;
 use crate::oauth::pkce::Verifier;
-use crate::oauth::{FLOW_LIFETIME, accept};
+use crate::oauth::{accept, pending};
 use crate::server::Server;
 
 /// What is kept while the user is in the browser.
@@ -30,6 +30,7 @@ pub fn own_account_id(remote_id: &str) -> &str {
 impl PluginAdapter {
     /// # Errors
     /// A setting is wrong, or a password couldn't be exchanged for a token.
+    #[boxed::boxed]
     pub async fn connection(
         &self,
         site: Option<&str>,
@@ -46,6 +47,7 @@ impl PluginAdapter {
     ///
     /// # Errors
     /// See [`ConnectError`].
+    #[boxed::boxed]
     pub async fn accounts(
         &self,
         connection: &Connection,
@@ -83,14 +85,7 @@ impl PluginAdapter {
         let verifier = Verifier::generate().map_err(|_| ConnectError::NoRandomness)?;
         let page = self.plugin.authorize_url(&connection, redirect, state, verifier.expose());
         let authorize_url: Url = page.map_err(|failure| self.not_connected(&failure, connection.site(), now))?;
-        Ok(OAuthPending {
-            issuer: authorize_url.origin().ascii_serialization(),
-            iss_required: false,
-            authorize_url,
-            state: state.to_owned(),
-            expires_at: now.checked_add(FLOW_LIFETIME).unwrap_or(now),
-            inner: Box::new(Flow { connection, verifier, redirect: redirect.to_owned() }),
-        })
+        Ok(pending(authorize_url, state.to_owned(), now, Flow { connection, verifier, redirect: redirect.to_owned() }))
     }
 
     pub(super) async fn redeem(

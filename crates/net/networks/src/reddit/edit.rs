@@ -1,6 +1,5 @@
 //! Edits a post's body or a comment. Reddit never changes a title.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use domain::text::rulebook::first_line;
 use serde_json::{Value, json};
@@ -11,7 +10,7 @@ use crate::error::{CallError, PrepareError};
 use crate::platform::{Client, Editing, Frozen};
 use crate::reader::{Fields as _, unexpected};
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editing for Reddit {
     async fn edit_body(&self, _: &Client<'_>, input: &EditInput<'_>, _: &Frozen) -> Result<Value, PrepareError> {
         let text = if input.remote.id.starts_with("t3_") { first_line(input.text).1 } else { input.text };

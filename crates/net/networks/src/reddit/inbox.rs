@@ -1,6 +1,5 @@
 //! Reddit's own inbox: replies, mentions and private messages. Reading it marks nothing as read.
 
-use async_trait::async_trait;
 use serde_json::{Value, json};
 
 use super::{Reddit, listing, seen};
@@ -45,7 +44,7 @@ fn message(api: &Client<'_>, one: &Value) -> Option<Message> {
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for Reddit {
     fn access(&self, session: &Session, _: Source) -> Access {
         session.access_with("privatemessages")

@@ -4,7 +4,6 @@ mod edit;
 mod inbox;
 mod submit;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::Format;
@@ -62,7 +61,7 @@ fn seen(one: &Value) -> Option<Seen> {
     Some(Seen { remote: thing(one)?, text: one.text("/title").or(one.text("/body"))?.to_owned(), at })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Reddit {
     fn network(&self) -> Network {
         NETWORK

@@ -2,7 +2,6 @@
 
 use std::ops::RangeInclusive;
 
-use async_trait::async_trait;
 use domain::job::{Claims, Lookup, Outcome, plus};
 use domain::network::Network;
 use domain::network::options::Options;
@@ -101,7 +100,7 @@ async fn create(api: &Client<'_>, request: &str) -> Result<String, Outcome> {
     id.ok_or_else(|| Outcome::Ambiguous { detail: api.detail("The response names no post.").into_string() })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for ServiceAdapter {
     fn network(&self) -> Network {
         self.network
@@ -232,7 +231,7 @@ impl Adapter for ServiceAdapter {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl RemoteScheduler for ServiceAdapter {
     fn lead_s(&self) -> RangeInclusive<i64> {
         60..=90 * DAY_S
@@ -286,7 +285,7 @@ impl RemoteScheduler for ServiceAdapter {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Reader for ServiceAdapter {
     fn terms(&self) -> Terms {
         Terms::FREE

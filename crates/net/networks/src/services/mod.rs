@@ -203,6 +203,7 @@ impl Services {
     ///
     /// # Errors
     /// [`CallError::SignInRefused`] for a wrong key.
+    #[boxed::boxed]
     pub async fn channels(
         &self,
         service: Service,

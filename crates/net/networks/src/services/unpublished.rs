@@ -64,6 +64,7 @@ impl Services {
     ///
     /// # Errors
     /// See [`CallError`].
+    #[boxed::boxed]
     pub async fn channels_of(
         &self,
         credential: &Credential,
@@ -75,6 +76,7 @@ impl Services {
 
     /// # Errors
     /// See [`CallError`]. A partial list is never returned.
+    #[boxed::boxed]
     pub async fn unpublished(
         &self,
         channels: &[(Channel, SignedIn)],
@@ -98,6 +100,7 @@ impl Services {
     ///
     /// # Errors
     /// See [`CallError`].
+    #[boxed::boxed]
     pub async fn read_file(&self, url: &str, most: usize) -> Result<Vec<u8>, CallError> {
         let response =
             self.egress.send(Request::get(url).timeout(FILE_TIMEOUT).max_response_bytes(most).redirects(0)).await?;

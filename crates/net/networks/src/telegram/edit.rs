@@ -1,6 +1,5 @@
 //! Edits a message's text or a file's caption. An album's caption is on its first message.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use serde_json::{Value, json};
 
@@ -9,7 +8,7 @@ use crate::editor::{EditInput, FrozenEdit};
 use crate::error::{CallError, PrepareError};
 use crate::platform::{Client, Editing, Frozen, present};
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editing for Telegram {
     async fn edit_body(
         &self,

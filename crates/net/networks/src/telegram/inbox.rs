@@ -3,7 +3,6 @@
 //! A bot has one queue for all its chats, and asking with an offset deletes the updates before it. Several accounts can share a bot,
 //! so the queue is only shortened when it doesn't fit into one response.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -82,7 +81,7 @@ fn message(api: &Client<'_>, one: &Value, home: &Value, bot: &Value) -> Option<M
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for Telegram {
     async fn index(&self, reading: &mut Reading<'_>) -> Result<Vec<Message>, CallError> {
         let (api, cursor) = (reading.api, &mut reading.cursor);

@@ -3,7 +3,6 @@
 mod edit;
 mod inbox;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::media::MediaType;
@@ -93,7 +92,7 @@ fn single(file: &ImageFile) -> (&'static str, &'static str) {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Telegram {
     fn network(&self) -> Network {
         NETWORK

@@ -1,6 +1,5 @@
 //! Replies and mentions. The list of posts only says whether a post has replies, so those that do are read in turn.
 
-use async_trait::async_trait;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -22,7 +21,7 @@ fn stamp(post: &Value) -> Option<String> {
     (is_own && post.get("has_replies")?.as_bool()?).then(|| "has replies".to_owned())
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for Threads {
     fn access(&self, session: &Session, source: Source) -> Access {
         match source {

@@ -3,7 +3,6 @@
 mod inbox;
 mod quote;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::Format;
@@ -48,7 +47,7 @@ fn kind(file: &ImageFile) -> &'static str {
     if file.kind.is_video() { "VIDEO" } else { "IMAGE" }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for Threads {
     fn network(&self) -> Network {
         NETWORK

@@ -3,7 +3,6 @@
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Lookup, Outcome, Remote};
 use domain::metrics::Format;
@@ -104,7 +103,7 @@ async fn post_info(api: &Client<'_>, input: &PrepareInput<'_>, privacy: &str) ->
     })))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for TikTok {
     fn network(&self) -> Network {
         NETWORK

@@ -4,9 +4,9 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use domain::account::SignIn;
 use domain::job::plus;
+use egress::oauth::{Grant, OAuthClient, consent_url};
 use egress::{Request, TokenError};
 use jiff::Timestamp;
-use oauth2::AuthType;
 use secrecy::ExposeSecret;
 use url::Url;
 
@@ -15,9 +15,8 @@ use super::{WEB, X};
 use crate::adapter::{Callback, ImportedTokens, OAuthPending, OAuthStart, SignedIn};
 use crate::credential::{Credential, Secret};
 use crate::error::{CallError, ConnectError, Detail, RefreshError};
-use crate::oauth::code::CodeClient;
 use crate::oauth::pkce::Verifier;
-use crate::oauth::{FLOW_LIFETIME, accept, missing_scopes};
+use crate::oauth::{self, accept, missing_scopes};
 use crate::server::Server;
 use crate::wire::{self, Verdict};
 
@@ -36,9 +35,9 @@ struct Flow {
     redirect: Url,
 }
 
-fn client<'a>(api: &Server, app: &'a App) -> Option<CodeClient<'a>> {
-    let token_url = Url::parse(&api.at("/2/oauth2/token")).ok()?;
-    Some(CodeClient { id: &app.id, secret: app.secret.as_ref(), auth: AuthType::BasicAuth, token_url })
+fn client<'a>(api: &Server, app: &'a App) -> OAuthClient<'a> {
+    let (id, secret) = (app.id.expose(), app.secret.as_ref().map(Secret::expose));
+    OAuthClient { id, secret, basic: true, token_url: api.at("/2/oauth2/token"), extra: &[] }
 }
 
 /// X serves the consent page from its website. Any other base address serves its own.
@@ -57,15 +56,11 @@ pub(super) fn begin(start: OAuthStart) -> Result<OAuthPending, ConnectError> {
     let secret = keys.client_secret.map(|secret| Secret::new(secret.expose_secret()));
     let app = App { id: Secret::new(keys.client_id.expose_secret()), secret };
     let verifier = Verifier::generate().map_err(|_| ConnectError::NoRandomness)?;
-    let (client, page) = client(&api, &app).zip(consent_page(&api)).ok_or(ConnectError::ServerMissing)?;
-    Ok(OAuthPending {
-        authorize_url: client.authorize_url(page, &redirect, &format!("{SCOPES} {INBOX_SCOPES}"), &state, &verifier),
-        state,
-        expires_at: now.checked_add(FLOW_LIFETIME).unwrap_or(now),
-        issuer: api.origin().to_owned(),
-        iss_required: false,
-        inner: Box::new(Flow { api, app, verifier, redirect }),
-    })
+    let page = consent_page(&api).ok_or(ConnectError::ServerMissing)?;
+    let mut url = consent_url(page, app.id.expose(), redirect.as_str(), &state, Some(&verifier.challenge()));
+    url.query_pairs_mut().append_pair("scope", &format!("{SCOPES} {INBOX_SCOPES}"));
+    let issuer = api.origin().to_owned();
+    Ok(OAuthPending { issuer, ..oauth::pending(url, state, now, Flow { api, app, verifier, redirect }) })
 }
 
 impl X {
@@ -78,9 +73,10 @@ impl X {
         let code = accept(&pending, callback, now)?;
         let flow = pending.inner.downcast::<Flow>().map_err(|_| ConnectError::NotOurAnswer { reason: "network" })?;
         let Flow { api, app, verifier, redirect } = *flow;
-        let client = client(&api, &app).ok_or(ConnectError::ServerMissing)?;
+        let grant =
+            Grant::Code { code: code.expose_secret(), redirect: redirect.as_str(), verifier: Some(verifier.expose()) };
         let unusable = || ConnectError::Refused { status: 200, detail: Detail::new("no usable tokens", &[]) };
-        let tokens = match client.redeem(&self.egress, code.expose_secret(), &redirect, &verifier).await {
+        let tokens = match oauth::tokens(&self.egress, client(&api, &app), grant).await {
             Ok(tokens) => tokens,
             Err(TokenError::NoAnswer(error)) => return Err(not_connected(&api, error.into())),
             Err(TokenError::Answer(response)) => {
@@ -147,8 +143,8 @@ impl X {
 
     pub(super) async fn renew(&self, mut stored: Stored, now: Timestamp) -> Result<Stored, RefreshError> {
         let temporary = |detail| RefreshError::Temporary { detail };
-        let client = client(&stored.api, &stored.app).ok_or(RefreshError::Ended)?;
-        let response = match client.refresh(&self.egress, &stored.refresh).await {
+        let client = client(&stored.api, &stored.app);
+        let response = match oauth::tokens(&self.egress, client, Grant::Refresh(stored.refresh.expose())).await {
             Ok(tokens) => {
                 stored.access = tokens.access_token;
                 stored.expires_at = plus(now, tokens.expires_in.unwrap_or(TOKEN_S));

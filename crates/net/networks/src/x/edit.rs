@@ -1,6 +1,5 @@
 //! Edits a post. On X that creates a new version with its own id (docs.x.com/x-api/fundamentals/edit-posts).
 
-use async_trait::async_trait;
 use domain::job::{Lookup, Outcome};
 use egress::Request;
 use jiff::Timestamp;
@@ -41,7 +40,7 @@ impl X {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editor for X {
     async fn prepare_edit(&self, credential: &Credential, input: &EditInput<'_>) -> Result<FrozenEdit, PrepareError> {
         let stored = credential.read::<Stored>()?;

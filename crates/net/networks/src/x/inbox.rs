@@ -1,6 +1,5 @@
 //! Mentions, which include replies, and unencrypted direct messages. X bills every post, message and profile in a response.
 
-use async_trait::async_trait;
 use domain::job::{Claims, Lookup, Outcome, plus};
 use domain::network::Network;
 use egress::{Request, Response};
@@ -202,7 +201,7 @@ impl X {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Inbox for X {
     fn access(&self, credential: &Credential, source: Source) -> Access {
         let may_read_direct = credential.read().is_ok_and(|stored: Stored| stored.has_scope("dm.read"));

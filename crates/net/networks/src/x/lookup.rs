@@ -289,13 +289,9 @@ mod tests {
     #[test]
     fn any_text_matches_its_escaped_self_and_not_a_longer_one() {
         let pieces = ["a", " ", "&", "&amp;", "<", ">", "é", "🍞", "\n", "@ben ", " bakery.com ", "#rye", "."];
-        let mut seed = 7_usize;
+        let mut random = fastrand::Rng::with_seed(7);
         for _ in 0..500 {
-            let mut piece = || {
-                seed = seed.wrapping_mul(1_103_515_245).wrapping_add(12_345);
-                pieces[(seed >> 16) % pieces.len()]
-            };
-            let text: String = (0..12).map(|_| piece()).collect();
+            let text: String = (0..12).map(|_| pieces[random.usize(..pieces.len())]).collect();
             let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
             let sent = json!({ "text": text });
             assert_eq!(compared(&sent, json!({ "text": escaped })), Match::Ours, "{text:?}");

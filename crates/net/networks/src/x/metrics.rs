@@ -1,6 +1,5 @@
 //! Reads the account's own timeline, which costs a fifth of other reads. Prices: docs.x.com/x-api/getting-started/pricing.
 
-use async_trait::async_trait;
 use domain::metrics::{Figures, Format, PostReading};
 use egress::{Request, Response};
 use jiff::Timestamp;
@@ -108,7 +107,7 @@ fn reading(post: &Value) -> Option<PostReading> {
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Reader for X {
     fn terms(&self) -> Terms {
         TERMS

@@ -10,7 +10,6 @@ mod metrics;
 mod post;
 mod stored;
 
-use async_trait::async_trait;
 use domain::account::{Limits, Profile};
 use domain::job::{Claims, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
@@ -100,7 +99,7 @@ fn data<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
     envelope.map(|envelope| envelope.data).map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for X {
     fn network(&self) -> Network {
         Network::X

@@ -1,6 +1,5 @@
 //! Edits a video's title and description, or a comment.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, Remote};
 use domain::text::rulebook::first_line;
 use egress::Request;
@@ -26,7 +25,7 @@ async fn snippet(api: &Client<'_>, remote: &Remote) -> Result<Value, CallError> 
     found.pointer_mut("/items/0/snippet").map(Value::take).ok_or_else(|| api.refusal("It is no longer on YouTube."))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Editing for YouTube {
     async fn edit_body(&self, api: &Client<'_>, input: &EditInput<'_>, _: &Frozen) -> Result<Value, PrepareError> {
         if is_comment(input.remote) {

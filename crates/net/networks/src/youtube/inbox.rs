@@ -1,6 +1,5 @@
 //! The comments on all of a channel's videos. A thread comes with only some of its replies, so those are read apart.
 
-use async_trait::async_trait;
 use domain::job::{Outcome, plus};
 use egress::Request;
 use serde_json::{Value, json};
@@ -58,7 +57,7 @@ fn video_of(target: &Target) -> &str {
 }
 
 /// A list's `title` is its video's id.
-#[async_trait]
+#[boxed::async_impl]
 impl Messaging for YouTube {
     async fn index(&self, reading: &mut Reading<'_>) -> Result<Vec<Message>, CallError> {
         let api = reading.api;

@@ -5,7 +5,6 @@ mod extras;
 mod inbox;
 mod schedule;
 
-use async_trait::async_trait;
 use domain::account::Profile;
 use domain::job::{Lookup, Outcome, Remote};
 use domain::metrics::Format;
@@ -117,7 +116,7 @@ fn rejection(video: &Value) -> Option<String> {
     Some(format!("YouTube rejected the video ({why})."))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Platform for YouTube {
     fn network(&self) -> Network {
         NETWORK

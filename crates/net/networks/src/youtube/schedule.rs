@@ -2,7 +2,6 @@
 
 use std::ops::RangeInclusive;
 
-use async_trait::async_trait;
 use domain::job::{Outcome, plus};
 use domain::post::Content;
 use egress::Request;
@@ -36,7 +35,7 @@ fn status_of(api: &Client<'_>, id: &str, found: &Value) -> Result<ScheduledStatu
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Scheduler for YouTube {
     /// YouTube documents no limits, but it publishes at once if the time has passed when the upload ends.
     fn lead_s(&self) -> RangeInclusive<i64> {

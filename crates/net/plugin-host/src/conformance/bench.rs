@@ -18,6 +18,7 @@ pub struct Timing {
 }
 
 /// Times the calls of a plug-in that passes the suite.
+#[boxed::boxed]
 pub async fn bench(plugin: &Plugin, script: &str) -> Result<Vec<Timing>, String> {
     let (script, server, entered) = set_up(plugin, script)?;
     let session = Session { plugin, transport: Transport::Scripted(&server), connection: &entered, now: NOW };
@@ -51,7 +52,7 @@ async fn measure(suite: Suite<'_>) -> Result<Vec<Timing>, Failure> {
     Ok(timings)
 }
 
-async fn time<'a>(call: &'static str, run: &dyn Fn() -> Pending<'a, ()>) -> Result<Timing, Failure> {
+async fn time<'a>(call: &'static str, run: &(dyn Fn() -> Pending<'a, ()> + Sync)) -> Result<Timing, Failure> {
     let mut times = [Duration::ZERO; RUNS];
     for time in &mut times {
         let started = Instant::now();

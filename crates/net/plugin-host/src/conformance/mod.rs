@@ -88,6 +88,7 @@ fn set_up(plugin: &Plugin, script: &str) -> Result<(Script, Server, Connection),
 ///
 /// # Errors
 /// What is wrong with the script.
+#[boxed::boxed]
 pub async fn run(plugin: &Plugin, script: &str) -> Result<Vec<Check>, String> {
     let (manifest, (script, server, entered)) = (plugin.manifest(), set_up(plugin, script)?);
     let session = Session { plugin, transport: Transport::Scripted(&server), connection: &entered, now: NOW };

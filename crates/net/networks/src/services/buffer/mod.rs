@@ -4,7 +4,6 @@ mod annotations;
 mod input;
 mod unpublished;
 
-use async_trait::async_trait;
 use domain::job::Outcome;
 use domain::metrics::{Figures, Format, PostReading};
 use domain::network::Network;
@@ -112,7 +111,7 @@ fn measured(one: &Value) -> Option<PostReading> {
     Some(reading(Seen { remote, text: string(one, "/text"), at: one.time("/sentAt")? }, Format::Unknown, figures))
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Provider for Buffer {
     fn server(&self, typed: Option<&Server>) -> Server {
         typed.cloned().unwrap_or_else(|| Server::https("api.buffer.com"))

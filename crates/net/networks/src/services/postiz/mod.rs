@@ -6,7 +6,6 @@ mod unpublished;
 
 use std::cmp::Reverse;
 
-use async_trait::async_trait;
 use domain::job::{Outcome, plus};
 use domain::metrics::{Figures, Format};
 use domain::network::Network;
@@ -91,7 +90,7 @@ fn figures(series: &[Value]) -> Figures {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Provider for Postiz {
     fn server(&self, typed: Option<&Server>) -> Server {
         let own = typed.filter(|server| !matches!(server.host(), "postiz.com" | "platform.postiz.com"));
