@@ -42,8 +42,11 @@ pub fn start(arguments: Arguments, place: Place) -> Result<(), Box<dyn std::erro
         .with_state_flags(window::remembered())
         .build();
     let link = arguments.link.clone();
+    // a second instance exits in `build`, and Xlib's cleanup would crash a thread that is still opening the display (ADR 146)
+    adapters::skip_exit_handlers(0);
     // the window system is reached for in here, and not reaching it is a panic
     let built = catch_unwind(AssertUnwindSafe(|| build(context, state, arguments, place)));
+    adapters::restore_exit_handlers();
     let app = built.map_err(|_| "could not connect to the desktop session")??;
     links::listen(app.handle());
     if let Some(link) = link {

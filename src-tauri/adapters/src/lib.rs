@@ -30,7 +30,7 @@ mod os;
 
 pub use clock::SystemClock;
 pub use entropy::SystemEntropy;
-pub use exit::skip_exit_handlers;
+pub use exit::{restore_exit_handlers, skip_exit_handlers};
 pub use keyring::SystemKeyring;
 pub use networks::SystemNetworks;
 pub use notifier::SystemNotifier;
