@@ -16,7 +16,7 @@ use crate::extract::{Json, Path2, Path3};
 use crate::organisations::refused;
 use crate::policy::{Policy, Signed};
 use crate::router::Row;
-use crate::{on, witness};
+use crate::witness;
 
 /// The steps of what is entrusted.
 pub const MIGRATIONS: &[Migration] = &[migration!(5_001, "entrusted")];
@@ -77,21 +77,10 @@ pub(crate) async fn put(
         return Err(Code::NotFound.into());
     }
     let mut tx = app.database.write_in(org).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO entrusted (organisation_id, account_id, publisher_id, sealed, at) VALUES ($1, $2, $3, $4, $5) \
-             ON CONFLICT (organisation_id, account_id) \
-             DO UPDATE SET publisher_id = excluded.publisher_id, sealed = excluded.sealed, at = excluded.at",
-        )
-        .bind(org.uuid())
-        .bind(account.uuid())
-        .bind(publisher.uuid())
-        .bind(asked.sealed)
-        .bind(app.clock.millis())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO entrusted (organisation_id, account_id, publisher_id, sealed, at) \
+               VALUES ($1, $2, $3, $4, $5) ON CONFLICT (organisation_id, account_id) \
+               DO UPDATE SET publisher_id = excluded.publisher_id, sealed = excluded.sealed, at = excluded.at";
+    tx.execute(sql, &[&org.uuid(), &account.uuid(), &publisher.uuid(), &asked.sealed, &app.clock.millis()]).await?;
     tx.commit().await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -117,13 +106,9 @@ pub(crate) async fn list(
     own(&app, org, &signed, publisher).await?;
     crate::rest::publishers::note(&app, org, &signed, publisher.uuid()).await?;
     let mut tx = app.database.read_in(org).await?;
-    let entrusted = on!(&mut tx, c => {
-        sqlx::query_as("SELECT account_id AS account, sealed FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 ORDER BY at")
-            .bind(org.uuid())
-            .bind(publisher.uuid())
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT account_id AS account, sealed \
+               FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 ORDER BY at";
+    let entrusted = tx.fetch_all(sql, &[&org.uuid(), &publisher.uuid()]).await?;
     Ok(axum::Json(AllEntrusted { entrusted }))
 }
 
@@ -139,15 +124,8 @@ pub(crate) async fn remove(
 ) -> Result<StatusCode, Error> {
     own(&app, org, &signed, publisher).await?;
     let mut tx = app.database.write_in(org).await?;
-    on!(&mut tx, c => {
-        sqlx::query("DELETE FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 AND account_id = $3")
-            .bind(org.uuid())
-            .bind(publisher.uuid())
-            .bind(account.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "DELETE FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 AND account_id = $3";
+    tx.execute(sql, &[&org.uuid(), &publisher.uuid(), &account.uuid()]).await?;
     tx.commit().await?;
     Ok(StatusCode::NO_CONTENT)
 }

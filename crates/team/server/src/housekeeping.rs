@@ -7,7 +7,6 @@ use ledger::StoreError;
 
 use crate::app::App;
 use crate::database::Tenant;
-use crate::on;
 use crate::organisations::found;
 use crate::sessions::DAY_MS;
 
@@ -84,7 +83,7 @@ pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
     ] {
         // one at a time, so that the writer is free in between
         let mut tx = app.database.write_in(Tenant::All).await?;
-        on!(&mut tx, c => sqlx::query(statement).bind(before).execute(c).await?.rows_affected());
+        tx.execute(statement, &[&before]).await?;
         tx.commit().await?;
     }
     crate::media::purge(app).await?;

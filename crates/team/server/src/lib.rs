@@ -1,6 +1,6 @@
 //! The server for teams: people, their devices and sessions, and the HTTP surface that other parts are mounted into.
 //!
-//! The seams for those parts: [`database::Database`] with its [`on!`](crate::on) macro, [`policy::Signed`] as an argument of
+//! The seams for those parts: [`database::Database`] with its transactions, [`policy::Signed`] as an argument of
 //! handlers, [`error::Error`], and [`router::Row`], which gives a route its policy and its bounds.
 
 pub mod access;

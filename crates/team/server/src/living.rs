@@ -7,9 +7,9 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 use uuid::Uuid;
 
-use crate::ask;
 use crate::clock::Clock;
 use crate::database::Database;
+use crate::database::statement::Param;
 use crate::error::{Code, Error};
 use crate::policy::Signed;
 
@@ -61,8 +61,8 @@ impl Living {
 }
 
 async fn among(database: &Database, questions: &[Question], now_ms: i64) -> Result<Vec<(Uuid, Uuid, Uuid)>, Error> {
-    let sessions = (0..AT_ONCE).map(|at| questions.get(at).map(|(signed, _)| signed.session.uuid()));
-    Ok(ask!(database, c => {
-        sessions.fold(sqlx::query_as(LIVING.as_str()).bind(now_ms), |query, id| query.bind(id)).fetch_all(c).await?
-    }))
+    let sessions: [_; AT_ONCE] = std::array::from_fn(|at| questions.get(at).map(|(signed, _)| signed.session.uuid()));
+    let mut params: Vec<&dyn Param> = vec![&now_ms];
+    params.extend(sessions.iter().map(|id| id as &dyn Param));
+    Ok(database.fetch_all(LIVING.as_str(), &params).await?)
 }

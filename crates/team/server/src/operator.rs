@@ -14,7 +14,6 @@ use uuid::Uuid;
 use crate::app::App;
 use crate::clock::Clock;
 use crate::config::{Config, PersonCommand};
-use crate::database::statement::{count, execute, fetch_all};
 use crate::database::{Tenant, Tx};
 use crate::error::Error;
 use crate::mail::{Letter, outbox};
@@ -22,7 +21,7 @@ use crate::people::events::{self, Event};
 use crate::people::{self, NAME_MAX, line, me};
 use crate::server::{self, StartError};
 use crate::sessions::end::{self, Why};
-use crate::{factor, on, random, typed};
+use crate::{factor, random, typed};
 
 /// Letters of a password that is drawn: five bits each.
 const PASSWORD_LETTERS: usize = 20;
@@ -142,31 +141,17 @@ async fn work(app: &App, command: &PersonCommand, out: &mut dyn Write) -> Result
 /// Ids begin with the time, so this is the order in which people came.
 async fn page(app: &App, after: Uuid) -> Result<Vec<Row>, sqlx::Error> {
     let mut tx = app.database.read().await?;
-    on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, email, display_name, created_at, disabled_at FROM person \
-             WHERE id > $1 ORDER BY id LIMIT $2",
-        )
-        .bind(after)
-        .bind(PAGE)
-        .fetch_all(c)
-        .await
-    })
+    let sql = "SELECT id, email, display_name, created_at, disabled_at FROM person \
+               WHERE id > $1 ORDER BY id LIMIT $2";
+    tx.fetch_all(sql, &[&after, &PAGE]).await
 }
 
 /// By address or id; locked until the transaction ends, so that whoever signs in meanwhile sees what became of it.
 async fn find(tx: &mut Tx, who: &str) -> Result<Row, PersonError> {
     let (id, email) = (who.trim().parse::<Uuid>().unwrap_or_default(), people::email(who).unwrap_or_default());
-    let found: Option<Row> = on!(tx, c => {
-        sqlx::query_as(
-            "UPDATE person SET created_at = created_at WHERE id = $1 OR email = $2 \
-             RETURNING id, email, display_name, created_at, disabled_at",
-        )
-        .bind(id)
-        .bind(email)
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE person SET created_at = created_at WHERE id = $1 OR email = $2 \
+               RETURNING id, email, display_name, created_at, disabled_at";
+    let found: Option<Row> = tx.fetch_optional(sql, &[&id, &email]).await?;
     found.map_or_else(|| refused(format!("there is no account with the email address or id {who} (for users of single sign-on, pass the id from `person list`)")), Ok)
 }
 
@@ -194,7 +179,7 @@ async fn add(app: &App, email: &str, name: &str) -> Result<(Row, SecretString), 
 async fn give_address(tx: &mut Tx, person: Uuid, given: Option<&str>) -> Result<String, PersonError> {
     let sql = "SELECT DISTINCT email FROM sso_identity JOIN sso_domain USING (organisation_id) \
                WHERE person_id = $1 AND email_verified AND verified_at IS NOT NULL AND email LIKE '%@' || domain";
-    let verified: Vec<(String,)> = fetch_all!(tx, sql, person)?;
+    let verified: Vec<(String,)> = tx.fetch_all(sql, &[&person]).await?;
     let email = match (given, verified.as_slice()) {
         (Some(email), _) => email,
         (None, [(email,)]) => email.as_str(),
@@ -205,10 +190,10 @@ async fn give_address(tx: &mut Tx, person: Uuid, given: Option<&str>) -> Result<
         }
     };
     let Some(email) = people::email(email) else { return refused(format!("{email} is not a valid email address")) };
-    if count!(tx, "SELECT count(*) FROM person WHERE email = $1", email.as_str())? > 0 {
+    if tx.count("SELECT count(*) FROM person WHERE email = $1", &[&email.as_str()]).await? > 0 {
         return refused(format!("{email} already has an account: choose another address with --email"));
     }
-    execute!(tx, "UPDATE person SET email = $1 WHERE id = $2", email.as_str(), person)?;
+    tx.execute("UPDATE person SET email = $1 WHERE id = $2", &[&email.as_str(), &person]).await?;
     Ok(email)
 }
 
@@ -224,9 +209,7 @@ async fn new_password(app: &App, who: &str, given: Option<&str>) -> Result<(Row,
     };
     row.email = Some(email.clone());
     let person = PersonId::new(row.id);
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE person SET password_hash = $1 WHERE id = $2").bind(hash).bind(row.id).execute(c).await?.rows_affected()
-    });
+    tx.execute("UPDATE person SET password_hash = $1 WHERE id = $2", &[&hash, &row.id]).await?;
     me::forget_proofs(&mut tx, person, &email).await?;
     // whoever guessed codes knew the old password
     factor::count(&mut tx, app, person, true).await?;
@@ -246,9 +229,7 @@ async fn shut(app: &App, who: &str, out: bool) -> Result<Row, PersonError> {
     }
     let (person, now) = (PersonId::new(row.id), app.clock.millis());
     let disabled_at = out.then_some(now);
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE person SET disabled_at = $1 WHERE id = $2").bind(disabled_at).bind(row.id).execute(c).await?.rows_affected()
-    });
+    tx.execute("UPDATE person SET disabled_at = $1 WHERE id = $2", &[&disabled_at, &row.id]).await?;
     if out {
         end::of_person(&mut tx, person, None, Why::Disabled, now).await?;
     }

@@ -14,7 +14,6 @@ use utoipa_axum::routes;
 use zeroize::Zeroizing;
 
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all};
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2, Query};
@@ -107,7 +106,7 @@ pub(crate) fn place(org: OrganisationId, network: &str, kind: &str) -> Vec<u8> {
 async fn stored(tx: &mut Tx, org: OrganisationId) -> Result<Vec<(OrganisationApp, Vec<u8>)>, sqlx::Error> {
     let sql = "SELECT network, kind, port, callback_url, saved_at, sealed_keys FROM organisation_app \
                WHERE organisation_id = $1 ORDER BY network, kind";
-    let rows: Vec<(String, String, i64, String, i64, Vec<u8>)> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<(String, String, i64, String, i64, Vec<u8>)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     let apps = rows.into_iter().map(|(network, kind, port, callback_url, at, sealed)| {
         (OrganisationApp { network, kind, port, callback_url, saved_at: time(at) }, sealed)
     });
@@ -158,7 +157,8 @@ async fn save_app(
     let sql = "INSERT INTO organisation_app (organisation_id, network, kind, port, callback_url, sealed_keys, saved_at) \
                VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (organisation_id, network, kind) \
                DO UPDATE SET port = $4, callback_url = $5, sealed_keys = $6, saved_at = $7";
-    execute!(&mut tx, sql, org.uuid(), network.wire(), kind, i64::from(port), callback, sealed, app.clock.millis())?;
+    tx.execute(sql, &[&org.uuid(), &network.wire(), &kind, &i64::from(port), &callback, &sealed, &app.clock.millis()])
+        .await?;
     record(&mut tx, &app, org, signed.person, Action::AppSaved, network.name()).await?;
     tx.commit().await?;
     Ok(StatusCode::NO_CONTENT)
@@ -178,7 +178,7 @@ async fn remove_app(
     let (network, kind) = named(&network, &query.kind)?;
     let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM organisation_app WHERE organisation_id = $1 AND network = $2 AND kind = $3";
-    if execute!(&mut tx, sql, org.uuid(), network.wire(), kind)? > 0 {
+    if tx.execute(sql, &[&org.uuid(), &network.wire(), &kind]).await? > 0 {
         record(&mut tx, &app, org, signed.person, Action::AppRemoved, network.name()).await?;
     }
     tx.commit().await?;

@@ -12,7 +12,6 @@ use http::{HeaderMap, Method, header};
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::ask;
 use crate::error::{Code, Error};
 use crate::id::{DeviceId, SessionId};
 
@@ -130,18 +129,11 @@ async fn signed(app: &App, headers: &HeaderMap) -> Result<Option<Signed>, Error>
 
 /// The sessions that live, of all who belong to an organisation or once did.
 pub(crate) async fn living(app: &App, org: OrganisationId) -> Result<BTreeSet<SessionId>, Error> {
-    let living: Vec<Uuid> = ask!(&app.database, c => {
-        sqlx::query_scalar(
-            "SELECT session.id FROM belongs JOIN session ON session.person_id = belongs.person_id \
-             JOIN device ON device.id = session.device_id JOIN person ON person.id = session.person_id \
-             WHERE belongs.organisation_id = $1 AND session.ended_at IS NULL AND session.expires_at > $2 \
-             AND device.revoked_at IS NULL AND person.disabled_at IS NULL",
-        )
-        .bind(org.uuid())
-        .bind(app.clock.millis())
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT session.id FROM belongs JOIN session ON session.person_id = belongs.person_id \
+               JOIN device ON device.id = session.device_id JOIN person ON person.id = session.person_id \
+               WHERE belongs.organisation_id = $1 AND session.ended_at IS NULL AND session.expires_at > $2 \
+               AND device.revoked_at IS NULL AND person.disabled_at IS NULL";
+    let living: Vec<Uuid> = app.database.scalars(sql, &[&org.uuid(), &app.clock.millis()]).await?;
     crate::sso::admitted(app, org, living.into_iter().map(SessionId::new).collect()).await
 }
 

@@ -15,7 +15,7 @@ use crate::at_rest::columns::AUDIT_EVENT;
 use crate::at_rest::keyring_if_any;
 use crate::database::Tx;
 use crate::error::{Code, Error, one_line};
-use crate::{id, on};
+use crate::id;
 
 /// How often is looked for what nobody woke us for: that of other processes, and what a ledger did not take.
 const LOOK: Duration = Duration::from_secs(5);
@@ -36,28 +36,15 @@ pub(crate) async fn put(
     let what = serde_json::to_string(what).map_err(|error| Error::internal("audit", &error))?;
     let Some(keyring) = keyring_if_any(app, organisation).await? else { return Ok(()) };
     let what = AUDIT_EVENT.encrypt(&keyring, id, &what)?;
-    on!(tx, c => {
-        sqlx::query("INSERT INTO witnessed (id, organisation_id, person_id, what, at) VALUES ($1, $2, $3, $4, $5)")
-            .bind(id)
-            .bind(organisation.uuid())
-            .bind(seen.uuid())
-            .bind(what)
-            .bind(app.clock.millis())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "INSERT INTO witnessed (id, organisation_id, person_id, what, at) VALUES ($1, $2, $3, $4, $5)";
+    tx.execute(sql, &[&id, &organisation.uuid(), &seen.uuid(), &what, &app.clock.millis()]).await?;
     Ok(())
 }
 
 /// In every organisation that this person belongs to.
 pub(crate) async fn put_everywhere(tx: &mut Tx, app: &App, seen: PersonId, what: &Witnessed) -> Result<(), Error> {
-    let organisations: Vec<Uuid> = on!(&mut *tx, c => {
-        sqlx::query_scalar("SELECT organisation_id FROM belongs WHERE person_id = $1")
-            .bind(seen.uuid())
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT organisation_id FROM belongs WHERE person_id = $1";
+    let organisations: Vec<Uuid> = tx.scalars(sql, &[&seen.uuid()]).await?;
     for organisation in organisations {
         put(tx, app, OrganisationId::new(organisation), seen, what).await?;
     }
@@ -116,12 +103,8 @@ crate::columns!(Row: id, organisation_id, person_id, what, at);
 /// How many were handed over.
 async fn round(app: &App) -> Result<usize, sqlx::Error> {
     let mut tx = app.database.read().await?;
-    let rows: Vec<Row> = on!(&mut tx, c => {
-        sqlx::query_as("SELECT id, organisation_id, person_id, what, at FROM witnessed ORDER BY id LIMIT $1")
-            .bind(ROUND)
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT id, organisation_id, person_id, what, at FROM witnessed ORDER BY id LIMIT $1";
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&ROUND]).await?;
     drop(tx);
     let mut done = Vec::new();
     for row in rows {
@@ -153,7 +136,7 @@ async fn round(app: &App) -> Result<usize, sqlx::Error> {
     if !done.is_empty() {
         let mut tx = app.database.write().await?;
         for id in &done {
-            on!(&mut tx, c => sqlx::query("DELETE FROM witnessed WHERE id = $1").bind(id).execute(c).await?.rows_affected());
+            tx.execute("DELETE FROM witnessed WHERE id = $1", &[&id]).await?;
         }
         tx.commit().await?;
     }

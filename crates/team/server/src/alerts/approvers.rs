@@ -8,7 +8,6 @@ use uuid::Uuid;
 
 use super::{Alert, ROUND_MS, logged, send, send_push};
 use crate::app::App;
-use crate::database::statement::fetch_all;
 use crate::error::Error;
 use crate::organisations::found;
 use crate::push::{self, Notification, Subscribers};
@@ -95,6 +94,6 @@ async fn waiting(app: &App, org: OrganisationId) -> Result<Vec<Uuid>, Error> {
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT post_id FROM content_index WHERE organisation_id = $1 AND deleted <> 1 AND status = 'in_review' \
                ORDER BY scheduled_at, post_id LIMIT $2";
-    let ids: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, org.uuid(), POSTS_MAX)?;
+    let ids: Vec<(Uuid,)> = tx.fetch_all(sql, &[&org.uuid(), &POSTS_MAX]).await?;
     Ok(ids.into_iter().map(|(id,)| id).collect())
 }

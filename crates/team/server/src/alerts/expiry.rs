@@ -11,7 +11,6 @@ use uuid::Uuid;
 use super::{Alert, logged, send};
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::fetch_all;
 use crate::error::Error;
 use crate::rest::caller::records;
 use crate::sessions::publisher::{LiveSession, live_sessions};
@@ -38,7 +37,7 @@ pub(super) async fn publishers(app: &App, gap_ms: i64) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id, subject_id, device_id, person_id, name, seen_at FROM publisher_seen \
                JOIN device ON device.id = device_id WHERE seen_at > $1";
-    let senders: Vec<Sender> = fetch_all!(&mut tx, sql, now.saturating_sub(2 * ABSOLUTE_MS))?;
+    let senders: Vec<Sender> = tx.fetch_all(sql, &[&now.saturating_sub(2 * ABSOLUTE_MS)]).await?;
     drop(tx);
     let mut by_organisation = BTreeMap::<OrganisationId, Vec<Sender>>::new();
     for sender in senders {
@@ -138,7 +137,7 @@ pub(super) async fn tokens(app: &App) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT id, organisation_id, person_id, name, expires_at FROM api_token \
                WHERE client_id IS NULL AND expires_at > $1 AND expires_at - $2 <= $1 AND expires_at - $2 > created_at";
-    let expiring: Vec<(Uuid, Uuid, Uuid, String, i64)> = fetch_all!(&mut tx, sql, app.clock.millis(), NOTICE_MS)?;
+    let expiring: Vec<(Uuid, Uuid, Uuid, String, i64)> = tx.fetch_all(sql, &[&app.clock.millis(), &NOTICE_MS]).await?;
     drop(tx);
     for (id, org, person, name, at) in expiring {
         let (org, person) = (OrganisationId::new(org), PersonId::new(person));

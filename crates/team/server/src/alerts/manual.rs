@@ -11,7 +11,6 @@ use uuid::Uuid;
 
 use super::{logged, send_push};
 use crate::app::App;
-use crate::database::statement::{fetch_all, fetch_optional};
 use crate::error::Error;
 use crate::push::{self, Notification, Subscribers};
 use crate::rest::caller::stored;
@@ -52,12 +51,12 @@ async fn notify(app: &App, org: OrganisationId) -> Result<i64, Error> {
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT scheduled_at FROM content_index WHERE organisation_id = $1 AND deleted = 0 AND scheduled_at > $2 \
                ORDER BY scheduled_at LIMIT 1";
-    let next: Option<(i64,)> = fetch_optional!(&mut tx, sql, org.uuid(), now)?;
+    let next: Option<(i64,)> = tx.fetch_optional(sql, &[&org.uuid(), &now]).await?;
     let mut next = next.map_or(i64::MAX, |(at,)| at);
     let sql = "SELECT post_id FROM content_index WHERE organisation_id = $1 AND deleted = 0 \
                AND scheduled_at BETWEEN $2 AND $3 AND status NOT IN ('draft', 'published') \
                ORDER BY scheduled_at DESC LIMIT $4";
-    let due: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, org.uuid(), now.saturating_sub(DAY_MS), now, POSTS_MAX)?;
+    let due: Vec<(Uuid,)> = tx.fetch_all(sql, &[&org.uuid(), &now.saturating_sub(DAY_MS), &now, &POSTS_MAX]).await?;
     drop(tx);
     if due.is_empty() {
         return Ok(next);

@@ -14,7 +14,6 @@ use serde::{Deserialize, Serialize};
 use self::approvers::Channel;
 use crate::app::App;
 use crate::brand::{Branding, inert};
-use crate::database::statement::execute;
 use crate::database::{Migration, Tx, migration};
 use crate::error::Error;
 use crate::mail::{Letter, outbox};
@@ -164,7 +163,7 @@ async fn remember(
     let sql = "INSERT INTO alert (organisation_id, person_id, subject, sent_at) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
     let mut is_new = false;
     for subject in subjects {
-        is_new |= execute!(tx, sql, org.uuid(), person.uuid(), subject.as_str(), app.clock.millis())? > 0;
+        is_new |= tx.execute(sql, &[&org.uuid(), &person.uuid(), &subject.as_str(), &app.clock.millis()]).await? > 0;
     }
     Ok(is_new)
 }

@@ -8,7 +8,7 @@ use sqlx::{AssertSqlSafe, ColumnIndex, Decode, Row, Type};
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::on;
+use crate::database::statement::{self, Param};
 
 /// Rows of one transaction. A value can be a megabyte.
 const PAGE: u32 = 50;
@@ -67,6 +67,20 @@ impl RowId {
     {
         row.try_get(at).map(Self::Number).or_else(|_| row.try_get(at).map(Self::Uuid))
     }
+
+    pub(crate) fn of(row: &statement::Row, at: usize) -> Result<Self, sqlx::Error> {
+        match row {
+            statement::Row::Sqlite(row) => Self::read(row, at),
+            statement::Row::Postgres(row) => Self::read(row, at),
+        }
+    }
+
+    fn param(&self) -> &dyn Param {
+        match self {
+            Self::Number(number) => number,
+            Self::Uuid(id) => id,
+        }
+    }
 }
 
 impl Display for RowId {
@@ -76,16 +90,6 @@ impl Display for RowId {
             Self::Uuid(id) => id.fmt(f),
         }
     }
-}
-
-macro_rules! bind_id {
-    ($query:expr, $id:expr) => {
-        match $id {
-            Some(RowId::Number(number)) => $query.bind(number),
-            Some(RowId::Uuid(id)) => $query.bind(id),
-            None => $query,
-        }
-    };
 }
 
 impl Column {
@@ -129,17 +133,16 @@ impl Column {
         );
         let update = format!("UPDATE {table} SET {name} = $1 WHERE {name} = $2 AND organisation_id = $3 AND {id} = $4");
         let (mut tx, mut last) = (app.database.write_in(org).await?, None);
-        on!(&mut tx, c => {
-            let query = sqlx::query(AssertSqlSafe(select)).bind(org.uuid());
-            for row in bind_id!(query, after).fetch_all(&mut *c).await? {
-                let (id, old) = (RowId::read(&row, 0)?, row.try_get::<String, _>(1)?);
-                last = Some(id);
-                if let Some(new) = keyring.reencrypt(&self.place(id), &old)? {
-                    let query = sqlx::query(AssertSqlSafe(update.clone())).bind(new).bind(old).bind(org.uuid());
-                    bind_id!(query, last).execute(&mut *c).await?;
-                }
+        let org = org.uuid();
+        let mut params: Vec<&dyn Param> = vec![&org];
+        params.extend(after.as_ref().map(RowId::param));
+        for row in tx.fetch_all(AssertSqlSafe(select), &params).await? {
+            let (id, old) = (RowId::of(&row, 0)?, row.get::<String>(1)?);
+            last = Some(id);
+            if let Some(new) = keyring.reencrypt(&self.place(id), &old)? {
+                tx.execute(AssertSqlSafe(update.clone()), &[&new, &old, &org, id.param()]).await?;
             }
-        });
+        }
         tx.commit().await?;
         Ok(last)
     }

@@ -12,7 +12,6 @@ use uuid::Uuid;
 
 use super::{cleanup, columns};
 use crate::app::App;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::database::{Database, Tenant};
 use crate::error::one_line;
 
@@ -33,14 +32,14 @@ pub(crate) async fn queue(app: &App, org: OrganisationId, generation: usize, med
                generation = CASE WHEN encryption_job.generation > $2 THEN encryption_job.generation ELSE $2 END";
     let (generation, due_at) = (i64::try_from(generation)?, app.clock.millis().saturating_add(CLAIM_MS));
     let mut tx = app.database.write_in(org).await?;
-    execute!(&mut tx, sql, org.uuid(), generation, i64::from(media), due_at)?;
+    tx.execute(sql, &[&org.uuid(), &generation, &i64::from(media), &due_at]).await?;
     Ok(tx.commit().await?)
 }
 
 /// The organisations that have a job.
 pub(crate) async fn pending(app: &App) -> Result<Vec<OrganisationId>, sqlx::Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let rows: Vec<(Uuid,)> = fetch_all!(&mut tx, "SELECT organisation_id FROM encryption_job ORDER BY due_at")?;
+    let rows: Vec<(Uuid,)> = tx.fetch_all("SELECT organisation_id FROM encryption_job ORDER BY due_at", &[]).await?;
     Ok(rows.into_iter().map(|(org,)| OrganisationId::new(org)).collect())
 }
 
@@ -49,7 +48,7 @@ pub(crate) fn finish(app: &App, org: OrganisationId) -> BoxFuture<'_, anyhow::Re
     Box::pin(async move {
         let mut tx = app.database.read_in(org).await?;
         let sql = "SELECT generation, media FROM encryption_job WHERE organisation_id = $1";
-        let job: Option<(i64, i64)> = fetch_optional!(&mut tx, sql, org.uuid())?;
+        let job: Option<(i64, i64)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
         drop(tx);
         let Some((generation, media)) = job else { return Ok(()) };
         match encrypt(app, org, usize::try_from(generation)?, media != 0).await {
@@ -63,7 +62,7 @@ pub(crate) fn finish(app: &App, org: OrganisationId) -> BoxFuture<'_, anyhow::Re
         }
         let mut tx = app.database.write_in(org).await?;
         let sql = "DELETE FROM encryption_job WHERE organisation_id = $1 AND generation = $2 AND media = $3";
-        execute!(&mut tx, sql, org.uuid(), generation, media)?;
+        tx.execute(sql, &[&org.uuid(), &generation, &media]).await?;
         Ok(tx.commit().await?)
     })
 }
@@ -90,7 +89,7 @@ async fn encrypt(app: &App, org: OrganisationId, generation: usize, media: bool)
     }
     crate::inbox::labels::hide_all(app, org, &keyring).await?;
     let mut tx = app.database.read_in(org).await?;
-    let expected = count!(&mut tx, "SELECT count(*) FROM media WHERE organisation_id = $1", org.uuid())?;
+    let expected = tx.count("SELECT count(*) FROM media WHERE organisation_id = $1", &[&org.uuid()]).await?;
     drop(tx);
     let found = app.files.encrypt_all(org, media).await.context("media storage")?;
     ensure!(found > 0 || expected == 0, "none of its files is here: check the media folder or bucket");
@@ -99,7 +98,7 @@ async fn encrypt(app: &App, org: OrganisationId, generation: usize, media: bool)
 
 pub(crate) async fn is_cleanup_pending(app: &App) -> Result<bool, sqlx::Error> {
     let mut tx = app.database.read().await?;
-    Ok(count!(&mut tx, "SELECT count(*) FROM encryption_cleanup")? > 0)
+    Ok(tx.count("SELECT count(*) FROM encryption_cleanup", &[]).await? > 0)
 }
 
 /// After the last job of an upgrade, removes what is left of the plain text.
@@ -107,7 +106,7 @@ pub(crate) async fn clean_up(app: &App) -> anyhow::Result<()> {
     if is_cleanup_pending(app).await? && pending(app).await?.is_empty() {
         cleanup::run(app).await?;
         let mut tx = app.database.write().await?;
-        execute!(&mut tx, "DELETE FROM encryption_cleanup")?;
+        tx.execute("DELETE FROM encryption_cleanup", &[]).await?;
         tx.commit().await?;
         tracing::info!("all organisations' content is encrypted");
     }
@@ -124,7 +123,7 @@ async fn round(app: &App, ignore_claims: bool) -> anyhow::Result<()> {
     for org in pending(app).await? {
         let (mut tx, now) = (app.database.write_in(org).await?, app.clock.millis());
         let sql = "UPDATE encryption_job SET due_at = $1 WHERE organisation_id = $2 AND (due_at <= $3 OR $4)";
-        let claimed = execute!(&mut tx, sql, now.saturating_add(CLAIM_MS), org.uuid(), now, ignore_claims)? == 1;
+        let claimed = tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &org.uuid(), &now, &ignore_claims]).await? == 1;
         tx.commit().await?;
         if claimed {
             log_failure(finish(app, org).await);

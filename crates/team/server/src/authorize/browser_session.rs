@@ -13,7 +13,6 @@ use super::request::{self, NewFlow};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::id::{self, DeviceId, SessionId};
 use crate::people::events::{self, Event};
@@ -33,7 +32,7 @@ pub(crate) async fn signed(app: &App, headers: &HeaderMap) -> Result<Option<Sign
     let mut tx = app.database.read().await?;
     let sql = "SELECT id, person_id, device_id, idle_at FROM session WHERE cookie = $1 AND idle_at > $2 \
                AND site IS NOT DISTINCT FROM $3";
-    let row: Option<(Uuid, Uuid, Uuid, i64)> = fetch_optional!(&mut tx, sql, hash.as_slice(), now, site())?;
+    let row: Option<(Uuid, Uuid, Uuid, i64)> = tx.fetch_optional(sql, &[&hash.as_slice(), &now, &site()]).await?;
     drop(tx);
     let Some((session, person, device, idle_at)) = row else { return Ok(None) };
     let signed =
@@ -44,8 +43,8 @@ pub(crate) async fn signed(app: &App, headers: &HeaderMap) -> Result<Option<Sign
     let renewed = now.saturating_add(IDLE_MS);
     if renewed.saturating_sub(idle_at) > DAY_MS {
         let mut tx = app.database.write().await?;
-        execute!(&mut tx, "UPDATE device SET last_seen_at = $1 WHERE id = $2", now, device)?;
-        execute!(&mut tx, "UPDATE session SET idle_at = $1 WHERE id = $2", renewed, session)?;
+        tx.execute("UPDATE device SET last_seen_at = $1 WHERE id = $2", &[&now, &device]).await?;
+        tx.execute("UPDATE session SET idle_at = $1 WHERE id = $2", &[&renewed, &session]).await?;
         tx.commit().await?;
     }
     Ok(Some(signed))
@@ -72,7 +71,7 @@ pub(crate) async fn sign_in(
 /// Ends the session and removes the browser from the person's devices.
 pub(crate) async fn sign_out(app: &App, signed: &Signed) -> Result<(), Error> {
     let mut tx = app.database.write().await?;
-    execute!(&mut tx, "DELETE FROM device WHERE id = $1 AND is_browser = 1", signed.device.uuid())?;
+    tx.execute("DELETE FROM device WHERE id = $1 AND is_browser = 1", &[&signed.device.uuid()]).await?;
     events::write(&mut tx, app, Event::SignedOut, Some(signed.person), Some(signed.device)).await?;
     Ok(tx.commit().await?)
 }
@@ -94,27 +93,30 @@ pub(crate) async fn start(
     let sql = "DELETE FROM device WHERE person_id = $1 AND is_browser = 1 AND id NOT IN \
                (SELECT device_id FROM session WHERE person_id = $1 AND cookie IS NOT NULL AND ended_at IS NULL \
                AND expires_at > $2 AND idle_at > $2 ORDER BY idle_at DESC LIMIT $3)";
-    execute!(tx, sql, person.uuid(), now, BROWSERS_MAX - 1)?;
+    tx.execute(sql, &[&person.uuid(), &now, &(BROWSERS_MAX - 1)]).await?;
     // nobody has the private key of random bytes
     let device = token::enroll(tx, app, person, &random::bytes()?, device_name, now).await?;
-    execute!(tx, "UPDATE device SET is_browser = 1 WHERE id = $1", device.uuid())?;
+    tx.execute("UPDATE device SET is_browser = 1 WHERE id = $1", &[&device.uuid()]).await?;
     let (session, cookie) = (SessionId::new(id::fresh(&*app.clock)?), Token::random(Kind::BrowserSession)?);
     let hash = cookie.hash();
-    execute!(
-        tx,
-        "INSERT INTO session (id, person_id, device_id, started_at, expires_at, idle_at, cookie, site) \
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
-        session.uuid(),
-        person.uuid(),
-        device.uuid(),
-        now,
-        now.saturating_add(ABSOLUTE_MS),
-        now.saturating_add(IDLE_MS),
-        hash.as_slice(),
-        site(),
-    )?;
+    let sql = "INSERT INTO session (id, person_id, device_id, started_at, expires_at, idle_at, cookie, site) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+    tx.execute(
+        sql,
+        &[
+            &session.uuid(),
+            &person.uuid(),
+            &device.uuid(),
+            &now,
+            &now.saturating_add(ABSOLUTE_MS),
+            &now.saturating_add(IDLE_MS),
+            &hash.as_slice(),
+            &site(),
+        ],
+    )
+    .await?;
     crate::sso::carry_to_session(tx, code, session).await?;
-    execute!(tx, "DELETE FROM authorization_code WHERE hash = $1", code.as_slice())?;
+    tx.execute("DELETE FROM authorization_code WHERE hash = $1", &[&code.as_slice()]).await?;
     events::write(tx, app, Event::SignedIn, Some(person), Some(device)).await?;
     Ok(cookie)
 }

@@ -9,7 +9,7 @@ use crate::database::Tx;
 use crate::error::Error;
 use crate::id;
 use crate::keys::Use;
-use crate::{on, random, typed};
+use crate::{random, typed};
 
 pub(crate) const LIFE_MS: i64 = 30 * 60 * 1000;
 pub(crate) const TRIES: i64 = 5;
@@ -61,23 +61,22 @@ pub(super) async fn put(
 ) -> Result<(Uuid, String), Error> {
     let (id, code) = (id::fresh(&*app.clock)?, draw()?);
     let mac = mac(app, id, &code);
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO email_challenge (id, flow_id, kind, email, display_name, password_hash, code, expires_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
-        )
-        .bind(id)
-        .bind(flow.id().uuid())
-        .bind(purpose.text())
-        .bind(email)
-        .bind(rest.map(|(display_name, _)| display_name))
-        .bind(rest.map(|(_, password_hash)| password_hash))
-        .bind(mac.as_slice())
-        .bind(app.clock.millis().saturating_add(LIFE_MS))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO email_challenge (id, flow_id, kind, email, display_name, password_hash, code, expires_at) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+    tx.execute(
+        sql,
+        &[
+            &id,
+            &flow.id().uuid(),
+            &purpose.text(),
+            &email,
+            &rest.map(|(display_name, _)| display_name),
+            &rest.map(|(_, password_hash)| password_hash),
+            &mac.as_slice(),
+            &app.clock.millis().saturating_add(LIFE_MS),
+        ],
+    )
+    .await?;
     Ok((id, code))
 }
 
@@ -90,56 +89,31 @@ pub(super) async fn answer(
     id: Uuid,
     typed: &str,
 ) -> Result<Option<Answered>, Error> {
-    let row: Option<Answered> = on!(tx, c => {
-        sqlx::query_as(
-            "UPDATE email_challenge SET attempts = attempts + 1 WHERE id = $1 AND flow_id = $2 AND kind = $3 \
-             AND used_at IS NULL AND attempts < $4 AND expires_at > $5 \
-             RETURNING email, display_name, password_hash, code",
-        )
-        .bind(id)
-        .bind(flow.id().uuid())
-        .bind(purpose.text())
-        .bind(TRIES)
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE email_challenge SET attempts = attempts + 1 WHERE id = $1 AND flow_id = $2 AND kind = $3 \
+               AND used_at IS NULL AND attempts < $4 AND expires_at > $5 \
+               RETURNING email, display_name, password_hash, code";
+    let row: Option<Answered> =
+        tx.fetch_optional(sql, &[&id, &flow.id().uuid(), &purpose.text(), &TRIES, &app.clock.millis()]).await?;
     // two keyed hashes: how far they agree tells nothing about the code
     Ok(row.filter(|row| row.code == mac(app, id, typed)))
 }
 
 /// After this the code is used up.
 pub(super) async fn used(tx: &mut Tx, app: &App, id: Uuid) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("UPDATE email_challenge SET used_at = $1 WHERE id = $2")
-            .bind(app.clock.millis())
-            .bind(id)
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    tx.execute("UPDATE email_challenge SET used_at = $1 WHERE id = $2", &[&app.clock.millis(), &id]).await.map(drop)
 }
 
 /// The address that was typed into this flow; empty if there is no such challenge.
 pub(super) async fn email_of(app: &App, flow: &Flow, id: Uuid) -> Result<String, Error> {
     let mut tx = app.database.read().await?;
-    let email: Option<String> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT email FROM email_challenge WHERE id = $1 AND flow_id = $2")
-            .bind(id)
-            .bind(flow.id().uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT email FROM email_challenge WHERE id = $1 AND flow_id = $2";
+    let email: Option<String> = tx.scalar_optional(sql, &[&id, &flow.id().uuid()]).await?;
     Ok(email.unwrap_or_default())
 }
 
 /// The person with this address, if they may sign in.
 pub(super) async fn person_of(tx: &mut Tx, email: &str) -> Result<Option<PersonId>, sqlx::Error> {
-    let id: Option<Uuid> = on!(tx, c => {
-        sqlx::query_scalar("SELECT id FROM person WHERE email = $1 AND disabled_at IS NULL")
-            .bind(email)
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT id FROM person WHERE email = $1 AND disabled_at IS NULL";
+    let id: Option<Uuid> = tx.scalar_optional(sql, &[&email]).await?;
     Ok(id.map(PersonId::new))
 }

@@ -12,7 +12,7 @@ use crate::database::Tx;
 use crate::error::{Code, Error};
 use crate::id::FlowId;
 use crate::random::{Kind, Token};
-use crate::{factor, on, people};
+use crate::{factor, people};
 
 /// Long enough to wait for a mail.
 pub(crate) const LIFE_MS: i64 = 60 * 60 * 1000;
@@ -74,29 +74,16 @@ pub(crate) async fn load(app: &App, headers: &HeaderMap, id: &str) -> Result<Flo
     crate::brand::activate_for_flow(app, id).await?;
     let browser = cookie::read(app, headers, Kind::Browser).ok_or_else(over)?;
     let mut tx = app.database.read().await?;
-    let flow: Option<Flow> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, redirect_uri, state, challenge, person_id, factor_of FROM flow \
-             WHERE id = $1 AND browser = $2 AND finished_at IS NULL AND expires_at > $3",
-        )
-        .bind(id.uuid())
-        .bind(browser.hash().as_slice())
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT id, redirect_uri, state, challenge, person_id, factor_of FROM flow \
+               WHERE id = $1 AND browser = $2 AND finished_at IS NULL AND expires_at > $3";
+    let flow: Option<Flow> =
+        tx.fetch_optional(sql, &[&id.uuid(), &browser.hash().as_slice(), &app.clock.millis()]).await?;
     flow.ok_or_else(over)
 }
 
 /// Whatever somebody proved in it before does not count: they begin anew.
 pub(crate) async fn begin_anew(tx: &mut Tx, flow: &Flow) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("UPDATE flow SET person_id = NULL, factor_of = NULL WHERE id = $1")
-            .bind(flow.id)
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    tx.execute("UPDATE flow SET person_id = NULL, factor_of = NULL WHERE id = $1", &[&flow.id]).await.map(drop)
 }
 
 /// Ends the flow for a person who has proved everything but a second factor; whoever has one is asked for it. `None` if it is over
@@ -106,15 +93,8 @@ pub(crate) async fn finish(tx: &mut Tx, app: &App, flow: &Flow, person: PersonId
     if !factor::is_on(tx, person).await? {
         return Ok(redeemable(tx, app, flow, person).await?.map(Next::Arrive));
     }
-    let waits = on!(&mut *tx, c => {
-        sqlx::query("UPDATE flow SET factor_of = $1 WHERE id = $2 AND finished_at IS NULL AND expires_at > $3")
-            .bind(person.uuid())
-            .bind(flow.id)
-            .bind(app.clock.millis())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE flow SET factor_of = $1 WHERE id = $2 AND finished_at IS NULL AND expires_at > $3";
+    let waits = tx.execute(sql, &[&person.uuid(), &flow.id, &app.clock.millis()]).await?;
     if waits == 0 {
         return Ok(None);
     }
@@ -124,31 +104,19 @@ pub(crate) async fn finish(tx: &mut Tx, app: &App, flow: &Flow, person: PersonId
 /// Ends the flow for this person and makes the code that its program redeems. `None` if it is over already.
 pub(crate) async fn redeemable(tx: &mut Tx, app: &App, flow: &Flow, person: PersonId) -> Result<Option<Token>, Error> {
     let now = app.clock.millis();
-    let finished = on!(&mut *tx, c => {
-        sqlx::query("UPDATE flow SET finished_at = $1 WHERE id = $2 AND finished_at IS NULL AND expires_at > $1")
-            .bind(now)
-            .bind(flow.id)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE flow SET finished_at = $1 WHERE id = $2 AND finished_at IS NULL AND expires_at > $1";
+    let finished = tx.execute(sql, &[&now, &flow.id]).await?;
     if finished == 0 {
         return Ok(None);
     }
     let code = Token::random(Kind::Code)?;
-    on!(&mut *tx, c => {
-        sqlx::query(
-            "INSERT INTO authorization_code (hash, person_id, redirect_uri, challenge, expires_at) VALUES ($1, $2, $3, $4, $5)",
-        )
-        .bind(code.hash().as_slice())
-        .bind(person.uuid())
-        .bind(&flow.redirect_uri)
-        .bind(&flow.challenge)
-        .bind(now.saturating_add(CODE_MS))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO authorization_code (hash, person_id, redirect_uri, challenge, expires_at) \
+               VALUES ($1, $2, $3, $4, $5)";
+    tx.execute(
+        sql,
+        &[&code.hash().as_slice(), &person.uuid(), &flow.redirect_uri, &flow.challenge, &now.saturating_add(CODE_MS)],
+    )
+    .await?;
     crate::sso::carry_to_code(tx, flow.id(), person, code.hash()).await?;
     if flow.is_for_browser() {
         return Box::pin(browser_session::start(tx, app, person, code.hash(), &flow.state)).await.map(Some);
@@ -160,26 +128,11 @@ pub(crate) async fn redeemable(tx: &mut Tx, app: &App, flow: &Flow, person: Pers
 pub(crate) async fn remember(tx: &mut Tx, app: &App, person: PersonId) -> Result<Token, Error> {
     let known = Token::random(Kind::KnownBrowser)?;
     let expires = app.clock.millis().saturating_add(cookie::KNOWN_SECONDS.saturating_mul(1000));
-    on!(&mut *tx, c => {
-        sqlx::query("INSERT INTO known_browser (hash, person_id, expires_at) VALUES ($1, $2, $3)")
-            .bind(known.hash().as_slice())
-            .bind(person.uuid())
-            .bind(expires)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        sqlx::query(
-            "DELETE FROM known_browser WHERE person_id = $1 AND hash NOT IN \
-             (SELECT hash FROM known_browser WHERE person_id = $1 ORDER BY expires_at DESC LIMIT $2)",
-        )
-        .bind(person.uuid())
-        .bind(BROWSERS_MAX)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO known_browser (hash, person_id, expires_at) VALUES ($1, $2, $3)";
+    tx.execute(sql, &[&known.hash().as_slice(), &person.uuid(), &expires]).await?;
+    let sql = "DELETE FROM known_browser WHERE person_id = $1 AND hash NOT IN \
+               (SELECT hash FROM known_browser WHERE person_id = $1 ORDER BY expires_at DESC LIMIT $2)";
+    tx.execute(sql, &[&person.uuid(), &BROWSERS_MAX]).await?;
     Ok(known)
 }
 

@@ -12,7 +12,6 @@ use crate::authorize::{cookie, flow};
 use crate::error::{Code, Error};
 use crate::extract::Query;
 use crate::id::{self, FlowId};
-use crate::on;
 use crate::random::{Kind, Token};
 use crate::texts::current;
 
@@ -90,20 +89,20 @@ pub(crate) async fn begin(
     };
     let flow = FlowId::new(id::fresh(&*app.clock)?);
     let mut tx = app.database.write().await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO flow (id, browser, redirect_uri, state, challenge, expires_at) VALUES ($1, $2, $3, $4, $5, $6)",
-        )
-        .bind(flow.uuid())
-        .bind(browser.hash().as_slice())
-        .bind(asked.redirect_uri)
-        .bind(asked.state)
-        .bind(asked.challenge)
-        .bind(app.clock.millis().saturating_add(flow::LIFE_MS))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO flow (id, browser, redirect_uri, state, challenge, expires_at) \
+               VALUES ($1, $2, $3, $4, $5, $6)";
+    tx.execute(
+        sql,
+        &[
+            &flow.uuid(),
+            &browser.hash().as_slice(),
+            &asked.redirect_uri,
+            &asked.state,
+            &asked.challenge,
+            &app.clock.millis().saturating_add(flow::LIFE_MS),
+        ],
+    )
+    .await?;
     crate::brand::mark_flow(&mut tx, flow).await?;
     tx.commit().await?;
     let mut response = Redirect::to(&format!("{first_page}flow={flow}")).into_response();

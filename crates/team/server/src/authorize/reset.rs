@@ -15,13 +15,13 @@ use crate::authorize::sign_in::OfFlow;
 use crate::authorize::{flow, pages};
 use crate::error::{Code, Error};
 use crate::extract::{Form, Query};
+use crate::factor;
 use crate::limits::AccountKey;
 use crate::mail::{Letter, outbox};
 use crate::people::events::{self, Event};
 use crate::people::{self, me};
 use crate::sessions::end::{self, Why};
 use crate::texts::current;
-use crate::{factor, on};
 
 /// The page that asks for the address.
 #[utoipa::path(get, path = "/authorize/reset", tag = "sign-in", params(OfFlow), responses(
@@ -116,14 +116,7 @@ pub(crate) async fn confirm(
         tx.commit().await?;
         return again(current().pages.wrong_code());
     };
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE person SET password_hash = $1 WHERE id = $2")
-            .bind(hash)
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    tx.execute("UPDATE person SET password_hash = $1 WHERE id = $2", &[&hash, &person.uuid()]).await?;
     me::forget_proofs(&mut tx, person, &answered.email).await?;
     // whoever guessed codes knew the old password
     factor::count(&mut tx, &app, person, true).await?;

@@ -14,7 +14,6 @@ use crate::authorize::{cookie, flow, pages};
 use crate::error::{Code, Error};
 use crate::extract::{Form, Query};
 use crate::limits::AccountKey;
-use crate::on;
 use crate::people::hashing::Compared;
 use crate::people::{self, events, password};
 use crate::random::{Kind, TokenHash};
@@ -81,12 +80,7 @@ pub(crate) async fn submit(
     crate::throttle::password(&app, from, AccountKey::of(&email), known).await?;
     let row: Option<Row> = {
         let mut tx = app.database.read().await?;
-        on!(&mut tx, c => {
-            sqlx::query_as("SELECT id, password_hash, disabled_at FROM person WHERE email = $1")
-                .bind(&email)
-                .fetch_optional(c)
-                .await?
-        })
+        tx.fetch_optional("SELECT id, password_hash, disabled_at FROM person WHERE email = $1", &[&email]).await?
     };
     // one hash is computed in every case: nobody, wrong, right, and without a password
     let kept = row.as_ref().and_then(|row| row.password_hash.clone());
@@ -100,29 +94,14 @@ pub(crate) async fn submit(
     let mut tx = app.database.write().await?;
     // the password may have been changed, or the person shut out, while it was compared; and the row stays locked, so that
     // whoever changes it now waits, and then ends what begins here
-    let still = on!(&mut tx, c => {
-        sqlx::query(
-            "UPDATE person SET created_at = created_at WHERE id = $1 AND password_hash = $2 AND disabled_at IS NULL",
-        )
-        .bind(row.id)
-        .bind(&kept)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "UPDATE person SET created_at = created_at WHERE id = $1 AND password_hash = $2 AND disabled_at IS NULL";
+    let still = tx.execute(sql, &[&row.id, &kept]).await?;
     if still == 0 {
         return again(&email);
     }
     if let Compared::Outdated(better) = compared {
-        on!(&mut tx, c => {
-            sqlx::query("UPDATE person SET password_hash = $1 WHERE id = $2 AND password_hash = $3")
-                .bind(better)
-                .bind(row.id)
-                .bind(kept)
-                .execute(c)
-                .await?
-                .rows_affected()
-        });
+        let sql = "UPDATE person SET password_hash = $1 WHERE id = $2 AND password_hash = $3";
+        tx.execute(sql, &[&better, &row.id, &kept]).await?;
     }
     let next = flow::finish(&mut tx, &app, &flow, person).await?.ok_or(Error::from(Code::SignInOver))?;
     let new = match (&next, known) {
@@ -138,16 +117,8 @@ pub(crate) async fn known_browser(app: &App, headers: &HeaderMap, email: &str) -
     let Some(token) = cookie::read(app, headers, Kind::KnownBrowser) else { return Ok(None) };
     let hash = token.hash();
     let mut tx = app.database.read().await?;
-    let found: Option<i32> = on!(&mut tx, c => {
-        sqlx::query_scalar(
-            "SELECT 1 FROM known_browser JOIN person ON person.id = known_browser.person_id \
-             WHERE known_browser.hash = $1 AND person.email = $2 AND known_browser.expires_at > $3",
-        )
-        .bind(hash.as_slice())
-        .bind(email)
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT 1 FROM known_browser JOIN person ON person.id = known_browser.person_id \
+               WHERE known_browser.hash = $1 AND person.email = $2 AND known_browser.expires_at > $3";
+    let found: Option<i32> = tx.scalar_optional(sql, &[&hash.as_slice(), &email, &app.clock.millis()]).await?;
     Ok(found.map(|_| hash))
 }

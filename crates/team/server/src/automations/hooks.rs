@@ -16,7 +16,6 @@ use crate::at_rest::columns::{EVENT_LINK, EVENT_TEXT, EVENT_TITLE};
 use crate::database::Tenant;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2, Query};
-use crate::on;
 use crate::organisations::refused;
 use crate::policy::Signed;
 use crate::random::{self, Kind, Token};
@@ -104,19 +103,10 @@ pub(crate) async fn create(
     let token = Token::random(Kind::Hook)?;
     let hash = token.hash();
     let mut tx = app.database.write_in(org).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO automation_hook (organisation_id, rule_id, hash, person_id) VALUES ($1, $2, $3, $4) \
-             ON CONFLICT (organisation_id, rule_id) DO UPDATE SET hash = excluded.hash, person_id = excluded.person_id",
-        )
-        .bind(org.uuid())
-        .bind(id.uuid())
-        .bind(hash.as_slice())
-        .bind(signed.person.uuid())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO automation_hook (organisation_id, rule_id, hash, person_id) \
+               VALUES ($1, $2, $3, $4) ON CONFLICT (organisation_id, rule_id) \
+               DO UPDATE SET hash = excluded.hash, person_id = excluded.person_id";
+    tx.execute(sql, &[&org.uuid(), &id.uuid(), &hash.as_slice(), &signed.person.uuid()]).await?;
     tx.commit().await?;
     Ok(axum::Json(HookUrl { url: format!("{}/v1/hooks/{}", app.origin(), token.text()) }))
 }
@@ -134,12 +124,8 @@ pub(crate) async fn receive(
 ) -> Result<StatusCode, Error> {
     let hash = Token::read(Kind::Hook, &hook).ok_or(Code::NotFound)?.hash();
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let found: Option<(Uuid, Uuid, Uuid)> = on!(&mut tx, c => {
-        sqlx::query_as("SELECT organisation_id, rule_id, person_id FROM automation_hook WHERE hash = $1")
-            .bind(hash.as_slice())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT organisation_id, rule_id, person_id FROM automation_hook WHERE hash = $1";
+    let found: Option<(Uuid, Uuid, Uuid)> = tx.fetch_optional(sql, &[&hash.as_slice()]).await?;
     drop(tx);
     let (org, id, person) = found.ok_or(Code::NotFound)?;
     let org = OrganisationId::new(org);
@@ -165,23 +151,13 @@ pub(crate) async fn receive(
     let keyring = app.store.keyring(org).await?;
     let (key, now) = (random::base64url(&Sha256::digest(key)), app.clock.millis());
     let mut tx = app.database.write_in(org).await?;
-    let (today, kept, last): (i64, i64, Option<i64>) = on!(&mut tx, c => {
-        // one request of a rule at a time, so that its events have distinct times
-        sqlx::query("UPDATE automation_hook SET hash = hash WHERE organisation_id = $1 AND rule_id = $2")
-            .bind(org.uuid())
-            .bind(id)
-            .execute(&mut *c)
-            .await?;
-        sqlx::query_as(
-            "SELECT count(CASE WHEN at > $3 THEN 1 END), count(*), max(at) FROM automation_event \
-             WHERE organisation_id = $1 AND rule_id = $2",
-        )
-        .bind(org.uuid())
-        .bind(id)
-        .bind(now.saturating_sub(crate::sessions::DAY_MS))
-        .fetch_one(c)
-        .await?
-    });
+    // one request of a rule at a time, so that its events have distinct times
+    let sql = "UPDATE automation_hook SET hash = hash WHERE organisation_id = $1 AND rule_id = $2";
+    tx.execute(sql, &[&org.uuid(), &id]).await?;
+    let sql = "SELECT count(CASE WHEN at > $3 THEN 1 END), count(*), max(at) FROM automation_event \
+               WHERE organisation_id = $1 AND rule_id = $2";
+    let (today, kept, last): (i64, i64, Option<i64>) =
+        tx.fetch_one(sql, &[&org.uuid(), &id, &now.saturating_sub(crate::sessions::DAY_MS)]).await?;
     if today >= PER_DAY || kept >= KEPT {
         return Err(Error::with(Code::TooManyRequests, "A rule takes 200 events a day, and 1,000 in 30 days."));
     }
@@ -189,22 +165,9 @@ pub(crate) async fn receive(
     let title = EVENT_TITLE.encrypt(&keyring, at, &title)?;
     let text = EVENT_TEXT.encrypt(&keyring, at, &text)?;
     let link = EVENT_LINK.encrypt(&keyring, at, &link)?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO automation_event (organisation_id, rule_id, key, title, text, link, at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING",
-        )
-        .bind(org.uuid())
-        .bind(id)
-        .bind(key)
-        .bind(title)
-        .bind(text)
-        .bind(link)
-        .bind(at)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO automation_event (organisation_id, rule_id, key, title, text, link, at) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING";
+    tx.execute(sql, &[&org.uuid(), &id, &key, &title, &text, &link, &at]).await?;
     tx.commit().await?;
     Ok(StatusCode::ACCEPTED)
 }
@@ -223,18 +186,10 @@ pub(crate) async fn events(
 ) -> Result<axum::Json<HookEvents>, Error> {
     may_edit(&app, org, &signed, id).await?;
     let mut tx = app.database.read_in(org).await?;
-    let rows: Vec<(String, String, String, String, i64)> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT key, title, text, link, at FROM automation_event WHERE organisation_id = $1 AND rule_id = $2 AND at > $3 \
-             ORDER BY at LIMIT $4",
-        )
-        .bind(org.uuid())
-        .bind(id.uuid())
-        .bind(query.after)
-        .bind(i64::try_from(PAGE).unwrap_or(i64::MAX))
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT key, title, text, link, at \
+               FROM automation_event WHERE organisation_id = $1 AND rule_id = $2 AND at > $3 ORDER BY at LIMIT $4";
+    let rows: Vec<(String, String, String, String, i64)> =
+        tx.fetch_all(sql, &[&org.uuid(), &id.uuid(), &query.after, &i64::try_from(PAGE).unwrap_or(i64::MAX)]).await?;
     let after = rows.last().filter(|_| rows.len() == PAGE).map(|(.., at)| *at);
     drop(tx);
     let keyring = app.store.keyring(org).await?;

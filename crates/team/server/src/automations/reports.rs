@@ -11,12 +11,10 @@ use serde::Deserialize;
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::limits::AccountKey;
 use crate::mail::{Letter, outbox};
-use crate::on;
 use crate::organisations::refused;
 use crate::people::addresses;
 use crate::policy::Signed;
@@ -73,7 +71,7 @@ pub(crate) async fn email(
     // a repeated request uses up no allowance. Counting needs a connection of its own, so no transaction may be open
     let sql = "SELECT at FROM automation_report WHERE organisation_id = $1 AND key = $2";
     let mut tx = app.database.read_in(org).await?;
-    let sent: Option<(i64,)> = fetch_optional!(&mut tx, sql, org.uuid(), asked.key)?;
+    let sent: Option<(i64,)> = tx.fetch_optional(sql, &[&org.uuid(), &asked.key]).await?;
     tx.commit().await?;
     if sent.is_some() {
         return Ok(StatusCode::NO_CONTENT);
@@ -83,18 +81,11 @@ pub(crate) async fn email(
     }
     let brand = crate::brand::Branding::of(&app, org).await;
     let mut tx = app.database.write_in(org).await?;
-    let is_new = on!(&mut tx, c => {
-        sqlx::query("INSERT INTO automation_report (organisation_id, key, at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING")
-            .bind(org.uuid())
-            .bind(asked.key)
-            .bind(app.clock.millis())
-            .execute(c)
-            .await?
-            .rows_affected()
-    }) > 0;
+    let sql = "INSERT INTO automation_report (organisation_id, key, at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+    let is_new = tx.execute(sql, &[&org.uuid(), &asked.key, &app.clock.millis()]).await? > 0;
     for person in people.into_iter().filter(|_| is_new) {
         let sql = "SELECT email FROM guest WHERE organisation_id = $1 AND person_id = $2";
-        let guest: Option<(String,)> = fetch_optional!(&mut tx, sql, org.uuid(), person)?;
+        let guest: Option<(String,)> = tx.fetch_optional(sql, &[&org.uuid(), &person]).await?;
         let email = match guest {
             Some((email,)) => Some(email),
             None => addresses::of_member(&mut tx, org, PersonId::new(person)).await?,

@@ -8,7 +8,6 @@ use uuid::Uuid;
 use super::Branding;
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_optional};
 use crate::id::FlowId;
 
 /// An organisation's custom domain.
@@ -91,13 +90,13 @@ pub(crate) fn other_origin() -> Option<String> {
 /// Gives all pages of a new sign-in the active brand.
 pub(crate) async fn mark_flow(tx: &mut Tx, flow: FlowId) -> Result<(), sqlx::Error> {
     let Some(org) = active().map(|brand| brand.organisation) else { return Ok(()) };
-    execute!(tx, "UPDATE flow SET brand = $1 WHERE id = $2", org.uuid(), flow.uuid()).map(drop)
+    tx.execute("UPDATE flow SET brand = $1 WHERE id = $2", &[&org.uuid(), &flow.uuid()]).await.map(drop)
 }
 
 pub(crate) async fn activate_for_flow(app: &App, flow: FlowId) -> Result<(), sqlx::Error> {
     let mut tx = app.database.read().await?;
     let sql = "SELECT brand FROM flow WHERE id = $1 AND brand IS NOT NULL";
-    let found: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, flow.uuid())?;
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&flow.uuid()]).await?;
     drop(tx);
     if let Some((org,)) = found {
         activate(app, OrganisationId::new(org)).await;

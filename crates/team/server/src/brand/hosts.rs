@@ -18,7 +18,6 @@ use super::Branding;
 use super::context::{self, Site};
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error, Problem};
 use crate::extract::Query;
 use crate::sso::domains::normalised;
@@ -48,7 +47,7 @@ async fn organisation_at(app: &App, host: &str) -> Result<Option<OrganisationId>
     }
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id FROM white_label WHERE domain = $1 AND domain_proof IS NOT NULL";
-    let found: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, host)?;
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&host]).await?;
     let found = found.map(|(org,)| OrganisationId::new(org));
     app.hosts.0.insert(host.to_owned(), found);
     Ok(found)

@@ -10,7 +10,6 @@ use uuid::Uuid;
 
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::rest::Caller;
@@ -49,7 +48,7 @@ pub(super) async fn load(tx: &mut Tx, org: OrganisationId) -> Result<WhiteLabelS
     let sql = "SELECT CASE WHEN domain_proof IS NOT NULL THEN domain END, \
                CASE WHEN sender_proof IS NOT NULL THEN sender_name END, \
                CASE WHEN sender_proof IS NOT NULL THEN sender_address END FROM white_label WHERE organisation_id = $1";
-    let row: Option<(Option<String>, Option<String>, Option<String>)> = fetch_optional!(tx, sql, org.uuid())?;
+    let row: Option<(Option<String>, Option<String>, Option<String>)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     let (domain, sender_name, sender_address) = row.unwrap_or_default();
     Ok(WhiteLabelSettings { domain, sender_name, sender_address })
 }
@@ -115,7 +114,7 @@ pub(crate) async fn update_white_label(
     let mut tx = app.database.write_in(org).await?;
     let lock = "INSERT INTO white_label (organisation_id) VALUES ($1) \
                 ON CONFLICT (organisation_id) DO UPDATE SET domain = white_label.domain";
-    execute!(&mut tx, lock, org.uuid())?;
+    tx.execute(lock, &[&org.uuid()]).await?;
     let old = load(&mut tx, org).await?;
     let merge = |new: Option<String>, old: Option<String>, check: fn(&str) -> Result<String, Error>| {
         new.or(old).as_deref().map(str::trim).filter(|text| !text.is_empty()).map(check).transpose()
@@ -130,7 +129,7 @@ pub(crate) async fn update_white_label(
 
     let sql = "SELECT id, domain FROM sso_domain WHERE organisation_id = $1 AND verified_at IS NOT NULL \
                ORDER BY length(domain)";
-    let verified: Vec<(Uuid, String)> = fetch_all!(&mut tx, sql, org.uuid())?;
+    let verified: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     let domain_proof = domain.as_deref().map(|host| proof(&verified, "domain", host)).transpose()?;
     let sender_proof = match address.as_deref().and_then(|address| address.split_once('@')) {
         Some((_, host)) => Some(proof(&verified, "sender_address", host)?),
@@ -141,7 +140,7 @@ pub(crate) async fn update_white_label(
     }
     let sql = "UPDATE white_label SET domain = $1, domain_proof = $2, sender_name = $3, sender_address = $4, \
                sender_proof = $5 WHERE organisation_id = $6";
-    match execute!(&mut tx, sql, &domain, domain_proof, &name, &address, sender_proof, org.uuid()) {
+    match tx.execute(sql, &[&domain, &domain_proof, &name, &address, &sender_proof, &org.uuid()]).await {
         Err(sqlx::Error::Database(error)) if error.is_unique_violation() => {
             return Err(Error::with(Code::Conflict, "Another organisation on this server uses this domain."));
         }

@@ -14,9 +14,9 @@ use uuid::Uuid;
 
 use super::{Link, Tab, status};
 use crate::app::App;
+use crate::database::statement::Param;
 use crate::error::{Code, Error};
 use crate::extract::{Path, Query};
-use crate::on;
 use crate::rest::content::index;
 use crate::review_state::ReviewState;
 use crate::texts::{current, excerpt};
@@ -90,13 +90,11 @@ async fn posts_of(app: &App, link: &Link, first: Date, page: u32) -> Result<Vec<
         page as usize * POSTS_MAX,
     );
     let mut tx = app.database.read_in(link.org).await?;
-    Ok(on!(&mut tx, c => {
-        let mut query = sqlx::query_scalar(AssertSqlSafe(sql)).bind(link.org.uuid()).bind(from).bind(to);
-        for account in &link.settings.accounts {
-            query = query.bind(format!("%{account}%"));
-        }
-        query.fetch_all(c).await?
-    }))
+    let patterns: Vec<String> = link.settings.accounts.iter().map(|account| format!("%{account}%")).collect();
+    let org = link.org.uuid();
+    let mut params: Vec<&dyn Param> = vec![&org, &from, &to];
+    params.extend(patterns.iter().map(|pattern| pattern as &dyn Param));
+    Ok(tx.scalars(AssertSqlSafe(sql), &params).await?)
 }
 
 fn entry(link: &Link, state: &ReviewState, post: &Post) -> Option<(Zoned, Markup)> {

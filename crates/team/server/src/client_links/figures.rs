@@ -13,7 +13,6 @@ use wire::metrics::Item;
 use super::Link;
 use crate::app::App;
 use crate::at_rest::columns::METRIC_BODY;
-use crate::database::statement::fetch_all;
 use crate::error::{Code, Error};
 use crate::sessions::DAY_MS;
 
@@ -61,7 +60,7 @@ impl Figures {
             while let Some((at, seq)) = after.take() {
                 let mut tx = app.database.read_in(link.org).await?;
                 let rows: Vec<(i64, i64, String)> =
-                    fetch_all!(&mut tx, sql, link.org.uuid(), account.uuid(), at, seq, PAGE)?;
+                    tx.fetch_all(sql, &[&link.org.uuid(), &account.uuid(), &at, &seq, &PAGE]).await?;
                 drop(tx);
                 let keyring = app.store.keyring(link.org).await?;
                 for (at, seq, body) in rows {

@@ -15,7 +15,6 @@ use uuid::Uuid;
 use super::{Settings, creator};
 use crate::app::App;
 use crate::at_rest::columns::CLIENT_LINK;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
 use crate::random::{Kind, Token};
@@ -104,7 +103,7 @@ pub(crate) async fn list_client_links(
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT id, person_id, settings, expires_at, opened_at FROM client_link WHERE organisation_id = $1 \
                AND revoked_at IS NULL ORDER BY id DESC";
-    let rows: Vec<(Uuid, Uuid, String, i64, Option<i64>)> = fetch_all!(&mut tx, sql, org.uuid())?;
+    let rows: Vec<(Uuid, Uuid, String, i64, Option<i64>)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     drop(tx);
     let (keyring, mut data) = (app.store.keyring(org).await?, Vec::new());
     for (id, person, settings, expires_at, opened_at) in rows {
@@ -169,12 +168,12 @@ pub(crate) async fn create_client_link(
 
     let mut tx = app.database.write_in(org).await?;
     let sql = "SELECT count(*) FROM client_link WHERE organisation_id = $1 AND revoked_at IS NULL";
-    if count!(&mut tx, sql, org.uuid())? >= LINKS_MAX {
+    if tx.count(sql, &[&org.uuid()]).await? >= LINKS_MAX {
         return Err(Error::with(Code::Conflict, "An organisation can have up to 200 client links. Revoke one first."));
     }
     let sql = "INSERT INTO client_link (id, organisation_id, person_id, hash, settings, created_at, expires_at) \
                VALUES ($1, $2, $3, $4, $5, $6, $7)";
-    execute!(&mut tx, sql, id, org.uuid(), person.uuid(), hash.as_slice(), stored, now, expires_at)?;
+    tx.execute(sql, &[&id, &org.uuid(), &person.uuid(), &hash.as_slice(), &stored, &now, &expires_at]).await?;
     sso::record(&mut tx, &app, org, person, Action::ClientLinkCreated, &settings.name).await?;
     tx.commit().await?;
     let origin = brand::origin_of(&app, org).await;
@@ -198,7 +197,7 @@ pub(crate) async fn revoke_client_link(
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE client_link SET revoked_at = $3 WHERE organisation_id = $1 AND id = $2 AND revoked_at IS NULL \
                RETURNING settings";
-    let revoked: Option<(String,)> = fetch_optional!(&mut tx, sql, org.uuid(), id, app.clock.millis())?;
+    let revoked: Option<(String,)> = tx.fetch_optional(sql, &[&org.uuid(), &id, &app.clock.millis()]).await?;
     let (stored,) = revoked.ok_or(Code::NotFound)?;
     let name = Settings::decrypt(&keyring, id, &stored).map(|settings| settings.name).unwrap_or_default();
     sso::record(&mut tx, &app, org, caller.person(), Action::ClientLinkRevoked, &name).await?;

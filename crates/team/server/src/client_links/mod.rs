@@ -29,7 +29,6 @@ use crate::at_rest::columns::CLIENT_LINK;
 use crate::authorize::pages::{self, Page};
 use crate::brand;
 use crate::database::Tenant;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::policy::Policy::Browser;
 use crate::random::{Kind, Token};
@@ -96,7 +95,7 @@ impl Link {
         let sql = "SELECT id, organisation_id, person_id, settings, \
                    CASE WHEN revoked_at IS NULL THEN expires_at ELSE 0 END, coalesce(opened_at, 0) \
                    FROM client_link WHERE hash = $1";
-        let row: Option<(Uuid, Uuid, Uuid, String, i64, i64)> = fetch_optional!(&mut tx, sql, hash.as_slice())?;
+        let row: Option<(Uuid, Uuid, Uuid, String, i64, i64)> = tx.fetch_optional(sql, &[&hash.as_slice()]).await?;
         drop(tx);
         let (id, org, person, settings, expires_at, opened_at) = row.ok_or_else(gone)?;
         let org = Some(OrganisationId::new(org)).filter(|org| brand::serves(*org)).ok_or_else(gone)?;
@@ -109,7 +108,7 @@ impl Link {
         settings.report &= decide(subscription.as_deref(), app.clock.now(), Need::Feature(Feature::Reports)).is_ok();
         if now.saturating_sub(opened_at) > VISIT_MS {
             let mut tx = app.database.write_in(org).await?;
-            execute!(&mut tx, "UPDATE client_link SET opened_at = $1 WHERE id = $2", now, id)?;
+            tx.execute("UPDATE client_link SET opened_at = $1 WHERE id = $2", &[&now, &id]).await?;
             tx.commit().await?;
         }
         let zone = TimeZone::get(&settings.time_zone).unwrap_or(TimeZone::UTC);

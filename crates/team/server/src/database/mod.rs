@@ -91,6 +91,8 @@ pub enum Tx {
 }
 
 /// Runs one expression with the connection of either database: `on!(tx, c => sqlx::query("...").execute(c).await)`.
+///
+/// For other crates. It compiles the expression twice, so the server itself calls the methods in `statement.rs`.
 #[macro_export]
 macro_rules! on {
     ($tx:expr, $c:ident => $body:expr) => {
@@ -273,7 +275,7 @@ impl Database {
     /// It does not.
     pub async fn answers(&self) -> Result<(), sqlx::Error> {
         let mut tx = self.read().await?;
-        on!(&mut tx, c => sqlx::query("SELECT 1").execute(c).await.map(drop))
+        tx.execute("SELECT 1", &[]).await.map(drop)
     }
 
     /// Gives the connections back; on SQLite this also empties the write-ahead log into the database.

@@ -19,7 +19,6 @@ use crate::error::{Code, Error};
 use crate::extract::{Form, Query};
 use crate::id::SessionId;
 use crate::limits::AccountKey;
-use crate::on;
 use crate::people::hashing::Compared;
 use crate::policy::Signed;
 use crate::random::{Kind, Token};
@@ -55,16 +54,12 @@ pub(super) async fn lead(app: &App, signed: &Signed, factor: bool) -> Result<axu
 async fn visit(app: &App, kind: Kind, person: PersonId, session: SessionId, life: i64) -> Result<Token, Error> {
     let token = Token::random(kind)?;
     let mut tx = app.database.write().await?;
-    on!(&mut tx, c => {
-        sqlx::query("INSERT INTO account_visit (hash, person_id, session_id, expires_at) VALUES ($1, $2, $3, $4)")
-            .bind(token.hash().as_slice())
-            .bind(person.uuid())
-            .bind(session.uuid())
-            .bind(app.clock.millis().saturating_add(life))
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "INSERT INTO account_visit (hash, person_id, session_id, expires_at) VALUES ($1, $2, $3, $4)";
+    tx.execute(
+        sql,
+        &[&token.hash().as_slice(), &person.uuid(), &session.uuid(), &app.clock.millis().saturating_add(life)],
+    )
+    .await?;
     tx.commit().await?;
     Ok(token)
 }
@@ -117,13 +112,8 @@ fn over() -> Error {
 pub(crate) async fn enter(State(app): State<App>, Query(asked): Query<Entered>) -> Result<Response, Error> {
     let ticket = Token::read(Kind::AccountTicket, &asked.ticket).ok_or_else(over)?;
     let mut tx = app.database.write().await?;
-    let came: Option<Visit> = on!(&mut tx, c => {
-        sqlx::query_as("DELETE FROM account_visit WHERE hash = $1 AND expires_at > $2 RETURNING *")
-            .bind(ticket.hash().as_slice())
-            .bind(app.clock.millis())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "DELETE FROM account_visit WHERE hash = $1 AND expires_at > $2 RETURNING *";
+    let came: Option<Visit> = tx.fetch_optional(sql, &[&ticket.hash().as_slice(), &app.clock.millis()]).await?;
     tx.commit().await?;
     let came = came.ok_or_else(over)?;
     let browser = visit(&app, Kind::AccountBrowser, came.person(), came.session(), VISIT_MS).await?;
@@ -139,18 +129,10 @@ pub(crate) async fn enter(State(app): State<App>, Query(asked): Query<Entered>) 
 pub(super) async fn visitor(app: &App, headers: &HeaderMap) -> Result<Visit, Error> {
     let browser = cookie::read(app, headers, Kind::AccountBrowser).ok_or_else(over)?;
     let mut tx = app.database.read().await?;
-    let visit: Option<Visit> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT account_visit.* FROM account_visit \
-             JOIN session ON session.id = account_visit.session_id JOIN person ON person.id = account_visit.person_id \
-             WHERE account_visit.hash = $1 AND account_visit.expires_at > $2 AND session.ended_at IS NULL \
-             AND person.disabled_at IS NULL",
-        )
-        .bind(browser.hash().as_slice())
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT account_visit.* FROM account_visit JOIN session ON session.id = account_visit.session_id \
+               JOIN person ON person.id = account_visit.person_id WHERE account_visit.hash = $1 \
+               AND account_visit.expires_at > $2 AND session.ended_at IS NULL AND person.disabled_at IS NULL";
+    let visit: Option<Visit> = tx.fetch_optional(sql, &[&browser.hash().as_slice(), &app.clock.millis()]).await?;
     let visit = visit.ok_or_else(over)?;
     crate::texts::activate(crate::people::language::of(&mut tx, visit.person()).await?);
     Ok(visit)
@@ -173,16 +155,10 @@ pub(super) struct Row {
 crate::columns!(Row: display_name, email, password_hash, codes_left);
 
 pub(super) async fn row(tx: &mut Tx, person: PersonId) -> Result<Row, sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query_as(
-            "SELECT display_name, email, password_hash, \
-             (SELECT count(*) FROM recovery_code WHERE person_id = person.id AND used_at IS NULL) AS codes_left \
-             FROM person WHERE id = $1",
-        )
-        .bind(person.uuid())
-        .fetch_one(c)
-        .await
-    })
+    let sql = "SELECT display_name, email, password_hash, \
+               (SELECT count(*) FROM recovery_code WHERE person_id = person.id AND used_at IS NULL) AS codes_left \
+               FROM person WHERE id = $1";
+    tx.fetch_one(sql, &[&person.uuid()]).await
 }
 
 pub(super) async fn again(app: &App, visit: &Visit, error: Option<&str>) -> Result<Response, Error> {
@@ -265,14 +241,8 @@ pub(crate) async fn confirm(
         }
         step_up::proved(&mut tx, &app, &visit).await?;
     }
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE account_visit SET confirmed_at = $1 WHERE hash = $2")
-            .bind(app.clock.millis())
-            .bind(visit.page())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE account_visit SET confirmed_at = $1 WHERE hash = $2";
+    tx.execute(sql, &[&app.clock.millis(), &visit.page()]).await?;
     let codes = if on { super::missing_codes(&mut tx, &app, person).await? } else { None };
     tx.commit().await?;
     app.mail_waits.notify_one();

@@ -17,7 +17,6 @@ use crate::error::Error;
 use crate::extract::Form;
 use crate::limits::AccountKey;
 use crate::mail::{Letter, outbox};
-use crate::on;
 use crate::people::events::{self, Event};
 use crate::people::{line, lock};
 use crate::sessions::end::{self, Why};
@@ -100,14 +99,8 @@ pub(crate) async fn confirm(
         // the key is shown once: whoever mistyped begins again with another
         return again(&app, &visit, Some(current().factor.setup_failed())).await;
     }
-    let on = on!(&mut tx, c => {
-        sqlx::query("UPDATE second_factor SET confirmed_at = $1 WHERE person_id = $2 AND confirmed_at IS NULL")
-            .bind(app.clock.millis())
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE second_factor SET confirmed_at = $1 WHERE person_id = $2 AND confirmed_at IS NULL";
+    let on = tx.execute(sql, &[&app.clock.millis(), &person.uuid()]).await?;
     if on == 0 {
         tx.commit().await?;
         return again(&app, &visit, None).await;
@@ -123,13 +116,8 @@ pub(crate) async fn end(State(app): State<App>, headers: HeaderMap) -> Result<Re
     let visit = confirmed(&app, &headers).await?;
     let mut tx = app.database.write().await?;
     lock(&mut tx, visit.person()).await?;
-    let ended = on!(&mut tx, c => {
-        sqlx::query("DELETE FROM second_factor WHERE person_id = $1 AND confirmed_at IS NOT NULL")
-            .bind(visit.person().uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "DELETE FROM second_factor WHERE person_id = $1 AND confirmed_at IS NOT NULL";
+    let ended = tx.execute(sql, &[&visit.person().uuid()]).await?;
     if ended == 0 {
         tx.commit().await?;
         return again(&app, &visit, None).await;

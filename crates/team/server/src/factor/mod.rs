@@ -29,7 +29,7 @@ use crate::people::lock;
 use crate::policy::Policy;
 use crate::router::Row;
 use crate::texts::current;
-use crate::{on, random, typed};
+use crate::{random, typed};
 
 /// The steps of second factors.
 pub const MIGRATIONS: &[Migration] = &[
@@ -73,41 +73,23 @@ pub(crate) async fn is_on(tx: &mut Tx, person: PersonId) -> Result<bool, sqlx::E
 }
 
 async fn has_authenticator(tx: &mut Tx, person: PersonId) -> Result<bool, sqlx::Error> {
-    let on: Option<i32> = on!(tx, c => {
-        sqlx::query_scalar("SELECT 1 FROM second_factor WHERE person_id = $1 AND confirmed_at IS NOT NULL")
-            .bind(person.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT 1 FROM second_factor WHERE person_id = $1 AND confirmed_at IS NOT NULL";
+    let on: Option<i32> = tx.scalar_optional(sql, &[&person.uuid()]).await?;
     Ok(on.is_some())
 }
 
 /// Whether codes of an authenticator count: there is one, and nobody guesses at it.
 async fn takes_codes(tx: &mut Tx, person: PersonId) -> Result<bool, sqlx::Error> {
-    let on: Option<i32> = on!(tx, c => {
-        sqlx::query_scalar(
-            "SELECT 1 FROM second_factor WHERE person_id = $1 AND confirmed_at IS NOT NULL AND wrong < $2",
-        )
-        .bind(person.uuid())
-        .bind(WRONG_MAX)
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT 1 FROM second_factor WHERE person_id = $1 AND confirmed_at IS NOT NULL AND wrong < $2";
+    let on: Option<i32> = tx.scalar_optional(sql, &[&person.uuid(), &WRONG_MAX]).await?;
     Ok(on.is_some())
 }
 
 /// Counts wrong codes in a row, and tells the person once they are too many. What is right begins anew.
 pub(crate) async fn count(tx: &mut Tx, app: &App, person: PersonId, right: bool) -> Result<(), Error> {
-    let wrong: Option<i64> = on!(&mut *tx, c => {
-        sqlx::query_scalar(
-            "UPDATE second_factor SET wrong = (wrong + 1) * $1 WHERE person_id = $2 AND confirmed_at IS NOT NULL \
-             RETURNING wrong",
-        )
-        .bind(i64::from(!right))
-        .bind(person.uuid())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE second_factor SET wrong = (wrong + 1) * $1 WHERE person_id = $2 AND confirmed_at IS NOT NULL \
+               RETURNING wrong";
+    let wrong: Option<i64> = tx.scalar_optional(sql, &[&i64::from(!right), &person.uuid()]).await?;
     if wrong == Some(WRONG_MAX)
         && let Some(email) = account::row(tx, person).await?.email
     {
@@ -201,17 +183,9 @@ fn totp(secret: &[u8], name: &str) -> Result<Totp, Error> {
 async fn draw(tx: &mut Tx, app: &App, person: PersonId, name: &str) -> Result<Option<Totp>, Error> {
     let secret: Zeroizing<[u8; SECRET_BYTES]> = Zeroizing::new(random::bytes()?);
     let sealed = app.keys.seal(&place(person), secret.as_slice())?;
-    let drawn = on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO second_factor (person_id, sealed) VALUES ($1, $2) ON CONFLICT (person_id) \
-             DO UPDATE SET sealed = excluded.sealed, last_step = 0 WHERE second_factor.confirmed_at IS NULL",
-        )
-        .bind(person.uuid())
-        .bind(sealed)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO second_factor (person_id, sealed) VALUES ($1, $2) ON CONFLICT (person_id) \
+               DO UPDATE SET sealed = excluded.sealed, last_step = 0 WHERE second_factor.confirmed_at IS NULL";
+    let drawn = tx.execute(sql, &[&person.uuid(), &sealed]).await?;
     if drawn > 0 { totp(secret.as_slice(), name).map(Some) } else { Ok(None) }
 }
 
@@ -222,25 +196,15 @@ crate::columns!(Kept: sealed);
 
 /// Whether a code is right now, or was within half a minute. Each counts once.
 async fn is_right(tx: &mut Tx, app: &App, person: PersonId, typed: &str) -> Result<bool, Error> {
-    let kept: Option<Kept> = on!(&mut *tx, c => {
-        sqlx::query_as("SELECT sealed FROM second_factor WHERE person_id = $1")
-            .bind(person.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT sealed FROM second_factor WHERE person_id = $1";
+    let kept: Option<Kept> = tx.fetch_optional(sql, &[&person.uuid()]).await?;
     let secret = kept.and_then(|kept| app.keys.open_sealed(&place(person), &kept.sealed));
     let Some(secret) = secret else { return Ok(false) };
     let typed: String = typed.chars().filter(|c| !c.is_whitespace()).take(16).collect();
     let seconds = u64::try_from(app.clock.now().as_second()).unwrap_or_default();
     let Some(step) = totp(&secret, "")?.check(&typed, seconds) else { return Ok(false) };
-    let first = on!(tx, c => {
-        sqlx::query("UPDATE second_factor SET last_step = $1 WHERE person_id = $2 AND last_step < $1")
-            .bind(i64::try_from(step).unwrap_or(i64::MAX))
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE second_factor SET last_step = $1 WHERE person_id = $2 AND last_step < $1";
+    let first = tx.execute(sql, &[&i64::try_from(step).unwrap_or(i64::MAX), &person.uuid()]).await?;
     Ok(first > 0)
 }
 
@@ -250,15 +214,8 @@ fn recovery_hash(typed: &str) -> [u8; 32] {
 
 /// Uses a recovery code up; `false` if it is none of this person's, or was used.
 async fn recovers(tx: &mut Tx, app: &App, person: PersonId, typed: &str) -> Result<bool, Error> {
-    let used = on!(tx, c => {
-        sqlx::query("UPDATE recovery_code SET used_at = $1 WHERE hash = $2 AND person_id = $3 AND used_at IS NULL")
-            .bind(app.clock.millis())
-            .bind(recovery_hash(typed).as_slice())
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE recovery_code SET used_at = $1 WHERE hash = $2 AND person_id = $3 AND used_at IS NULL";
+    let used = tx.execute(sql, &[&app.clock.millis(), &recovery_hash(typed).as_slice(), &person.uuid()]).await?;
     Ok(used > 0)
 }
 
@@ -283,16 +240,9 @@ async fn codes_beside_last(
     typed: &str,
 ) -> Result<Option<Vec<SecretString>>, Error> {
     lock(tx, person).await?;
-    let last: Option<i32> = on!(&mut *tx, c => {
-        sqlx::query_scalar(
-            "SELECT 1 FROM recovery_code WHERE person_id = $1 AND used_at IS NULL AND hash = $2 AND 1 = \
-             (SELECT count(*) FROM recovery_code WHERE person_id = $1 AND used_at IS NULL)",
-        )
-        .bind(person.uuid())
-        .bind(recovery_hash(typed).as_slice())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT 1 FROM recovery_code WHERE person_id = $1 AND used_at IS NULL AND hash = $2 AND 1 = \
+               (SELECT count(*) FROM recovery_code WHERE person_id = $1 AND used_at IS NULL)";
+    let last: Option<i32> = tx.scalar_optional(sql, &[&person.uuid(), &recovery_hash(typed).as_slice()]).await?;
     if last.is_some() { renewed_codes(tx, app, person).await.map(Some) } else { Ok(None) }
 }
 
@@ -307,33 +257,19 @@ async fn renewed_codes(tx: &mut Tx, app: &App, person: PersonId) -> Result<Vec<S
 
 /// Draws new ones, which are shown once, beside those that still count.
 async fn recovery_codes(tx: &mut Tx, person: PersonId) -> Result<Vec<SecretString>, Error> {
-    on!(&mut *tx, c => {
-        sqlx::query("DELETE FROM recovery_code WHERE person_id = $1 AND used_at IS NOT NULL")
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    tx.execute("DELETE FROM recovery_code WHERE person_id = $1 AND used_at IS NOT NULL", &[&person.uuid()]).await?;
     let mut codes = Vec::new();
     for _ in 0..RECOVERY_CODES {
         let code = SecretString::from(typed::draw::<RECOVERY_LETTERS>(5)?);
-        on!(&mut *tx, c => {
-            sqlx::query("INSERT INTO recovery_code (hash, person_id) VALUES ($1, $2)")
-                .bind(recovery_hash(code.expose_secret()).as_slice())
-                .bind(person.uuid())
-                .execute(c)
-                .await?
-                .rows_affected()
-        });
+        let sql = "INSERT INTO recovery_code (hash, person_id) VALUES ($1, $2)";
+        tx.execute(sql, &[&recovery_hash(code.expose_secret()).as_slice(), &person.uuid()]).await?;
         codes.push(code);
     }
     Ok(codes)
 }
 
 async fn forget_codes(tx: &mut Tx, person: PersonId) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("DELETE FROM recovery_code WHERE person_id = $1").bind(person.uuid()).execute(c).await.map(drop)
-    })
+    tx.execute("DELETE FROM recovery_code WHERE person_id = $1", &[&person.uuid()]).await.map(drop)
 }
 
 #[cfg(test)]

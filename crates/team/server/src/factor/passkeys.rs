@@ -13,8 +13,8 @@ use webauthn_rs::prelude::{
 use crate::app::App;
 use crate::database::Tx;
 use crate::error::Error;
+use crate::id;
 use crate::people::events::{self, Event};
-use crate::{id, on};
 
 /// Of one person.
 pub(super) const MOST: usize = 10;
@@ -55,40 +55,23 @@ fn inside(error: &dyn std::fmt::Display) -> Error {
 }
 
 pub(super) async fn list(tx: &mut Tx, person: PersonId) -> Result<Vec<Listed>, sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query_as("SELECT id, name, added_at FROM passkey WHERE person_id = $1 ORDER BY added_at, id")
-            .bind(person.uuid())
-            .fetch_all(c)
-            .await
-    })
+    let sql = "SELECT id, name, added_at FROM passkey WHERE person_id = $1 ORDER BY added_at, id";
+    tx.fetch_all(sql, &[&person.uuid()]).await
 }
 
 async fn kept(tx: &mut Tx, person: PersonId) -> Result<Vec<Passkey>, Error> {
-    let kept: Vec<String> = on!(tx, c => {
-        sqlx::query_scalar("SELECT credential FROM passkey WHERE person_id = $1 ORDER BY added_at, id")
-            .bind(person.uuid())
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT credential FROM passkey WHERE person_id = $1 ORDER BY added_at, id";
+    let kept: Vec<String> = tx.scalars(sql, &[&person.uuid()]).await?;
     kept.iter().map(|text| serde_json::from_str(text)).collect::<Result<_, _>>().map_err(|error| inside(&error))
 }
 
 /// One question for each page: a newer one takes its place.
 async fn ask(tx: &mut Tx, app: &App, page: &[u8], person: PersonId, state: &impl Serialize) -> Result<(), Error> {
     let state = serde_json::to_string(state).map_err(|error| inside(&error))?;
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO passkey_challenge (page, person_id, state, expires_at) VALUES ($1, $2, $3, $4) ON CONFLICT (page) \
-             DO UPDATE SET person_id = excluded.person_id, state = excluded.state, expires_at = excluded.expires_at",
-        )
-        .bind(page)
-        .bind(person.uuid())
-        .bind(state)
-        .bind(app.clock.millis().saturating_add(CHALLENGE_MS.into()))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO passkey_challenge (page, person_id, state, expires_at) \
+               VALUES ($1, $2, $3, $4) ON CONFLICT (page) \
+               DO UPDATE SET person_id = excluded.person_id, state = excluded.state, expires_at = excluded.expires_at";
+    tx.execute(sql, &[&page, &person.uuid(), &state, &app.clock.millis().saturating_add(CHALLENGE_MS.into())]).await?;
     Ok(())
 }
 
@@ -99,14 +82,8 @@ async fn asked<T: DeserializeOwned>(
     page: &[u8],
     person: PersonId,
 ) -> Result<Option<T>, sqlx::Error> {
-    let state: Option<String> = on!(tx, c => {
-        sqlx::query_scalar("DELETE FROM passkey_challenge WHERE page = $1 AND person_id = $2 AND expires_at > $3 RETURNING state")
-            .bind(page)
-            .bind(person.uuid())
-            .bind(app.clock.millis())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "DELETE FROM passkey_challenge WHERE page = $1 AND person_id = $2 AND expires_at > $3 RETURNING state";
+    let state: Option<String> = tx.scalar_optional(sql, &[&page, &person.uuid(), &app.clock.millis()]).await?;
     // a question for a new passkey is no question for one that is there
     Ok(state.and_then(|state| serde_json::from_str(&state).ok()))
 }
@@ -147,27 +124,15 @@ pub(super) async fn is_right(
 /// `None` if the passkey was removed since it was asked for.
 async fn moves_on(tx: &mut Tx, person: PersonId, seen: &AuthenticationResult) -> Result<Option<bool>, sqlx::Error> {
     crate::people::lock(tx, person).await?;
-    let before: Option<i64> = on!(&mut *tx, c => {
-        sqlx::query_scalar("SELECT counter FROM passkey WHERE credential_id = $1 AND person_id = $2")
-            .bind(seen.cred_id().as_slice())
-            .bind(person.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT counter FROM passkey WHERE credential_id = $1 AND person_id = $2";
+    let before: Option<i64> = tx.scalar_optional(sql, &[&seen.cred_id().as_slice(), &person.uuid()]).await?;
     let now = i64::from(seen.counter());
     let Some(before) = before else { return Ok(None) };
     // those that a password manager copies between devices count nothing
     if now <= before && (now, before) != (0, 0) {
         return Ok(Some(false));
     }
-    on!(tx, c => {
-        sqlx::query("UPDATE passkey SET counter = $1 WHERE credential_id = $2")
-            .bind(now)
-            .bind(seen.cred_id().as_slice())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    tx.execute("UPDATE passkey SET counter = $1 WHERE credential_id = $2", &[&now, &seen.cred_id().as_slice()]).await?;
     Ok(Some(true))
 }
 
@@ -207,33 +172,16 @@ pub(super) async fn add(
     }
     let id = id::fresh(&*app.clock)?;
     let text = serde_json::to_string(&made).map_err(|error| inside(&error))?;
-    let added = on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO passkey (id, person_id, credential_id, credential, counter, name, added_at) \
-             VALUES ($1, $2, $3, $4, 0, $5, $6) ON CONFLICT (credential_id) DO NOTHING",
-        )
-        .bind(id)
-        .bind(person.uuid())
-        .bind(made.cred_id().as_slice())
-        .bind(text)
-        .bind(name)
-        .bind(app.clock.millis())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO passkey (id, person_id, credential_id, credential, counter, name, added_at) \
+               VALUES ($1, $2, $3, $4, 0, $5, $6) ON CONFLICT (credential_id) DO NOTHING";
+    let added =
+        tx.execute(sql, &[&id, &person.uuid(), &made.cred_id().as_slice(), &text, &name, &app.clock.millis()]).await?;
     Ok(if added == 0 { Err(Refused::Known) } else { Ok(()) })
 }
 
 /// `false` if it is none of this person's.
 pub(super) async fn remove(tx: &mut Tx, person: PersonId, passkey: Uuid) -> Result<bool, sqlx::Error> {
-    let removed = on!(tx, c => {
-        sqlx::query("DELETE FROM passkey WHERE id = $1 AND person_id = $2")
-            .bind(passkey)
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "DELETE FROM passkey WHERE id = $1 AND person_id = $2";
+    let removed = tx.execute(sql, &[&passkey, &person.uuid()]).await?;
     Ok(removed > 0)
 }

@@ -14,7 +14,6 @@ use crate::database::Tx;
 use crate::error::{Code, Error};
 use crate::extract::Form;
 use crate::limits::AccountKey;
-use crate::on;
 use crate::policy::Signed;
 use crate::texts::current;
 
@@ -39,12 +38,8 @@ async fn within(app: &App, signed: &Signed, time: i64) -> Result<(), Error> {
         return Ok(());
     }
     // an API token has no session, and never counts as proof
-    let proved: Option<i64> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT coalesce(factor_at, started_at) FROM session WHERE id = $1")
-            .bind(signed.session.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT coalesce(factor_at, started_at) FROM session WHERE id = $1";
+    let proved: Option<i64> = tx.scalar_optional(sql, &[&signed.session.uuid()]).await?;
     let counts = proved.is_some_and(|proved| proved.saturating_add(time) > app.clock.millis());
     if counts { Ok(()) } else { Err(Code::FactorNeeded.into()) }
 }
@@ -52,29 +47,17 @@ async fn within(app: &App, signed: &Signed, time: i64) -> Result<(), Error> {
 /// Whether the session that led to this page proved the second factor within the last five minutes. Its sign-in is such a proof only if
 /// there was a second factor by then.
 pub(super) async fn is_proved(tx: &mut Tx, app: &App, visit: &Visit) -> Result<bool, sqlx::Error> {
-    let proved: Option<i64> = on!(tx, c => {
-        sqlx::query_scalar(
-            "SELECT coalesce(factor_at, started_at) FROM session WHERE id = $1 AND (factor_at IS NOT NULL \
-             OR EXISTS (SELECT 1 FROM second_factor WHERE person_id = session.person_id AND confirmed_at < started_at) \
-             OR EXISTS (SELECT 1 FROM passkey WHERE person_id = session.person_id AND added_at < started_at))",
-        )
-        .bind(visit.session().uuid())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT coalesce(factor_at, started_at) FROM session WHERE id = $1 AND (factor_at IS NOT NULL OR EXISTS \
+               (SELECT 1 FROM second_factor WHERE person_id = session.person_id AND confirmed_at < started_at) \
+               OR EXISTS (SELECT 1 FROM passkey WHERE person_id = session.person_id AND added_at < started_at))";
+    let proved: Option<i64> = tx.scalar_optional(sql, &[&visit.session().uuid()]).await?;
     Ok(proved.is_some_and(|at| at.saturating_add(FRESH_MS) > app.clock.millis()))
 }
 
 /// The person of this browser has just proved their second factor: it counts for the program that led there.
 pub(super) async fn proved(tx: &mut Tx, app: &App, visit: &Visit) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("UPDATE session SET factor_at = $1 WHERE id = $2")
-            .bind(app.clock.millis())
-            .bind(visit.session().uuid())
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    let sql = "UPDATE session SET factor_at = $1 WHERE id = $2";
+    tx.execute(sql, &[&app.clock.millis(), &visit.session().uuid()]).await.map(drop)
 }
 
 /// Leads the person to the page that asks for their second factor.

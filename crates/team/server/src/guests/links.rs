@@ -17,7 +17,7 @@ use crate::extract::{Json, Path2};
 use crate::limits::AccountKey;
 use crate::organisations::refused;
 use crate::policy::Signed;
-use crate::{on, witness};
+use crate::witness;
 
 /// Of one post.
 const LISTED_MAX: i64 = 100;
@@ -74,31 +74,14 @@ pub(crate) async fn list(
 ) -> Result<axum::Json<Links>, Error> {
     writer(&app, org, signed.person, post).await?;
     let mut tx = app.database.read_in(org).await?;
-    let links: Vec<Link> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, person_id AS person, made_at, expires_at, opened_at FROM guest_link \
-             WHERE organisation_id = $1 AND post_id = $2 AND closed_at IS NULL AND expires_at > $3 \
-             ORDER BY made_at DESC, id LIMIT $4",
-        )
-        .bind(org.uuid())
-        .bind(post.uuid())
-        .bind(app.clock.millis())
-        .bind(LISTED_MAX)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT id, person_id AS person, made_at, expires_at, opened_at FROM guest_link \
+               WHERE organisation_id = $1 AND post_id = $2 AND closed_at IS NULL AND expires_at > $3 \
+               ORDER BY made_at DESC, id LIMIT $4";
+    let links: Vec<Link> = tx.fetch_all(sql, &[&org.uuid(), &post.uuid(), &app.clock.millis(), &LISTED_MAX]).await?;
     // one that a reminder took the place of closes with its time
-    let closed: Vec<Sent> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT DISTINCT post_id, person_id FROM guest_link \
-             WHERE organisation_id = $1 AND post_id = $2 AND closed_at < expires_at ORDER BY person_id LIMIT $3",
-        )
-        .bind(org.uuid())
-        .bind(post.uuid())
-        .bind(LISTED_MAX)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT DISTINCT post_id, person_id FROM guest_link \
+               WHERE organisation_id = $1 AND post_id = $2 AND closed_at < expires_at ORDER BY person_id LIMIT $3";
+    let closed: Vec<Sent> = tx.fetch_all(sql, &[&org.uuid(), &post.uuid(), &LISTED_MAX]).await?;
     drop(tx);
     let mut taken_back: Vec<Uuid> = closed.into_iter().map(|sent| sent.person_id).collect();
     taken_back.retain(|person| links.iter().all(|link| link.person != *person));
@@ -153,34 +136,17 @@ pub(crate) async fn revoke(
     Path2(org, link): Path2<OrganisationId, Uuid>,
 ) -> Result<StatusCode, Error> {
     let mut tx = app.database.read_in(org).await?;
-    let sent: Option<Sent> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT post_id, person_id FROM guest_link WHERE id = $1 AND organisation_id = $2 AND closed_at IS NULL",
-        )
-        .bind(link)
-        .bind(org.uuid())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT post_id, person_id FROM guest_link WHERE id = $1 AND organisation_id = $2 AND closed_at IS NULL";
+    let sent: Option<Sent> = tx.fetch_optional(sql, &[&link, &org.uuid()]).await?;
     drop(tx);
     let Sent { post_id, person_id } = sent.ok_or(Error::from(Code::NotFound))?;
     let post = PostId::new(post_id);
     writer(&app, org, signed.person, post).await?;
     let mut tx = app.database.write_in(org).await?;
-    on!(&mut tx, c => {
-        // with the one that a reminder took the place of
-        sqlx::query(
-            "UPDATE guest_link SET closed_at = $1 WHERE organisation_id = $2 AND post_id = $3 AND person_id = $4 \
-             AND (closed_at IS NULL OR closed_at > $1)",
-        )
-        .bind(app.clock.millis())
-        .bind(org.uuid())
-        .bind(post_id)
-        .bind(person_id)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    // with the one that a reminder took the place of
+    let sql = "UPDATE guest_link SET closed_at = $1 WHERE organisation_id = $2 AND post_id = $3 AND person_id = $4 \
+               AND (closed_at IS NULL OR closed_at > $1)";
+    tx.execute(sql, &[&app.clock.millis(), &org.uuid(), &post_id, &person_id]).await?;
     let what = Witnessed::LinkRevoked { post, guest: PersonId::new(person_id) };
     witness::put(&mut tx, &app, org, signed.person, &what).await?;
     tx.commit().await?;

@@ -29,7 +29,7 @@ use crate::organisations::refused;
 use crate::policy::Policy;
 use crate::random::{Kind, Token};
 use crate::router::Row;
-use crate::{id, on, witness};
+use crate::{id, witness};
 
 /// The steps of guests.
 pub const MIGRATIONS: &[Migration] = &[migration!(3_001, "guests"), migration!(3_002, "reminders")];
@@ -83,14 +83,9 @@ crate::columns!(Looked: organisation_id, seq, at);
 /// Looks at every organisation that has guests, and that changed since the last time or in which time changes something.
 async fn look(app: &App) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let all: Vec<Looked> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT DISTINCT guest.organisation_id, guest_look.seq, guest_look.at FROM guest \
-             LEFT JOIN guest_look ON guest_look.organisation_id = guest.organisation_id",
-        )
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT DISTINCT guest.organisation_id, guest_look.seq, guest_look.at FROM guest \
+               LEFT JOIN guest_look ON guest_look.organisation_id = guest.organisation_id";
+    let all: Vec<Looked> = tx.fetch_all(sql, &[]).await?;
     drop(tx);
     let ids: Vec<OrganisationId> = all.iter().map(|one| OrganisationId::new(one.organisation_id)).collect();
     let heads = app.ledger.store().heads(&ids).await.map_err(|error| Error::internal("ledger", &error))?;
@@ -140,18 +135,9 @@ async fn look_at(app: &App, organisation: OrganisationId, looked: u64, at: i64) 
     // what was sent is known by its link: if this fails, nobody is asked twice
     let mut tx = app.database.write_in(organisation).await?;
     let seq = i64::try_from(waiting.seq).unwrap_or(i64::MAX);
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO guest_look (organisation_id, seq, at) VALUES ($1, $2, $3) \
-             ON CONFLICT (organisation_id) DO UPDATE SET seq = excluded.seq, at = excluded.at",
-        )
-        .bind(organisation.uuid())
-        .bind(seq)
-        .bind(at)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO guest_look (organisation_id, seq, at) VALUES ($1, $2, $3) \
+               ON CONFLICT (organisation_id) DO UPDATE SET seq = excluded.seq, at = excluded.at";
+    tx.execute(sql, &[&organisation.uuid(), &seq, &at]).await?;
     tx.commit().await?;
     Ok(())
 }
@@ -245,18 +231,10 @@ async fn link_to(
 ) -> Result<Option<Token>, Error> {
     let now = app.clock.millis();
     // at most one is open, and then it is the last
-    let last: Option<Last> = on!(&mut *tx, c => {
-        sqlx::query_as(
-            "SELECT closed_at, expires_at FROM guest_link \
-             WHERE organisation_id = $1 AND post_id = $2 AND person_id = $3 AND seen = $4 ORDER BY closed_at IS NULL DESC LIMIT 1",
-        )
-        .bind(organisation.uuid())
-        .bind(post.uuid())
-        .bind(guest.uuid())
-        .bind(seen)
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT closed_at, expires_at FROM guest_link WHERE organisation_id = $1 \
+               AND post_id = $2 AND person_id = $3 AND seen = $4 ORDER BY closed_at IS NULL DESC LIMIT 1";
+    let last: Option<Last> =
+        tx.fetch_optional(sql, &[&organisation.uuid(), &post.uuid(), &guest.uuid(), &seen]).await?;
     // one that was taken back was so on purpose
     if why == Why::Asked && last.is_some_and(|last| last.closed_at.is_some() || last.expires_at > now) {
         return Ok(None);
@@ -273,39 +251,30 @@ async fn link_to(
              AND (closed_at IS NULL OR closed_at > $4)"
         }
     };
-    let replaced = on!(&mut *tx, c => {
-        sqlx::query(replace)
-            .bind(organisation.uuid())
-            .bind(post.uuid())
-            .bind(guest.uuid())
-            .bind(now)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let replaced = tx.execute(replace, &[&organisation.uuid(), &post.uuid(), &guest.uuid(), &now]).await?;
     if why == Why::Reminded && replaced == 0 {
         // another server was faster, or somebody took the link back
         return Ok(None);
     }
     let token = Token::random(Kind::GuestLink)?;
-    let made = on!(&mut *tx, c => {
-        // another server on the same database may have been faster
-        sqlx::query(
-            "INSERT INTO guest_link (id, organisation_id, person_id, post_id, seen, hash, made_at, expires_at, remind_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING",
+    // another server on the same database may have been faster
+    let sql = "INSERT INTO guest_link (id, organisation_id, person_id, post_id, seen, hash, \
+               made_at, expires_at, remind_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT DO NOTHING";
+    let made = tx
+        .execute(
+            sql,
+            &[
+                &id::fresh(&*app.clock)?,
+                &organisation.uuid(),
+                &guest.uuid(),
+                &post.uuid(),
+                &seen,
+                &token.hash().as_slice(),
+                &now,
+                &now.saturating_add(LINK_MS),
+                &by.filter(|_| why != Why::Reminded).and_then(|by| remind::at(now, by.as_millisecond())),
+            ],
         )
-        .bind(id::fresh(&*app.clock)?)
-        .bind(organisation.uuid())
-        .bind(guest.uuid())
-        .bind(post.uuid())
-        .bind(seen)
-        .bind(token.hash().as_slice())
-        .bind(now)
-        .bind(now.saturating_add(LINK_MS))
-        .bind(by.filter(|_| why != Why::Reminded).and_then(|by| remind::at(now, by.as_millisecond())))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+        .await?;
     Ok((made > 0).then_some(token))
 }

@@ -11,13 +11,12 @@ use wire::push::Answer;
 
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::execute;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::organisations::invitations::inviter;
 use crate::organisations::refused;
 use crate::policy::Signed;
-use crate::{id, on, people, witness};
+use crate::{id, people, witness};
 
 /// What somebody asked for who was denied one of the requests below.
 const GUESTS: &str = "guests";
@@ -47,13 +46,8 @@ pub struct Guests {
 }
 
 pub(super) async fn email_of(tx: &mut Tx, org: OrganisationId, guest: PersonId) -> Result<Option<String>, sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query_scalar("SELECT email FROM guest WHERE organisation_id = $1 AND person_id = $2")
-            .bind(org.uuid())
-            .bind(guest.uuid())
-            .fetch_optional(c)
-            .await
-    })
+    let sql = "SELECT email FROM guest WHERE organisation_id = $1 AND person_id = $2";
+    tx.scalar_optional(sql, &[&org.uuid(), &guest.uuid()]).await
 }
 
 /// Lists the addresses of guests, also of those who are none any more.
@@ -67,12 +61,8 @@ pub(crate) async fn list(
 ) -> Result<axum::Json<Guests>, Error> {
     inviter(&app, org, signed.person, None, GUESTS).await?;
     let mut tx = app.database.read_in(org).await?;
-    let guests = on!(&mut tx, c => {
-        sqlx::query_as("SELECT person_id AS person, email FROM guest WHERE organisation_id = $1 ORDER BY email, person_id")
-            .bind(org.uuid())
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT person_id AS person, email FROM guest WHERE organisation_id = $1 ORDER BY email, person_id";
+    let guests = tx.fetch_all(sql, &[&org.uuid()]).await?;
     Ok(axum::Json(Guests { guests }))
 }
 
@@ -121,14 +111,9 @@ async fn known_as(app: &App, org: OrganisationId, email: &str, inviter: PersonId
     let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO guest (organisation_id, person_id, email, language) \
                VALUES ($1, $2, $3, (SELECT language FROM person WHERE id = $4)) ON CONFLICT DO NOTHING";
-    execute!(&mut tx, sql, org.uuid(), id::fresh(&*app.clock)?, email, inviter.uuid())?;
-    let person: Uuid = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT person_id FROM guest WHERE organisation_id = $1 AND email = $2")
-            .bind(org.uuid())
-            .bind(email)
-            .fetch_one(c)
-            .await?
-    });
+    tx.execute(sql, &[&org.uuid(), &id::fresh(&*app.clock)?, &email, &inviter.uuid()]).await?;
+    let sql = "SELECT person_id FROM guest WHERE organisation_id = $1 AND email = $2";
+    let person: Uuid = tx.scalar(sql, &[&org.uuid(), &email]).await?;
     tx.commit().await?;
     Ok(PersonId::new(person))
 }
@@ -141,5 +126,5 @@ pub(super) async fn set_language(
     language: Option<Language>,
 ) -> Result<(), sqlx::Error> {
     let sql = "UPDATE guest SET language = coalesce($1, language) WHERE organisation_id = $2 AND person_id = $3";
-    execute!(tx, sql, language.map(Language::code), org.uuid(), guest.uuid()).map(drop)
+    tx.execute(sql, &[&language.map(Language::code), &org.uuid(), &guest.uuid()]).await.map(drop)
 }

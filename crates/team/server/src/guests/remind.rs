@@ -9,7 +9,6 @@ use super::{LINKS_IN_MAIL, Wanted, Why, send};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::{Error, one_line};
-use crate::on;
 use crate::organisations::refused;
 
 const HOUR_MS: i64 = 60 * 60 * 1000;
@@ -34,16 +33,9 @@ crate::columns!(Due: id, organisation_id, person_id, post_id);
 /// Mails those once more whose word is still missing.
 pub(super) async fn look(app: &App) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let due: Vec<Due> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, organisation_id, person_id, post_id FROM guest_link \
-             WHERE remind_at <= $1 AND closed_at IS NULL ORDER BY remind_at LIMIT $2",
-        )
-        .bind(app.clock.millis())
-        .bind(LOOKED_AT_MAX)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT id, organisation_id, person_id, post_id FROM guest_link \
+               WHERE remind_at <= $1 AND closed_at IS NULL ORDER BY remind_at LIMIT $2";
+    let due: Vec<Due> = tx.fetch_all(sql, &[&app.clock.millis(), &LOOKED_AT_MAX]).await?;
     drop(tx);
     let mut missing: BTreeMap<(OrganisationId, PersonId), Vec<Wanted>> = BTreeMap::new();
     for Due { id, organisation_id, person_id, post_id } in due {
@@ -79,9 +71,7 @@ async fn wanted(
 /// The word is there, or is not needed any more.
 async fn forget(app: &App, organisation: OrganisationId, link: Uuid) -> Result<(), Error> {
     let mut tx = app.database.write_in(organisation).await?;
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE guest_link SET remind_at = NULL WHERE id = $1").bind(link).execute(c).await?.rows_affected()
-    });
+    tx.execute("UPDATE guest_link SET remind_at = NULL WHERE id = $1", &[&link]).await?;
     Ok(tx.commit().await?)
 }
 

@@ -29,7 +29,7 @@ use crate::mail::{Letter, outbox};
 use crate::organisations::refused;
 use crate::random::{Kind, Token};
 use crate::texts::current;
-use crate::{id, on, witness};
+use crate::{id, witness};
 
 /// Pages that are asked for within so long are one line of the log.
 const ONE_READING_MS: i64 = 15 * 60 * 1000;
@@ -70,16 +70,9 @@ impl Link {
         let over = || Error::with(Code::NotFound, current().guests.link_expired());
         let token = Token::read(Kind::GuestLink, token).ok_or_else(over)?;
         let mut tx = app.database.read_in(Tenant::All).await?;
-        let link: Option<Self> = on!(&mut tx, c => {
-            sqlx::query_as(
-                "SELECT id, organisation_id, person_id, post_id, seen, opened_at FROM guest_link \
-                 WHERE hash = $1 AND (closed_at IS NULL OR closed_at > $2) AND expires_at > $2",
-            )
-            .bind(token.hash().as_slice())
-            .bind(app.clock.millis())
-            .fetch_optional(c)
-            .await?
-        });
+        let sql = "SELECT id, organisation_id, person_id, post_id, seen, opened_at FROM guest_link \
+                   WHERE hash = $1 AND (closed_at IS NULL OR closed_at > $2) AND expires_at > $2";
+        let link: Option<Self> = tx.fetch_optional(sql, &[&token.hash().as_slice(), &app.clock.millis()]).await?;
         drop(tx);
         let link = link.filter(|link| brand::serves(link.organisation())).ok_or_else(over)?;
         brand::activate(app, link.organisation()).await;
@@ -94,18 +87,14 @@ impl Link {
     async fn is_proven(&self, app: &App, headers: &HeaderMap) -> Result<bool, Error> {
         let Some(browser) = cookie::read(app, headers, Kind::GuestBrowser) else { return Ok(false) };
         let mut tx = app.database.read_in(self.organisation()).await?;
-        let proven: Option<i32> = on!(&mut tx, c => {
-            sqlx::query_scalar(
-                "SELECT 1 FROM guest_visit WHERE browser = $1 AND organisation_id = $2 AND person_id = $3 \
-                 AND proven_at IS NOT NULL AND expires_at > $4",
+        let sql = "SELECT 1 FROM guest_visit WHERE browser = $1 AND organisation_id = $2 AND person_id = $3 \
+                   AND proven_at IS NOT NULL AND expires_at > $4";
+        let proven: Option<i32> = tx
+            .scalar_optional(
+                sql,
+                &[&browser.hash().as_slice(), &self.organisation_id, &self.person_id, &app.clock.millis()],
             )
-            .bind(browser.hash().as_slice())
-            .bind(self.organisation_id)
-            .bind(self.person_id)
-            .bind(app.clock.millis())
-            .fetch_optional(c)
-            .await?
-        });
+            .await?;
         Ok(proven.is_some())
     }
 
@@ -126,14 +115,7 @@ impl Link {
 
     /// Notes that the guest reads it.
     async fn opened(&self, tx: &mut Tx, app: &App) -> Result<(), Error> {
-        on!(&mut *tx, c => {
-            sqlx::query("UPDATE guest_link SET opened_at = $1 WHERE id = $2")
-                .bind(app.clock.millis())
-                .bind(self.id)
-                .execute(c)
-                .await?
-                .rows_affected()
-        });
+        tx.execute("UPDATE guest_link SET opened_at = $1 WHERE id = $2", &[&app.clock.millis(), &self.id]).await?;
         let what = Witnessed::Opened { post: self.post() };
         witness::put(tx, app, self.organisation(), self.guest(), &what).await
     }
@@ -221,21 +203,20 @@ pub(crate) async fn send_code(
     let code = challenge::draw()?;
     let mac = challenge::mac(&app, link.person_id, &code);
     let mut tx = app.database.write_in(link.organisation()).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO guest_visit (browser, organisation_id, person_id, code, expires_at) VALUES ($1, $2, $3, $4, $5) \
-             ON CONFLICT (browser, organisation_id, person_id) \
-             DO UPDATE SET code = excluded.code, attempts = 0, proven_at = NULL, expires_at = excluded.expires_at",
-        )
-        .bind(browser.hash().as_slice())
-        .bind(link.organisation_id)
-        .bind(link.person_id)
-        .bind(mac.as_slice())
-        .bind(app.clock.millis().saturating_add(challenge::LIFE_MS))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO guest_visit (browser, organisation_id, person_id, code, expires_at) \
+               VALUES ($1, $2, $3, $4, $5) ON CONFLICT (browser, organisation_id, person_id) \
+               DO UPDATE SET code = excluded.code, attempts = 0, proven_at = NULL, expires_at = excluded.expires_at";
+    tx.execute(
+        sql,
+        &[
+            &browser.hash().as_slice(),
+            &link.organisation_id,
+            &link.person_id,
+            &mac.as_slice(),
+            &app.clock.millis().saturating_add(challenge::LIFE_MS),
+        ],
+    )
+    .await?;
     let language = crate::texts::active();
     people::set_language(&mut tx, link.organisation(), link.guest(), language).await?;
     outbox::put_for(&mut tx, &app, Some(link.organisation()), language, brand, email, Letter::GuestCode { code })
@@ -281,19 +262,14 @@ pub(crate) async fn prove(
     };
     let now = app.clock.millis();
     let mut tx = app.database.write_in(link.organisation()).await?;
-    let code: Option<Vec<u8>> = on!(&mut tx, c => {
-        sqlx::query_scalar(
-            "UPDATE guest_visit SET attempts = attempts + 1 WHERE browser = $1 AND organisation_id = $2 AND person_id = $3 \
-             AND proven_at IS NULL AND attempts < $4 AND expires_at > $5 RETURNING code",
+    let sql = "UPDATE guest_visit SET attempts = attempts + 1 WHERE browser = $1 AND organisation_id = $2 \
+               AND person_id = $3 AND proven_at IS NULL AND attempts < $4 AND expires_at > $5 RETURNING code";
+    let code: Option<Vec<u8>> = tx
+        .scalar_optional(
+            sql,
+            &[&browser.hash().as_slice(), &link.organisation_id, &link.person_id, &challenge::TRIES, &now],
         )
-        .bind(browser.hash().as_slice())
-        .bind(link.organisation_id)
-        .bind(link.person_id)
-        .bind(challenge::TRIES)
-        .bind(now)
-        .fetch_optional(c)
-        .await?
-    });
+        .await?;
     let right = challenge::mac(&app, link.person_id, asked.code.expose_secret());
     let (org, guest, post) = (link.organisation(), link.guest(), link.post());
     if code.is_none_or(|code| code != right) {
@@ -302,20 +278,13 @@ pub(crate) async fn prove(
         app.witnessed.notify_one();
         return Ok(page::code(&token, Some(current().pages.wrong_code())).into_response());
     }
-    on!(&mut tx, c => {
-        sqlx::query(
-            "UPDATE guest_visit SET proven_at = $1, expires_at = $2 \
-             WHERE browser = $3 AND organisation_id = $4 AND person_id = $5",
-        )
-        .bind(now)
-        .bind(now.saturating_add(VISIT_MS))
-        .bind(browser.hash().as_slice())
-        .bind(link.organisation_id)
-        .bind(link.person_id)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "UPDATE guest_visit SET proven_at = $1, expires_at = $2 \
+               WHERE browser = $3 AND organisation_id = $4 AND person_id = $5";
+    tx.execute(
+        sql,
+        &[&now, &now.saturating_add(VISIT_MS), &browser.hash().as_slice(), &link.organisation_id, &link.person_id],
+    )
+    .await?;
     link.opened(&mut tx, &app).await?;
     tx.commit().await?;
     app.witnessed.notify_one();

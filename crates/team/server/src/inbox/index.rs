@@ -10,7 +10,6 @@ use uuid::Uuid;
 
 use super::thread::Thread;
 use crate::app::App;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::error::{Code, Error};
 use crate::rest::content::list::Place;
 
@@ -45,7 +44,7 @@ pub(crate) async fn list(
     let mut tx = app.database.read_in(org).await?;
     while found.len() < limit {
         let rows: Vec<(i64, Uuid, Uuid)> =
-            fetch_all!(&mut tx, sql, org.uuid(), state.map(State::wire), after.0, after.1, ROWS)?;
+            tx.fetch_all(sql, &[&org.uuid(), &state.map(State::wire), &after.0, &after.1, &ROWS]).await?;
         if rows.is_empty() {
             break;
         }
@@ -64,7 +63,7 @@ async fn catch_up(app: &App, org: OrganisationId) -> Result<(), Error> {
                OR EXISTS (SELECT 1 FROM inbox_index WHERE organisation_id = $1 AND wakes_at <= $2))";
     while began.elapsed() < PATIENCE {
         let mut tx = app.database.read_in(org).await?;
-        if count!(&mut tx, sql, org.uuid(), app.clock.millis())? == 0 {
+        if tx.count(sql, &[&org.uuid(), &app.clock.millis()]).await? == 0 {
             return Ok(());
         }
         drop(tx);
@@ -78,30 +77,34 @@ async fn step(app: &App, org: OrganisationId) -> Result<(), Error> {
     let mut tx = app.database.write_in(org).await?;
     // the head's lock holds back pushes and other replicas
     let sql = "UPDATE inbox_head SET seq = seq WHERE organisation_id = $1 RETURNING indexed_seq, seq";
-    let head: Option<(i64, i64)> = fetch_optional!(&mut tx, sql, org.uuid())?;
+    let head: Option<(i64, i64)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     let (indexed, newest) = head.unwrap_or_default();
     let sql = "SELECT seq, subject_id FROM inbox_item WHERE organisation_id = $1 AND seq > $2 ORDER BY seq LIMIT $3";
-    let changed: Vec<(i64, Uuid)> = fetch_all!(&mut tx, sql, org.uuid(), indexed, STEP)?;
+    let changed: Vec<(i64, Uuid)> = tx.fetch_all(sql, &[&org.uuid(), &indexed, &STEP]).await?;
     let sql = "SELECT wakes_at, subject_id FROM inbox_index WHERE organisation_id = $1 AND wakes_at <= $2 LIMIT $3";
-    let woken: Vec<(i64, Uuid)> = fetch_all!(&mut tx, sql, org.uuid(), now.as_millisecond(), STEP)?;
+    let woken: Vec<(i64, Uuid)> = tx.fetch_all(sql, &[&org.uuid(), &now.as_millisecond(), &STEP]).await?;
     let outdated: BTreeSet<Uuid> = changed.iter().chain(&woken).map(|(_, id)| *id).collect();
     for id in outdated {
-        execute!(&mut tx, "DELETE FROM inbox_index WHERE organisation_id = $1 AND subject_id = $2", org.uuid(), id)?;
+        tx.execute("DELETE FROM inbox_index WHERE organisation_id = $1 AND subject_id = $2", &[&org.uuid(), &id])
+            .await?;
         let thread = Thread::load(&mut tx, &keyring, org, ConversationId::new(id)).await?;
         let Some(progress) = thread.progress(now) else { continue };
-        execute!(
-            &mut tx,
-            "INSERT INTO inbox_index (organisation_id, subject_id, account_id, state, at, wakes_at) \
-             VALUES ($1, $2, $3, $4, $5, $6)",
-            org.uuid(),
-            id,
-            progress.last.account.uuid(),
-            progress.state.wire(),
-            progress.last.at.as_millisecond(),
-            progress.snoozed_until.map(jiff::Timestamp::as_millisecond),
-        )?;
+        let sql = "INSERT INTO inbox_index (organisation_id, subject_id, account_id, state, at, wakes_at) \
+                   VALUES ($1, $2, $3, $4, $5, $6)";
+        tx.execute(
+            sql,
+            &[
+                &org.uuid(),
+                &id,
+                &progress.last.account.uuid(),
+                &progress.state.wire(),
+                &progress.last.at.as_millisecond(),
+                &progress.snoozed_until.map(jiff::Timestamp::as_millisecond),
+            ],
+        )
+        .await?;
     }
     let reached = changed.last().map_or(newest, |(seq, _)| *seq);
-    execute!(&mut tx, "UPDATE inbox_head SET indexed_seq = $1 WHERE organisation_id = $2", reached, org.uuid())?;
+    tx.execute("UPDATE inbox_head SET indexed_seq = $1 WHERE organisation_id = $2", &[&reached, &org.uuid()]).await?;
     Ok(tx.commit().await?)
 }

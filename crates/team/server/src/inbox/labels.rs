@@ -6,7 +6,6 @@ use uuid::Uuid;
 
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_all};
 
 /// The key under which an item is stored. A row that an earlier version stored under the plain key is renamed.
 pub(super) async fn stored_key(
@@ -21,7 +20,7 @@ pub(super) async fn stored_key(
     }
     let hidden = format!("label#{}", keyring.blind_index(&format!("{subject}/{key}"))?);
     let sql = "UPDATE inbox_item SET key = $1 WHERE organisation_id = $2 AND subject_id = $3 AND key = $4";
-    execute!(tx, sql, hidden.as_str(), org.uuid(), subject, key)?;
+    tx.execute(sql, &[&hidden.as_str(), &org.uuid(), &subject, &key]).await?;
     Ok(hidden)
 }
 
@@ -30,7 +29,7 @@ pub(crate) async fn hide_all(app: &App, org: OrganisationId, keyring: &Keyring) 
         "SELECT subject_id, key FROM inbox_item WHERE organisation_id = $1 AND substr(key, 1, 6) = 'label/' LIMIT 200";
     loop {
         let mut tx = app.database.write_in(org).await?;
-        let rows: Vec<(Uuid, String)> = fetch_all!(&mut tx, sql, org.uuid())?;
+        let rows: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
         if rows.is_empty() {
             return Ok(());
         }

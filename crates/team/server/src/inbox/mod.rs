@@ -18,7 +18,6 @@ use wire::hash::Kind;
 use wire::inbox::PAGE_BYTES;
 
 use crate::app::App;
-use crate::database::statement::fetch_optional;
 use crate::database::{Migration, Tx, migration};
 use crate::organisations::compressed;
 use crate::policy::Policy;
@@ -53,7 +52,7 @@ pub(crate) async fn rights(app: &App, org: OrganisationId, person: PersonId) -> 
 /// The account that a conversation belongs to, if it is stored.
 async fn account_of(tx: &mut Tx, org: OrganisationId, subject: Uuid) -> Result<Option<AccountId>, sqlx::Error> {
     let sql = "SELECT account_id FROM inbox_item WHERE organisation_id = $1 AND subject_id = $2 LIMIT 1";
-    let row: Option<(Uuid,)> = fetch_optional!(tx, sql, org.uuid(), subject)?;
+    let row: Option<(Uuid,)> = tx.fetch_optional(sql, &[&org.uuid(), &subject]).await?;
     Ok(row.map(|(account,)| AccountId::new(account)))
 }
 

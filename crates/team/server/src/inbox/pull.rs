@@ -9,7 +9,6 @@ use wire::inbox::{ITEMS_MAX, InboxPage, PAGE_BYTES, PullInbox};
 
 use crate::app::App;
 use crate::at_rest::columns::INBOX_BODY;
-use crate::database::statement::{fetch_all, fetch_optional};
 use crate::error::{Error, Problem};
 use crate::extract::{Json, Path};
 use crate::organisations::refused;
@@ -31,8 +30,8 @@ pub(crate) async fn pull_inbox(
     let epoch = app.ledger.store().read(org).await.map_err(|error| refused(&error.into()))?.head().epoch.to_string();
     let view = base64url(&Sha256::digest(format!("{:?}", (rights.inbox, rights.direct, &rights.hidden))));
     let mut tx = app.database.read_in(org).await?;
-    let head: Option<(i64,)> =
-        fetch_optional!(&mut tx, "SELECT seq FROM inbox_head WHERE organisation_id = $1", org.uuid())?;
+    let sql = "SELECT seq FROM inbox_head WHERE organisation_id = $1";
+    let head: Option<(i64,)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     let (newest,) = head.unwrap_or_default();
 
     let cursor = pull.cursor.as_deref().and_then(|cursor| {
@@ -48,7 +47,7 @@ pub(crate) async fn pull_inbox(
                  ) listed \
                ) summed WHERE earlier < $4 ORDER BY seq";
     let rows: Vec<(i64, Uuid, Uuid, String)> =
-        fetch_all!(&mut tx, sql, org.uuid(), from, ITEMS_MAX as i64, PAGE_BYTES as i64)?;
+        tx.fetch_all(sql, &[&org.uuid(), &from, &(ITEMS_MAX as i64), &(PAGE_BYTES as i64)]).await?;
     drop(tx);
 
     let keyring = app.store.keyring(org).await?;

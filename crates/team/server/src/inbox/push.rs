@@ -13,7 +13,6 @@ use wire::inbox::{Body, ITEM_BYTES, ITEMS_MAX, InboxPushed, Item, PushInbox};
 use crate::app::App;
 use crate::at_rest::columns::INBOX_BODY;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::organisations::refused;
@@ -83,7 +82,7 @@ pub(crate) async fn store_all(app: &App, org: OrganisationId, items: &[(Item, St
     // the head's row stays locked until the commit, so that numbers become visible in order
     let sql = "INSERT INTO inbox_head (organisation_id, seq, bytes) VALUES ($1, 0, 0) \
                ON CONFLICT (organisation_id) DO UPDATE SET seq = inbox_head.seq RETURNING seq, bytes";
-    let head: Option<(i64, i64)> = fetch_optional!(&mut tx, sql, org.uuid())?;
+    let head: Option<(i64, i64)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     let (first, mut bytes) = head.unwrap_or_default();
     let mut seq = first;
     for (item, body) in items {
@@ -94,7 +93,8 @@ pub(crate) async fn store_all(app: &App, org: OrganisationId, items: &[(Item, St
     if bytes > BYTES_MAX {
         return Err(Code::TooLarge.into());
     }
-    execute!(&mut tx, "UPDATE inbox_head SET seq = $1, bytes = $2 WHERE organisation_id = $3", seq, bytes, org.uuid())?;
+    let sql = "UPDATE inbox_head SET seq = $1, bytes = $2 WHERE organisation_id = $3";
+    tx.execute(sql, &[&seq, &bytes, &org.uuid()]).await?;
     tx.commit().await?;
     if seq > first {
         app.live.inbox_changed(org);
@@ -122,7 +122,8 @@ async fn store(
     };
     let sql =
         "SELECT version, bytes, person_id FROM inbox_item WHERE organisation_id = $1 AND subject_id = $2 AND key = $3";
-    let stored: Option<(i64, i64, Option<Uuid>)> = fetch_optional!(tx, sql, org.uuid(), subject, key.as_str())?;
+    let stored: Option<(i64, i64, Option<Uuid>)> =
+        tx.fetch_optional(sql, &[&org.uuid(), &subject, &key.as_str()]).await?;
     let stays = stored.is_some_and(|(version, _, by)| version >= item.version || (writer.is_some() && by != writer));
     if stays || super::account_of(tx, org, subject).await?.is_some_and(|account| account != item.account) {
         return Ok(None);
@@ -132,19 +133,10 @@ async fn store(
                VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) \
                ON CONFLICT (organisation_id, subject_id, key) DO UPDATE SET person_id = excluded.person_id, \
                seq = excluded.seq, version = excluded.version, at = excluded.at, bytes = excluded.bytes, body = excluded.body";
-    execute!(
-        tx,
+    tx.execute(
         sql,
-        org.uuid(),
-        subject,
-        key.as_str(),
-        item.account.uuid(),
-        writer,
-        seq,
-        item.version,
-        at,
-        bytes,
-        body
-    )?;
+        &[&org.uuid(), &subject, &key.as_str(), &item.account.uuid(), &writer, &seq, &item.version, &at, &bytes, &body],
+    )
+    .await?;
     Ok(Some(bytes - stored.map_or(0, |(_, bytes, _)| bytes)))
 }

@@ -8,7 +8,6 @@ use wire::inbox::{Body, Item};
 
 use crate::at_rest::columns::INBOX_BODY;
 use crate::database::Tx;
-use crate::database::statement::fetch_all;
 use crate::error::Error;
 
 /// Of a longer conversation, only the marks and the latest messages are read.
@@ -34,7 +33,7 @@ impl Thread {
                      SELECT seq, body, sum(bytes) OVER (ORDER BY at > 0, at DESC, seq) AS total FROM inbox_item \
                      WHERE organisation_id = $1 AND subject_id = $2 \
                    ) summed WHERE total <= $3";
-        let rows: Vec<(i64, String)> = fetch_all!(tx, sql, org.uuid(), id.uuid(), BYTES_MAX)?;
+        let rows: Vec<(i64, String)> = tx.fetch_all(sql, &[&org.uuid(), &id.uuid(), &BYTES_MAX]).await?;
         let bodies = rows.iter().filter_map(|(seq, body)| INBOX_BODY.decrypt_or_skip(keyring, seq, body));
         let mut thread = Self::default();
         for item in bodies.filter_map(|body| serde_json::from_str::<Item>(&body).ok()) {

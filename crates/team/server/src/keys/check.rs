@@ -7,7 +7,6 @@ use ledger::store::OrgStore;
 
 use super::{FILE, KeyError, Keys, wrap};
 use crate::config::Config;
-use crate::database::statement::{count, execute, fetch_optional};
 use crate::database::{Database, DatabaseError};
 use crate::organisations::place::PlaceError;
 use crate::server::StartError;
@@ -36,7 +35,7 @@ pub(crate) fn mismatch(config: &Config) -> StartError {
 pub(crate) async fn create(config: &Config, database: &Database) -> Result<Keys, StartError> {
     let mut tx = database.read().await?;
     // a database from 0.2.0 has people, but no record of its key
-    if count!(&mut tx, "SELECT (SELECT count(*) FROM server_key) + (SELECT count(*) FROM person)")? > 0 {
+    if tx.count("SELECT (SELECT count(*) FROM server_key) + (SELECT count(*) FROM person)", &[]).await? > 0 {
         return Err(mismatch(config));
     }
     Ok(Keys::open(&path(config), true)?)
@@ -61,7 +60,7 @@ pub(crate) async fn verify(
     keys: &Keys,
 ) -> Result<(), StartError> {
     let mut tx = database.read().await?;
-    let known: Option<(String,)> = fetch_optional!(&mut tx, "SELECT name FROM server_key")?;
+    let known: Option<(String,)> = tx.fetch_optional("SELECT name FROM server_key", &[]).await?;
     drop(tx);
     if known.is_some_and(|(known,)| !keys.names().contains(&known)) {
         return Err(mismatch(config));
@@ -89,12 +88,12 @@ pub(crate) async fn matching(
     // the update that changes nothing locks an existing row
     let sql = "INSERT INTO server_key (id, name, origin) VALUES (1, $1, $2) \
                ON CONFLICT (id) DO UPDATE SET name = server_key.name RETURNING name, origin";
-    let known: Option<(String, String)> = fetch_optional!(&mut tx, sql, name, origin.as_str())?;
+    let known: Option<(String, String)> = tx.fetch_optional(sql, &[&name, &origin.as_str()]).await?;
     let (_, before) = known.filter(|(known, _)| keys.names().contains(known)).ok_or_else(|| mismatch(config))?;
     if before != origin && config.database_url.is_some() {
         tracing::warn!(%before, "the public URL has changed: replicas accept each other's tokens only with the same --public-url");
     }
-    execute!(&mut tx, "UPDATE server_key SET name = $1, origin = $2", name, origin.as_str())?;
+    tx.execute("UPDATE server_key SET name = $1, origin = $2", &[&name, &origin.as_str()]).await?;
     tx.commit().await?;
     Ok(keys)
 }
@@ -106,8 +105,8 @@ pub(crate) async fn reset(config: &Config, database: &Database, inner: &dyn OrgS
     let (mut tx, first) = (database.write().await?, keys.first());
     for (organisation, name) in locked_out {
         tracing::warn!(%organisation, "this organisation can't be read until the lost key is added to the key file");
-        execute!(&mut tx, "INSERT INTO lost_key (name) VALUES ($1) ON CONFLICT DO NOTHING", name)?;
+        tx.execute("INSERT INTO lost_key (name) VALUES ($1) ON CONFLICT DO NOTHING", &[&name]).await?;
     }
-    execute!(&mut tx, "UPDATE server_key SET name = $1", first.name.as_str())?;
+    tx.execute("UPDATE server_key SET name = $1", &[&first.name.as_str()]).await?;
     Ok(tx.commit().await?)
 }

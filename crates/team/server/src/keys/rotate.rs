@@ -15,7 +15,6 @@ use zeroize::Zeroizing;
 use super::{Keys, MOST, Root, check, wrap};
 use crate::app::App;
 use crate::at_rest::jobs::pause;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::database::{Database, Tenant};
 use crate::random;
 
@@ -114,7 +113,7 @@ pub(super) async fn rewrap(app: &App) -> anyhow::Result<()> {
     }
     Box::pin(reseal_secrets(app)).await?;
     let mut tx = app.database.write().await?;
-    execute!(&mut tx, "UPDATE server_key SET name = $1", first.name.as_str())?;
+    tx.execute("UPDATE server_key SET name = $1", &[&first.name.as_str()]).await?;
     tx.commit().await?;
     app.store.inner().compact().await?;
     if let Database::Sqlite { writer, .. } = &app.database {
@@ -132,17 +131,17 @@ async fn reseal_secrets(app: &App) -> anyhow::Result<()> {
             let row = format!("{} AND {column} IS NOT NULL", row.join(" AND "));
             let mut tx = app.database.read_in(Tenant::All).await?;
             let all: Vec<($($type,)+)> =
-                fetch_all!(&mut tx, AssertSqlSafe(format!("SELECT {} FROM {table}", ids.join(", "))))?;
+                tx.fetch_all(AssertSqlSafe(format!("SELECT {} FROM {table}", ids.join(", "))), &[]).await?;
             drop(tx);
             for ($($id,)+) in all {
                 let mut tx = app.database.write_in(Tenant::All).await?;
                 let lock = format!("UPDATE {table} SET {column} = {column} WHERE {row} RETURNING {column}");
-                let old: Option<(Vec<u8>,)> = fetch_optional!(&mut tx, AssertSqlSafe(lock), $(&$id),+)?;
+                let old: Option<(Vec<u8>,)> = tx.fetch_optional(AssertSqlSafe(lock), &[$(&$id),+]).await?;
                 let place: Vec<u8> = $place;
                 if let Some(plain) = old.and_then(|(old,)| app.keys.open_sealed(&place, &old)) {
                     let update = format!("UPDATE {table} SET {column} = ${} WHERE {row}", ids.len() + 1);
                     let new = app.keys.seal(&place, &plain)?;
-                    execute!(&mut tx, AssertSqlSafe(update), $(&$id,)+ new)?;
+                    tx.execute(AssertSqlSafe(update), &[$(&$id,)+ &new]).await?;
                     tx.commit().await?;
                 }
             }

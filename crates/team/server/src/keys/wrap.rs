@@ -12,7 +12,6 @@ use zeroize::Zeroizing;
 
 use super::{BYTES, Keys, NAME_BYTES, Use};
 use crate::database::Database;
-use crate::database::statement::fetch_all;
 use crate::organisations::found;
 
 /// Organisations whose heads are read in one round trip.
@@ -63,7 +62,7 @@ impl KeyWrapper for Wrapper {
 /// The names of the keys that `reset-key` gave up.
 pub(crate) async fn lost(database: &Database) -> Result<Vec<String>, sqlx::Error> {
     let mut tx = database.read().await?;
-    let rows: Vec<(String,)> = fetch_all!(&mut tx, "SELECT name FROM lost_key")?;
+    let rows: Vec<(String,)> = tx.fetch_all("SELECT name FROM lost_key", &[]).await?;
     Ok(rows.into_iter().map(|(name,)| name).collect())
 }
 

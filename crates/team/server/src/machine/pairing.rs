@@ -9,7 +9,6 @@ use wire::machine::{Pair, PairReply, PairingCode, REDIRECT, Secret};
 use super::Machine;
 use crate::address::ClientAddress;
 use crate::app::App;
-use crate::database::statement::{execute, fetch_optional};
 use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error};
 use crate::extract::Json;
@@ -46,11 +45,11 @@ pub(super) async fn issue(app: &App, person: Option<PersonId>, minutes: u16) -> 
     let (code, now) = (draw(Machine::of(app)?)?, app.clock.millis());
     let (hash, person) = (token(code.secret).hash(), person.map(|person| person.uuid()));
     let mut tx = app.database.write().await?;
-    execute!(&mut tx, "DELETE FROM pairing_code WHERE expires_at < $1", now - 30 * crate::sessions::DAY_MS)?;
+    tx.execute("DELETE FROM pairing_code WHERE expires_at < $1", &[&(now - 30 * crate::sessions::DAY_MS)]).await?;
     let sql = "UPDATE pairing_code SET expires_at = $1 WHERE expires_at > $1 AND person_id IS NOT DISTINCT FROM $2";
-    execute!(&mut tx, sql, now, person)?;
+    tx.execute(sql, &[&now, &person]).await?;
     let sql = "INSERT INTO pairing_code (hash, person_id, expires_at) VALUES ($1, $2, $3)";
-    execute!(&mut tx, sql, hash.as_slice(), person, now + i64::from(minutes) * MINUTE_MS)?;
+    tx.execute(sql, &[&hash.as_slice(), &person, &(now + i64::from(minutes) * MINUTE_MS)]).await?;
     tx.commit().await?;
     Ok(code)
 }
@@ -59,7 +58,7 @@ pub(super) async fn issue(app: &App, person: Option<PersonId>, minutes: u16) -> 
 pub(super) async fn find(app: &App, who: &str) -> Result<PersonId, Error> {
     let mut tx = app.database.read().await?;
     let sql = "SELECT id FROM person WHERE id = $1 OR email = $2";
-    let found: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, who.parse::<Uuid>().ok(), people::email(who))?;
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&who.parse::<Uuid>().ok(), &people::email(who)]).await?;
     let unknown =
         || Error::with(Code::NotFound, "nobody has this email address or id. See `sendoff-server person list`");
     found.map(|(id,)| PersonId::new(id)).ok_or_else(unknown)
@@ -68,7 +67,7 @@ pub(super) async fn find(app: &App, who: &str) -> Result<PersonId, Error> {
 /// Whoever paired first.
 pub(super) async fn owner(tx: &mut Tx, machine: &Machine) -> Result<Option<PersonId>, Error> {
     let sql = "SELECT person_id FROM founded WHERE organisation_id = $1";
-    let found: Option<(Uuid,)> = fetch_optional!(tx, sql, machine.fingerprint.organisation().uuid())?;
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&machine.fingerprint.organisation().uuid()]).await?;
     Ok(found.map(|(id,)| PersonId::new(id)))
 }
 
@@ -93,9 +92,9 @@ async fn redeem(app: &App, asked: &Pair) -> Result<PairReply, Error> {
     let (hash, member, title) = (token.hash(), name(&asked.name)?, name(&asked.organisation)?);
     let mut tx = app.database.write_in(Tenant::All).await?;
     let sql = "SELECT person_id, claim, expires_at FROM pairing_code WHERE hash = $1";
-    let stored: Option<(Option<Uuid>, Option<Uuid>, i64)> = fetch_optional!(&mut tx, sql, hash.as_slice())?;
+    let stored: Option<(Option<Uuid>, Option<Uuid>, i64)> = tx.fetch_optional(sql, &[&hash.as_slice()]).await?;
     let sql = "SELECT email, closed_at, expires_at FROM invitation WHERE hash = $1";
-    let invited: Option<(String, Option<i64>, i64)> = fetch_optional!(&mut tx, sql, hash.as_slice())?;
+    let invited: Option<(String, Option<i64>, i64)> = tx.fetch_optional(sql, &[&hash.as_slice()]).await?;
     let person = match (stored, &invited) {
         (None, None) => return Ok(PairReply::Unknown),
         (Some((_, Some(claim), _)), _) if claim != asked.claim => return Ok(PairReply::Used),
@@ -116,11 +115,11 @@ async fn redeem(app: &App, asked: &Pair) -> Result<PairReply, Error> {
     };
     let sql = "INSERT INTO pairing_code (hash, person_id, claim, expires_at) VALUES ($1, $2, $3, $4) \
                ON CONFLICT (hash) DO UPDATE SET claim = excluded.claim";
-    execute!(&mut tx, sql, hash.as_slice(), person.uuid(), asked.claim, now + i64::from(MINUTES) * MINUTE_MS)?;
+    tx.execute(sql, &[&hash.as_slice(), &person.uuid(), &asked.claim, &(now + i64::from(MINUTES) * MINUTE_MS)]).await?;
     let code = Token::random(Kind::Code)?;
     let sql = "INSERT INTO authorization_code (hash, person_id, redirect_uri, challenge, expires_at) VALUES ($1, $2, $3, $4, $5)";
     let code_hash = code.hash();
-    execute!(&mut tx, sql, code_hash.as_slice(), person.uuid(), REDIRECT, &asked.challenge, now + MINUTE_MS)?;
+    tx.execute(sql, &[&code_hash.as_slice(), &person.uuid(), &REDIRECT, &asked.challenge, &(now + MINUTE_MS)]).await?;
     let is_owner = owner(&mut tx, machine).await? == Some(person);
     tx.commit().await?;
 
@@ -141,16 +140,11 @@ async fn add_owner(tx: &mut Tx, machine: &Machine, asked: &Pair, now: i64) -> Re
     let organisation = machine.fingerprint.organisation();
     let people = [(asked.person, name(&asked.name)?), (machine.fingerprint.publisher(), name(&asked.publisher)?)];
     for (person, name) in &people {
-        execute!(
-            tx,
-            "INSERT INTO person (id, display_name, created_at) VALUES ($1, $2, $3)",
-            person.uuid(),
-            name,
-            now
-        )?;
+        let sql = "INSERT INTO person (id, display_name, created_at) VALUES ($1, $2, $3)";
+        tx.execute(sql, &[&person.uuid(), &name, &now]).await?;
     }
     let sql = "INSERT INTO founded (organisation_id, person_id, at) VALUES ($1, $2, $3)";
-    execute!(tx, sql, organisation.uuid(), asked.person.uuid(), now)?;
+    tx.execute(sql, &[&organisation.uuid(), &asked.person.uuid(), &now]).await?;
     for (person, _) in people {
         remember(tx, organisation, person, now).await?;
     }

@@ -9,11 +9,9 @@ use crate::app::App;
 use crate::at_rest;
 use crate::brand::Branding;
 use crate::database::Tx;
-use crate::database::statement::fetch_optional;
 use crate::error::Error;
 use crate::id;
 use crate::mail::Letter;
-use crate::on;
 
 /// After this a code in it is worth nothing any more; notices may take longer.
 const CODE_MS: i64 = 30 * 60 * 1000;
@@ -86,16 +84,8 @@ pub(crate) async fn put_for(
     let plain = serde_json::to_string(&content).map_err(|error| Error::internal("mail", &error))?;
     let sealed = at_rest::seal(app, org, &place(id), plain).await?;
     let now = app.clock.millis();
-    on!(tx, c => {
-        sqlx::query("INSERT INTO mail (id, sealed, next_at, expires_at) VALUES ($1, $2, $3, $4)")
-            .bind(id)
-            .bind(sealed)
-            .bind(now)
-            .bind(now.saturating_add(life))
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "INSERT INTO mail (id, sealed, next_at, expires_at) VALUES ($1, $2, $3, $4)";
+    tx.execute(sql, &[&id, &sealed, &now, &now.saturating_add(life)]).await?;
     Ok(())
 }
 
@@ -103,28 +93,15 @@ pub(crate) async fn put_for(
 pub(super) async fn claim(app: &App) -> Result<Vec<Waiting>, sqlx::Error> {
     let now = app.clock.millis();
     let mut tx = app.database.write().await?;
-    let expired = on!(&mut tx, c => sqlx::query("DELETE FROM mail WHERE expires_at <= $1").bind(now).execute(c).await?.rows_affected());
-    let due: Vec<Uuid> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT id FROM mail WHERE next_at <= $1 ORDER BY next_at LIMIT $2")
-            .bind(now)
-            .bind(ROUND)
-            .fetch_all(c)
-            .await?
-    });
+    let expired = tx.execute("DELETE FROM mail WHERE expires_at <= $1", &[&now]).await?;
+    let sql = "SELECT id FROM mail WHERE next_at <= $1 ORDER BY next_at LIMIT $2";
+    let due: Vec<Uuid> = tx.scalars(sql, &[&now, &ROUND]).await?;
     let mut taken = Vec::new();
     for id in due {
-        let row: Option<Row> = on!(&mut tx, c => {
-            // once more with the time: another process may have taken it since
-            sqlx::query_as(
-                "UPDATE mail SET attempts = attempts + 1, next_at = $1 WHERE id = $2 AND next_at <= $3 \
-                 RETURNING id, sealed, attempts",
-            )
-            .bind(now.saturating_add(CLAIM_MS))
-            .bind(id)
-            .bind(now)
-            .fetch_optional(c)
-            .await?
-        });
+        // once more with the time: another process may have taken it since
+        let sql = "UPDATE mail SET attempts = attempts + 1, next_at = $1 WHERE id = $2 AND next_at <= $3 \
+                   RETURNING id, sealed, attempts";
+        let row: Option<Row> = tx.fetch_optional(sql, &[&now.saturating_add(CLAIM_MS), &id, &now]).await?;
         taken.extend(row);
     }
     tx.commit().await?;
@@ -145,7 +122,7 @@ pub(super) async fn claim(app: &App) -> Result<Vec<Waiting>, sqlx::Error> {
 /// Taken by the mail server, or given up.
 pub(super) async fn done(app: &App, id: Uuid) -> Result<(), sqlx::Error> {
     let mut tx = app.database.write().await?;
-    on!(&mut tx, c => sqlx::query("DELETE FROM mail WHERE id = $1").bind(id).execute(c).await?.rows_affected());
+    tx.execute("DELETE FROM mail WHERE id = $1", &[&id]).await?;
     tx.commit().await
 }
 
@@ -153,7 +130,7 @@ pub(super) async fn done(app: &App, id: Uuid) -> Result<(), sqlx::Error> {
 pub(super) async fn later(app: &App, id: Uuid, wait_ms: i64) -> Result<(), sqlx::Error> {
     let next = app.clock.millis().saturating_add(wait_ms);
     let mut tx = app.database.write().await?;
-    on!(&mut tx, c => sqlx::query("UPDATE mail SET next_at = $1 WHERE id = $2").bind(next).bind(id).execute(c).await?.rows_affected());
+    tx.execute("UPDATE mail SET next_at = $1 WHERE id = $2", &[&next, &id]).await?;
     tx.commit().await
 }
 
@@ -161,6 +138,6 @@ pub(super) async fn later(app: &App, id: Uuid, wait_ms: i64) -> Result<(), sqlx:
 pub(super) async fn account(app: &App, email: &str) -> Result<(bool, Option<String>), sqlx::Error> {
     let mut tx = app.database.read().await?;
     let sql = "SELECT language FROM person WHERE email = $1 AND disabled_at IS NULL";
-    let found: Option<(Option<String>,)> = fetch_optional!(&mut tx, sql, email)?;
+    let found: Option<(Option<String>,)> = tx.fetch_optional(sql, &[&email]).await?;
     Ok((found.is_some(), found.and_then(|(tag,)| tag)))
 }

@@ -15,7 +15,6 @@ use wire::Digest;
 use super::{files, kind, of_member, table};
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error};
 use crate::extract::Path2;
 use crate::policy::Signed;
@@ -96,7 +95,7 @@ pub async fn lacks_newest(app: &App) -> Result<bool, sqlx::Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql =
         "SELECT organisation_id, sha256 FROM media WHERE verified_at IS NOT NULL ORDER BY verified_at DESC LIMIT 1";
-    let newest: Option<(uuid::Uuid, Vec<u8>)> = fetch_optional!(&mut tx, sql)?;
+    let newest: Option<(uuid::Uuid, Vec<u8>)> = tx.fetch_optional(sql, &[]).await?;
     drop(tx);
     let path =
         newest.and_then(|(org, sha256)| Some(files::file(OrganisationId::new(org), &Digest(sha256.try_into().ok()?))));

@@ -12,7 +12,6 @@ use wire::Digest;
 use super::files;
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::Error;
 use crate::organisations::refused;
 use crate::sessions::DAY_MS;
@@ -36,7 +35,7 @@ fn file_id(sha256: &[u8]) -> Option<MediaId> {
 pub(crate) async fn uploaded_by(app: &App, org: OrganisationId, person: PersonId) -> Result<BTreeSet<MediaId>, Error> {
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT sha256 FROM media WHERE organisation_id = $1 AND added_by = $2";
-    let rows: Vec<(Vec<u8>,)> = fetch_all!(&mut tx, sql, org.uuid(), person.uuid())?;
+    let rows: Vec<(Vec<u8>,)> = tx.fetch_all(sql, &[&org.uuid(), &person.uuid()]).await?;
     Ok(rows.iter().filter_map(|(sha256,)| file_id(sha256)).collect())
 }
 
@@ -44,12 +43,8 @@ pub(crate) async fn uploaded_by(app: &App, org: OrganisationId, person: PersonId
 pub(crate) async fn delete(app: &App, org: OrganisationId, file: MediaId) -> Result<(), Error> {
     app.files.delete(&files::file(org, &Digest(*file.bytes()))).await.map_err(|error| failed(&error))?;
     let mut tx = app.database.write_in(org).await?;
-    execute!(
-        &mut tx,
-        "DELETE FROM media WHERE organisation_id = $1 AND sha256 = $2",
-        org.uuid(),
-        file.bytes().as_slice()
-    )?;
+    let sql = "DELETE FROM media WHERE organisation_id = $1 AND sha256 = $2";
+    tx.execute(sql, &[&org.uuid(), &file.bytes().as_slice()]).await?;
     Ok(tx.commit().await?)
 }
 
@@ -58,7 +53,7 @@ pub(crate) async fn recheck(app: &App, org: OrganisationId, files: &BTreeSet<Med
     let mut tx = app.database.write_in(org).await?;
     for file in files {
         let sql = "UPDATE media SET checked_at = NULL WHERE organisation_id = $1 AND sha256 = $2";
-        execute!(&mut tx, sql, org.uuid(), file.bytes().as_slice())?;
+        tx.execute(sql, &[&org.uuid(), &file.bytes().as_slice()]).await?;
     }
     Ok(tx.commit().await?)
 }
@@ -76,7 +71,7 @@ pub(crate) async fn delete_all(app: &App, org: OrganisationId) -> Result<(), Err
 /// Deletes a person's unfinished uploads.
 pub(crate) async fn abandon_uploads(app: &App, person: PersonId) -> Result<(), Error> {
     let mut tx = app.database.write_in(Tenant::All).await?;
-    execute!(&mut tx, "UPDATE media_upload SET begun_at = 0 WHERE person_id = $1", person.uuid())?;
+    tx.execute("UPDATE media_upload SET begun_at = 0 WHERE person_id = $1", &[&person.uuid()]).await?;
     tx.commit().await?;
     Ok(super::purge(app).await?)
 }
@@ -86,7 +81,7 @@ pub(crate) async fn unmentioned(app: &App) -> Result<(), Error> {
     let now = app.clock.millis();
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id, sha256 FROM media WHERE checked_at IS NULL AND verified_at <= $1 LIMIT $2";
-    let rows: Vec<(Uuid, Vec<u8>)> = fetch_all!(&mut tx, sql, now.saturating_sub(GRACE_MS), ROUND)?;
+    let rows: Vec<(Uuid, Vec<u8>)> = tx.fetch_all(sql, &[&now.saturating_sub(GRACE_MS), &ROUND]).await?;
     drop(tx);
     for (org, sha256) in rows {
         let (org, Some(file)) = (OrganisationId::new(org), file_id(&sha256)) else { continue };
@@ -99,7 +94,7 @@ pub(crate) async fn unmentioned(app: &App) -> Result<(), Error> {
         if known.map_err(|error| refused(&error.into()))? {
             let mut tx = app.database.write_in(org).await?;
             let sql = "UPDATE media SET checked_at = $1 WHERE organisation_id = $2 AND sha256 = $3";
-            execute!(&mut tx, sql, now, org.uuid(), sha256.as_slice())?;
+            tx.execute(sql, &[&now, &org.uuid(), &sha256.as_slice()]).await?;
             tx.commit().await?;
         } else {
             delete(app, org, file).await?;

@@ -4,7 +4,6 @@ use domain::id::{OrganisationId, PersonId};
 use wire::Digest;
 
 use crate::database::Tx;
-use crate::on;
 
 type Done<T> = Result<T, sqlx::Error>;
 
@@ -39,41 +38,24 @@ pub(super) struct Upload {
 }
 
 pub(super) async fn verified(tx: &mut Tx, org: OrganisationId, sha256: &Digest) -> Done<Option<File>> {
-    on!(tx, c => {
-        sqlx::query_as("SELECT size, mime FROM media WHERE organisation_id = $1 AND sha256 = $2")
-            .bind(org.uuid())
-            .bind(sha256.0.as_slice())
-            .fetch_optional(c)
-            .await
-    })
+    let sql = "SELECT size, mime FROM media WHERE organisation_id = $1 AND sha256 = $2";
+    tx.fetch_optional(sql, &[&org.uuid(), &sha256.0.as_slice()]).await
 }
 
 pub(super) async fn begun(tx: &mut Tx, upload: &Upload) -> Done<Option<Begun>> {
-    let row: Option<(i64, String, i64)> = on!(tx, c => {
-        sqlx::query_as(
-            "SELECT size, mime, part_size FROM media_upload WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3",
-        )
-        .bind(upload.org.uuid())
-        .bind(upload.sha256.0.as_slice())
-        .bind(upload.person.uuid())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT size, mime, part_size \
+               FROM media_upload WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3";
+    let row: Option<(i64, String, i64)> =
+        tx.fetch_optional(sql, &[&upload.org.uuid(), &upload.sha256.0.as_slice(), &upload.person.uuid()]).await?;
     Ok(row.map(|(size, mime, part)| Begun { file: File { size, mime }, part: part.cast_unsigned() }))
 }
 
 /// Numbers and hashes of the parts that are there, in order.
 pub(super) async fn parts(tx: &mut Tx, upload: &Upload) -> Done<Vec<(u32, Digest)>> {
-    let rows: Vec<(i64, Vec<u8>)> = on!(tx, c => {
-        sqlx::query_as(
-            "SELECT number, hash FROM media_part WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3 ORDER BY number",
-        )
-        .bind(upload.org.uuid())
-        .bind(upload.sha256.0.as_slice())
-        .bind(upload.person.uuid())
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT number, hash \
+               FROM media_part WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3 ORDER BY number";
+    let rows: Vec<(i64, Vec<u8>)> =
+        tx.fetch_all(sql, &[&upload.org.uuid(), &upload.sha256.0.as_slice(), &upload.person.uuid()]).await?;
     let part = |(number, hash): (i64, Vec<u8>)| Some((u32::try_from(number).ok()?, hash.as_slice().try_into().ok()?));
     Ok(rows.into_iter().filter_map(part).collect())
 }
@@ -81,106 +63,80 @@ pub(super) async fn parts(tx: &mut Tx, upload: &Upload) -> Done<Vec<(u32, Digest
 /// How many uploads whoever begins this one has on their way, on the whole server.
 pub(super) async fn unfinished(tx: &mut Tx, upload: &Upload) -> Done<i64> {
     let (sql, person) = ("SELECT count(*) FROM media_upload WHERE person_id = $1", upload.person.uuid());
-    tx.across(async move |tx| on!(tx, c => sqlx::query_scalar(sql).bind(person).fetch_one(c).await)).await
+    tx.across(async move |tx| tx.scalar(sql, &[&person]).await).await
 }
 
 /// Bytes of an organisation: what is there and what was said to come.
 pub(super) async fn used(tx: &mut Tx, org: OrganisationId) -> Done<u64> {
-    let used: i64 = on!(tx, c => {
-        sqlx::query_scalar(
-            "SELECT CAST(coalesce(sum(size), 0) AS BIGINT) FROM (\
-             SELECT size FROM media WHERE organisation_id = $1 \
-             UNION ALL SELECT size FROM media_upload WHERE organisation_id = $1) AS all_of_them",
-        )
-        .bind(org.uuid())
-        .fetch_one(c)
-        .await?
-    });
+    let sql = "SELECT CAST(coalesce(sum(size), 0) AS BIGINT) FROM (\
+               SELECT size FROM media WHERE organisation_id = $1 \
+               UNION ALL SELECT size FROM media_upload WHERE organisation_id = $1) AS all_of_them";
+    let used: i64 = tx.scalar(sql, &[&org.uuid()]).await?;
     Ok(u64::try_from(used).unwrap_or_default())
 }
 
 pub(super) async fn begin(tx: &mut Tx, upload: &Upload, what: &Begun, now: i64) -> Done<()> {
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO media_upload (organisation_id, sha256, person_id, size, mime, part_size, begun_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (organisation_id, sha256, person_id) DO NOTHING",
-        )
-        .bind(upload.org.uuid())
-        .bind(upload.sha256.0.as_slice())
-        .bind(upload.person.uuid())
-        .bind(what.file.size)
-        .bind(&what.file.mime)
-        .bind(what.part.cast_signed())
-        .bind(now)
-        .execute(c)
-        .await
-        .map(drop)
-    })
+    let sql = "INSERT INTO media_upload (organisation_id, sha256, person_id, size, mime, part_size, begun_at) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (organisation_id, sha256, person_id) DO NOTHING";
+    tx.execute(
+        sql,
+        &[
+            &upload.org.uuid(),
+            &upload.sha256.0.as_slice(),
+            &upload.person.uuid(),
+            &what.file.size,
+            &what.file.mime,
+            &what.part.cast_signed(),
+            &now,
+        ],
+    )
+    .await
+    .map(drop)
 }
 
 /// `false`: the upload is not on its way any more.
 pub(super) async fn add_part(tx: &mut Tx, upload: &Upload, number: u32, hash: &Digest) -> Done<bool> {
-    let added = on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO media_part (organisation_id, sha256, person_id, number, hash) \
-             SELECT organisation_id, sha256, person_id, $4, $5 FROM media_upload \
-             WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3 \
-             ON CONFLICT (organisation_id, sha256, person_id, number) DO UPDATE SET hash = excluded.hash",
+    let sql = "INSERT INTO media_part (organisation_id, sha256, person_id, number, hash) \
+               SELECT organisation_id, sha256, person_id, $4, $5 FROM media_upload \
+               WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3 \
+               ON CONFLICT (organisation_id, sha256, person_id, number) DO UPDATE SET hash = excluded.hash";
+    let added = tx
+        .execute(
+            sql,
+            &[
+                &upload.org.uuid(),
+                &upload.sha256.0.as_slice(),
+                &upload.person.uuid(),
+                &i64::from(number),
+                &hash.0.as_slice(),
+            ],
         )
-        .bind(upload.org.uuid())
-        .bind(upload.sha256.0.as_slice())
-        .bind(upload.person.uuid())
-        .bind(i64::from(number))
-        .bind(hash.0.as_slice())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+        .await?;
     Ok(added == 1)
 }
 
 /// An upload is over, with its parts.
 pub(super) async fn end(tx: &mut Tx, upload: &Upload) -> Done<()> {
-    on!(tx, c => {
-        sqlx::query("DELETE FROM media_upload WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3")
-            .bind(upload.org.uuid())
-            .bind(upload.sha256.0.as_slice())
-            .bind(upload.person.uuid())
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    let sql = "DELETE FROM media_upload WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3";
+    tx.execute(sql, &[&upload.org.uuid(), &upload.sha256.0.as_slice(), &upload.person.uuid()]).await.map(drop)
 }
 
 pub(super) async fn verify(tx: &mut Tx, upload: &Upload, file: &File, now: i64) -> Done<()> {
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO media (organisation_id, sha256, size, mime, added_by, verified_at) VALUES ($1, $2, $3, $4, $5, $6) \
-             ON CONFLICT (organisation_id, sha256) DO NOTHING",
-        )
-        .bind(upload.org.uuid())
-        .bind(upload.sha256.0.as_slice())
-        .bind(file.size)
-        .bind(&file.mime)
-        .bind(upload.person.uuid())
-        .bind(now)
-        .execute(c)
-        .await
-        .map(drop)
-    })
+    let sql = "INSERT INTO media (organisation_id, sha256, size, mime, added_by, verified_at) \
+               VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (organisation_id, sha256) DO NOTHING";
+    tx.execute(
+        sql,
+        &[&upload.org.uuid(), &upload.sha256.0.as_slice(), &file.size, &file.mime, &upload.person.uuid(), &now],
+    )
+    .await
+    .map(drop)
 }
 
 /// Uploads that were begun before and not completed, at most so many.
 pub(super) async fn stale(tx: &mut Tx, before: i64, limit: i64) -> Done<Vec<Upload>> {
-    let rows: Vec<(uuid::Uuid, Vec<u8>, uuid::Uuid)> = on!(tx, c => {
-        sqlx::query_as(
-            "SELECT organisation_id, sha256, person_id FROM media_upload WHERE begun_at <= $1 ORDER BY begun_at LIMIT $2",
-        )
-        .bind(before)
-        .bind(limit)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT organisation_id, sha256, person_id \
+               FROM media_upload WHERE begun_at <= $1 ORDER BY begun_at LIMIT $2";
+    let rows: Vec<(uuid::Uuid, Vec<u8>, uuid::Uuid)> = tx.fetch_all(sql, &[&before, &limit]).await?;
     let upload = |(org, sha256, person): (uuid::Uuid, Vec<u8>, uuid::Uuid)| {
         let sha256 = sha256.as_slice().try_into().ok()?;
         Some(Upload { org: OrganisationId::new(org), person: PersonId::new(person), sha256 })

@@ -21,7 +21,6 @@ use crate::at_rest::columns::METRIC_BODY;
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::Path2;
-use crate::on;
 use crate::organisations::{compressed, refused};
 use crate::policy::{Policy, Signed};
 use crate::router::Row;
@@ -58,21 +57,12 @@ pub(crate) async fn claim_collection(
     }
     let now = app.clock.millis();
     let mut tx = app.database.write_in(org).await?;
-    let claimed = on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO metric_collector (organisation_id, account_id, device_id, until) VALUES ($1, $2, $3, $4) \
-             ON CONFLICT (organisation_id, account_id) DO UPDATE SET device_id = excluded.device_id, until = excluded.until \
-             WHERE metric_collector.device_id = excluded.device_id OR metric_collector.until <= $5",
-        )
-        .bind(org.uuid())
-        .bind(account.uuid())
-        .bind(signed.device.uuid())
-        .bind(now + LEASE_MS)
-        .bind(now)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO metric_collector (organisation_id, account_id, device_id, until) \
+               VALUES ($1, $2, $3, $4) ON CONFLICT (organisation_id, account_id) \
+               DO UPDATE SET device_id = excluded.device_id, until = excluded.until \
+               WHERE metric_collector.device_id = excluded.device_id OR metric_collector.until <= $5";
+    let claimed =
+        tx.execute(sql, &[&org.uuid(), &account.uuid(), &signed.device.uuid(), &(now + LEASE_MS), &now]).await?;
     tx.commit().await?;
     if claimed == 0 { Err(Code::Conflict.into()) } else { Ok(StatusCode::NO_CONTENT) }
 }
@@ -83,13 +73,8 @@ pub(crate) async fn claim_collection(
 /// The database doesn't answer.
 pub async fn of_post(app: &App, org: OrganisationId, post: PostId) -> Result<Vec<MeasuredPost>, Error> {
     let mut tx = app.database.read_in(org).await?;
-    let rows: Vec<(i64, String)> = on!(&mut tx, c => {
-        sqlx::query_as("SELECT seq, body FROM metric_item WHERE organisation_id = $1 AND post_id = $2 ORDER BY account_id")
-            .bind(org.uuid())
-            .bind(post.uuid())
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT seq, body FROM metric_item WHERE organisation_id = $1 AND post_id = $2 ORDER BY account_id";
+    let rows: Vec<(i64, String)> = tx.fetch_all(sql, &[&org.uuid(), &post.uuid()]).await?;
     drop(tx);
     let keyring = app.store.keyring(org).await?;
     let measured = |body: String| match serde_json::from_str::<Item>(&body) {
@@ -111,9 +96,7 @@ pub async fn of_post(app: &App, org: OrganisationId, post: PostId) -> Result<Vec
 pub async fn forget(tx: &mut Tx, org: OrganisationId, before: Option<Timestamp>) -> Result<u64, sqlx::Error> {
     let items = "DELETE FROM metric_item WHERE organisation_id = $1 AND ($2 OR published_at < $3)";
     let (all, before_ms) = (before.is_none(), before.map_or(0, Timestamp::as_millisecond));
-    let deleted = on!(&mut *tx, c => {
-        sqlx::query(items).bind(org.uuid()).bind(all).bind(before_ms).execute(c).await?.rows_affected()
-    });
+    let deleted = tx.execute(items, &[&org.uuid(), &all, &before_ms]).await?;
     let rest: &[&'static str] = match before {
         None => &[
             "DELETE FROM metric_head WHERE organisation_id = $1",
@@ -125,7 +108,7 @@ pub async fn forget(tx: &mut Tx, org: OrganisationId, before: Option<Timestamp>)
             WHERE organisation_id = $1"],
     };
     for sql in rest {
-        on!(&mut *tx, c => sqlx::query(*sql).bind(org.uuid()).execute(c).await?.rows_affected());
+        tx.execute(*sql, &[&org.uuid()]).await?;
     }
     Ok(deleted)
 }

@@ -11,7 +11,6 @@ use crate::app::App;
 use crate::at_rest::columns::METRIC_BODY;
 use crate::error::{Error, Problem};
 use crate::extract::{Json, Path};
-use crate::on;
 use crate::organisations::refused;
 use crate::policy::Signed;
 
@@ -29,12 +28,8 @@ pub(crate) async fn pull_metrics(
     // a restore begins a new epoch of the ledger
     let restored = app.ledger.store().read(org).await.map_err(|error| refused(&error.into()))?.head().epoch;
     let mut tx = app.database.read_in(org).await?;
-    let head: Option<(Uuid, i64)> = on!(&mut tx, c => {
-        sqlx::query_as("SELECT epoch, seq FROM metric_head WHERE organisation_id = $1")
-            .bind(org.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT epoch, seq FROM metric_head WHERE organisation_id = $1";
+    let head: Option<(Uuid, i64)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     let (epoch, newest) = head.unwrap_or_default();
     let view = format!("{restored}.{epoch}.{}", access.fingerprint());
     let after = pull.cursor.as_deref().and_then(|cursor| cursor.strip_prefix(&view)?.strip_prefix('.'));
@@ -43,14 +38,8 @@ pub(crate) async fn pull_metrics(
     let after = after.unwrap_or(0);
 
     // sizes first, so that no more bodies are read than fit the page
-    let sizes: Vec<(i64, i64)> = on!(&mut tx, c => {
-        sqlx::query_as("SELECT seq, bytes FROM metric_item WHERE organisation_id = $1 AND seq > $2 ORDER BY seq LIMIT $3")
-            .bind(org.uuid())
-            .bind(after)
-            .bind(ITEMS_MAX as i64)
-            .fetch_all(c)
-            .await?
-    });
+    let sql = "SELECT seq, bytes FROM metric_item WHERE organisation_id = $1 AND seq > $2 ORDER BY seq LIMIT $3";
+    let sizes: Vec<(i64, i64)> = tx.fetch_all(sql, &[&org.uuid(), &after, &(ITEMS_MAX as i64)]).await?;
     let (mut last, mut bytes) = (after, 0);
     for (seq, size) in &sizes {
         (last, bytes) = (*seq, bytes + size);
@@ -58,17 +47,9 @@ pub(crate) async fn pull_metrics(
             break;
         }
     }
-    let rows: Vec<(Uuid, Option<Uuid>, i64, String)> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT account_id, post_id, seq, body FROM metric_item \
-             WHERE organisation_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq",
-        )
-        .bind(org.uuid())
-        .bind(after)
-        .bind(last)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT account_id, post_id, seq, body FROM metric_item \
+               WHERE organisation_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq";
+    let rows: Vec<(Uuid, Option<Uuid>, i64, String)> = tx.fetch_all(sql, &[&org.uuid(), &after, &last]).await?;
     drop(tx);
 
     let keyring = app.store.keyring(org).await?;

@@ -15,9 +15,9 @@ use crate::at_rest::columns::METRIC_BODY;
 use crate::database::Tx;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
+use crate::id;
 use crate::organisations::refused;
 use crate::policy::Signed;
-use crate::{id, on};
 
 /// Of one organisation.
 const BYTES_MAX: i64 = 4 * 1024 * 1024 * 1024;
@@ -66,16 +66,9 @@ pub(crate) async fn push_metrics(
     let keyring = app.store.keyring(org).await?;
     let mut tx = app.database.write_in(org).await?;
     // the head's row stays locked until the commit, so that numbers become visible in order
-    let (mut seq, mut bytes): (i64, i64) = on!(&mut tx, c => {
-        sqlx::query_as(
-            "INSERT INTO metric_head (organisation_id, epoch, seq, bytes) VALUES ($1, $2, 0, 0) \
-             ON CONFLICT (organisation_id) DO UPDATE SET seq = metric_head.seq RETURNING seq, bytes",
-        )
-        .bind(org.uuid())
-        .bind(epoch)
-        .fetch_one(c)
-        .await?
-    });
+    let sql = "INSERT INTO metric_head (organisation_id, epoch, seq, bytes) VALUES ($1, $2, 0, 0) \
+               ON CONFLICT (organisation_id) DO UPDATE SET seq = metric_head.seq RETURNING seq, bytes";
+    let (mut seq, mut bytes): (i64, i64) = tx.fetch_one(sql, &[&org.uuid(), &epoch]).await?;
     for (item, body) in &items {
         let persona = post_of(item).and_then(|post| personas.get(&post).copied());
         let is_setting = matches!(item, Item::Settings { .. });
@@ -90,15 +83,8 @@ pub(crate) async fn push_metrics(
     if bytes > BYTES_MAX {
         return Err(Code::TooLarge.into());
     }
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE metric_head SET seq = $2, bytes = $3 WHERE organisation_id = $1")
-            .bind(org.uuid())
-            .bind(seq)
-            .bind(bytes)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE metric_head SET seq = $2, bytes = $3 WHERE organisation_id = $1";
+    tx.execute(sql, &[&org.uuid(), &seq, &bytes]).await?;
     tx.commit().await?;
     Ok(axum::Json(reply))
 }
@@ -127,40 +113,30 @@ async fn store(
         Item::Day { day, .. } => day.day.to_zoned(TimeZone::UTC).ok().map(|start| start.timestamp().as_millisecond()),
         _ => None,
     };
-    let before: Option<i64> = on!(&mut *tx, c => {
-        sqlx::query_scalar(
-            "SELECT bytes FROM metric_item WHERE organisation_id = $1 AND account_id = $2 AND kind = $3 AND key = $4",
-        )
-        .bind(org.uuid())
-        .bind(account)
-        .bind(item.kind())
-        .bind(key.as_str())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT bytes FROM metric_item WHERE organisation_id = $1 AND account_id = $2 AND kind = $3 AND key = $4";
+    let before: Option<i64> = tx.scalar_optional(sql, &[&org.uuid(), &account, &item.kind(), &key.as_str()]).await?;
     // a collector that can't see the post doesn't know its id, and must not lift its protection
-    on!(&mut *tx, c => {
-        sqlx::query(
-            "INSERT INTO metric_item \
-             (organisation_id, account_id, kind, key, seq, post_id, published_at, changed_at, bytes, body) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) \
-             ON CONFLICT (organisation_id, account_id, kind, key) DO UPDATE SET seq = excluded.seq, \
-             post_id = coalesce(metric_item.post_id, excluded.post_id), published_at = excluded.published_at, \
-             changed_at = excluded.changed_at, bytes = excluded.bytes, body = excluded.body",
-        )
-        .bind(org.uuid())
-        .bind(account)
-        .bind(item.kind())
-        .bind(key.as_str())
-        .bind(seq)
-        .bind(post_of(item).map(PostId::uuid))
-        .bind(published_at)
-        .bind(now)
-        .bind(bytes)
-        .bind(body)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO metric_item \
+               (organisation_id, account_id, kind, key, seq, post_id, published_at, changed_at, bytes, body) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) \
+               ON CONFLICT (organisation_id, account_id, kind, key) DO UPDATE SET seq = excluded.seq, \
+               post_id = coalesce(metric_item.post_id, excluded.post_id), published_at = excluded.published_at, \
+               changed_at = excluded.changed_at, bytes = excluded.bytes, body = excluded.body";
+    tx.execute(
+        sql,
+        &[
+            &org.uuid(),
+            &account,
+            &item.kind(),
+            &key.as_str(),
+            &seq,
+            &post_of(item).map(PostId::uuid),
+            &published_at,
+            &now,
+            &bytes,
+            &body,
+        ],
+    )
+    .await?;
     Ok(bytes - before.unwrap_or(0))
 }

@@ -11,7 +11,6 @@ use wire::metrics::Item;
 
 use crate::app::App;
 use crate::at_rest::columns::METRIC_BODY;
-use crate::database::statement::fetch_all;
 use crate::error::Error;
 
 const POSTS_MAX: i64 = 5_000;
@@ -33,7 +32,7 @@ pub(crate) async fn posts(
         (app.store.keyring(org).await?, range.start.as_millisecond(), range.end.as_millisecond());
     let mut tx = app.database.read_in(org).await?;
     let rows: Vec<(i64, Option<Uuid>, String, i64)> =
-        fetch_all!(&mut tx, sql, org.uuid(), Item::POST, since, until, POSTS_MAX, BYTES_MAX)?;
+        tx.fetch_all(sql, &[&org.uuid(), &Item::POST, &since, &until, &POSTS_MAX, &BYTES_MAX]).await?;
     drop(tx);
     let complete = rows.first().is_none_or(|(.., total)| usize::try_from(*total) == Ok(rows.len()));
     let posts = rows.iter().filter_map(|(seq, id, body, _)| {
@@ -56,7 +55,8 @@ pub(crate) async fn followers(
                ORDER BY key DESC LIMIT 31";
     let keyring = app.store.keyring(org).await?;
     let mut tx = app.database.read_in(org).await?;
-    let rows: Vec<(i64, String)> = fetch_all!(&mut tx, sql, org.uuid(), account.uuid(), Item::DAY, on.to_string())?;
+    let rows: Vec<(i64, String)> =
+        tx.fetch_all(sql, &[&org.uuid(), &account.uuid(), &Item::DAY, &on.to_string()]).await?;
     Ok(rows.iter().find_map(|(seq, body)| {
         match serde_json::from_str(&METRIC_BODY.decrypt_or_skip(&keyring, seq, body)?) {
             Ok(Item::Day { day, .. }) => day.followers,

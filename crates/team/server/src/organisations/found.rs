@@ -12,7 +12,6 @@ use crate::database::Database;
 use crate::error::{Code, Error, Problem};
 use crate::extract::Json;
 use crate::id;
-use crate::on;
 use crate::people::line;
 use crate::policy::Signed;
 
@@ -69,24 +68,15 @@ pub(crate) async fn found(
     }
     let now = app.clock.millis();
     let mut tx = app.database.write().await?;
-    let founded: i64 = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT count(*) FROM founded WHERE person_id = $1").bind(signed.person.uuid()).fetch_one(c).await?
-    });
+    let founded: i64 = tx.scalar("SELECT count(*) FROM founded WHERE person_id = $1", &[&signed.person.uuid()]).await?;
     if founded >= FOUNDED_MAX {
         return Err(Error::with(Code::Forbidden, "You've reached the limit on organisations one person can create."));
     }
-    let first = on!(&mut tx, c => {
-        sqlx::query("INSERT INTO founded (organisation_id, person_id, at) VALUES ($1, $2, $3) ON CONFLICT (organisation_id) DO NOTHING")
-            .bind(organisation.uuid())
-            .bind(signed.person.uuid())
-            .bind(now)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    let founder: Uuid = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT person_id FROM founded WHERE organisation_id = $1").bind(organisation.uuid()).fetch_one(c).await?
-    });
+    let sql = "INSERT INTO founded (organisation_id, person_id, at) \
+               VALUES ($1, $2, $3) ON CONFLICT (organisation_id) DO NOTHING";
+    let first = tx.execute(sql, &[&organisation.uuid(), &signed.person.uuid(), &now]).await?;
+    let sql = "SELECT person_id FROM founded WHERE organisation_id = $1";
+    let founder: Uuid = tx.scalar(sql, &[&organisation.uuid()]).await?;
     if first == 0 && founder != signed.person.uuid() {
         return Err(Code::NotFound.into());
     }
@@ -109,15 +99,8 @@ pub(crate) async fn found(
 ))]
 pub(crate) async fn list(State(app): State<App>, signed: Signed) -> Result<axum::Json<Organisations>, Error> {
     let mut tx = app.database.read().await?;
-    let ids: Vec<Uuid> = on!(&mut tx, c => {
-        sqlx::query_scalar(
-            "SELECT organisation_id FROM belongs WHERE person_id = $1 ORDER BY since, organisation_id LIMIT $2",
-        )
-        .bind(signed.person.uuid())
-        .bind(LISTED_MAX)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT organisation_id FROM belongs WHERE person_id = $1 ORDER BY since, organisation_id LIMIT $2";
+    let ids: Vec<Uuid> = tx.scalars(sql, &[&signed.person.uuid(), &LISTED_MAX]).await?;
     drop(tx);
     let only = crate::sso::confined_to(&app, signed.session).await?;
     let mut organisations = Vec::with_capacity(ids.len());
@@ -131,7 +114,7 @@ pub(crate) async fn list(State(app): State<App>, signed: Signed) -> Result<axum:
 pub(crate) async fn all(database: &Database) -> Result<Vec<OrganisationId>, sqlx::Error> {
     let mut tx = database.read().await?;
     let sql = "SELECT organisation_id FROM founded ORDER BY at, organisation_id";
-    let ids: Vec<Uuid> = on!(&mut tx, c => sqlx::query_scalar(sql).fetch_all(c).await?);
+    let ids: Vec<Uuid> = tx.scalars(sql, &[]).await?;
     Ok(ids.into_iter().map(OrganisationId::new).collect())
 }
 

@@ -27,7 +27,7 @@ use crate::people;
 use crate::policy::Signed;
 use crate::random::{Kind, Token};
 use crate::texts::{SLOT, accepted, activate, current, strong};
-use crate::{on, witness};
+use crate::witness;
 
 /// A week.
 pub const LIFE_MS: i64 = 7 * 24 * 60 * 60 * 1000;
@@ -168,46 +168,22 @@ pub(crate) async fn invite(
     let text = serde_json::to_string(&offer).map_err(|error| Error::internal("invitation", &error))?;
     let id = id::fresh(&*app.clock)?;
     let mut tx = app.database.write_in(org).await?;
-    let open: i64 = on!(&mut tx, c => {
-        sqlx::query_scalar(
-            "SELECT count(*) FROM invitation WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2",
-        )
-        .bind(org.uuid())
-        .bind(now)
-        .fetch_one(c)
-        .await?
-    });
+    let sql = "SELECT count(*) FROM invitation WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2";
+    let open: i64 = tx.scalar(sql, &[&org.uuid(), &now]).await?;
     if open >= OPEN_MAX {
         return Err(Error::with(Code::TooManyRequests, "This organisation has too many pending invitations."));
     }
-    on!(&mut tx, c => {
-        // the newest link to an address is the one that counts
-        sqlx::query("UPDATE invitation SET closed_at = $1 WHERE organisation_id = $2 AND email = $3 AND closed_at IS NULL")
-            .bind(now)
-            .bind(org.uuid())
-            .bind(&email)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    // the newest link to an address is the one that counts
+    let sql = "UPDATE invitation SET closed_at = $1 WHERE organisation_id = $2 AND email = $3 AND closed_at IS NULL";
+    tx.execute(sql, &[&now, &org.uuid(), &email]).await?;
     let expires_at = now.saturating_add(LIFE_MS);
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO invitation (id, organisation_id, email, offer, hash, invited_by, invited_at, expires_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
-        )
-        .bind(id)
-        .bind(org.uuid())
-        .bind(&email)
-        .bind(text)
-        .bind(code.hash().as_slice())
-        .bind(signed.person.uuid())
-        .bind(now)
-        .bind(expires_at)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO invitation (id, organisation_id, email, offer, hash, invited_by, invited_at, expires_at) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+    tx.execute(
+        sql,
+        &[&id, &org.uuid(), &email, &text, &code.hash().as_slice(), &signed.person.uuid(), &now, &expires_at],
+    )
+    .await?;
     let language = crate::people::language::of(&mut tx, signed.person).await?;
     outbox::put_for(
         &mut tx,
@@ -247,17 +223,10 @@ pub(crate) async fn list(
 ) -> Result<axum::Json<Invitations>, Error> {
     inviter(&app, org, signed.person, None, INVITATIONS).await?;
     let mut tx = app.database.read_in(org).await?;
-    let rows: Vec<Row> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, organisation_id, email, offer, invited_by, invited_at, expires_at FROM invitation \
-             WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2 ORDER BY invited_at DESC, id LIMIT $3",
-        )
-        .bind(org.uuid())
-        .bind(app.clock.millis())
-        .bind(OPEN_MAX)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT id, organisation_id, email, offer, invited_by, invited_at, expires_at \
+               FROM invitation WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2 \
+               ORDER BY invited_at DESC, id LIMIT $3";
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&org.uuid(), &app.clock.millis(), &OPEN_MAX]).await?;
     let invitation = |row: Row| {
         let offer: Offer = serde_json::from_str(&row.offer).map_err(|error| Error::internal("invitation", &error))?;
         let (id, email, invited_at, expires_at) = (row.id, row.email, row.invited_at, row.expires_at);
@@ -280,13 +249,8 @@ pub(crate) async fn revoke(
 ) -> Result<StatusCode, Error> {
     let member = inviter(&app, org, signed.person, None, INVITATIONS).await?;
     let mut tx = app.database.read_in(org).await?;
-    let offer: Option<String> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT offer FROM invitation WHERE id = $1 AND organisation_id = $2")
-            .bind(invitation)
-            .bind(org.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT offer FROM invitation WHERE id = $1 AND organisation_id = $2";
+    let offer: Option<String> = tx.scalar_optional(sql, &[&invitation, &org.uuid()]).await?;
     drop(tx);
     let offer: Offer = serde_json::from_str(&offer.ok_or(Error::from(Code::NotFound))?)
         .map_err(|error| Error::internal("invitation", &error))?;
@@ -294,15 +258,8 @@ pub(crate) async fn revoke(
         return Err(witness::denied(&app, org, signed.person, INVITATIONS).await);
     }
     let mut tx = app.database.write_in(org).await?;
-    let closed = on!(&mut tx, c => {
-        sqlx::query("UPDATE invitation SET closed_at = $1 WHERE id = $2 AND organisation_id = $3 AND closed_at IS NULL")
-            .bind(app.clock.millis())
-            .bind(invitation)
-            .bind(org.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE invitation SET closed_at = $1 WHERE id = $2 AND organisation_id = $3 AND closed_at IS NULL";
+    let closed = tx.execute(sql, &[&app.clock.millis(), &invitation, &org.uuid()]).await?;
     if closed == 0 {
         return Err(Code::NotFound.into());
     }
@@ -360,26 +317,17 @@ async fn claim(app: &App, code: &Token, person: PersonId, only: Option<Organisat
     let now = app.clock.millis();
     let vouched = crate::sso::invitable_addresses(app, only, person).await?;
     let mut tx = app.database.write_in(Tenant::All).await?;
-    let row: Option<Row> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "UPDATE invitation SET closed_at = $1, accepted_by = $2 \
-             WHERE hash = $3 AND expires_at > $1 AND (closed_at IS NULL OR accepted_by = $2) \
-             AND EXISTS (SELECT 1 FROM person WHERE person.id = invitation.invited_by AND person.disabled_at IS NULL) \
-             RETURNING id, organisation_id, email, offer, invited_by, invited_at, expires_at",
-        )
-        .bind(now)
-        .bind(person.uuid())
-        .bind(code.hash().as_slice())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE invitation SET closed_at = $1, accepted_by = $2 \
+               WHERE hash = $3 AND expires_at > $1 AND (closed_at IS NULL OR accepted_by = $2) AND EXISTS \
+               (SELECT 1 FROM person WHERE person.id = invitation.invited_by AND person.disabled_at IS NULL) \
+               RETURNING id, organisation_id, email, offer, invited_by, invited_at, expires_at";
+    let row: Option<Row> = tx.fetch_optional(sql, &[&now, &person.uuid(), &code.hash().as_slice()]).await?;
     let Some(row) = row else { return Ok(None) };
     if only.is_some_and(|only| only.uuid() != row.organisation_id) {
         return Err(crate::sso::confined());
     }
-    let own: Option<Option<String>> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT email FROM person WHERE id = $1").bind(person.uuid()).fetch_optional(c).await?
-    });
+    let sql = "SELECT email FROM person WHERE id = $1";
+    let own: Option<Option<String>> = tx.scalar_optional(sql, &[&person.uuid()]).await?;
     let offer: Offer = serde_json::from_str(&row.offer).map_err(|error| Error::internal("invitation", &error))?;
     // an account has an address only once a code that was mailed there came back; a provider vouches only in its organisation
     if !offer.anyone_with_link && !vouched.contains(&row.email) && own.flatten().is_none_or(|own| own != row.email) {
@@ -426,23 +374,14 @@ fn gone() -> Error {
 /// Closes the invitations of somebody that nobody followed yet: whoever used their sign-in may have sent them.
 pub(crate) async fn close_of(tx: &mut Tx, inviter: PersonId, now: i64) -> Result<(), sqlx::Error> {
     let sql = "UPDATE invitation SET closed_at = $1 WHERE invited_by = $2 AND closed_at IS NULL";
-    tx.across(async move |tx| on!(tx, c => sqlx::query(sql).bind(now).bind(inviter.uuid()).execute(c).await.map(drop)))
-        .await
+    tx.across(async move |tx| tx.execute(sql, &[&now, &inviter.uuid()]).await.map(drop)).await
 }
 
 /// Whether this is the code of an open invitation to this address: whoever has it reads what is sent there.
 pub(crate) async fn is_open_for(app: &App, code: &Token, email: &str) -> Result<bool, Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let open: Option<i32> = on!(&mut tx, c => {
-        sqlx::query_scalar(
-            "SELECT 1 FROM invitation WHERE hash = $1 AND email = $2 AND closed_at IS NULL AND expires_at > $3",
-        )
-        .bind(code.hash().as_slice())
-        .bind(email)
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "SELECT 1 FROM invitation WHERE hash = $1 AND email = $2 AND closed_at IS NULL AND expires_at > $3";
+    let open: Option<i32> = tx.scalar_optional(sql, &[&code.hash().as_slice(), &email, &app.clock.millis()]).await?;
     Ok(open.is_some())
 }
 

@@ -25,7 +25,6 @@ use wire::{ErrorReply, Fault};
 use crate::app::App;
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error};
-use crate::on;
 use crate::policy::Policy;
 use crate::router::Row;
 
@@ -113,29 +112,16 @@ pub(crate) async fn remember(
     person: PersonId,
     now: i64,
 ) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO belongs (person_id, organisation_id, since) VALUES ($1, $2, $3) \
-             ON CONFLICT (person_id, organisation_id) DO NOTHING",
-        )
-        .bind(person.uuid())
-        .bind(organisation.uuid())
-        .bind(now)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO belongs (person_id, organisation_id, since) VALUES ($1, $2, $3) \
+               ON CONFLICT (person_id, organisation_id) DO NOTHING";
+    tx.execute(sql, &[&person.uuid(), &organisation.uuid(), &now]).await?;
     Ok(())
 }
 
 /// The name of a person, for the member that they become.
 pub(crate) async fn name_of(app: &App, person: PersonId) -> Result<String, Error> {
     let mut tx = app.database.read().await?;
-    let name: Option<String> = on!(&mut tx, c => {
-        sqlx::query_scalar("SELECT display_name FROM person WHERE id = $1 AND disabled_at IS NULL")
-            .bind(person.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT display_name FROM person WHERE id = $1 AND disabled_at IS NULL";
+    let name: Option<String> = tx.scalar_optional(sql, &[&person.uuid()]).await?;
     name.ok_or(Code::Unauthenticated.into())
 }

@@ -9,7 +9,6 @@ use ledger::{Clock, StoreError};
 use secrecy::SecretString;
 use sqlx::postgres::PgPoolOptions;
 
-use crate::ask;
 use crate::database::{self, Database, DatabaseError};
 
 /// The file in the data folder.
@@ -46,7 +45,7 @@ pub async fn sqlite(
 ) -> Result<Arc<dyn OrgStore>, PlaceError> {
     let file = folder.join(FILE);
     let founded = "SELECT count(*) FROM founded";
-    let founded: i64 = ask!(database, c => sqlx::query_scalar(founded).fetch_one(c).await?);
+    let founded: i64 = database.scalar(founded, &[]).await?;
     if founded > 0 && !file.exists() {
         return Err(PlaceError::Lost(file.display().to_string()));
     }
@@ -94,7 +93,6 @@ mod tests {
     use super::*;
     use crate::clock::SystemClock;
     use crate::database::{BACKUPS, OWN_MIGRATIONS};
-    use crate::on;
 
     async fn database(folder: &Path) -> Database {
         let migrations = [OWN_MIGRATIONS, crate::organisations::MIGRATIONS].concat();
@@ -140,7 +138,7 @@ mod tests {
             "INSERT INTO person (id, display_name, created_at) VALUES (x'01', 'Ada', 1)",
             "INSERT INTO founded (organisation_id, person_id, at) VALUES (x'02', x'01', 1)",
         ] {
-            on!(&mut tx, c => sqlx::query(sql).execute(c).await.map(drop).unwrap());
+            tx.execute(sql, &[]).await.map(drop).unwrap();
         }
         tx.commit().await.unwrap();
         let refused = sqlite(folder.path(), &database, Arc::new(SystemClock)).await.unwrap_err();

@@ -3,7 +3,6 @@
 use domain::id::{OrganisationId, PersonId};
 
 use crate::database::Tx;
-use crate::database::statement::fetch_optional;
 
 /// An account's own address, or else its provider's if the organisation has verified that domain. A provider could name any other
 /// address. The transaction must see the organisation.
@@ -16,6 +15,6 @@ pub(crate) async fn of_member(
                JOIN sso_domain d ON d.organisation_id = i.organisation_id AND d.verified_at IS NOT NULL \
                WHERE i.organisation_id = $1 AND i.person_id = person.id AND i.email LIKE ('%@' || d.domain))) \
                FROM person WHERE id = $2 AND disabled_at IS NULL";
-    let found: Option<(Option<String>,)> = fetch_optional!(tx, sql, org.uuid(), person.uuid())?;
+    let found: Option<(Option<String>,)> = tx.fetch_optional(sql, &[&org.uuid(), &person.uuid()]).await?;
     Ok(found.and_then(|(email,)| email))
 }

@@ -7,7 +7,7 @@ use crate::app::App;
 use crate::database::Tx;
 use crate::error::Error;
 use crate::id::{self, DeviceId};
-use crate::{on, witness};
+use crate::witness;
 
 /// Refusals of one kind within so long are one event: anybody can cause them, and a ledger is kept for ever.
 const REFUSALS_MS: i64 = 15 * 60 * 1000;
@@ -71,17 +71,12 @@ pub(crate) async fn write(
     device: Option<DeviceId>,
 ) -> Result<(), Error> {
     let id = id::fresh(&*app.clock)?;
-    on!(tx, c => {
-        sqlx::query("INSERT INTO event (id, at, kind, person_id, device_id) VALUES ($1, $2, $3, $4, $5)")
-            .bind(id)
-            .bind(app.clock.millis())
-            .bind(event.text())
-            .bind(person.map(PersonId::uuid))
-            .bind(device.map(DeviceId::uuid))
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "INSERT INTO event (id, at, kind, person_id, device_id) VALUES ($1, $2, $3, $4, $5)";
+    tx.execute(
+        sql,
+        &[&id, &app.clock.millis(), &event.text(), &person.map(PersonId::uuid), &device.map(DeviceId::uuid)],
+    )
+    .await?;
     if let Some(person) = person {
         tell(tx, app, event, person, device).await?;
     }
@@ -91,14 +86,9 @@ pub(crate) async fn write(
 
 /// As [`write`], unless the same was written within [`REFUSALS_MS`].
 pub(crate) async fn refusal(tx: &mut Tx, app: &App, event: Event, person: PersonId) -> Result<(), Error> {
-    let lately: i64 = on!(&mut *tx, c => {
-        sqlx::query_scalar("SELECT count(*) FROM event WHERE person_id = $1 AND at > $2 AND kind = $3")
-            .bind(person.uuid())
-            .bind(app.clock.millis().saturating_sub(REFUSALS_MS))
-            .bind(event.text())
-            .fetch_one(c)
-            .await?
-    });
+    let sql = "SELECT count(*) FROM event WHERE person_id = $1 AND at > $2 AND kind = $3";
+    let lately: i64 =
+        tx.scalar(sql, &[&person.uuid(), &app.clock.millis().saturating_sub(REFUSALS_MS), &event.text()]).await?;
     if lately > 0 { Ok(()) } else { write(tx, app, event, Some(person), None).await }
 }
 
@@ -120,12 +110,8 @@ pub(crate) fn wrong_password(app: App, person: PersonId) {
 async fn tell(tx: &mut Tx, app: &App, event: Event, person: PersonId, device: Option<DeviceId>) -> Result<(), Error> {
     let what = match event {
         Event::SignedIn => {
-            let name: Option<String> = on!(&mut *tx, c => {
-                sqlx::query_scalar("SELECT name FROM device WHERE id = $1")
-                    .bind(device.map(DeviceId::uuid))
-                    .fetch_optional(c)
-                    .await?
-            });
+            let sql = "SELECT name FROM device WHERE id = $1";
+            let name: Option<String> = tx.scalar_optional(sql, &[&device.map(DeviceId::uuid)]).await?;
             Witnessed::SignedIn { device: name.unwrap_or_default().chars().take(Witnessed::NAME_MAX).collect() }
         }
         Event::SignedOut | Event::DeviceRevoked => Witnessed::SignedOut,

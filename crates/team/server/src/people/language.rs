@@ -8,7 +8,6 @@ use moka::sync::Cache;
 use uuid::Uuid;
 
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::database::{Migration, Tx, migration};
 use crate::error::one_line;
 use crate::policy::Signed;
@@ -16,7 +15,7 @@ use crate::policy::Signed;
 pub(crate) const MIGRATIONS: &[Migration] = &[migration!(16_001, "language")];
 
 pub(crate) async fn of(tx: &mut Tx, person: PersonId) -> Result<Option<Language>, sqlx::Error> {
-    fetch_optional!(tx, "SELECT language FROM person WHERE id = $1", person.uuid()).map(parse)
+    tx.fetch_optional("SELECT language FROM person WHERE id = $1", &[&person.uuid()]).await.map(parse)
 }
 
 /// Also finds a guest's. The transaction must see the organisation.
@@ -27,7 +26,7 @@ pub(crate) async fn of_member(
 ) -> Result<Option<Language>, sqlx::Error> {
     let sql = "SELECT language FROM guest WHERE organisation_id = $1 AND person_id = $2 \
                UNION ALL SELECT language FROM person WHERE id = $2";
-    fetch_optional!(tx, sql, org.uuid(), person.uuid()).map(parse)
+    tx.fetch_optional(sql, &[&org.uuid(), &person.uuid()]).await.map(parse)
 }
 
 fn parse(row: Option<(Option<String>,)>) -> Option<Language> {
@@ -60,7 +59,7 @@ async fn store(app: &App, signed: Signed, language: Language) -> Result<(), sqlx
     let (person, device, tag) = (signed.person.uuid(), signed.device.uuid(), language.code());
     let mut tx = app.database.read().await?;
     let sql = "SELECT id, language FROM device WHERE person_id = $1 AND language IS NOT NULL AND revoked_at IS NULL";
-    let known: Vec<(Uuid, String)> = fetch_all!(&mut tx, sql, person)?;
+    let known: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&person]).await?;
     drop(tx);
     let before = known.iter().find(|(id, _)| *id == device).map(|(_, tag)| tag.as_str());
     if before == Some(tag) {
@@ -69,8 +68,8 @@ async fn store(app: &App, signed: Signed, language: Language) -> Result<(), sqlx
     let mut tx = app.database.write().await?;
     // nobody chose the default on a further device, such as a team publisher
     if known.is_empty() || before.is_some() || language != Language::default() {
-        execute!(&mut tx, "UPDATE person SET language = $1 WHERE id = $2 AND disabled_at IS NULL", tag, person)?;
+        tx.execute("UPDATE person SET language = $1 WHERE id = $2 AND disabled_at IS NULL", &[&tag, &person]).await?;
     }
-    execute!(&mut tx, "UPDATE device SET language = $1 WHERE id = $2", tag, device)?;
+    tx.execute("UPDATE device SET language = $1 WHERE id = $2", &[&tag, &device]).await?;
     tx.commit().await
 }

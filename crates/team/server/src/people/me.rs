@@ -13,7 +13,6 @@ use crate::extract::Json;
 use crate::factor;
 use crate::limits::AccountKey;
 use crate::mail::{Letter, outbox};
-use crate::on;
 use crate::people::events::{self, Event};
 use crate::people::hashing::Compared;
 use crate::people::{NAME_MAX, line, password};
@@ -40,12 +39,8 @@ crate::columns!(Row: email, display_name, password_hash);
 
 async fn row(app: &App, person: PersonId) -> Result<Row, Error> {
     let mut tx = app.database.read().await?;
-    let row: Option<Row> = on!(&mut tx, c => {
-        sqlx::query_as("SELECT email, display_name, password_hash FROM person WHERE id = $1 AND disabled_at IS NULL")
-            .bind(person.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT email, display_name, password_hash FROM person WHERE id = $1 AND disabled_at IS NULL";
+    let row: Option<Row> = tx.fetch_optional(sql, &[&person.uuid()]).await?;
     row.ok_or(Code::Unauthenticated.into())
 }
 
@@ -118,16 +113,9 @@ pub(crate) async fn change_password(
     let hash = app.hashing.hash_new(asked.new_password, &email, &row.display_name).await?;
     let now = app.clock.millis();
     let mut tx = app.database.write().await?;
-    let changed = on!(&mut tx, c => {
-        // only from the password that was compared: of two changes at once one wins
-        sqlx::query("UPDATE person SET password_hash = $1 WHERE id = $2 AND password_hash = $3")
-            .bind(hash)
-            .bind(signed.person.uuid())
-            .bind(kept)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    // only from the password that was compared: of two changes at once one wins
+    let sql = "UPDATE person SET password_hash = $1 WHERE id = $2 AND password_hash = $3";
+    let changed = tx.execute(sql, &[&hash, &signed.person.uuid(), &kept]).await?;
     if changed == 0 {
         return Err(Code::WrongPassword.into());
     }
@@ -148,11 +136,7 @@ pub(crate) async fn forget_proofs(
     person: PersonId,
     email: &str,
 ) -> Result<(), sqlx::Error> {
-    on!(&mut *tx, c => {
-        sqlx::query("DELETE FROM email_challenge WHERE email = $1").bind(email).execute(c).await?.rows_affected()
-    });
-    on!(tx, c => {
-        sqlx::query("DELETE FROM known_browser WHERE person_id = $1").bind(person.uuid()).execute(c).await?.rows_affected()
-    });
+    tx.execute("DELETE FROM email_challenge WHERE email = $1", &[&email]).await?;
+    tx.execute("DELETE FROM known_browser WHERE person_id = $1", &[&person.uuid()]).await?;
     Ok(())
 }

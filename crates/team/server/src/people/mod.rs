@@ -14,7 +14,6 @@ use crate::app::App;
 use crate::database::Tx;
 use crate::error::Error;
 use crate::id;
-use crate::on;
 
 /// Characters of a display name.
 pub const NAME_MAX: usize = 80;
@@ -46,19 +45,13 @@ pub(crate) fn email(text: &str) -> Option<String> {
 
 /// Whoever else signs this person in or changes how they do waits until this transaction has ended, and then sees what it did.
 pub(crate) async fn lock(tx: &mut Tx, person: PersonId) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("UPDATE person SET created_at = created_at WHERE id = $1").bind(person.uuid()).execute(c).await.map(drop)
-    })
+    tx.execute("UPDATE person SET created_at = created_at WHERE id = $1", &[&person.uuid()]).await.map(drop)
 }
 
 /// Whether there is such a person, and they may sign in.
 pub(crate) async fn enabled(tx: &mut Tx, person: PersonId) -> Result<bool, sqlx::Error> {
-    let found: Option<i32> = on!(tx, c => {
-        sqlx::query_scalar("SELECT 1 FROM person WHERE id = $1 AND disabled_at IS NULL")
-            .bind(person.uuid())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT 1 FROM person WHERE id = $1 AND disabled_at IS NULL";
+    let found: Option<i32> = tx.scalar_optional(sql, &[&person.uuid()]).await?;
     Ok(found.is_some())
 }
 
@@ -71,21 +64,21 @@ pub(crate) async fn create(
     password_hash: Option<&str>,
 ) -> Result<Option<PersonId>, Error> {
     let person: Uuid = id::fresh(&*app.clock)?;
-    let made = on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO person (id, email, display_name, password_hash, created_at, language) \
-             VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (email) DO NOTHING",
+    let sql = "INSERT INTO person (id, email, display_name, password_hash, created_at, language) \
+               VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (email) DO NOTHING";
+    let made = tx
+        .execute(
+            sql,
+            &[
+                &person,
+                &email,
+                &display_name,
+                &password_hash,
+                &app.clock.millis(),
+                &crate::texts::active().map(locale::Language::code),
+            ],
         )
-        .bind(person)
-        .bind(email)
-        .bind(display_name)
-        .bind(password_hash)
-        .bind(app.clock.millis())
-        .bind(crate::texts::active().map(locale::Language::code))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+        .await?;
     Ok((made == 1).then_some(PersonId::new(person)))
 }
 

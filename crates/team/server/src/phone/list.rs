@@ -13,7 +13,6 @@ use uuid::Uuid;
 use super::frame::badge;
 use super::visit::Visit;
 use crate::database::Tx;
-use crate::database::statement::fetch_all;
 use crate::error::Error;
 use crate::rest::content::list::Place;
 use crate::texts::current;
@@ -50,8 +49,12 @@ pub(super) async fn find(
     }
     loop {
         let rows: Vec<(i64, Uuid, String)> = match which {
-            Which::Status(status) => fetch_all!(&mut tx, BY_STATUS, org.uuid(), status.wire(), after.0, after.1)?,
-            Which::DueBefore(end) => fetch_all!(&mut tx, BY_TIME, org.uuid(), end.as_millisecond(), after.0, after.1)?,
+            Which::Status(status) => {
+                tx.fetch_all(BY_STATUS, &[&org.uuid(), &status.wire(), &after.0, &after.1]).await?
+            }
+            Which::DueBefore(end) => {
+                tx.fetch_all(BY_TIME, &[&org.uuid(), &end.as_millisecond(), &after.0, &after.1]).await?
+            }
         };
         if rows.is_empty() {
             return Ok((found, None));

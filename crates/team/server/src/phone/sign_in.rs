@@ -18,7 +18,6 @@ use crate::app::App;
 use crate::authorize::request::{self, NewFlow};
 use crate::authorize::{browser_session, cookie};
 use crate::brand;
-use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error};
 use crate::extract::{Path, Query};
 use crate::random::{Kind, Token, base64url};
@@ -176,7 +175,7 @@ pub(super) async fn phone_callback(
     let mut tx = app.database.write().await?;
     let sql = "UPDATE authorization_code SET asked = 1 WHERE hash = $1 AND challenge = $2 AND asked = 0 AND expires_at > $3 \
                RETURNING person_id";
-    let row: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, code.as_slice(), challenge, app.clock.millis())?;
+    let row: Option<(Uuid,)> = tx.fetch_optional(sql, &[&code.as_slice(), &challenge, &app.clock.millis()]).await?;
     let person = PersonId::new(row.ok_or(Code::SignInOver)?.0);
     let session = browser_session::start(&mut tx, &app, person, code, &browser_session::device_name(&headers)).await?;
     tx.commit().await?;

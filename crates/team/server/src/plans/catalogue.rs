@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::database::Tx;
 use crate::error::Error;
-use crate::on;
 use crate::people::line;
 
 const PLANS_MAX: usize = 50;
@@ -179,7 +178,7 @@ impl Catalogue {
     /// Empty on a server without plans.
     pub async fn load(tx: &mut Tx) -> Result<Self, Error> {
         let sql = "SELECT body FROM plan_catalogue";
-        let body: Option<String> = on!(tx, c => sqlx::query_scalar(sql).fetch_optional(c).await?);
+        let body: Option<String> = tx.scalar_optional(sql, &[]).await?;
         let Some(body) = body else { return Ok(Self::default()) };
         serde_json::from_str(&body).map_err(|error| Error::internal("plans", &error))
     }
@@ -188,7 +187,7 @@ impl Catalogue {
         let body = serde_json::to_string(self).map_err(|error| Error::internal("plans", &error))?;
         let sql =
             "INSERT INTO plan_catalogue (id, body) VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET body = excluded.body";
-        on!(tx, c => sqlx::query(sql).bind(body).execute(c).await?.rows_affected());
+        tx.execute(sql, &[&body]).await?;
         Ok(())
     }
 

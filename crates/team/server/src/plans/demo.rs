@@ -31,7 +31,7 @@ use crate::extract::Json;
 use crate::id::{self, DeviceId, SessionId};
 use crate::organisations::{found, refused, remember};
 use crate::policy::Signed;
-use crate::{ask, people, server, typed};
+use crate::{people, server, typed};
 
 const PLANS: &str = include_str!("demo.toml");
 
@@ -88,7 +88,7 @@ pub fn run(config: Config, clock: Arc<dyn Clock>, out: &mut dyn Write) -> LocalB
 
 async fn fill(app: &App, out: &mut dyn Write) -> Result<(), PlanError> {
     let sql = "SELECT (SELECT count(*) FROM person) + (SELECT count(*) FROM plan_catalogue)";
-    let rows: i64 = ask!(&app.database, c => sqlx::query_scalar(sql).fetch_one(c).await?);
+    let rows: i64 = app.database.scalar(sql, &[]).await?;
     if rows > 0 {
         return Err(PlanError::Refused("this server already has people or plans: use an empty --data folder".into()));
     }

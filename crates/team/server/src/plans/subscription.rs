@@ -10,8 +10,8 @@ use super::catalogue::{Catalogue, Entry};
 use crate::app::App;
 use crate::database::{Tenant, Tx};
 use crate::error::Error;
+use crate::id;
 use crate::organisations::refused;
-use crate::{id, on};
 
 /// The part of the state that members see. Changing it makes a new revision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -160,15 +160,8 @@ pub(crate) async fn begin(tx: &mut Tx, app: &App, org: OrganisationId) -> Result
     }
     let state = json(&State { held: Some(Held::active(&catalogue.default)), ..State::default() })?;
     tx.enter(org.into()).await?;
-    on!(tx, c => {
-        sqlx::query("INSERT INTO subscription (organisation_id, state, revision) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING")
-            .bind(org.uuid())
-            .bind(state)
-            .bind(app.clock.millis())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "INSERT INTO subscription (organisation_id, state, revision) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+    tx.execute(sql, &[&org.uuid(), &state, &app.clock.millis()]).await?;
     Ok(())
 }
 
@@ -176,20 +169,20 @@ pub(crate) async fn begin(tx: &mut Tx, app: &App, org: OrganisationId) -> Result
 pub(super) async fn read(app: &App, org: OrganisationId) -> Result<(Account, Catalogue), Error> {
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT * FROM subscription WHERE organisation_id = $1";
-    let row: Option<Row> = on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_optional(c).await?);
+    let row: Option<Row> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     Ok((row.map(Row::read).transpose()?.unwrap_or_default(), Catalogue::load(&mut tx).await?))
 }
 
 pub(super) async fn all(tx: &mut Tx) -> Result<Vec<(OrganisationId, Account)>, Error> {
     let sql = "SELECT * FROM subscription ORDER BY organisation_id";
-    let rows: Vec<Row> = on!(tx, c => sqlx::query_as(sql).fetch_all(c).await?);
+    let rows: Vec<Row> = tx.fetch_all(sql, &[]).await?;
     rows.into_iter().map(|row| Ok((OrganisationId::new(row.organisation_id), row.read()?))).collect()
 }
 
 pub(super) async fn of_customer(app: &App, customer: &str) -> Result<Option<OrganisationId>, Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id FROM subscription WHERE customer = $1";
-    let found: Option<Uuid> = on!(&mut tx, c => sqlx::query_scalar(sql).bind(customer).fetch_optional(c).await?);
+    let found: Option<Uuid> = tx.scalar_optional(sql, &[&customer]).await?;
     Ok(found.map(OrganisationId::new))
 }
 
@@ -201,15 +194,9 @@ pub(super) async fn update<T>(
     edit: impl FnOnce(&mut Account) -> T + Send,
 ) -> Result<T, Error> {
     let mut tx = app.database.write_in(org).await?;
-    let row: Row = on!(&mut tx, c => {
-        sqlx::query_as(
-            "INSERT INTO subscription (organisation_id, state) VALUES ($1, '{}') \
-             ON CONFLICT (organisation_id) DO UPDATE SET state = subscription.state RETURNING *",
-        )
-        .bind(org.uuid())
-        .fetch_one(c)
-        .await?
-    });
+    let sql = "INSERT INTO subscription (organisation_id, state) VALUES ($1, '{}') \
+               ON CONFLICT (organisation_id) DO UPDATE SET state = subscription.state RETURNING *";
+    let row: Row = tx.fetch_one(sql, &[&org.uuid()]).await?;
     let mut account = row.read()?;
     let before = account.state.held.clone();
     let result = edit(&mut account);
@@ -219,17 +206,10 @@ pub(super) async fn update<T>(
         account.changed_by = by.map(PersonId::uuid);
     }
     let state = json(&account.state)?;
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE subscription SET state = $1, customer = $2, revision = $3, changed_by = $4 WHERE organisation_id = $5")
-            .bind(state)
-            .bind(account.customer.as_deref())
-            .bind(account.revision)
-            .bind(account.changed_by)
-            .bind(org.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE subscription SET state = $1, customer = $2, revision = $3, changed_by = $4 \
+               WHERE organisation_id = $5";
+    tx.execute(sql, &[&state, &account.customer.as_deref(), &account.revision, &account.changed_by, &org.uuid()])
+        .await?;
     tx.commit().await?;
     if !account.is_published() {
         publish(app, org).await?;
@@ -240,7 +220,7 @@ pub(super) async fn update<T>(
 /// Makes a new revision for every organisation, after the catalogue has changed.
 pub(super) async fn revise_all(tx: &mut Tx, app: &App) -> Result<(), Error> {
     let sql = "UPDATE subscription SET revision = CASE WHEN revision < $1 THEN $1 ELSE revision + 1 END";
-    on!(tx, c => sqlx::query(sql).bind(app.clock.millis()).execute(c).await?.rows_affected());
+    tx.execute(sql, &[&app.clock.millis()]).await?;
     Ok(())
 }
 
@@ -257,13 +237,13 @@ pub(crate) async fn publish(app: &App, org: OrganisationId) -> Result<(), Error>
     }
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE subscription SET published = $1, changed_by = NULL WHERE organisation_id = $2 AND revision = $1";
-    on!(&mut tx, c => sqlx::query(sql).bind(account.revision).bind(org.uuid()).execute(c).await?.rows_affected());
+    tx.execute(sql, &[&account.revision, &org.uuid()]).await?;
     Ok(tx.commit().await?)
 }
 
 pub(super) async fn delete(app: &App, org: OrganisationId) -> Result<(), Error> {
     let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM subscription WHERE organisation_id = $1";
-    on!(&mut tx, c => sqlx::query(sql).bind(org.uuid()).execute(c).await?.rows_affected());
+    tx.execute(sql, &[&org.uuid()]).await?;
     Ok(tx.commit().await?)
 }

@@ -23,7 +23,6 @@ use super::{figures, hooks, labels, map, organisation, rewrite};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::limits::AccountKey;
@@ -52,14 +51,14 @@ pub struct ErasureRequest {
 pub(super) async fn organisations(app: &App, person: PersonId) -> Result<Vec<OrganisationId>, Error> {
     let mut tx = app.database.read().await?;
     let sql = "SELECT organisation_id FROM belongs WHERE person_id = $1 ORDER BY organisation_id";
-    let rows: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, person.uuid())?;
+    let rows: Vec<(Uuid,)> = tx.fetch_all(sql, &[&person.uuid()]).await?;
     Ok(rows.into_iter().map(|(org,)| OrganisationId::new(org)).collect())
 }
 
 async fn members(app: &App, org: OrganisationId) -> Result<Vec<domain::team::Member>, Error> {
     let mut tx = app.database.read().await?;
-    let rows: Vec<(Uuid,)> =
-        fetch_all!(&mut tx, "SELECT person_id FROM belongs WHERE organisation_id = $1", org.uuid())?;
+    let sql = "SELECT person_id FROM belongs WHERE organisation_id = $1";
+    let rows: Vec<(Uuid,)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     drop(tx);
     let keys: Vec<Key> = rows.into_iter().map(|(person,)| Key::Member(PersonId::new(person))).collect();
     let records = app.ledger.records(org, &keys).await.map_err(|fault| refused(&fault))?;
@@ -105,7 +104,7 @@ async fn check_password(
 ) -> Result<(), Error> {
     let mut tx = app.database.read().await?;
     let sql = "SELECT password_hash FROM person WHERE id = $1 AND password_hash IS NOT NULL";
-    let kept: Option<(String,)> = fetch_optional!(&mut tx, sql, signed.person.uuid())?;
+    let kept: Option<(String,)> = tx.fetch_optional(sql, &[&signed.person.uuid()]).await?;
     drop(tx);
     let Some((kept,)) = kept else { return Ok(()) };
     let given = given.ok_or_else(|| Error::field("password", "Enter your password to confirm."))?;
@@ -152,7 +151,7 @@ pub(crate) async fn erase_account(
     let _ = tokio::time::timeout(WAIT, erasing).await;
     let sql = "SELECT count(*) FROM erasure WHERE id = $1 AND due_at IS NOT NULL";
     let mut tx = app.database.read().await?;
-    Ok(if count!(&mut tx, sql, person.uuid())? == 0 { StatusCode::NO_CONTENT } else { StatusCode::ACCEPTED })
+    Ok(if tx.count(sql, &[&person.uuid()]).await? == 0 { StatusCode::NO_CONTENT } else { StatusCode::ACCEPTED })
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -169,8 +168,8 @@ pub(crate) async fn read_erasure(
     Path(id): Path<Uuid>,
 ) -> Result<axum::Json<ErasureNotice>, Error> {
     let mut tx = app.database.read().await?;
-    let found: Option<(Uuid,)> =
-        fetch_optional!(&mut tx, "SELECT id FROM erasure WHERE id = $1 AND kind LIKE 'person%'", id)?;
+    let sql = "SELECT id FROM erasure WHERE id = $1 AND kind LIKE 'person%'";
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&id]).await?;
     found.map(|(erased,)| axum::Json(ErasureNotice { erased })).ok_or(Code::NotFound.into())
 }
 
@@ -203,7 +202,7 @@ async fn erase_member(
     }
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT email, login FROM sso_identity WHERE organisation_id = $1 AND person_id = $2";
-    let told: Vec<(Option<String>, Option<String>)> = fetch_all!(&mut tx, sql, org.uuid(), person.uuid())?;
+    let told: Vec<(Option<String>, Option<String>)> = tx.fetch_all(sql, &[&org.uuid(), &person.uuid()]).await?;
     drop(tx);
     emails.extend(told.into_iter().flat_map(|(email, login)| email.into_iter().chain(login)));
 
@@ -235,13 +234,13 @@ async fn erase_member(
 /// The ledgers go first, because the account's rows say what to look for there.
 pub(super) async fn erase(app: &App, person: PersonId, keep_content: bool) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let email: Option<(String,)> =
-        fetch_optional!(&mut tx, "SELECT email FROM person WHERE id = $1 AND email IS NOT NULL", person.uuid())?;
+    let sql = "SELECT email FROM person WHERE id = $1 AND email IS NOT NULL";
+    let email: Option<(String,)> = tx.fetch_optional(sql, &[&person.uuid()]).await?;
     let email = email.map(|(email,)| email);
-    let guests: Vec<(Uuid, Uuid)> =
-        fetch_all!(&mut tx, "SELECT organisation_id, person_id FROM guest WHERE email = $1", email.as_deref())?;
+    let sql = "SELECT organisation_id, person_id FROM guest WHERE email = $1";
+    let guests: Vec<(Uuid, Uuid)> = tx.fetch_all(sql, &[&email.as_deref()]).await?;
     let sql = "SELECT DISTINCT organisation_id FROM invitation WHERE email = $1";
-    let invited_to: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, email.as_deref())?;
+    let invited_to: Vec<(Uuid,)> = tx.fetch_all(sql, &[&email.as_deref()]).await?;
     drop(tx);
     // these have the address even if the person never joined
     for (org,) in invited_to {
@@ -262,6 +261,6 @@ pub(super) async fn erase(app: &App, person: PersonId, keep_content: bool) -> Re
     crate::sso::remember_erased(&mut tx, app, person, email.as_deref()).await?;
     map::delete_person(&mut tx, person, email.as_deref()).await?;
     let sql = "UPDATE person SET email = NULL, password_hash = NULL, language = NULL, display_name = $1 WHERE id = $2";
-    execute!(&mut tx, sql, ERASED_NAME, person.uuid())?;
+    tx.execute(sql, &[&ERASED_NAME, &person.uuid()]).await?;
     Ok(tx.commit().await?)
 }

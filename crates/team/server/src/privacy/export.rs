@@ -10,7 +10,7 @@ use ledger::StoreError;
 use ledger::store::LogRow;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
-use sqlx::{AssertSqlSafe, Row as _};
+use sqlx::AssertSqlSafe;
 use uuid::Uuid;
 
 use super::map::{TABLES, Table};
@@ -19,12 +19,13 @@ use crate::app::App;
 use crate::at_rest::columns::{self, RowId};
 use crate::at_rest::keyring_if_any;
 use crate::database::Tenant;
+use crate::database::statement::Row;
 use crate::error::{Error, Problem};
 use crate::extract::{Path, Query};
+use crate::factor;
 use crate::policy::Signed;
 use crate::random::{base64url, from_base64url};
 use crate::sso::{self, owner, record, time};
-use crate::{factor, on};
 
 /// Rows of a table that are read at once.
 const ROWS: u32 = 200;
@@ -84,26 +85,24 @@ async fn table_rows(app: &App, subject: Subject, table: &Table, offset: u32) -> 
         format!("SELECT {columns}{binding} FROM {name} WHERE {key} = $1 ORDER BY {order} LIMIT {ROWS} OFFSET {offset}");
     let mut tx = app.database.read_in(tenant).await?;
     let mut rows = Vec::new();
-    on!(&mut tx, c => {
-        for row in sqlx::query(AssertSqlSafe(sql)).bind(id).fetch_all(c).await? {
-            let mut data = Map::new();
-            for (at, column) in columns.split(", ").enumerate() {
-                let is_time = column.ends_with("_at") || ["at", "since"].contains(&column);
-                let value = row
-                    .try_get::<Option<i64>, _>(at)
-                    .map(|number| if is_time { json!(number.map(time)) } else { json!(number) })
-                    .or_else(|_| row.try_get::<String, _>(at).map(Value::String))
-                    .or_else(|_| row.try_get::<Uuid, _>(at).map(|id| json!(id)))
-                    .or_else(|_| row.try_get::<Vec<u8>, _>(at).map(|hash| json!(wire::Digest::try_from(hash.as_slice()).ok())))?;
-                data.insert(column.to_owned(), value);
-            }
-            let binding = match bound_to {
-                Some(_) => Some((OrganisationId::new(row.try_get(count)?), RowId::read(&row, count + 1)?)),
-                None => None,
-            };
-            rows.push((data, binding));
+    for row in tx.fetch_all::<Row>(AssertSqlSafe(sql), &[&id]).await? {
+        let mut data = Map::new();
+        for (at, column) in columns.split(", ").enumerate() {
+            let is_time = column.ends_with("_at") || ["at", "since"].contains(&column);
+            let value = row
+                .get::<Option<i64>>(at)
+                .map(|number| if is_time { json!(number.map(time)) } else { json!(number) })
+                .or_else(|_| row.get::<String>(at).map(Value::String))
+                .or_else(|_| row.get::<Uuid>(at).map(|id| json!(id)))
+                .or_else(|_| row.get::<Vec<u8>>(at).map(|hash| json!(wire::Digest::try_from(hash.as_slice()).ok())))?;
+            data.insert(column.to_owned(), value);
         }
-    });
+        let binding = match bound_to {
+            Some(_) => Some((OrganisationId::new(row.get(count)?), RowId::of(&row, count + 1)?)),
+            None => None,
+        };
+        rows.push((data, binding));
+    }
     drop(tx);
     let (mut items, mut keyrings) = (Vec::new(), BTreeMap::new());
     for (mut data, binding) in rows {

@@ -8,7 +8,6 @@ use super::scrub::Phrases;
 use crate::app::App;
 use crate::at_rest::columns::METRIC_BODY;
 use crate::at_rest::keyring_if_any;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::error::Error;
 
 /// Items that are read at once. Each can be a megabyte.
@@ -39,7 +38,7 @@ pub(super) async fn scrub(app: &App, org: OrganisationId, phrases: &Phrases) -> 
     let mut after = 0_i64;
     loop {
         let mut tx = app.database.read_in(org).await?;
-        let items: Vec<(i64, String)> = fetch_all!(&mut tx, sql, org.uuid(), after, PAGE)?;
+        let items: Vec<(i64, String)> = tx.fetch_all(sql, &[&org.uuid(), &after, &PAGE]).await?;
         drop(tx);
         if items.is_empty() {
             return Ok(());
@@ -62,11 +61,11 @@ async fn replace(app: &App, org: OrganisationId, seq: i64, old_bytes: usize, bod
     let (bytes, grown) = (size(body.len()), size(body.len()).saturating_sub(size(old_bytes)));
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE metric_head SET seq = seq + 1, bytes = bytes + $1 WHERE organisation_id = $2 RETURNING seq";
-    let head: Option<(i64,)> = fetch_optional!(&mut tx, sql, grown, org.uuid())?;
+    let head: Option<(i64,)> = tx.fetch_optional(sql, &[&grown, &org.uuid()]).await?;
     let Some((next,)) = head else { return Ok(()) };
     let body = METRIC_BODY.encrypt(&app.store.keyring(org).await?, next, body)?;
     let sql = "UPDATE metric_item SET seq = $1, bytes = $2, body = $3 WHERE organisation_id = $4 AND seq = $5";
-    if execute!(&mut tx, sql, next, bytes, body, org.uuid(), seq)? == 1 {
+    if tx.execute(sql, &[&next, &bytes, &body, &org.uuid(), &seq]).await? == 1 {
         tx.commit().await?;
     }
     Ok(())

@@ -8,7 +8,6 @@ use super::scrub::Phrases;
 use crate::app::App;
 use crate::at_rest::columns::{EVENT_LINK, EVENT_TEXT, EVENT_TITLE};
 use crate::at_rest::keyring_if_any;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::Error;
 
 const PAGE: i64 = 500;
@@ -22,7 +21,7 @@ pub(super) async fn scrub(app: &App, org: OrganisationId, phrases: &Phrases) -> 
     loop {
         let mut tx = app.database.write_in(org).await?;
         let events: Vec<(Uuid, String, String, String, String, i64)> =
-            fetch_all!(&mut tx, read, org.uuid(), after.0, after.1.as_str(), PAGE)?;
+            tx.fetch_all(read, &[&org.uuid(), &after.0, &after.1.as_str(), &PAGE]).await?;
         if events.is_empty() {
             return Ok(());
         }
@@ -35,7 +34,7 @@ pub(super) async fn scrub(app: &App, org: OrganisationId, phrases: &Phrases) -> 
                 let title = EVENT_TITLE.encrypt(&keyring, at, plain(0))?;
                 let text = EVENT_TEXT.encrypt(&keyring, at, plain(1))?;
                 let link = EVENT_LINK.encrypt(&keyring, at, plain(2))?;
-                execute!(&mut tx, write, title, text, link, org.uuid(), rule, key.as_str())?;
+                tx.execute(write, &[&title, &text, &link, &org.uuid(), &rule, &key.as_str()]).await?;
             }
             after = (rule, key);
         }

@@ -9,7 +9,6 @@ use super::scrub::Phrases;
 use crate::app::App;
 use crate::at_rest::columns::INBOX_BODY;
 use crate::at_rest::keyring_if_any;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::error::Error;
 
 const PAGE: i64 = 200;
@@ -24,21 +23,21 @@ pub(super) async fn expire(
     let Some(before) = before.map(Timestamp::as_millisecond) else { return Ok(0) };
     let mut tx = app.database.write_in(org).await?;
     // holds back pushes, one of which could continue a conversation
-    execute!(&mut tx, "UPDATE inbox_head SET seq = seq WHERE organisation_id = $1", org.uuid())?;
+    tx.execute("UPDATE inbox_head SET seq = seq WHERE organisation_id = $1", &[&org.uuid()]).await?;
     let sql = "SELECT subject_id FROM inbox_item WHERE organisation_id = $1 AND subject_id <> account_id \
                GROUP BY subject_id HAVING max(at) < $2";
-    let expired: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, org.uuid(), before)?;
+    let expired: Vec<(Uuid,)> = tx.fetch_all(sql, &[&org.uuid(), &before]).await?;
     if !dry_run && !expired.is_empty() {
         for (subject,) in &expired {
             let sql = "DELETE FROM inbox_item WHERE organisation_id = $1 AND subject_id = $2";
-            execute!(&mut tx, sql, org.uuid(), *subject)?;
+            tx.execute(sql, &[&org.uuid(), subject]).await?;
             let sql = "DELETE FROM inbox_index WHERE organisation_id = $1 AND subject_id = $2";
-            execute!(&mut tx, sql, org.uuid(), *subject)?;
+            tx.execute(sql, &[&org.uuid(), subject]).await?;
         }
         let sql = "UPDATE inbox_head SET bytes = \
                    (SELECT coalesce(sum(item.bytes), 0) FROM inbox_item item WHERE item.organisation_id = $1) \
                    WHERE organisation_id = $1";
-        execute!(&mut tx, sql, org.uuid())?;
+        tx.execute(sql, &[&org.uuid()]).await?;
         tx.commit().await?;
     }
     Ok(expired.len() as u64)
@@ -56,7 +55,7 @@ pub(super) async fn scrub(
     let mut after = 0_i64;
     loop {
         let mut tx = app.database.read_in(org).await?;
-        let items: Vec<(i64, Option<Uuid>, String)> = fetch_all!(&mut tx, sql, org.uuid(), after, PAGE)?;
+        let items: Vec<(i64, Option<Uuid>, String)> = tx.fetch_all(sql, &[&org.uuid(), &after, &PAGE]).await?;
         drop(tx);
         if items.is_empty() {
             return Ok(());
@@ -84,11 +83,11 @@ async fn replace(app: &App, org: OrganisationId, seq: i64, old_bytes: usize, bod
     let [bytes, old_bytes] = [body.len(), old_bytes].map(|bytes| i64::try_from(bytes).unwrap_or(0));
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE inbox_head SET seq = seq + 1, bytes = bytes + $1 WHERE organisation_id = $2 RETURNING seq";
-    let head: Option<(i64,)> = fetch_optional!(&mut tx, sql, bytes - old_bytes, org.uuid())?;
+    let head: Option<(i64,)> = tx.fetch_optional(sql, &[&(bytes - old_bytes), &org.uuid()]).await?;
     let Some((next,)) = head else { return Ok(()) };
     let body = INBOX_BODY.encrypt(&app.store.keyring(org).await?, next, body)?;
     let sql = "UPDATE inbox_item SET seq = $1, bytes = $2, body = $3 WHERE organisation_id = $4 AND seq = $5";
-    if execute!(&mut tx, sql, next, bytes, body, org.uuid(), seq)? == 1 {
+    if tx.execute(sql, &[&next, &bytes, &body, &org.uuid(), &seq]).await? == 1 {
         tx.commit().await?;
     }
     Ok(())

@@ -5,7 +5,6 @@ use uuid::Uuid;
 
 use super::{account, of_ledger, organisation};
 use crate::app::App;
-use crate::database::statement::{count, execute, fetch_optional};
 use crate::database::{Database, Tx};
 use crate::error::Error;
 use crate::media::sweep;
@@ -39,14 +38,14 @@ impl Kind {
 pub(super) async fn queue(tx: &mut Tx, app: &App, kind: Kind, id: Uuid) -> Result<(), Error> {
     let now = app.clock.millis();
     let sql = "INSERT INTO erasure (id, kind, requested_at, due_at) VALUES ($1, $2, $3, $3) ON CONFLICT DO NOTHING";
-    if execute!(tx, sql, id, kind.text(), now)? == 1 && kind != Kind::Organisation {
-        execute!(tx, "UPDATE person SET disabled_at = $1 WHERE id = $2", now, id)?;
+    if tx.execute(sql, &[&id, &kind.text(), &now]).await? == 1 && kind != Kind::Organisation {
+        tx.execute("UPDATE person SET disabled_at = $1 WHERE id = $2", &[&now, &id]).await?;
     }
     Ok(())
 }
 
 pub(super) async fn has(tx: &mut Tx, kind: Kind, id: Uuid) -> Result<bool, sqlx::Error> {
-    Ok(count!(tx, "SELECT count(*) FROM erasure WHERE id = $1 AND kind = $2", id, kind.text())? > 0)
+    Ok(tx.count("SELECT count(*) FROM erasure WHERE id = $1 AND kind = $2", &[&id, &kind.text()]).await? > 0)
 }
 
 /// Whether the organisation with this id is deleted, or is being deleted.
@@ -58,7 +57,7 @@ pub(crate) async fn is_erased(app: &App, id: Uuid) -> Result<bool, Error> {
 pub(crate) async fn was_deleted(database: &Database, org: OrganisationId) -> Result<bool, sqlx::Error> {
     let mut tx = database.read().await?;
     let is_older = matches!(database, Database::Sqlite { .. })
-        && count!(&mut tx, "SELECT count(*) FROM sqlite_schema WHERE name = 'erasure'")? == 0;
+        && tx.count("SELECT count(*) FROM sqlite_schema WHERE name = 'erasure'", &[]).await? == 0;
     Ok(!is_older && has(&mut tx, Kind::Organisation, org.uuid()).await?)
 }
 
@@ -68,7 +67,7 @@ async fn claim(app: &App) -> Result<Option<(Uuid, String)>, Error> {
     let mut tx = app.database.write().await?;
     let sql = "UPDATE erasure SET due_at = $1 WHERE due_at <= $2 AND (id, kind) = \
                (SELECT id, kind FROM erasure WHERE due_at <= $2 ORDER BY kind, due_at LIMIT 1) RETURNING id, kind";
-    let claimed: Option<(Uuid, String)> = fetch_optional!(&mut tx, sql, now.saturating_add(CLAIM_MS), now)?;
+    let claimed: Option<(Uuid, String)> = tx.fetch_optional(sql, &[&now.saturating_add(CLAIM_MS), &now]).await?;
     tx.commit().await?;
     Ok(claimed)
 }
@@ -85,7 +84,7 @@ async fn run(app: &App, kind: Kind, id: Uuid) -> Result<(), Error> {
         ledger::store::compact_sqlite(writer).await?;
     }
     let mut tx = app.database.write().await?;
-    execute!(&mut tx, "UPDATE erasure SET due_at = NULL WHERE id = $1 AND kind = $2", id, kind.text())?;
+    tx.execute("UPDATE erasure SET due_at = NULL WHERE id = $1 AND kind = $2", &[&id, &kind.text()]).await?;
     tx.commit().await?;
     tracing::info!(erasure.kind = kind.text(), erasure.id = %id, "an erasure is complete");
     Ok(())

@@ -8,7 +8,6 @@ use uuid::Uuid;
 
 use super::scrub::{Phrases, REMOVED};
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::Error;
 use crate::rest::idempotency::stored;
 
@@ -19,14 +18,15 @@ pub(super) async fn scrub(app: &App, org: OrganisationId, person: PersonId, phra
         [("api_token", "name", &bare), ("oauth_client", "name", &bare), ("identity_provider", "settings", phrases)]
     {
         let read = AssertSqlSafe(format!("SELECT id, {column} FROM {table} WHERE organisation_id = $1"));
-        let rows: Vec<(Uuid, String)> = fetch_all!(&mut tx, read, org.uuid())?;
+        let rows: Vec<(Uuid, String)> = tx.fetch_all(read, &[&org.uuid()]).await?;
         for (id, text) in rows {
             // settings are JSON, whose syntax a name must not be able to match
             let parsed = serde_json::from_str(&text).ok().filter(|_| column == "settings");
             let mut value = parsed.unwrap_or(Value::String(text));
             if phrases.scrub(&mut value) {
                 let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-                execute!(&mut tx, AssertSqlSafe(format!("UPDATE {table} SET {column} = $1 WHERE id = $2")), text, id)?;
+                tx.execute(AssertSqlSafe(format!("UPDATE {table} SET {column} = $1 WHERE id = $2")), &[&text, &id])
+                    .await?;
             }
         }
     }

@@ -5,7 +5,6 @@ use domain::id::{OrganisationId, PersonId};
 use sqlx::AssertSqlSafe;
 
 use crate::database::Tx;
-use crate::database::statement::execute;
 
 /// What happens to a table's rows when a person or an organisation is exported or erased.
 #[derive(Debug, Clone, Copy)]
@@ -180,10 +179,10 @@ pub(super) async fn delete_person(tx: &mut Tx, person: PersonId, email: Option<&
     for table in TABLES {
         let name = table.name;
         for column in table.person {
-            execute!(tx, AssertSqlSafe(format!("DELETE FROM {name} WHERE {column} = $1")), person.uuid())?;
+            tx.execute(AssertSqlSafe(format!("DELETE FROM {name} WHERE {column} = $1")), &[&person.uuid()]).await?;
         }
         if let (true, Some(email)) = (table.by_email, email) {
-            execute!(tx, AssertSqlSafe(format!("DELETE FROM {name} WHERE email = $1")), email)?;
+            tx.execute(AssertSqlSafe(format!("DELETE FROM {name} WHERE email = $1")), &[&email]).await?;
         }
     }
     Ok(())
@@ -191,7 +190,8 @@ pub(super) async fn delete_person(tx: &mut Tx, person: PersonId, email: Option<&
 
 pub(super) async fn delete_organisation(tx: &mut Tx, org: OrganisationId) -> Result<(), sqlx::Error> {
     for table in TABLES.iter().filter(|table| table.organisation) {
-        execute!(tx, AssertSqlSafe(format!("DELETE FROM {} WHERE organisation_id = $1", table.name)), org.uuid())?;
+        tx.execute(AssertSqlSafe(format!("DELETE FROM {} WHERE organisation_id = $1", table.name)), &[&org.uuid()])
+            .await?;
     }
     Ok(())
 }

@@ -11,7 +11,6 @@ use super::jobs::{self, Kind};
 use super::retention::{self, RetentionPreview};
 use super::{DENIED, map};
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
@@ -68,7 +67,7 @@ pub struct OrganizationPrivacy {
 /// The retention periods, and when the organisation will be deleted.
 pub(super) async fn stored(tx: &mut Tx, org: OrganisationId) -> Result<(Retention, Option<i64>), Error> {
     let sql = "SELECT retention, delete_at FROM organisation_privacy WHERE organisation_id = $1";
-    let row: Option<(String, Option<i64>)> = fetch_optional!(tx, sql, org.uuid())?;
+    let row: Option<(String, Option<i64>)> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
     let Some((retention, delete_at)) = row else { return Ok((Retention::default(), None)) };
     Ok((serde_json::from_str(&retention).map_err(|error| Error::internal("retention", &error))?, delete_at))
 }
@@ -78,7 +77,7 @@ async fn lock(app: &App, org: OrganisationId) -> Result<Tx, sqlx::Error> {
     let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO organisation_privacy (organisation_id) VALUES ($1) \
                ON CONFLICT (organisation_id) DO UPDATE SET delete_at = organisation_privacy.delete_at";
-    execute!(&mut tx, sql, org.uuid())?;
+    tx.execute(sql, &[&org.uuid()]).await?;
     Ok(tx)
 }
 
@@ -140,7 +139,7 @@ pub(crate) async fn set_retention(
     let due = (retention != Retention::default() && !retention.hold).then(|| app.clock.millis());
     let mut tx = lock(&app, org).await?;
     let sql = "UPDATE organisation_privacy SET retention = $1, retention_at = $2 WHERE organisation_id = $3";
-    execute!(&mut tx, sql, text, due, org.uuid())?;
+    tx.execute(sql, &[&text, &due, &org.uuid()]).await?;
     record(&mut tx, &app, org, signed.person, Action::RetentionChanged, "").await?;
     if retention.hold {
         cancel(&mut tx, &app, org, signed.person).await?;
@@ -182,11 +181,12 @@ pub(crate) async fn schedule_deletion(
     }
     if delete_at.is_none() {
         let at = app.clock.millis().saturating_add(i64::from(GRACE_DAYS) * DAY_MS);
-        execute!(&mut tx, "UPDATE organisation_privacy SET delete_at = $1 WHERE organisation_id = $2", at, org.uuid())?;
+        let sql = "UPDATE organisation_privacy SET delete_at = $1 WHERE organisation_id = $2";
+        tx.execute(sql, &[&at, &org.uuid()]).await?;
         record(&mut tx, &app, org, signed.person, Action::DeletionScheduled, "").await?;
         for owner in &organisation.owners {
-            let found: Option<(String,)> =
-                fetch_optional!(&mut tx, "SELECT email FROM person WHERE id = $1 AND email IS NOT NULL", owner.uuid())?;
+            let sql = "SELECT email FROM person WHERE id = $1 AND email IS NOT NULL";
+            let found: Option<(String,)> = tx.fetch_optional(sql, &[&owner.uuid()]).await?;
             if let Some((email,)) = found {
                 crate::mail::outbox::put(&mut tx, &app, email, crate::mail::Letter::DeletionScheduled).await?;
             }
@@ -199,7 +199,7 @@ pub(crate) async fn schedule_deletion(
 
 async fn cancel(tx: &mut Tx, app: &App, org: OrganisationId, person: PersonId) -> Result<(), Error> {
     let sql = "UPDATE organisation_privacy SET delete_at = NULL WHERE organisation_id = $1 AND delete_at IS NOT NULL";
-    if execute!(tx, sql, org.uuid())? == 1 {
+    if tx.execute(sql, &[&org.uuid()]).await? == 1 {
         record(tx, app, org, person, Action::DeletionCancelled, "").await?;
     }
     Ok(())
@@ -229,7 +229,7 @@ pub(crate) async fn cancel_deletion(
 pub(super) async fn start_due(app: &App) -> Result<(), Error> {
     let mut tx = app.database.write_in(Tenant::All).await?;
     let sql = "UPDATE organisation_privacy SET retention_at = NULL WHERE delete_at <= $1 RETURNING organisation_id";
-    let due: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, app.clock.millis())?;
+    let due: Vec<(Uuid,)> = tx.fetch_all(sql, &[&app.clock.millis()]).await?;
     for (org,) in due {
         jobs::queue(&mut tx, app, Kind::Organisation, org).await?;
     }
@@ -245,7 +245,7 @@ pub(super) async fn erase(app: &App, org: OrganisationId) -> Result<(), Error> {
     let sql = "SELECT DISTINCT person.id FROM sso_identity JOIN person ON person.id = sso_identity.person_id \
                WHERE organisation_id = $1 AND password_hash IS NULL AND person.email IS NULL \
                AND NOT EXISTS (SELECT 1 FROM identity WHERE identity.person_id = person.id)";
-    let managed: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, org.uuid())?;
+    let managed: Vec<(Uuid,)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     for (person,) in managed {
         jobs::queue(&mut tx, app, Kind::Person, person).await?;
     }

@@ -16,7 +16,6 @@ use super::rewrite::{self, Fate, Rules};
 use super::{figures, inbox, of_ledger, organisation};
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::Error;
 use crate::sessions::DAY_MS;
 
@@ -88,7 +87,7 @@ pub(super) async fn preview(app: &App, org: OrganisationId, retention: Retention
 async fn postpone(app: &App, org: OrganisationId, due: i64, next: i64) -> Result<bool, Error> {
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE organisation_privacy SET retention_at = $1 WHERE organisation_id = $2 AND retention_at = $3";
-    let moved = execute!(&mut tx, sql, next, org.uuid(), due)?;
+    let moved = tx.execute(sql, &[&next, &org.uuid(), &due]).await?;
     tx.commit().await?;
     Ok(moved == 1)
 }
@@ -112,7 +111,7 @@ async fn apply(app: &App, org: OrganisationId, due: i64) -> Result<(), Error> {
 pub(super) async fn run_due(app: &App) -> Result<(), Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id, retention_at FROM organisation_privacy WHERE retention_at <= $1";
-    let due: Vec<(Uuid, i64)> = fetch_all!(&mut tx, sql, app.clock.millis())?;
+    let due: Vec<(Uuid, i64)> = tx.fetch_all(sql, &[&app.clock.millis()]).await?;
     drop(tx);
     for (org, due) in due {
         super::log_failure("retention for one organisation", apply(app, OrganisationId::new(org), due).await);

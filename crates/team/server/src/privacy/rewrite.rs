@@ -14,7 +14,6 @@ use uuid::Uuid;
 
 use super::of_ledger;
 use crate::app::App;
-use crate::database::statement::execute;
 use crate::error::Error;
 use crate::media::sweep;
 
@@ -306,12 +305,8 @@ async fn unlist(app: &App, org: OrganisationId, plan: &Plan) -> Result<(), Error
     for ids in ids.chunks(ROWS_AT_ONCE) {
         let mut tx = app.database.write_in(org).await?;
         for id in ids {
-            execute!(
-                &mut tx,
-                "DELETE FROM content_index WHERE organisation_id = $1 AND post_id = $2",
-                org.uuid(),
-                *id
-            )?;
+            let sql = "DELETE FROM content_index WHERE organisation_id = $1 AND post_id = $2";
+            tx.execute(sql, &[&org.uuid(), id]).await?;
         }
         tx.commit().await?;
     }

@@ -16,7 +16,6 @@ pub(crate) use self::send::deliver;
 pub(crate) use self::vapid::public_key;
 use crate::app::App;
 use crate::at_rest::columns::PUSH_PAYLOAD;
-use crate::database::statement::{execute, fetch_all};
 use crate::database::{Migration, Tenant, Tx, migration};
 use crate::error::Error;
 use crate::id::{self, SessionId};
@@ -81,16 +80,17 @@ pub(crate) async fn subscribe(app: &App, signed: &Signed, subscription: Subscrip
     let sealed = at_rest::seal(app, None, &subscription_place(session), json).await?;
     let mut tx = app.database.write().await?;
     // the browser may have been signed in before, as somebody else
-    execute!(&mut tx, "DELETE FROM push_subscription WHERE endpoint_hash = $1 AND session_id <> $2", &hash, session)?;
+    tx.execute("DELETE FROM push_subscription WHERE endpoint_hash = $1 AND session_id <> $2", &[&hash, &session])
+        .await?;
     let sql = "INSERT INTO push_subscription (session_id, site, endpoint_hash, sealed) VALUES ($1, $2, $3, $4) \
                ON CONFLICT (session_id) DO UPDATE SET endpoint_hash = $3, sealed = $4";
-    execute!(&mut tx, sql, session, site, &hash, sealed)?;
+    tx.execute(sql, &[&session, &site, &hash, &sealed]).await?;
     Ok(tx.commit().await?)
 }
 
 pub(crate) async fn unsubscribe(app: &App, signed: &Signed) -> Result<(), Error> {
     let mut tx = app.database.write().await?;
-    execute!(&mut tx, "DELETE FROM push_subscription WHERE session_id = $1", signed.session.uuid())?;
+    tx.execute("DELETE FROM push_subscription WHERE session_id = $1", &[&signed.session.uuid()]).await?;
     Ok(tx.commit().await?)
 }
 
@@ -99,7 +99,7 @@ pub(crate) async fn organisations(app: &App) -> Result<Vec<OrganisationId>, Erro
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT DISTINCT belongs.organisation_id FROM push_subscription JOIN session ON session.id = session_id \
                JOIN belongs ON belongs.person_id = session.person_id WHERE session.ended_at IS NULL";
-    let rows: Vec<(Uuid,)> = fetch_all!(&mut tx, sql)?;
+    let rows: Vec<(Uuid,)> = tx.fetch_all(sql, &[]).await?;
     Ok(rows.into_iter().map(|(org,)| OrganisationId::new(org)).collect())
 }
 
@@ -116,7 +116,7 @@ impl Subscribers {
         let sql = "SELECT s.id, s.person_id FROM belongs b JOIN session s ON s.person_id = b.person_id \
                    JOIN push_subscription p ON p.session_id = s.id WHERE b.organisation_id = $1 \
                    AND coalesce(p.site, $1) = $1 AND coalesce(s.sso_organisation, $1) = $1 AND s.idle_at > $2";
-        let rows: Vec<(Uuid, Uuid)> = fetch_all!(&mut tx, sql, org.uuid(), app.clock.millis())?;
+        let rows: Vec<(Uuid, Uuid)> = tx.fetch_all(sql, &[&org.uuid(), &app.clock.millis()]).await?;
         drop(tx);
         let admitted = if rows.is_empty() { BTreeSet::new() } else { policy::living(app, org).await? };
         let rows = rows.into_iter().filter(|(session, _)| admitted.contains(&SessionId::new(*session)));
@@ -143,7 +143,8 @@ impl Subscribers {
                 let payload = PUSH_PAYLOAD.encrypt(keyring, id, &json)?;
                 let sql = "INSERT INTO push_message (id, organisation_id, session_id, payload, next_at, expires_at) \
                            SELECT $1, $2, session_id, $3, $4, $5 FROM push_subscription WHERE session_id = $6";
-                execute!(tx, sql, id, self.org.uuid(), payload, now, now.saturating_add(LIFE_MS), *session)?;
+                tx.execute(sql, &[&id, &self.org.uuid(), &payload, &now, &now.saturating_add(LIFE_MS), session])
+                    .await?;
             }
         }
         Ok(())

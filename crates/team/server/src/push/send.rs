@@ -9,7 +9,6 @@ use super::{Subscribers, Subscription, subscription_place, vapid};
 use crate::app::App;
 use crate::at_rest::{self, columns::PUSH_PAYLOAD};
 use crate::database::Tenant;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::Error;
 use crate::rest::caller::Membership;
 
@@ -49,7 +48,7 @@ pub(crate) async fn deliver(app: &App) -> Result<(), Error> {
                    (SELECT *, row_number() OVER (PARTITION BY session_id ORDER BY id) AS place FROM push_message \
                    WHERE next_at <= $1) m JOIN push_subscription p ON p.session_id = m.session_id \
                    WHERE place = 1 ORDER BY attempts, next_at LIMIT $2";
-        let due: Vec<Message> = fetch_all!(&mut tx, sql, app.clock.millis(), AT_ONCE)?;
+        let due: Vec<Message> = tx.fetch_all(sql, &[&app.clock.millis(), &AT_ONCE]).await?;
         drop(tx);
         if due.is_empty() {
             return Ok(());
@@ -64,7 +63,7 @@ async fn attempt(app: &App, message: Message) -> Result<(), Error> {
     let (id, org, now) = (message.id, OrganisationId::new(message.organisation_id), app.clock.millis());
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE push_message SET next_at = $1, attempts = attempts + 1 WHERE id = $2 AND attempts = $3";
-    if execute!(&mut tx, sql, now.saturating_add(CLAIM_MS), id, message.attempts)? == 0 {
+    if tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &id, &message.attempts]).await? == 0 {
         return Ok(());
     }
     tx.commit().await?;
@@ -73,14 +72,14 @@ async fn attempt(app: &App, message: Message) -> Result<(), Error> {
     let outcome = if is_wanted { post(app, org, &message).await? } else { Outcome::Done };
     let mut tx = app.database.write_in(org).await?;
     match outcome {
-        Outcome::Done => execute!(&mut tx, "DELETE FROM push_message WHERE id = $1", id),
+        Outcome::Done => tx.execute("DELETE FROM push_message WHERE id = $1", &[&id]).await,
         Outcome::Unsubscribed => {
-            execute!(&mut tx, "DELETE FROM push_subscription WHERE endpoint_hash = $1", message.endpoint_hash)
+            tx.execute("DELETE FROM push_subscription WHERE endpoint_hash = $1", &[&message.endpoint_hash]).await
         }
         Outcome::Retry { at_least_s } => {
             let wait_s = (FIRST_RETRY_S << message.attempts.clamp(0, 10)).max(at_least_s).min(LONGEST_RETRY_S);
             let next_at = app.clock.millis().saturating_add(wait_s * 1000);
-            execute!(&mut tx, "UPDATE push_message SET next_at = $1 WHERE id = $2", next_at, id)
+            tx.execute("UPDATE push_message SET next_at = $1 WHERE id = $2", &[&next_at, &id]).await
         }
     }?;
     Ok(tx.commit().await?)

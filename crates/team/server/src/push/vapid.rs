@@ -9,7 +9,6 @@ use url::Url;
 use zeroize::Zeroizing;
 
 use crate::app::App;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::random::{self, base64url};
 
@@ -21,7 +20,7 @@ pub(super) async fn key(app: &App) -> Result<SigningKey, Error> {
     // the second pass reads the key of whichever replica was first
     for _ in 0..2 {
         let mut tx = app.database.read().await?;
-        let stored: Option<(Vec<u8>,)> = fetch_optional!(&mut tx, "SELECT sealed FROM push_key")?;
+        let stored: Option<(Vec<u8>,)> = tx.fetch_optional("SELECT sealed FROM push_key", &[]).await?;
         drop(tx);
         let (stored,) = stored.unwrap_or_default();
         if let Some(key) = app.keys.open_sealed(PLACE, &stored).and_then(|bytes| SigningKey::from_slice(&bytes).ok()) {
@@ -31,7 +30,7 @@ pub(super) async fn key(app: &App) -> Result<SigningKey, Error> {
         let mut tx = app.database.write().await?;
         let sql = "INSERT INTO push_key (id, sealed) VALUES (1, $1) \
                    ON CONFLICT (id) DO UPDATE SET sealed = $1 WHERE push_key.sealed = $2";
-        execute!(&mut tx, sql, new, stored)?;
+        tx.execute(sql, &[&new, &stored]).await?;
         tx.commit().await?;
     }
     Err(Code::Busy.into())

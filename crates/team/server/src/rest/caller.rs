@@ -16,7 +16,7 @@ use crate::app::App;
 use crate::error::{Code, Error};
 use crate::organisations::refused;
 use crate::policy::Signed;
-use crate::{ask, sso, witness};
+use crate::{sso, witness};
 
 /// A signed-in person, or one of their API tokens.
 #[derive(Debug, Clone)]
@@ -76,8 +76,7 @@ impl Caller {
             return Ok(vec![organisation]);
         }
         let sql = "SELECT organisation_id FROM belongs WHERE person_id = $1 ORDER BY organisation_id LIMIT 200";
-        let ids: Vec<Uuid> =
-            ask!(&app.database, c => sqlx::query_scalar(sql).bind(self.person().uuid()).fetch_all(c).await?);
+        let ids: Vec<Uuid> = app.database.scalars(sql, &[&self.person().uuid()]).await?;
         Ok(ids.into_iter().map(OrganisationId::new).collect())
     }
 

@@ -22,8 +22,8 @@ use super::parse::buffered;
 use super::tokens::Grant;
 use crate::app::App;
 use crate::error::{Code, Error};
+use crate::id;
 use crate::keys::Use;
-use crate::{id, on};
 
 const HEADER: &str = "Idempotency-Key";
 pub(super) const KEY_MAX: usize = 255;
@@ -95,20 +95,12 @@ async fn claim(app: &App, hash: &[u8; 32], person: Uuid, prints: &[[u8; 32]]) ->
     let fresh = id::fresh(&*app.clock)?;
     let mut tx = app.database.write().await?;
     // the update that changes nothing locks an existing row
-    let (request, new_id, locked_until, reply): (Vec<u8>, Uuid, i64, Option<Vec<u8>>) = on!(&mut tx, c => {
-        sqlx::query_as(
-            "INSERT INTO idempotency (hash, person_id, request, new_id, created_at, locked_until) \
-             VALUES ($1, $2, $3, $4, $5, 0) ON CONFLICT (hash) DO UPDATE SET new_id = idempotency.new_id \
-             RETURNING request, new_id, locked_until, reply",
-        )
-        .bind(hash.as_slice())
-        .bind(person)
-        .bind(prints.first().map(<[u8; 32]>::as_slice))
-        .bind(fresh)
-        .bind(now)
-        .fetch_one(c)
-        .await?
-    });
+    let sql = "INSERT INTO idempotency (hash, person_id, request, new_id, created_at, locked_until) \
+               VALUES ($1, $2, $3, $4, $5, 0) ON CONFLICT (hash) DO UPDATE SET new_id = idempotency.new_id \
+               RETURNING request, new_id, locked_until, reply";
+    let (request, new_id, locked_until, reply): (Vec<u8>, Uuid, i64, Option<Vec<u8>>) = tx
+        .fetch_one(sql, &[&hash.as_slice(), &person, &prints.first().map(<[u8; 32]>::as_slice), &fresh, &now])
+        .await?;
     if !prints.iter().any(|print| print.as_slice() == request) {
         return Err(Error::field(HEADER, "This key was already used for a different request."));
     }
@@ -120,10 +112,8 @@ async fn claim(app: &App, hash: &[u8; 32], person: Uuid, prints: &[[u8; 32]]) ->
         let busy = Error::with(Code::Conflict, "A request with this key is still in progress.").at(HEADER);
         return Err(Error { retry_after: Some(1), ..busy });
     }
-    on!(&mut tx, c => {
-        let lock = sqlx::query("UPDATE idempotency SET locked_until = $1 WHERE hash = $2");
-        lock.bind(now.saturating_add(LOCK_MS)).bind(hash.as_slice()).execute(c).await?.rows_affected()
-    });
+    let sql = "UPDATE idempotency SET locked_until = $1 WHERE hash = $2";
+    tx.execute(sql, &[&now.saturating_add(LOCK_MS), &hash.as_slice()]).await?;
     tx.commit().await?;
     Ok(Claim::Run(NewId(new_id)))
 }
@@ -158,13 +148,11 @@ async fn remember(
 async fn store(app: &App, hash: &[u8; 32], status: StatusCode, sealed: Option<Vec<u8>>) -> Result<(), Error> {
     let mut tx = app.database.write().await?;
     if sealed.is_some() || status.is_server_error() {
-        on!(&mut tx, c => {
-            let update = sqlx::query("UPDATE idempotency SET locked_until = 0, reply = $1 WHERE hash = $2");
-            update.bind(sealed).bind(hash.as_slice()).execute(c).await?.rows_affected()
-        });
+        let sql = "UPDATE idempotency SET locked_until = 0, reply = $1 WHERE hash = $2";
+        tx.execute(sql, &[&sealed, &hash.as_slice()]).await?;
     } else {
         let sql = "DELETE FROM idempotency WHERE hash = $1";
-        on!(&mut tx, c => sqlx::query(sql).bind(hash.as_slice()).execute(c).await?.rows_affected());
+        tx.execute(sql, &[&hash.as_slice()]).await?;
     }
     Ok(tx.commit().await?)
 }

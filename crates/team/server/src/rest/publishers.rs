@@ -20,7 +20,6 @@ use crate::app::App;
 use crate::error::Error;
 use crate::extract::Path;
 use crate::id::DeviceId;
-use crate::on;
 use crate::policy::Signed;
 
 /// A device is noted at most this often.
@@ -78,21 +77,10 @@ pub(crate) async fn note_offers(
 pub(crate) async fn note(app: &App, org: OrganisationId, signed: &Signed, subject: Uuid) -> Result<(), Error> {
     let now = app.clock.millis();
     let mut tx = app.database.write_in(org).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO publisher_seen (organisation_id, subject_id, device_id, seen_at, online_until) \
-             VALUES ($1, $2, $3, $4, $5) ON CONFLICT (organisation_id, subject_id) DO UPDATE \
-             SET device_id = excluded.device_id, seen_at = excluded.seen_at, online_until = excluded.online_until",
-        )
-        .bind(org.uuid())
-        .bind(subject)
-        .bind(signed.device.uuid())
-        .bind(now)
-        .bind(now.saturating_add(ONLINE_MS))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO publisher_seen (organisation_id, subject_id, device_id, seen_at, online_until) \
+               VALUES ($1, $2, $3, $4, $5) ON CONFLICT (organisation_id, subject_id) DO UPDATE \
+               SET device_id = excluded.device_id, seen_at = excluded.seen_at, online_until = excluded.online_until";
+    tx.execute(sql, &[&org.uuid(), &subject, &signed.device.uuid(), &now, &now.saturating_add(ONLINE_MS)]).await?;
     Ok(tx.commit().await?)
 }
 
@@ -115,19 +103,9 @@ fn mark(app: &App, org: OrganisationId, device: DeviceId, online_ms: i64) {
     let (database, now) = (app.database.clone(), app.clock.millis());
     let update = async move {
         let mut tx = database.write_in(org).await?;
-        on!(&mut tx, c => {
-            sqlx::query(
-                "UPDATE publisher_seen SET seen_at = $1, online_until = $2 \
-                 WHERE organisation_id = $3 AND device_id = $4 AND seen_at <= $1",
-            )
-            .bind(now)
-            .bind(now.saturating_add(online_ms))
-            .bind(org.uuid())
-            .bind(device.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-        });
+        let sql = "UPDATE publisher_seen SET seen_at = $1, online_until = $2 \
+                   WHERE organisation_id = $3 AND device_id = $4 AND seen_at <= $1";
+        tx.execute(sql, &[&now, &now.saturating_add(online_ms), &org.uuid(), &device.uuid()]).await?;
         tx.commit().await
     };
     runtime.spawn(async move {
@@ -154,7 +132,7 @@ pub(super) struct Seen {
 pub(super) async fn seen(app: &App, org: OrganisationId) -> Result<BTreeMap<Uuid, Seen>, Error> {
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT subject_id, seen_at, online_until FROM publisher_seen WHERE organisation_id = $1";
-    let rows: Vec<(Uuid, i64, i64)> = on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_all(c).await?);
+    let rows: Vec<(Uuid, i64, i64)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     let now = app.clock.millis();
     Ok(rows.into_iter().map(|(id, at, until)| (id, Seen { at: Time::from_millis(at), online: until > now })).collect())
 }

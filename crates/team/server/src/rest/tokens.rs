@@ -16,17 +16,16 @@ use super::idempotency::NewId;
 use super::required_scope;
 use super::shapes::{Time, TokenScope, one_line, page};
 use crate::app::App;
-use crate::database::statement::execute;
 use crate::database::{Database, Tenant, Tx};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
+use crate::factor;
 use crate::id::{DeviceId, SessionId};
 use crate::organisations::refused;
 use crate::policy::Signed;
 use crate::random::{Kind, Token};
 use crate::sessions::DAY_MS;
 use crate::sessions::token::Shown;
-use crate::{factor, on};
 
 /// A member's own token, or an app's.
 const KINDS: [Kind; 2] = [Kind::Api, Kind::AppAccess];
@@ -78,7 +77,7 @@ async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Optio
         }
         Database::Postgres(_) => {
             let mut tx = database.read_in(Tenant::All).await?;
-            on!(&mut tx, c => sqlx::query_as(SQL).bind(hash.as_slice()).bind(now).fetch_optional(c).await?)
+            tx.fetch_optional(SQL, &[&hash.as_slice(), &now]).await?
         }
     };
     let Some((id, organisation, person, scopes, used, mcp_only)) = row else { return Ok(None) };
@@ -86,7 +85,7 @@ async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Optio
     if used.is_none_or(|used| used.saturating_add(USED_MS) <= now) {
         let mut tx = database.write_in(organisation).await?;
         let sql = "UPDATE api_token SET last_used_at = $1 WHERE id = $2";
-        on!(&mut tx, c => sqlx::query(sql).bind(now).bind(id).execute(c).await?.rows_affected());
+        tx.execute(sql, &[&now, &id]).await?;
         tx.commit().await?;
     }
     Ok(Some(Grant {
@@ -157,9 +156,10 @@ pub(crate) async fn revoke_tokens(
     let sql = "DELETE FROM api_token WHERE person_id = $1 AND organisation_id = coalesce($2, organisation_id)";
     let (person, org) = (person.uuid(), org.map(OrganisationId::uuid));
     tx.across(async move |tx| {
-        execute!(tx, "DELETE FROM automation_hook WHERE person_id = $1 AND organisation_id = $2", person, org)?;
-        execute!(tx, "DELETE FROM client_link WHERE person_id = $1 AND organisation_id = $2", person, org)?;
-        execute!(tx, sql, person, org).map(drop)
+        tx.execute("DELETE FROM automation_hook WHERE person_id = $1 AND organisation_id = $2", &[&person, &org])
+            .await?;
+        tx.execute("DELETE FROM client_link WHERE person_id = $1 AND organisation_id = $2", &[&person, &org]).await?;
+        tx.execute(sql, &[&person, &org]).await.map(drop)
     })
     .await
 }
@@ -220,16 +220,10 @@ pub(crate) async fn list_api_tokens(
 ) -> Result<axum::Json<ApiTokenList>, Error> {
     let only = own_only(&caller.member_of(&app, id).await?);
     let mut tx = app.database.read_in(id).await?;
-    let rows: Vec<Row> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, person_id, name, scopes, created_at, expires_at, last_used_at FROM api_token \
-             WHERE organisation_id = $1 AND person_id = coalesce($2, person_id) AND client_id IS NULL ORDER BY id DESC",
-        )
-        .bind(id.uuid())
-        .bind(only)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT id, person_id, name, scopes, created_at, expires_at, last_used_at \
+               FROM api_token WHERE organisation_id = $1 AND person_id = coalesce($2, person_id) AND client_id IS NULL \
+               ORDER BY id DESC";
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&id.uuid(), &only]).await?;
     drop(tx);
     // a former member's tokens no longer work
     let creators = rows.iter().map(|row| PersonId::new(row.person_id)).collect();
@@ -274,31 +268,19 @@ pub(crate) async fn create_api_token(
     let (token, now, person) = (Token::random(Kind::Api)?, app.clock.millis(), caller.person().uuid());
     let expires_at = now.saturating_add(i64::from(days) * DAY_MS);
     let mut tx = app.database.write_in(id).await?;
-    let count: i64 = on!(&mut tx, c => {
-        let sql = "SELECT count(*) FROM api_token WHERE organisation_id = $1 AND person_id = $2 AND expires_at > $3 \
-                   AND client_id IS NULL";
-        sqlx::query_scalar(sql).bind(id.uuid()).bind(person).bind(now).fetch_one(c).await?
-    });
+    let sql = "SELECT count(*) FROM api_token WHERE organisation_id = $1 AND person_id = $2 AND expires_at > $3 \
+               AND client_id IS NULL";
+    let count: i64 = tx.scalar(sql, &[&id.uuid(), &person, &now]).await?;
     if count >= TOKENS_MAX {
         return Err(Error::with(Code::Conflict, "You already have 50 API tokens here. Revoke one first."));
     }
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO api_token (id, organisation_id, person_id, name, scopes, hash, created_at, expires_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) DO UPDATE SET hash = excluded.hash",
-        )
-        .bind(new_id.0)
-        .bind(id.uuid())
-        .bind(person)
-        .bind(&name)
-        .bind(ApiScope::join(&scopes))
-        .bind(token.hash().as_slice())
-        .bind(now)
-        .bind(expires_at)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO api_token (id, organisation_id, person_id, name, scopes, hash, created_at, expires_at) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) DO UPDATE SET hash = excluded.hash";
+    tx.execute(
+        sql,
+        &[&new_id.0, &id.uuid(), &person, &name, &ApiScope::join(&scopes), &token.hash().as_slice(), &now, &expires_at],
+    )
+    .await?;
     tx.commit().await?;
     let token = ApiToken {
         id: new_id.0,
@@ -325,8 +307,7 @@ pub(crate) async fn revoke_api_token(
     let mut tx = app.database.write_in(id).await?;
     let sql = "DELETE FROM api_token WHERE id = $1 AND organisation_id = $2 AND person_id = coalesce($3, person_id) \
                AND client_id IS NULL";
-    let gone =
-        on!(&mut tx, c => sqlx::query(sql).bind(token).bind(id.uuid()).bind(only).execute(c).await?.rows_affected());
+    let gone = tx.execute(sql, &[&token, &id.uuid(), &only]).await?;
     tx.commit().await?;
     if gone > 0 { Ok(StatusCode::NO_CONTENT) } else { Err(Code::NotFound.into()) }
 }

@@ -7,7 +7,6 @@ use uuid::Uuid;
 
 use super::store::{Link, Resource, Store};
 use crate::app::App;
-use crate::database::statement::fetch_all;
 use crate::error::Error;
 use crate::organisations::refused;
 use crate::sso::Identity;
@@ -63,7 +62,7 @@ impl Candidates {
                    UNION ALL SELECT person_id, subject, directory_id, NULL, NULL, false FROM belongs JOIN identity USING (person_id) WHERE organisation_id = $1 \
                    UNION ALL SELECT accepted_by, NULL, NULL, NULL, email, false FROM invitation WHERE organisation_id = $1 \
                    AND accepted_by IN (SELECT person_id FROM identity)";
-        let all: Vec<Known> = fetch_all!(&mut store.tx, sql, store.org.uuid())?;
+        let all: Vec<Known> = store.tx.fetch_all(sql, &[&store.org.uuid()]).await?;
         let people = all.iter().map(|known| PersonId::new(known.person_id)).collect();
         let active = app.ledger.members_of(store.org, &people).await.map_err(|fault| refused(&fault))?;
         let mut links = HashMap::<String, Link>::new();

@@ -12,7 +12,6 @@ use super::matching::{Candidates, Known};
 use super::schema::Kind;
 use super::store::{Link, Resource, Select, Store};
 use crate::app::App;
-use crate::database::statement::execute;
 use crate::error::Error;
 use crate::rest::caller::records;
 use crate::sessions::end;
@@ -139,7 +138,7 @@ async fn pass(app: &App, org: OrganisationId, only: Option<Uuid>) -> Result<bool
         if (Some(link), mapped) != (user.link, user.role_mapped) {
             let mut tx = app.database.write_in(org).await?;
             let sql = "UPDATE scim_resource SET person_id = $1, proven = $2, role_mapped = $3 WHERE id = $4";
-            execute!(&mut tx, sql, link.person.uuid(), link.proven, mapped, user.id)?;
+            tx.execute(sql, &[&link.person.uuid(), &link.proven, &mapped, &user.id]).await?;
             tx.commit().await?;
             changed = true;
         }
@@ -159,7 +158,7 @@ pub(super) async fn deactivate(app: &App, org: OrganisationId, user: &Resource) 
         (user.link.map(|link| link.person), user.identifiers().map(|text| text.and_then(crate::people::email)));
     let sql = "UPDATE invitation SET closed_at = $1 WHERE organisation_id = $2 AND closed_at IS NULL \
                AND (email IN ($3, $4) OR invited_by = $5)";
-    execute!(&mut tx, sql, now, org.uuid(), name, email, person.map(PersonId::uuid))?;
+    tx.execute(sql, &[&now, &org.uuid(), &name, &email, &person.map(PersonId::uuid)]).await?;
     if let Some(person) = person {
         end::in_organisation(&mut tx, person, org, now).await?;
     }

@@ -25,7 +25,6 @@ pub(crate) use members::{Listed, listed, reconcile};
 
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error};
 use crate::policy::Policy;
 use crate::random::{Kind, Token};
@@ -69,7 +68,7 @@ pub(crate) async fn authenticate(app: &App, headers: &HeaderMap) -> Result<Optio
     let Some(hash) = Token::read(Kind::Scim, text.trim()).map(|token| token.hash()) else { return Ok(None) };
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id FROM scim_directory WHERE token_hash = $1";
-    let found: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, hash.as_slice())?;
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&hash.as_slice()]).await?;
     Ok(found.map(|(org,)| Directory(OrganisationId::new(org))))
 }
 

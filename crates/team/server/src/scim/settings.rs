@@ -13,7 +13,6 @@ use super::schema::Kind;
 use super::store::{Roles, Select, Store};
 use super::{base_url, reconcile};
 use crate::app::App;
-use crate::database::statement::execute;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::organisations::refused;
@@ -129,7 +128,7 @@ pub(crate) async fn change_scim(
     let roles =
         Roles { default: request.default_role.unwrap_or(old.default), mappings: mappings.unwrap_or(old.mappings) };
     let roles = serde_json::to_string(&roles).map_err(|error| Error::internal("SCIM roles", &error))?;
-    execute!(&mut store.tx, "UPDATE scim_directory SET roles = $1 WHERE organisation_id = $2", roles, org.uuid())?;
+    store.tx.execute("UPDATE scim_directory SET roles = $1 WHERE organisation_id = $2", &[&roles, &org.uuid()]).await?;
     record(&mut store.tx, &app, org, signed.person, Action::ScimRolesChanged, "").await?;
     store.tx.commit().await?;
     reconcile(&app, org, None).await?;
@@ -140,7 +139,8 @@ async fn set_token(app: &App, signed: &Signed, org: OrganisationId, token: Optio
     factor::fresh(app, signed).await?;
     let mut tx = Store::lock(app, org).await?.tx;
     let sql = "UPDATE scim_directory SET token_hash = $1, token_created_at = $2 WHERE organisation_id = $3";
-    execute!(&mut tx, sql, token.map(|token| token.hash().0.to_vec()), token.map(|_| app.clock.millis()), org.uuid())?;
+    tx.execute(sql, &[&token.map(|token| token.hash().0.to_vec()), &token.map(|_| app.clock.millis()), &org.uuid()])
+        .await?;
     let action = if token.is_some() { Action::ScimTokenCreated } else { Action::ScimTokenRevoked };
     record(&mut tx, app, org, signed.person, action, "").await?;
     Ok(tx.commit().await?)

@@ -14,7 +14,6 @@ use super::schema::{Fields, Kind, USERS_MAX, items};
 use crate::app::App;
 use crate::at_rest::columns::SCIM_BODY;
 use crate::database::Tx;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::error::{Code, Error};
 
 const GROUPS_MAX: usize = 1_000;
@@ -120,14 +119,14 @@ impl Store {
         let mut tx = app.database.write_in(org).await?;
         let sql = "INSERT INTO scim_directory (organisation_id) VALUES ($1) \
                    ON CONFLICT (organisation_id) DO UPDATE SET roles = scim_directory.roles";
-        execute!(&mut tx, sql, org.uuid())?;
+        tx.execute(sql, &[&org.uuid()]).await?;
         Ok(Self { keyring: app.store.keyring(org).await?, tx, org })
     }
 
     /// The roles, and when the token was created if there is one.
     pub(super) async fn settings(&mut self) -> Result<(Roles, Option<i64>), Error> {
         let sql = "SELECT roles, token_created_at FROM scim_directory WHERE organisation_id = $1";
-        let row: Option<(String, Option<i64>)> = fetch_optional!(&mut self.tx, sql, self.org.uuid())?;
+        let row: Option<(String, Option<i64>)> = self.tx.fetch_optional(sql, &[&self.org.uuid()]).await?;
         let Some((roles, since)) = row else { return Ok((Roles::default(), None)) };
         Ok((serde_json::from_str(&roles).map_err(|error| Error::internal("SCIM roles", &error))?, since))
     }
@@ -145,18 +144,19 @@ impl Store {
             ))
         };
         let rows: Vec<Row> = match which {
-            Select::All => fetch_all!(&mut self.tx, sql(""), org, name),
-            Select::Id(id) => fetch_all!(&mut self.tx, sql("AND id = $3"), org, name, id),
-            Select::Person(person) => fetch_all!(&mut self.tx, sql("AND person_id = $3"), org, name, person.uuid()),
+            Select::All => self.tx.fetch_all(sql(""), &[&org, &name]).await,
+            Select::Id(id) => self.tx.fetch_all(sql("AND id = $3"), &[&org, &name, &id]).await,
+            Select::Person(person) => {
+                self.tx.fetch_all(sql("AND person_id = $3"), &[&org, &name, &person.uuid()]).await
+            }
             Select::Identifier(text) => {
                 let hash = self.hash(text);
-                fetch_all!(
-                    &mut self.tx,
-                    sql("AND (name_hash = $3 OR external_hash = $3 OR email_hash = $3)"),
-                    org,
-                    name,
-                    hash
-                )
+                self.tx
+                    .fetch_all(
+                        sql("AND (name_hash = $3 OR external_hash = $3 OR email_hash = $3)"),
+                        &[&org, &name, &hash],
+                    )
+                    .await
             }
         }?;
         let resource = |Row { id, body, created_at, updated_at, active_since, person_id, proven, role_mapped }| {
@@ -174,7 +174,7 @@ impl Store {
 
     pub(super) async fn user_ids(&mut self) -> Result<std::collections::HashSet<Uuid>, Error> {
         let sql = "SELECT id FROM scim_resource WHERE organisation_id = $1 AND kind = 'User'";
-        let rows: Vec<(Uuid,)> = fetch_all!(&mut self.tx, sql, self.org.uuid())?;
+        let rows: Vec<(Uuid,)> = self.tx.fetch_all(sql, &[&self.org.uuid()]).await?;
         Ok(rows.into_iter().map(|(id,)| id).collect())
     }
 
@@ -182,17 +182,18 @@ impl Store {
     pub(super) async fn check(&mut self, resource: &Resource) -> Result<(), Error> {
         let (org, kind, hash) = (self.org.uuid(), resource.kind, self.hash(resource.name()));
         let sql = "SELECT count(*) FROM scim_resource WHERE organisation_id = $1 AND kind = $2 AND id <> $3 AND name_hash = $4";
-        if count!(&mut self.tx, sql, org, kind.name(), resource.id, hash)? > 0 {
+        if self.tx.count(sql, &[&org, &kind.name(), &resource.id, &hash]).await? > 0 {
             return Err(Error::with(Code::Conflict, format!("This {} is already in use.", kind.key())).at("uniqueness"));
         }
         let sql = "SELECT count(*), CAST(coalesce(sum(size), 0) AS bigint) FROM scim_resource \
                    WHERE organisation_id = $1 AND kind = $2 AND id <> $3";
-        let others: Option<(i64, i64)> = fetch_optional!(&mut self.tx, sql, org, kind.name(), resource.id)?;
+        let others: Option<(i64, i64)> = self.tx.fetch_optional(sql, &[&org, &kind.name(), &resource.id]).await?;
         let ((count, bytes), most) =
             (others.unwrap_or_default(), if kind == Kind::User { USERS_MAX } else { GROUPS_MAX });
         // a full directory must still be able to take access away
         let sql = "SELECT count(*) FROM scim_resource WHERE id = $1 AND size >= $2";
-        if count >= most as i64 || bytes > BYTES_MAX && count!(&mut self.tx, sql, resource.id, size(resource))? == 0 {
+        if count >= most as i64 || bytes > BYTES_MAX && self.tx.count(sql, &[&resource.id, &size(resource)]).await? == 0
+        {
             return Err(Error::with(
                 Code::Conflict,
                 "A directory holds up to 10,000 users and 1,000 groups, and 8 MB of each.",
@@ -204,28 +205,32 @@ impl Store {
     pub(super) async fn save(&mut self, resource: &Resource) -> Result<(), Error> {
         let body = SCIM_BODY.encrypt(&self.keyring, resource.id, &Value::from(resource.fields.clone()).to_string())?;
         let [external, name, email] = resource.identifiers().map(|text| text.map(|text| self.hash(text)));
-        execute!(
-            &mut self.tx,
-            "INSERT INTO scim_resource (id, organisation_id, kind, created_at, external_hash, name_hash, email_hash, body, size, \
-             updated_at, active_since, person_id, proven, role_mapped) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) ON CONFLICT (id) DO UPDATE SET \
-             external_hash = $5, name_hash = $6, email_hash = $7, body = $8, size = $9, updated_at = $10, active_since = $11, \
-             person_id = $12, proven = $13, role_mapped = $14",
-            resource.id,
-            self.org.uuid(),
-            resource.kind.name(),
-            resource.created_at,
-            external,
-            name,
-            email,
-            body,
-            size(resource),
-            resource.updated_at,
-            resource.active_since,
-            resource.link.map(|link| link.person.uuid()),
-            resource.link.is_some_and(|link| link.proven),
-            resource.role_mapped,
-        )?;
+        let sql = "INSERT INTO scim_resource (id, organisation_id, kind, created_at, external_hash, \
+                   name_hash, email_hash, body, size, updated_at, active_since, person_id, proven, role_mapped) \
+                   VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) \
+                   ON CONFLICT (id) DO UPDATE SET external_hash = $5, name_hash = $6, email_hash = $7, body = $8, \
+                   size = $9, updated_at = $10, active_since = $11, person_id = $12, proven = $13, role_mapped = $14";
+        self.tx
+            .execute(
+                sql,
+                &[
+                    &resource.id,
+                    &self.org.uuid(),
+                    &resource.kind.name(),
+                    &resource.created_at,
+                    &external,
+                    &name,
+                    &email,
+                    &body,
+                    &size(resource),
+                    &resource.updated_at,
+                    &resource.active_since,
+                    &resource.link.map(|link| link.person.uuid()),
+                    &resource.link.is_some_and(|link| link.proven),
+                    &resource.role_mapped,
+                ],
+            )
+            .await?;
         Ok(())
     }
 }

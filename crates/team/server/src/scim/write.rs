@@ -9,7 +9,6 @@ use super::schema::{self, Fields, Kind};
 use super::store::{Resource, Select, Store};
 use super::{invalid, members, patch};
 use crate::app::App;
-use crate::database::statement::execute;
 use crate::error::Error;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -128,7 +127,7 @@ pub(super) async fn delete(app: &App, org: OrganisationId, kind: Kind, id: Uuid)
     }
     let mut store = Store::lock(app, org).await?;
     store.get(kind, id).await?;
-    execute!(&mut store.tx, "DELETE FROM scim_resource WHERE id = $1", id)?;
+    store.tx.execute("DELETE FROM scim_resource WHERE id = $1", &[&id]).await?;
     for mut group in store.select(Kind::Group, Select::All).await? {
         let (gone, others): (Vec<Uuid>, Vec<Uuid>) = group.members().partition(|member| *member == id);
         if !gone.is_empty() {

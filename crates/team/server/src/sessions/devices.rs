@@ -9,7 +9,6 @@ use crate::app::App;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::id::DeviceId;
-use crate::on;
 use crate::organisations::invitations;
 use crate::people::events::{self, Event};
 use crate::people::line;
@@ -50,16 +49,9 @@ crate::columns!(Row: id, name, enrolled_at, last_seen_at);
 ))]
 pub(crate) async fn list(State(app): State<App>, signed: Signed) -> Result<axum::Json<Devices>, Error> {
     let mut tx = app.database.read().await?;
-    let rows: Vec<Row> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, name, enrolled_at, last_seen_at FROM device WHERE person_id = $1 AND revoked_at IS NULL \
-             ORDER BY enrolled_at DESC, id DESC LIMIT $2",
-        )
-        .bind(signed.person.uuid())
-        .bind(DEVICES_MAX)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT id, name, enrolled_at, last_seen_at FROM device WHERE person_id = $1 AND revoked_at IS NULL \
+               ORDER BY enrolled_at DESC, id DESC LIMIT $2";
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&signed.person.uuid(), &DEVICES_MAX]).await?;
     let devices = rows.into_iter().map(|row| Device {
         id: DeviceId::new(row.id),
         name: row.name,
@@ -91,15 +83,8 @@ pub(crate) async fn rename(
     let name = line(&asked.name, NAME_MAX)
         .ok_or_else(|| Error::with(Code::Malformed, "A name must be 1 to 80 characters on one line."))?;
     let mut tx = app.database.write().await?;
-    let renamed = on!(&mut tx, c => {
-        sqlx::query("UPDATE device SET name = $1 WHERE id = $2 AND person_id = $3 AND revoked_at IS NULL")
-            .bind(name)
-            .bind(device.uuid())
-            .bind(signed.person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE device SET name = $1 WHERE id = $2 AND person_id = $3 AND revoked_at IS NULL";
+    let renamed = tx.execute(sql, &[&name, &device.uuid(), &signed.person.uuid()]).await?;
     if renamed == 0 {
         return Err(Code::NotFound.into());
     }
@@ -118,15 +103,8 @@ pub(crate) async fn revoke(
 ) -> Result<StatusCode, Error> {
     let now = app.clock.millis();
     let mut tx = app.database.write().await?;
-    let revoked = on!(&mut tx, c => {
-        sqlx::query("UPDATE device SET revoked_at = $1 WHERE id = $2 AND person_id = $3 AND revoked_at IS NULL")
-            .bind(now)
-            .bind(device.uuid())
-            .bind(signed.person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE device SET revoked_at = $1 WHERE id = $2 AND person_id = $3 AND revoked_at IS NULL";
+    let revoked = tx.execute(sql, &[&now, &device.uuid(), &signed.person.uuid()]).await?;
     if revoked == 0 {
         return Err(Code::NotFound.into());
     }

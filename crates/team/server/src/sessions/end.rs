@@ -6,10 +6,8 @@ use http::StatusCode;
 
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::execute;
 use crate::error::Error;
 use crate::id::{DeviceId, SessionId};
-use crate::on;
 use crate::organisations::invitations;
 use crate::people::events::{self, Event};
 use crate::policy::Signed;
@@ -50,27 +48,13 @@ impl Why {
 }
 
 pub(crate) async fn one(tx: &mut Tx, session: SessionId, why: Why, now: i64) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("UPDATE session SET ended_at = $1, ended_for = $2 WHERE id = $3 AND ended_at IS NULL")
-            .bind(now)
-            .bind(why.text())
-            .bind(session.uuid())
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    let sql = "UPDATE session SET ended_at = $1, ended_for = $2 WHERE id = $3 AND ended_at IS NULL";
+    tx.execute(sql, &[&now, &why.text(), &session.uuid()]).await.map(drop)
 }
 
 pub(crate) async fn of_device(tx: &mut Tx, device: DeviceId, why: Why, now: i64) -> Result<(), sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query("UPDATE session SET ended_at = $1, ended_for = $2 WHERE device_id = $3 AND ended_at IS NULL")
-            .bind(now)
-            .bind(why.text())
-            .bind(device.uuid())
-            .execute(c)
-            .await
-            .map(drop)
-    })
+    let sql = "UPDATE session SET ended_at = $1, ended_for = $2 WHERE device_id = $3 AND ended_at IS NULL";
+    tx.execute(sql, &[&now, &why.text(), &device.uuid()]).await.map(drop)
 }
 
 /// All sessions of a person but one, and everything that could still become a session: codes, and sign-ins that a provider
@@ -84,33 +68,11 @@ pub(crate) async fn of_person(
 ) -> Result<(), sqlx::Error> {
     // codes before sessions: one that is redeemed at this moment is waited for, and what it began is ended below
     // not deleted: the session of a code that is used again has to be found
-    on!(&mut *tx, c => {
-        sqlx::query("UPDATE authorization_code SET expires_at = 0 WHERE person_id = $1")
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        sqlx::query("UPDATE flow SET finished_at = $1 WHERE (person_id = $2 OR factor_of = $2) AND finished_at IS NULL")
-            .bind(now)
-            .bind(person.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        sqlx::query(
-            "UPDATE session SET ended_at = $1, ended_for = $2 WHERE person_id = $3 AND ended_at IS NULL AND id <> $4",
-        )
-        .bind(now)
-        .bind(why.text())
-        .bind(person.uuid())
-        .bind(but.map_or(uuid::Uuid::nil(), SessionId::uuid))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    tx.execute("UPDATE authorization_code SET expires_at = 0 WHERE person_id = $1", &[&person.uuid()]).await?;
+    let sql = "UPDATE flow SET finished_at = $1 WHERE (person_id = $2 OR factor_of = $2) AND finished_at IS NULL";
+    tx.execute(sql, &[&now, &person.uuid()]).await?;
+    let sql = "UPDATE session SET ended_at = $1, ended_for = $2 WHERE person_id = $3 AND ended_at IS NULL AND id <> $4";
+    tx.execute(sql, &[&now, &why.text(), &person.uuid(), &but.map_or(uuid::Uuid::nil(), SessionId::uuid)]).await?;
     crate::rest::revoke_tokens(tx, person, None).await?;
     invitations::close_of(tx, person, now).await
 }
@@ -128,10 +90,10 @@ pub(crate) async fn in_organisation(
         "DELETE FROM sso_proof WHERE session_id IN (SELECT id FROM session WHERE person_id = $1) \
          AND provider_id IN (SELECT id FROM identity_provider WHERE organisation_id = $2)",
     ] {
-        execute!(tx, sql, person.uuid(), org.uuid())?;
+        tx.execute(sql, &[&person.uuid(), &org.uuid()]).await?;
     }
     let sql = "UPDATE session SET ended_at = $1, ended_for = $2 WHERE person_id = $3 AND sso_organisation = $4 AND ended_at IS NULL";
-    execute!(tx, sql, now, Why::Deactivated.text(), person.uuid(), org.uuid())?;
+    tx.execute(sql, &[&now, &Why::Deactivated.text(), &person.uuid(), &org.uuid()]).await?;
     crate::rest::revoke_tokens(tx, person, Some(org)).await
 }
 

@@ -5,7 +5,6 @@ use uuid::Uuid;
 
 use super::{ABSOLUTE_MS, DAY_MS};
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all};
 use crate::database::{Tenant, Tx};
 use crate::error::Error;
 use crate::policy::Signed;
@@ -25,7 +24,7 @@ pub(crate) async fn live_sessions(tx: &mut Tx, device: Uuid, now: i64) -> Result
     let sql = "SELECT id, expires_at, (sso_organisation IS NOT NULL \
                OR EXISTS (SELECT 1 FROM sso_proof WHERE session_id = session.id)) AS from_provider FROM session \
                WHERE device_id = $1 AND ended_at IS NULL AND expires_at > $2 AND idle_at > $2 ORDER BY started_at DESC";
-    fetch_all!(tx, sql, device, now)
+    tx.fetch_all(sql, &[&device, &now]).await
 }
 
 /// Call it after a renewal. It moves a publisher's end at most once a day.
@@ -38,10 +37,10 @@ pub(super) async fn extend(app: &App, signed: &Signed, expires_at: i64) -> Resul
     let mut tx = app.database.write_in(Tenant::All).await?;
     let live = live_sessions(&mut tx, signed.device.uuid(), now).await?;
     if live.iter().any(|live| live.id == session && !live.from_provider) {
-        execute!(&mut tx, "UPDATE session SET expires_at = $1 WHERE id = $2", end, session)?;
+        tx.execute("UPDATE session SET expires_at = $1 WHERE id = $2", &[&end, &session]).await?;
         // used tokens otherwise go only with their session
         let sql = "DELETE FROM refresh_token WHERE session_id = $1 AND used_at <= $2";
-        execute!(&mut tx, sql, session, now.saturating_sub(ABSOLUTE_MS))?;
+        tx.execute(sql, &[&session, &now.saturating_sub(ABSOLUTE_MS)]).await?;
     }
     Ok(tx.commit().await?)
 }
@@ -49,7 +48,7 @@ pub(super) async fn extend(app: &App, signed: &Signed, expires_at: i64) -> Resul
 async fn is_publisher(app: &App, signed: &Signed) -> Result<bool, Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id, subject_id FROM publisher_seen WHERE device_id = $1 ORDER BY organisation_id";
-    let noted: Vec<(Uuid, Uuid)> = fetch_all!(&mut tx, sql, signed.device.uuid())?;
+    let noted: Vec<(Uuid, Uuid)> = tx.fetch_all(sql, &[&signed.device.uuid()]).await?;
     drop(tx);
     let mut orgs: Vec<Uuid> = noted.iter().map(|(org, _)| *org).collect();
     orgs.dedup();

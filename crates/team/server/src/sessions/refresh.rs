@@ -11,7 +11,6 @@ use crate::error::{Code, Error};
 use crate::id::{DeviceId, SessionId};
 use crate::keys::Use;
 use crate::mail::{Letter, outbox};
-use crate::on;
 use crate::organisations::invitations;
 use crate::people::events::{self, Event};
 use crate::policy::Signed;
@@ -47,15 +46,9 @@ pub(crate) async fn renew(app: &App, grant: RefreshGrant, client: Client) -> Res
     let token = Token::read(Kind::Refresh, grant.refresh_token.expose_secret()).ok_or_else(refused)?;
     let now = app.clock.millis();
     let mut tx = app.database.write().await?;
-    let row: Option<TokenRow> = on!(&mut tx, c => {
-        // locks the row, so that of many that come at once each sees what the one before it did
-        sqlx::query_as(
-            "UPDATE refresh_token SET asked = asked + 1 WHERE hash = $1 RETURNING session_id, used_at, successor",
-        )
-        .bind(token.hash().as_slice())
-        .fetch_optional(c)
-        .await?
-    });
+    // locks the row, so that of many that come at once each sees what the one before it did
+    let sql = "UPDATE refresh_token SET asked = asked + 1 WHERE hash = $1 RETURNING session_id, used_at, successor";
+    let row: Option<TokenRow> = tx.fetch_optional(sql, &[&token.hash().as_slice()]).await?;
     let row = row.ok_or_else(refused)?;
     let session = session(&mut tx, row.session_id).await?.ok_or_else(refused)?;
     let public_key: [u8; 32] = session.public_key.as_slice().try_into().map_err(|_| refused())?;
@@ -105,17 +98,11 @@ pub(crate) async fn renew(app: &App, grant: RefreshGrant, client: Client) -> Res
 }
 
 async fn session(tx: &mut Tx, id: Uuid) -> Result<Option<SessionRow>, sqlx::Error> {
-    on!(tx, c => {
-        sqlx::query_as(
-            "SELECT session.id, session.person_id, session.device_id, session.expires_at, session.idle_at, session.ended_at, \
-             device.public_key, device.revoked_at, person.disabled_at, person.email \
-             FROM session JOIN device ON device.id = session.device_id JOIN person ON person.id = session.person_id \
-             WHERE session.id = $1",
-        )
-        .bind(id)
-        .fetch_optional(c)
-        .await
-    })
+    let sql = "SELECT session.id, session.person_id, session.device_id, session.expires_at, session.idle_at, \
+               session.ended_at, device.public_key, device.revoked_at, person.disabled_at, person.email \
+               FROM session JOIN device ON device.id = session.device_id JOIN person ON person.id = session.person_id \
+               WHERE session.id = $1";
+    tx.fetch_optional(sql, &[&id]).await
 }
 
 /// The token's one successor: computed, so that it can be given again without being kept.
@@ -125,39 +112,13 @@ fn successors(app: &App, token: &Token) -> impl Iterator<Item = Token> {
 
 async fn rotate(tx: &mut Tx, app: &App, token: &Token, signed: &Signed, now: i64) -> Result<Token, Error> {
     let next = Token::of(Kind::Refresh, &app.keys.mac(Use::Successor, &[token.text().as_bytes()]));
-    on!(&mut *tx, c => {
-        sqlx::query("UPDATE refresh_token SET used_at = $1, successor = $2 WHERE hash = $3")
-            .bind(now)
-            .bind(next.hash().as_slice())
-            .bind(token.hash().as_slice())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        sqlx::query("INSERT INTO refresh_token (hash, session_id) VALUES ($1, $2)")
-            .bind(next.hash().as_slice())
-            .bind(signed.session.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        sqlx::query("UPDATE session SET idle_at = $1 WHERE id = $2")
-            .bind(now.saturating_add(super::lifetime(app, IDLE_MS)))
-            .bind(signed.session.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        sqlx::query("UPDATE device SET last_seen_at = $1 WHERE id = $2")
-            .bind(now)
-            .bind(signed.device.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE refresh_token SET used_at = $1, successor = $2 WHERE hash = $3";
+    tx.execute(sql, &[&now, &next.hash().as_slice(), &token.hash().as_slice()]).await?;
+    let sql = "INSERT INTO refresh_token (hash, session_id) VALUES ($1, $2)";
+    tx.execute(sql, &[&next.hash().as_slice(), &signed.session.uuid()]).await?;
+    let sql = "UPDATE session SET idle_at = $1 WHERE id = $2";
+    tx.execute(sql, &[&now.saturating_add(super::lifetime(app, IDLE_MS)), &signed.session.uuid()]).await?;
+    tx.execute("UPDATE device SET last_seen_at = $1 WHERE id = $2", &[&now, &signed.device.uuid()]).await?;
     Ok(next)
 }
 
@@ -167,12 +128,8 @@ async fn again(tx: &mut Tx, app: &App, token: &Token, row: &TokenRow, since: i64
     if since > LOST_ANSWER_MS {
         return Ok(None);
     }
-    let used: Option<Option<i64>> = on!(tx, c => {
-        sqlx::query_scalar("SELECT used_at FROM refresh_token WHERE hash = $1")
-            .bind(successor.as_slice())
-            .fetch_optional(c)
-            .await?
-    });
+    let sql = "SELECT used_at FROM refresh_token WHERE hash = $1";
+    let used: Option<Option<i64>> = tx.scalar_optional(sql, &[&successor.as_slice()]).await?;
     if used != Some(None) {
         return Ok(None);
     }

@@ -19,7 +19,6 @@ use crate::database::Tx;
 use crate::error::{Code, Error, Problem};
 use crate::extract::Form;
 use crate::id::{self, DeviceId, SessionId};
-use crate::on;
 use crate::organisations::invitations;
 use crate::people::events::{self, Event};
 use crate::people::line;
@@ -174,15 +173,9 @@ pub(crate) async fn redeem(app: &App, grant: CodeGrant, client: Client) -> Resul
 
     let mut tx = app.database.write().await?;
     // counting also locks the row: of two that come at once one is the first
-    let row: Option<CodeRow> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "UPDATE authorization_code SET asked = asked + 1 WHERE hash = $1 \
-             RETURNING person_id, redirect_uri, challenge, asked, expires_at, session_id",
-        )
-        .bind(code.hash().as_slice())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE authorization_code SET asked = asked + 1 WHERE hash = $1 \
+               RETURNING person_id, redirect_uri, challenge, asked, expires_at, session_id";
+    let row: Option<CodeRow> = tx.fetch_optional(sql, &[&code.hash().as_slice()]).await?;
     let row = row.ok_or_else(refused)?;
     let person = PersonId::new(row.person_id);
     if row.asked > 1 {
@@ -212,36 +205,24 @@ pub(crate) async fn redeem(app: &App, grant: CodeGrant, client: Client) -> Resul
     let device = enroll(&mut tx, app, person, &public_key, &name, now).await?;
     let session = SessionId::new(id::fresh(&*app.clock)?);
     let refresh = Token::random(Kind::Refresh)?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO session (id, person_id, device_id, started_at, expires_at, idle_at) VALUES ($1, $2, $3, $4, $5, $6)",
-        )
-        .bind(session.uuid())
-        .bind(person.uuid())
-        .bind(device.uuid())
-        .bind(now)
-        .bind(now.saturating_add(super::lifetime(app, ABSOLUTE_MS)))
-        .bind(now.saturating_add(super::lifetime(app, IDLE_MS)))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
-    on!(&mut tx, c => {
-        sqlx::query("INSERT INTO refresh_token (hash, session_id) VALUES ($1, $2)")
-            .bind(refresh.hash().as_slice())
-            .bind(session.uuid())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut tx, c => {
-        sqlx::query("UPDATE authorization_code SET session_id = $1 WHERE hash = $2")
-            .bind(session.uuid())
-            .bind(code.hash().as_slice())
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "INSERT INTO session (id, person_id, device_id, started_at, expires_at, idle_at) \
+               VALUES ($1, $2, $3, $4, $5, $6)";
+    tx.execute(
+        sql,
+        &[
+            &session.uuid(),
+            &person.uuid(),
+            &device.uuid(),
+            &now,
+            &now.saturating_add(super::lifetime(app, ABSOLUTE_MS)),
+            &now.saturating_add(super::lifetime(app, IDLE_MS)),
+        ],
+    )
+    .await?;
+    let sql = "INSERT INTO refresh_token (hash, session_id) VALUES ($1, $2)";
+    tx.execute(sql, &[&refresh.hash().as_slice(), &session.uuid()]).await?;
+    let sql = "UPDATE authorization_code SET session_id = $1 WHERE hash = $2";
+    tx.execute(sql, &[&session.uuid(), &code.hash().as_slice()]).await?;
     crate::sso::carry_to_session(&mut tx, code.hash(), session).await?;
     events::write(&mut tx, app, Event::SignedIn, Some(person), Some(device)).await?;
     let tokens = tokens(app, &Signed { person, device, session }, &refresh)?;
@@ -264,41 +245,20 @@ pub(crate) async fn enroll(
     name: &str,
     now: i64,
 ) -> Result<DeviceId, Error> {
-    let known: Option<Uuid> = on!(&mut *tx, c => {
-        sqlx::query_scalar(
-            "UPDATE device SET last_seen_at = $1 WHERE person_id = $2 AND public_key = $3 AND revoked_at IS NULL RETURNING id",
-        )
-        .bind(now)
-        .bind(person.uuid())
-        .bind(public_key.as_slice())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE device SET last_seen_at = $1 \
+               WHERE person_id = $2 AND public_key = $3 AND revoked_at IS NULL RETURNING id";
+    let known: Option<Uuid> = tx.scalar_optional(sql, &[&now, &person.uuid(), &public_key.as_slice()]).await?;
     if let Some(known) = known {
         return Ok(DeviceId::new(known));
     }
-    let count: i64 = on!(&mut *tx, c => {
-        sqlx::query_scalar("SELECT count(*) FROM device WHERE person_id = $1 AND revoked_at IS NULL")
-            .bind(person.uuid())
-            .fetch_one(c)
-            .await?
-    });
+    let sql = "SELECT count(*) FROM device WHERE person_id = $1 AND revoked_at IS NULL";
+    let count: i64 = tx.scalar(sql, &[&person.uuid()]).await?;
     if count >= DEVICES_MAX {
         return Err(Error::with(Code::Forbidden, "You already have 50 devices. Revoke one first."));
     }
     let device = DeviceId::new(id::fresh(&*app.clock)?);
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO device (id, person_id, public_key, name, enrolled_at, last_seen_at) VALUES ($1, $2, $3, $4, $5, $5)",
-        )
-        .bind(device.uuid())
-        .bind(person.uuid())
-        .bind(public_key.as_slice())
-        .bind(name)
-        .bind(now)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO device (id, person_id, public_key, name, enrolled_at, last_seen_at) \
+               VALUES ($1, $2, $3, $4, $5, $5)";
+    tx.execute(sql, &[&device.uuid(), &person.uuid(), &public_key.as_slice(), &name, &now]).await?;
     Ok(device)
 }

@@ -11,7 +11,6 @@ use super::{DENIED, owner, record, stored, time};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::authorize::oidc;
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
@@ -52,7 +51,7 @@ pub(crate) fn normalised(typed: &str) -> Option<String> {
 
 pub(crate) async fn all(tx: &mut Tx, org: OrganisationId) -> Result<Vec<EmailDomain>, sqlx::Error> {
     let sql = "SELECT id, domain, token, verified_at FROM sso_domain WHERE organisation_id = $1 ORDER BY domain";
-    let rows: Vec<(Uuid, String, String, Option<i64>)> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<(Uuid, String, String, Option<i64>)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     let view = |(id, domain, token, verified_at): (Uuid, String, String, Option<i64>)| EmailDomain {
         id,
         record_name: format!("_sendoff.{domain}"),
@@ -72,7 +71,7 @@ pub(super) async fn organisation_of(app: &App, email: &str) -> Result<Option<Org
     let Some(domain) = email.rsplit_once('@').and_then(|(_, domain)| normalised(domain)) else { return Ok(None) };
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT organisation_id FROM sso_domain WHERE domain = $1 AND verified_at IS NOT NULL";
-    let found: Option<(Uuid,)> = fetch_optional!(&mut tx, sql, domain)?;
+    let found: Option<(Uuid,)> = tx.fetch_optional(sql, &[&domain]).await?;
     Ok(found.map(|(org,)| OrganisationId::new(org)))
 }
 
@@ -104,7 +103,7 @@ pub(crate) async fn add_domain(
     }
     let (id, token) = (id::fresh(&*app.clock)?, random::base64url(&random::bytes::<24>()?));
     let sql = "INSERT INTO sso_domain (id, organisation_id, domain, token) VALUES ($1, $2, $3, $4)";
-    execute!(&mut tx, sql, id, org.uuid(), domain.as_str(), token)?;
+    tx.execute(sql, &[&id, &org.uuid(), &domain.as_str(), &token]).await?;
     record(&mut tx, &app, org, signed.person, Action::DomainAdded, &domain).await?;
     let added = one(&mut tx, org, id).await?;
     tx.commit().await?;
@@ -127,10 +126,10 @@ pub(crate) async fn remove_domain(
     factor::fresh(&app, &signed).await?;
     let mut tx = stored::lock(&app, org).await?;
     let domain = one(&mut tx, org, id).await?;
-    if count!(&mut tx, "SELECT count(*) FROM white_label WHERE domain_proof = $1", id)? > 0 {
+    if tx.count("SELECT count(*) FROM white_label WHERE domain_proof = $1", &[&id]).await? > 0 {
         return Err(Error::with(Code::Conflict, "Your custom domain depends on this one. Clear it first."));
     }
-    execute!(&mut tx, "DELETE FROM sso_domain WHERE id = $1", id)?;
+    tx.execute("DELETE FROM sso_domain WHERE id = $1", &[&id]).await?;
     record(&mut tx, &app, org, signed.person, Action::DomainRemoved, &domain.domain).await?;
     tx.commit().await?;
     Ok(StatusCode::NO_CONTENT)
@@ -191,7 +190,7 @@ pub(crate) async fn verify_domain(
         return Err(Error::with(Code::Conflict, sentence));
     }
     let mut tx = stored::lock(&app, org).await?;
-    match execute!(&mut tx, "UPDATE sso_domain SET verified_at = $1 WHERE id = $2", app.clock.millis(), id) {
+    match tx.execute("UPDATE sso_domain SET verified_at = $1 WHERE id = $2", &[&app.clock.millis(), &id]).await {
         Err(sqlx::Error::Database(error)) if error.is_unique_violation() => {
             return Err(Error::with(Code::Conflict, "Another organisation on this server has verified this domain."));
         }

@@ -7,7 +7,6 @@ use uuid::Uuid;
 use super::requirements::{Requirements, admit};
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{count, execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::id::{FlowId, SessionId};
 use crate::policy::Signed;
@@ -50,11 +49,8 @@ async fn confinement(app: &App, session: SessionId) -> Result<Option<Confinement
         return Ok(known);
     }
     let mut tx = app.database.read().await?;
-    let found: Option<(Uuid, Uuid)> = fetch_optional!(
-        &mut tx,
-        "SELECT sso_organisation, person_id FROM session WHERE id = $1 AND sso_organisation IS NOT NULL",
-        session.uuid(),
-    )?;
+    let sql = "SELECT sso_organisation, person_id FROM session WHERE id = $1 AND sso_organisation IS NOT NULL";
+    let found: Option<(Uuid, Uuid)> = tx.fetch_optional(sql, &[&session.uuid()]).await?;
     let found = match found {
         Some((organisation, person)) => {
             let managed = is_managed(&mut tx, PersonId::new(person)).await?;
@@ -70,7 +66,7 @@ async fn confinement(app: &App, session: SessionId) -> Result<Option<Confinement
 pub(super) async fn is_managed(tx: &mut Tx, person: PersonId) -> Result<bool, sqlx::Error> {
     let sql = "SELECT count(*) FROM person WHERE id = $1 AND password_hash IS NULL AND email IS NULL \
                AND NOT EXISTS (SELECT 1 FROM identity WHERE person_id = $1)";
-    Ok(count!(tx, sql, person.uuid())? > 0)
+    Ok(tx.count(sql, &[&person.uuid()]).await? > 0)
 }
 
 /// The only organisation that this session may enter, if that organisation's provider started it.
@@ -126,12 +122,12 @@ pub(crate) async fn carry_to_code(
 ) -> Result<(), sqlx::Error> {
     let sql = "UPDATE authorization_code SET (sso_organisation, sso_provider) = \
                (SELECT sso_organisation, sso_provider FROM sso_flow WHERE flow_id = $1 AND person_id = $2) WHERE hash = $3";
-    execute!(tx, sql, flow.uuid(), person.uuid(), code.as_slice()).map(drop)
+    tx.execute(sql, &[&flow.uuid(), &person.uuid(), &code.as_slice()]).await.map(drop)
 }
 
 /// Confines a session like the code that it was made from. Call it in the transaction that creates the session.
 pub(crate) async fn carry_to_session(tx: &mut Tx, code: TokenHash, session: SessionId) -> Result<(), sqlx::Error> {
     let sql = "UPDATE session SET (sso_organisation, sso_provider) = \
                (SELECT sso_organisation, sso_provider FROM authorization_code WHERE hash = $1) WHERE id = $2";
-    execute!(tx, sql, code.as_slice(), session.uuid()).map(drop)
+    tx.execute(sql, &[&code.as_slice(), &session.uuid()]).await.map(drop)
 }

@@ -12,7 +12,6 @@ use super::stored::{self, Provider};
 use crate::app::App;
 use crate::authorize::oidc::may_answer;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::error::Error;
 use crate::keys::Use;
 use crate::organisations::refused;
@@ -31,7 +30,7 @@ pub(super) async fn account_of(
                ORDER BY subject = $3 DESC, sso_identity.created_at DESC LIMIT 1";
     let (issuer, subject) = (identity.issuer.as_str(), identity.subject.as_str());
     let found: Option<(Uuid, String)> =
-        fetch_optional!(tx, sql, org.uuid(), issuer, subject, identity.directory_id.as_deref())?;
+        tx.fetch_optional(sql, &[&org.uuid(), &issuer, &subject, &identity.directory_id.as_deref()]).await?;
     Ok(found.map(|(person, name)| (PersonId::new(person), name)))
 }
 
@@ -43,24 +42,28 @@ pub(super) async fn tie(
     identity: &Identity,
     person: PersonId,
 ) -> Result<bool, sqlx::Error> {
-    let written = execute!(
-        tx,
-        "INSERT INTO sso_identity (organisation_id, issuer, subject, person_id, created_at, client_id, directory_id, login, \
-         email, email_verified) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) \
-         ON CONFLICT (organisation_id, issuer, subject) DO UPDATE SET client_id = $6, \
-         directory_id = coalesce($7, sso_identity.directory_id), login = coalesce($8, sso_identity.login), \
-         email = coalesce($9, sso_identity.email), email_verified = $10 WHERE sso_identity.person_id = $4",
-        provider.org.uuid(),
-        identity.issuer.as_str(),
-        identity.subject.as_str(),
-        person.uuid(),
-        app.clock.millis(),
-        provider.settings.client_id.as_str(),
-        identity.directory_id.as_deref(),
-        identity.login.as_deref(),
-        identity.email.as_deref(),
-        identity.verified_email().is_some(),
-    )?;
+    let sql = "INSERT INTO sso_identity (organisation_id, issuer, subject, person_id, created_at, \
+               client_id, directory_id, login, email, email_verified) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) \
+               ON CONFLICT (organisation_id, issuer, subject) DO UPDATE SET client_id = $6, \
+               directory_id = coalesce($7, sso_identity.directory_id), login = coalesce($8, sso_identity.login), \
+               email = coalesce($9, sso_identity.email), email_verified = $10 WHERE sso_identity.person_id = $4";
+    let written = tx
+        .execute(
+            sql,
+            &[
+                &provider.org.uuid(),
+                &identity.issuer.as_str(),
+                &identity.subject.as_str(),
+                &person.uuid(),
+                &app.clock.millis(),
+                &provider.settings.client_id.as_str(),
+                &identity.directory_id.as_deref(),
+                &identity.login.as_deref(),
+                &identity.email.as_deref(),
+                &identity.verified_email().is_some(),
+            ],
+        )
+        .await?;
     Ok(written == 1)
 }
 
@@ -68,18 +71,16 @@ pub(super) async fn tie(
 pub(super) async fn note_clients(tx: &mut Tx, org: OrganisationId) -> Result<(), Error> {
     let providers = stored::providers(tx, org).await?;
     let sql = "SELECT DISTINCT issuer FROM sso_identity WHERE organisation_id = $1 AND client_id IS NULL";
-    let issuers: Vec<(String,)> = fetch_all!(tx, sql, org.uuid())?;
+    let issuers: Vec<(String,)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     for (issuer,) in issuers {
         let provider = providers.iter().find(|provider| may_answer(&provider.settings.issuer, &issuer));
         let sql =
             "UPDATE sso_identity SET client_id = $1 WHERE organisation_id = $2 AND issuer = $3 AND client_id IS NULL";
-        execute!(
-            tx,
+        tx.execute(
             sql,
-            provider.map_or("", |provider| provider.settings.client_id.as_str()),
-            org.uuid(),
-            issuer.as_str()
-        )?;
+            &[&provider.map_or("", |provider| provider.settings.client_id.as_str()), &org.uuid(), &issuer.as_str()],
+        )
+        .await?;
     }
     Ok(())
 }
@@ -119,7 +120,7 @@ impl Traces {
 async fn traces(tx: &mut Tx, org: OrganisationId) -> Result<BTreeMap<Uuid, Traces>, sqlx::Error> {
     let mut all = BTreeMap::<Uuid, Traces>::new();
     let sql = "SELECT person_id, issuer, subject, client_id, directory_id, login, email FROM sso_identity WHERE organisation_id = $1";
-    let rows: Vec<Row> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     for row in rows {
         let known = all.entry(row.person_id).or_default();
         known.add_ids(&row.issuer, &row.subject, row.directory_id.as_deref());
@@ -128,7 +129,7 @@ async fn traces(tx: &mut Tx, org: OrganisationId) -> Result<BTreeMap<Uuid, Trace
     }
     let sql =
         "SELECT id, email FROM belongs JOIN person ON id = person_id WHERE organisation_id = $1 AND email IS NOT NULL";
-    let rows: Vec<(Uuid, String)> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     for (person, email) in rows {
         let known = all.entry(person).or_default();
         known.addresses.insert(email);
@@ -136,12 +137,12 @@ async fn traces(tx: &mut Tx, org: OrganisationId) -> Result<BTreeMap<Uuid, Trace
     }
     // users of the operator's providers have no address here except the one that they were invited at
     let sql = "SELECT person_id, issuer, subject, directory_id FROM belongs JOIN identity USING (person_id) WHERE organisation_id = $1";
-    let rows: Vec<(Uuid, String, String, Option<String>)> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<(Uuid, String, String, Option<String>)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     for (person, issuer, subject, directory_id) in rows {
         all.entry(person).or_default().add_ids(&issuer, &subject, directory_id.as_deref());
     }
     let sql = "SELECT accepted_by, email FROM invitation WHERE organisation_id = $1 AND accepted_by IS NOT NULL";
-    let rows: Vec<(Uuid, String)> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     for (person, email) in rows {
         let known = all.entry(person).or_default();
         if known.addresses.is_empty() {
@@ -167,7 +168,7 @@ async fn erased_at(tx: &mut Tx, app: &App, org: OrganisationId, trace: &str) -> 
     let mut latest = None;
     for hash in app.keys.macs(Use::FormerMember, &[org.uuid().as_bytes(), trace.as_bytes()]) {
         let sql = "SELECT erased_at FROM sso_former WHERE organisation_id = $1 AND hash = $2";
-        let found: Option<(i64,)> = fetch_optional!(tx, sql, org.uuid(), hash.as_slice())?;
+        let found: Option<(i64,)> = tx.fetch_optional(sql, &[&org.uuid(), &hash.as_slice()]).await?;
         latest = latest.max(found.map(|(at,)| at));
     }
     Ok(latest)
@@ -240,7 +241,8 @@ pub(crate) async fn invitable_addresses(
     let is_member = app.ledger.member(org, person).await.is_ok();
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT email, login FROM sso_identity WHERE organisation_id = $1 AND person_id = $2 AND (email_verified OR $3)";
-    let rows: Vec<(Option<String>, Option<String>)> = fetch_all!(&mut tx, sql, org.uuid(), person.uuid(), is_member)?;
+    let rows: Vec<(Option<String>, Option<String>)> =
+        tx.fetch_all(sql, &[&org.uuid(), &person.uuid(), &is_member]).await?;
     Ok(rows.into_iter().flat_map(|(email, login)| [email, login.filter(|_| is_member)]).flatten().collect())
 }
 
@@ -253,11 +255,11 @@ pub(crate) async fn remember_erased(
     email: Option<&str>,
 ) -> Result<(), sqlx::Error> {
     let sql = "SELECT organisation_id FROM belongs JOIN sso_policy USING (organisation_id) WHERE person_id = $1";
-    let orgs: Vec<(Uuid,)> = fetch_all!(tx, sql, person.uuid())?;
+    let orgs: Vec<(Uuid,)> = tx.fetch_all(sql, &[&person.uuid()]).await?;
     // another account with this address loses the address, but must keep its identity
     let sql = "UPDATE sso_identity SET email = nullif(email, $2), login = nullif(login, $2) \
                WHERE person_id <> $1 AND (email = $2 OR login = $2) RETURNING organisation_id, $2";
-    let mut kept: Vec<(Uuid, String)> = fetch_all!(tx, sql, person.uuid(), email)?;
+    let mut kept: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&person.uuid(), &email]).await?;
     for (org,) in orgs {
         let own = traces(tx, OrganisationId::new(org)).await?.remove(&person.uuid()).unwrap_or_default();
         kept.extend(own.all().map(|trace| (org, trace.clone())));
@@ -266,7 +268,7 @@ pub(crate) async fn remember_erased(
         let hash = app.keys.mac(Use::FormerMember, &[org.as_bytes(), trace.as_bytes()]);
         let sql = "INSERT INTO sso_former (organisation_id, hash, erased_at) VALUES ($1, $2, $3) \
                    ON CONFLICT (organisation_id, hash) DO UPDATE SET erased_at = $3";
-        execute!(tx, sql, org, hash.as_slice(), app.clock.millis())?;
+        tx.execute(sql, &[&org, &hash.as_slice(), &app.clock.millis()]).await?;
     }
     Ok(())
 }

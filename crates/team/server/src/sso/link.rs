@@ -17,7 +17,6 @@ use crate::address::ClientAddress;
 use crate::app::App;
 use crate::authorize::cookie;
 use crate::authorize::oidc::Verified;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Form, Path2, Query};
 use crate::factor;
@@ -108,7 +107,7 @@ async fn account(app: &App, session: SessionId) -> Result<(String, Option<String
     let mut tx = app.database.read().await?;
     let sql = "SELECT display_name, email FROM session JOIN person ON person.id = session.person_id \
                WHERE session.id = $1 AND ended_at IS NULL AND disabled_at IS NULL";
-    let found: Option<(String, Option<String>)> = fetch_optional!(&mut tx, sql, session.uuid())?;
+    let found: Option<(String, Option<String>)> = tx.fetch_optional(sql, &[&session.uuid()]).await?;
     found.ok_or(Code::SignInOver.into())
 }
 
@@ -175,7 +174,7 @@ pub(crate) async fn confirm_link(State(app): State<App>, Form(form): Form<SsoLin
         record(&mut tx, &app, org, person, Action::ProviderLinked, &provider.settings.name).await?;
     }
     let sql = "INSERT INTO sso_proof (session_id, provider_id) VALUES ($1, $2) ON CONFLICT DO NOTHING";
-    execute!(&mut tx, sql, session.uuid(), provider.id)?;
+    tx.execute(sql, &[&session.uuid(), &provider.id]).await?;
     tx.commit().await?;
     Box::pin(super::roles::follow(&app, &provider, &identity, person)).await?;
     Ok(pages::linked().into_response())

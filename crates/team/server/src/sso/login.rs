@@ -13,7 +13,6 @@ use super::{link, sign_in, stored};
 use crate::app::App;
 use crate::authorize::oidc::Kept;
 use crate::authorize::{cookie, flow};
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::extract::{Path, Query};
 use crate::id::{FlowId, SessionId};
@@ -53,7 +52,7 @@ pub(super) async fn put(app: &App, token: &Token, step: &(impl Serialize + Sync)
     let (hash, sealed) = (token.hash(), app.keys.seal(&place(token), &zeroize::Zeroizing::new(plain))?);
     let mut tx = app.database.write().await?;
     let sql = "INSERT INTO provider_step (hash, sealed, expires_at) VALUES ($1, $2, $3)";
-    execute!(&mut tx, sql, hash.as_slice(), sealed, app.clock.millis().saturating_add(life_ms))?;
+    tx.execute(sql, &[&hash.as_slice(), &sealed, &app.clock.millis().saturating_add(life_ms)]).await?;
     Ok(tx.commit().await?)
 }
 
@@ -62,7 +61,7 @@ pub(super) async fn take<T: DeserializeOwned>(app: &App, kind: Kind, text: &str)
     let token = Token::read(kind, text).ok_or_else(over)?;
     let (hash, mut tx) = (token.hash(), app.database.write().await?);
     let sql = "DELETE FROM provider_step WHERE hash = $1 AND expires_at > $2 RETURNING sealed";
-    let row: Option<(Vec<u8>,)> = fetch_optional!(&mut tx, sql, hash.as_slice(), app.clock.millis())?;
+    let row: Option<(Vec<u8>,)> = tx.fetch_optional(sql, &[&hash.as_slice(), &app.clock.millis()]).await?;
     tx.commit().await?;
     let plain = row.and_then(|(sealed,)| app.keys.open_sealed(&place(&token), &sealed)).ok_or_else(over)?;
     serde_json::from_slice(&plain).map_err(|_| over())

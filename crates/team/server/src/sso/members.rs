@@ -15,7 +15,6 @@ use super::stored::Provider;
 use super::{domains, identities, record, roles};
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::{Code, Error};
 use crate::organisations::invitations::Offer;
 use crate::organisations::{refused, remember};
@@ -61,7 +60,7 @@ async fn invitations(app: &App, org: OrganisationId) -> Result<Vec<Invitation>, 
     let sql = "SELECT invitation.id, invitation.email, offer, invited_by, invited_at FROM invitation \
                JOIN person ON person.id = invited_by \
                WHERE organisation_id = $1 AND closed_at IS NULL AND expires_at > $2 AND disabled_at IS NULL";
-    let rows: Vec<(Uuid, String, String, Uuid, i64)> = fetch_all!(&mut tx, sql, org.uuid(), app.clock.millis())?;
+    let rows: Vec<(Uuid, String, String, Uuid, i64)> = tx.fetch_all(sql, &[&org.uuid(), &app.clock.millis()]).await?;
     let open = rows.into_iter().map(|(id, email, offer, by, at)| {
         let offer: Offer = serde_json::from_str(&offer).map_err(|error| Error::internal("invitation", &error))?;
         let (role, personas, anyone_with_link) = (offer.role, offer.personas(), offer.anyone_with_link);
@@ -152,7 +151,7 @@ async fn join(
     }
     let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE invitation SET closed_at = $1, accepted_by = $2 WHERE id = $3";
-    execute!(&mut tx, sql, app.clock.millis(), person.uuid(), id)?;
+    tx.execute(sql, &[&app.clock.millis(), &person.uuid(), &id]).await?;
     record(&mut tx, app, org, person, Action::ProviderLinked, &provider.settings.name).await?;
     Ok(tx.commit().await?)
 }
@@ -160,8 +159,8 @@ async fn join(
 /// Sets an account's name, and its name as a member wherever it has none.
 pub(crate) async fn rename(app: &App, person: PersonId, name: &str) -> Result<(), Error> {
     let mut tx = app.database.read().await?;
-    let orgs: Vec<(Uuid,)> =
-        fetch_all!(&mut tx, "SELECT organisation_id FROM belongs WHERE person_id = $1", person.uuid())?;
+    let sql = "SELECT organisation_id FROM belongs WHERE person_id = $1";
+    let orgs: Vec<(Uuid,)> = tx.fetch_all(sql, &[&person.uuid()]).await?;
     drop(tx);
     for (org,) in orgs {
         let org = OrganisationId::new(org);
@@ -174,6 +173,6 @@ pub(crate) async fn rename(app: &App, person: PersonId, name: &str) -> Result<()
         }
     }
     let mut tx = app.database.write().await?;
-    execute!(&mut tx, "UPDATE person SET display_name = $1 WHERE id = $2", name, person.uuid())?;
+    tx.execute("UPDATE person SET display_name = $1 WHERE id = $2", &[&name, &person.uuid()]).await?;
     Ok(tx.commit().await?)
 }

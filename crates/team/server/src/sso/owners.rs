@@ -9,7 +9,6 @@ use wire::Fault;
 use wire::push::{Push, PushReply};
 
 use crate::app::App;
-use crate::database::statement::fetch_all;
 use crate::error::{Code, Error};
 
 /// Those who couldn't sign in if the organisation's providers failed.
@@ -18,7 +17,7 @@ pub(super) async fn dependent(app: &App, org: OrganisationId) -> Result<BTreeSet
     let sql = "SELECT id FROM belongs JOIN person ON id = belongs.person_id WHERE organisation_id = $1 \
                AND (disabled_at IS NOT NULL OR password_hash IS NULL AND email IS NULL \
                AND NOT EXISTS (SELECT 1 FROM identity WHERE identity.person_id = person.id))";
-    let rows: Vec<(Uuid,)> = fetch_all!(&mut tx, sql, org.uuid())?;
+    let rows: Vec<(Uuid,)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     Ok(rows.into_iter().map(|(person,)| PersonId::new(person)).collect())
 }
 

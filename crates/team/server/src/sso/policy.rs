@@ -10,7 +10,6 @@ use uuid::Uuid;
 use super::domains::{self, EmailDomain};
 use super::{DENIED, guard, owner, record, redirect_uri, stored};
 use crate::app::App;
-use crate::database::statement::{count, execute};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::factor;
@@ -62,7 +61,7 @@ pub(crate) async fn read_single_sign_on(
     let mut tx = app.database.read_in(org).await?;
     let providers = stored::providers(&mut tx, org).await?;
     let sql = "SELECT count(*) FROM sso_identity WHERE organisation_id = $1 AND person_id = $2";
-    let linked = count!(&mut tx, sql, org.uuid(), signed.person.uuid())? > 0;
+    let linked = tx.count(sql, &[&org.uuid(), &signed.person.uuid()]).await? > 0;
     let required = stored::is_required(&mut tx, org).await?;
     let domains = if member.role == Role::Owner { domains::all(&mut tx, org).await? } else { Vec::new() };
     Ok(axum::Json(SingleSignOn {
@@ -109,7 +108,7 @@ pub(crate) async fn change_single_sign_on(
     }
     if stored::is_required(&mut tx, org).await? != request.required {
         let since = request.required.then(|| app.clock.millis());
-        execute!(&mut tx, "UPDATE sso_policy SET required_at = $1 WHERE organisation_id = $2", since, org.uuid())?;
+        tx.execute("UPDATE sso_policy SET required_at = $1 WHERE organisation_id = $2", &[&since, &org.uuid()]).await?;
         let action = if request.required { Action::SsoRequired } else { Action::SsoOptional };
         record(&mut tx, &app, org, signed.person, action, "").await?;
     }

@@ -15,7 +15,6 @@ use super::{DENIED, identities, owner, record, redirect_uri, report, time};
 use crate::app::App;
 use crate::authorize::oidc::same_issuer;
 use crate::database::Tx;
-use crate::database::statement::execute;
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2};
 use crate::organisations::refused;
@@ -165,19 +164,23 @@ async fn checked(
 async fn store(tx: &mut Tx, app: &App, provider: &Provider) -> Result<(), Error> {
     let settings = serde_json::to_string(&provider.settings);
     let settings = settings.map_err(|error| Error::internal("identity provider", &error))?;
-    execute!(
-        tx,
-        "INSERT INTO identity_provider (id, organisation_id, settings, sealed_secret, revision, created_at, tested_at) \
-         VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (id) DO UPDATE SET settings = excluded.settings, \
-         sealed_secret = excluded.sealed_secret, revision = excluded.revision, tested_at = excluded.tested_at",
-        provider.id,
-        provider.org.uuid(),
-        settings,
-        provider.sealed_secret.as_slice(),
-        provider.revision,
-        app.clock.millis(),
-        provider.tested_at,
-    )?;
+    let sql = "INSERT INTO identity_provider (id, \
+               organisation_id, settings, sealed_secret, revision, created_at, tested_at) \
+               VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (id) DO UPDATE SET settings = excluded.settings, \
+               sealed_secret = excluded.sealed_secret, revision = excluded.revision, tested_at = excluded.tested_at";
+    tx.execute(
+        sql,
+        &[
+            &provider.id,
+            &provider.org.uuid(),
+            &settings,
+            &provider.sealed_secret.as_slice(),
+            &provider.revision,
+            &app.clock.millis(),
+            &provider.tested_at,
+        ],
+    )
+    .await?;
     Ok(())
 }
 
@@ -281,7 +284,7 @@ pub(crate) async fn change_identity_provider(
     if keeps_audiences && same_site {
         settings.trusted_audiences = old.settings.trusted_audiences;
     }
-    execute!(&mut tx, "DELETE FROM sso_test WHERE provider_id = $1", id)?;
+    tx.execute("DELETE FROM sso_test WHERE provider_id = $1", &[&id]).await?;
     let same_client = same_site && old.settings.client_id == settings.client_id;
     if !same_client {
         keep_a_way_in(&mut tx, org, &others).await?;
@@ -324,11 +327,11 @@ pub(crate) async fn remove_identity_provider(
     }
     let now = app.clock.millis();
     let sql = "UPDATE flow SET finished_at = $1 WHERE id IN (SELECT flow_id FROM sso_flow WHERE sso_provider = $2)";
-    execute!(&mut tx, sql, now, id)?;
-    execute!(&mut tx, "UPDATE authorization_code SET expires_at = 0 WHERE sso_provider = $1", id)?;
+    tx.execute(sql, &[&now, &id]).await?;
+    tx.execute("UPDATE authorization_code SET expires_at = 0 WHERE sso_provider = $1", &[&id]).await?;
     let sql = "UPDATE session SET ended_at = $1, ended_for = $2 WHERE sso_provider = $3 AND ended_at IS NULL";
-    execute!(&mut tx, sql, now, Why::ProviderRemoved.text(), id)?;
-    execute!(&mut tx, "DELETE FROM identity_provider WHERE id = $1", id)?;
+    tx.execute(sql, &[&now, &Why::ProviderRemoved.text(), &id]).await?;
+    tx.execute("DELETE FROM identity_provider WHERE id = $1", &[&id]).await?;
     record(&mut tx, &app, org, signed.person, Action::ProviderRemoved, &provider.settings.name).await?;
     tx.commit().await?;
     Ok(StatusCode::NO_CONTENT)

@@ -12,7 +12,6 @@ use super::stored::{self, Provider};
 use crate::app::App;
 use crate::at_rest::columns::SSO_REPORT;
 use crate::database::Tx;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error, one_line};
 use crate::texts::current;
 
@@ -78,12 +77,12 @@ pub(super) async fn save(
 
     let mut tx = stored::lock(app, provider.org).await?;
     let sql = "UPDATE identity_provider SET tested_at = coalesce($1, tested_at) WHERE id = $2 AND revision = $3";
-    if execute!(&mut tx, sql, identity.is_ok().then(|| app.clock.millis()), provider.id, provider.revision)? == 0 {
+    if tx.execute(sql, &[&identity.is_ok().then(|| app.clock.millis()), &provider.id, &provider.revision]).await? == 0 {
         return Err(Code::SignInOver.into());
     }
     let sql = "INSERT INTO sso_test (provider_id, organisation_id, person_id, report) VALUES ($1, $2, $3, $4) \
                ON CONFLICT (provider_id) DO UPDATE SET person_id = $3, report = $4";
-    execute!(&mut tx, sql, provider.id, provider.org.uuid(), owner.uuid(), json)?;
+    tx.execute(sql, &[&provider.id, &provider.org.uuid(), &owner.uuid(), &json]).await?;
     if identity.is_ok() {
         record(&mut tx, app, provider.org, owner, Action::ProviderTested, &provider.settings.name).await?;
     }
@@ -92,8 +91,8 @@ pub(super) async fn save(
 }
 
 pub(super) async fn latest(tx: &mut Tx, app: &App, provider: &Provider) -> Result<Option<TestReport>, Error> {
-    let found: Option<(String,)> =
-        fetch_optional!(tx, "SELECT report FROM sso_test WHERE provider_id = $1", provider.id)?;
+    let sql = "SELECT report FROM sso_test WHERE provider_id = $1";
+    let found: Option<(String,)> = tx.fetch_optional(sql, &[&provider.id]).await?;
     let Some((stored,)) = found else { return Ok(None) };
     let json = SSO_REPORT.decrypt_or_skip(&app.store.keyring(provider.org).await?, provider.id, &stored);
     Ok(json.and_then(|json| serde_json::from_str(&json).ok()))

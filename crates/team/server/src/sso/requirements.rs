@@ -11,7 +11,6 @@ use uuid::Uuid;
 use super::guard::{confined, confined_to};
 use crate::app::App;
 use crate::database::Tx;
-use crate::database::statement::{fetch_all, fetch_optional};
 use crate::error::{Code, Error};
 use crate::id::SessionId;
 use crate::organisations::refused;
@@ -38,7 +37,7 @@ impl Requirements {
     pub(super) async fn read(tx: &mut Tx, org: OrganisationId) -> Result<Self, sqlx::Error> {
         let sql = "SELECT required_at IS NOT NULL AS sso, factor_required_at IS NOT NULL AS factor, max_session_hours \
                    FROM sso_policy WHERE organisation_id = $1";
-        let found: Option<Self> = fetch_optional!(tx, sql, org.uuid())?;
+        let found: Option<Self> = tx.fetch_optional(sql, &[&org.uuid()]).await?;
         Ok(found.unwrap_or_default())
     }
 
@@ -98,7 +97,7 @@ async fn sessions(app: &App, org: OrganisationId, only: Option<SessionId>) -> Re
          FROM session JOIN person ON person.id = session.person_id WHERE {which}"
     );
     let mut tx = app.database.read_in(org).await?;
-    fetch_all!(&mut tx, AssertSqlSafe(sql), org.uuid(), id)
+    tx.fetch_all(AssertSqlSafe(sql), &[&org.uuid(), &id]).await
 }
 
 /// Members' sessions that fall short, and why. Strangers pass: each handler answers them in its own way.
@@ -117,7 +116,7 @@ async fn refusals(app: &App, org: OrganisationId, only: Option<SessionId>) -> Re
     let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT subject_id, device_id FROM publisher_seen WHERE organisation_id = $1";
-    let devices: Vec<(Uuid, Uuid)> = fetch_all!(&mut tx, sql, org.uuid())?;
+    let devices: Vec<(Uuid, Uuid)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     let refusal = |session: &Session| {
         let person = members.get(&PersonId::new(session.person_id))?;
         let is_publisher = organisation.publishers.iter().any(|one| {

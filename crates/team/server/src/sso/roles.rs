@@ -11,7 +11,6 @@ use wire::push::Answer;
 use super::stored::Provider;
 use super::{Identity, lesser, owners};
 use crate::app::App;
-use crate::database::statement::{count, execute};
 use crate::error::{Code, Error};
 use crate::organisations::refused;
 use crate::{id, plans, scim};
@@ -75,7 +74,7 @@ pub(super) async fn follow(app: &App, provider: &Provider, identity: &Identity, 
     let mut tx = app.database.read_in(org).await?;
     let sql =
         "SELECT count(*) FROM sso_identity WHERE organisation_id = $1 AND issuer = $2 AND subject = $3 AND role_mapped";
-    let was_mapped = count!(&mut tx, sql, org.uuid(), identity.issuer.as_str(), identity.subject.as_str())? > 0;
+    let was_mapped = tx.count(sql, &[&org.uuid(), &identity.issuer.as_str(), &identity.subject.as_str()]).await? > 0;
     drop(tx);
     let role = role_after(&provider.settings, groups, member.role, was_mapped);
     if role != member.role {
@@ -89,6 +88,6 @@ pub(super) async fn note(app: &App, provider: &Provider, identity: &Identity) ->
     let mapped = identity.groups.as_ref().is_ok_and(|groups| provider.settings.mapped_role(groups).is_some());
     let mut tx = app.database.write_in(provider.org).await?;
     let sql = "UPDATE sso_identity SET role_mapped = $1 WHERE organisation_id = $2 AND issuer = $3 AND subject = $4";
-    execute!(&mut tx, sql, mapped, provider.org.uuid(), identity.issuer.as_str(), identity.subject.as_str())?;
+    tx.execute(sql, &[&mapped, &provider.org.uuid(), &identity.issuer.as_str(), &identity.subject.as_str()]).await?;
     Ok(tx.commit().await?)
 }

@@ -13,7 +13,6 @@ use super::{Account, Identity};
 use crate::app::App;
 use crate::authorize::oidc::{self, Metadata, Problem, Registration};
 use crate::config::{Config, Provider};
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::{Code, Error};
 use crate::texts::current;
 
@@ -100,7 +99,7 @@ impl ServerProvider {
         // the operator may have added or removed the trailing slash since
         let respelled = issuer.strip_suffix('/').map_or_else(|| format!("{issuer}/"), str::to_owned);
         let known: Option<(Uuid, String)> =
-            fetch_optional!(&mut tx, sql, issuer, subject, directory_id, respelled.as_str())?;
+            tx.fetch_optional(sql, &[&issuer, &subject, &directory_id, &respelled.as_str()]).await?;
         if let Some(why) = identity.unread.as_ref().filter(|_| known.is_none() && identity.name == domain::sso::UNNAMED)
         {
             return Err(Error::with(Code::ProviderRefused, current().sso.name_unreadable(why)));
@@ -109,7 +108,8 @@ impl ServerProvider {
         let sql = "INSERT INTO identity (issuer, subject, directory_id, person_id, created_at) VALUES ($1, $2, $3, $4, $5) \
                    ON CONFLICT (issuer, subject) DO UPDATE SET directory_id = coalesce($3, identity.directory_id) \
                    WHERE identity.person_id = $4";
-        if execute!(&mut tx, sql, issuer, subject, directory_id, account.person.uuid(), app.clock.millis())? == 0 {
+        if tx.execute(sql, &[&issuer, &subject, &directory_id, &account.person.uuid(), &app.clock.millis()]).await? == 0
+        {
             // the same person came twice at the same moment; the next try finds them
             return Err(Code::Busy.into());
         }

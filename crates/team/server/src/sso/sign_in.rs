@@ -16,7 +16,6 @@ use crate::app::App;
 use crate::authorize;
 use crate::authorize::flow::{self, Flow};
 use crate::authorize::sign_in::OfFlow;
-use crate::database::statement::execute;
 use crate::error::{Code, Error};
 use crate::extract::{Form, Path, Query};
 use crate::texts::current;
@@ -151,19 +150,13 @@ pub(super) async fn identified(
     }
     let mut tx = app.database.write().await?;
     if let Source::Organisation(provider) = source {
-        execute!(
-            &mut tx,
-            "INSERT INTO sso_flow (flow_id, person_id, sso_organisation, sso_provider) VALUES ($1, $2, $3, $4) \
-         ON CONFLICT (flow_id, person_id) DO UPDATE SET sso_organisation = excluded.sso_organisation, \
-         sso_provider = excluded.sso_provider",
-            flow.id().uuid(),
-            person.uuid(),
-            provider.org.uuid(),
-            provider.id,
-        )?;
+        let sql = "INSERT INTO sso_flow (flow_id, person_id, sso_organisation, sso_provider) VALUES ($1, $2, $3, $4) \
+                   ON CONFLICT (flow_id, person_id) DO UPDATE SET sso_organisation = excluded.sso_organisation, \
+                   sso_provider = excluded.sso_provider";
+        tx.execute(sql, &[&flow.id().uuid(), &person.uuid(), &provider.org.uuid(), &provider.id]).await?;
     }
     let sql = "UPDATE flow SET person_id = $1 WHERE id = $2 AND finished_at IS NULL";
-    if execute!(&mut tx, sql, person.uuid(), flow.id().uuid())? == 0 {
+    if tx.execute(sql, &[&person.uuid(), &flow.id().uuid()]).await? == 0 {
         return Err(Code::SignInOver.into());
     }
     tx.commit().await?;

@@ -13,7 +13,6 @@ use uuid::Uuid;
 use super::requirements::{LACKS_FACTOR, Requirements};
 use super::{DENIED, admit, owner, record, stored};
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path};
 use crate::factor;
@@ -48,7 +47,7 @@ async fn without_factor(app: &App, org: OrganisationId) -> Result<BTreeSet<Perso
         "SELECT id FROM belongs JOIN person ON id = belongs.person_id WHERE organisation_id = $1 AND {LACKS_FACTOR}"
     );
     let mut tx = app.database.read().await?;
-    let rows: Vec<(Uuid,)> = fetch_all!(&mut tx, AssertSqlSafe(sql), org.uuid())?;
+    let rows: Vec<(Uuid,)> = tx.fetch_all(AssertSqlSafe(sql), &[&org.uuid()]).await?;
     drop(tx);
     let people = rows.into_iter().map(|(person,)| PersonId::new(person)).collect();
     app.ledger.members_of(org, &people).await.map_err(|fault| refused(&fault))
@@ -109,7 +108,7 @@ pub(crate) async fn change_sign_in_policy(
     if (factor, hours) != (old.factor, old.max_session_hours) {
         let sql = "UPDATE sso_policy SET factor_required_at = CASE WHEN $1 THEN coalesce(factor_required_at, $2) END, \
                    max_session_hours = $3 WHERE organisation_id = $4";
-        execute!(&mut tx, sql, factor, app.clock.millis(), hours, org.uuid())?;
+        tx.execute(sql, &[&factor, &app.clock.millis(), &hours, &org.uuid()]).await?;
         let values = format!("require_second_factor={factor}, max_session_hours={hours}");
         record(&mut tx, &app, org, signed.person, Action::SignInPolicyChanged, &values).await?;
     }

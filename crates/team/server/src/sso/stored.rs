@@ -6,7 +6,6 @@ use uuid::Uuid;
 
 use crate::app::App;
 use crate::authorize::oidc::{Problem, Registration};
-use crate::database::statement::{count, execute, fetch_all, fetch_optional};
 use crate::database::{Tenant, Tx};
 use crate::error::{Code, Error};
 
@@ -50,7 +49,7 @@ impl Provider {
 pub(super) async fn providers(tx: &mut Tx, org: OrganisationId) -> Result<Vec<Provider>, Error> {
     let sql = "SELECT id, organisation_id, settings, sealed_secret, revision, tested_at FROM identity_provider \
                WHERE organisation_id = $1 ORDER BY created_at, id";
-    let rows: Vec<Row> = fetch_all!(tx, sql, org.uuid())?;
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     rows.into_iter().map(provider).collect()
 }
 
@@ -59,7 +58,7 @@ pub(super) async fn find(app: &App, id: Uuid) -> Result<Provider, Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql =
         "SELECT id, organisation_id, settings, sealed_secret, revision, tested_at FROM identity_provider WHERE id = $1";
-    let row: Option<Row> = fetch_optional!(&mut tx, sql, id)?;
+    let row: Option<Row> = tx.fetch_optional(sql, &[&id]).await?;
     provider(row.ok_or(Error::from(Code::NotFound))?)
 }
 
@@ -69,12 +68,12 @@ pub(super) async fn find(app: &App, id: Uuid) -> Result<Provider, Error> {
 /// The database doesn't answer.
 pub async fn has_provider(app: &App, id: Uuid) -> Result<bool, Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
-    Ok(count!(&mut tx, "SELECT count(*) FROM identity_provider WHERE id = $1", id)? > 0)
+    Ok(tx.count("SELECT count(*) FROM identity_provider WHERE id = $1", &[&id]).await? > 0)
 }
 
 pub(super) async fn is_required(tx: &mut Tx, org: OrganisationId) -> Result<bool, sqlx::Error> {
     let sql = "SELECT count(*) FROM sso_policy WHERE organisation_id = $1 AND required_at IS NOT NULL";
-    Ok(count!(tx, sql, org.uuid())? > 0)
+    Ok(tx.count(sql, &[&org.uuid()]).await? > 0)
 }
 
 /// A transaction in which nobody else, on any replica, changes the organisation's providers, domains or policy.
@@ -82,6 +81,6 @@ pub(super) async fn lock(app: &App, org: OrganisationId) -> Result<Tx, sqlx::Err
     let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO sso_policy (organisation_id) VALUES ($1) \
                ON CONFLICT (organisation_id) DO UPDATE SET required_at = sso_policy.required_at";
-    execute!(&mut tx, sql, org.uuid())?;
+    tx.execute(sql, &[&org.uuid()]).await?;
     Ok(tx)
 }

@@ -16,15 +16,14 @@ use super::send::secret_place;
 use crate::app::App;
 use crate::at_rest::columns::WEBHOOK_URL;
 use crate::database::Tx;
-use crate::database::statement::execute;
 use crate::error::{Code, Error};
 use crate::extract::{Json, Path, Path2};
+use crate::random;
 use crate::rest::Caller;
 use crate::rest::content::index;
 use crate::rest::idempotency::NewId;
 use crate::rest::shapes::{Time, WebhookEventType, page};
 use crate::sessions::token::Shown;
-use crate::{on, random};
 
 const WEBHOOKS_MAX: usize = 20;
 const URL_MAX: usize = 2_000;
@@ -88,7 +87,7 @@ async fn managed(app: &App, caller: &Caller, org: OrganisationId) -> Result<Vec<
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT webhook.id, url, events, enabled, orphaned, webhook.created_at, created_by, display_name FROM webhook \
                LEFT JOIN person ON person.id = created_by WHERE organisation_id = $1 ORDER BY webhook.id";
-    let rows: Vec<Row> = on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_all(c).await?);
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     drop(tx);
     let keyring = app.store.keyring(org).await?;
     let webhooks = rows.into_iter().map(|row| Webhook {
@@ -161,22 +160,14 @@ pub(crate) async fn create_webhook(
     let url = WEBHOOK_URL.encrypt(&app.store.keyring(id).await?, new_id.0, &url)?;
     let sealed = app.keys.seal(&secret_place(new_id.0), secret.as_slice())?;
     let mut tx = app.database.write_in(id).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO webhook (id, organisation_id, url, events, sealed_secret, enabled, created_at, created_by) \
-             VALUES ($1, $2, $3, $4, $5, 1, $6, $7) ON CONFLICT (id) DO UPDATE SET sealed_secret = excluded.sealed_secret",
-        )
-        .bind(new_id.0)
-        .bind(id.uuid())
-        .bind(&url)
-        .bind(WebhookEvent::join(&events))
-        .bind(sealed)
-        .bind(now)
-        .bind(caller.person().uuid())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO webhook (id, organisation_id, url, events, sealed_secret, enabled, created_at, created_by) \
+               VALUES ($1, $2, $3, $4, $5, 1, $6, $7) \
+               ON CONFLICT (id) DO UPDATE SET sealed_secret = excluded.sealed_secret";
+    tx.execute(
+        sql,
+        &[&new_id.0, &id.uuid(), &url, &WebhookEvent::join(&events), &sealed, &now, &caller.person().uuid()],
+    )
+    .await?;
     tx.commit().await?;
     app.rest.webhooks_changed.notify_one();
     let secret = Some(Shown(format!("whsec_{}", STANDARD.encode(secret.as_slice())).into()));
@@ -203,22 +194,13 @@ pub(crate) async fn update_webhook(
     // what happened before this change is reported, or not, by the old settings
     index::catch_up(&app, id).await?;
     let mut tx = app.database.write_in(id).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "UPDATE webhook SET url = coalesce($1, url), events = coalesce($2, events), enabled = coalesce($3, enabled) \
-             WHERE id = $4",
-        )
-        .bind(url)
-        .bind(events.as_deref().map(WebhookEvent::join))
-        .bind(update.enabled.map(i64::from))
-        .bind(webhook)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "UPDATE webhook SET url = coalesce($1, url), \
+               events = coalesce($2, events), enabled = coalesce($3, enabled) WHERE id = $4";
+    tx.execute(sql, &[&url, &events.as_deref().map(WebhookEvent::join), &update.enabled.map(i64::from), &webhook])
+        .await?;
     if takes_over {
         let sql = "UPDATE webhook SET created_by = $1, orphaned = 0 WHERE id = $2";
-        execute!(&mut tx, sql, caller.person().uuid(), webhook)?;
+        tx.execute(sql, &[&caller.person().uuid(), &webhook]).await?;
     }
     if update.enabled == Some(false) {
         turn_off(&mut tx, webhook).await?;
@@ -235,7 +217,7 @@ pub(super) async fn turn_off(tx: &mut Tx, webhook: Uuid) -> Result<(), sqlx::Err
         "UPDATE webhook_delivery SET next_at = NULL, error = coalesce(error, 'the webhook was turned off') \
          WHERE webhook_id = $1 AND next_at IS NOT NULL",
     ] {
-        on!(&mut *tx, c => sqlx::query(sql).bind(webhook).execute(c).await?.rows_affected());
+        tx.execute(sql, &[&webhook]).await?;
     }
     Ok(())
 }
@@ -250,7 +232,7 @@ pub(crate) async fn delete_webhook(
 ) -> Result<StatusCode, Error> {
     one(&app, &caller, id, webhook).await?;
     let mut tx = app.database.write_in(id).await?;
-    on!(&mut tx, c => sqlx::query("DELETE FROM webhook WHERE id = $1").bind(webhook).execute(c).await?.rows_affected());
+    tx.execute("DELETE FROM webhook WHERE id = $1", &[&webhook]).await?;
     tx.commit().await?;
     app.rest.webhooks_changed.notify_one();
     Ok(StatusCode::NO_CONTENT)

@@ -11,10 +11,10 @@ use crate::app::App;
 use crate::at_rest::columns::WEBHOOK_PAYLOAD;
 use crate::database::Tx;
 use crate::error::{Code, Error};
+use crate::id;
 use crate::organisations::refused;
 use crate::rest::content::index::{self, Marks};
 use crate::rest::content::view::Delivery;
-use crate::{id, on};
 
 /// One message for one webhook.
 #[derive(Debug)]
@@ -49,7 +49,7 @@ pub(crate) async fn prepare(app: &App, org: OrganisationId, posts: &[Post]) -> R
     }
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT id, events FROM webhook WHERE organisation_id = $1 AND enabled = 1";
-    let webhooks: Vec<(Uuid, String)> = on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_all(c).await?);
+    let webhooks: Vec<(Uuid, String)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     if webhooks.is_empty() {
         return Ok(messages);
     }
@@ -109,22 +109,10 @@ pub(super) async fn insert(
     message: &Message,
 ) -> Result<(), Error> {
     let payload = WEBHOOK_PAYLOAD.encrypt(&app.store.keyring(org).await?, id, &message.payload)?;
-    on!(tx, c => {
-        sqlx::query(
-            "INSERT INTO webhook_delivery (id, organisation_id, webhook_id, event, payload, created_at, next_at) \
-             SELECT $1, organisation_id, id, $2, $3, $4, $4 FROM webhook WHERE id = $5 AND organisation_id = $6 \
-             ON CONFLICT (id) DO NOTHING",
-        )
-        .bind(id)
-        .bind(message.event)
-        .bind(payload)
-        .bind(app.clock.millis())
-        .bind(message.webhook)
-        .bind(org.uuid())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO webhook_delivery (id, organisation_id, webhook_id, event, payload, created_at, next_at) \
+               SELECT $1, organisation_id, id, $2, $3, $4, $4 FROM webhook WHERE id = $5 AND organisation_id = $6 \
+               ON CONFLICT (id) DO NOTHING";
+    tx.execute(sql, &[&id, &message.event, &payload, &app.clock.millis(), &message.webhook, &org.uuid()]).await?;
     Ok(())
 }
 

@@ -13,7 +13,6 @@ use crate::app::App;
 use crate::at_rest::columns::WEBHOOK_PAYLOAD;
 use crate::error::{Code, Error};
 use crate::extract::{Path2, Path3, Query};
-use crate::on;
 use crate::rest::Caller;
 use crate::rest::idempotency::NewId;
 use crate::rest::shapes::{Paging, Time, page};
@@ -90,17 +89,10 @@ pub(crate) async fn list_webhook_deliveries(
     one(&app, &caller, id, webhook).await?;
     let (limit, before) = (paging.limit()?, paging.after()?.unwrap_or(Uuid::max()));
     let mut tx = app.database.read_in(id).await?;
-    let mut rows: Vec<Row> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT id, event, payload, created_at, attempts, next_at, attempted_at, response_status, error \
-             FROM webhook_delivery WHERE webhook_id = $1 AND id < $2 ORDER BY id DESC LIMIT $3",
-        )
-        .bind(webhook)
-        .bind(before)
-        .bind(i64::try_from(limit + 1).unwrap_or(i64::MAX))
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT id, event, payload, created_at, attempts, next_at, attempted_at, response_status, error \
+               FROM webhook_delivery WHERE webhook_id = $1 AND id < $2 ORDER BY id DESC LIMIT $3";
+    let mut rows: Vec<Row> =
+        tx.fetch_all(sql, &[&webhook, &before, &i64::try_from(limit + 1).unwrap_or(i64::MAX)]).await?;
     let more = rows.len() > limit;
     rows.truncate(limit);
     drop(tx);
@@ -134,7 +126,7 @@ pub(crate) async fn test_webhook(
     let payload = events::payload(TEST_EVENT, app.clock.now(), &json!({ "organization_id": id }));
     let mut tx = app.database.write_in(id).await?;
     let sql = "SELECT count(*) FROM webhook_delivery WHERE webhook_id = $1 AND event = $2 AND next_at IS NOT NULL";
-    let waiting: i64 = on!(&mut tx, c => sqlx::query_scalar(sql).bind(webhook).bind(TEST_EVENT).fetch_one(c).await?);
+    let waiting: i64 = tx.scalar(sql, &[&webhook, &TEST_EVENT]).await?;
     if waiting >= TESTS_MAX {
         return Err(Error::with(Code::Conflict, "Ten test messages are still pending. Retry one of those."));
     }
@@ -155,10 +147,8 @@ pub(crate) async fn retry_webhook_delivery(
 ) -> Result<StatusCode, Error> {
     enabled(&app, &caller, id, webhook).await?;
     let mut tx = app.database.write_in(id).await?;
-    let found = on!(&mut tx, c => {
-        let retry = sqlx::query("UPDATE webhook_delivery SET next_at = $1 WHERE id = $2 AND webhook_id = $3");
-        retry.bind(app.clock.millis()).bind(delivery).bind(webhook).execute(c).await?.rows_affected()
-    });
+    let sql = "UPDATE webhook_delivery SET next_at = $1 WHERE id = $2 AND webhook_id = $3";
+    let found = tx.execute(sql, &[&app.clock.millis(), &delivery, &webhook]).await?;
     tx.commit().await?;
     app.rest.deliveries_due.notify_one();
     if found > 0 { Ok(StatusCode::ACCEPTED) } else { Err(Code::NotFound.into()) }

@@ -21,7 +21,6 @@ pub(crate) use self::send::secret_place;
 use crate::app::App;
 use crate::database::{Database, Tenant};
 use crate::error::{Code, Error};
-use crate::on;
 use crate::policy::Policy::Signed;
 use crate::rest::content::index;
 use crate::router::Row;
@@ -75,7 +74,7 @@ async fn follow_all(app: &App) {
 async fn subscribed(app: &App) -> Result<Vec<OrganisationId>, Error> {
     let mut tx = app.database.read_in(Tenant::All).await?;
     let sql = "SELECT DISTINCT organisation_id FROM webhook WHERE enabled = 1";
-    let ids: Vec<Uuid> = on!(&mut tx, c => sqlx::query_scalar(sql).fetch_all(c).await?);
+    let ids: Vec<Uuid> = tx.scalars(sql, &[]).await?;
     Ok(ids.into_iter().map(OrganisationId::new).collect())
 }
 

@@ -7,7 +7,6 @@ use uuid::Uuid;
 use super::endpoints::turn_off;
 use crate::alerts::{self, Alert};
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::Error;
 use crate::organisations::refused;
 use crate::rest::caller::Membership;
@@ -17,7 +16,7 @@ pub(super) async fn retire(app: &App, org: OrganisationId) -> Result<Vec<Uuid>, 
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT webhook.id, created_by, person.disabled_at FROM webhook LEFT JOIN person ON person.id = created_by \
                WHERE organisation_id = $1 AND enabled = 1";
-    let enabled: Vec<(Uuid, Option<Uuid>, Option<i64>)> = fetch_all!(&mut tx, sql, org.uuid())?;
+    let enabled: Vec<(Uuid, Option<Uuid>, Option<i64>)> = tx.fetch_all(sql, &[&org.uuid()]).await?;
     drop(tx);
     let mut still_on = Vec::new();
     for (webhook, creator, disabled_at) in enabled {
@@ -43,7 +42,8 @@ async fn orphan(app: &App, org: OrganisationId, webhook: Uuid, creator: Uuid) ->
     }
     let mut tx = app.database.write_in(org).await?;
     // someone may have taken it over in the meantime
-    if execute!(&mut tx, "UPDATE webhook SET orphaned = 1 WHERE id = $1 AND created_by = $2", webhook, creator)? > 0 {
+    if tx.execute("UPDATE webhook SET orphaned = 1 WHERE id = $1 AND created_by = $2", &[&webhook, &creator]).await? > 0
+    {
         turn_off(&mut tx, webhook).await?;
     }
     tx.commit().await?;

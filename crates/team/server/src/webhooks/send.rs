@@ -15,7 +15,6 @@ use crate::app::App;
 use crate::at_rest::columns::{WEBHOOK_PAYLOAD, WEBHOOK_URL};
 use crate::database::Tenant;
 use crate::error::{Error, one_line};
-use crate::on;
 
 /// Seconds before each retry, as the specification suggests: ten attempts in about three days.
 const RETRIES_S: [i64; 9] = [5, 300, 1_800, 7_200, 18_000, 36_000, 50_400, 72_000, 86_400];
@@ -80,21 +79,14 @@ pub(super) async fn run(app: &App) {
 async fn claim(app: &App, mut busy: Vec<Uuid>) -> Result<(Vec<Due>, Option<Duration>), Error> {
     let now = app.clock.millis();
     let mut tx = app.database.read_in(Tenant::All).await?;
-    let due: Vec<Due> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "SELECT d.id, d.organisation_id, d.webhook_id, d.payload, d.attempts, w.url, w.sealed_secret FROM (\
-                SELECT id, next_at, row_number() OVER (PARTITION BY webhook_id ORDER BY next_at, id) AS place \
-                FROM webhook_delivery WHERE next_at <= $1) q \
-             JOIN webhook_delivery d ON d.id = q.id JOIN webhook w ON w.id = d.webhook_id \
-             WHERE q.place <= $2 ORDER BY q.place, q.next_at LIMIT 256",
-        )
-        .bind(now)
-        .bind(OF_WEBHOOK)
-        .fetch_all(c)
-        .await?
-    });
+    let sql = "SELECT d.id, d.organisation_id, d.webhook_id, d.payload, d.attempts, w.url, w.sealed_secret FROM (\
+               SELECT id, next_at, row_number() OVER (PARTITION BY webhook_id ORDER BY next_at, id) AS place \
+               FROM webhook_delivery WHERE next_at <= $1) q \
+               JOIN webhook_delivery d ON d.id = q.id JOIN webhook w ON w.id = d.webhook_id \
+               WHERE q.place <= $2 ORDER BY q.place, q.next_at LIMIT 256";
+    let due: Vec<Due> = tx.fetch_all(sql, &[&now, &OF_WEBHOOK]).await?;
     let sql = "SELECT min(next_at) FROM webhook_delivery WHERE next_at > $1";
-    let next: Option<i64> = on!(&mut tx, c => sqlx::query_scalar(sql).bind(now).fetch_one(c).await?);
+    let next: Option<i64> = tx.scalar(sql, &[&now]).await?;
     drop(tx);
     let mut wait = next.map(|at| Duration::from_millis(at.saturating_sub(now).unsigned_abs()).min(LONGEST_WAIT));
     let mut claimed = Vec::new();
@@ -105,16 +97,8 @@ async fn claim(app: &App, mut busy: Vec<Uuid>) -> Result<(Vec<Due>, Option<Durat
             continue;
         }
         let mut tx = app.database.write_in(OrganisationId::new(one.organisation_id)).await?;
-        let taken = on!(&mut tx, c => {
-            sqlx::query("UPDATE webhook_delivery SET next_at = $1 WHERE id = $2 AND next_at <= $3 AND attempts = $4")
-                .bind(now.saturating_add(CLAIM_MS))
-                .bind(one.id)
-                .bind(now)
-                .bind(one.attempts)
-                .execute(c)
-                .await?
-                .rows_affected()
-        });
+        let sql = "UPDATE webhook_delivery SET next_at = $1 WHERE id = $2 AND next_at <= $3 AND attempts = $4";
+        let taken = tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &one.id, &now, &one.attempts]).await?;
         tx.commit().await?;
         if taken > 0 {
             busy.push(one.webhook_id);
@@ -168,21 +152,10 @@ async fn record(app: &App, due: &Due, outcome: Result<u16, String>) -> Result<()
     let retry = usize::try_from(due.attempts).ok().and_then(|attempts| RETRIES_S.get(attempts));
     let next_at = retry.filter(|_| error.is_some()).map(|seconds| now.saturating_add(seconds * 1000));
     let mut tx = app.database.write_in(OrganisationId::new(due.organisation_id)).await?;
-    on!(&mut tx, c => {
-        // a delivery that was cancelled during this attempt stays cancelled
-        sqlx::query(
-            "UPDATE webhook_delivery SET attempts = attempts + 1, attempted_at = $1, response_status = $2, error = $3, \
-             next_at = CASE WHEN next_at IS NULL THEN NULL ELSE $4 END WHERE id = $5",
-        )
-        .bind(now)
-        .bind(status.map(i64::from))
-        .bind(error)
-        .bind(next_at)
-        .bind(due.id)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    // a delivery that was cancelled during this attempt stays cancelled
+    let sql = "UPDATE webhook_delivery SET attempts = attempts + 1, attempted_at = $1, response_status = $2, \
+               error = $3, next_at = CASE WHEN next_at IS NULL THEN NULL ELSE $4 END WHERE id = $5";
+    tx.execute(sql, &[&now, &status.map(i64::from), &error, &next_at, &due.id]).await?;
     if status == Some(410) {
         super::endpoints::turn_off(&mut tx, due.webhook_id).await?;
     }

@@ -15,7 +15,7 @@ use crate::limits::AccountKey;
 use crate::people::hashing::Compared;
 use crate::people::{self, events, password};
 use crate::sessions::token::Shown;
-use crate::{ask, factor, on, throttle};
+use crate::{factor, throttle};
 
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -46,8 +46,7 @@ pub(crate) async fn login(
     };
     throttle::password(&app, from, AccountKey::of(&email), None).await?;
     let sql = "SELECT id, password_hash FROM person WHERE email = $1 AND disabled_at IS NULL";
-    let row: Option<(Uuid, Option<String>)> =
-        ask!(&app.database, c => sqlx::query_as(sql).bind(&email).fetch_optional(c).await?);
+    let row: Option<(Uuid, Option<String>)> = app.database.fetch_optional(sql, &[&email]).await?;
     // a hash is computed in every case, so the time doesn't tell who has an account
     let stored = row.as_ref().and_then(|(_, hash)| hash.clone());
     let compared = app.hashing.compare(asked.password, stored.clone()).await?;
@@ -65,15 +64,8 @@ pub(crate) async fn login(
     }
     let mut tx = app.database.write().await?;
     // locks the row: a password change in the meantime either stops this sign-in or ends its session
-    let unchanged = on!(&mut tx, c => {
-        sqlx::query("UPDATE person SET password_hash = $1 WHERE id = $2 AND password_hash = $3 AND disabled_at IS NULL")
-            .bind(hash)
-            .bind(person.uuid())
-            .bind(stored)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
+    let sql = "UPDATE person SET password_hash = $1 WHERE id = $2 AND password_hash = $3 AND disabled_at IS NULL";
+    let unchanged = tx.execute(sql, &[&hash, &person.uuid(), &stored]).await?;
     if unchanged == 0 {
         return Err(wrong());
     }

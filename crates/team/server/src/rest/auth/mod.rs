@@ -16,7 +16,6 @@ use crate::database::Tx;
 use crate::error::{Code, Error, Problem};
 use crate::extract::Json;
 use crate::id::{self, SessionId};
-use crate::on;
 use crate::people::events::{self, Event};
 use crate::policy::Signed;
 use crate::random::{Kind, Token};
@@ -54,24 +53,22 @@ async fn begin(tx: &mut Tx, app: &App, person: PersonId) -> Result<AuthSession, 
     let now = app.clock.millis();
     let device = token::enroll(tx, app, person, &Client::API_KEY, DEVICE_NAME, now).await?;
     let (session, refresh) = (SessionId::new(id::fresh(&*app.clock)?), Token::random(Kind::Refresh)?);
-    on!(&mut *tx, c => {
-        sqlx::query(
-            "INSERT INTO session (id, person_id, device_id, started_at, expires_at, idle_at) VALUES ($1, $2, $3, $4, $5, $6)",
-        )
-        .bind(session.uuid())
-        .bind(person.uuid())
-        .bind(device.uuid())
-        .bind(now)
-        .bind(now.saturating_add(ABSOLUTE_MS))
-        .bind(now.saturating_add(IDLE_MS))
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
-    on!(&mut *tx, c => {
-        let insert = sqlx::query("INSERT INTO refresh_token (hash, session_id) VALUES ($1, $2)");
-        insert.bind(refresh.hash().as_slice()).bind(session.uuid()).execute(c).await?.rows_affected()
-    });
+    let sql = "INSERT INTO session (id, person_id, device_id, started_at, expires_at, idle_at) \
+               VALUES ($1, $2, $3, $4, $5, $6)";
+    tx.execute(
+        sql,
+        &[
+            &session.uuid(),
+            &person.uuid(),
+            &device.uuid(),
+            &now,
+            &now.saturating_add(ABSOLUTE_MS),
+            &now.saturating_add(IDLE_MS),
+        ],
+    )
+    .await?;
+    let sql = "INSERT INTO refresh_token (hash, session_id) VALUES ($1, $2)";
+    tx.execute(sql, &[&refresh.hash().as_slice(), &session.uuid()]).await?;
     events::write(tx, app, Event::SignedIn, Some(person), Some(device)).await?;
     Ok(token::tokens(app, &Signed { person, device, session }, &refresh)?.into())
 }

@@ -18,7 +18,7 @@ use crate::mail::{Letter, outbox};
 use crate::people::events::{self, Event};
 use crate::people::{self, NAME_MAX};
 use crate::rest::shapes::{Time, one_line};
-use crate::{id, on, throttle};
+use crate::{id, throttle};
 
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -68,30 +68,12 @@ pub(crate) async fn register(
     let expires_at = app.clock.millis().saturating_add(LIFE_MS);
     let mut tx = app.database.write().await?;
     // a challenge belongs to a flow and is cleaned up with it; this one has no browser, so no page can continue it
-    on!(&mut tx, c => {
-        sqlx::query("INSERT INTO flow (id, browser, redirect_uri, state, challenge, expires_at) VALUES ($1, $2, '', '', '', $3)")
-            .bind(id)
-            .bind(b"none".as_slice())
-            .bind(expires_at)
-            .execute(c)
-            .await?
-            .rows_affected()
-    });
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO email_challenge (id, flow_id, kind, email, display_name, password_hash, code, expires_at) \
-             VALUES ($1, $1, 'rest', $2, $3, $4, $5, $6)",
-        )
-        .bind(id)
-        .bind(&email)
-        .bind(name)
-        .bind(hash)
-        .bind(challenge::mac(&app, id, &code).as_slice())
-        .bind(expires_at)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO flow (id, browser, redirect_uri, state, challenge, expires_at) \
+               VALUES ($1, $2, '', '', '', $3)";
+    tx.execute(sql, &[&id, &b"none".as_slice(), &expires_at]).await?;
+    let sql = "INSERT INTO email_challenge (id, flow_id, kind, email, display_name, password_hash, code, expires_at) \
+               VALUES ($1, $1, 'rest', $2, $3, $4, $5, $6)";
+    tx.execute(sql, &[&id, &email, &name, &hash, &challenge::mac(&app, id, &code).as_slice(), &expires_at]).await?;
     outbox::put(&mut tx, &app, email, Letter::Register { code }).await?;
     tx.commit().await?;
     app.mail_waits.notify_one();
@@ -120,17 +102,10 @@ pub(crate) async fn confirm_registration(
     throttle::guess(&app, from).await?;
     let id = asked.registration_id;
     let mut tx = app.database.write().await?;
-    let row: Option<(String, String, String, Vec<u8>)> = on!(&mut tx, c => {
-        sqlx::query_as(
-            "UPDATE email_challenge SET attempts = attempts + 1 WHERE id = $1 AND kind = 'rest' AND attempts < $2 \
-             AND expires_at > $3 RETURNING email, display_name, password_hash, code",
-        )
-        .bind(id)
-        .bind(TRIES)
-        .bind(app.clock.millis())
-        .fetch_optional(c)
-        .await?
-    });
+    let sql = "UPDATE email_challenge SET attempts = attempts + 1 WHERE id = $1 AND kind = 'rest' AND attempts < $2 \
+               AND expires_at > $3 RETURNING email, display_name, password_hash, code";
+    let row: Option<(String, String, String, Vec<u8>)> =
+        tx.fetch_optional(sql, &[&id, &TRIES, &app.clock.millis()]).await?;
     let person = match row.filter(|(.., code)| *code == challenge::mac(&app, id, asked.code.expose_secret())) {
         Some((email, name, hash, _)) => people::create(&mut tx, &app, Some(&email), &name, Some(&hash)).await?,
         None => None,
@@ -140,7 +115,7 @@ pub(crate) async fn confirm_registration(
         tx.commit().await?;
         return Err(Error::field("code", "That code is incorrect or has expired."));
     };
-    on!(&mut tx, c => sqlx::query("DELETE FROM flow WHERE id = $1").bind(id).execute(c).await?.rows_affected());
+    tx.execute("DELETE FROM flow WHERE id = $1", &[&id]).await?;
     events::write(&mut tx, &app, Event::Registered, Some(person), None).await?;
     let session = super::begin(&mut tx, &app, person).await?;
     tx.commit().await?;

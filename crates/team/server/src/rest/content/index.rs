@@ -17,8 +17,8 @@ use uuid::Uuid;
 
 use crate::app::App;
 use crate::database::Tx;
+use crate::database::statement::{Param, Sql};
 use crate::error::{Code, Error};
-use crate::on;
 use crate::rest::caller::stored;
 use crate::webhooks;
 
@@ -77,7 +77,7 @@ async fn step(app: &App, org: OrganisationId) -> Result<bool, Error> {
     let cursor: Option<(Uuid, i64)> = {
         let mut tx = app.database.read_in(org).await?;
         let sql = "SELECT epoch, seq FROM content_cursor WHERE organisation_id = $1";
-        on!(&mut tx, c => sqlx::query_as(sql).bind(org.uuid()).fetch_optional(c).await?)
+        tx.fetch_optional(sql, &[&org.uuid()]).await?
     };
     let mut ledger = app.ledger.store().read(org).await.map_err(stored)?;
     let (epoch, head) = (ledger.head().epoch, ledger.head().seq);
@@ -94,20 +94,10 @@ async fn step(app: &App, org: OrganisationId) -> Result<bool, Error> {
     let events = webhooks::events::prepare(app, org, &posts).await?;
     let mut tx = app.database.write_in(org).await?;
     let (old_epoch, old_seq) = cursor.unwrap_or((Uuid::nil(), -1));
-    let moved = on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO content_cursor (organisation_id, epoch, seq) VALUES ($1, $2, $3) ON CONFLICT (organisation_id) \
-             DO UPDATE SET epoch = $2, seq = $3 WHERE content_cursor.epoch = $4 AND content_cursor.seq = $5",
-        )
-        .bind(org.uuid())
-        .bind(epoch)
-        .bind(reached.cast_signed())
-        .bind(old_epoch)
-        .bind(old_seq)
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO content_cursor (organisation_id, epoch, seq) \
+               VALUES ($1, $2, $3) ON CONFLICT (organisation_id) \
+               DO UPDATE SET epoch = $2, seq = $3 WHERE content_cursor.epoch = $4 AND content_cursor.seq = $5";
+    let moved = tx.execute(sql, &[&org.uuid(), &epoch, &reached.cast_signed(), &old_epoch, &old_seq]).await?;
     if moved == 0 {
         // someone else took this step
         return Ok(false);
@@ -171,25 +161,26 @@ async fn write(tx: &mut Tx, org: OrganisationId, posts: &[Post]) -> Result<(), s
          approved = excluded.approved",
         rows.join(", ")
     );
-    on!(tx, c => {
-        let mut query = sqlx::query(AssertSqlSafe(sql)).persistent(matches!(posts.len(), 1 | CHUNK)).bind(org.uuid());
-        for post in posts {
-            let marks = Marks::of(post);
-            let accounts: Vec<String> = post.draft.targets.iter().map(|target| target.account.to_string()).collect();
-            query = query
-                .bind(post.id.uuid())
-                .bind(if post.deleted || post.id.is_listed() { i64::from(post.deleted) } else { UNLISTED })
-                .bind(post.created_at.as_millisecond())
-                .bind(marks.status)
-                .bind(post.scope().to_string())
-                .bind(post.author.uuid())
-                .bind(post.schedule.as_ref().map(|due| due.at.as_millisecond()))
-                .bind(accounts.join(" "))
-                .bind(marks.signed)
-                .bind(i64::from(marks.approved));
-        }
-        query.execute(c).await.map(drop)
-    })
+    let mut values: Vec<Box<dyn Param + Send>> = vec![Box::new(org.uuid())];
+    for post in posts {
+        let marks = Marks::of(post);
+        let accounts: Vec<String> = post.draft.targets.iter().map(|target| target.account.to_string()).collect();
+        let row: [Box<dyn Param + Send>; COLUMNS] = [
+            Box::new(post.id.uuid()),
+            Box::new(if post.deleted || post.id.is_listed() { i64::from(post.deleted) } else { UNLISTED }),
+            Box::new(post.created_at.as_millisecond()),
+            Box::new(marks.status),
+            Box::new(post.scope().to_string()),
+            Box::new(post.author.uuid()),
+            Box::new(post.schedule.as_ref().map(|due| due.at.as_millisecond())),
+            Box::new(accounts.join(" ")),
+            Box::new(marks.signed),
+            Box::new(i64::from(marks.approved)),
+        ];
+        values.extend(row);
+    }
+    let params: Vec<_> = values.iter().map(|value| &**value as &dyn Param).collect();
+    tx.execute(Sql::from(AssertSqlSafe(sql)).persistent(matches!(posts.len(), 1 | CHUNK)), &params).await.map(drop)
 }
 
 /// What the index last recorded for these posts.
@@ -204,13 +195,10 @@ pub(crate) async fn marks(
             "SELECT post_id, status, signed, approved FROM content_index WHERE organisation_id = $1 AND post_id IN ({})",
             placeholders(2, posts.len())
         );
-        let rows: Vec<(Uuid, String, String, i64)> = on!(&mut *tx, c => {
-            let mut query = sqlx::query_as(AssertSqlSafe(sql)).persistent(matches!(posts.len(), 1 | CHUNK)).bind(org.uuid());
-            for post in posts {
-                query = query.bind(post.id.uuid());
-            }
-            query.fetch_all(c).await?
-        });
+        let sql = Sql::from(AssertSqlSafe(sql)).persistent(matches!(posts.len(), 1 | CHUNK));
+        let ids: Vec<Uuid> = std::iter::once(org.uuid()).chain(posts.iter().map(|post| post.id.uuid())).collect();
+        let params: Vec<_> = ids.iter().map(|id| id as &dyn Param).collect();
+        let rows: Vec<(Uuid, String, String, i64)> = tx.fetch_all(sql, &params).await?;
         for (id, status, signed, approved) in rows {
             marks.insert(id, Marks { status, signed, approved: approved != 0 });
         }

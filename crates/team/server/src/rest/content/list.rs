@@ -16,7 +16,6 @@ use super::{index, read};
 use crate::app::App;
 use crate::error::Error;
 use crate::extract::Query;
-use crate::on;
 use crate::random::{base64url, from_base64url};
 use crate::rest::caller::{Caller, Membership, stored};
 use crate::rest::shapes::{ContentStatus, Paging, Time, bad_cursor, page};
@@ -136,19 +135,21 @@ async fn places(
          ORDER BY created_at DESC, post_id DESC LIMIT $10"
     );
     let mut tx = app.database.read_in(membership.id()).await?;
-    Ok(on!(&mut tx, c => {
-        sqlx::query_as(AssertSqlSafe(sql))
-            .bind(membership.id().uuid())
-            .bind(after.map(|(created, _)| created))
-            .bind(after.map(|(_, id)| id))
-            .bind(filter.status.map(PostStatus::wire))
-            .bind(filter.creator_id)
-            .bind(filter.platform_identity_id.map(|id| format!("%{id}%")))
-            .bind(filter.scheduled_after.map(|time| time.0.as_millisecond()))
-            .bind(filter.scheduled_before.map(|time| time.0.as_millisecond()))
-            .bind(scopes)
-            .bind(i64::try_from(limit).unwrap_or(i64::MAX))
-            .fetch_all(c)
-            .await?
-    }))
+    Ok(tx
+        .fetch_all(
+            AssertSqlSafe(sql),
+            &[
+                &membership.id().uuid(),
+                &after.map(|(created, _)| created),
+                &after.map(|(_, id)| id),
+                &filter.status.map(PostStatus::wire),
+                &filter.creator_id,
+                &filter.platform_identity_id.map(|id| format!("%{id}%")),
+                &filter.scheduled_after.map(|time| time.0.as_millisecond()),
+                &filter.scheduled_before.map(|time| time.0.as_millisecond()),
+                &scopes,
+                &i64::try_from(limit).unwrap_or(i64::MAX),
+            ],
+        )
+        .await?)
 }

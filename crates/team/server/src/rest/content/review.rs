@@ -14,7 +14,6 @@ use super::{change, index, read};
 use crate::app::App;
 use crate::error::{Error, Problem};
 use crate::extract::Path;
-use crate::on;
 use crate::rest::caller::Caller;
 use crate::rest::parse::OptionalJson;
 use crate::rest::shapes::IfMatch;
@@ -102,7 +101,7 @@ async fn recount_all(app: &App, caller: &Caller, org: OrganisationId) -> Result<
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT post_id FROM content_index WHERE organisation_id = $1 AND deleted = 0 \
                AND status IN ('scheduled', 'held', 'in_review', 'changes_requested', 'rejected')";
-    let ids: Vec<Uuid> = on!(&mut tx, c => sqlx::query_scalar(sql).bind(org.uuid()).fetch_all(c).await?);
+    let ids: Vec<Uuid> = tx.scalars(sql, &[&org.uuid()]).await?;
     drop(tx);
     for ids in ids.chunks(PostsChange::POSTS_MAX) {
         let posts = ids.iter().copied().map(PostId::new).collect();

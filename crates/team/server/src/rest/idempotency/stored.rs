@@ -9,7 +9,6 @@ use serde_json::Value;
 
 use crate::app::App;
 use crate::at_rest;
-use crate::database::statement::{execute, fetch_all};
 use crate::error::{Code, Error};
 use crate::rest::caller::Caller;
 use crate::rest::content::read::require_visible;
@@ -85,7 +84,7 @@ pub(crate) async fn rewrite(
     let mut after = vec![0_u8];
     loop {
         let mut tx = app.database.write().await?;
-        let rows: Vec<(Vec<u8>, Vec<u8>)> = fetch_all!(&mut tx, sql, after.as_slice(), org.uuid(), PAGE)?;
+        let rows: Vec<(Vec<u8>, Vec<u8>)> = tx.fetch_all(sql, &[&after.as_slice(), &org.uuid(), &PAGE]).await?;
         if rows.is_empty() {
             return Ok(());
         }
@@ -97,7 +96,7 @@ pub(crate) async fn rewrite(
             {
                 reply.body = body.to_string();
                 let sealed = reply.seal(app, &hash).await?;
-                execute!(&mut tx, "UPDATE idempotency SET reply = $1 WHERE hash = $2", sealed, hash.as_slice())?;
+                tx.execute("UPDATE idempotency SET reply = $1 WHERE hash = $2", &[&sealed, &hash.as_slice()]).await?;
             }
             after = hash;
         }

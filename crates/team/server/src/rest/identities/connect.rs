@@ -20,7 +20,6 @@ use uuid::Uuid;
 
 use crate::app::App;
 use crate::error::{Code, Error};
-use crate::on;
 use crate::rest::publishers;
 
 /// They are encrypted for the team publisher, and can never be read back.
@@ -196,21 +195,10 @@ pub(super) async fn hand_over(
     let sealed = seal(&publisher.key, account, signed_in.credential.as_bytes())
         .ok_or_else(|| Error::with(Code::Conflict, "This publisher's key isn't valid.").at("publisher_id"))?;
     let mut tx = app.database.write_in(org).await?;
-    on!(&mut tx, c => {
-        sqlx::query(
-            "INSERT INTO entrusted (organisation_id, account_id, publisher_id, sealed, at) VALUES ($1, $2, $3, $4, $5) \
-             ON CONFLICT (organisation_id, account_id) \
-             DO UPDATE SET publisher_id = excluded.publisher_id, sealed = excluded.sealed, at = excluded.at",
-        )
-        .bind(org.uuid())
-        .bind(account.uuid())
-        .bind(publisher.id.uuid())
-        .bind(sealed)
-        .bind(app.clock.millis())
-        .execute(c)
-        .await?
-        .rows_affected()
-    });
+    let sql = "INSERT INTO entrusted (organisation_id, account_id, publisher_id, sealed, at) \
+               VALUES ($1, $2, $3, $4, $5) ON CONFLICT (organisation_id, account_id) \
+               DO UPDATE SET publisher_id = excluded.publisher_id, sealed = excluded.sealed, at = excluded.at";
+    tx.execute(sql, &[&org.uuid(), &account.uuid(), &publisher.id.uuid(), &sealed, &app.clock.millis()]).await?;
     Ok(tx.commit().await?)
 }
 
@@ -218,7 +206,7 @@ pub(super) async fn hand_over(
 pub(super) async fn withdraw(app: &App, org: OrganisationId, account: AccountId) -> Result<(), Error> {
     let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM entrusted WHERE organisation_id = $1 AND account_id = $2";
-    on!(&mut tx, c => sqlx::query(sql).bind(org.uuid()).bind(account.uuid()).execute(c).await?.rows_affected());
+    tx.execute(sql, &[&org.uuid(), &account.uuid()]).await?;
     Ok(tx.commit().await?)
 }
 

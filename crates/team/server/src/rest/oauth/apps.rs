@@ -14,7 +14,6 @@ use uuid::Uuid;
 use super::client::{Client, NAME_MAX, default_scopes, new_secret};
 use super::redirect;
 use crate::app::App;
-use crate::database::statement::fetch_optional;
 use crate::error::{Code, Error};
 use crate::extract::{Json, Path, Path2};
 use crate::rest::caller::{Caller, Membership};
@@ -133,7 +132,7 @@ pub(super) async fn delete_oauth_app(
     administrator(&app, &caller, org).await?;
     let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM oauth_client WHERE id = $1 AND organisation_id = $2 RETURNING name";
-    let (name,): (String,) = fetch_optional!(&mut tx, sql, client, org.uuid())?.ok_or(Code::NotFound)?;
+    let (name,): (String,) = tx.fetch_optional(sql, &[&client, &org.uuid()]).await?.ok_or(Code::NotFound)?;
     sso::record(&mut tx, &app, org, caller.person(), Action::OauthAppDeleted, &name).await?;
     tx.commit().await?;
     Ok(StatusCode::NO_CONTENT)

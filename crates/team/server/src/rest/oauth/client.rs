@@ -10,7 +10,6 @@ use uuid::Uuid;
 
 use super::{Failure, OauthError};
 use crate::app::App;
-use crate::database::statement::{execute, fetch_all, fetch_optional};
 use crate::database::{Tenant, Tx};
 use crate::error::Error;
 use crate::random::{Kind, Token};
@@ -58,31 +57,35 @@ impl Client {
         let sql = "SELECT id, organisation_id, name, redirect_uris, scopes, secret_hash, created_at FROM oauth_client \
                    WHERE id = $1";
         let mut tx = app.database.read_in(Tenant::All).await?;
-        let row: Option<Row> = fetch_optional!(&mut tx, sql, id)?;
+        let row: Option<Row> = tx.fetch_optional(sql, &[&id]).await?;
         Ok(row.map(Self::from_row))
     }
 
     pub(super) async fn all_of(tx: &mut Tx, org: OrganisationId) -> Result<Vec<Self>, Error> {
         let sql = "SELECT id, organisation_id, name, redirect_uris, scopes, secret_hash, created_at FROM oauth_client \
                    WHERE organisation_id = $1 ORDER BY id DESC";
-        let rows: Vec<Row> = fetch_all!(tx, sql, org.uuid())?;
+        let rows: Vec<Row> = tx.fetch_all(sql, &[&org.uuid()]).await?;
         Ok(rows.into_iter().map(Self::from_row).collect())
     }
 
     /// A retry with the same `Idempotency-Key` has the same id.
     pub(super) async fn insert(&self, tx: &mut Tx) -> Result<(), Error> {
-        execute!(
-            tx,
-            "INSERT INTO oauth_client (id, organisation_id, name, redirect_uris, scopes, secret_hash, created_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (id) DO UPDATE SET secret_hash = excluded.secret_hash",
-            self.id,
-            self.organisation.map(OrganisationId::uuid),
-            &self.name,
-            self.redirect_uris.join(" "),
-            ApiScope::join(&self.scopes),
-            self.secret_hash.as_deref(),
-            self.created_at,
-        )?;
+        let sql = "INSERT INTO oauth_client (id, organisation_id, \
+                   name, redirect_uris, scopes, secret_hash, created_at) VALUES ($1, $2, $3, $4, $5, $6, $7) \
+                   ON CONFLICT (id) DO UPDATE SET secret_hash = excluded.secret_hash";
+        tx.execute(
+            sql,
+            &[
+                &self.id,
+                &self.organisation.map(OrganisationId::uuid),
+                &self.name,
+                &self.redirect_uris.join(" "),
+                &ApiScope::join(&self.scopes),
+                &self.secret_hash.as_deref(),
+                &self.created_at,
+            ],
+        )
+        .await?;
         Ok(())
     }
 

@@ -11,7 +11,6 @@ use uuid::Uuid;
 use super::client::Client;
 use super::redirect;
 use crate::app::App;
-use crate::database::statement::{fetch_all, fetch_optional};
 use crate::error::{Code, Error};
 use crate::extract::{Path, Path2};
 use crate::organisations::refused;
@@ -67,7 +66,7 @@ pub(super) async fn list_connected_apps(
     let sql = "SELECT id, client_id, person_id, name, redirect_uri, scopes, mcp_only, created_at, last_used_at FROM api_token \
                WHERE organisation_id = $1 AND person_id = coalesce($2, person_id) AND client_id IS NOT NULL \
                AND expires_at > $3 ORDER BY id DESC";
-    let rows: Vec<Row> = fetch_all!(&mut tx, sql, org.uuid(), only, app.clock.millis())?;
+    let rows: Vec<Row> = tx.fetch_all(sql, &[&org.uuid(), &only, &app.clock.millis()]).await?;
     let registered = Client::all_of(&mut tx, org).await?;
     drop(tx);
     let people = rows.iter().map(|row| PersonId::new(row.person_id)).collect();
@@ -112,7 +111,7 @@ pub(super) async fn revoke(
     let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM api_token WHERE id = $1 AND organisation_id = $2 AND person_id = coalesce($3, person_id) \
                AND client_id IS NOT NULL RETURNING name";
-    let deleted: Option<(String,)> = fetch_optional!(&mut tx, sql, id, org.uuid(), only)?;
+    let deleted: Option<(String,)> = tx.fetch_optional(sql, &[&id, &org.uuid(), &only]).await?;
     let Some((name,)) = deleted else { return Ok(false) };
     sso::record(&mut tx, app, org, actor, action, &name).await?;
     tx.commit().await?;

@@ -15,7 +15,6 @@ use crate::address::ClientAddress;
 use crate::app::App;
 use crate::authorize::browser_session;
 use crate::database::Tenant;
-use crate::database::statement::{count, execute};
 use crate::error::{Code, Error};
 use crate::extract::{Form, Query};
 use crate::keys::Use;
@@ -141,34 +140,38 @@ async fn grant(
     let (code, client, now) = (Token::random(Kind::AppCode)?, &request.client, app.clock.millis());
     // an app that registered itself belongs to no tenant
     let mut tx = app.database.write_in(Tenant::All).await?;
-    if execute!(&mut tx, "UPDATE oauth_client SET used_at = $1 WHERE id = $2", now, client.id)? == 0 {
+    if tx.execute("UPDATE oauth_client SET used_at = $1 WHERE id = $2", &[&now, &client.id]).await? == 0 {
         return Err(Error::with(Code::InvalidRequest, current().oauth.unknown_app()));
     }
     tx.enter(org.into()).await?;
     let sql = "DELETE FROM api_token WHERE organisation_id = $1 AND client_id IS NOT NULL AND expires_at <= $2";
-    execute!(&mut tx, sql, org.uuid(), now)?;
+    tx.execute(sql, &[&org.uuid(), &now]).await?;
     let sql = "SELECT count(*) FROM api_token WHERE organisation_id = $1 AND person_id = $2 AND client_id IS NOT NULL";
-    if count!(&mut tx, sql, org.uuid(), person.uuid())? >= CONNECTIONS_MAX {
+    if tx.count(sql, &[&org.uuid(), &person.uuid()]).await? >= CONNECTIONS_MAX {
         return Err(Error::with(Code::Conflict, current().oauth.too_many(CONNECTIONS_MAX)));
     }
     // `hash` is required, and a code's is never looked up there
-    execute!(
-        &mut tx,
-        "INSERT INTO api_token (id, organisation_id, person_id, name, scopes, hash, code_hash, created_at, expires_at, client_id, \
-         mcp_only, redirect_uri, code_challenge, access_until) VALUES ($1, $2, $3, $4, $5, $6, $6, $7, $8, $9, $10, $11, $12, 0)",
-        id::fresh(&*app.clock)?,
-        org.uuid(),
-        person.uuid(),
-        &client.name,
-        ApiScope::join(&access.scopes),
-        code.hash().as_slice(),
-        now,
-        now.saturating_add(CODE_MS),
-        client.id,
-        i64::from(access.mcp_only),
-        request.redirect.as_str(),
-        &request.parameters.code_challenge,
-    )?;
+    let sql = "INSERT INTO api_token (id, organisation_id, person_id, name, scopes, hash, \
+               code_hash, created_at, expires_at, client_id, mcp_only, redirect_uri, code_challenge, access_until) \
+               VALUES ($1, $2, $3, $4, $5, $6, $6, $7, $8, $9, $10, $11, $12, 0)";
+    tx.execute(
+        sql,
+        &[
+            &id::fresh(&*app.clock)?,
+            &org.uuid(),
+            &person.uuid(),
+            &client.name,
+            &ApiScope::join(&access.scopes),
+            &code.hash().as_slice(),
+            &now,
+            &now.saturating_add(CODE_MS),
+            &client.id,
+            &i64::from(access.mcp_only),
+            &request.redirect.as_str(),
+            &request.parameters.code_challenge,
+        ],
+    )
+    .await?;
     sso::record(&mut tx, app, org, person, Action::AppConnected, &client.name).await?;
     tx.commit().await?;
     Ok(code)

@@ -10,7 +10,6 @@ use super::{Failure, OauthError, redirect};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::execute;
 use crate::error::Error;
 use crate::extract::Json;
 use crate::id;
@@ -83,7 +82,7 @@ pub(super) async fn register_client(
     client.insert(&mut tx).await?;
     let sql = "DELETE FROM oauth_client WHERE used_at IS NULL AND id IN (SELECT id FROM oauth_client \
                WHERE organisation_id IS NULL AND used_at IS NULL ORDER BY id DESC LIMIT 100 OFFSET $1)";
-    execute!(&mut tx, sql, UNUSED_MAX)?;
+    tx.execute(sql, &[&UNUSED_MAX]).await?;
     tx.commit().await?;
     let information = ClientInformation {
         client_id: id,

@@ -18,7 +18,6 @@ use super::discovery::Resource;
 use super::{Failure, OauthError, connections};
 use crate::app::App;
 use crate::database::Tenant;
-use crate::database::statement::{execute, fetch_optional};
 use crate::error::Error;
 use crate::extract::Form;
 use crate::keys::Use;
@@ -123,7 +122,7 @@ impl Consent {
                    AND client_id = $2 AND expires_at > $3 \
                    AND EXISTS (SELECT 1 FROM person WHERE person.id = person_id AND disabled_at IS NULL)";
         let mut tx = app.database.read_in(Tenant::All).await?;
-        let found: Option<Self> = fetch_optional!(&mut tx, sql, hash.as_slice(), client.id, app.clock.millis())?;
+        let found: Option<Self> = tx.fetch_optional(sql, &[&hash.as_slice(), &client.id, &app.clock.millis()]).await?;
         drop(tx);
         let Some(found) = found else { return Ok(None) };
         Ok(Membership::of(app, found.org(), PersonId::new(found.person_id)).await?.map(|_| found))
@@ -139,18 +138,23 @@ impl Consent {
         let expires_at = now.saturating_add(IDLE_MS).min(self.created_at.saturating_add(LIFETIME_MS));
         self.access_until = now.saturating_add(ACCESS_MS);
         let mut tx = app.database.write_in(self.org()).await?;
-        let changed = execute!(
-            &mut tx,
-            "UPDATE api_token SET previous_hash = hash, previous_until = access_until, hash = $1, access_until = $2, \
-             refresh_hash = $3, family_hash = $4, expires_at = $5 WHERE id = $6 AND coalesce(refresh_hash, code_hash) = $7",
-            next.access.hash().as_slice(),
-            self.access_until,
-            next.refresh.hash().as_slice(),
-            next.family.hash().as_slice(),
-            expires_at,
-            self.id,
-            used.hash().as_slice(),
-        )?;
+        let sql = "UPDATE api_token SET previous_hash = hash, previous_until = access_until, \
+                   hash = $1, access_until = $2, refresh_hash = $3, family_hash = $4, expires_at = $5 \
+                   WHERE id = $6 AND coalesce(refresh_hash, code_hash) = $7";
+        let changed = tx
+            .execute(
+                sql,
+                &[
+                    &next.access.hash().as_slice(),
+                    &self.access_until,
+                    &next.refresh.hash().as_slice(),
+                    &next.family.hash().as_slice(),
+                    &expires_at,
+                    &self.id,
+                    &used.hash().as_slice(),
+                ],
+            )
+            .await?;
         tx.commit().await?;
         Ok(changed > 0)
     }
