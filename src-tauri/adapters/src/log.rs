@@ -20,13 +20,16 @@ const OLDER: u32 = 3;
 /// The environment variable that sets how much of this program's own lines is written: `error` to `trace`; else `info`.
 pub const VARIABLE: &str = "SENDOFF_LOG";
 
-const OURS: [&str; 10] = [
+const OURS: [&str; 12] = [
     "domain",
     "contract",
     "store",
     "egress",
     "networks",
+    // a prefix, so it includes `engine_core` and the other engine crates
     "engine",
+    "background",
+    "remote",
     "adapters",
     "migrations",
     "sendoff",

@@ -15,9 +15,10 @@ use domain::{Key, Record, Reject};
 use jiff::Timestamp;
 use serde_json::json;
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
-use crate::errors::{self, internal, storage, storage_io};
+use crate::errors::{self, storage, storage_io};
 use crate::files::Folder;
 use crate::images;
 use crate::thumbnails::{data_url, shrink};
@@ -122,62 +123,57 @@ impl Call {
     }
 }
 
-impl Handle<ListAvatars> for Call {
-    async fn handle(&self, _: ListAvatars) -> Result<Avatars, ApiError> {
-        let accounts = self.engine.current_accounts().await?;
-        let due = !self.engine.avatars_due(&accounts).await?.is_empty();
-        let folder = self.engine.content_folder();
-        let loading = tokio::task::spawn_blocking(move || {
-            accounts.iter().filter_map(|account| load(&folder, account.id)).collect::<Vec<_>>()
-        });
-        Ok(Avatars { avatars: loading.await.map_err(|error| internal(&error))?, due })
-    }
+#[handler]
+async fn list_avatars(call: &Call, _: ListAvatars) -> Result<Avatars, ApiError> {
+    let accounts = call.engine.current_accounts().await?;
+    let due = !call.engine.avatars_due(&accounts).await?.is_empty();
+    let folder = call.engine.content_folder();
+    let loading = blocking(move || accounts.iter().filter_map(|account| load(&folder, account.id)).collect::<Vec<_>>());
+    Ok(Avatars { avatars: loading.await?, due })
 }
 
-impl Handle<RefreshAvatars> for Call {
-    async fn handle(&self, command: RefreshAvatars) -> Result<(), ApiError> {
-        let engine = &self.engine;
-        if let Some(id) = command.account {
-            engine.not_sample()?;
-            let account = engine.current_account(id).await?;
-            if account.is_by_hand() {
-                let sentence = "A manual account has no login to download its picture with. Choose a picture instead.";
-                return Err(ApiError::new(Code::BadRequest, sentence));
-            }
-            return self.download_avatar(&account).await;
+#[handler]
+async fn refresh_avatars(call: &Call, command: RefreshAvatars) -> Result<(), ApiError> {
+    let engine = &call.engine;
+    if let Some(id) = command.account {
+        engine.not_sample()?;
+        let account = engine.current_account(id).await?;
+        if account.is_by_hand() {
+            let sentence = "A manual account has no login to download its picture with. Choose a picture instead.";
+            return Err(ApiError::new(Code::BadRequest, sentence));
         }
-        let due = engine.avatars_due(&engine.current_accounts().await?).await?;
-        // first, so that a second window doesn't download them too, and a failure isn't repeated at once
-        for account in &due {
-            engine.postpone_avatar(account.id, RETRY_S).await?;
-        }
-        for account in &due {
-            if let Err(error) = self.download_avatar(account).await {
-                tracing::info!(account.id = %account.id, error.code = ?error.code, "a profile picture was not updated");
-            }
-        }
-        Ok(())
+        return call.download_avatar(&account).await;
     }
+    let due = engine.avatars_due(&engine.current_accounts().await?).await?;
+    // first, so that a second window doesn't download them too, and a failure isn't repeated at once
+    for account in &due {
+        engine.postpone_avatar(account.id, RETRY_S).await?;
+    }
+    for account in &due {
+        if let Err(error) = call.download_avatar(account).await {
+            tracing::info!(account.id = %account.id, error.code = ?error.code, "a profile picture was not updated");
+        }
+    }
+    Ok(())
 }
 
-impl Handle<SetAvatar> for Call {
-    async fn handle(&self, command: SetAvatar) -> Result<(), ApiError> {
-        let account = self.engine.current_account(command.account).await?;
-        let folder = self.engine.content_folder();
-        let (path, now) = (chosen(&folder, account.id), self.engine.now());
-        let Some(data) = command.data else { return delete(&path) };
-        // four letters carry three bytes
-        if data.len() / 4 * 3 > images::FILE_MAX + 3 {
-            return Err(ApiError::new(Code::BadRequest, "Choose an image of up to 30 MB."));
-        }
-        self.decoding(move || {
-            let bytes = BASE64.decode(data).map_err(|error| {
-                ApiError::new(Code::BadRequest, "The image is incomplete. Add it again.").with_detail(error.to_string())
-            })?;
-            // as for a post's image, which turns a photo upright
-            let taken = images::take("avatar", &bytes, false, now)?;
-            images::write(&folder, &path, &shrink(&taken.preview)?)
-        })
-        .await
+#[handler]
+async fn set_avatar(call: &Call, command: SetAvatar) -> Result<(), ApiError> {
+    let account = call.engine.current_account(command.account).await?;
+    let folder = call.engine.content_folder();
+    let (path, now) = (chosen(&folder, account.id), call.engine.now());
+    let Some(data) = command.data else { return delete(&path) };
+    // four letters carry three bytes
+    if data.len() / 4 * 3 > images::FILE_MAX + 3 {
+        return Err(ApiError::new(Code::BadRequest, "Choose an image of up to 30 MB."));
     }
+    call.decoding(move || {
+        let bytes = BASE64.decode(data).map_err(|error| {
+            ApiError::new(Code::BadRequest, "The image is incomplete. Add it again.").with_detail(error.to_string())
+        })?;
+        // as for a post's image, which turns a photo upright
+        let taken = images::take("avatar", &bytes, false, now)?;
+        images::write(&folder, &path, &shrink(&taken.preview)?)
+    })
+    .await
 }

@@ -1,12 +1,12 @@
 //! From a wire name and JSON to a handler and back. The table in [`contract`] is expanded here: a command without a
 //! handler does not compile.
 
-use std::future::Future;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
 use contract::program::ChangeSettings;
 use contract::{Access, ApiError, Changed, Code, Command, Event, Origin};
+pub(crate) use engine_macros::handler;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use serde_json::Value;
@@ -23,9 +23,12 @@ pub(crate) struct Call {
     pub(crate) caller: u64,
 }
 
-/// Does what a command says.
-pub(crate) trait Handle<C: Command> {
-    fn handle(&self, command: C) -> impl Future<Output = Result<C::Reply, ApiError>> + Send;
+pub(crate) type Answer<'a, T> = BoxFuture<'a, Result<T, ApiError>>;
+
+/// Does what a command says. [`handler`] implements it. `In` is a type of the handler's crate, which the orphan rule requires.
+/// Callers leave it to inference, which fails unless the command has exactly one handler.
+pub(crate) trait Handle<C: Command, In> {
+    fn handle(&self, command: C) -> Answer<'_, C::Reply>;
 }
 
 /// JSON nested deeper than this is no request of ours.
@@ -50,38 +53,34 @@ impl Call {
         macro_rules! dispatch {
             ($($module:ident :: $command:ident => $reply:ty, $name:literal, $access:ident [$($tag:ident),*];)+) => {
                 match name {
-                    $($name => self.start::<contract::$module::$command>(body),)+
+                    $($name => (<contract::$module::$command>::ACCESS, start::<contract::$module::$command, _>),)+
                     _ => return Err(ApiError::new(Code::UnknownCommand, "Unknown command.")),
                 }
             };
         }
-        let running = contract::commands!(dispatch);
-        running.await
+        let (access, start): (_, Start) = contract::commands!(dispatch);
+        self.guard(name, access, start(self, body)?).await
     }
 
-    /// Builds a command's future in a stack frame of its own. A debug build would otherwise reserve room for the futures of all
-    /// commands at once, which is more than a thread has.
-    fn start<C: Command>(&self, body: Value) -> BoxFuture<'_, Result<String, ApiError>>
+    /// Runs one command as if it had come by its wire name.
+    pub(crate) fn run<C: Command, In>(&self, command: C) -> Answer<'_, C::Reply>
     where
-        Self: Handle<C>,
+        Self: Handle<C, In>,
     {
-        Box::pin(async move { write(&Box::pin(self.run(read::<C>(body)?)).await?) })
+        Box::pin(self.guard(C::NAME, C::ACCESS, self.handle(command)))
     }
 
-    /// Runs one command; a panic in it becomes an error reply, and what it changed is announced.
-    pub(crate) async fn run<C: Command>(&self, command: C) -> Result<C::Reply, ApiError>
-    where
-        Self: Handle<C>,
-    {
-        let reply = AssertUnwindSafe(self.handle(command)).catch_unwind().await.unwrap_or_else(|panic| {
+    /// Awaits a handler; a panic in it becomes an error reply, and what it changed is announced.
+    pub(crate) async fn guard<T>(&self, name: &str, access: Access, running: Answer<'_, T>) -> Result<T, ApiError> {
+        let reply = AssertUnwindSafe(running).catch_unwind().await.unwrap_or_else(|panic| {
             let what = panic.downcast_ref::<&str>().copied().or(panic.downcast_ref::<String>().map(String::as_str));
-            tracing::error!(command = C::NAME, panic = what.unwrap_or("unknown"), "a command panicked");
+            tracing::error!(command = name, panic = what.unwrap_or("unknown"), "a command panicked");
             Err(ApiError::new(
                 Code::Internal,
                 "Something went wrong in Sendoff. Nothing was lost. Try again; if that does not help, restart Sendoff.",
             ))
         })?;
-        if let Access::Writes(tags) = C::ACCESS
+        if let Access::Writes(tags) = access
             && !tags.is_empty()
         {
             self.host.announce(Event::Changed(Changed {
@@ -124,10 +123,25 @@ fn malformed(error: serde_path_to_error::Error<serde_json::Error>) -> ApiError {
     }
 }
 
-fn write<R: serde::Serialize>(reply: &R) -> Result<String, ApiError> {
-    serde_json::to_string(reply).map_err(|error| {
-        ApiError::new(Code::Internal, "The response could not be serialised.").with_detail(error.to_string())
-    })
+type Start = fn(&Call, Value) -> Result<Answer<'_, String>, ApiError>;
+
+/// All that is compiled for each command.
+fn start<C: Command, In>(call: &Call, body: Value) -> Result<Answer<'_, String>, ApiError>
+where
+    Call: Handle<C, In>,
+{
+    match read::<C>(body) {
+        Ok(command) => Ok(write(call.handle(command))),
+        Err(error) => Err(error),
+    }
+}
+
+fn write<R: serde::Serialize + 'static>(reply: Answer<'_, R>) -> Answer<'_, String> {
+    Box::pin(async { serde_json::to_string(&reply.await?).map_err(unserialisable) })
+}
+
+fn unserialisable(error: serde_json::Error) -> ApiError {
+    ApiError::new(Code::Internal, "The response could not be serialised.").with_detail(error.to_string())
 }
 
 fn depth(value: &Value) -> usize {

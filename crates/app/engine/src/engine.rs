@@ -332,6 +332,7 @@ impl Engine {
     ///
     /// # Errors
     /// The rule's refusal, or what the disk said.
+    #[boxed::boxed]
     pub(crate) async fn mutate(&self, mutation: Mutation) -> Result<Done, ApiError> {
         self.mutate_noting(mutation, Note::default()).await
     }
@@ -345,6 +346,7 @@ impl Engine {
     }
 
     /// As [`Engine::mutate`]; the publisher tells refusals apart.
+    #[boxed::boxed]
     pub(crate) async fn try_mutate(&self, mutation: &Mutation, note: Note) -> Result<Result<Done, Reject>, ApiError> {
         let context = self.context();
         let words = self.texts().publisher;

@@ -7,6 +7,7 @@ pub(crate) use networks::fetch::Validators;
 use networks::fetch::{FetchError, Fetched, Get};
 use trends::source::SourceError;
 
+use crate::blocking::blocking;
 use crate::engine::Engine;
 use crate::texts::texts;
 
@@ -78,7 +79,7 @@ impl Engine {
     pub(crate) async fn read_feed(&self, url: &str, known: &Validators) -> Result<FeedRead, FeedFailure> {
         let fetched = self.fetch_document(url, ACCEPT, known, "").await?;
         let Fetched::Document { body, content_type, url, validators } = fetched else { return Ok(FeedRead::Unchanged) };
-        let parsed = tokio::task::spawn_blocking(move || feeds::parse(&body, &content_type, &url)).await;
+        let parsed = blocking(move || feeds::parse(&body, &content_type, &url)).await;
         let feed = parsed.map_err(|_| FeedFailure::Unreadable)?;
         let feed = feed.map_err(FeedFailure::Content)?;
         Ok(FeedRead::Read { feed, validators })

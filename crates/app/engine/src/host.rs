@@ -1,6 +1,7 @@
 //! The program without its window: the own profile, beside it at times the sample profile, and the commands of both.
 
 mod idle;
+mod jobs;
 mod launch;
 mod organisations;
 mod others;
@@ -23,9 +24,11 @@ use domain::{Key, Mutation, Record};
 use futures::future::BoxFuture;
 use serde_json::Value;
 use store::Store;
-use tokio::sync::{Semaphore, broadcast};
+use tokio::sync::{Notify, Semaphore, broadcast};
 use tokio::task::{AbortHandle, JoinHandle};
 
+use crate::blocking::blocking;
+use crate::blocking::spawn;
 use crate::deep_link::{self, DeepLink, Invited, Return};
 use crate::dispatch::Call;
 use crate::engine::{Engine, Shared};
@@ -38,6 +41,7 @@ use crate::vault::Vault;
 use crate::{connect, publisher, settings, teams, zone};
 
 pub use self::idle::Idle;
+pub(crate) use self::jobs::{Job, Jobs};
 pub use self::launch::Launcher;
 use self::others::watch_log;
 pub(crate) use self::removed::forget_removed;
@@ -53,6 +57,20 @@ const EVENTS_KEPT: usize = 1024;
 const BACKUP_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
 /// How often is looked whether a backup is due.
 const BACKUP_PATIENCE: std::time::Duration = std::time::Duration::from_secs(60 * 60);
+
+const WATCH_LOG: Job = ("other_processes", |_, engine| Box::pin(watch_log(Arc::clone(engine))));
+const COPY_DATABASE: Job = ("database_copy", |_, engine| Box::pin(back_up(Arc::clone(engine))));
+const WATCH_ZONE: Job =
+    ("time_zone", |_, own| Box::pin(zone::watch(&*own.ports.clock, || own.announce(&[Tag::Program], Origin::Shell))));
+const SYNC: Job = ("sync", |host, engine| Box::pin(teams::keep(host, engine)));
+/// These run once for all workspaces, in a process that keeps running.
+const PROGRAM_JOBS: &[Job] = &[
+    ("vault_reminder", |host, _| Box::pin(publisher::watch_vault(host.clone()))),
+    ("organisations", |host, _| Box::pin(host.follow_list())),
+    ("organisations", |host, _| Box::pin(host.follow_servers())),
+    ("machine_move", |host, _| Box::pin(crate::machine::resume(host.clone()))),
+    ("backups", |host, _| Box::pin(crate::backup::run(host.clone()))),
+];
 
 /// How a program is started.
 #[derive(Debug, Clone)]
@@ -76,6 +94,7 @@ struct Inner {
     events: broadcast::Sender<Event>,
     image_places: Arc<Semaphore>,
     tasks: Mutex<Vec<JoinHandle<()>>>,
+    runner: background::Runner,
     not_opened: Mutex<organisations::NotOpened>,
     /// Held during [`Host::reopen`], which sets the successor.
     reopening: tokio::sync::Mutex<()>,
@@ -122,6 +141,8 @@ impl Host {
         let own = Box::pin(open_with(&options.place.profile, vault, false, &ports, &events)).await?;
         let configured = ports.networks.configure(&settings::for_networks(&own.settings()));
         configured.map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
+        let health_changed = Arc::new(Notify::new());
+        let notify = Arc::clone(&health_changed);
         let host = Self(Arc::new(Inner {
             options,
             ports,
@@ -132,6 +153,7 @@ impl Host {
             events,
             image_places: Arc::new(Semaphore::new(2)),
             tasks: Mutex::default(),
+            runner: background::Runner::new(move || notify.notify_one()),
             not_opened: Mutex::default(),
             reopening: tokio::sync::Mutex::default(),
             successor: OnceLock::new(),
@@ -148,7 +170,7 @@ impl Host {
         host.spawn(async move {
             let unlocking = Arc::clone(&vault);
             let unlock = move || unlocking.vault.require_open().or_else(|_| unlocking.vault.unlock(None));
-            let done = tokio::task::spawn_blocking(unlock).await;
+            let done = blocking(unlock).await;
             if let Ok(Err(error)) = done {
                 tracing::info!(reason = %error, "the vault stays closed");
             }
@@ -158,21 +180,14 @@ impl Host {
             vault.announce(&[Tag::Vault], Origin::Shell);
             vault.wake.notify_one();
         });
-        host.spawn(watch_log(Arc::clone(&own)));
-        host.spawn(back_up(Arc::clone(&own)));
-        let here = Arc::clone(&own);
-        host.spawn(async move {
-            zone::watch(&*here.ports.clock, || here.announce(&[Tag::Program], Origin::Shell)).await;
-        });
-        if host.0.options.publish {
-            host.start_publishing(own);
-            host.spawn(publisher::watch_vault(host.clone()));
+        host.spawn(host.clone().report_failing(health_changed));
+        host.start_jobs(&own, &[WATCH_LOG, COPY_DATABASE, WATCH_ZONE]).detach();
+        if host.keeps_running() {
+            host.start_publishing(&own).detach();
         }
         Box::pin(host.open_teams()).await;
         if host.keeps_running() {
-            host.spawn(host.clone().follow_teams());
-            host.spawn(crate::machine::resume(host.clone()));
-            host.spawn(crate::backup::run(host.clone()));
+            host.start_jobs(&own, PROGRAM_JOBS).detach();
             host.spawn(crate::at_rest::resume(host.clone()));
         } else {
             crate::at_rest::resume(host.clone()).await;
@@ -295,11 +310,17 @@ impl Host {
 
     async fn end(&self) {
         self.0.own.ai.shut_down().await;
-        let tasks = std::mem::take(&mut *self.0.tasks.lock().unwrap_or_else(PoisonError::into_inner));
-        for task in tasks {
-            task.abort();
-            // aborted is what it should be
-            let _ = task.await;
+        // a task may start others until it has ended
+        loop {
+            let tasks = std::mem::take(&mut *self.0.tasks.lock().unwrap_or_else(PoisonError::into_inner));
+            if tasks.is_empty() {
+                break;
+            }
+            tasks.iter().for_each(JoinHandle::abort);
+            for task in tasks {
+                // aborted is what it should be
+                let _ = task.await;
+            }
         }
         let sample = self.0.sample.read().unwrap_or_else(PoisonError::into_inner).clone();
         for engine in self.0.teams.engines().iter().chain(&sample).chain([&self.0.own]) {
@@ -333,7 +354,7 @@ impl Host {
 
     /// Work that ends with the program.
     pub(crate) fn spawn(&self, work: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
-        let task = tokio::spawn(work);
+        let task = spawn(work);
         let handle = task.abort_handle();
         let mut tasks = self.current().0.tasks.lock().unwrap_or_else(PoisonError::into_inner);
         tasks.retain(|task| !task.is_finished());
@@ -351,7 +372,7 @@ impl Host {
 
     /// Opens the profile of an organisation that is in the list, unless it is open.
     pub(crate) async fn reopen_team(&self, team: &KnownTeam) -> Result<(), ApiError> {
-        if let Some(engine) = Box::pin(self.teams().reopen(team)).await? {
+        if let Some(engine) = self.teams().reopen(team).await? {
             self.run_team(team.organisation, engine);
         }
         Ok(())
@@ -359,24 +380,25 @@ impl Host {
 
     /// Does what a profile of an organisation needs to have done.
     fn run_team(&self, organisation: OrganisationId, engine: Shared) {
-        let mut tasks = vec![self.spawn(watch_log(Arc::clone(&engine))), self.spawn(back_up(Arc::clone(&engine)))];
+        let mut jobs = vec![self.start_jobs(&engine, &[WATCH_LOG, COPY_DATABASE])];
         if self.0.options.publish {
             // not in a process that ends after one command: cut off in the middle, it could lose a renewed session
-            self.spawn(teams::keep(self.clone(), Arc::clone(&engine)));
-            tasks.push(self.start_publishing(Arc::clone(&engine)));
+            self.start_jobs(&engine, &[SYNC]).detach();
+            jobs.push(self.start_publishing(&engine));
         }
-        self.teams().opened(organisation, engine, tasks);
+        self.teams().opened(organisation, engine, jobs);
     }
 
     /// Makes a profile for every organisation that the person belongs to at a server. Answers which cannot be opened here, and why:
     /// they keep none of the others from it.
+    #[boxed::boxed]
     pub(crate) async fn find_teams(&self, server: &str) -> Result<BTreeMap<OrganisationId, ApiError>, ApiError> {
         let known = self.teams().server(server).await?;
         let link = self.teams().link(server).await?;
         let found = signed!(link, |access| link.server.organisations(access));
         let mut failed = BTreeMap::new();
         for membership in found.map_err(|error| teams::failure(&error))? {
-            match Box::pin(self.teams().adopt(&known, &membership)).await {
+            match self.teams().adopt(&known, &membership).await {
                 Ok(Some(engine)) => self.run_team(membership.id, engine),
                 Ok(None) => {}
                 Err(error) => {

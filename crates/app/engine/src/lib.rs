@@ -1,6 +1,8 @@
 //! The engine: use cases, the publisher and everything that needs more than one record. It knows the world only through
 //! [`ports`], and it changes state only by mutations that [`domain::apply`] decides.
 
+extern crate self as engine_core;
+
 mod accounts;
 mod ai;
 mod api;
@@ -85,3 +87,7 @@ mod zone;
 pub use connection_check::{ReadBack, test_image};
 pub use dispatch::read as read_request;
 pub use host::{Host, Idle, Launcher, Options, Repair, repair};
+
+/// Marks this crate's command handlers.
+#[derive(Debug)]
+pub struct Handlers;

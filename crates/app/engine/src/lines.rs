@@ -17,6 +17,7 @@ use crate::errors::storage;
 pub(crate) type Accounts = BTreeMap<AccountId, Account>;
 
 impl Engine {
+    #[boxed::boxed]
     pub(crate) async fn accounts(&self) -> Result<Accounts, ApiError> {
         let all = self.store.accounts().await.map_err(|error| storage(&error))?;
         Ok(all.into_iter().map(|account| (account.id, account)).collect())

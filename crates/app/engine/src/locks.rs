@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 
 use contract::{ApiError, Code};
 
-use crate::errors::{internal, storage_io};
+use crate::blocking::blocking;
+use crate::errors::storage_io;
 
 /// Held by the process that publishes a profile, for as long as it does.
 pub(crate) const PUBLISHER: &str = "publisher.lock";
@@ -57,13 +58,14 @@ impl FileLock {
     }
 
     /// Waits until the lock is free.
+    #[boxed::boxed]
     pub(crate) async fn take(path: &Path) -> Result<Self, ApiError> {
         if let Some(lock) = Self::try_take(path).map_err(|error| storage_io(&error))? {
             return Ok(lock);
         }
         let path = path.to_owned();
-        let taken = tokio::task::spawn_blocking(move || Self::take_blocking(&path)).await;
-        taken.map_err(|error| internal(&error))?.map_err(|error| match error.kind() {
+        let taken = blocking(move || Self::take_blocking(&path)).await;
+        taken?.map_err(|error| match error.kind() {
             ErrorKind::TimedOut => {
                 let message = "Another Sendoff process is busy with this profile. Try again in a moment.";
                 ApiError { retry: true, ..ApiError::new(Code::ProfileInUse, message) }

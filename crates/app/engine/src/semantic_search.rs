@@ -7,7 +7,7 @@ use contract::{ApiError, Code, Tag};
 use domain::id::PostId;
 use encoder::Embedding;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::lines::line;
@@ -20,31 +20,29 @@ const SIMILARITY_MIN: f32 = 0.2;
 const SHARE_OF_BEST_MIN: f32 = 0.6;
 const DEBOUNCE: Duration = Duration::from_secs(30);
 
-impl Handle<FindPostsByMeaning> for Call {
-    async fn handle(&self, command: FindPostsByMeaning) -> Result<RelatedPosts, ApiError> {
-        let engine = &*self.engine;
-        let missing = || ApiError::new(Code::ModelMissing, engine.texts().semantic_search.model_missing());
-        let model = engine.embedding_model().ok_or_else(missing)?;
-        if command.text.trim().is_empty() {
-            return Ok(RelatedPosts::default());
-        }
-        let mut unindexed = index_batch(engine, model).await?;
-        while unindexed > 0 && !command.quick {
-            unindexed = index_batch(engine, model).await?;
-        }
-        let query =
-            engine.embed(vec![command.text]).await.and_then(|mut all| all.pop()).ok_or_else(|| failed(engine))?;
-        let vectors = engine.store.post_vectors(model).await.map_err(|error| storage(&error))?;
-        let best = closest(&query, &vectors, command.limit.unwrap_or(10).clamp(1, 50) as usize);
-        let ids: Vec<PostId> = best.iter().map(|(id, _)| *id).collect();
-        let rows = engine.store.posts_with_ids(&ids).await.map_err(|error| storage(&error))?;
-        let accounts = engine.accounts().await?;
-        let beside = engine.beside(&accounts).await?;
-        let hits = best.into_iter().filter_map(|(id, similarity)| {
-            Some(RelatedPost { line: line(rows.iter().find(|row| row.id == id)?.clone(), &beside), similarity })
-        });
-        Ok(RelatedPosts { hits: hits.collect(), unindexed })
+#[handler]
+async fn find_posts_by_meaning(call: &Call, command: FindPostsByMeaning) -> Result<RelatedPosts, ApiError> {
+    let engine = &*call.engine;
+    let missing = || ApiError::new(Code::ModelMissing, engine.texts().semantic_search.model_missing());
+    let model = engine.embedding_model().ok_or_else(missing)?;
+    if command.text.trim().is_empty() {
+        return Ok(RelatedPosts::default());
     }
+    let mut unindexed = index_batch(engine, model).await?;
+    while unindexed > 0 && !command.quick {
+        unindexed = index_batch(engine, model).await?;
+    }
+    let query = engine.embed(vec![command.text]).await.and_then(|mut all| all.pop()).ok_or_else(|| failed(engine))?;
+    let vectors = engine.store.post_vectors(model).await.map_err(|error| storage(&error))?;
+    let best = closest(&query, &vectors, command.limit.unwrap_or(10).clamp(1, 50) as usize);
+    let ids: Vec<PostId> = best.iter().map(|(id, _)| *id).collect();
+    let rows = engine.store.posts_with_ids(&ids).await.map_err(|error| storage(&error))?;
+    let accounts = engine.accounts().await?;
+    let beside = engine.beside(&accounts).await?;
+    let hits = best.into_iter().filter_map(|(id, similarity)| {
+        Some(RelatedPost { line: line(rows.iter().find(|row| row.id == id)?.clone(), &beside), similarity })
+    });
+    Ok(RelatedPosts { hits: hits.collect(), unindexed })
 }
 
 fn closest(query: &Embedding, vectors: &[(PostId, Vec<u8>)], limit: usize) -> Vec<(PostId, f32)> {

@@ -19,6 +19,7 @@ use fail::fail_point;
 use networks::{Credential, RefreshError};
 
 pub(crate) use self::watch::{lose_all, watch};
+use crate::blocking::{blocking, spawn};
 use crate::engine::Engine;
 use crate::errors::{internal, storage, vault};
 use crate::ports::{Notice, NoticeKind, Opens};
@@ -60,6 +61,7 @@ impl From<NoSession> for ApiError {
 
 impl Engine {
     /// A credential that is good for the next minute.
+    #[boxed::boxed]
     pub(crate) async fn credential(&self, account: &Account) -> Result<Credential, NoSession> {
         let lock = self.sessions.of(account.id);
         let _one_at_a_time = lock.lock().await;
@@ -82,6 +84,7 @@ impl Engine {
 
     /// After the network refused `used`: a fresh credential, or the news that only a person can help. If another caller
     /// has refreshed in the meantime, that credential is the answer.
+    #[boxed::boxed]
     pub(crate) async fn renew(&self, account: &Account, used: &Credential) -> Result<Credential, NoSession> {
         let lock = self.sessions.of(account.id);
         let _one_at_a_time = lock.lock().await;
@@ -157,7 +160,7 @@ impl Engine {
     /// second time is signed out. `None` where the disk has no locks.
     async fn renewing(&self, account: AccountId) -> Result<Option<File>, NoSession> {
         let folder = self.folder.join("renewals");
-        let locked = tokio::task::spawn_blocking(move || {
+        let locked = blocking(move || {
             std::fs::create_dir_all(&folder)?;
             let file = crate::files::private(&folder.join(account.to_string()))?;
             let begun = Instant::now();
@@ -181,7 +184,7 @@ impl Engine {
                 tracing::warn!(%error, "a sign-in is renewed without a lock");
                 Ok(None)
             }
-            Err(error) => Err(NoSession::Later(internal(&error))),
+            Err(error) => Err(NoSession::Later(error)),
         }
     }
 
@@ -216,7 +219,7 @@ impl Engine {
     /// Tells a network that a sign-in is no longer used. Nobody waits for it, and one that is not told loses nothing.
     pub(crate) fn sign_out(&self, network: Network, credential: Credential) {
         let (Ok(adapter), now) = (self.adapter(network), self.now()) else { return };
-        tokio::spawn(async move {
+        spawn(async move {
             if let Err(error) = adapter.sign_out(&credential, now).await {
                 tracing::info!(%error, "a network was not told of the end of a sign-in");
             }

@@ -3,25 +3,34 @@
 //! `SENDOFF_STOP_AT=publisher-sent` stops when that step is reached, `SENDOFF_STOP_AT=publisher-sent:2` the second time. The names
 //! are those of the fail points in [`crate::publisher`] and [`crate::sessions`].
 //!
+//! `SENDOFF_PANIC_IN=inbox,publisher-sent:2` panics at every start of the job `inbox`, and the first two times at that step.
+//!
 //! `SENDOFF_LATER_S=240` starts as if so many seconds more had passed since the program was ended.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Once};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use domain::job::plus;
 use jiff::Timestamp;
 
 use crate::ports::{Clock, Ports};
 
 const VARIABLE: &str = "SENDOFF_STOP_AT";
+const PANIC: &str = "SENDOFF_PANIC_IN";
 const LATER: &str = "SENDOFF_LATER_S";
 
-/// Arranges the stop that the environment asks for, once per process.
+/// Arranges the stop and the panics that the environment asks for, once per process.
 pub(crate) fn where_asked() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
+        for asked in std::env::var(PANIC).unwrap_or_default().split_terminator(',') {
+            let (step, times) =
+                asked.split_once(':').map_or((asked, String::new()), |(step, times)| (step, format!("{times}*")));
+            if let Err(error) = fail::cfg(step, &format!("{times}panic")) {
+                eprintln!("{PANIC}: {error}");
+            }
+        }
         let Ok(asked) = std::env::var(VARIABLE) else { return };
         let (step, time) = asked.split_once(':').unwrap_or((&asked, "1"));
         let (step, time) = (step.to_owned(), time.parse().unwrap_or(1));
@@ -53,7 +62,7 @@ struct Later {
     by_s: u32,
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Clock for Later {
     fn now(&self) -> Timestamp {
         plus(self.clock.now(), self.by_s.into())

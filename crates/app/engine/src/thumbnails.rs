@@ -10,7 +10,8 @@ use contract::{ApiError, Code};
 use domain::id::{MediaId, PostId};
 use domain::post::{Content, Draft};
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::errors::{internal, storage};
 use crate::files::Folder;
 use crate::images;
@@ -55,19 +56,18 @@ impl Call {
         work: impl FnOnce() -> Result<T, ApiError> + Send + 'static,
     ) -> Result<T, ApiError> {
         let _permit = self.host.image_places().acquire().await.map_err(|error| internal(&error))?;
-        tokio::task::spawn_blocking(work).await.map_err(|error| internal(&error))?
+        blocking(work).await?
     }
 }
 
-impl Handle<GetThumbnails> for Call {
-    async fn handle(&self, command: GetThumbnails) -> Result<Thumbnails, ApiError> {
-        if command.posts.len() > GetThumbnails::POSTS_MAX {
-            let sentence = format!("Ask for the thumbnails of at most {} posts at once.", GetThumbnails::POSTS_MAX);
-            return Err(ApiError::new(Code::BadRequest, sentence));
-        }
-        let posts = self.engine.store.posts(&command.posts).await.map_err(|error| storage(&error))?;
-        let wanted: Vec<_> = posts.values().filter_map(|post| Some((post.id, first_media(&post.draft)?))).collect();
-        let folder = self.engine.content_folder();
-        self.decoding(move || Ok(render(&folder, wanted))).await
+#[handler]
+async fn get_thumbnails(call: &Call, command: GetThumbnails) -> Result<Thumbnails, ApiError> {
+    if command.posts.len() > GetThumbnails::POSTS_MAX {
+        let sentence = format!("Ask for the thumbnails of at most {} posts at once.", GetThumbnails::POSTS_MAX);
+        return Err(ApiError::new(Code::BadRequest, sentence));
     }
+    let posts = call.engine.store.posts(&command.posts).await.map_err(|error| storage(&error))?;
+    let wanted: Vec<_> = posts.values().filter_map(|post| Some((post.id, first_media(&post.draft)?))).collect();
+    let folder = call.engine.content_folder();
+    call.decoding(move || Ok(render(&folder, wanted))).await
 }

@@ -26,7 +26,6 @@ mod tests {
     use std::collections::VecDeque;
     use std::sync::Mutex;
 
-    use async_trait::async_trait;
     use futures::FutureExt as _;
     use jiff::Timestamp;
 
@@ -36,7 +35,7 @@ mod tests {
     #[derive(Debug)]
     struct Journey(Mutex<VecDeque<&'static str>>);
 
-    #[async_trait]
+    #[boxed::async_impl]
     impl Clock for Journey {
         fn now(&self) -> Timestamp {
             Timestamp::UNIX_EPOCH

@@ -20,8 +20,8 @@ use domain::{Key, Record, Reject};
 use networks::language::detect;
 
 use super::{bad_request, topics, voice};
+use crate::blocking::blocking;
 use crate::engine::Engine;
-use crate::errors::internal;
 use crate::images;
 
 const SOURCE_MAX: usize = 100_000;
@@ -189,8 +189,8 @@ fn language(request: &SuggestText, audience: Option<&Audience>) -> Option<Langua
 /// The preview, which is small and has no location or camera data.
 async fn image(engine: &Engine, media: MediaId) -> Result<String, ApiError> {
     let folder = engine.content_folder();
-    let loaded = tokio::task::spawn_blocking(move || images::load(&folder, media, ImageSize::Preview)).await;
-    let bytes = loaded.map_err(|error| internal(&error))??.ok_or(Reject::NotFound)?;
+    let loaded = blocking(move || images::load(&folder, media, ImageSize::Preview)).await;
+    let bytes = loaded??.ok_or(Reject::NotFound)?;
     let kind = if bytes.starts_with(b"\xff\xd8") { "jpeg" } else { "png" };
     Ok(format!("data:image/{kind};base64,{}", BASE64.encode(bytes)))
 }

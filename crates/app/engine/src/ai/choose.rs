@@ -18,49 +18,44 @@ use domain::post::Draft;
 use super::config::{self, Choice};
 use super::model::Model;
 use super::{bad_request, brief, failure, install, usage};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 const KEY_MAX: usize = 1_024;
 const PORTS_MAX: usize = 10;
 
-impl Handle<GetAssistant> for Call {
-    async fn handle(&self, _: GetAssistant) -> Result<Assistant, ApiError> {
-        let engine = &*self.engine;
-        let (config, state) = (config::read(engine).await?, &engine.model_owner().ai);
-        let model = match config.choice.as_ref().filter(|_| !engine.is_assistant_off()) {
-            Some(choice) => Some(view(engine, choice).await?),
-            None => None,
-        };
-        let policies = engine.documents::<ModelPolicy>().await?;
-        let limited: Vec<_> =
-            policies.iter().filter(|policy| policy.text.local_only).map(|policy| policy.text.persona).collect();
-        Ok(Assistant {
-            model,
-            tokens_used: usage::tokens_this_month(engine).await?,
-            monthly_tokens: config.monthly_tokens,
-            timeout_s: config.timeout_s,
-            llama_server: config::llama_server(engine, &config).map(|path| path.display().to_string()),
-            llama_server_chosen: config.llama_server.is_some_and(|path| path.is_file()),
-            off_in_sample: engine.is_assistant_off(),
-            ports: config.ports,
-            running: state.runtime.is_running(),
-            installing: state.jobs.is_running(INSTALL_JOB),
-            presets: PRESETS
-                .into_iter()
-                .zip(SUGGESTED)
-                .map(|((name, url), model)| Preset {
-                    name: name.to_owned(),
-                    url: url.to_owned(),
-                    model: model.to_owned(),
-                })
-                .collect(),
-            catalogue: install::catalogue(engine),
-            text_models: install::text_models(engine),
-            local_only: limited.contains(&None),
-            local_only_personas: limited.into_iter().flatten().collect(),
-        })
-    }
+#[handler]
+async fn get_assistant(call: &Call, _: GetAssistant) -> Result<Assistant, ApiError> {
+    let engine = &*call.engine;
+    let (config, state) = (config::read(engine).await?, &engine.model_owner().ai);
+    let model = match config.choice.as_ref().filter(|_| !engine.is_assistant_off()) {
+        Some(choice) => Some(view(engine, choice).await?),
+        None => None,
+    };
+    let policies = engine.documents::<ModelPolicy>().await?;
+    let limited: Vec<_> =
+        policies.iter().filter(|policy| policy.text.local_only).map(|policy| policy.text.persona).collect();
+    Ok(Assistant {
+        model,
+        tokens_used: usage::tokens_this_month(engine).await?,
+        monthly_tokens: config.monthly_tokens,
+        timeout_s: config.timeout_s,
+        llama_server: config::llama_server(engine, &config).map(|path| path.display().to_string()),
+        llama_server_chosen: config.llama_server.is_some_and(|path| path.is_file()),
+        off_in_sample: engine.is_assistant_off(),
+        ports: config.ports,
+        running: state.runtime.is_running(),
+        installing: state.jobs.is_running(INSTALL_JOB),
+        presets: PRESETS
+            .into_iter()
+            .zip(SUGGESTED)
+            .map(|((name, url), model)| Preset { name: name.to_owned(), url: url.to_owned(), model: model.to_owned() })
+            .collect(),
+        catalogue: install::catalogue(engine),
+        text_models: install::text_models(engine),
+        local_only: limited.contains(&None),
+        local_only_personas: limited.into_iter().flatten().collect(),
+    })
 }
 
 async fn view(engine: &Engine, choice: &Choice) -> Result<ModelView, ApiError> {
@@ -98,34 +93,32 @@ fn listed(listing: Listing) -> Vec<ListedModel> {
         .collect()
 }
 
-impl Handle<ListModels> for Call {
-    async fn handle(&self, command: ListModels) -> Result<Models, ApiError> {
-        let engine = &*self.engine;
-        let url = match config::read(engine).await?.choice {
-            _ if !command.url.trim().is_empty() => command.url,
-            Some(Choice::Endpoint { url, .. }) => url,
-            Some(Choice::File { name, .. }) => {
-                return Ok(Models { models: vec![ListedModel { name, local: true, recommended: false }] });
-            }
-            None => return Ok(Models::default()),
-        };
-        let endpoint = config::endpoint(engine, &url)?;
-        let endpoint = match typed_key(command.key.as_ref())? {
-            Some(key) => endpoint.with_key(key),
-            None => config::with_stored_key(engine, endpoint).await?,
-        };
-        Ok(Models { models: listed(endpoint.list().await.map_err(failure)?) })
-    }
+#[handler]
+async fn list_models(call: &Call, command: ListModels) -> Result<Models, ApiError> {
+    let engine = &*call.engine;
+    let url = match config::read(engine).await?.choice {
+        _ if !command.url.trim().is_empty() => command.url,
+        Some(Choice::Endpoint { url, .. }) => url,
+        Some(Choice::File { name, .. }) => {
+            return Ok(Models { models: vec![ListedModel { name, local: true, recommended: false }] });
+        }
+        None => return Ok(Models::default()),
+    };
+    let endpoint = config::endpoint(engine, &url)?;
+    let endpoint = match typed_key(command.key.as_ref())? {
+        Some(key) => endpoint.with_key(key),
+        None => config::with_stored_key(engine, endpoint).await?,
+    };
+    Ok(Models { models: listed(endpoint.list().await.map_err(failure)?) })
 }
 
-impl Handle<FindModelServers> for Call {
-    async fn handle(&self, _: FindModelServers) -> Result<Vec<ModelServer>, ApiError> {
-        let engine = &*self.engine;
-        config::require_on(engine)?;
-        let ports = config::read(engine).await?.ports;
-        let found = futures::future::join_all(ports.into_iter().map(|port| server_at(engine, port))).await;
-        Ok(found.into_iter().flatten().collect())
-    }
+#[handler]
+async fn find_model_servers(call: &Call, _: FindModelServers) -> Result<Vec<ModelServer>, ApiError> {
+    let engine = &*call.engine;
+    config::require_on(engine)?;
+    let ports = config::read(engine).await?.ports;
+    let found = futures::future::join_all(ports.into_iter().map(|port| server_at(engine, port))).await;
+    Ok(found.into_iter().flatten().collect())
 }
 
 async fn server_at(engine: &Engine, port: u16) -> Option<ModelServer> {
@@ -145,90 +138,86 @@ async fn server_at(engine: &Engine, port: u16) -> Option<ModelServer> {
     })
 }
 
-impl Handle<ChooseModel> for Call {
-    async fn handle(&self, command: ChooseModel) -> Result<ModelView, ApiError> {
-        let engine = &*self.engine;
-        config::require_on(engine)?;
-        if !command.file.trim().is_empty() {
-            let weights = PathBuf::from(command.file.trim());
-            let name = weights.file_stem().filter(|_| llama::is_gguf(&weights)).ok_or(ModelFault::NotGguf)?;
-            let name = name.to_string_lossy().into_owned();
-            return choose(engine, Choice::File { name, weights, projector: None }).await;
-        }
-        let (endpoint, model) = (config::endpoint(engine, &command.url)?, command.model.trim().to_owned());
-        if model.is_empty() || model.chars().count() > Draft::MODEL_MAX || model.contains(char::is_control) {
-            return Err(bad_request("Enter the model’s name, with at most 200 characters."));
-        }
-        let key = typed_key(command.key.as_ref())?;
-        let endpoint = match key {
-            Some(key) => config::require_vault(engine).map(|()| endpoint.with_key(key))?,
-            None => config::with_stored_key(engine, endpoint).await?,
-        };
-        let job = engine.model_owner().ai.jobs.begin(command.job)?;
-        // a server that isn't running yet is asked again before each request that has to stay local
-        let local = endpoint.is_local(&model).await.unwrap_or(endpoint.is_loopback());
-        if command.test {
-            Box::pin(Model::try_out(engine, endpoint.clone(), &model, local, &job)).await?;
-        }
-        if let Some(key) = key {
-            config::save_key(engine, endpoint.url(), key).await?;
-        }
-        choose(engine, Choice::Endpoint { url: endpoint.url().to_owned(), model, local }).await
+#[handler]
+async fn choose_model(call: &Call, command: ChooseModel) -> Result<ModelView, ApiError> {
+    let engine = &*call.engine;
+    config::require_on(engine)?;
+    if !command.file.trim().is_empty() {
+        let weights = PathBuf::from(command.file.trim());
+        let name = weights.file_stem().filter(|_| llama::is_gguf(&weights)).ok_or(ModelFault::NotGguf)?;
+        let name = name.to_string_lossy().into_owned();
+        return choose(engine, Choice::File { name, weights, projector: None }).await;
     }
+    let (endpoint, model) = (config::endpoint(engine, &command.url)?, command.model.trim().to_owned());
+    if model.is_empty() || model.chars().count() > Draft::MODEL_MAX || model.contains(char::is_control) {
+        return Err(bad_request("Enter the model’s name, with at most 200 characters."));
+    }
+    let key = typed_key(command.key.as_ref())?;
+    let endpoint = match key {
+        Some(key) => config::require_vault(engine).map(|()| endpoint.with_key(key))?,
+        None => config::with_stored_key(engine, endpoint).await?,
+    };
+    let job = engine.model_owner().ai.jobs.begin(command.job)?;
+    // a server that isn't running yet is asked again before each request that has to stay local
+    let local = endpoint.is_local(&model).await.unwrap_or(endpoint.is_loopback());
+    if command.test {
+        Box::pin(Model::try_out(engine, endpoint.clone(), &model, local, &job)).await?;
+    }
+    if let Some(key) = key {
+        config::save_key(engine, endpoint.url(), key).await?;
+    }
+    choose(engine, Choice::Endpoint { url: endpoint.url().to_owned(), model, local }).await
 }
 
-impl Handle<ForgetModel> for Call {
-    async fn handle(&self, _: ForgetModel) -> Result<(), ApiError> {
-        config::choose(&self.engine, None).await
-    }
+#[handler]
+async fn forget_model(call: &Call, _: ForgetModel) -> Result<(), ApiError> {
+    config::choose(&call.engine, None).await
 }
 
-impl Handle<ChangeAssistant> for Call {
-    async fn handle(&self, command: ChangeAssistant) -> Result<(), ApiError> {
-        let ChangeAssistant { monthly_tokens, timeout_s, ports, llama_server, in_sample } = command;
-        if timeout_s.is_some_and(|seconds| !(1..=900).contains(&seconds)) {
-            return Err(bad_request("The timeout must be from 1 to 900 seconds."));
-        }
-        if ports.as_ref().is_some_and(|ports| ports.len() > PORTS_MAX || ports.contains(&0)) {
-            return Err(bad_request("Enter at most 10 ports, each from 1 to 65535."));
-        }
-        let program = llama_server.map(|path| Some(PathBuf::from(path.trim())).filter(|_| !path.trim().is_empty()));
-        // by its name, so that this setting can't be used to run just any program
-        let is_llama = |path: &PathBuf| {
-            path.is_absolute() && path.file_stem().is_some_and(|name| name == llama::PROGRAM) && path.is_file()
-        };
-        if program.iter().flatten().any(|path| !is_llama(path)) {
-            return Err(bad_request("Enter the full path of a program named llama-server."));
-        }
-        if let Some(is_on) = in_sample {
-            self.engine.set_sample_assistant(is_on).await?;
-        }
-        config::change(&self.engine, |config| {
-            config.monthly_tokens = monthly_tokens.unwrap_or(config.monthly_tokens);
-            config.timeout_s = timeout_s.unwrap_or(config.timeout_s);
-            if let Some(ports) = ports {
-                (config.ports, config.ports_chosen) = (ports, true);
-            }
-            if let Some(program) = program {
-                config.llama_server = program;
-            }
-        })
-        .await
+#[handler]
+async fn change_assistant(call: &Call, command: ChangeAssistant) -> Result<(), ApiError> {
+    let ChangeAssistant { monthly_tokens, timeout_s, ports, llama_server, in_sample } = command;
+    if timeout_s.is_some_and(|seconds| !(1..=900).contains(&seconds)) {
+        return Err(bad_request("The timeout must be from 1 to 900 seconds."));
     }
+    if ports.as_ref().is_some_and(|ports| ports.len() > PORTS_MAX || ports.contains(&0)) {
+        return Err(bad_request("Enter at most 10 ports, each from 1 to 65535."));
+    }
+    let program = llama_server.map(|path| Some(PathBuf::from(path.trim())).filter(|_| !path.trim().is_empty()));
+    // by its name, so that this setting can't be used to run just any program
+    let is_llama = |path: &PathBuf| {
+        path.is_absolute() && path.file_stem().is_some_and(|name| name == llama::PROGRAM) && path.is_file()
+    };
+    if program.iter().flatten().any(|path| !is_llama(path)) {
+        return Err(bad_request("Enter the full path of a program named llama-server."));
+    }
+    if let Some(is_on) = in_sample {
+        call.engine.set_sample_assistant(is_on).await?;
+    }
+    config::change(&call.engine, |config| {
+        config.monthly_tokens = monthly_tokens.unwrap_or(config.monthly_tokens);
+        config.timeout_s = timeout_s.unwrap_or(config.timeout_s);
+        if let Some(ports) = ports {
+            (config.ports, config.ports_chosen) = (ports, true);
+        }
+        if let Some(program) = program {
+            config.llama_server = program;
+        }
+    })
+    .await
 }
 
-impl Handle<SetLocalOnly> for Call {
-    async fn handle(&self, SetLocalOnly { persona, local_only }: SetLocalOnly) -> Result<Saved, ApiError> {
-        if let Some(persona) = persona {
-            brief::persona(&self.engine, persona).await?;
-        }
-        let id = ModelPolicy::id_of(persona);
-        let base = self.engine.document::<ModelPolicy>(id).await?.map(|stored| stored.text);
-        let base = base.unwrap_or(ModelPolicy { persona, local_only: false });
-        if base.local_only == local_only {
-            return Ok(Saved { undo: None });
-        }
-        let (_, undo) = self.engine.save_document(Some(id), &ModelPolicy { persona, local_only }, Some(&base)).await?;
-        Ok(Saved { undo })
+#[handler]
+async fn set_local_only(call: &Call, SetLocalOnly { persona, local_only }: SetLocalOnly) -> Result<Saved, ApiError> {
+    if let Some(persona) = persona {
+        brief::persona(&call.engine, persona).await?;
     }
+    let id = ModelPolicy::id_of(persona);
+    let base = call.engine.document::<ModelPolicy>(id).await?.map(|stored| stored.text);
+    let base = base.unwrap_or(ModelPolicy { persona, local_only: false });
+    if base.local_only == local_only {
+        return Ok(Saved { undo: None });
+    }
+    let (_, undo) = call.engine.save_document(Some(id), &ModelPolicy { persona, local_only }, Some(&base)).await?;
+    Ok(Saved { undo })
 }

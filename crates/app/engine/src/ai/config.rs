@@ -131,6 +131,7 @@ pub(super) async fn save_key(engine: &Engine, url: &str, key: &str) -> Result<()
 }
 
 /// Stores the choice, and removes what the one before left: its key and its process.
+#[boxed::boxed]
 pub(super) async fn choose(engine: &Engine, choice: Option<Choice>) -> Result<(), ApiError> {
     let (mut before, keeper) = (choice.clone(), engine.model_owner());
     change(engine, |config| std::mem::swap(&mut config.choice, &mut before)).await?;

@@ -14,7 +14,7 @@ use super::config::{self, Choice};
 use super::jobs::Job;
 use super::text_models::{EMBEDDING, ENTAILMENT};
 use super::{bad_request, choose, failure};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage_io;
 use crate::locks::FileLock;
@@ -65,26 +65,25 @@ fn exclusive(engine: &Engine) -> Result<FileLock, ApiError> {
     Ok(lock.ok_or(ModelFault::Installing)?)
 }
 
-impl Handle<InstallModel> for Call {
-    async fn handle(&self, command: InstallModel) -> Result<ModelView, ApiError> {
-        let engine = &*self.engine;
-        config::require_on(engine)?;
-        let lock = exclusive(engine)?;
-        let job = engine.model_owner().ai.jobs.begin(Some(INSTALL_JOB))?;
-        engine.announce(&[Tag::Assistant], Origin::Shell);
-        let installed = match catalogue::text_model(&command.model) {
-            Some(model) => {
-                job.run(Box::pin(install_text_model(engine, model, &command.mirror, &job))).await.map(Installed::Text)
-            }
-            None => job.run(Box::pin(install(engine, &command, &job))).await.map(Installed::Chat),
-        };
-        drop((job, lock));
-        // also after a failure, which leaves a download to resume
-        engine.announce(&[Tag::Assistant], Origin::Shell);
-        match installed? {
-            Installed::Chat(choice) => choose::choose(engine, choice).await,
-            Installed::Text(view) => Ok(view),
+#[handler]
+async fn install_model(call: &Call, command: InstallModel) -> Result<ModelView, ApiError> {
+    let engine = &*call.engine;
+    config::require_on(engine)?;
+    let lock = exclusive(engine)?;
+    let job = engine.model_owner().ai.jobs.begin(Some(INSTALL_JOB))?;
+    engine.announce(&[Tag::Assistant], Origin::Shell);
+    let installed = match catalogue::text_model(&command.model) {
+        Some(model) => {
+            job.run(Box::pin(install_text_model(engine, model, &command.mirror, &job))).await.map(Installed::Text)
         }
+        None => job.run(Box::pin(install(engine, &command, &job))).await.map(Installed::Chat),
+    };
+    drop((job, lock));
+    // also after a failure, which leaves a download to resume
+    engine.announce(&[Tag::Assistant], Origin::Shell);
+    match installed? {
+        Installed::Chat(choice) => choose::choose(engine, choice).await,
+        Installed::Text(view) => Ok(view),
     }
 }
 
@@ -152,25 +151,23 @@ async fn fetch(engine: &Engine, file: &File, (before, total): (u64, u64), job: &
     download::fetch(&client, file, &folder, on_progress).await.map_err(failure)
 }
 
-impl Handle<DeleteModel> for Call {
-    async fn handle(&self, command: DeleteModel) -> Result<(), ApiError> {
-        let engine = &*self.engine;
-        let (folder, _lock) = (config::models_folder(engine), exclusive(engine)?);
-        let files: Vec<&File> = if let Some(model) = catalogue::text_model(&command.model) {
-            engine.model_owner().ai.text_models.unload().await;
-            model.files().to_vec()
-        } else {
-            let model = listed(&command.model)?;
-            if matches!(config::read(engine).await?.choice, Some(Choice::File { name, .. }) if name == model.name) {
-                config::choose(engine, None).await?;
-            }
-            model.files().collect()
-        };
-        let paths: Vec<PathBuf> =
-            files.iter().flat_map(|file| [file.path(&folder), file.partial_path(&folder)]).collect();
-        for path in paths.iter().filter(|path| path.exists()).collect::<Vec<_>>() {
-            tokio::fs::remove_file(path).await.map_err(|error| storage_io(&error))?;
+#[handler]
+async fn delete_model(call: &Call, command: DeleteModel) -> Result<(), ApiError> {
+    let engine = &*call.engine;
+    let (folder, _lock) = (config::models_folder(engine), exclusive(engine)?);
+    let files: Vec<&File> = if let Some(model) = catalogue::text_model(&command.model) {
+        engine.model_owner().ai.text_models.unload().await;
+        model.files().to_vec()
+    } else {
+        let model = listed(&command.model)?;
+        if matches!(config::read(engine).await?.choice, Some(Choice::File { name, .. }) if name == model.name) {
+            config::choose(engine, None).await?;
         }
-        Ok(())
+        model.files().collect()
+    };
+    let paths: Vec<PathBuf> = files.iter().flat_map(|file| [file.path(&folder), file.partial_path(&folder)]).collect();
+    for path in paths.iter().filter(|path| path.exists()).collect::<Vec<_>>() {
+        tokio::fs::remove_file(path).await.map_err(|error| storage_io(&error))?;
     }
+    Ok(())
 }

@@ -13,7 +13,7 @@ use contract::models::ModelFault;
 use tokio::sync::watch;
 
 use super::bad_request;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 
 #[derive(Debug, Default)]
 pub(super) struct Jobs {
@@ -95,20 +95,18 @@ impl Drop for Job<'_> {
     }
 }
 
-impl Handle<WatchModelJob> for Call {
-    async fn handle(&self, command: WatchModelJob) -> Result<Option<Progress>, ApiError> {
-        let watched = self.engine.model_owner().ai.jobs.numbered().get(&command.job).map(|slot| slot.progress.clone());
-        let Some(mut watched) = watched else { return Ok(None) };
-        let newer = watched.wait_for(|progress| progress.revision > command.after).await;
-        Ok(newer.ok().map(|progress| progress.clone()))
-    }
+#[handler]
+async fn watch_model_job(call: &Call, command: WatchModelJob) -> Result<Option<Progress>, ApiError> {
+    let watched = call.engine.model_owner().ai.jobs.numbered().get(&command.job).map(|slot| slot.progress.clone());
+    let Some(mut watched) = watched else { return Ok(None) };
+    let newer = watched.wait_for(|progress| progress.revision > command.after).await;
+    Ok(newer.ok().map(|progress| progress.clone()))
 }
 
-impl Handle<CancelModelJob> for Call {
-    async fn handle(&self, command: CancelModelJob) -> Result<(), ApiError> {
-        if let Some(slot) = self.engine.model_owner().ai.jobs.numbered().get(&command.job) {
-            slot.cancelled.send_replace(true);
-        }
-        Ok(())
+#[handler]
+async fn cancel_model_job(call: &Call, command: CancelModelJob) -> Result<(), ApiError> {
+    if let Some(slot) = call.engine.model_owner().ai.jobs.numbered().get(&command.job) {
+        slot.cancelled.send_replace(true);
     }
+    Ok(())
 }

@@ -14,39 +14,36 @@ use domain::job::plus;
 use domain::post::{Content, Draft};
 
 use super::{bad_request, topics};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, Handle, handler};
 use crate::engine::written;
 use crate::errors::storage;
 
 const WEEK_S: i64 = 7 * 24 * 60 * 60;
 const SLOTS_MAX: u32 = 20;
 
-impl Handle<PlanWeek> for Call {
-    async fn handle(&self, command: PlanWeek) -> Result<WeekPlan, ApiError> {
-        let engine = &*self.engine;
-        let persona = match command.persona {
-            Some(persona) => persona,
-            None => self.only_persona().await?,
-        };
-        let accounts = self.draft_of(Some(persona)).await?.targets.iter().map(|target| target.account).collect();
-        let mut slots = self.handle(NextSlots { persona: Some(persona), accounts, limit: SLOTS_MAX }).await?;
-        let until = plus(engine.now(), WEEK_S);
-        slots.retain(|slot| slot.at <= until);
-        slots.dedup_by_key(|slot| slot.at);
-        let audiences = engine.documents::<Audience>().await?;
-        let audience =
-            audiences.iter().find(|audience| audience.text.personas.contains(&persona)).map(|audience| audience.id);
-        let mut plan =
-            WeekPlan { persona, free_slots: u32::try_from(slots.len()).unwrap_or(SLOTS_MAX), posts: Vec::new() };
-        for (slot, (idea, source)) in slots.into_iter().zip(self.topics(persona).await?) {
-            let topic = source.title.clone();
-            let request =
-                SuggestText { source: Some(source), persona: Some(persona), audience, ..SuggestText::default() };
-            let result = if command.outline_only { None } else { Some(engine.suggest(request.clone()).await?) };
-            plan.posts.push(PlannedPost { when: slot.when, at: slot.at, topic, idea, request, result });
-        }
-        Ok(plan)
+#[handler]
+async fn plan_week(call: &Call, command: PlanWeek) -> Result<WeekPlan, ApiError> {
+    let engine = &*call.engine;
+    let persona = match command.persona {
+        Some(persona) => persona,
+        None => call.only_persona().await?,
+    };
+    let accounts = call.draft_of(Some(persona)).await?.targets.iter().map(|target| target.account).collect();
+    let mut slots = call.handle(NextSlots { persona: Some(persona), accounts, limit: SLOTS_MAX }).await?;
+    let until = plus(engine.now(), WEEK_S);
+    slots.retain(|slot| slot.at <= until);
+    slots.dedup_by_key(|slot| slot.at);
+    let audiences = engine.documents::<Audience>().await?;
+    let audience =
+        audiences.iter().find(|audience| audience.text.personas.contains(&persona)).map(|audience| audience.id);
+    let mut plan = WeekPlan { persona, free_slots: u32::try_from(slots.len()).unwrap_or(SLOTS_MAX), posts: Vec::new() };
+    for (slot, (idea, source)) in slots.into_iter().zip(call.topics(persona).await?) {
+        let topic = source.title.clone();
+        let request = SuggestText { source: Some(source), persona: Some(persona), audience, ..SuggestText::default() };
+        let result = if command.outline_only { None } else { Some(engine.suggest(request.clone()).await?) };
+        plan.posts.push(PlannedPost { when: slot.when, at: slot.at, topic, idea, request, result });
     }
+    Ok(plan)
 }
 
 impl Call {
@@ -77,21 +74,20 @@ impl Call {
     }
 }
 
-impl Handle<AcceptPlannedPost> for Call {
-    async fn handle(&self, command: AcceptPlannedPost) -> Result<PlannedPostAccepted, ApiError> {
-        let mut draft = Draft { base: Content::text(command.text), ..self.draft_of(Some(command.persona)).await? };
-        draft.targets.retain(|target| command.accounts.is_empty() || command.accounts.contains(&target.account));
-        draft.note_model(&command.model);
-        let post = PostId::new(self.engine.fresh_id()?);
-        let mutation = match command.idea {
-            Some(idea) => Mutation::DraftIdea { idea, post, draft },
-            None => Mutation::CreatePost { post, draft },
-        };
-        let written = written(&self.engine.mutate(mutation).await?, post)?;
-        let Some(when) = command.when else { return Ok(PlannedPostAccepted { written, not_scheduled: None }) };
-        Ok(match self.handle(SchedulePost { post, read: written.version, when }).await {
-            Ok(written) => PlannedPostAccepted { written, not_scheduled: None },
-            Err(error) => PlannedPostAccepted { written, not_scheduled: Some(error) },
-        })
-    }
+#[handler]
+async fn accept_planned_post(call: &Call, command: AcceptPlannedPost) -> Result<PlannedPostAccepted, ApiError> {
+    let mut draft = Draft { base: Content::text(command.text), ..call.draft_of(Some(command.persona)).await? };
+    draft.targets.retain(|target| command.accounts.is_empty() || command.accounts.contains(&target.account));
+    draft.note_model(&command.model);
+    let post = PostId::new(call.engine.fresh_id()?);
+    let mutation = match command.idea {
+        Some(idea) => Mutation::DraftIdea { idea, post, draft },
+        None => Mutation::CreatePost { post, draft },
+    };
+    let written = written(&call.engine.mutate(mutation).await?, post)?;
+    let Some(when) = command.when else { return Ok(PlannedPostAccepted { written, not_scheduled: None }) };
+    Ok(match call.handle(SchedulePost { post, read: written.version, when }).await {
+        Ok(written) => PlannedPostAccepted { written, not_scheduled: None },
+        Err(error) => PlannedPostAccepted { written, not_scheduled: Some(error) },
+    })
 }

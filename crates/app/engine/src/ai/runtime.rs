@@ -9,6 +9,7 @@ use tokio::sync::Mutex;
 use tokio::task::AbortHandle;
 
 use super::{config, failure};
+use crate::blocking::spawn;
 use crate::engine::Engine;
 use crate::errors::{internal, storage_io};
 use crate::ports::Clock;
@@ -32,6 +33,7 @@ impl Drop for Running {
 
 impl Runtime {
     /// The process lives at least as long as the returned handle.
+    #[boxed::boxed]
     pub(super) async fn acquire(&self, engine: &Engine, launch: Launch) -> Result<Arc<Server>, ApiError> {
         let mut slot = self.0.lock().await;
         let running = slot.take().map(|running| Arc::clone(&running.server));
@@ -39,7 +41,7 @@ impl Runtime {
             Some(server) => server,
             None => Arc::new(start(engine, launch).await?),
         };
-        let timer = tokio::spawn(stop_when_idle(Arc::downgrade(&self.0), Arc::clone(&engine.ports.clock)));
+        let timer = spawn(stop_when_idle(Arc::downgrade(&self.0), Arc::clone(&engine.ports.clock)));
         *slot = Some(Running { server: Arc::clone(&server), idle_timer: timer.abort_handle() });
         Ok(server)
     }

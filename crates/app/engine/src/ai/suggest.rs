@@ -9,7 +9,7 @@ use super::brief::{self, Prepared};
 use super::jobs::Job;
 use super::model::{Model, allowed_choice};
 use super::{topics, warnings};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 const ATTEMPTS_MAX: u8 = 3;
@@ -17,6 +17,7 @@ const ATTEMPTS_MAX: u8 = 3;
 impl Engine {
     /// Runs a task with the chosen model and changes no post. A suggestion that failed a check is returned too, with `ok` false.
     /// It never opens `source.link`, which may come from a feed.
+    #[boxed::boxed]
     pub(crate) async fn suggest(&self, request: SuggestText) -> Result<Suggestions, ApiError> {
         let job = self.model_owner().ai.jobs.begin(request.job)?;
         allowed_choice(self, request.persona).await?;
@@ -25,31 +26,26 @@ impl Engine {
     }
 }
 
-impl Handle<SuggestText> for Call {
-    async fn handle(&self, mut request: SuggestText) -> Result<Suggestions, ApiError> {
-        let Some(link) = page_to_read(&request) else { return self.engine.suggest(request).await };
-        let engine = &*self.engine;
-        let job = engine.model_owner().ai.jobs.begin(request.job)?;
-        allowed_choice(engine, request.persona).await?;
-        brief::check(&request)?;
-        request.source = Some(job.run(Box::pin(topics::read_page(engine, &link))).await?);
-        Box::pin(run_request(engine, request, &job)).await
-    }
+#[handler]
+async fn suggest_text(call: &Call, mut request: SuggestText) -> Result<Suggestions, ApiError> {
+    let Some(link) = page_to_read(&request) else { return call.engine.suggest(request).await };
+    let engine = &*call.engine;
+    let job = engine.model_owner().ai.jobs.begin(request.job)?;
+    allowed_choice(engine, request.persona).await?;
+    brief::check(&request)?;
+    request.source = Some(job.run(Box::pin(topics::read_page(engine, &link))).await?);
+    Box::pin(run_request(engine, request, &job)).await
 }
 
-impl Handle<PreviewPrompt> for Call {
-    async fn handle(&self, PreviewPrompt { mut request }: PreviewPrompt) -> Result<String, ApiError> {
-        brief::check(&request)?;
-        if let Some(link) = page_to_read(&request) {
-            request.source = Some(Source { text: format!("[the text of {link}]"), link, ..Source::default() });
-        }
-        let prepared = brief::prepare(&self.engine, request).await?;
-        let targets = prepared.brief.targets(&prepared.rules());
-        Ok(targets
-            .first()
-            .map(|target| prompt::transcript(&prompt::messages(&prepared.brief, target)))
-            .unwrap_or_default())
+#[handler]
+async fn preview_prompt(call: &Call, PreviewPrompt { mut request }: PreviewPrompt) -> Result<String, ApiError> {
+    brief::check(&request)?;
+    if let Some(link) = page_to_read(&request) {
+        request.source = Some(Source { text: format!("[the text of {link}]"), link, ..Source::default() });
     }
+    let prepared = brief::prepare(&call.engine, request).await?;
+    let targets = prepared.brief.targets(&prepared.rules());
+    Ok(targets.first().map(|target| prompt::transcript(&prompt::messages(&prepared.brief, target))).unwrap_or_default())
 }
 
 fn page_to_read(request: &SuggestText) -> Option<String> {

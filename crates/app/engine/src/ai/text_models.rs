@@ -9,6 +9,7 @@ use tokio::sync::Mutex;
 use tokio::task::AbortHandle;
 
 use super::config;
+use crate::blocking::{blocking, spawn};
 use crate::engine::Engine;
 
 pub(super) const ENTAILMENT: &str = "entailment";
@@ -81,7 +82,7 @@ impl Engine {
         for input in inputs {
             let mut loaded = Arc::clone(slot).lock_owned().await;
             let (files, timer) = (files.clone(), self.unload_when_idle(slot));
-            let work = tokio::task::spawn_blocking(move || {
+            let work = blocking(move || {
                 let mut model = loaded.take().map_or_else(|| load(&files), |(model, _)| Ok(model))?;
                 let output = run(&mut model, input)?;
                 *loaded = Some((model, timer));
@@ -99,7 +100,7 @@ impl Engine {
 
     fn unload_when_idle<M: Send + 'static>(&self, slot: &Slot<M>) -> IdleTimer {
         let (slot, clock) = (Arc::downgrade(slot), Arc::clone(&self.ports.clock));
-        let timer = tokio::spawn(async move {
+        let timer = spawn(async move {
             clock.sleep(IDLE).await;
             if let Some(slot) = slot.upgrade() {
                 slot.lock().await.take();

@@ -8,8 +8,8 @@ use contract::trends::Trend;
 use domain::id::{PersonaId, PostId};
 use networks::fetch::{Fetched, Validators};
 
+use crate::blocking::blocking;
 use crate::engine::Engine;
-use crate::errors::internal;
 
 /// The newest measured posts, among which the best are looked for.
 const MEASURED_MAX: u32 = 100;
@@ -21,7 +21,7 @@ pub(super) async fn read_page(engine: &Engine, link: &str) -> Result<Source, Api
     let Fetched::Document { body, content_type, .. } = fetched else { return Err(unreadable()) };
     let link = link.to_owned();
     let read = move || assistant::page::read(&networks::page::decode(&body, &content_type), &link);
-    let page = tokio::task::spawn_blocking(read).await.map_err(|error| internal(&error))?;
+    let page = blocking(read).await?;
     if page.title.is_empty() && page.text.is_empty() { Err(unreadable()) } else { Ok(page) }
 }
 

@@ -8,7 +8,7 @@ use store::StoreError;
 use store::bulk::{Row, Table};
 
 use super::model::Model;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -71,21 +71,19 @@ impl Entry {
     }
 }
 
-impl Handle<ListSentPrompts> for Call {
-    async fn handle(&self, _: ListSentPrompts) -> Result<Vec<SentPrompt>, ApiError> {
-        let sql = "SELECT at, model, host, is_local, prompt FROM bulk_sent_prompt ORDER BY at DESC, id DESC";
-        let rows = self.engine.store.bulk_query(sql, Vec::new()).await.map_err(|error| storage(&error))?;
-        let read = |row: &Row| -> Result<SentPrompt, StoreError> {
-            let at = Timestamp::from_millisecond(row.get(0)?).unwrap_or_default();
-            let local = row.get::<i64>(3)? != 0;
-            Ok(SentPrompt { at, model: row.get(1)?, host: row.get(2)?, local, prompt: row.get(4)? })
-        };
-        rows.iter().map(read).collect::<Result<_, _>>().map_err(|error| storage(&error))
-    }
+#[handler]
+async fn list_sent_prompts(call: &Call, _: ListSentPrompts) -> Result<Vec<SentPrompt>, ApiError> {
+    let sql = "SELECT at, model, host, is_local, prompt FROM bulk_sent_prompt ORDER BY at DESC, id DESC";
+    let rows = call.engine.store.bulk_query(sql, Vec::new()).await.map_err(|error| storage(&error))?;
+    let read = |row: &Row| -> Result<SentPrompt, StoreError> {
+        let at = Timestamp::from_millisecond(row.get(0)?).unwrap_or_default();
+        let local = row.get::<i64>(3)? != 0;
+        Ok(SentPrompt { at, model: row.get(1)?, host: row.get(2)?, local, prompt: row.get(4)? })
+    };
+    rows.iter().map(read).collect::<Result<_, _>>().map_err(|error| storage(&error))
 }
 
-impl Handle<ClearSentPrompts> for Call {
-    async fn handle(&self, _: ClearSentPrompts) -> Result<(), ApiError> {
-        self.engine.store.bulk_delete(&SENT, "true", Vec::new()).await.map(drop).map_err(|error| storage(&error))
-    }
+#[handler]
+async fn clear_sent_prompts(call: &Call, _: ClearSentPrompts) -> Result<(), ApiError> {
+    call.engine.store.bulk_delete(&SENT, "true", Vec::new()).await.map(drop).map_err(|error| storage(&error))
 }

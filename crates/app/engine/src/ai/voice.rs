@@ -9,7 +9,7 @@ use domain::post::Content;
 use domain::text::phrases::Words;
 
 use super::{bad_request, brief};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -50,34 +50,36 @@ fn own_words<'a>(posts: impl Iterator<Item = &'a OwnPost>, examples: &'a [String
     texts
 }
 
-impl Handle<CheckVoice> for Call {
-    async fn handle(&self, CheckVoice { persona, text, hints_only }: CheckVoice) -> Result<VoiceCheck, ApiError> {
-        let engine = &*self.engine;
-        if text.chars().nth(Content::TEXT_MAX).is_some() {
-            return Err(bad_request("The text is longer than 65,000 characters."));
-        }
-        let voice = match persona {
-            Some(id) => {
-                brief::persona(engine, id).await?;
-                engine.voice(id).await?
-            }
-            None => Voice::default(),
-        };
-        let posts = posts_of(engine, persona).await?;
-        let own = own_words(posts.iter(), &voice.examples);
-        let count = u32::try_from(own.len()).unwrap_or(u32::MAX);
-        if text.trim().is_empty() {
-            return Ok(VoiceCheck { posts: count, hints: Vec::new(), closest: None });
-        }
-        let (habits, words) = (Habits::learn(own), Words::of(&text));
-        let banned = voice.banned.iter().filter(|phrase| words.contains(phrase));
-        let banned = banned.map(|phrase| Hint::Banned { phrase: phrase.clone() });
-        let hints = banned.chain(habits.iter().flat_map(|habits| habits.hints(&text))).collect();
-        let mut authors = if hints_only { Vec::new() } else { other_personas(engine, persona).await? };
-        authors.extend(persona.zip(habits));
-        let closest = closest(&text, &authors).copied().filter(|_| authors.len() > 1);
-        Ok(VoiceCheck { posts: count, hints, closest })
+#[handler]
+async fn check_voice(
+    call: &Call,
+    CheckVoice { persona, text, hints_only }: CheckVoice,
+) -> Result<VoiceCheck, ApiError> {
+    let engine = &*call.engine;
+    if text.chars().nth(Content::TEXT_MAX).is_some() {
+        return Err(bad_request("The text is longer than 65,000 characters."));
     }
+    let voice = match persona {
+        Some(id) => {
+            brief::persona(engine, id).await?;
+            engine.voice(id).await?
+        }
+        None => Voice::default(),
+    };
+    let posts = posts_of(engine, persona).await?;
+    let own = own_words(posts.iter(), &voice.examples);
+    let count = u32::try_from(own.len()).unwrap_or(u32::MAX);
+    if text.trim().is_empty() {
+        return Ok(VoiceCheck { posts: count, hints: Vec::new(), closest: None });
+    }
+    let (habits, words) = (Habits::learn(own), Words::of(&text));
+    let banned = voice.banned.iter().filter(|phrase| words.contains(phrase));
+    let banned = banned.map(|phrase| Hint::Banned { phrase: phrase.clone() });
+    let hints = banned.chain(habits.iter().flat_map(|habits| habits.hints(&text))).collect();
+    let mut authors = if hints_only { Vec::new() } else { other_personas(engine, persona).await? };
+    authors.extend(persona.zip(habits));
+    let closest = closest(&text, &authors).copied().filter(|_| authors.len() > 1);
+    Ok(VoiceCheck { posts: count, hints, closest })
 }
 
 async fn other_personas(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<(PersonaId, Habits)>, ApiError> {

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 
 #[derive(Deserialize)]
 struct Page<T> {
@@ -25,95 +25,83 @@ impl Call {
     }
 }
 
-impl Handle<ListApiTokens> for Call {
-    async fn handle(&self, _: ListApiTokens) -> Result<Vec<ApiToken>, ApiError> {
-        self.first_page("/api-tokens").await
-    }
+#[handler]
+async fn list_api_tokens(call: &Call, _: ListApiTokens) -> Result<Vec<ApiToken>, ApiError> {
+    call.first_page("/api-tokens").await
 }
 
-impl Handle<CreateApiToken> for Call {
-    async fn handle(&self, command: CreateApiToken) -> Result<ApiTokenCreated, ApiError> {
-        self.engine.organisation_request("POST", "/api-tokens", Some(json!(command))).await
-    }
+#[handler]
+async fn create_api_token(call: &Call, command: CreateApiToken) -> Result<ApiTokenCreated, ApiError> {
+    call.engine.organisation_request("POST", "/api-tokens", Some(json!(command))).await
 }
 
-impl Handle<RevokeApiToken> for Call {
-    async fn handle(&self, command: RevokeApiToken) -> Result<(), ApiError> {
-        self.engine.organisation_request("DELETE", &format!("/api-tokens/{}", command.id), None).await
-    }
+#[handler]
+async fn revoke_api_token(call: &Call, command: RevokeApiToken) -> Result<(), ApiError> {
+    call.engine.organisation_request("DELETE", &format!("/api-tokens/{}", command.id), None).await
 }
 
-impl Handle<ListConnectedApps> for Call {
-    async fn handle(&self, _: ListConnectedApps) -> Result<Vec<ConnectedApp>, ApiError> {
-        self.first_page("/connected-apps").await
-    }
+#[handler]
+async fn list_connected_apps(call: &Call, _: ListConnectedApps) -> Result<Vec<ConnectedApp>, ApiError> {
+    call.first_page("/connected-apps").await
 }
 
-impl Handle<RevokeConnectedApp> for Call {
-    async fn handle(&self, command: RevokeConnectedApp) -> Result<(), ApiError> {
-        self.engine.organisation_request("DELETE", &format!("/connected-apps/{}", command.id), None).await
-    }
+#[handler]
+async fn revoke_connected_app(call: &Call, command: RevokeConnectedApp) -> Result<(), ApiError> {
+    call.engine.organisation_request("DELETE", &format!("/connected-apps/{}", command.id), None).await
 }
 
-impl Handle<ListOauthApps> for Call {
-    async fn handle(&self, _: ListOauthApps) -> Result<Vec<OauthApp>, ApiError> {
-        self.first_page("/oauth-apps").await
-    }
+#[handler]
+async fn list_oauth_apps(call: &Call, _: ListOauthApps) -> Result<Vec<OauthApp>, ApiError> {
+    call.first_page("/oauth-apps").await
 }
 
-impl Handle<RegisterOauthApp> for Call {
-    async fn handle(&self, command: RegisterOauthApp) -> Result<OauthAppRegistered, ApiError> {
-        self.engine.organisation_request("POST", "/oauth-apps", Some(json!(command))).await
-    }
+#[handler]
+async fn register_oauth_app(call: &Call, command: RegisterOauthApp) -> Result<OauthAppRegistered, ApiError> {
+    call.engine.organisation_request("POST", "/oauth-apps", Some(json!(command))).await
 }
 
-impl Handle<DeleteOauthApp> for Call {
-    async fn handle(&self, command: DeleteOauthApp) -> Result<(), ApiError> {
-        self.engine.organisation_request("DELETE", &format!("/oauth-apps/{}", command.client_id), None).await
-    }
+#[handler]
+async fn delete_oauth_app(call: &Call, command: DeleteOauthApp) -> Result<(), ApiError> {
+    call.engine.organisation_request("DELETE", &format!("/oauth-apps/{}", command.client_id), None).await
 }
 
-impl Handle<ListWebhooks> for Call {
-    async fn handle(&self, _: ListWebhooks) -> Result<Vec<Webhook>, ApiError> {
-        self.first_page("/webhooks").await
-    }
+#[handler]
+async fn list_webhooks(call: &Call, _: ListWebhooks) -> Result<Vec<Webhook>, ApiError> {
+    call.first_page("/webhooks").await
 }
 
-impl Handle<CreateWebhook> for Call {
-    async fn handle(&self, command: CreateWebhook) -> Result<WebhookCreated, ApiError> {
-        self.engine.organisation_request("POST", "/webhooks", Some(json!(command))).await
-    }
+#[handler]
+async fn create_webhook(call: &Call, command: CreateWebhook) -> Result<WebhookCreated, ApiError> {
+    call.engine.organisation_request("POST", "/webhooks", Some(json!(command))).await
 }
 
-impl Handle<UpdateWebhook> for Call {
-    async fn handle(&self, command: UpdateWebhook) -> Result<Webhook, ApiError> {
-        let UpdateWebhook { id, url, events, enabled } = command;
-        let body = json!({ "url": url, "events": events, "enabled": enabled });
-        self.engine.organisation_request("PATCH", &format!("/webhooks/{id}"), Some(body)).await
-    }
+#[handler]
+async fn update_webhook(call: &Call, command: UpdateWebhook) -> Result<Webhook, ApiError> {
+    let UpdateWebhook { id, url, events, enabled } = command;
+    let body = json!({ "url": url, "events": events, "enabled": enabled });
+    call.engine.organisation_request("PATCH", &format!("/webhooks/{id}"), Some(body)).await
 }
 
-impl Handle<DeleteWebhook> for Call {
-    async fn handle(&self, command: DeleteWebhook) -> Result<(), ApiError> {
-        self.engine.organisation_request("DELETE", &format!("/webhooks/{}", command.id), None).await
-    }
+#[handler]
+async fn delete_webhook(call: &Call, command: DeleteWebhook) -> Result<(), ApiError> {
+    call.engine.organisation_request("DELETE", &format!("/webhooks/{}", command.id), None).await
 }
 
-impl Handle<TestWebhook> for Call {
-    async fn handle(&self, command: TestWebhook) -> Result<(), ApiError> {
-        self.engine.organisation_request("POST", &format!("/webhooks/{}/test", command.id), None).await
-    }
+#[handler]
+async fn test_webhook(call: &Call, command: TestWebhook) -> Result<(), ApiError> {
+    call.engine.organisation_request("POST", &format!("/webhooks/{}/test", command.id), None).await
 }
 
-impl Handle<ListWebhookDeliveries> for Call {
-    async fn handle(&self, command: ListWebhookDeliveries) -> Result<Vec<WebhookDelivery>, ApiError> {
-        self.first_page(&format!("/webhooks/{}/deliveries", command.webhook)).await
-    }
+#[handler]
+async fn list_webhook_deliveries(
+    call: &Call,
+    command: ListWebhookDeliveries,
+) -> Result<Vec<WebhookDelivery>, ApiError> {
+    call.first_page(&format!("/webhooks/{}/deliveries", command.webhook)).await
 }
 
-impl Handle<RetryWebhookDelivery> for Call {
-    async fn handle(&self, command: RetryWebhookDelivery) -> Result<(), ApiError> {
-        let path = format!("/webhooks/{}/deliveries/{}/retry", command.webhook, command.id);
-        self.engine.organisation_request("POST", &path, None).await
-    }
+#[handler]
+async fn retry_webhook_delivery(call: &Call, command: RetryWebhookDelivery) -> Result<(), ApiError> {
+    let path = format!("/webhooks/{}/deliveries/{}/retry", command.webhook, command.id);
+    call.engine.organisation_request("POST", &path, None).await
 }

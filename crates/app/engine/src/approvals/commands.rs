@@ -16,7 +16,7 @@ use domain::post::Post;
 use domain::team::Right;
 use domain::{Key, Mutation, Record, Reject};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Note;
 use crate::errors::storage;
 
@@ -29,131 +29,121 @@ impl Call {
     }
 }
 
-impl Handle<ListChains> for Call {
-    async fn handle(&self, _: ListChains) -> Result<Chains, ApiError> {
-        self.engine.require_organisation()?;
-        let may_manage = self.engine.may(Right::Chains).await?;
-        let chains = self.engine.organisation().await.map(|organisation| organisation.chains).unwrap_or_default();
-        Ok(Chains { chains, may_manage })
+#[handler]
+async fn list_chains(call: &Call, _: ListChains) -> Result<Chains, ApiError> {
+    call.engine.require_organisation()?;
+    let may_manage = call.engine.may(Right::Chains).await?;
+    let chains = call.engine.organisation().await.map(|organisation| organisation.chains).unwrap_or_default();
+    Ok(Chains { chains, may_manage })
+}
+
+#[handler]
+async fn save_chain(call: &Call, command: SaveChain) -> Result<ChainSaved, ApiError> {
+    let SaveChain { chain, read, mut text } = command;
+    let organisation = call.engine.require_organisation()?;
+    for step in text.steps.iter_mut().filter(|step| step.id.uuid().is_nil()) {
+        step.id = StepId::new(call.engine.fresh_id()?);
+    }
+    let (chain, mutation) = match chain {
+        Some(chain) => (chain, Mutation::EditChain { chain, read, text }),
+        None => {
+            let chain = ChainId::new(call.engine.fresh_id()?);
+            (chain, Mutation::AddChain { chain, text })
+        }
+    };
+    let done = call.engine.mutate(mutation).await?;
+    match call.engine.record(Key::Organisation(organisation)).await? {
+        Record::Organisation(organisation) => {
+            let saved = organisation.chains.into_iter().find(|known| known.id == chain);
+            Ok(ChainSaved { chain: saved.ok_or(Reject::NotFound)?, undo: done.undo() })
+        }
+        _ => Err(Reject::NotFound.into()),
     }
 }
 
-impl Handle<SaveChain> for Call {
-    async fn handle(&self, command: SaveChain) -> Result<ChainSaved, ApiError> {
-        let SaveChain { chain, read, mut text } = command;
-        let organisation = self.engine.require_organisation()?;
-        for step in text.steps.iter_mut().filter(|step| step.id.uuid().is_nil()) {
-            step.id = StepId::new(self.engine.fresh_id()?);
-        }
-        let (chain, mutation) = match chain {
-            Some(chain) => (chain, Mutation::EditChain { chain, read, text }),
-            None => {
-                let chain = ChainId::new(self.engine.fresh_id()?);
-                (chain, Mutation::AddChain { chain, text })
+#[handler]
+async fn delete_chain(call: &Call, command: DeleteChain) -> Result<Saved, ApiError> {
+    let DeleteChain { chain, read } = command;
+    call.engine.require_organisation()?;
+    let done = call.engine.mutate(Mutation::DeleteChain { chain, read }).await?;
+    Ok(Saved { undo: done.undo() })
+}
+
+#[handler]
+async fn get_approval(call: &Call, command: GetApproval) -> Result<Option<ApprovalView>, ApiError> {
+    let Some(board) = call.engine.board().await? else { return Ok(None) };
+    let post = call.known_post(command.post).await?;
+    let accounts = call.engine.accounts().await?;
+    let mut view = board.view(&post, &accounts);
+    let jobs = call.engine.store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;
+    if post.is_signed() && !jobs.iter().any(|job| job.state.is_reviewable()) {
+        view = ApprovalView { is_closed: true, asked: false, may_decide: false, may_override: false, ..view };
+    }
+    Ok((view.approval != Approval::NotNeeded).then_some(view))
+}
+
+#[handler]
+async fn list_approvals(call: &Call, _: ListApprovals) -> Result<Approvals, ApiError> {
+    let asked = call.engine.asked().await?;
+    let mut approvals = Approvals::default();
+    for one in asked.iter().flat_map(|all| all.iter()) {
+        let requests = if one.mine { &mut approvals.mine } else { &mut approvals.others };
+        requests.push(Arc::clone(&one.request));
+    }
+    Ok(approvals)
+}
+
+#[handler]
+async fn get_to_approve(call: &Call, _: GetToApprove) -> Result<ToApprove, ApiError> {
+    let asked = call.engine.asked().await?;
+    let mine = || asked.iter().flat_map(|all| all.iter()).filter(|one| one.mine);
+    let first = mine().take(ToApprove::FIRST).map(|one| one.request.line.clone());
+    Ok(ToApprove { count: u32::try_from(mine().count()).unwrap_or(u32::MAX), first: first.collect() })
+}
+
+#[handler]
+async fn review_posts(call: &Call, command: ReviewPosts) -> Result<Reviewed, ApiError> {
+    let ReviewPosts { posts, verdict, note } = command;
+    if posts.is_empty() || posts.len() > ReviewPosts::POSTS_MAX {
+        return Err(ApiError::new(Code::BadRequest, "You can review 1 to 100 posts at a time."));
+    }
+    call.engine.require_organisation()?;
+    let (mut decided, mut left, mut undo) = (Vec::new(), Vec::new(), None);
+    let alone = posts.len() == 1;
+    for Looked { post, read } in posts {
+        let review = Mutation::Review { post, read, seen: None, verdict, note: note.clone() };
+        match call.engine.try_mutate(&review, Note::default()).await? {
+            Ok(done) => {
+                decided.push(post);
+                undo = done.undo();
             }
-        };
-        let done = self.engine.mutate(mutation).await?;
-        match self.engine.record(Key::Organisation(organisation)).await? {
-            Record::Organisation(organisation) => {
-                let saved = organisation.chains.into_iter().find(|known| known.id == chain);
-                Ok(ChainSaved { chain: saved.ok_or(Reject::NotFound)?, undo: done.undo() })
-            }
-            _ => Err(Reject::NotFound.into()),
-        }
-    }
-}
-
-impl Handle<DeleteChain> for Call {
-    async fn handle(&self, command: DeleteChain) -> Result<Saved, ApiError> {
-        let DeleteChain { chain, read } = command;
-        self.engine.require_organisation()?;
-        let done = self.engine.mutate(Mutation::DeleteChain { chain, read }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
-}
-
-impl Handle<GetApproval> for Call {
-    async fn handle(&self, command: GetApproval) -> Result<Option<ApprovalView>, ApiError> {
-        let Some(board) = self.engine.board().await? else { return Ok(None) };
-        let post = self.known_post(command.post).await?;
-        let accounts = self.engine.accounts().await?;
-        let mut view = board.view(&post, &accounts);
-        let jobs = self.engine.store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;
-        if post.is_signed() && !jobs.iter().any(|job| job.state.is_reviewable()) {
-            view = ApprovalView { is_closed: true, asked: false, may_decide: false, may_override: false, ..view };
-        }
-        Ok((view.approval != Approval::NotNeeded).then_some(view))
-    }
-}
-
-impl Handle<ListApprovals> for Call {
-    async fn handle(&self, _: ListApprovals) -> Result<Approvals, ApiError> {
-        let asked = self.engine.asked().await?;
-        let mut approvals = Approvals::default();
-        for one in asked.iter().flat_map(|all| all.iter()) {
-            let requests = if one.mine { &mut approvals.mine } else { &mut approvals.others };
-            requests.push(Arc::clone(&one.request));
-        }
-        Ok(approvals)
-    }
-}
-
-impl Handle<GetToApprove> for Call {
-    async fn handle(&self, _: GetToApprove) -> Result<ToApprove, ApiError> {
-        let asked = self.engine.asked().await?;
-        let mine = || asked.iter().flat_map(|all| all.iter()).filter(|one| one.mine);
-        let first = mine().take(ToApprove::FIRST).map(|one| one.request.line.clone());
-        Ok(ToApprove { count: u32::try_from(mine().count()).unwrap_or(u32::MAX), first: first.collect() })
-    }
-}
-
-impl Handle<ReviewPosts> for Call {
-    async fn handle(&self, command: ReviewPosts) -> Result<Reviewed, ApiError> {
-        let ReviewPosts { posts, verdict, note } = command;
-        if posts.is_empty() || posts.len() > ReviewPosts::POSTS_MAX {
-            return Err(ApiError::new(Code::BadRequest, "You can review 1 to 100 posts at a time."));
-        }
-        self.engine.require_organisation()?;
-        let (mut decided, mut left, mut undo) = (Vec::new(), Vec::new(), None);
-        let alone = posts.len() == 1;
-        for Looked { post, read } in posts {
-            let review = Mutation::Review { post, read, seen: None, verdict, note: note.clone() };
-            match self.engine.try_mutate(&review, Note::default()).await? {
-                Ok(done) => {
-                    decided.push(post);
-                    undo = done.undo();
-                }
-                Err(reject) if alone => return Err(reject.into()),
-                Err(reject) => {
-                    let title = self.known_post(post).await.map(|post| post.draft.shown_title()).unwrap_or_default();
-                    left.push(Left { post, title, why: reject.into() });
-                }
+            Err(reject) if alone => return Err(reject.into()),
+            Err(reject) => {
+                let title = call.known_post(post).await.map(|post| post.draft.shown_title()).unwrap_or_default();
+                left.push(Left { post, title, why: reject.into() });
             }
         }
-        Ok(Reviewed { decided, left, undo: undo.filter(|_| alone) })
     }
+    Ok(Reviewed { decided, left, undo: undo.filter(|_| alone) })
 }
 
-impl Handle<WithdrawReview> for Call {
-    async fn handle(&self, command: WithdrawReview) -> Result<Written, ApiError> {
-        self.engine.require_organisation()?;
-        self.write(command.post, Mutation::WithdrawReview { post: command.post }).await
-    }
+#[handler]
+async fn withdraw_review(call: &Call, command: WithdrawReview) -> Result<Written, ApiError> {
+    call.engine.require_organisation()?;
+    call.write(command.post, Mutation::WithdrawReview { post: command.post }).await
 }
 
-impl Handle<GoAway> for Call {
-    async fn handle(&self, command: GoAway) -> Result<Saved, ApiError> {
-        let GoAway { until, deputy } = command;
-        self.engine.require_organisation()?;
-        let done = self.engine.mutate(Mutation::GoAway { until, deputy }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn go_away(call: &Call, command: GoAway) -> Result<Saved, ApiError> {
+    let GoAway { until, deputy } = command;
+    call.engine.require_organisation()?;
+    let done = call.engine.mutate(Mutation::GoAway { until, deputy }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
-impl Handle<ComeBack> for Call {
-    async fn handle(&self, _: ComeBack) -> Result<Saved, ApiError> {
-        self.engine.require_organisation()?;
-        let done = self.engine.mutate(Mutation::ComeBack).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn come_back(call: &Call, _: ComeBack) -> Result<Saved, ApiError> {
+    call.engine.require_organisation()?;
+    let done = call.engine.mutate(Mutation::ComeBack).await?;
+    Ok(Saved { undo: done.undo() })
 }

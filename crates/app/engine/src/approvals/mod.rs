@@ -62,6 +62,7 @@ pub(crate) struct Board {
 
 impl Engine {
     /// What waits for somebody's word, what presses most first. `None`: nobody has to agree to anything.
+    #[boxed::boxed]
     pub(crate) async fn asked(&self) -> Result<Option<Arc<[Asked]>>, ApiError> {
         // who comes while another looks waits for what that one finds
         let mut waiting = self.waiting.lock().await;
@@ -123,7 +124,7 @@ impl Engine {
     /// What cannot be counted now is counted by the next who looks, and by every ticket.
     pub(crate) async fn recount_some(&self, posts: &[PostId]) {
         for posts in posts.chunks(RECOUNTED_MAX) {
-            match Box::pin(self.try_mutate(&Mutation::Recount { posts: posts.to_vec() }, Note::default())).await {
+            match self.try_mutate(&Mutation::Recount { posts: posts.to_vec() }, Note::default()).await {
                 // no word is another one
                 Ok(Ok(_) | Err(Reject::Empty { field: Field::Posts })) => {}
                 Ok(Err(reject)) => tracing::info!(refusal = %reject, "the approvals were not counted anew"),

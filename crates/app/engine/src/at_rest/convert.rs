@@ -16,8 +16,9 @@ use futures::future::BoxFuture;
 use store::{DatabaseFiles, Form, OpenError, Store};
 
 use super::marker;
+use crate::blocking::blocking;
 use crate::engine::Shared;
-use crate::errors::{self, internal, storage_io};
+use crate::errors::{self, storage_io};
 use crate::host::Host;
 use crate::locks::FileLock;
 use crate::{files, teams};
@@ -170,7 +171,7 @@ impl Run<'_> {
 
     async fn convert_file(&self, path: PathBuf) -> Result<(), ApiError> {
         let files = self.own.files.clone();
-        match tokio::task::spawn_blocking(move || files.convert(&path)).await.map_err(|error| internal(&error))? {
+        match blocking(move || files.convert(&path)).await? {
             Ok(_) => {}
             Err(error) if error.kind() == ErrorKind::NotFound => {}
             Err(error) if encryption::Error::of(&error).is_some() => {

@@ -24,7 +24,7 @@ fn read(folder: &Path) -> Option<Marker> {
 }
 
 fn key_id(key: &Key) -> String {
-    key.derive("sendoff key id").as_bytes().iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+    encryption::hex(&key.derive("sendoff key id").as_bytes()[..8])
 }
 
 /// A lost or damaged marker counts as an interrupted encryption, which writes it again.

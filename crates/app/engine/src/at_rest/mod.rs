@@ -14,7 +14,7 @@ use store::{Form, PostFilter};
 
 use self::convert::convert;
 pub(crate) use self::marker::{check_key, mark_encrypted, state};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::{self, storage};
 use crate::host::Host;
@@ -70,23 +70,20 @@ pub(crate) fn unlocked_key(vault: &Vault) -> Result<Key, ApiError> {
     })
 }
 
-impl Handle<GetEncryption> for Call {
-    async fn handle(&self, _: GetEncryption) -> Result<Encryption, ApiError> {
-        Ok(*self.engine.encryption())
-    }
+#[handler]
+async fn get_encryption(call: &Call, _: GetEncryption) -> Result<Encryption, ApiError> {
+    Ok(*call.engine.encryption())
 }
 
-impl Handle<EncryptWorkspace> for Call {
-    async fn handle(&self, _: EncryptWorkspace) -> Result<Encryption, ApiError> {
-        blocking(&self.engine, Vault::require_lasting_key).await?;
-        convert(&self.host, Form::Encrypted).await
-    }
+#[handler]
+async fn encrypt_workspace(call: &Call, _: EncryptWorkspace) -> Result<Encryption, ApiError> {
+    blocking(&call.engine, Vault::require_lasting_key).await?;
+    convert(&call.host, Form::Encrypted).await
 }
 
-impl Handle<DecryptWorkspace> for Call {
-    async fn handle(&self, _: DecryptWorkspace) -> Result<Encryption, ApiError> {
-        if self.engine.is_encrypted() { convert(&self.host, Form::Plain).await } else { Ok(Encryption::default()) }
-    }
+#[handler]
+async fn decrypt_workspace(call: &Call, _: DecryptWorkspace) -> Result<Encryption, ApiError> {
+    if call.engine.is_encrypted() { convert(&call.host, Form::Plain).await } else { Ok(Encryption::default()) }
 }
 
 /// Continues an interrupted conversion. The workspace works even if that fails.

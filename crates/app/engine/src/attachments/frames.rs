@@ -8,7 +8,7 @@ use domain::id::MediaId;
 use domain::media::{Fit, Media, MediaType};
 use imaging::PREVIEW_SIDE;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::videos::ffmpeg;
 use crate::{images, thumbnails};
 
@@ -38,23 +38,21 @@ impl Call {
     }
 }
 
-impl Handle<GetVideoFrame> for Call {
-    async fn handle(&self, command: GetVideoFrame) -> Result<VideoFrame, ApiError> {
-        let (_, png) = self.video_frame(command.media, command.at_ms, PREVIEW_SIDE).await?;
-        let small = self.decoding(move || images::thumbnail(&png, PREVIEW_SIDE)).await?;
-        Ok(VideoFrame { data_url: thumbnails::data_url(&small) })
-    }
+#[handler]
+async fn get_video_frame(call: &Call, command: GetVideoFrame) -> Result<VideoFrame, ApiError> {
+    let (_, png) = call.video_frame(command.media, command.at_ms, PREVIEW_SIDE).await?;
+    let small = call.decoding(move || images::thumbnail(&png, PREVIEW_SIDE)).await?;
+    Ok(VideoFrame { data_url: thumbnails::data_url(&small) })
 }
 
-impl Handle<SaveVideoFrame> for Call {
-    async fn handle(&self, command: SaveVideoFrame) -> Result<FileAdded, ApiError> {
-        let (video, png) = self.video_frame(command.media, command.at_ms, COVER_WIDTH).await?;
-        let stem = video.name.rsplit_once('.').map_or(video.name.as_str(), |(stem, _)| stem);
-        let (name, now) = (format!("{stem} {}s.jpg", command.at_ms / 1_000), self.engine.now());
-        let stored = self.store_file(move || {
-            let taken = images::take(&name, &png, false, now)?;
-            images::fit(&taken.media, &taken.bytes, &Fit { kind: Some(MediaType::Jpeg), ..Fit::default() }, now)
-        });
-        self.add_to_library(stored.await?.media).await
-    }
+#[handler]
+async fn save_video_frame(call: &Call, command: SaveVideoFrame) -> Result<FileAdded, ApiError> {
+    let (video, png) = call.video_frame(command.media, command.at_ms, COVER_WIDTH).await?;
+    let stem = video.name.rsplit_once('.').map_or(video.name.as_str(), |(stem, _)| stem);
+    let (name, now) = (format!("{stem} {}s.jpg", command.at_ms / 1_000), call.engine.now());
+    let stored = call.store_file(move || {
+        let taken = images::take(&name, &png, false, now)?;
+        images::fit(&taken.media, &taken.bytes, &Fit { kind: Some(MediaType::Jpeg), ..Fit::default() }, now)
+    });
+    call.add_to_library(stored.await?.media).await
 }

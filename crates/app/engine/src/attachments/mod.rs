@@ -18,7 +18,8 @@ use domain::{Key, Mutation, Record, Reject, captions};
 use facts::read::Unreadable;
 use jiff::Timestamp;
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::{internal, storage_io};
 use crate::images::{self, Taken};
@@ -96,8 +97,8 @@ pub(crate) async fn read(engine: &Engine, id: MediaId) -> Result<(Media, Vec<u8>
     if media.kind.is_video() {
         return Err(Reject::NotFound.into());
     }
-    let loaded = tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Full)).await;
-    Ok((media, loaded.map_err(|error| internal(&error))??.ok_or(Reject::MediaMissing)?))
+    let loaded = blocking(move || images::load(&folder, id, ImageSize::Full)).await;
+    Ok((media, loaded??.ok_or(Reject::MediaMissing)?))
 }
 
 /// The PDF that the network gets instead of `images`, if the options ask for one.
@@ -114,8 +115,8 @@ pub(crate) async fn document_from_images(
     for image in images {
         pages.push(read(engine, image.media).await?.1);
     }
-    let made = tokio::task::spawn_blocking(move || report::slides(&title, pages)).await;
-    made.map_err(|error| internal(&error))?.map(Some).map_err(|error| internal(&error))
+    let made = blocking(move || report::slides(&title, pages)).await;
+    made?.map(Some).map_err(|error| internal(&error))
 }
 
 impl Call {
@@ -141,29 +142,27 @@ impl Call {
     }
 }
 
-impl Handle<ImportAttachment> for Call {
-    async fn handle(&self, command: ImportAttachment) -> Result<FileAdded, ApiError> {
-        self.add_to_library(self.store_attachment(command.name, command.data).await?.media).await
-    }
+#[handler]
+async fn import_attachment(call: &Call, command: ImportAttachment) -> Result<FileAdded, ApiError> {
+    call.add_to_library(call.store_attachment(command.name, command.data).await?.media).await
 }
 
-impl Handle<ExportAttachment> for Call {
-    async fn handle(&self, command: ExportAttachment) -> Result<AttachmentExported, ApiError> {
-        let (media, bytes) = read(&self.engine, command.media).await?;
-        if MediaType::of_attachment(&bytes) != Some(media.kind) {
-            return Err(ApiError::new(Code::BadRequest, "This file isn't a PDF or a captions file."));
-        }
-        let folder = self.host.documents().to_path_buf();
-        let path = folder.join(format!("sendoff-{:.12}.{}", media.id.to_string(), media.kind.extension()));
-        let opener = command.open.then(|| Arc::clone(&self.engine.ports.opener));
-        let saving = tokio::task::spawn_blocking(move || {
-            std::fs::create_dir_all(folder)?;
-            crate::files::replace(&path, &bytes)?;
-            if let Some(Err(reason)) = opener.map(|opener| opener.open_file(&path)) {
-                tracing::info!(%reason, "no program opened an attachment");
-            }
-            Ok(AttachmentExported { path: path.display().to_string() })
-        });
-        saving.await.map_err(|error| internal(&error))?.map_err(|error: std::io::Error| storage_io(&error))
+#[handler]
+async fn export_attachment(call: &Call, command: ExportAttachment) -> Result<AttachmentExported, ApiError> {
+    let (media, bytes) = read(&call.engine, command.media).await?;
+    if MediaType::of_attachment(&bytes) != Some(media.kind) {
+        return Err(ApiError::new(Code::BadRequest, "This file isn't a PDF or a captions file."));
     }
+    let folder = call.host.documents().to_path_buf();
+    let path = folder.join(format!("sendoff-{:.12}.{}", media.id.to_string(), media.kind.extension()));
+    let opener = command.open.then(|| Arc::clone(&call.engine.ports.opener));
+    let saving = blocking(move || {
+        std::fs::create_dir_all(folder)?;
+        crate::files::replace(&path, &bytes)?;
+        if let Some(Err(reason)) = opener.map(|opener| opener.open_file(&path)) {
+            tracing::info!(%reason, "no program opened an attachment");
+        }
+        Ok(AttachmentExported { path: path.display().to_string() })
+    });
+    saving.await?.map_err(|error: std::io::Error| storage_io(&error))
 }

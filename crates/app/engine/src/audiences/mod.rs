@@ -9,53 +9,48 @@ use domain::document::{FieldError, Problem};
 use domain::id::PersonaId;
 use domain::{Key, Reject};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
-impl Handle<ListAudiences> for Call {
-    async fn handle(&self, _: ListAudiences) -> Result<Audiences, ApiError> {
-        let mut audiences = self.engine.documents::<Audience>().await?;
-        audiences.sort_by_cached_key(|audience| audience.text.name.to_lowercase());
-        Ok(audiences)
-    }
+#[handler]
+async fn list_audiences(call: &Call, _: ListAudiences) -> Result<Audiences, ApiError> {
+    let mut audiences = call.engine.documents::<Audience>().await?;
+    audiences.sort_by_cached_key(|audience| audience.text.name.to_lowercase());
+    Ok(audiences)
 }
 
-impl Handle<SaveAudience> for Call {
-    async fn handle(&self, command: SaveAudience) -> Result<AudienceSaved, ApiError> {
-        let SaveAudience { audience, text, base } = command;
-        for persona in text.personas.iter().take(Audience::PERSONAS_MAX) {
-            self.engine.record(Key::Persona(*persona)).await?;
-        }
-        let (audience, undo) = self.engine.save_document(audience, &text, base.as_ref()).await?;
-        Ok(AudienceSaved { audience, undo })
+#[handler]
+async fn save_audience(call: &Call, command: SaveAudience) -> Result<AudienceSaved, ApiError> {
+    let SaveAudience { audience, text, base } = command;
+    for persona in text.personas.iter().take(Audience::PERSONAS_MAX) {
+        call.engine.record(Key::Persona(*persona)).await?;
     }
+    let (audience, undo) = call.engine.save_document(audience, &text, base.as_ref()).await?;
+    Ok(AudienceSaved { audience, undo })
 }
 
-impl Handle<DeleteAudience> for Call {
-    async fn handle(&self, command: DeleteAudience) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<Audience>(command.audience).await
-    }
+#[handler]
+async fn delete_audience(call: &Call, command: DeleteAudience) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<Audience>(command.audience).await
 }
 
-impl Handle<GetVoice> for Call {
-    async fn handle(&self, command: GetVoice) -> Result<Voice, ApiError> {
-        self.engine.record(Key::Persona(command.persona)).await?;
-        self.engine.voice(command.persona).await
-    }
+#[handler]
+async fn get_voice(call: &Call, command: GetVoice) -> Result<Voice, ApiError> {
+    call.engine.record(Key::Persona(command.persona)).await?;
+    call.engine.voice(command.persona).await
 }
 
-impl Handle<SaveVoice> for Call {
-    async fn handle(&self, command: SaveVoice) -> Result<Saved, ApiError> {
-        let missing = || Reject::Field { error: FieldError::new("persona", Problem::Empty) };
-        let persona = command.text.persona.ok_or_else(missing)?;
-        // with a base the first edit can be undone too, and is merged with another device's first edit
-        let base = match command.base {
-            Some(base) => Voice { persona: Some(persona), ..base },
-            None => self.engine.voice(persona).await?,
-        };
-        let (_, undo) = self.engine.save_document(Some(Voice::id_of(persona)), &command.text, Some(&base)).await?;
-        Ok(Saved { undo })
-    }
+#[handler]
+async fn save_voice(call: &Call, command: SaveVoice) -> Result<Saved, ApiError> {
+    let missing = || Reject::Field { error: FieldError::new("persona", Problem::Empty) };
+    let persona = command.text.persona.ok_or_else(missing)?;
+    // with a base the first edit can be undone too, and is merged with another device's first edit
+    let base = match command.base {
+        Some(base) => Voice { persona: Some(persona), ..base },
+        None => call.engine.voice(persona).await?,
+    };
+    let (_, undo) = call.engine.save_document(Some(Voice::id_of(persona)), &command.text, Some(&base)).await?;
+    Ok(Saved { undo })
 }
 
 impl Engine {

@@ -43,6 +43,7 @@ fn next_check(trigger: &Trigger, now: Timestamp) -> Timestamp {
 
 impl Runner {
     /// Returns the check as it is afterwards, and whether anything was new.
+    #[boxed::boxed]
     pub(super) async fn check(&self, rule: &Rule, last: Check, flood: FloodChoice) -> Result<(Check, bool), ApiError> {
         let (engine, now) = (&*self.engine, self.engine.now());
         let span = Span { since: rule.state.started_at.max(plus(now, -MAX_AGE_S)), is_past: false };

@@ -21,7 +21,7 @@ use domain::mutation::PostsChange;
 use domain::{Key, Mutation, Reject};
 
 use super::{Rule, Runner, features, is_paused, keep, log, outside, policy, retry, setting, storage, views};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Note};
 use crate::locks::FileLock;
 use crate::teams::failure;
@@ -47,24 +47,21 @@ async fn save(engine: &Engine, id: Option<DocumentId>, text: Automation) -> Resu
     Ok(AutomationSaved { automation: views::view(engine, saved.id).await?, undo })
 }
 
-impl Handle<SaveAutomation> for Call {
-    async fn handle(&self, command: SaveAutomation) -> Result<AutomationSaved, ApiError> {
-        save(&self.engine, command.automation, command.text).await
-    }
+#[handler]
+async fn save_automation(call: &Call, command: SaveAutomation) -> Result<AutomationSaved, ApiError> {
+    save(&call.engine, command.automation, command.text).await
 }
 
-impl Handle<DeleteAutomation> for Call {
-    async fn handle(&self, command: DeleteAutomation) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<Automation>(command.automation).await
-    }
+#[handler]
+async fn delete_automation(call: &Call, command: DeleteAutomation) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<Automation>(command.automation).await
 }
 
-impl Handle<SignOffAutomation> for Call {
-    async fn handle(&self, command: SignOffAutomation) -> Result<(), ApiError> {
-        let SignOffAutomation { automation: rule, version, model_words } = command;
-        let operation = version.map_or(Operation::Revoke, |version| Operation::SignOff { version, model_words });
-        self.engine.mutate(Mutation::Automate(Box::new(Automate { rule, operation }))).await.map(drop)
-    }
+#[handler]
+async fn sign_off_automation(call: &Call, command: SignOffAutomation) -> Result<(), ApiError> {
+    let SignOffAutomation { automation: rule, version, model_words } = command;
+    let operation = version.map_or(Operation::Revoke, |version| Operation::SignOff { version, model_words });
+    call.engine.mutate(Mutation::Automate(Box::new(Automate { rule, operation }))).await.map(drop)
 }
 
 impl Call {
@@ -96,122 +93,110 @@ impl Call {
     }
 }
 
-impl Handle<RetryAutomationRun> for Call {
-    async fn handle(&self, command: RetryAutomationRun) -> Result<RunView, ApiError> {
-        let (_turn, runner, rule) = Box::pin(self.take_turn(command.automation)).await?;
-        let id = Box::pin(retry::retry(&self.engine, &rule, &command.key)).await?;
-        Box::pin(runner.advance_all()).await?;
-        let run = storage::run(&self.engine, id).await?;
-        Ok(log::lines(&self.engine, &[rule], Vec::from_iter(run)).await?.pop().ok_or(Reject::NotFound)?)
-    }
+#[handler]
+async fn retry_automation_run(call: &Call, command: RetryAutomationRun) -> Result<RunView, ApiError> {
+    let (_turn, runner, rule) = Box::pin(call.take_turn(command.automation)).await?;
+    let id = Box::pin(retry::retry(&call.engine, &rule, &command.key)).await?;
+    runner.advance_all().await?;
+    let run = storage::run(&call.engine, id).await?;
+    Ok(log::lines(&call.engine, &[rule], Vec::from_iter(run)).await?.pop().ok_or(Reject::NotFound)?)
 }
 
-impl Handle<CheckAutomation> for Call {
-    async fn handle(&self, command: CheckAutomation) -> Result<AutomationView, ApiError> {
-        let engine = &*self.engine;
-        let (_turn, runner, rule) = Box::pin(self.take_turn(command.automation)).await?;
-        Box::pin(retry::resume_with_accounts(engine, &rule)).await?;
-        let last =
-            storage::checks(engine).await?.remove(&rule.id).filter(|check| check.generation == rule.state.generation);
-        let (check, _) = Box::pin(runner.check(&rule, last.unwrap_or_default(), command.flood)).await?;
-        storage::put_check(engine, rule.id, &check).await?;
-        Box::pin(runner.advance_all()).await?;
-        views::view(engine, rule.id).await
-    }
+#[handler]
+async fn check_automation(call: &Call, command: CheckAutomation) -> Result<AutomationView, ApiError> {
+    let engine = &*call.engine;
+    let (_turn, runner, rule) = Box::pin(call.take_turn(command.automation)).await?;
+    Box::pin(retry::resume_with_accounts(engine, &rule)).await?;
+    let last =
+        storage::checks(engine).await?.remove(&rule.id).filter(|check| check.generation == rule.state.generation);
+    let (check, _) = Box::pin(runner.check(&rule, last.unwrap_or_default(), command.flood)).await?;
+    storage::put_check(engine, rule.id, &check).await?;
+    runner.advance_all().await?;
+    views::view(engine, rule.id).await
 }
 
-impl Handle<PauseAutomations> for Call {
-    async fn handle(&self, command: PauseAutomations) -> Result<AutomationsPaused, ApiError> {
-        let (engine, paused) = (&*self.engine, command.paused);
-        // an unchanged switch writes nothing, so an older desktop of the organisation goes on syncing
-        if is_paused(engine).await? != paused {
-            let (text, base) = (AutomationPause { paused }, AutomationPause { paused: !paused });
-            engine.save_document(Some(AutomationPause::id()), &text, Some(&base)).await?;
-        }
-        let open = if paused { log::open_posts(engine).await? } else { Vec::new() };
-        let posts: Vec<PostId> =
-            open.iter().filter(|(run, post)| log::is_on_autopilot(run, post)).map(|(_, post)| post.id).collect();
-        let mut held = 0_u32;
-        for post in posts {
-            let keys = engine.fresh_keys(1)?;
-            let hold =
-                Mutation::ChangePosts { posts: vec![post], change: PostsChange::Hold, seen: BTreeMap::new(), keys };
-            // one that is going out, or that this member may only see, is refused
-            held = held.saturating_add(u32::from(engine.try_mutate(&hold, Note::default()).await?.is_ok()));
-        }
-        Ok(AutomationsPaused { paused, held })
+#[handler]
+async fn pause_automations(call: &Call, command: PauseAutomations) -> Result<AutomationsPaused, ApiError> {
+    let (engine, paused) = (&*call.engine, command.paused);
+    // an unchanged switch writes nothing, so an older desktop of the organisation goes on syncing
+    if is_paused(engine).await? != paused {
+        let (text, base) = (AutomationPause { paused }, AutomationPause { paused: !paused });
+        engine.save_document(Some(AutomationPause::id()), &text, Some(&base)).await?;
     }
+    let open = if paused { log::open_posts(engine).await? } else { Vec::new() };
+    let posts: Vec<PostId> =
+        open.iter().filter(|(run, post)| log::is_on_autopilot(run, post)).map(|(_, post)| post.id).collect();
+    let mut held = 0_u32;
+    for post in posts {
+        let keys = engine.fresh_keys(1)?;
+        let hold = Mutation::ChangePosts { posts: vec![post], change: PostsChange::Hold, seen: BTreeMap::new(), keys };
+        // one that is going out, or that this member may only see, is refused
+        held = held.saturating_add(u32::from(engine.try_mutate(&hold, Note::default()).await?.is_ok()));
+    }
+    Ok(AutomationsPaused { paused, held })
 }
 
-impl Handle<SetAutomationLevel> for Call {
-    async fn handle(&self, command: SetAutomationLevel) -> Result<Saved, ApiError> {
-        self.engine.record(Key::Persona(command.persona)).await?;
-        let (id, persona) = (AutomationLevel::id_of(command.persona), Some(command.persona));
-        let base = AutomationLevel { persona, level: setting::<AutomationLevel>(&self.engine, id).await?.level };
-        let text = AutomationLevel { persona, level: command.level };
-        Ok(Saved { undo: self.engine.save_document(Some(id), &text, Some(&base)).await?.1 })
-    }
+#[handler]
+async fn set_automation_level(call: &Call, command: SetAutomationLevel) -> Result<Saved, ApiError> {
+    call.engine.record(Key::Persona(command.persona)).await?;
+    let (id, persona) = (AutomationLevel::id_of(command.persona), Some(command.persona));
+    let base = AutomationLevel { persona, level: setting::<AutomationLevel>(&call.engine, id).await?.level };
+    let text = AutomationLevel { persona, level: command.level };
+    Ok(Saved { undo: call.engine.save_document(Some(id), &text, Some(&base)).await?.1 })
 }
 
-impl Handle<SetAutomationPolicy> for Call {
-    async fn handle(&self, command: SetAutomationPolicy) -> Result<Saved, ApiError> {
-        let base = policy(&self.engine).await?;
-        let text = AutomationPolicy {
-            cap: command.cap.unwrap_or(base.cap),
-            account_per_day: command.account_per_day.unwrap_or(base.account_per_day),
-        };
-        if text == base {
-            return Ok(Saved { undo: None });
-        }
-        Ok(Saved { undo: self.engine.save_document(Some(AutomationPolicy::id()), &text, Some(&base)).await?.1 })
+#[handler]
+async fn set_automation_policy(call: &Call, command: SetAutomationPolicy) -> Result<Saved, ApiError> {
+    let base = policy(&call.engine).await?;
+    let text = AutomationPolicy {
+        cap: command.cap.unwrap_or(base.cap),
+        account_per_day: command.account_per_day.unwrap_or(base.account_per_day),
+    };
+    if text == base {
+        return Ok(Saved { undo: None });
     }
+    Ok(Saved { undo: call.engine.save_document(Some(AutomationPolicy::id()), &text, Some(&base)).await?.1 })
 }
 
-impl Handle<ListAutomationRecipes> for Call {
-    async fn handle(&self, _: ListAutomationRecipes) -> Result<Vec<Recipe>, ApiError> {
-        let engine = &*self.engine;
-        let all = automation::recipes::in_language(
-            engine.texts().language,
-            &engine.zone(),
-            features::model::is_set_up(engine).await,
-        );
-        Ok(all
-            .into_iter()
-            .map(|one| Recipe { key: one.key.to_owned(), description: one.description, text: one.rule })
-            .collect())
-    }
+#[handler]
+async fn list_automation_recipes(call: &Call, _: ListAutomationRecipes) -> Result<Vec<Recipe>, ApiError> {
+    let engine = &*call.engine;
+    let all = automation::recipes::in_language(
+        engine.texts().language,
+        &engine.zone(),
+        features::model::is_set_up(engine).await,
+    );
+    Ok(all
+        .into_iter()
+        .map(|one| Recipe { key: one.key.to_owned(), description: one.description, text: one.rule })
+        .collect())
 }
 
-impl Handle<ExportAutomation> for Call {
-    async fn handle(&self, command: ExportAutomation) -> Result<RecipeFile, ApiError> {
-        let rule = self.engine.document::<Automation>(command.automation).await?.ok_or(Reject::NotFound)?.text;
-        let content = automation::file::export(&rule);
-        let name =
-            format!("recipe-{}-{}.json", super::cut(&rule.name, 24), self.engine.now().strftime("%Y-%m-%d-%H%M%S"));
-        let path = outside::save(self.host.documents().to_owned(), &name, content.clone().into_bytes()).await?;
-        Ok(RecipeFile { path: path.display().to_string(), content })
-    }
+#[handler]
+async fn export_automation(call: &Call, command: ExportAutomation) -> Result<RecipeFile, ApiError> {
+    let rule = call.engine.document::<Automation>(command.automation).await?.ok_or(Reject::NotFound)?.text;
+    let content = automation::file::export(&rule);
+    let name = format!("recipe-{}-{}.json", super::cut(&rule.name, 24), call.engine.now().strftime("%Y-%m-%d-%H%M%S"));
+    let path = outside::save(call.host.documents().to_owned(), &name, content.clone().into_bytes()).await?;
+    Ok(RecipeFile { path: path.display().to_string(), content })
 }
 
-impl Handle<ImportAutomation> for Call {
-    async fn handle(&self, command: ImportAutomation) -> Result<AutomationSaved, ApiError> {
-        let rule = automation::file::import(&command.content)
-            .map_err(|bad| ApiError::new(Code::BadRequest, bad.to_string()))?;
-        save(&self.engine, None, Automation { persona: command.persona, ..rule }).await
-    }
+#[handler]
+async fn import_automation(call: &Call, command: ImportAutomation) -> Result<AutomationSaved, ApiError> {
+    let rule =
+        automation::file::import(&command.content).map_err(|bad| ApiError::new(Code::BadRequest, bad.to_string()))?;
+    save(&call.engine, None, Automation { persona: command.persona, ..rule }).await
 }
 
-impl Handle<CreateAutomationWebhook> for Call {
-    async fn handle(&self, command: CreateAutomationWebhook) -> Result<WebhookUrl, ApiError> {
-        let (team, rule) = (self.engine.require_team()?, command.automation);
-        let text = self.engine.document::<Automation>(rule).await?.ok_or(Reject::NotFound)?.text;
-        if !matches!(text.when, Trigger::Webhook { .. }) {
-            return Err(ApiError::new(Code::BadRequest, "This rule isn’t started by a webhook."));
-        }
-        // the server must have the rule; if it can't be reached, the request below says so
-        let _ = Box::pin(self.engine.exchange(team)).await;
-        let url =
-            signed!(team.link, |access| team.link.server.create_automation_webhook(access, team.organisation, rule));
-        Ok(WebhookUrl { url: url.map_err(|error| failure(&error))? })
+#[handler]
+async fn create_automation_webhook(call: &Call, command: CreateAutomationWebhook) -> Result<WebhookUrl, ApiError> {
+    let (team, rule) = (call.engine.require_team()?, command.automation);
+    let text = call.engine.document::<Automation>(rule).await?.ok_or(Reject::NotFound)?.text;
+    if !matches!(text.when, Trigger::Webhook { .. }) {
+        return Err(ApiError::new(Code::BadRequest, "This rule isn’t started by a webhook."));
     }
+    // the server must have the rule; if it can't be reached, the request below says so
+    let _ = Box::pin(call.engine.exchange(team)).await;
+    let url = signed!(team.link, |access| team.link.server.create_automation_webhook(access, team.organisation, rule));
+    Ok(WebhookUrl { url: url.map_err(|error| failure(&error))? })
 }

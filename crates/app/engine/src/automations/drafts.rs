@@ -86,6 +86,7 @@ pub(super) async fn recyclable(
     Ok(page.rows.iter().filter_map(|row| Some((row.id, row.due_at?))).collect())
 }
 
+#[boxed::boxed]
 pub(super) async fn uses_banned_words(engine: &Engine, rule: &Automation, text: &str) -> Result<bool, ApiError> {
     let Some(persona) = rule.persona else { return Ok(false) };
     let words = Words::of(text);

@@ -18,7 +18,7 @@ use serde_json::Value;
 
 use super::sources::{self, Span};
 use super::{Rule, accounts, date, drafts, level, policy, problems, retry, storage, timing};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 const ROWS: usize = 200;
@@ -60,88 +60,87 @@ async fn history(engine: &Engine, id: Option<DocumentId>, rule: &Automation) -> 
     Ok(items)
 }
 
-impl Handle<DryRunAutomation> for Call {
-    async fn handle(&self, command: DryRunAutomation) -> Result<DryRun, ApiError> {
-        let engine = &*self.engine;
-        let saved = match command.automation {
-            Some(id) => Some(Rule::load(engine, id).await?.ok_or(Reject::NotFound)?),
-            None => None,
-        };
-        let text = command.text.or_else(|| saved.as_ref().map(|saved| saved.text.clone()));
-        let text = text.ok_or_else(|| ApiError::new(Code::BadRequest, "The request needs `automation` or `text`."))?;
-        let rule = Automation { enabled: false, ..text }.checked().map_err(|error| Reject::Field { error })?;
-        let id = saved.as_ref().filter(|saved| saved.text.when == rule.when).map(|saved| saved.id);
-        let items = Box::pin(sources::candidates(engine, &rule, history(engine, id, &rule).await?)).await?;
-        let signed = saved.as_ref().filter(|saved| saved.text.version() == rule.version());
-        let setting = Setting {
-            level: level(engine, rule.persona, command.level).await?,
-            sign_off: signed.and_then(|saved| saved.state.sign_off.as_ref()),
-            account_per_day: policy(engine).await?.account_per_day,
-            now: engine.now(),
-        };
-        let writes = |step: &&Step| step.makes_post() || matches!(step, Step::Notify { .. } | Step::CallWebhook { .. });
-        let step = rule.steps.iter().find(|step| step.makes_post()).or_else(|| rule.steps.iter().find(writes));
-        let published = match step {
-            Some(Step::Recycle { label, .. }) => drafts::recyclable(engine, &rule, label).await?,
-            _ => Vec::new(),
-        };
-        let problems = Box::pin(problems::find(engine, &rule, setting.level, !engine.sample)).await?;
-        let accounts = accounts(engine, &rule).await?;
-        // each item's accounts, and how it ends if it gets no draft
-        let mut starts = Vec::new();
-        for item in items.iter().map(|candidate| &candidate.item) {
-            let accounts = match (step, item.post) {
-                (Some(Step::FollowUp { .. }), Some(post)) if rule.when != Trigger::PostApproved => {
-                    drafts::repliable(engine, post, &accounts).await?
-                }
-                _ => accounts.clone(),
-            };
-            let end = match lacks_link(&rule, setting.level, item) {
-                true => Some((Outcome::Skipped, Why::NoLink)),
-                false => accounts.is_empty().then_some((Outcome::Stopped, Why::NoAccounts)),
-            };
-            starts.push((accounts, end));
-        }
-        let (mut recycled, mut copies) = (BTreeMap::<PostId, Recycled>::new(), BTreeMap::new());
-        let outcomes = simulate(&rule, setting, &items, &mut |place| {
-            if starts.get(place).is_some_and(|(_, end)| end.is_some()) {
-                return false;
+#[handler]
+async fn dry_run_automation(call: &Call, command: DryRunAutomation) -> Result<DryRun, ApiError> {
+    let engine = &*call.engine;
+    let saved = match command.automation {
+        Some(id) => Some(Rule::load(engine, id).await?.ok_or(Reject::NotFound)?),
+        None => None,
+    };
+    let text = command.text.or_else(|| saved.as_ref().map(|saved| saved.text.clone()));
+    let text = text.ok_or_else(|| ApiError::new(Code::BadRequest, "The request needs `automation` or `text`."))?;
+    let rule = Automation { enabled: false, ..text }.checked().map_err(|error| Reject::Field { error })?;
+    let id = saved.as_ref().filter(|saved| saved.text.when == rule.when).map(|saved| saved.id);
+    let items = Box::pin(sources::candidates(engine, &rule, history(engine, id, &rule).await?)).await?;
+    let signed = saved.as_ref().filter(|saved| saved.text.version() == rule.version());
+    let setting = Setting {
+        level: level(engine, rule.persona, command.level).await?,
+        sign_off: signed.and_then(|saved| saved.state.sign_off.as_ref()),
+        account_per_day: policy(engine).await?.account_per_day,
+        now: engine.now(),
+    };
+    let writes = |step: &&Step| step.makes_post() || matches!(step, Step::Notify { .. } | Step::CallWebhook { .. });
+    let step = rule.steps.iter().find(|step| step.makes_post()).or_else(|| rule.steps.iter().find(writes));
+    let published = match step {
+        Some(Step::Recycle { label, .. }) => drafts::recyclable(engine, &rule, label).await?,
+        _ => Vec::new(),
+    };
+    let problems = Box::pin(problems::find(engine, &rule, setting.level, !engine.sample)).await?;
+    let accounts = accounts(engine, &rule).await?;
+    // each item's accounts, and how it ends if it gets no draft
+    let mut starts = Vec::new();
+    for item in items.iter().map(|candidate| &candidate.item) {
+        let accounts = match (step, item.post) {
+            (Some(Step::FollowUp { .. }), Some(post)) if rule.when != Trigger::PostApproved => {
+                drafts::repliable(engine, post, &accounts).await?
             }
-            let (Some(step @ Step::Recycle { .. }), Some(candidate)) = (step, items.get(place)) else { return true };
-            let at = candidate.item.at;
-            let Some(post) = automation::recycle::choose(step, &published, &recycled, at) else { return false };
-            let times = recycled.get(&post).map_or(1, |before| before.times.saturating_add(1));
-            recycled.insert(post, Recycled { times, at });
-            copies.insert(place, post);
-            true
-        });
-        let preview = Preview { engine, rule: &rule, step, problems: &problems };
-        let mut rows = Vec::new();
-        for (place, ((candidate, result), (accounts, end))) in items.iter().zip(outcomes).zip(starts).enumerate() {
-            let result = end.filter(|_| result.1 == Why::NothingToRecycle).unwrap_or(result);
-            rows.push(preview.row(&candidate.item, result, &accounts, copies.get(&place).copied()).await?);
-        }
-        let sets_time = setting.level >= Level::Prepare
-            && !matches!(rule.when, Trigger::EmptySlot { .. })
-            && !problems.iter().any(|problem| problem.blocks);
-        let next_time = match rule.steps.iter().find(|step| matches!(step, Step::Schedule { .. })) {
-            Some(Step::Schedule { timing }) if sets_time => Some(timing::choose(engine, &rule, *timing).await?.at),
-            _ => None,
+            _ => accounts.clone(),
         };
-        let count = |counts: fn(Outcome) -> bool| {
-            u32::try_from(rows.iter().filter(|row| counts(row.outcome)).count()).unwrap_or(u32::MAX)
+        let end = match lacks_link(&rule, setting.level, item) {
+            true => Some((Outcome::Skipped, Why::NoLink)),
+            false => accounts.is_empty().then_some((Outcome::Stopped, Why::NoAccounts)),
         };
-        Ok(DryRun {
-            level: setting.level,
-            items: count(|_| true),
-            matched: count(|outcome| outcome != Outcome::Skipped),
-            posts: count(|outcome| matches!(outcome, Outcome::Drafted | Outcome::Prepared | Outcome::Scheduled)),
-            ideas: count(|outcome| outcome == Outcome::Idea),
-            rows: rows.into_iter().rev().take(ROWS).collect(),
-            problems,
-            next_time,
-        })
+        starts.push((accounts, end));
     }
+    let (mut recycled, mut copies) = (BTreeMap::<PostId, Recycled>::new(), BTreeMap::new());
+    let outcomes = simulate(&rule, setting, &items, &mut |place| {
+        if starts.get(place).is_some_and(|(_, end)| end.is_some()) {
+            return false;
+        }
+        let (Some(step @ Step::Recycle { .. }), Some(candidate)) = (step, items.get(place)) else { return true };
+        let at = candidate.item.at;
+        let Some(post) = automation::recycle::choose(step, &published, &recycled, at) else { return false };
+        let times = recycled.get(&post).map_or(1, |before| before.times.saturating_add(1));
+        recycled.insert(post, Recycled { times, at });
+        copies.insert(place, post);
+        true
+    });
+    let preview = Preview { engine, rule: &rule, step, problems: &problems };
+    let mut rows = Vec::new();
+    for (place, ((candidate, result), (accounts, end))) in items.iter().zip(outcomes).zip(starts).enumerate() {
+        let result = end.filter(|_| result.1 == Why::NothingToRecycle).unwrap_or(result);
+        rows.push(preview.row(&candidate.item, result, &accounts, copies.get(&place).copied()).await?);
+    }
+    let sets_time = setting.level >= Level::Prepare
+        && !matches!(rule.when, Trigger::EmptySlot { .. })
+        && !problems.iter().any(|problem| problem.blocks);
+    let next_time = match rule.steps.iter().find(|step| matches!(step, Step::Schedule { .. })) {
+        Some(Step::Schedule { timing }) if sets_time => Some(timing::choose(engine, &rule, *timing).await?.at),
+        _ => None,
+    };
+    let count = |counts: fn(Outcome) -> bool| {
+        u32::try_from(rows.iter().filter(|row| counts(row.outcome)).count()).unwrap_or(u32::MAX)
+    };
+    Ok(DryRun {
+        level: setting.level,
+        items: count(|_| true),
+        matched: count(|outcome| outcome != Outcome::Skipped),
+        posts: count(|outcome| matches!(outcome, Outcome::Drafted | Outcome::Prepared | Outcome::Scheduled)),
+        ideas: count(|outcome| outcome == Outcome::Idea),
+        rows: rows.into_iter().rev().take(ROWS).collect(),
+        problems,
+        next_time,
+    })
 }
 
 /// Writes and checks an item's text with the functions that a real run uses.

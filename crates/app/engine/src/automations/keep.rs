@@ -116,7 +116,7 @@ impl Runner {
         if changed {
             announce(engine);
         }
-        times.extend(Box::pin(self.advance_all()).await?);
+        times.extend(self.advance_all().await?);
         notices::show(engine, &rules).await?;
         Ok(times.first().copied())
     }

@@ -173,8 +173,8 @@ impl Rule {
 /// Applies an operation. In a team it counts only once the server has accepted it.
 async fn submit(engine: &Engine, rule: DocumentId, operation: Operation) -> Result<Submitted, ApiError> {
     let mutation = Mutation::Automate(Box::new(Automate { rule, operation }));
-    Ok(match Box::pin(engine.try_mutate(&mutation, Note::default())).await? {
-        Ok(done) if Box::pin(engine.is_granted(done.mid)).await => Submitted::Taken,
+    Ok(match engine.try_mutate(&mutation, Note::default()).await? {
+        Ok(done) if engine.is_granted(done.mid).await => Submitted::Taken,
         Ok(_) => Submitted::Unconfirmed,
         Err(reject) => Submitted::Refused(reject),
     })

@@ -12,6 +12,7 @@ use crate::ports::{Notice, NoticeKind, Opens};
 /// Of one pass. Today lists the rest.
 const AT_ONCE: usize = 3;
 
+#[boxed::boxed]
 pub(super) async fn show(engine: &Engine, rules: &[Rule]) -> Result<(), ApiError> {
     let t = engine.texts().automations;
     let mut notices = Vec::new();

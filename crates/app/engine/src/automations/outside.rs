@@ -14,8 +14,9 @@ use zeroize::Zeroizing;
 
 use super::run::{Halt, Turn};
 use super::{cut, features};
+use crate::blocking::blocking;
 use crate::engine::Engine;
-use crate::errors::{internal, storage, storage_io, vault};
+use crate::errors::{storage, storage_io, vault};
 use crate::reports::RenderedReport;
 use crate::teams::failure;
 use crate::teams::link::signed;
@@ -155,7 +156,7 @@ pub(super) async fn report(
         return Err(Halt::NotHere(engine.texts().automations.report_elsewhere()));
     }
     turn.claim().await?;
-    let RenderedReport { file_name: name, title, pdf } = Box::pin(features::report::render(engine, preset)).await?;
+    let RenderedReport { file_name: name, title, pdf } = features::report::render(engine, preset).await?;
     let Some(team) = team else {
         let path = save(documents.to_owned(), &name, pdf).await?.display().to_string();
         return Ok(engine.texts().automations.report_saved(&title, &path));
@@ -178,9 +179,9 @@ pub(super) async fn save(folder: PathBuf, name: &str, bytes: Vec<u8>) -> Result<
     let (stem, extension) = name.rsplit_once('.').unwrap_or((name, "bin"));
     let name: String = format!("{}.{extension}", cut(stem, 50)).chars().map(safe).collect();
     let path = folder.join(name.trim_start_matches('.'));
-    let written = tokio::task::spawn_blocking(move || {
+    let written = blocking(move || {
         std::fs::create_dir_all(&folder)?;
         crate::files::replace(&path, &bytes).map(|()| path)
     });
-    written.await.map_err(|error| internal(&error))?.map_err(|error| storage_io(&error))
+    written.await?.map_err(|error| storage_io(&error))
 }

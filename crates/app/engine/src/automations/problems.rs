@@ -15,18 +15,18 @@ use domain::post::{Content, Draft};
 
 use super::features::inbox;
 use super::{accounts, drafts, level, outside, persona, timing};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::texts::AutomationsTexts;
 
-impl Handle<ListAutomationProblems> for Call {
-    async fn handle(&self, command: ListAutomationProblems) -> Result<Vec<RuleProblem>, ApiError> {
-        let level = level(&self.engine, command.text.persona, command.level).await?;
-        Box::pin(find(&self.engine, &command.text, level, !self.engine.sample)).await
-    }
+#[handler]
+async fn list_automation_problems(call: &Call, command: ListAutomationProblems) -> Result<Vec<RuleProblem>, ApiError> {
+    let level = level(&call.engine, command.text.persona, command.level).await?;
+    Box::pin(find(&call.engine, &command.text, level, !call.engine.sample)).await
 }
 
 /// Those that block the rule come first. The rule may be unfinished.
+#[boxed::boxed]
 pub(super) async fn find(
     engine: &Engine,
     rule: &Automation,

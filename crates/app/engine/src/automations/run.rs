@@ -92,6 +92,7 @@ async fn device(engine: &Engine) -> Result<Uuid, ApiError> {
 
 impl Runner {
     /// Returns when the next run is due.
+    #[boxed::boxed]
     pub(super) async fn advance_all(&self) -> Result<Option<Timestamp>, ApiError> {
         let open = storage::open_runs(&self.engine).await?;
         if open.is_empty() {

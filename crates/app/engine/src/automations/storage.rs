@@ -66,6 +66,7 @@ async fn parsed<T: DeserializeOwned>(
     Ok(texts(engine, sql, values).await?.iter().filter_map(|text| serde_json::from_str(text).ok()).collect())
 }
 
+#[boxed::boxed]
 async fn runs(engine: &Engine, sql: &'static str, values: Vec<Cell>) -> Result<Vec<StoredRun>, ApiError> {
     let stored = |document: Document| {
         let Document { id, created_at, updated_at, .. } = document;

@@ -70,6 +70,7 @@ pub(super) async fn empty_slots(
 }
 
 /// The empty slot at `at`, if a rule may still fill it.
+#[boxed::boxed]
 pub(super) async fn slot(engine: &Engine, rule: &Automation, at: Timestamp) -> Result<Option<Schedule>, ApiError> {
     Ok(empty_slots(engine, rule, at.max(earliest(engine.now())), plus(at, 1)).await?.pop())
 }

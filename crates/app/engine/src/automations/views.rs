@@ -12,23 +12,22 @@ use domain::id::DocumentId;
 use domain::job::plus;
 
 use super::{Rule, is_paused, outside, policy, problems, storage};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage as stored;
 
-impl Handle<ListAutomations> for Call {
-    async fn handle(&self, _: ListAutomations) -> Result<Automations, ApiError> {
-        let engine = &*self.engine;
-        let policy = policy(engine).await?;
-        let mut levels = Vec::new();
-        for persona in engine.store.personas().await.map_err(|error| stored(&error))? {
-            let chosen = engine.document::<AutomationLevel>(AutomationLevel::id_of(persona.id)).await?;
-            let (is_default, level) = (chosen.is_none(), chosen.map(|chosen| chosen.text.level).unwrap_or_default());
-            levels.push(PersonaLevel { persona: persona.id, level, effective: level.min(policy.cap), is_default });
-        }
-        let automations = views(engine, Rule::all(engine).await?).await?;
-        Ok(Automations { automations, paused: is_paused(engine).await?, policy, levels })
+#[handler]
+async fn list_automations(call: &Call, _: ListAutomations) -> Result<Automations, ApiError> {
+    let engine = &*call.engine;
+    let policy = policy(engine).await?;
+    let mut levels = Vec::new();
+    for persona in engine.store.personas().await.map_err(|error| stored(&error))? {
+        let chosen = engine.document::<AutomationLevel>(AutomationLevel::id_of(persona.id)).await?;
+        let (is_default, level) = (chosen.is_none(), chosen.map(|chosen| chosen.text.level).unwrap_or_default());
+        levels.push(PersonaLevel { persona: persona.id, level, effective: level.min(policy.cap), is_default });
     }
+    let automations = views(engine, Rule::all(engine).await?).await?;
+    Ok(Automations { automations, paused: is_paused(engine).await?, policy, levels })
 }
 
 pub(super) async fn view(engine: &Engine, id: DocumentId) -> Result<AutomationView, ApiError> {
@@ -45,6 +44,7 @@ fn failing(run: &Run) -> Option<Trouble> {
     (run.outcome == Outcome::Failed || is_stuck).then_some(Trouble::Runs { sentence, failures })
 }
 
+#[boxed::boxed]
 pub(super) async fn views(engine: &Engine, rules: Vec<Rule>) -> Result<Vec<AutomationView>, ApiError> {
     if rules.is_empty() {
         return Ok(Vec::new());

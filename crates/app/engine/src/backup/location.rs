@@ -211,6 +211,7 @@ impl Location {
     }
 
     /// The sizes of the objects below `prefix`, by the rest of their names. The prefix is empty or ends with a slash.
+    #[boxed::boxed]
     pub(super) async fn list(&self, prefix: &str) -> Result<BTreeMap<String, u64>, ApiError> {
         let mut objects = BTreeMap::new();
         let bucket = match &self.storage {

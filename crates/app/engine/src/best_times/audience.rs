@@ -13,7 +13,7 @@ use domain::id::MeasuredId;
 use domain::text::phrases::Words;
 use jiff::tz::TimeZone;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 /// The newest posts whose readings tell when people respond.
@@ -21,53 +21,52 @@ const WATCHED_MAX: usize = 300;
 /// Topics that are searched for.
 const TOPICS_MAX: usize = 200;
 
-impl Handle<GetAudience> for Call {
-    async fn handle(&self, request: GetAudience) -> Result<AudienceInsights, ApiError> {
-        let (engine, GetAudience { from, to, days, filter }) = (&self.engine, request);
-        let (period, since, until) = engine.metric_period(from, to, days)?;
-        let (zone_name, zone) = engine.audience_zone(&filter, None).await?;
-        let posts = engine.post_results(&filter, Some(since), Some(until), POSTS_MAX).await?;
+#[handler]
+async fn get_audience(call: &Call, request: GetAudience) -> Result<AudienceInsights, ApiError> {
+    let (engine, GetAudience { from, to, days, filter }) = (&call.engine, request);
+    let (period, since, until) = engine.metric_period(from, to, days)?;
+    let (zone_name, zone) = engine.audience_zone(&filter, None).await?;
+    let posts = engine.post_results(&filter, Some(since), Some(until), POSTS_MAX).await?;
 
-        let of_accounts = Filter { audience: None, label: None, format: None, ..filter.clone() };
-        let accounts = engine.metric_accounts(&of_accounts).await?;
-        let overview = GetInsights { from, to, days, filter: of_accounts, limit: Some(1), ..GetInsights::default() };
-        let overview = engine.insights(&overview).await?;
-        let mut sources = overview.sources.clone();
-        let mut audiences = Vec::new();
-        for account in &accounts {
-            let group = overview.by_account.iter().find(|group| group.key == account.id);
-            let demographics = engine.demographics(account.id).await?;
-            sources.extend(demographics.as_ref().map(|demographics| demographics.source));
-            audiences.push(AccountAudience {
-                account: account.id,
-                network: account.network,
-                handle: account.full_handle(),
-                followers: group.and_then(|group| group.followers),
-                follower_change: group.and_then(|group| group.follower_change),
-                demographics,
-            });
-        }
-        let growth = engine.follower_growth(&accounts, &overview).await?;
-        let responses = engine.responses_by_hour(&posts, &zone).await?;
-        let topics = engine.audience_topics(&filter).await?;
-        let history = History::of(&posts, &zone);
-        Ok(AudienceInsights {
-            period,
-            zone: zone_name,
-            interval: overview.interval,
-            followers: overview.totals.followers,
-            follower_change: overview.totals.follower_change,
-            growth,
-            accounts: audiences,
-            responses,
-            hashtags: subjects(&history, hashtags),
-            topics: subjects(&history, |text| {
-                let words = Words::of(text);
-                topics.iter().filter(|topic| words.contains(topic)).cloned().collect()
-            }),
-            sources,
-        })
+    let of_accounts = Filter { audience: None, label: None, format: None, ..filter.clone() };
+    let accounts = engine.metric_accounts(&of_accounts).await?;
+    let overview = GetInsights { from, to, days, filter: of_accounts, limit: Some(1), ..GetInsights::default() };
+    let overview = engine.insights(&overview).await?;
+    let mut sources = overview.sources.clone();
+    let mut audiences = Vec::new();
+    for account in &accounts {
+        let group = overview.by_account.iter().find(|group| group.key == account.id);
+        let demographics = engine.demographics(account.id).await?;
+        sources.extend(demographics.as_ref().map(|demographics| demographics.source));
+        audiences.push(AccountAudience {
+            account: account.id,
+            network: account.network,
+            handle: account.full_handle(),
+            followers: group.and_then(|group| group.followers),
+            follower_change: group.and_then(|group| group.follower_change),
+            demographics,
+        });
     }
+    let growth = engine.follower_growth(&accounts, &overview).await?;
+    let responses = engine.responses_by_hour(&posts, &zone).await?;
+    let topics = engine.audience_topics(&filter).await?;
+    let history = History::of(&posts, &zone);
+    Ok(AudienceInsights {
+        period,
+        zone: zone_name,
+        interval: overview.interval,
+        followers: overview.totals.followers,
+        follower_change: overview.totals.follower_change,
+        growth,
+        accounts: audiences,
+        responses,
+        hashtags: subjects(&history, hashtags),
+        topics: subjects(&history, |text| {
+            let words = Words::of(text);
+            topics.iter().filter(|topic| words.contains(topic)).cloned().collect()
+        }),
+        sources,
+    })
 }
 
 impl Engine {

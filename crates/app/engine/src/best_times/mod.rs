@@ -15,14 +15,13 @@ use jiff::Timestamp;
 use jiff::civil::Time;
 use jiff::tz::TimeZone;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::texts::texts;
 
-impl Handle<GetBestTimes> for Call {
-    async fn handle(&self, request: GetBestTimes) -> Result<BestTimes, ApiError> {
-        self.engine.best_times(&request, self.engine.now()).await
-    }
+#[handler]
+async fn get_best_times(call: &Call, request: GetBestTimes) -> Result<BestTimes, ApiError> {
+    call.engine.best_times(&request, call.engine.now()).await
 }
 
 impl Engine {

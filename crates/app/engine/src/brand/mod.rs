@@ -10,9 +10,9 @@ use domain::document::brand::Brand;
 use domain::plan::Feature;
 use domain::{Key, Record};
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
-use crate::errors::internal;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Branding {
@@ -40,30 +40,28 @@ impl Engine {
         };
         let (folder, logo) = (self.content_folder(), brand.logo);
         let load = move || logo.map_or(Ok(None), |logo| crate::images::load(&folder, logo, ImageSize::Full));
-        let logo = tokio::task::spawn_blocking(load).await.map_err(|error| internal(&error))??;
+        let logo = blocking(load).await??;
         Ok(Some(Branding { name, colour: brand.rgb(), logo }))
     }
 }
 
-impl Handle<GetBrand> for Call {
-    async fn handle(&self, _: GetBrand) -> Result<Brand, ApiError> {
-        self.engine.stored_brand().await
-    }
+#[handler]
+async fn get_brand(call: &Call, _: GetBrand) -> Result<Brand, ApiError> {
+    call.engine.stored_brand().await
 }
 
-impl Handle<SaveBrand> for Call {
-    async fn handle(&self, SaveBrand { brand }: SaveBrand) -> Result<Saved, ApiError> {
-        let engine = &self.engine;
-        if !brand.is_blank() {
-            engine.require_feature(Feature::Branding).await?;
-        }
-        if let Some(logo) = brand.logo
-            && !matches!(engine.record(Key::Media(logo)).await?, Record::Media(media) if Brand::fits(&media))
-        {
-            return Err(ApiError::new(Code::BadRequest, "Choose an image of at most 2 MB as the logo."));
-        }
-        let base = engine.stored_brand().await?;
-        let (_, undo) = engine.save_document(Some(Brand::id()), &brand, Some(&base)).await?;
-        Ok(Saved { undo })
+#[handler]
+async fn save_brand(call: &Call, SaveBrand { brand }: SaveBrand) -> Result<Saved, ApiError> {
+    let engine = &call.engine;
+    if !brand.is_blank() {
+        engine.require_feature(Feature::Branding).await?;
     }
+    if let Some(logo) = brand.logo
+        && !matches!(engine.record(Key::Media(logo)).await?, Record::Media(media) if Brand::fits(&media))
+    {
+        return Err(ApiError::new(Code::BadRequest, "Choose an image of at most 2 MB as the logo."));
+    }
+    let base = engine.stored_brand().await?;
+    let (_, undo) = engine.save_document(Some(Brand::id()), &brand, Some(&base)).await?;
+    Ok(Saved { undo })
 }

@@ -7,35 +7,30 @@ use contract::white_label::{
 };
 use serde_json::json;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 
-impl Handle<GetWhiteLabel> for Call {
-    async fn handle(&self, _: GetWhiteLabel) -> Result<WhiteLabel, ApiError> {
-        self.engine.organisation_request("GET", "/white-label", None).await
-    }
+#[handler]
+async fn get_white_label(call: &Call, _: GetWhiteLabel) -> Result<WhiteLabel, ApiError> {
+    call.engine.organisation_request("GET", "/white-label", None).await
 }
 
-impl Handle<SaveWhiteLabel> for Call {
-    async fn handle(&self, command: SaveWhiteLabel) -> Result<WhiteLabel, ApiError> {
-        self.engine.organisation_request("PATCH", "/white-label", Some(json!(command))).await
-    }
+#[handler]
+async fn save_white_label(call: &Call, command: SaveWhiteLabel) -> Result<WhiteLabel, ApiError> {
+    call.engine.organisation_request("PATCH", "/white-label", Some(json!(command))).await
 }
 
-impl Handle<ListClientLinks> for Call {
-    async fn handle(&self, _: ListClientLinks) -> Result<Vec<ClientLink>, ApiError> {
-        self.first_page("/client-links").await
-    }
+#[handler]
+async fn list_client_links(call: &Call, _: ListClientLinks) -> Result<Vec<ClientLink>, ApiError> {
+    call.first_page("/client-links").await
 }
 
-impl Handle<CreateClientLink> for Call {
-    async fn handle(&self, mut command: CreateClientLink) -> Result<ClientLinkCreated, ApiError> {
-        command.time_zone.get_or_insert_with(|| self.engine.zone());
-        self.engine.organisation_request("POST", "/client-links", Some(json!(command))).await
-    }
+#[handler]
+async fn create_client_link(call: &Call, mut command: CreateClientLink) -> Result<ClientLinkCreated, ApiError> {
+    command.time_zone.get_or_insert_with(|| call.engine.zone());
+    call.engine.organisation_request("POST", "/client-links", Some(json!(command))).await
 }
 
-impl Handle<RevokeClientLink> for Call {
-    async fn handle(&self, command: RevokeClientLink) -> Result<(), ApiError> {
-        self.engine.organisation_request("DELETE", &format!("/client-links/{}", command.id), None).await
-    }
+#[handler]
+async fn revoke_client_link(call: &Call, command: RevokeClientLink) -> Result<(), ApiError> {
+    call.engine.organisation_request("DELETE", &format!("/client-links/{}", command.id), None).await
 }

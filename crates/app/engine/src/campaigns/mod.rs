@@ -15,42 +15,38 @@ use domain::post::{Draft, PostStatus};
 use domain::{Key, Record, Reject};
 use jiff::civil::Date;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-impl Handle<ListCampaigns> for Call {
-    async fn handle(&self, _: ListCampaigns) -> Result<Campaigns, ApiError> {
-        self.engine.campaigns().await
-    }
+#[handler]
+async fn list_campaigns(call: &Call, _: ListCampaigns) -> Result<Campaigns, ApiError> {
+    call.engine.campaigns().await
 }
 
-impl Handle<SaveCampaign> for Call {
-    async fn handle(&self, command: SaveCampaign) -> Result<CampaignSaved, ApiError> {
-        let SaveCampaign { campaign: id, mut text, base } = command;
-        let all = self.engine.campaigns().await?;
-        let stored = all.iter().find(|stored| Some(stored.id) == id).map(|stored| &stored.text);
-        if let Some(stored) = stored.filter(|_| text.label.trim().is_empty()) {
-            text.label.clone_from(&stored.label);
-        }
-        let text = text.checked().map_err(|error| Reject::Field { error })?;
-        if let Some(persona) = text.persona {
-            self.engine.record(Key::Persona(persona)).await?;
-        }
-        if let Some(other) = all.iter().find(|other| Some(other.id) != id && other.text.shares_posts_with(&text)) {
-            let sentence =
-                format!("The campaign \"{}\" already uses this label. Choose another label.", other.text.name);
-            return Err(ApiError::new(Code::BadRequest, sentence));
-        }
-        let (campaign, undo) = self.engine.save_document(id, &text, base.as_ref()).await?;
-        Ok(CampaignSaved { campaign, undo })
+#[handler]
+async fn save_campaign(call: &Call, command: SaveCampaign) -> Result<CampaignSaved, ApiError> {
+    let SaveCampaign { campaign: id, mut text, base } = command;
+    let all = call.engine.campaigns().await?;
+    let stored = all.iter().find(|stored| Some(stored.id) == id).map(|stored| &stored.text);
+    if let Some(stored) = stored.filter(|_| text.label.trim().is_empty()) {
+        text.label.clone_from(&stored.label);
     }
+    let text = text.checked().map_err(|error| Reject::Field { error })?;
+    if let Some(persona) = text.persona {
+        call.engine.record(Key::Persona(persona)).await?;
+    }
+    if let Some(other) = all.iter().find(|other| Some(other.id) != id && other.text.shares_posts_with(&text)) {
+        let sentence = format!("The campaign \"{}\" already uses this label. Choose another label.", other.text.name);
+        return Err(ApiError::new(Code::BadRequest, sentence));
+    }
+    let (campaign, undo) = call.engine.save_document(id, &text, base.as_ref()).await?;
+    Ok(CampaignSaved { campaign, undo })
 }
 
-impl Handle<DeleteCampaign> for Call {
-    async fn handle(&self, command: DeleteCampaign) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<Campaign>(command.campaign).await
-    }
+#[handler]
+async fn delete_campaign(call: &Call, command: DeleteCampaign) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<Campaign>(command.campaign).await
 }
 
 impl Engine {

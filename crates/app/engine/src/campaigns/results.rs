@@ -10,15 +10,14 @@ use domain::job::JobState;
 use jiff::civil::Date;
 use store::PostFilter;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-impl Handle<GetCampaignResults> for Call {
-    async fn handle(&self, command: GetCampaignResults) -> Result<CampaignResults, ApiError> {
-        let campaign = self.engine.document(command.campaign).await?.ok_or(Reject::NotFound)?;
-        self.engine.campaign_results(campaign, &Filter::default(), Date::MAX).await
-    }
+#[handler]
+async fn get_campaign_results(call: &Call, command: GetCampaignResults) -> Result<CampaignResults, ApiError> {
+    let campaign = call.engine.document(command.campaign).await?.ok_or(Reject::NotFound)?;
+    call.engine.campaign_results(campaign, &Filter::default(), Date::MAX).await
 }
 
 impl Engine {

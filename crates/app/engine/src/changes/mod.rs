@@ -13,7 +13,7 @@ use domain::{Key, Mutation, Record, Scope};
 use jiff::{SignedDuration, Timestamp};
 use store::LoggedChange;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Note;
 use crate::errors::{internal, storage};
 use crate::posts::versions::{ENTRIES_MAX, TEXTS, draft_before, draft_of};
@@ -27,29 +27,26 @@ const TOLERANCE: SignedDuration = SignedDuration::from_secs(5);
 /// Older ones are not listed.
 const LISTED_MAX: usize = 100;
 
-impl Handle<ListChanges> for Call {
-    async fn handle(&self, _: ListChanges) -> Result<Changes, ApiError> {
-        let Stacks { undo, redo } = self.stacks().await?;
-        let mut subjects = BTreeMap::new();
-        let changes =
-            Changes { undo: self.shown(undo, &mut subjects).await, redo: self.shown(redo, &mut subjects).await };
-        self.engine.with_inbox_changes(changes).await
-    }
+#[handler]
+async fn list_changes(call: &Call, _: ListChanges) -> Result<Changes, ApiError> {
+    let Stacks { undo, redo } = call.stacks().await?;
+    let mut subjects = BTreeMap::new();
+    let changes = Changes { undo: call.shown(undo, &mut subjects).await, redo: call.shown(redo, &mut subjects).await };
+    call.engine.with_inbox_changes(changes).await
 }
 
-impl Handle<Undo> for Call {
-    async fn handle(&self, command: Undo) -> Result<(), ApiError> {
-        let stacks = self.stacks().await?;
-        if !stacks.hold(command.undo) {
-            return if Box::pin(self.engine.undo_in_inbox(command.undo)).await? { Ok(()) } else { Err(too_late()) };
-        }
-        // the last batch of an import comes last, so an undo that is interrupted can be repeated
-        let known = stacks.undo.iter().find(|known| known.change.undo == command.undo);
-        for batch in known.map(|known| known.earlier.clone()).unwrap_or_default() {
-            self.undo_entry(batch).await?;
-        }
-        self.undo_entry(command.undo).await
+#[handler]
+async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
+    let stacks = call.stacks().await?;
+    if !stacks.hold(command.undo) {
+        return if Box::pin(call.engine.undo_in_inbox(command.undo)).await? { Ok(()) } else { Err(too_late()) };
     }
+    // the last batch of an import comes last, so an undo that is interrupted can be repeated
+    let known = stacks.undo.iter().find(|known| known.change.undo == command.undo);
+    for batch in known.map(|known| known.earlier.clone()).unwrap_or_default() {
+        call.undo_entry(batch).await?;
+    }
+    call.undo_entry(command.undo).await
 }
 
 fn too_late() -> ApiError {

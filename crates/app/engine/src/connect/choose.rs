@@ -8,7 +8,7 @@ use domain::{Key, Record};
 use networks::{ConnectError, SignedIn};
 
 use super::{Pending, Stage, manual};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::connect;
 
@@ -41,32 +41,31 @@ pub(super) async fn offer(
     Ok(ConnectState::Done { account: engine.keep_account(network, only, reconnect).await? })
 }
 
-impl Handle<ChooseAccounts> for Call {
-    async fn handle(&self, command: ChooseAccounts) -> Result<Vec<Connected>, ApiError> {
-        let (engine, ChooseAccounts { flow, ids }) = (&self.engine, command);
-        let Some(ConnectState::Choosing { choices }) = engine.flows.state(flow, engine.now()) else {
-            return Err(ApiError::new(Code::SignInEnded, "This sign-in has ended. Start it again."));
-        };
-        if ids.is_empty() || !ids.iter().all(|id| choices.iter().any(|choice| choice.id == *id)) {
-            return Err(ApiError::new(Code::BadRequest, "Choose at least one of the listed accounts, by its id."));
-        }
-        let Some(Pending { network, stage: Stage::Choosing(found), .. }) = engine.flows.release(flow) else {
-            return Err(ApiError::new(Code::SignInEnded, "These accounts are already being connected."));
-        };
-        let mut connected = Vec::new();
-        for one in found.into_iter().filter(|one| ids.contains(&one.profile.remote_id)) {
-            match engine.keep_account(network, one, None).await {
-                Ok(account) => connected.push(Connected { account }),
-                Err(error) => {
-                    engine.flows.settle(flow, ConnectState::Failed { error: error.clone() });
-                    engine.announce(&[contract::Tag::Accounts], contract::Origin::Shell);
-                    return Err(error);
-                }
+#[handler]
+async fn choose_accounts(call: &Call, command: ChooseAccounts) -> Result<Vec<Connected>, ApiError> {
+    let (engine, ChooseAccounts { flow, ids }) = (&call.engine, command);
+    let Some(ConnectState::Choosing { choices }) = engine.flows.state(flow, engine.now()) else {
+        return Err(ApiError::new(Code::SignInEnded, "This sign-in has ended. Start it again."));
+    };
+    if ids.is_empty() || !ids.iter().all(|id| choices.iter().any(|choice| choice.id == *id)) {
+        return Err(ApiError::new(Code::BadRequest, "Choose at least one of the listed accounts, by its id."));
+    }
+    let Some(Pending { network, stage: Stage::Choosing(found), .. }) = engine.flows.release(flow) else {
+        return Err(ApiError::new(Code::SignInEnded, "These accounts are already being connected."));
+    };
+    let mut connected = Vec::new();
+    for one in found.into_iter().filter(|one| ids.contains(&one.profile.remote_id)) {
+        match engine.keep_account(network, one, None).await {
+            Ok(account) => connected.push(Connected { account }),
+            Err(error) => {
+                engine.flows.settle(flow, ConnectState::Failed { error: error.clone() });
+                engine.announce(&[contract::Tag::Accounts], contract::Origin::Shell);
+                return Err(error);
             }
         }
-        if let Some(Connected { account }) = connected.first().copied() {
-            engine.flows.settle(flow, ConnectState::Done { account });
-        }
-        Ok(connected)
     }
+    if let Some(Connected { account }) = connected.first().copied() {
+        engine.flows.settle(flow, ConnectState::Done { account });
+    }
+    Ok(connected)
 }

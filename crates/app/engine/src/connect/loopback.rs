@@ -11,6 +11,7 @@ use tokio::sync::{Semaphore, mpsc};
 use url::Url;
 
 use super::flows::same;
+use crate::blocking::spawn;
 use crate::deep_link::{Return, parse_return};
 use crate::texts::ConnectTexts;
 
@@ -55,7 +56,7 @@ impl Listener {
                 accepted = self.socket.accept() => {
                     let (Ok((stream, _)), Ok(place)) = (accepted, places.clone().try_acquire_owned()) else { continue };
                     let (found, own, secret) = (found.clone(), format!("{}:{}", self.host, self.port), Arc::clone(&secret));
-                    tokio::spawn(async move {
+                    spawn(async move {
                         let _place = place;
                         let answered = tokio::time::timeout(READ_PATIENCE, answer(stream, &own, &secret, t)).await;
                         if let Ok(Ok(Some(back))) = answered {

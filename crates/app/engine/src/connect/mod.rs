@@ -182,6 +182,7 @@ impl Engine {
     }
 
     /// Keeps a finished sign-in: as a new account, or as the renewed sign-in of one that is known.
+    #[boxed::boxed]
     pub(crate) async fn keep_account(
         &self,
         network: Network,

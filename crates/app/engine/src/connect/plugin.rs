@@ -16,38 +16,36 @@ use networks::{Adapter as _, ConnectError, SignedIn};
 use plugin_host::Connection;
 
 use super::{Pending, Stage, WayBack, choose};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
 use crate::errors;
 use crate::network::plugins::{CALLBACK_PORT, sign_in_fields, uses_browser};
 
-impl Handle<ConnectPlugin> for Call {
-    async fn handle(&self, command: ConnectPlugin) -> Result<PluginFlow, ApiError> {
-        let (engine, t) = (&self.engine, self.engine.texts().plugin_accounts);
-        engine.may_connect()?;
-        let plugin =
-            Box::pin(engine.plugin(&command.plugin)).await.map_err(|why| why.error(engine, &command.plugin))?;
-        let manifest = plugin.manifest();
-        let network = describe::network(manifest).ok_or_else(|| bad_request(t.not_a_destination(&manifest.name)))?;
-        // an account keeps its network if the plug-in was renamed
-        let network = match command.reconnect {
-            Some(account) => {
-                Some(self.account(account).await?.network).filter(|known| known.is_plugin()).unwrap_or(network)
-            }
-            None => network,
-        };
-        let adapter = engine.plugin_adapter(&plugin, network)?;
-        let fields = sign_in_fields(manifest);
-        let failed = |error| explain(engine, &error, &manifest.name, &fields);
-        let mut values = values(engine, &command, &fields)?;
-        let site = values.remove(ConnectPlugin::SITE);
-        let connection = Box::pin(adapter.connection(site.as_deref(), &values, engine.now())).await.map_err(failed)?;
-        if uses_browser(manifest) {
-            return Box::pin(open_browser(engine, adapter, connection, command.reconnect)).await;
+#[handler]
+async fn connect_plugin(call: &Call, command: ConnectPlugin) -> Result<PluginFlow, ApiError> {
+    let (engine, t) = (&call.engine, call.engine.texts().plugin_accounts);
+    engine.may_connect()?;
+    let plugin = engine.plugin(&command.plugin).await.map_err(|why| why.error(engine, &command.plugin))?;
+    let manifest = plugin.manifest();
+    let network = describe::network(manifest).ok_or_else(|| bad_request(t.not_a_destination(&manifest.name)))?;
+    // an account keeps its network if the plug-in was renamed
+    let network = match command.reconnect {
+        Some(account) => {
+            Some(call.account(account).await?.network).filter(|known| known.is_plugin()).unwrap_or(network)
         }
-        let found = Box::pin(adapter.accounts(&connection, SignIn::AppPassword, engine.now())).await.map_err(failed)?;
-        Box::pin(keep(engine, network, found, &command)).await
+        None => network,
+    };
+    let adapter = engine.plugin_adapter(&plugin, network)?;
+    let fields = sign_in_fields(manifest);
+    let failed = |error| explain(engine, &error, &manifest.name, &fields);
+    let mut values = values(engine, &command, &fields)?;
+    let site = values.remove(ConnectPlugin::SITE);
+    let connection = Box::pin(adapter.connection(site.as_deref(), &values, engine.now())).await.map_err(failed)?;
+    if uses_browser(manifest) {
+        return Box::pin(open_browser(engine, adapter, connection, command.reconnect)).await;
     }
+    let found = Box::pin(adapter.accounts(&connection, SignIn::AppPassword, engine.now())).await.map_err(failed)?;
+    Box::pin(keep(engine, network, found, &command)).await
 }
 
 fn bad_request(sentence: String) -> ApiError {

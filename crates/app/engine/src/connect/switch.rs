@@ -13,7 +13,7 @@ use domain::{Key, Mutation, Record, Reject};
 use networks::SignedIn;
 
 use super::manual;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::publisher::remote_scheduling::withdraw_all;
@@ -102,19 +102,18 @@ fn as_manual(account: &Account, remote_id: String, server: Option<String>) -> Mu
     Mutation::Reconnect { account: account.id, sign_in: SignIn::ByHand, profile, ends_at: None, server }
 }
 
-impl Handle<SwitchToManual> for Call {
-    async fn handle(&self, command: SwitchToManual) -> Result<Connected, ApiError> {
-        let engine = &self.engine;
-        engine.not_sample()?;
-        let account = match engine.record(Key::Account(command.account)).await? {
-            Record::Account(account) if !account.removed => account,
-            _ => return Err(Reject::NotFound.into()),
-        };
-        engine.require_built_in(account.network)?;
-        Box::pin(disconnect(engine, &account)).await?;
-        // only an account that is already manual may change its identity
-        engine.mutate(as_manual(&account, account.id.to_string(), Some(String::new()))).await?;
-        engine.wake.notify_one();
-        Ok(Connected { account: account.id })
-    }
+#[handler]
+async fn switch_to_manual(call: &Call, command: SwitchToManual) -> Result<Connected, ApiError> {
+    let engine = &call.engine;
+    engine.not_sample()?;
+    let account = match engine.record(Key::Account(command.account)).await? {
+        Record::Account(account) if !account.removed => account,
+        _ => return Err(Reject::NotFound.into()),
+    };
+    engine.require_built_in(account.network)?;
+    Box::pin(disconnect(engine, &account)).await?;
+    // only an account that is already manual may change its identity
+    engine.mutate(as_manual(&account, account.id.to_string(), Some(String::new()))).await?;
+    engine.wake.notify_one();
+    Ok(Connected { account: account.id })
 }

@@ -8,6 +8,7 @@ use domain::job::plus;
 use tokio::task::AbortHandle;
 
 use super::loopback::Listener;
+use crate::blocking::spawn;
 use crate::deep_link::Return;
 use crate::engine::Engine;
 use crate::errors::internal;
@@ -79,7 +80,7 @@ impl WayBack {
             };
             finish(back).await;
         };
-        Some(tokio::spawn(serve).abort_handle())
+        Some(spawn(serve).abort_handle())
     }
 }
 

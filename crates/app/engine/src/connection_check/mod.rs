@@ -11,36 +11,35 @@ use domain::post::Content;
 
 use self::findings::Findings;
 pub use self::test_posts::{ReadBack, test_image};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors;
 use crate::network::bucket;
 use crate::publisher::team;
 
-impl Handle<CheckConnection> for Call {
-    async fn handle(&self, command: CheckConnection) -> Result<ConnectionCheck, ApiError> {
-        let (engine, account) = (&self.engine, self.account(command.account).await?);
-        if account.removed {
-            return Err(domain::Reject::NotFound.into());
-        }
-        let t = engine.texts().connection_check;
-        let mut found = Findings::new(t, &account);
-        if account.is_by_hand() {
-            found.add(Topic::Token, Status::Unknown, t.manual());
-        } else if account.sample {
-            found.add(Topic::Token, Status::Unknown, t.sample());
-        } else if team::accounts(engine).await.is_some_and(|here| !here.contains(&account.id)) {
-            found.add(Topic::Token, Status::Unknown, t.elsewhere());
-        } else if let Some(problem) = engine.plugin_problem(&account).await {
-            found.add(Topic::Token, Status::Failed, problem);
-        } else {
-            match Box::pin(engine.check_account(&account)).await {
-                Ok(()) => Box::pin(inspect(engine, &self.account(account.id).await?, &mut found)).await?,
-                Err(error) => found.login_failed(error)?,
-            }
-        }
-        Ok(found.check)
+#[handler]
+async fn check_connection(call: &Call, command: CheckConnection) -> Result<ConnectionCheck, ApiError> {
+    let (engine, account) = (&call.engine, call.account(command.account).await?);
+    if account.removed {
+        return Err(domain::Reject::NotFound.into());
     }
+    let t = engine.texts().connection_check;
+    let mut found = Findings::new(t, &account);
+    if account.is_by_hand() {
+        found.add(Topic::Token, Status::Unknown, t.manual());
+    } else if account.sample {
+        found.add(Topic::Token, Status::Unknown, t.sample());
+    } else if team::accounts(engine).await.is_some_and(|here| !here.contains(&account.id)) {
+        found.add(Topic::Token, Status::Unknown, t.elsewhere());
+    } else if let Some(problem) = engine.plugin_problem(&account).await {
+        found.add(Topic::Token, Status::Failed, problem);
+    } else {
+        match engine.check_account(&account).await {
+            Ok(()) => Box::pin(inspect(engine, &call.account(account.id).await?, &mut found)).await?,
+            Err(error) => found.login_failed(error)?,
+        }
+    }
+    Ok(found.check)
 }
 
 async fn inspect(engine: &Engine, account: &Account, found: &mut Findings<'_>) -> Result<(), ApiError> {

@@ -10,37 +10,36 @@ use domain::job::{Job, JobState, Reason};
 use domain::post::{Content, Post, PostStatus};
 
 use super::Published;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::texts::EditsTexts;
 
-impl Handle<ListPostEdits> for Call {
-    async fn handle(&self, ListPostEdits { post }: ListPostEdits) -> Result<PostEdits, ApiError> {
-        let engine = &self.engine;
-        let (published, results) = (Published::load(engine, post).await?, engine.results_of_post(post).await?);
-        let mut accounts = Vec::new();
-        for place @ (account, job) in published.live() {
-            let parts = published.post.draft.content_for(account.id).into_iter().flat_map(Content::outgoing);
-            let parts = (0..).zip(parts).map(|(index, part)| LivePart {
-                text: part.text.to_owned(),
-                is_comment: part.is_comment,
-                obstacle: published.obstacle(engine, place, index),
-            });
-            accounts.push(LiveAccount {
-                account: account.id,
-                network: account.network,
-                handle: account.full_handle(),
-                url: job.remote().map(|remote| remote.url.clone()).unwrap_or_default(),
-                parts: parts.collect(),
-                figures: results.iter().find(|one| one.measured.account == account.id).map(|one| one.measured.figures),
-            });
-        }
-        let mut edits = Vec::new();
-        for edit in published.edits.iter().rev() {
-            edits.push(published.view(engine, edit).await?);
-        }
-        Ok(PostEdits { revision: revision(published.edits.last()), accounts, edits })
+#[handler]
+async fn list_post_edits(call: &Call, ListPostEdits { post }: ListPostEdits) -> Result<PostEdits, ApiError> {
+    let engine = &call.engine;
+    let (published, results) = (Published::load(engine, post).await?, engine.results_of_post(post).await?);
+    let mut accounts = Vec::new();
+    for place @ (account, job) in published.live() {
+        let parts = published.post.draft.content_for(account.id).into_iter().flat_map(Content::outgoing);
+        let parts = (0..).zip(parts).map(|(index, part)| LivePart {
+            text: part.text.to_owned(),
+            is_comment: part.is_comment,
+            obstacle: published.obstacle(engine, place, index),
+        });
+        accounts.push(LiveAccount {
+            account: account.id,
+            network: account.network,
+            handle: account.full_handle(),
+            url: job.remote().map(|remote| remote.url.clone()).unwrap_or_default(),
+            parts: parts.collect(),
+            figures: results.iter().find(|one| one.measured.account == account.id).map(|one| one.measured.figures),
+        });
     }
+    let mut edits = Vec::new();
+    for edit in published.edits.iter().rev() {
+        edits.push(published.view(engine, edit).await?);
+    }
+    Ok(PostEdits { revision: revision(published.edits.last()), accounts, edits })
 }
 
 impl Published {

@@ -95,7 +95,7 @@ pub(crate) async fn cancel_obsolete(engine: &Engine, post: PostId) -> Result<(),
         });
         if !is_needed {
             // the rules refuse one that is finished or on its way
-            let _ = Box::pin(engine.try_mutate(&cancellation(edit), Note::default())).await?;
+            let _ = engine.try_mutate(&cancellation(edit), Note::default()).await?;
         }
     }
     Ok(())

@@ -10,42 +10,41 @@ use domain::post::Post;
 use domain::{Key, Mutation, Record, Reject};
 
 use super::{Published, cancellation, mentioned};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
 use crate::publisher::remote_scheduling::server_supports;
 use crate::replies::send::{refusal, settle};
 
-impl Handle<EditPublishedPost> for Call {
-    async fn handle(&self, command: EditPublishedPost) -> Result<PostEdited, ApiError> {
-        let engine = &self.engine;
-        let mut published = Published::load(engine, command.post).await?;
-        let (accounts, not_edited) = choose(engine, &published, &command)?;
-        if !is_repeat(engine, &published, &command, &accounts) {
-            let is_others =
-                |edit: &Post| edit.author != engine.person && published.jobs_of(edit.id).any(|job| job.state.is_open());
-            if command.revision.is_none() && published.edits.iter().any(is_others) {
-                return Err(Reject::EditedMeanwhile.into());
-            }
-            if is_server_too_old(engine).await {
-                return Err(ApiError::new(Code::BadRequest, engine.texts().edits.server_too_old()));
-            }
-            let edit = NewEdit {
-                post: command.post,
-                after: command.revision.unwrap_or_else(|| revision(published.edits.last())),
-                accounts,
-                part: command.part,
-                mentions: mentioned(engine, &command.text).await?,
-                text: command.text,
-                at: engine.now(),
-                keys: engine.fresh_keys(1)?,
-            };
-            change(engine, Mutation::EditPublished(EditChange::Write(Box::new(edit)))).await?;
-            published = Published::load(engine, command.post).await?;
+#[handler]
+async fn edit_published_post(call: &Call, command: EditPublishedPost) -> Result<PostEdited, ApiError> {
+    let engine = &call.engine;
+    let mut published = Published::load(engine, command.post).await?;
+    let (accounts, not_edited) = choose(engine, &published, &command)?;
+    if !is_repeat(engine, &published, &command, &accounts) {
+        let is_others =
+            |edit: &Post| edit.author != engine.person && published.jobs_of(edit.id).any(|job| job.state.is_open());
+        if command.revision.is_none() && published.edits.iter().any(is_others) {
+            return Err(Reject::EditedMeanwhile.into());
         }
-        let edit = published.edits.iter().rfind(|edit| edit.author == engine.person).ok_or(Reject::EditedMeanwhile)?;
-        let view = published.view(engine, edit).await?;
-        Ok(PostEdited { edit: view.id, state: view.state, deliveries: view.deliveries, not_edited })
+        if is_server_too_old(engine).await {
+            return Err(ApiError::new(Code::BadRequest, engine.texts().edits.server_too_old()));
+        }
+        let edit = NewEdit {
+            post: command.post,
+            after: command.revision.unwrap_or_else(|| revision(published.edits.last())),
+            accounts,
+            part: command.part,
+            mentions: mentioned(engine, &command.text).await?,
+            text: command.text,
+            at: engine.now(),
+            keys: engine.fresh_keys(1)?,
+        };
+        change(engine, Mutation::EditPublished(EditChange::Write(Box::new(edit)))).await?;
+        published = Published::load(engine, command.post).await?;
     }
+    let edit = published.edits.iter().rfind(|edit| edit.author == engine.person).ok_or(Reject::EditedMeanwhile)?;
+    let view = published.view(engine, edit).await?;
+    Ok(PostEdited { edit: view.id, state: view.state, deliveries: view.deliveries, not_edited })
 }
 
 /// The accounts to edit, and those that have to be left out.
@@ -128,11 +127,10 @@ async fn change(engine: &Shared, mutation: Mutation) -> Result<(), ApiError> {
     Err(reject.into())
 }
 
-impl Handle<CancelPostEdit> for Call {
-    async fn handle(&self, CancelPostEdit { edit }: CancelPostEdit) -> Result<(), ApiError> {
-        let Record::Post(edit) = self.engine.record(Key::Post(edit)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        change(&self.engine, cancellation(&edit)).await
-    }
+#[handler]
+async fn cancel_post_edit(call: &Call, CancelPostEdit { edit }: CancelPostEdit) -> Result<(), ApiError> {
+    let Record::Post(edit) = call.engine.record(Key::Post(edit)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    change(&call.engine, cancellation(&edit)).await
 }

@@ -7,37 +7,35 @@ use domain::reject::Field;
 use domain::{Key, Mutation, Record, Reject};
 use jiff::civil::Date;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
-impl Handle<SaveEntry> for Call {
-    async fn handle(&self, command: SaveEntry) -> Result<EntrySaved, ApiError> {
-        let text = command.text;
-        let (entry, mutation) = match command.entry {
-            Some(entry) => (entry, Mutation::EditEntry { entry, text, base: command.base }),
-            None => {
-                let count = self.engine.store.entries().await.map_err(|error| storage(&error))?.len();
-                if count >= Entry::COUNT_MAX {
-                    let (measured, limit) = (count as u64 + 1, Entry::COUNT_MAX as u64);
-                    return Err(Reject::TooLong { field: Field::Entries, measured, limit }.into());
-                }
-                let entry = EntryId::new(self.engine.fresh_id()?);
-                (entry, Mutation::AddEntry { entry, text })
+#[handler]
+async fn save_entry(call: &Call, command: SaveEntry) -> Result<EntrySaved, ApiError> {
+    let text = command.text;
+    let (entry, mutation) = match command.entry {
+        Some(entry) => (entry, Mutation::EditEntry { entry, text, base: command.base }),
+        None => {
+            let count = call.engine.store.entries().await.map_err(|error| storage(&error))?.len();
+            if count >= Entry::COUNT_MAX {
+                let (measured, limit) = (count as u64 + 1, Entry::COUNT_MAX as u64);
+                return Err(Reject::TooLong { field: Field::Entries, measured, limit }.into());
             }
-        };
-        let done = self.engine.mutate(mutation).await?;
-        match self.engine.record(Key::Entry(entry)).await? {
-            Record::Entry(entry) => Ok(EntrySaved { entry, undo: done.undo() }),
-            _ => Err(Reject::NotFound.into()),
+            let entry = EntryId::new(call.engine.fresh_id()?);
+            (entry, Mutation::AddEntry { entry, text })
         }
+    };
+    let done = call.engine.mutate(mutation).await?;
+    match call.engine.record(Key::Entry(entry)).await? {
+        Record::Entry(entry) => Ok(EntrySaved { entry, undo: done.undo() }),
+        _ => Err(Reject::NotFound.into()),
     }
 }
 
-impl Handle<DeleteEntry> for Call {
-    async fn handle(&self, command: DeleteEntry) -> Result<Saved, ApiError> {
-        let done = self.engine.mutate(Mutation::DeleteEntry { entry: command.entry }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn delete_entry(call: &Call, command: DeleteEntry) -> Result<Saved, ApiError> {
+    let done = call.engine.mutate(Mutation::DeleteEntry { entry: command.entry }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
 impl Call {

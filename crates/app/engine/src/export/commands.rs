@@ -5,42 +5,38 @@ use contract::transfers::{CancelTransfer, TransferProgress, TransferState};
 use domain::Mutation;
 use domain::witness::Witnessed;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Note;
 use crate::export;
 use crate::posts::reading::filter;
 
-impl Handle<ExportAll> for Call {
-    async fn handle(&self, _: ExportAll) -> Result<Exported, ApiError> {
-        let running = self.engine.transfers.begin(self.caller);
-        let exported = export::all(&self.engine, self.host.documents(), &running.transfer).await?;
-        self.tell_exported(exported.posts).await?;
-        Ok(exported)
-    }
+#[handler]
+async fn export_all(call: &Call, _: ExportAll) -> Result<Exported, ApiError> {
+    let running = call.engine.transfers.begin(call.caller);
+    let exported = export::all(&call.engine, call.host.documents(), &running.transfer).await?;
+    call.tell_exported(exported.posts).await?;
+    Ok(exported)
 }
 
-impl Handle<ExportPosts> for Call {
-    async fn handle(&self, command: ExportPosts) -> Result<ExportedPosts, ApiError> {
-        let ExportPosts { filter: wanted, format } = command;
-        let running = self.engine.transfers.begin(self.caller);
-        let exported =
-            export::posts(&self.engine, self.host.documents(), &filter(wanted), format, &running.transfer).await?;
-        self.tell_exported(exported.posts.into()).await?;
-        Ok(exported)
-    }
+#[handler]
+async fn export_posts(call: &Call, command: ExportPosts) -> Result<ExportedPosts, ApiError> {
+    let ExportPosts { filter: wanted, format } = command;
+    let running = call.engine.transfers.begin(call.caller);
+    let exported =
+        export::posts(&call.engine, call.host.documents(), &filter(wanted), format, &running.transfer).await?;
+    call.tell_exported(exported.posts.into()).await?;
+    Ok(exported)
 }
 
-impl Handle<TransferProgress> for Call {
-    async fn handle(&self, _: TransferProgress) -> Result<Option<TransferState>, ApiError> {
-        Ok(self.engine.transfers.state(self.caller))
-    }
+#[handler]
+async fn transfer_progress(call: &Call, _: TransferProgress) -> Result<Option<TransferState>, ApiError> {
+    Ok(call.engine.transfers.state(call.caller))
 }
 
-impl Handle<CancelTransfer> for Call {
-    async fn handle(&self, _: CancelTransfer) -> Result<(), ApiError> {
-        self.engine.transfers.cancel(self.caller);
-        Ok(())
-    }
+#[handler]
+async fn cancel_transfer(call: &Call, _: CancelTransfer) -> Result<(), ApiError> {
+    call.engine.transfers.cancel(call.caller);
+    Ok(())
 }
 
 impl Call {

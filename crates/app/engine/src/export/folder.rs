@@ -7,7 +7,8 @@ use domain::media::Media;
 use jiff::Timestamp;
 
 use super::{FILES, file_name};
-use crate::errors::{internal, storage_io};
+use crate::blocking::blocking;
+use crate::errors::storage_io;
 use crate::images;
 use crate::transfers::Transfer;
 
@@ -32,7 +33,7 @@ impl Folder {
     /// A new folder, named for what is in it and when it was made.
     pub async fn begin(documents: &Path, name: &str, now: Timestamp) -> Result<Self, ApiError> {
         let first = documents.join(format!("{name}-{}", now.strftime("%Y-%m-%d-%H%M%S")));
-        let making = tokio::task::spawn_blocking(move || {
+        let making = blocking(move || {
             std::fs::create_dir_all(first.parent().unwrap_or(&first))?;
             let mut made = std::fs::create_dir(&first).map(|()| first.clone());
             for number in 2..=AT_ONCE {
@@ -44,7 +45,7 @@ impl Folder {
             }
             made
         });
-        let made = making.await.map_err(|error| internal(&error))?;
+        let made = making.await?;
         Ok(Self(Some(made.map_err(|error| storage_io(&error))?)))
     }
 

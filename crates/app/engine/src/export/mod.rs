@@ -36,6 +36,7 @@ use store::{Order, PostFilter};
 
 use self::folder::Folder;
 pub(crate) use self::table::{original, rows as csv_rows};
+use crate::blocking::blocking;
 use crate::engine::Engine;
 use crate::errors::{internal, storage, storage_io};
 use crate::transfers::Transfer;
@@ -62,7 +63,7 @@ pub(crate) async fn save(
     bytes: Vec<u8>,
 ) -> Result<String, ApiError> {
     let folder = Folder::begin(documents, folder, now).await?;
-    tokio::task::spawn_blocking(move || folder.finish(&name, &bytes)).await.map_err(|error| internal(&error))?
+    blocking(move || folder.finish(&name, &bytes)).await?
 }
 
 /// Posts with all that belongs to them.
@@ -223,7 +224,7 @@ pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transf
     let media = store.all_media().await.map_err(|error| storage(&error))?;
     gathered.media = by_id(media.into_iter().filter(|media| !media.deleted || used.contains(&media.id)));
     let (from, transfer, posts) = (engine.content_folder(), Arc::clone(transfer), gathered.posts.len() as u64);
-    let written = tokio::task::spawn_blocking(move || {
+    let written = blocking(move || {
         let (files, missing) = folder.take_files(&from, gathered.media.values(), &transfer)?;
         let deliveries: Vec<&Job> = trash.jobs.values().flatten().collect();
         let deleted = json!({ "posts": trash.posts, "comments": trash.comments, "deliveries": deliveries });
@@ -232,7 +233,7 @@ pub(crate) async fn all(engine: &Engine, documents: &Path, transfer: &Arc<Transf
         let path = folder.finish("export.json", &gathered.document(now)?)?;
         Ok::<_, ApiError>(Exported { path, posts, files, missing })
     });
-    written.await.map_err(|error| internal(&error))?
+    written.await?
 }
 
 /// The posts of a filter, as a file of this format.
@@ -258,7 +259,7 @@ pub(crate) async fn posts(
     let tz = TimeZone::get(&zone).map_err(|error| internal(&error))?;
     let folder = Folder::begin(documents, "sendoff-posts", now).await?;
     let (from, transfer) = (engine.content_folder(), Arc::clone(transfer));
-    let written = tokio::task::spawn_blocking(move || {
+    let written = blocking(move || {
         let (images, missing) = folder.take_files(&from, gathered.media.values(), &transfer)?;
         let (name, bytes) = match format {
             ExportFormat::Table => ("posts.csv", table::write(&gathered, &zone, &tz)?),
@@ -269,7 +270,7 @@ pub(crate) async fn posts(
         let posts = u32::try_from(gathered.posts.len()).unwrap_or(u32::MAX);
         Ok::<_, ApiError>(ExportedPosts { path, posts, images, missing })
     });
-    written.await.map_err(|error| internal(&error))?
+    written.await?
 }
 
 /// The folder of the files, beside whatever names them.

@@ -11,7 +11,7 @@ use domain::id::PersonaId;
 use domain::{Key, Record, Reject};
 
 use super::{blocking, search, source, stored};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 /// In characters.
@@ -61,73 +61,67 @@ fn default_title(text: &str) -> String {
     shortened(lines.find(|line| !line.is_empty()).unwrap_or_default(), DEFAULT_TITLE)
 }
 
-impl Handle<SaveFact> for Call {
-    async fn handle(&self, command: SaveFact) -> Result<FactSaved, ApiError> {
-        if let Some(persona) = command.persona {
-            require_persona(&self.engine, persona).await?;
-        }
-        let mut base = match command.fact {
-            Some(id) => Some(self.engine.document::<Fact>(id).await?.ok_or(Reject::NotFound)?),
-            None => None,
-        };
-        if let (Some(stored), Some(text)) = (&mut base, command.base) {
-            stored.text.text = text;
-        }
-        let old = base.as_ref().map(|base| base.text.clone()).unwrap_or_default();
-        let (title, text) = (command.title.unwrap_or(old.title), command.text.unwrap_or_else(|| old.text.clone()));
-        // a title that quotes the text must not keep an old price
-        let follows_text =
-            title.trim().is_empty() || (title == default_title(&old.text) && title.contains(char::is_numeric));
-        let fact = Fact {
-            persona: command.persona.or(old.persona),
-            kind: command.kind.unwrap_or(old.kind),
-            title: if follows_text { default_title(&text) } else { title },
-            text,
-            source: old.source,
-            replaced: old.replaced,
-        };
-        save(self, fact, base).await
+#[handler]
+async fn save_fact(call: &Call, command: SaveFact) -> Result<FactSaved, ApiError> {
+    if let Some(persona) = command.persona {
+        require_persona(&call.engine, persona).await?;
     }
+    let mut base = match command.fact {
+        Some(id) => Some(call.engine.document::<Fact>(id).await?.ok_or(Reject::NotFound)?),
+        None => None,
+    };
+    if let (Some(stored), Some(text)) = (&mut base, command.base) {
+        stored.text.text = text;
+    }
+    let old = base.as_ref().map(|base| base.text.clone()).unwrap_or_default();
+    let (title, text) = (command.title.unwrap_or(old.title), command.text.unwrap_or_else(|| old.text.clone()));
+    // a title that quotes the text must not keep an old price
+    let follows_text =
+        title.trim().is_empty() || (title == default_title(&old.text) && title.contains(char::is_numeric));
+    let fact = Fact {
+        persona: command.persona.or(old.persona),
+        kind: command.kind.unwrap_or(old.kind),
+        title: if follows_text { default_title(&text) } else { title },
+        text,
+        source: old.source,
+        replaced: old.replaced,
+    };
+    save(call, fact, base).await
 }
 
-impl Handle<ListFacts> for Call {
-    async fn handle(&self, ListFacts { persona }: ListFacts) -> Result<Vec<FactView>, ApiError> {
-        let facts = match persona {
-            Some(persona) => stored(&self.engine, persona).await?,
-            None => self.engine.documents().await?,
-        };
-        // they may have come from a colleague, or before the model was installed
-        search::embed_in_background(self, persona);
-        Ok(facts.into_iter().map(|fact| view(fact, EXCERPT)).collect())
-    }
+#[handler]
+async fn list_facts(call: &Call, ListFacts { persona }: ListFacts) -> Result<Vec<FactView>, ApiError> {
+    let facts = match persona {
+        Some(persona) => stored(&call.engine, persona).await?,
+        None => call.engine.documents().await?,
+    };
+    // they may have come from a colleague, or before the model was installed
+    search::embed_in_background(call, persona);
+    Ok(facts.into_iter().map(|fact| view(fact, EXCERPT)).collect())
 }
 
-impl Handle<GetFact> for Call {
-    async fn handle(&self, command: GetFact) -> Result<FactView, ApiError> {
-        Ok(view(self.engine.document(command.fact).await?.ok_or(Reject::NotFound)?, usize::MAX))
-    }
+#[handler]
+async fn get_fact(call: &Call, command: GetFact) -> Result<FactView, ApiError> {
+    Ok(view(call.engine.document(command.fact).await?.ok_or(Reject::NotFound)?, usize::MAX))
 }
 
-impl Handle<DeleteFact> for Call {
-    async fn handle(&self, command: DeleteFact) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<Fact>(command.fact).await
-    }
+#[handler]
+async fn delete_fact(call: &Call, command: DeleteFact) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<Fact>(command.fact).await
 }
 
-impl Handle<SearchFacts> for Call {
-    async fn handle(&self, SearchFacts { persona, query, limit }: SearchFacts) -> Result<FactsFound, ApiError> {
-        require_persona(&self.engine, persona).await?;
-        let query = field::text("query", &query, TEXT_MAX).map_err(|error| Reject::Field { error })?;
-        let limit = limit.unwrap_or(10).min(50) as usize;
-        Ok(FactsFound { passages: self.engine.facts_about(Some(persona), &query, limit).await? })
-    }
+#[handler]
+async fn search_facts(call: &Call, SearchFacts { persona, query, limit }: SearchFacts) -> Result<FactsFound, ApiError> {
+    require_persona(&call.engine, persona).await?;
+    let query = field::text("query", &query, TEXT_MAX).map_err(|error| Reject::Field { error })?;
+    let limit = limit.unwrap_or(10).min(50) as usize;
+    Ok(FactsFound { passages: call.engine.facts_about(Some(persona), &query, limit).await? })
 }
 
-impl Handle<CheckFacts> for Call {
-    async fn handle(&self, CheckFacts { persona, text }: CheckFacts) -> Result<FactCheck, ApiError> {
-        require_persona(&self.engine, persona).await?;
-        field::text("text", &text, TEXT_MAX).map_err(|error| Reject::Field { error })?;
-        let contradictions = self.engine.fact_conflicts(Some(persona), &text).await?;
-        Ok(FactCheck { ok: contradictions.is_empty(), contradictions })
-    }
+#[handler]
+async fn check_facts(call: &Call, CheckFacts { persona, text }: CheckFacts) -> Result<FactCheck, ApiError> {
+    require_persona(&call.engine, persona).await?;
+    field::text("text", &text, TEXT_MAX).map_err(|error| Reject::Field { error })?;
+    let contradictions = call.engine.fact_conflicts(Some(persona), &text).await?;
+    Ok(FactCheck { ok: contradictions.is_empty(), contradictions })
 }

@@ -10,38 +10,34 @@ use networks::fetch::{Fetched, Validators};
 
 use super::commands::{require_persona, save, shortened};
 use super::{blocking, stored};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
-impl Handle<ImportFact> for Call {
-    async fn handle(&self, ImportFact { persona, name, data, url }: ImportFact) -> Result<FactSaved, ApiError> {
-        require_persona(&self.engine, persona).await?;
-        let (kind, source) = match (name.trim(), url.trim()) {
-            (name, "") if !name.is_empty() => (FactKind::File, name.to_owned()),
-            (_, url) if url.is_empty() || !data.is_empty() => {
-                return Err(ApiError::new(
-                    Code::BadRequest,
-                    "Give either a file’s `name` and `data`, or a page’s `url`.",
-                ));
-            }
-            (_, url) if url.contains("://") => (FactKind::Page, url.to_owned()),
-            (_, url) => (FactKind::Page, format!("https://{url}")),
-        };
-        let (bytes, content_type) = match kind {
-            FactKind::Page => Box::pin(download(&self.engine, &source)).await?,
-            _ => (decode(&source, data).await?, String::new()),
-        };
-        let name = source.clone();
-        let page = blocking(move || extract(&name, &bytes, &content_type)).await?;
-        let Page { title, text } = page.map_err(|problem| refusal(&source, problem))?;
-        let earlier = stored(&self.engine, persona).await?.into_iter().find(|fact| fact.text.source == source);
-        let title = shortened(if title.is_empty() { &source } else { &title }, Fact::TITLE_MAX);
-        let fact = match &earlier {
-            Some(earlier) => Fact { text, ..earlier.text.clone() },
-            None => Fact { persona: Some(persona), kind, title, text, source, replaced: Vec::new() },
-        };
-        save(self, fact, earlier).await
-    }
+#[handler]
+async fn import_fact(call: &Call, ImportFact { persona, name, data, url }: ImportFact) -> Result<FactSaved, ApiError> {
+    require_persona(&call.engine, persona).await?;
+    let (kind, source) = match (name.trim(), url.trim()) {
+        (name, "") if !name.is_empty() => (FactKind::File, name.to_owned()),
+        (_, url) if url.is_empty() || !data.is_empty() => {
+            return Err(ApiError::new(Code::BadRequest, "Give either a file’s `name` and `data`, or a page’s `url`."));
+        }
+        (_, url) if url.contains("://") => (FactKind::Page, url.to_owned()),
+        (_, url) => (FactKind::Page, format!("https://{url}")),
+    };
+    let (bytes, content_type) = match kind {
+        FactKind::Page => Box::pin(download(&call.engine, &source)).await?,
+        _ => (decode(&source, data).await?, String::new()),
+    };
+    let name = source.clone();
+    let page = blocking(move || extract(&name, &bytes, &content_type)).await?;
+    let Page { title, text } = page.map_err(|problem| refusal(&source, problem))?;
+    let earlier = stored(&call.engine, persona).await?.into_iter().find(|fact| fact.text.source == source);
+    let title = shortened(if title.is_empty() { &source } else { &title }, Fact::TITLE_MAX);
+    let fact = match &earlier {
+        Some(earlier) => Fact { text, ..earlier.text.clone() },
+        None => Fact { persona: Some(persona), kind, title, text, source, replaced: Vec::new() },
+    };
+    save(call, fact, earlier).await
 }
 
 fn refusal(source: &str, problem: SourceProblem) -> ApiError {

@@ -9,25 +9,24 @@ use domain::post::{Draft, Post};
 use domain::series::Series;
 
 use super::{Indexed, blocking, indexed};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
-impl Handle<ListOutdatedPosts> for Call {
-    async fn handle(&self, _: ListOutdatedPosts) -> Result<Vec<OutdatedPost>, ApiError> {
-        let (store, mut outdated) = (&self.engine.store, Vec::new());
-        for persona in store.personas().await.map_err(|error| storage(&error))? {
-            let indexed = indexed(&self.engine, persona.id).await?;
-            if persona.deleted || indexed.facts.is_empty() {
-                continue;
-            }
-            let posts = store.posts_ahead(persona.id).await.map_err(|error| storage(&error))?;
-            let mut series = store.all_series().await.map_err(|error| storage(&error))?;
-            series.retain(|series| !series.ended && series.draft.persona == Some(persona.id));
-            outdated.extend(blocking(move || find(&indexed, &posts, &series)).await?);
+#[handler]
+async fn list_outdated_posts(call: &Call, _: ListOutdatedPosts) -> Result<Vec<OutdatedPost>, ApiError> {
+    let (store, mut outdated) = (&call.engine.store, Vec::new());
+    for persona in store.personas().await.map_err(|error| storage(&error))? {
+        let indexed = indexed(&call.engine, persona.id).await?;
+        if persona.deleted || indexed.facts.is_empty() {
+            continue;
         }
-        outdated.sort_by_key(|post| (post.due_at.is_none(), post.due_at));
-        Ok(outdated)
+        let posts = store.posts_ahead(persona.id).await.map_err(|error| storage(&error))?;
+        let mut series = store.all_series().await.map_err(|error| storage(&error))?;
+        series.retain(|series| !series.ended && series.draft.persona == Some(persona.id));
+        outdated.extend(blocking(move || find(&indexed, &posts, &series)).await?);
     }
+    outdated.sort_by_key(|post| (post.due_at.is_none(), post.due_at));
+    Ok(outdated)
 }
 
 /// `posts` are in the order of their times.

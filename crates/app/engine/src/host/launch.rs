@@ -14,7 +14,8 @@ use zeroize::Zeroizing;
 
 use super::{EVENTS_KEPT, Host, Options, Repair};
 use crate::at_rest;
-use crate::errors::{self, internal};
+use crate::blocking::blocking;
+use crate::errors::{self};
 use crate::ports::{Place, Ports};
 use crate::vault::{self, Vault, VaultError};
 
@@ -120,8 +121,8 @@ impl Launcher {
         vault: Arc<Vault>,
         open: impl FnOnce(&Vault) -> Result<(), VaultError> + Send + 'static,
     ) -> Result<(), ApiError> {
-        let opened = tokio::task::spawn_blocking(move || open(&vault).map(|()| vault)).await;
-        let vault = opened.map_err(|error| internal(&error))?.map_err(errors::vault)?;
+        let opened = blocking(move || open(&vault).map(|()| vault)).await;
+        let vault = opened?.map_err(errors::vault)?;
         *self.unlocked.lock().unwrap_or_else(PoisonError::into_inner) = Some(vault);
         Ok(())
     }

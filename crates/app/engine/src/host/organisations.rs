@@ -93,13 +93,8 @@ impl Host {
         false
     }
 
-    /// Keeps the open organisations up to date for as long as the process runs.
-    pub(super) async fn follow_teams(self) {
-        tokio::join!(self.follow_list(), self.follow_servers());
-    }
-
     /// Adds the organisations that the user created or joined elsewhere.
-    async fn follow_servers(&self) {
+    pub(super) async fn follow_servers(&self) {
         self.0.ports.clock.sleep(FOLLOW).await;
         loop {
             for known in self.teams().servers().await.unwrap_or_default() {
@@ -141,7 +136,7 @@ impl Host {
         let mut problem = None;
         for known in self.teams().servers().await? {
             if self.teams().engine(organisation).is_none() {
-                let found = Box::pin(self.find_teams(&known.server)).await;
+                let found = self.find_teams(&known.server).await;
                 problem = found.map_or_else(Some, |mut failed| failed.remove(&organisation)).or(problem);
             }
         }
@@ -150,7 +145,7 @@ impl Host {
     }
 
     /// Opens organisations that another process joined, and retries those that failed to open.
-    async fn follow_list(&self) {
+    pub(super) async fn follow_list(&self) {
         for round in 1_u64.. {
             self.0.ports.clock.sleep(FOLLOW).await;
             for team in self.teams().teams().await.unwrap_or_default() {

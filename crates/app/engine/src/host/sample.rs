@@ -8,8 +8,9 @@ use contract::{ApiError, Code};
 use serde_json::json;
 
 use super::{Host, open};
+use crate::blocking::blocking;
 use crate::engine::Shared;
-use crate::errors::{internal, storage, storage_io};
+use crate::errors::{storage, storage_io};
 use crate::sample::business;
 use crate::{sample, settings};
 
@@ -101,8 +102,8 @@ impl Host {
 
     async fn remove_sample(&self) -> Result<(), ApiError> {
         let folder = self.0.options.place.sample.clone();
-        let removed = tokio::task::spawn_blocking(move || crate::files::remove_workspace(&folder)).await;
-        match removed.map_err(|error| internal(&error))? {
+        let removed = blocking(move || crate::files::remove_workspace(&folder)).await;
+        match removed? {
             Err(error) if error.kind() != ErrorKind::NotFound => return Err(storage_io(&error)),
             _ => {}
         }

@@ -118,7 +118,7 @@ async fn a_command_that_panics_is_answered_with_an_error_and_the_next_one_works(
 async fn a_process_that_reports_running_holds_the_publisher_lock() {
     let laptop = Laptop::new();
     let host = laptop.start().await;
-    host.start_publishing(Arc::clone(&host.0.own));
+    host.start_publishing(&host.0.own).detach();
     assert_eq!(host.publishing(), Publishing::Running);
     assert!(locks::is_held(&laptop.place().profile.join(locks::PUBLISHER)));
     end(host).await;
@@ -129,10 +129,44 @@ async fn a_clock_jump_before_the_publishers_first_tick_pauses_publishing() {
     let laptop = Laptop::new();
     let host = laptop.start().await;
     let mut state = host.0.own.pause.state.subscribe();
-    host.start_publishing(Arc::clone(&host.0.own));
+    host.start_publishing(&host.0.own).detach();
     *laptop.world.now.lock().unwrap() += jiff::SignedDuration::from_hours(1);
     let changed = tokio::time::timeout(std::time::Duration::from_secs(30), state.changed()).await;
     assert!(changed.is_ok(), "the jump went unnoticed");
     assert_eq!(host.publishing(), Publishing::ClockJumped { by_s: 3_600 });
+    end(host).await;
+}
+
+#[tokio::test]
+async fn a_restarted_publisher_notices_each_clock_jump_once() {
+    let laptop = Laptop::new();
+    let host = laptop.start().await;
+    let (own, mut state) = (&host.0.own, publisher::State::new(&host.0.own));
+    for by_s in [3_600, 7_200] {
+        *laptop.world.now.lock().unwrap() += jiff::SignedDuration::from_secs(by_s);
+        let mut pause = own.pause.state.subscribe();
+        tokio::select! {
+            () = publisher::run(own, &mut state) => {}
+            _ = tokio::time::timeout(std::time::Duration::from_secs(30), pause.changed()) => {}
+        }
+        assert_eq!(host.publishing(), Publishing::ClockJumped { by_s });
+        host.pause(false).await.unwrap();
+    }
+    end(host).await;
+}
+
+#[tokio::test]
+async fn a_failing_job_is_announced_and_the_lock_is_held_until_the_jobs_have_ended() {
+    let laptop = Laptop::new();
+    let host = laptop.start().await;
+    let (mut events, lock) = (host.events(), laptop.place().profile.join(locks::PUBLISHER));
+    let mut jobs = host.start_publishing(&host.0.own);
+    jobs.start(&host, &host.0.own, "broken", |_, _| panic!("injected"));
+    let announced = crate::events::changed(&mut events, &[Tag::Program]);
+    tokio::time::timeout(std::time::Duration::from_secs(30), announced).await.unwrap();
+    assert_eq!(host.run(GetProgram {}).await.unwrap().failing_jobs, ["broken"]);
+    assert!(locks::is_held(&lock));
+    jobs.end().await;
+    assert!(!locks::is_held(&lock));
     end(host).await;
 }

@@ -13,114 +13,106 @@ use domain::idea::{Board, Idea, IdeaText};
 use domain::post::{Content, Draft, Image, Target};
 use domain::{Key, Mutation, Record, Reject};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
-impl Handle<GetIdeas> for Call {
-    async fn handle(&self, _: GetIdeas) -> Result<IdeaBoard, ApiError> {
-        let store = &self.engine.store;
-        let board = self.board().await?;
-        let ideas = store.ideas().await.map_err(|error| storage(&error))?;
-        let posts: Vec<PostId> = ideas.iter().filter_map(|idea| idea.post).collect();
-        let statuses = store.statuses(&posts).await.map_err(|error| storage(&error))?;
-        let mut ideas: BTreeMap<IdeaId, Idea> = ideas.into_iter().map(|idea| (idea.id, idea)).collect();
-        let photos = self.engine.documents::<IdeaPhoto>().await?;
-        let photos: BTreeMap<_, _> = photos.iter().filter_map(|photo| photo.text.idea.zip(photo.text.media)).collect();
-        let mut view = |idea: IdeaId| {
-            let idea = ideas.remove(&idea)?;
-            let status = idea.post.and_then(|post| statuses.get(&post).copied());
-            Some(IdeaView { status, photo: photos.get(&idea.id).copied(), idea })
-        };
-        let columns = board.columns.into_iter().map(|column| ColumnView {
-            column: column.id,
-            name: column.name,
-            ideas: column.ideas.into_iter().filter_map(&mut view).collect(),
-        });
-        Ok(IdeaBoard { columns: columns.collect() })
-    }
+#[handler]
+async fn get_ideas(call: &Call, _: GetIdeas) -> Result<IdeaBoard, ApiError> {
+    let store = &call.engine.store;
+    let board = call.board().await?;
+    let ideas = store.ideas().await.map_err(|error| storage(&error))?;
+    let posts: Vec<PostId> = ideas.iter().filter_map(|idea| idea.post).collect();
+    let statuses = store.statuses(&posts).await.map_err(|error| storage(&error))?;
+    let mut ideas: BTreeMap<IdeaId, Idea> = ideas.into_iter().map(|idea| (idea.id, idea)).collect();
+    let photos = call.engine.documents::<IdeaPhoto>().await?;
+    let photos: BTreeMap<_, _> = photos.iter().filter_map(|photo| photo.text.idea.zip(photo.text.media)).collect();
+    let mut view = |idea: IdeaId| {
+        let idea = ideas.remove(&idea)?;
+        let status = idea.post.and_then(|post| statuses.get(&post).copied());
+        Some(IdeaView { status, photo: photos.get(&idea.id).copied(), idea })
+    };
+    let columns = board.columns.into_iter().map(|column| ColumnView {
+        column: column.id,
+        name: column.name,
+        ideas: column.ideas.into_iter().filter_map(&mut view).collect(),
+    });
+    Ok(IdeaBoard { columns: columns.collect() })
 }
 
-impl Handle<SaveIdea> for Call {
-    async fn handle(&self, command: SaveIdea) -> Result<IdeaSaved, ApiError> {
-        let SaveIdea { idea, text, column, base } = command;
-        let (idea, mutation) = match idea {
-            Some(idea) => (idea, Mutation::EditIdea { idea, text, base }),
-            None => {
-                let idea = IdeaId::new(self.engine.fresh_id()?);
-                let column = match column {
-                    Some(column) => column,
-                    None => self.board().await?.columns.first().map(|column| column.id).ok_or(Reject::NotFound)?,
-                };
-                (idea, Mutation::AddIdea { idea, text, column })
-            }
-        };
-        Ok(IdeaSaved { idea, undo: self.engine.mutate(mutation).await?.undo() })
-    }
-}
-
-impl Handle<MoveIdea> for Call {
-    async fn handle(&self, command: MoveIdea) -> Result<Saved, ApiError> {
-        let MoveIdea { idea, column, before } = command;
-        self.saved(Mutation::MoveIdea { idea, column, before }).await
-    }
-}
-
-impl Handle<DeleteIdea> for Call {
-    async fn handle(&self, command: DeleteIdea) -> Result<Saved, ApiError> {
-        self.saved(Mutation::DeleteIdea { idea: command.idea }).await
-    }
-}
-
-impl Handle<DraftIdea> for Call {
-    async fn handle(&self, command: DraftIdea) -> Result<Written, ApiError> {
-        let engine = &self.engine;
-        let Record::Idea(idea) = engine.record(Key::Idea(command.idea)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let mut base = Content::text(words(&idea.text));
-        let photo = engine.document::<IdeaPhoto>(IdeaPhoto::id(idea.id)).await?.and_then(|photo| photo.text.media);
-        if let Some((photo, part)) = photo.zip(base.parts.first_mut())
-            && let Some(Record::Media(media)) =
-                engine.store.record(Key::Media(photo)).await.map_err(|error| storage(&error))?
-        {
-            part.images.push(Image { media: photo, alt: media.alt });
+#[handler]
+async fn save_idea(call: &Call, command: SaveIdea) -> Result<IdeaSaved, ApiError> {
+    let SaveIdea { idea, text, column, base } = command;
+    let (idea, mutation) = match idea {
+        Some(idea) => (idea, Mutation::EditIdea { idea, text, base }),
+        None => {
+            let idea = IdeaId::new(call.engine.fresh_id()?);
+            let column = match column {
+                Some(column) => column,
+                None => call.board().await?.columns.first().map(|column| column.id).ok_or(Reject::NotFound)?,
+            };
+            (idea, Mutation::AddIdea { idea, text, column })
         }
-        let draft = Draft {
-            title: idea.text.title.clone(),
-            base,
-            labels: idea.text.tags.iter().take(Draft::LABELS_MAX).cloned().collect(),
-            ..self.draft_of(command.persona).await?
-        };
-        let post = PostId::new(engine.fresh_id()?);
-        self.write(post, Mutation::DraftIdea { idea: idea.id, post, draft }).await
-    }
+    };
+    Ok(IdeaSaved { idea, undo: call.engine.mutate(mutation).await?.undo() })
 }
 
-impl Handle<SaveColumn> for Call {
-    async fn handle(&self, command: SaveColumn) -> Result<Saved, ApiError> {
-        let SaveColumn { column, name } = command;
-        let mutation = match column {
-            Some(column) => Mutation::RenameColumn { column, name },
-            None => {
-                let column = ColumnId::new(self.engine.fresh_id()?);
-                Mutation::AddColumn { column, name, before: None, ideas: Vec::new() }
-            }
-        };
-        self.saved(mutation).await
-    }
+#[handler]
+async fn move_idea(call: &Call, command: MoveIdea) -> Result<Saved, ApiError> {
+    let MoveIdea { idea, column, before } = command;
+    call.saved(Mutation::MoveIdea { idea, column, before }).await
 }
 
-impl Handle<MoveColumn> for Call {
-    async fn handle(&self, command: MoveColumn) -> Result<Saved, ApiError> {
-        let MoveColumn { column, before } = command;
-        self.saved(Mutation::MoveColumn { column, before }).await
-    }
+#[handler]
+async fn delete_idea(call: &Call, command: DeleteIdea) -> Result<Saved, ApiError> {
+    call.saved(Mutation::DeleteIdea { idea: command.idea }).await
 }
 
-impl Handle<DeleteColumn> for Call {
-    async fn handle(&self, command: DeleteColumn) -> Result<Saved, ApiError> {
-        self.saved(Mutation::DeleteColumn { column: command.column }).await
+#[handler]
+async fn draft_idea(call: &Call, command: DraftIdea) -> Result<Written, ApiError> {
+    let engine = &call.engine;
+    let Record::Idea(idea) = engine.record(Key::Idea(command.idea)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let mut base = Content::text(words(&idea.text));
+    let photo = engine.document::<IdeaPhoto>(IdeaPhoto::id(idea.id)).await?.and_then(|photo| photo.text.media);
+    if let Some((photo, part)) = photo.zip(base.parts.first_mut())
+        && let Some(Record::Media(media)) =
+            engine.store.record(Key::Media(photo)).await.map_err(|error| storage(&error))?
+    {
+        part.images.push(Image { media: photo, alt: media.alt });
     }
+    let draft = Draft {
+        title: idea.text.title.clone(),
+        base,
+        labels: idea.text.tags.iter().take(Draft::LABELS_MAX).cloned().collect(),
+        ..call.draft_of(command.persona).await?
+    };
+    let post = PostId::new(engine.fresh_id()?);
+    call.write(post, Mutation::DraftIdea { idea: idea.id, post, draft }).await
+}
+
+#[handler]
+async fn save_column(call: &Call, command: SaveColumn) -> Result<Saved, ApiError> {
+    let SaveColumn { column, name } = command;
+    let mutation = match column {
+        Some(column) => Mutation::RenameColumn { column, name },
+        None => {
+            let column = ColumnId::new(call.engine.fresh_id()?);
+            Mutation::AddColumn { column, name, before: None, ideas: Vec::new() }
+        }
+    };
+    call.saved(mutation).await
+}
+
+#[handler]
+async fn move_column(call: &Call, command: MoveColumn) -> Result<Saved, ApiError> {
+    let MoveColumn { column, before } = command;
+    call.saved(Mutation::MoveColumn { column, before }).await
+}
+
+#[handler]
+async fn delete_column(call: &Call, command: DeleteColumn) -> Result<Saved, ApiError> {
+    call.saved(Mutation::DeleteColumn { column: command.column }).await
 }
 
 impl Call {

@@ -12,9 +12,10 @@ use domain::media::Media;
 use domain::mutation::ImportedPost;
 use futures::StreamExt as _;
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, Handle, handler};
 use crate::engine::Note;
-use crate::errors::{internal, storage};
+use crate::errors::storage;
 use crate::images;
 use crate::import::{
     AT_ONCE, Came, Fetching, Files, Known, Plan, Planned, StagingFolder, Upload, WITHIN, batches, count, read,
@@ -47,7 +48,7 @@ impl Call {
         let personas = engine.store.personas().await.map_err(|error| storage(&error))?;
         let Asked { file, accounts: default, zone, repeats } = asked;
         let (all, now) = (accounts.clone(), engine.now());
-        let reading = tokio::task::spawn_blocking(move || {
+        let reading = blocking(move || {
             let plan = read(&file, Known { accounts: &all, personas: &personas, default: &default, zone: &zone, now })?;
             // only times need a zone
             match plan.columns.date.is_some() && jiff::tz::TimeZone::get(&zone).is_err() {
@@ -55,7 +56,7 @@ impl Call {
                 false => Ok(plan),
             }
         });
-        let mut plan = reading.await.map_err(|error| internal(&error))??;
+        let mut plan = reading.await??;
         let named: Vec<MediaId> = plan.files.keys().copied().collect();
         let media = engine.store.media(&named).await.map_err(|error| storage(&error))?;
         // in an organisation the server may have what is not here yet
@@ -75,6 +76,7 @@ impl Call {
         Ok(Judged { plan, accounts, media, repeats })
     }
 
+    #[boxed::boxed]
     pub(super) async fn fetch(
         &self,
         files: Files,
@@ -151,8 +153,8 @@ impl Call {
         let shown: BTreeSet<MediaId> = coming.iter().flat_map(|planned| planned.draft.images()).collect();
         let shown: Vec<Media> = came.into_values().flatten().filter(|media| shown.contains(&media.id)).collect();
         let (profile, files) = (engine.folder.clone(), shown.iter().map(|media| media.id).collect::<Vec<_>>());
-        let handing = tokio::task::spawn_blocking(move || staging.hand_over(&profile, &files));
-        handing.await.map_err(|error| internal(&error))??;
+        let handing = blocking(move || staging.hand_over(&profile, &files));
+        handing.await??;
         for media in shown {
             engine.mutate(Mutation::AddMedia { media }).await?;
         }
@@ -169,7 +171,7 @@ impl Call {
                 Ok(last) => undo = last,
                 Err(error) => {
                     if let Some(undo) = undo {
-                        Handle::<Undo>::handle(self, Undo { undo }).await?;
+                        self.handle(Undo { undo }).await?;
                     }
                     return Err(error);
                 }
@@ -203,55 +205,53 @@ fn wanted(plan: &mut Plan) -> Files {
     named.into_iter().filter_map(|id| plan.files.remove_entry(&id)).collect()
 }
 
-impl Handle<PreviewImport> for Call {
-    async fn handle(&self, command: PreviewImport) -> Result<ImportPreview, ApiError> {
-        let PreviewImport { table, name, data, sheet, encoding, columns, accounts, zone, repeats } = command;
-        let file = Upload { name, sheet, encoding, columns, ..Upload::default() }.with_content(table, data)?;
-        let asked = Asked { file, accounts, zone, repeats };
-        let Judged { mut plan, repeats, .. } = self.judged(asked).await?;
-        let files = count(wanted(&mut plan).len());
-        let links = count(plan.rows.iter().filter(|row| row.comes_in() && row.card_link().is_some()).count());
-        let Plan { layout, columns, names, rows, questions, notes, sheets, sheet, .. } = plan;
-        let rows: Vec<_> = rows.into_iter().map(|planned| planned.row).collect();
-        let good = count(rows.iter().filter(|row| row.problems.is_empty()).count());
-        Ok(ImportPreview { layout, columns, names, rows, good, repeats, files, links, questions, notes, sheets, sheet })
-    }
+#[handler]
+async fn preview_import(call: &Call, command: PreviewImport) -> Result<ImportPreview, ApiError> {
+    let PreviewImport { table, name, data, sheet, encoding, columns, accounts, zone, repeats } = command;
+    let file = Upload { name, sheet, encoding, columns, ..Upload::default() }.with_content(table, data)?;
+    let asked = Asked { file, accounts, zone, repeats };
+    let Judged { mut plan, repeats, .. } = call.judged(asked).await?;
+    let files = count(wanted(&mut plan).len());
+    let links = count(plan.rows.iter().filter(|row| row.comes_in() && row.card_link().is_some()).count());
+    let Plan { layout, columns, names, rows, questions, notes, sheets, sheet, .. } = plan;
+    let rows: Vec<_> = rows.into_iter().map(|planned| planned.row).collect();
+    let good = count(rows.iter().filter(|row| row.problems.is_empty()).count());
+    Ok(ImportPreview { layout, columns, names, rows, good, repeats, files, links, questions, notes, sheets, sheet })
 }
 
-impl Handle<ImportPosts> for Call {
-    async fn handle(&self, command: ImportPosts) -> Result<Imported, ApiError> {
-        let ImportPosts { table, name, data, sheet, encoding, columns, accounts, zone, repeats, cards } = command;
-        let file = Upload { name, sheet, encoding, columns, ..Upload::default() }.with_content(table, data)?;
-        let engine = &self.engine;
-        if cards && engine.sample {
-            return Err(ApiError::new(Code::SampleOnly, "The sample workspace doesn't fetch link previews."));
-        }
-        let running = engine.transfers.begin(self.caller);
-        let asked = Asked { file, accounts, zone, repeats };
-        let Judged { mut plan, accounts, mut media, .. } = self.judged(asked).await?;
-        let all = plan.rows.len();
-        let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
-        let came = self.fetch(wanted(&mut plan), &staging, &running.transfer).await?;
-        media.extend(came.values().flatten().map(|media| (media.id, media.clone())));
-        let mut rows: Vec<Planned> = plan.rows.into_iter().filter(Planned::comes_in).collect();
-        let (cards, cards_failed) = if cards { self.add_cards(&mut rows, &running.transfer).await? } else { (0, 0) };
-        for planned in &mut rows {
-            if planned.draft.images().iter().any(|image| came.contains_key(image)) {
-                planned.settle(&came);
-                if planned.comes_in() {
-                    planned.judge(&accounts, &media, &Files::new());
-                }
-            }
-            planned.look_at_time(engine.now());
-        }
-        if !came.is_empty() {
-            // which images they are is known only now
-            self.mark_repeats(&mut rows, repeats).await?;
-        }
-        let (coming, failed): (Vec<Planned>, Vec<Planned>) = rows.into_iter().partition(Planned::comes_in);
-        let failed = failed.into_iter().map(|planned| planned.row).collect();
-        let (posts, left_out) = (count(coming.len()), count(all - coming.len()));
-        let undo = self.keep_import(coming, came, staging, &running.transfer).await?;
-        Ok(Imported { posts, left_out, failed, undo, cards, cards_failed })
+#[handler]
+async fn import_posts(call: &Call, command: ImportPosts) -> Result<Imported, ApiError> {
+    let ImportPosts { table, name, data, sheet, encoding, columns, accounts, zone, repeats, cards } = command;
+    let file = Upload { name, sheet, encoding, columns, ..Upload::default() }.with_content(table, data)?;
+    let engine = &call.engine;
+    if cards && engine.sample {
+        return Err(ApiError::new(Code::SampleOnly, "The sample workspace doesn't fetch link previews."));
     }
+    let running = engine.transfers.begin(call.caller);
+    let asked = Asked { file, accounts, zone, repeats };
+    let Judged { mut plan, accounts, mut media, .. } = call.judged(asked).await?;
+    let all = plan.rows.len();
+    let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
+    let came = call.fetch(wanted(&mut plan), &staging, &running.transfer).await?;
+    media.extend(came.values().flatten().map(|media| (media.id, media.clone())));
+    let mut rows: Vec<Planned> = plan.rows.into_iter().filter(Planned::comes_in).collect();
+    let (cards, cards_failed) = if cards { call.add_cards(&mut rows, &running.transfer).await? } else { (0, 0) };
+    for planned in &mut rows {
+        if planned.draft.images().iter().any(|image| came.contains_key(image)) {
+            planned.settle(&came);
+            if planned.comes_in() {
+                planned.judge(&accounts, &media, &Files::new());
+            }
+        }
+        planned.look_at_time(engine.now());
+    }
+    if !came.is_empty() {
+        // which images they are is known only now
+        call.mark_repeats(&mut rows, repeats).await?;
+    }
+    let (coming, failed): (Vec<Planned>, Vec<Planned>) = rows.into_iter().partition(Planned::comes_in);
+    let failed = failed.into_iter().map(|planned| planned.row).collect();
+    let (posts, left_out) = (count(coming.len()), count(all - coming.len()));
+    let undo = call.keep_import(coming, came, staging, &running.transfer).await?;
+    Ok(Imported { posts, left_out, failed, undo, cards, cards_failed })
 }

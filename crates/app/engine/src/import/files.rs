@@ -20,6 +20,7 @@ use tokio::task::JoinSet;
 use url::Url;
 
 use super::{StagingFolder, shortened};
+use crate::blocking::blocking;
 use crate::errors::{internal, storage_io};
 use crate::export::{FILES, file_name};
 use crate::files::Folder;
@@ -196,8 +197,8 @@ impl Fetching {
             }
             Source::Exported { kind, about } => {
                 let documents = self.documents.clone();
-                let looking = tokio::task::spawn_blocking(move || exported(&documents, id, kind)).await;
-                match looking.map_err(|error| internal(&error))? {
+                let looking = blocking(move || exported(&documents, id, kind)).await;
+                match looking? {
                     Some(path) => (String::new(), Got::At(path, kind), about),
                     None => return Ok(Err(RowProblem::NoFile { found })),
                 }
@@ -206,10 +207,8 @@ impl Fetching {
         let place = self.places.acquire().await.map_err(|error| internal(&error))?;
         let (staging, ffmpeg, now) = (Arc::clone(&self.staging), self.ffmpeg.clone(), self.now);
         let decoders = self.decoders.clone();
-        let taking = tokio::task::spawn_blocking(move || {
-            take(staging.folder(), &name, bytes, ffmpeg.as_deref(), &decoders, now)
-        });
-        let taken = taking.await.map_err(|error| internal(&error))?;
+        let taking = blocking(move || take(staging.folder(), &name, bytes, ffmpeg.as_deref(), &decoders, now));
+        let taken = taking.await?;
         drop(place);
         match taken {
             Ok(media) => Ok(Ok(match about {

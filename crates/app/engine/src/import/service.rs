@@ -23,7 +23,7 @@ use url::Url;
 use super::files::Source;
 use super::planned::TEXT_SHOWN;
 use super::{Files, Planned, StagingFolder, count, shortened};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 use crate::lines::Accounts;
 
@@ -166,58 +166,55 @@ fn files(posts: &[Candidate], origin: &str) -> Files {
     posts.iter().filter(|post| post.view.skipped.is_none()).flat_map(|post| &post.urls).filter_map(source).collect()
 }
 
-impl Handle<PreviewServiceImport> for Call {
-    async fn handle(&self, command: PreviewServiceImport) -> Result<ServiceImportPreview, ApiError> {
-        let Listing { channels, posts, .. } = self.listing(command.service, &command.server, command.key).await?;
-        Ok(ServiceImportPreview { channels, posts: posts.into_iter().map(|post| post.view).collect() })
-    }
+#[handler]
+async fn preview_service_import(call: &Call, command: PreviewServiceImport) -> Result<ServiceImportPreview, ApiError> {
+    let Listing { channels, posts, .. } = call.listing(command.service, &command.server, command.key).await?;
+    Ok(ServiceImportPreview { channels, posts: posts.into_iter().map(|post| post.view).collect() })
 }
 
-impl Handle<ImportFromService> for Call {
-    async fn handle(&self, command: ImportFromService) -> Result<ImportedFromService, ApiError> {
-        let ImportFromService { service, key, server, posts: wanted, accounts: chosen, zone, skip_failed_files } =
-            command;
-        let engine = &self.engine;
-        let zone = zone.unwrap_or_else(|| engine.zone());
-        let zone = TimeZone::get(&zone).map_err(|_| BadInput::UnknownZone { zone: shortened(&zone) })?;
-        let known = engine.accounts().await?;
-        if chosen.values().flatten().any(|id| known.get(id).is_none_or(|account| account.removed)) {
-            return Err(ApiError::new(Code::BadRequest, "`accounts` names an account that doesn't exist."));
-        }
-        let running = engine.transfers.begin(self.caller);
-        let Listing { origin, channels, mut posts } = tokio::select! {
-            listing = self.listing(service, &server, key) => listing?,
-            stopped = running.transfer.stopped() => return Err(stopped),
-        };
-        posts.retain(|post| wanted.as_ref().is_none_or(|ids| ids.contains(&post.view.id)));
-        let accounts: BTreeMap<_, _> = channels.into_iter().map(|one| (one.id, one.account)).chain(chosen).collect();
-        let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
-        let came = self.fetch(files(&posts, &origin), &staging, &running.transfer).await?;
-        let has_come = |media: &MediaId| came.get(media).is_some_and(Result::is_ok);
-        let (mut rows, mut skipped, mut still_scheduled) = (Vec::new(), Vec::new(), 0);
-        for Candidate { mut view, id, mut draft, .. } in posts {
-            let is_whole = draft.images().iter().all(has_come);
-            draft.base.parts.iter_mut().for_each(|part| part.images.retain(|image| has_come(&image.media)));
-            if !(is_whole || skip_failed_files) || draft.base.is_blank() {
-                view.skipped.get_or_insert(Skipped::FileFailed);
-            }
-            if view.skipped.is_some() {
-                skipped.push(view);
-                continue;
-            }
-            if let Some(at) = view.due_at {
-                let time = zone.to_datetime(at).strftime("%Y-%m-%d %H:%M");
-                draft.title = format!("{time} · {}", shortened(&draft.shown_title()));
-                still_scheduled += 1;
-            }
-            let account = accounts.get(&view.channel).copied().flatten();
-            draft.targets.extend(account.map(|account| Target { account, variant: None }));
-            let mut row = Planned { id, ..Planned::new(0, draft, None, Vec::new(), engine.now()) };
-            row.settle(&came);
-            rows.push(row);
-        }
-        let posts = count(rows.len());
-        let undo = self.keep_import(rows, came, staging, &running.transfer).await?;
-        Ok(ImportedFromService { posts, still_scheduled, skipped, undo })
+#[handler]
+async fn import_from_service(call: &Call, command: ImportFromService) -> Result<ImportedFromService, ApiError> {
+    let ImportFromService { service, key, server, posts: wanted, accounts: chosen, zone, skip_failed_files } = command;
+    let engine = &call.engine;
+    let zone = zone.unwrap_or_else(|| engine.zone());
+    let zone = TimeZone::get(&zone).map_err(|_| BadInput::UnknownZone { zone: shortened(&zone) })?;
+    let known = engine.accounts().await?;
+    if chosen.values().flatten().any(|id| known.get(id).is_none_or(|account| account.removed)) {
+        return Err(ApiError::new(Code::BadRequest, "`accounts` names an account that doesn't exist."));
     }
+    let running = engine.transfers.begin(call.caller);
+    let Listing { origin, channels, mut posts } = tokio::select! {
+        listing = call.listing(service, &server, key) => listing?,
+        stopped = running.transfer.stopped() => return Err(stopped),
+    };
+    posts.retain(|post| wanted.as_ref().is_none_or(|ids| ids.contains(&post.view.id)));
+    let accounts: BTreeMap<_, _> = channels.into_iter().map(|one| (one.id, one.account)).chain(chosen).collect();
+    let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
+    let came = call.fetch(files(&posts, &origin), &staging, &running.transfer).await?;
+    let has_come = |media: &MediaId| came.get(media).is_some_and(Result::is_ok);
+    let (mut rows, mut skipped, mut still_scheduled) = (Vec::new(), Vec::new(), 0);
+    for Candidate { mut view, id, mut draft, .. } in posts {
+        let is_whole = draft.images().iter().all(has_come);
+        draft.base.parts.iter_mut().for_each(|part| part.images.retain(|image| has_come(&image.media)));
+        if !(is_whole || skip_failed_files) || draft.base.is_blank() {
+            view.skipped.get_or_insert(Skipped::FileFailed);
+        }
+        if view.skipped.is_some() {
+            skipped.push(view);
+            continue;
+        }
+        if let Some(at) = view.due_at {
+            let time = zone.to_datetime(at).strftime("%Y-%m-%d %H:%M");
+            draft.title = format!("{time} · {}", shortened(&draft.shown_title()));
+            still_scheduled += 1;
+        }
+        let account = accounts.get(&view.channel).copied().flatten();
+        draft.targets.extend(account.map(|account| Target { account, variant: None }));
+        let mut row = Planned { id, ..Planned::new(0, draft, None, Vec::new(), engine.now()) };
+        row.settle(&came);
+        rows.push(row);
+    }
+    let posts = count(rows.len());
+    let undo = call.keep_import(rows, came, staging, &running.transfer).await?;
+    Ok(ImportedFromService { posts, still_scheduled, skipped, undo })
 }

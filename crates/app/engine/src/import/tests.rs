@@ -237,7 +237,7 @@ fn what_is_no_table_is_said() {
 #[derive(Debug)]
 struct Web;
 
-#[async_trait::async_trait]
+#[boxed::async_impl]
 impl Networks for Web {
     fn adapter(&self, _: Network) -> Option<Arc<dyn Adapter>> {
         None

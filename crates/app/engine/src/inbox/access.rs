@@ -39,6 +39,7 @@ impl Access {
 }
 
 impl Engine {
+    #[boxed::boxed]
     pub(crate) async fn inbox_access(&self) -> Result<Access, ApiError> {
         let rights = self.inbox_rights().await?;
         let accounts = self.accounts().await?.into_values();

@@ -18,7 +18,7 @@ use wire::inbox::{Body, Problem, Status};
 
 use super::collect::{Mode, collect};
 use super::{invalid, share, share_quietly};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
 use crate::errors::vault;
 use crate::{locks, publisher};
@@ -134,58 +134,54 @@ impl Engine {
     }
 }
 
-impl Handle<CollectInbox> for Call {
-    async fn handle(&self, request: CollectInbox) -> Result<InboxCollected, ApiError> {
-        let (engine, access) = (&self.engine, self.engine.inbox_access().await?);
-        access.require_inbox()?;
-        if !request.accounts.iter().all(|account| access.accounts.contains(account)) {
-            return Err(Reject::NotFound.into());
-        }
-        let is_asked = |account: AccountId| request.accounts.is_empty() || request.accounts.contains(&account);
-        let mut here = engine.inboxes_here().await?;
-        here.retain(|account| is_asked(account.id));
-        let mut messages = 0;
-        if here.is_empty() {
-            // all that there is to do, so its failure is the command's
-            share(engine).await?;
-        } else {
-            engine.vault.require_open().map_err(vault)?;
-            share_quietly(engine).await;
-            messages =
-                collect_all(engine, here, if request.recheck { Mode::NowWithRecheck } else { Mode::Now }).await?;
-            share_quietly(engine).await;
-        }
-        Box::pin(engine.forget_expired_conversations()).await?;
-        let mut accounts = Box::pin(engine.inbox_accounts()).await?;
-        accounts.retain(|one| is_asked(one.account));
-        Ok(InboxCollected { messages, accounts })
+#[handler]
+async fn collect_inbox(call: &Call, request: CollectInbox) -> Result<InboxCollected, ApiError> {
+    let (engine, access) = (&call.engine, call.engine.inbox_access().await?);
+    access.require_inbox()?;
+    if !request.accounts.iter().all(|account| access.accounts.contains(account)) {
+        return Err(Reject::NotFound.into());
     }
+    let is_asked = |account: AccountId| request.accounts.is_empty() || request.accounts.contains(&account);
+    let mut here = engine.inboxes_here().await?;
+    here.retain(|account| is_asked(account.id));
+    let mut messages = 0;
+    if here.is_empty() {
+        // all that there is to do, so its failure is the command's
+        share(engine).await?;
+    } else {
+        engine.vault.require_open().map_err(vault)?;
+        share_quietly(engine).await;
+        messages = collect_all(engine, here, if request.recheck { Mode::NowWithRecheck } else { Mode::Now }).await?;
+        share_quietly(engine).await;
+    }
+    engine.forget_expired_conversations().await?;
+    let mut accounts = Box::pin(engine.inbox_accounts()).await?;
+    accounts.retain(|one| is_asked(one.account));
+    Ok(InboxCollected { messages, accounts })
 }
 
-impl Handle<ListInboxAccounts> for Call {
-    async fn handle(&self, _: ListInboxAccounts) -> Result<Vec<InboxAccount>, ApiError> {
-        self.engine.inbox_accounts().await
-    }
+#[handler]
+async fn list_inbox_accounts(call: &Call, _: ListInboxAccounts) -> Result<Vec<InboxAccount>, ApiError> {
+    call.engine.inbox_accounts().await
 }
 
-impl Handle<SetInboxAccount> for Call {
-    async fn handle(&self, request: SetInboxAccount) -> Result<(), ApiError> {
-        let (engine, rights) = (&self.engine, self.engine.inbox_access().await?.rights);
-        let account = engine.accounts().await?.remove(&request.account).ok_or(Reject::NotFound)?;
-        if !(rights.manage_accounts && rights.changes(account.id, None)) {
-            return Err(Reject::NotPermitted.into());
-        }
-        if request.cap_mills.is_some_and(|cap| cap > CollectionSettings::CAP_MAX_MILLS) {
-            return Err(invalid("cap_mills", "The monthly cap can be at most $10,000."));
-        }
-        let mut writer = engine.inbox_writer().await?;
-        let (_, before) = engine.inbox_account(&account).await?;
-        let settings = CollectionSettings {
-            automatic: request.automatic.unwrap_or(before.automatic),
-            cap_mills: request.cap_mills.unwrap_or(before.cap_mills),
-        };
-        writer.load(vec![account.id.uuid()]).await?;
-        writer.set(account.id, None, Body::Settings(settings));
-        writer.commit().await.map(drop)
+#[handler]
+async fn set_inbox_account(call: &Call, request: SetInboxAccount) -> Result<(), ApiError> {
+    let (engine, rights) = (&call.engine, call.engine.inbox_access().await?.rights);
+    let account = engine.accounts().await?.remove(&request.account).ok_or(Reject::NotFound)?;
+    if !(rights.manage_accounts && rights.changes(account.id, None)) {
+        return Err(Reject::NotPermitted.into());
     }
+    if request.cap_mills.is_some_and(|cap| cap > CollectionSettings::CAP_MAX_MILLS) {
+        return Err(invalid("cap_mills", "The monthly cap can be at most $10,000."));
+    }
+    let mut writer = engine.inbox_writer().await?;
+    let (_, before) = engine.inbox_account(&account).await?;
+    let settings = CollectionSettings {
+        automatic: request.automatic.unwrap_or(before.automatic),
+        cap_mills: request.cap_mills.unwrap_or(before.cap_mills),
+    };
+    writer.load(vec![account.id.uuid()]).await?;
+    writer.set(account.id, None, Body::Settings(settings));
+    writer.commit().await.map(drop)
 }

@@ -45,7 +45,7 @@ pub(crate) async fn keep(engine: &Shared) {
 async fn round(engine: &Shared, expire: bool) -> Result<(), ApiError> {
     engine.wake_snoozed().await?;
     if expire {
-        Box::pin(engine.forget_expired_conversations()).await?;
+        engine.forget_expired_conversations().await?;
     }
     if engine.vault.require_open().is_ok() {
         let mut accounts = engine.inboxes_here().await?;

@@ -13,7 +13,7 @@ use wire::inbox::Body;
 
 use super::tables::{BY_ID, CONVERSATIONS, MESSAGES, STATES, UNSENT, WORDS, Writer, author_key};
 use super::undo::UNDO;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::metrics::{json, text};
@@ -46,6 +46,7 @@ impl Engine {
         self.metric_rows(sql, vec![since.as_second().into()], |row| row.parsed()).await
     }
 
+    #[boxed::boxed]
     pub(crate) async fn forget_expired_conversations(&self) -> Result<(), ApiError> {
         let Some(since) = self.inbox_kept_since().await? else { return Ok(()) };
         let expired = || self.expired_conversations(Some(since));
@@ -105,23 +106,22 @@ impl Engine {
     }
 }
 
-impl Handle<EraseConversation> for Call {
-    async fn handle(&self, request: EraseConversation) -> Result<(), ApiError> {
-        let (engine, conversation) = (&self.engine, self.engine.conversation(request.conversation).await?);
-        if !engine.inbox_access().await?.rights.erase {
-            return Err(Reject::NotPermitted.into());
-        }
-        if engine.team.is_some() && Box::pin(engine.privacy_request("GET", "/privacy", None)).await?.retention.hold {
-            return Err(ApiError::new(Code::Forbidden, "Nothing can be erased during a legal hold."));
-        }
-        super::share(engine).await?;
-        let sql = "SELECT id FROM bulk_inbox_conversation WHERE id = ?1 OR (?2 AND author = ?3) ORDER BY id = ?1";
-        let values = vec![text(conversation.id), request.all_from_author.into(), author_key(&conversation).into()];
-        for id in engine.metric_rows(sql, values, |row| row.parsed()).await? {
-            Box::pin(engine.erase_conversation(id)).await?;
-        }
-        super::share_quietly(engine).await;
-        crate::metrics::share_quietly(engine).await;
-        Ok(())
+#[handler]
+async fn erase_conversation(call: &Call, request: EraseConversation) -> Result<(), ApiError> {
+    let (engine, conversation) = (&call.engine, call.engine.conversation(request.conversation).await?);
+    if !engine.inbox_access().await?.rights.erase {
+        return Err(Reject::NotPermitted.into());
     }
+    if engine.team.is_some() && Box::pin(engine.privacy_request("GET", "/privacy", None)).await?.retention.hold {
+        return Err(ApiError::new(Code::Forbidden, "Nothing can be erased during a legal hold."));
+    }
+    super::share(engine).await?;
+    let sql = "SELECT id FROM bulk_inbox_conversation WHERE id = ?1 OR (?2 AND author = ?3) ORDER BY id = ?1";
+    let values = vec![text(conversation.id), request.all_from_author.into(), author_key(&conversation).into()];
+    for id in engine.metric_rows(sql, values, |row| row.parsed()).await? {
+        Box::pin(engine.erase_conversation(id)).await?;
+    }
+    super::share_quietly(engine).await;
+    crate::metrics::share_quietly(engine).await;
+    Ok(())
 }

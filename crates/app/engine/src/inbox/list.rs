@@ -14,7 +14,7 @@ use store::bulk::Cell;
 use super::access::Access;
 use super::invalid;
 use super::tables::optional;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::metrics::{json, text};
 
@@ -102,65 +102,59 @@ async fn count(engine: &Engine, access: &Access, state: State, filter: &ListConv
     Ok(rows.await?.pop().and_then(|count| u32::try_from(count).ok()).unwrap_or(0))
 }
 
-impl Handle<ListConversations> for Call {
-    async fn handle(&self, request: ListConversations) -> Result<Conversations, ApiError> {
-        let (engine, mut access) = (&self.engine, self.engine.inbox_access().await?);
-        access.require_inbox()?;
-        engine.wake_snoozed().await?;
-        access.accounts.retain(|id| request.accounts.is_empty() || request.accounts.contains(id));
-        if request.network.is_some() {
-            let accounts = engine.accounts().await?;
-            access.accounts.retain(|id| accounts.get(id).map(|account| account.network) == request.network);
-        }
-        if let Some(persona) = request.persona
-            && let Record::Persona(persona) = engine.record(Key::Persona(persona)).await?
-        {
-            access.accounts.retain(|id| persona.text.accounts.contains(id));
-        }
-        let among = few_matches(engine, &request.search).await?;
-        let (limit, mut keys) = (request.limit.unwrap_or(PAGE).clamp(1, PAGE_MAX), BTreeSet::new());
-        for state in request.state.map_or(State::ALL.to_vec(), |state| vec![state]) {
-            let sql = concat!("SELECT json_group_array(json_array(at, id)) FROM (SELECT c.at, c.id", filtered!(), ")");
-            let values = values(&access, state, &request, among.as_deref(), limit + 1)?;
-            keys.extend(engine.metric_rows(sql, values, |row| row.json::<Vec<(i64, String)>>()).await?.concat());
-        }
-        let page: Vec<&(i64, String)> = keys.iter().rev().take(limit as usize).collect();
-        let next = page.last().filter(|_| keys.len() > page.len()).map(|(at, id)| format!("{at}.{id}"));
-        let sql = "SELECT data FROM bulk_inbox_conversation WHERE id IN (SELECT value ->> 1 FROM json_each(?1))";
-        let mut conversations = engine.metric_rows(sql, vec![json(&page)], |row| row.json::<Conversation>()).await?;
-        conversations.sort_by_key(|one| Reverse((one.at, one.id)));
-        Ok(Conversations { conversations, next })
+#[handler]
+async fn list_conversations(call: &Call, request: ListConversations) -> Result<Conversations, ApiError> {
+    let (engine, mut access) = (&call.engine, call.engine.inbox_access().await?);
+    access.require_inbox()?;
+    engine.wake_snoozed().await?;
+    access.accounts.retain(|id| request.accounts.is_empty() || request.accounts.contains(id));
+    if request.network.is_some() {
+        let accounts = engine.accounts().await?;
+        access.accounts.retain(|id| accounts.get(id).map(|account| account.network) == request.network);
     }
+    if let Some(persona) = request.persona
+        && let Record::Persona(persona) = engine.record(Key::Persona(persona)).await?
+    {
+        access.accounts.retain(|id| persona.text.accounts.contains(id));
+    }
+    let among = few_matches(engine, &request.search).await?;
+    let (limit, mut keys) = (request.limit.unwrap_or(PAGE).clamp(1, PAGE_MAX), BTreeSet::new());
+    for state in request.state.map_or(State::ALL.to_vec(), |state| vec![state]) {
+        let sql = concat!("SELECT json_group_array(json_array(at, id)) FROM (SELECT c.at, c.id", filtered!(), ")");
+        let values = values(&access, state, &request, among.as_deref(), limit + 1)?;
+        keys.extend(engine.metric_rows(sql, values, |row| row.json::<Vec<(i64, String)>>()).await?.concat());
+    }
+    let page: Vec<&(i64, String)> = keys.iter().rev().take(limit as usize).collect();
+    let next = page.last().filter(|_| keys.len() > page.len()).map(|(at, id)| format!("{at}.{id}"));
+    let sql = "SELECT data FROM bulk_inbox_conversation WHERE id IN (SELECT value ->> 1 FROM json_each(?1))";
+    let mut conversations = engine.metric_rows(sql, vec![json(&page)], |row| row.json::<Conversation>()).await?;
+    conversations.sort_by_key(|one| Reverse((one.at, one.id)));
+    Ok(Conversations { conversations, next })
 }
 
-impl Handle<GetInboxSummary> for Call {
-    async fn handle(&self, _: GetInboxSummary) -> Result<InboxSummary, ApiError> {
-        let (engine, access) = (&self.engine, self.engine.inbox_access().await?);
-        engine.wake_snoozed().await?;
-        let (settings, all) = (engine.inbox_settings().await?, ListConversations::default());
-        let badged = ListConversations {
-            unread: settings.badge == InboxBadge::Unread,
-            assignee: (settings.badge == InboxBadge::Mine).then_some(engine.person),
-            ..ListConversations::default()
-        };
-        let sql = "SELECT min(data ->> '$.mark.value.label') FROM bulk_inbox_state \
-            WHERE key GLOB 'label/*' AND data ->> '$.mark.value.set' AND instr(?1, account) GROUP BY key LIMIT 200";
-        let labels = engine.metric_rows(sql, vec![json(&access.accounts)], |row| row.text()).await?;
-        Ok(InboxSummary {
-            badge: if settings.badge == InboxBadge::Off {
-                0
-            } else {
-                count(engine, &access, State::Open, &badged).await?
-            },
-            open: count(engine, &access, State::Open, &all).await?,
-            waiting: count(engine, &access, State::Waiting, &all).await?,
-            snoozed: count(engine, &access, State::Snoozed, &all).await?,
-            done: count(engine, &access, State::Done, &all).await?,
-            labels,
-            may_read: access.rights.inbox,
-            may_read_direct: access.direct,
-            may_erase: access.rights.erase,
-            settings,
-        })
-    }
+#[handler]
+async fn get_inbox_summary(call: &Call, _: GetInboxSummary) -> Result<InboxSummary, ApiError> {
+    let (engine, access) = (&call.engine, call.engine.inbox_access().await?);
+    engine.wake_snoozed().await?;
+    let (settings, all) = (engine.inbox_settings().await?, ListConversations::default());
+    let badged = ListConversations {
+        unread: settings.badge == InboxBadge::Unread,
+        assignee: (settings.badge == InboxBadge::Mine).then_some(engine.person),
+        ..ListConversations::default()
+    };
+    let sql = "SELECT min(data ->> '$.mark.value.label') FROM bulk_inbox_state \
+        WHERE key GLOB 'label/*' AND data ->> '$.mark.value.set' AND instr(?1, account) GROUP BY key LIMIT 200";
+    let labels = engine.metric_rows(sql, vec![json(&access.accounts)], |row| row.text()).await?;
+    Ok(InboxSummary {
+        badge: if settings.badge == InboxBadge::Off { 0 } else { count(engine, &access, State::Open, &badged).await? },
+        open: count(engine, &access, State::Open, &all).await?,
+        waiting: count(engine, &access, State::Waiting, &all).await?,
+        snoozed: count(engine, &access, State::Snoozed, &all).await?,
+        done: count(engine, &access, State::Done, &all).await?,
+        labels,
+        may_read: access.rights.inbox,
+        may_read_direct: access.direct,
+        may_erase: access.rights.erase,
+        settings,
+    })
 }

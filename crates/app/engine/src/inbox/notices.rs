@@ -7,7 +7,7 @@ use domain::privacy::Retention;
 use domain::sorting::Category;
 
 use super::invalid;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::ports::{Notice, NoticeKind, Opens};
@@ -67,29 +67,28 @@ impl Engine {
     }
 }
 
-impl Handle<SetInboxSettings> for Call {
-    async fn handle(&self, request: SetInboxSettings) -> Result<InboxSettings, ApiError> {
-        let engine = &self.engine;
-        match request.keep_days {
-            None | Some(0) => {}
-            Some(_) if engine.team.is_some() => {
-                return Err(invalid("keep_days", "An organisation sets `messages_days` with `set_retention`."));
-            }
-            Some(Retention::DAYS_MIN..=Retention::DAYS_MAX) => {}
-            Some(_) => return Err(invalid("keep_days", "A retention period must be 30 to 36,500 days.")),
+#[handler]
+async fn set_inbox_settings(call: &Call, request: SetInboxSettings) -> Result<InboxSettings, ApiError> {
+    let engine = &call.engine;
+    match request.keep_days {
+        None | Some(0) => {}
+        Some(_) if engine.team.is_some() => {
+            return Err(invalid("keep_days", "An organisation sets `messages_days` with `set_retention`."));
         }
-        let lock = engine.inbox_writer().await?;
-        let before = engine.inbox_settings().await?;
-        let muted = request.muted_accounts.unwrap_or(before.muted_accounts);
-        let settings = InboxSettings {
-            badge: request.badge.unwrap_or(before.badge),
-            notify: request.notify.unwrap_or(before.notify),
-            muted_accounts: engine.accounts().await?.into_keys().filter(|account| muted.contains(account)).collect(),
-            keep_days: request.keep_days.unwrap_or(before.keep_days),
-        };
-        engine.store.put_setting(SETTINGS, &serde_json::json!(settings)).await.map_err(|error| storage(&error))?;
-        drop(lock);
-        Box::pin(engine.forget_expired_conversations()).await?;
-        Ok(settings)
+        Some(Retention::DAYS_MIN..=Retention::DAYS_MAX) => {}
+        Some(_) => return Err(invalid("keep_days", "A retention period must be 30 to 36,500 days.")),
     }
+    let lock = engine.inbox_writer().await?;
+    let before = engine.inbox_settings().await?;
+    let muted = request.muted_accounts.unwrap_or(before.muted_accounts);
+    let settings = InboxSettings {
+        badge: request.badge.unwrap_or(before.badge),
+        notify: request.notify.unwrap_or(before.notify),
+        muted_accounts: engine.accounts().await?.into_keys().filter(|account| muted.contains(account)).collect(),
+        keep_days: request.keep_days.unwrap_or(before.keep_days),
+    };
+    engine.store.put_setting(SETTINGS, &serde_json::json!(settings)).await.map_err(|error| storage(&error))?;
+    drop(lock);
+    engine.forget_expired_conversations().await?;
+    Ok(settings)
 }

@@ -5,23 +5,21 @@ use contract::inbox::{AttendConversation, ListConversationViewers, Viewer};
 use contract::teams::{Attend, ListPresent, Present};
 use domain::id::PostId;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 
-impl Handle<AttendConversation> for Call {
-    async fn handle(&self, request: AttendConversation) -> Result<(), ApiError> {
-        self.handle(Attend { post: PostId::new(request.conversation.uuid()), open: request.open }).await?;
-        if let Some(team) = self.engine.team.as_ref().filter(|_| request.open) {
-            team.presence.set_typing(request.typing);
-        }
-        Ok(())
+#[handler]
+async fn attend_conversation(call: &Call, request: AttendConversation) -> Result<(), ApiError> {
+    call.handle(Attend { post: PostId::new(request.conversation.uuid()), open: request.open }).await?;
+    if let Some(team) = call.engine.team.as_ref().filter(|_| request.open) {
+        team.presence.set_typing(request.typing);
     }
+    Ok(())
 }
 
-impl Handle<ListConversationViewers> for Call {
-    async fn handle(&self, request: ListConversationViewers) -> Result<Vec<Viewer>, ApiError> {
-        let present = self.handle(ListPresent { post: PostId::new(request.conversation.uuid()) }).await?;
-        let typing = self.engine.team.as_ref().map(|team| team.presence.typing.borrow().clone()).unwrap_or_default();
-        let viewer = |Present { person, name }| Viewer { person, name, typing: typing.contains(&person) };
-        Ok(present.into_iter().map(viewer).collect())
-    }
+#[handler]
+async fn list_conversation_viewers(call: &Call, request: ListConversationViewers) -> Result<Vec<Viewer>, ApiError> {
+    let present = call.handle(ListPresent { post: PostId::new(request.conversation.uuid()) }).await?;
+    let typing = call.engine.team.as_ref().map(|team| team.presence.typing.borrow().clone()).unwrap_or_default();
+    let viewer = |Present { person, name }| Viewer { person, name, typing: typing.contains(&person) };
+    Ok(present.into_iter().map(viewer).collect())
 }

@@ -65,7 +65,7 @@ async fn pull(engine: &Engine, team: &Team, news: &mut Vec<Conversation>) -> Res
         if page.kept_since.map(day) != engine.inbox_kept_since().await?.map(day) {
             let since = serde_json::json!(page.kept_since);
             engine.store.put_setting(KEPT_SINCE, &since).await.map_err(|error| storage(&error))?;
-            Box::pin(engine.forget_expired_conversations()).await?;
+            engine.forget_expired_conversations().await?;
         }
         if ask.cursor.as_ref() == Some(&page.cursor) {
             return Ok(());

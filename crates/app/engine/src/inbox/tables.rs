@@ -57,6 +57,7 @@ pub(crate) struct Writer<'a> {
 
 impl Writer<'_> {
     /// Reads the items of these conversations or accounts. It must come before any write to one that exists.
+    #[boxed::boxed]
     pub(super) async fn load(&mut self, mut owners: Vec<Uuid>) -> Result<(), ApiError> {
         owners.retain(|owner| !self.threads.contains_key(owner));
         if !owners.is_empty() {

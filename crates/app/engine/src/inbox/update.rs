@@ -16,7 +16,7 @@ use jiff::Timestamp;
 
 use super::undo::Steps;
 use super::{DAY_S, invalid};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 const CONVERSATIONS_MAX: usize = 1_000;
@@ -127,22 +127,19 @@ impl Engine {
     }
 }
 
-impl Handle<UpdateConversations> for Call {
-    async fn handle(&self, request: UpdateConversations) -> Result<Saved, ApiError> {
-        Ok(Saved { undo: self.engine.update_conversations(&request, true).await? })
-    }
+#[handler]
+async fn update_conversations(call: &Call, request: UpdateConversations) -> Result<Saved, ApiError> {
+    Ok(Saved { undo: call.engine.update_conversations(&request, true).await? })
 }
 
-impl Handle<AddConversationNote> for Call {
-    async fn handle(&self, request: AddConversationNote) -> Result<Saved, ApiError> {
-        let text = field::required("text", &request.text.replace('\0', ""), MarkValue::NOTE_MAX);
-        let (text, id) = (text.map_err(|error| Reject::Field { error })?, CommentId::new(self.engine.fresh_id()?));
-        self.engine.write_note(request.conversation, id, text).await
-    }
+#[handler]
+async fn add_conversation_note(call: &Call, request: AddConversationNote) -> Result<Saved, ApiError> {
+    let text = field::required("text", &request.text.replace('\0', ""), MarkValue::NOTE_MAX);
+    let (text, id) = (text.map_err(|error| Reject::Field { error })?, CommentId::new(call.engine.fresh_id()?));
+    call.engine.write_note(request.conversation, id, text).await
 }
 
-impl Handle<DeleteConversationNote> for Call {
-    async fn handle(&self, request: DeleteConversationNote) -> Result<Saved, ApiError> {
-        self.engine.write_note(request.conversation, request.note, String::new()).await
-    }
+#[handler]
+async fn delete_conversation_note(call: &Call, request: DeleteConversationNote) -> Result<Saved, ApiError> {
+    call.engine.write_note(request.conversation, request.note, String::new()).await
 }

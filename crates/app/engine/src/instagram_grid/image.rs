@@ -5,22 +5,21 @@ use contract::instagram_grid::{GetTileImage, TileImage};
 use contract::posts::ImageSize;
 use domain::id::{AccountId, MediaId};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::thumbnails::data_url;
 use crate::{errors, images};
 
 /// Pixels of the longer side.
 const SIDE: u32 = 480;
 
-impl Handle<GetTileImage> for Call {
-    async fn handle(&self, command: GetTileImage) -> Result<Option<String>, ApiError> {
-        let image = match command.image {
-            TileImage::Library { media } => self.stored_tile(media, None).await?,
-            TileImage::Frame { media, at_ms } => self.stored_tile(media, Some(at_ms)).await?,
-            TileImage::Network { account, remote_id } => self.downloaded_tile(account, &remote_id).await?,
-        };
-        Ok(image.as_deref().map(data_url))
-    }
+#[handler]
+async fn get_tile_image(call: &Call, command: GetTileImage) -> Result<Option<String>, ApiError> {
+    let image = match command.image {
+        TileImage::Library { media } => call.stored_tile(media, None).await?,
+        TileImage::Frame { media, at_ms } => call.stored_tile(media, Some(at_ms)).await?,
+        TileImage::Network { account, remote_id } => call.downloaded_tile(account, &remote_id).await?,
+    };
+    Ok(image.as_deref().map(data_url))
 }
 
 impl Call {

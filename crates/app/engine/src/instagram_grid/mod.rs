@@ -20,7 +20,7 @@ use domain::text::heading::heading;
 use jiff::Timestamp;
 use store::{Order, PostFilter};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -29,32 +29,29 @@ const PLANNED_MAX: usize = 180;
 const MEASURED_MAX: u32 = 1_000;
 const PAGE: u32 = 100;
 
-impl Handle<GetInstagramGrid> for Call {
-    async fn handle(&self, command: GetInstagramGrid) -> Result<InstagramGrid, ApiError> {
-        let engine = &self.engine;
-        let account = engine.instagram_account(command.account).await?.id;
-        let limit = command.limit.unwrap_or(GetInstagramGrid::PAGE).min(GetInstagramGrid::LIMIT_MAX) as usize;
-        let of_account = Filter { accounts: vec![account], ..Filter::default() };
-        let results = engine.post_results(&of_account, None, None, MEASURED_MAX).await?;
-        let grid = Grid { engine, account, measured: results.into_iter().map(|result| result.measured).collect() };
+#[handler]
+async fn get_instagram_grid(call: &Call, command: GetInstagramGrid) -> Result<InstagramGrid, ApiError> {
+    let engine = &call.engine;
+    let account = engine.instagram_account(command.account).await?.id;
+    let limit = command.limit.unwrap_or(GetInstagramGrid::PAGE).min(GetInstagramGrid::LIMIT_MAX) as usize;
+    let of_account = Filter { accounts: vec![account], ..Filter::default() };
+    let results = engine.post_results(&of_account, None, None, MEASURED_MAX).await?;
+    let grid = Grid { engine, account, measured: results.into_iter().map(|result| result.measured).collect() };
 
-        let begun =
-            Vec::from_iter(PostStatus::ALL.into_iter().filter(|own| !own.is_ahead() && *own != PostStatus::Draft));
-        let filter =
-            |statuses, deleted| PostFilter { statuses, deleted, accounts: vec![account], ..PostFilter::default() };
-        let mut tiles = grid.own(filter(PostStatus::AHEAD.to_vec(), false), Order::DueFirst, PLANNED_MAX).await?;
-        tiles.truncate(PLANNED_MAX);
-        // a post in the trash may still be on Instagram
-        for deleted in [false, true] {
-            tiles.extend(grid.own(filter(begun.clone(), deleted), Order::DueLast, limit + 1).await?);
-        }
-        tiles.extend(grid.measured.iter().filter_map(external));
-        tiles.sort_by_key(|tile| (tile.status == PostStatus::Published, Reverse((tile.at, tile.post))));
-        let shown = tiles.iter().filter(|tile| tile.status != PostStatus::Published).count() + limit;
-        let more = tiles.len() > shown;
-        tiles.truncate(shown);
-        Ok(InstagramGrid { account, tiles, more })
+    let begun = Vec::from_iter(PostStatus::ALL.into_iter().filter(|own| !own.is_ahead() && *own != PostStatus::Draft));
+    let filter = |statuses, deleted| PostFilter { statuses, deleted, accounts: vec![account], ..PostFilter::default() };
+    let mut tiles = grid.own(filter(PostStatus::AHEAD.to_vec(), false), Order::DueFirst, PLANNED_MAX).await?;
+    tiles.truncate(PLANNED_MAX);
+    // a post in the trash may still be on Instagram
+    for deleted in [false, true] {
+        tiles.extend(grid.own(filter(begun.clone(), deleted), Order::DueLast, limit + 1).await?);
     }
+    tiles.extend(grid.measured.iter().filter_map(external));
+    tiles.sort_by_key(|tile| (tile.status == PostStatus::Published, Reverse((tile.at, tile.post))));
+    let shown = tiles.iter().filter(|tile| tile.status != PostStatus::Published).count() + limit;
+    let more = tiles.len() > shown;
+    tiles.truncate(shown);
+    Ok(InstagramGrid { account, tiles, more })
 }
 
 impl Engine {

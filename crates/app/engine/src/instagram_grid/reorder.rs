@@ -10,42 +10,41 @@ use domain::Reject;
 use domain::mutation::{PostsChange, When};
 
 use super::PLANNED_MAX;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
-impl Handle<ReorderInstagramGrid> for Call {
-    async fn handle(&self, ReorderInstagramGrid { posts }: ReorderInstagramGrid) -> Result<PostsChanged, ApiError> {
-        if posts.len() > PLANNED_MAX || BTreeSet::from_iter(&posts).len() < posts.len() {
-            return Err(ApiError::new(
-                Code::BadRequest,
-                format!("Name at most {PLANNED_MAX} posts, each of them once."),
-            ));
-        }
-        let stored = self.engine.store.posts(&posts).await.map_err(|error| storage(&error))?;
-        let mut own = Vec::new();
-        for id in &posts {
-            let post = stored.get(id).filter(|post| !post.deleted).ok_or(Reject::NotFound)?;
-            own.push(post.schedule.clone().ok_or(Reject::NotScheduled)?);
-        }
-        let mut slots = own.clone();
-        slots.sort_by_key(|slot| Reverse(slot.at));
-        let mut times = BTreeMap::new();
-        for ((post, own), slot) in posts.into_iter().zip(own).zip(slots) {
-            if own.at != slot.at {
-                times.insert(post, When { local: slot.local, zone: slot.zone, fold: slot.fold });
-            }
-        }
-        if times.is_empty() {
-            return Ok(PostsChanged { changed: Vec::new(), left: Vec::new(), unsigned: 0, waits: 0, undo: None });
-        }
-        let moved: Vec<_> = times.keys().copied().collect();
-        let change = PostsChange::MoveEach { times };
-        // a move skips what it can't change, which here would leave two posts at one time
-        for post in &moved {
-            if let Some(reject) = self.refusal(*post, &change).await? {
-                return Err(reject.into());
-            }
-        }
-        self.change(moved, change).await
+#[handler]
+async fn reorder_instagram_grid(
+    call: &Call,
+    ReorderInstagramGrid { posts }: ReorderInstagramGrid,
+) -> Result<PostsChanged, ApiError> {
+    if posts.len() > PLANNED_MAX || BTreeSet::from_iter(&posts).len() < posts.len() {
+        return Err(ApiError::new(Code::BadRequest, format!("Name at most {PLANNED_MAX} posts, each of them once.")));
     }
+    let stored = call.engine.store.posts(&posts).await.map_err(|error| storage(&error))?;
+    let mut own = Vec::new();
+    for id in &posts {
+        let post = stored.get(id).filter(|post| !post.deleted).ok_or(Reject::NotFound)?;
+        own.push(post.schedule.clone().ok_or(Reject::NotScheduled)?);
+    }
+    let mut slots = own.clone();
+    slots.sort_by_key(|slot| Reverse(slot.at));
+    let mut times = BTreeMap::new();
+    for ((post, own), slot) in posts.into_iter().zip(own).zip(slots) {
+        if own.at != slot.at {
+            times.insert(post, When { local: slot.local, zone: slot.zone, fold: slot.fold });
+        }
+    }
+    if times.is_empty() {
+        return Ok(PostsChanged { changed: Vec::new(), left: Vec::new(), unsigned: 0, waits: 0, undo: None });
+    }
+    let moved: Vec<_> = times.keys().copied().collect();
+    let change = PostsChange::MoveEach { times };
+    // a move skips what it can't change, which here would leave two posts at one time
+    for post in &moved {
+        if let Some(reject) = call.refusal(*post, &change).await? {
+            return Err(reject.into());
+        }
+    }
+    call.change(moved, change).await
 }

@@ -16,7 +16,8 @@ use domain::id::MediaId;
 use domain::media::{Fit, MadeFrom, Media, MediaEdit};
 use domain::{Key, Mutation, Record, Reject};
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::errors::{internal, storage};
 use crate::images::{self, Taken};
 
@@ -52,7 +53,7 @@ impl Call {
         let place = self.host.image_places().acquire().await.map_err(|error| internal(&error))?;
         let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let decoders = images::decoders(&self.engine.ports);
-        let taking = tokio::task::spawn_blocking(move || {
+        let taking = blocking(move || {
             let bytes = BASE64.decode(data.as_bytes()).map_err(|error| {
                 ApiError::new(Code::BadRequest, "The image is incomplete. Add it again.").with_detail(error.to_string())
             })?;
@@ -61,7 +62,7 @@ impl Call {
             images::store(&folder, &taken)?;
             Ok::<_, ApiError>(taken)
         });
-        let taken = taking.await.map_err(|error| internal(&error))??;
+        let taken = taking.await??;
         drop(place);
         Ok(taken)
     }
@@ -88,226 +89,213 @@ fn gone() -> ApiError {
     ApiError::new(Code::NotFound, "This image is missing from this computer. Add it again.")
 }
 
-impl Handle<ImportImage> for Call {
-    async fn handle(&self, command: ImportImage) -> Result<ImageTaken, ApiError> {
-        let Taken { media, first_only, .. } = self.take_in(command.name, command.data, false).await?;
-        let id = media.id;
-        self.engine.mutate(Mutation::AddMedia { media }).await?;
-        // one that was there before is described already
-        match self.engine.record(Key::Media(id)).await? {
-            Record::Media(media) => Ok(ImageTaken { media, first_only }),
-            _ => Err(Reject::NotFound.into()),
+#[handler]
+async fn import_image(call: &Call, command: ImportImage) -> Result<ImageTaken, ApiError> {
+    let Taken { media, first_only, .. } = call.take_in(command.name, command.data, false).await?;
+    let id = media.id;
+    call.engine.mutate(Mutation::AddMedia { media }).await?;
+    // one that was there before is described already
+    match call.engine.record(Key::Media(id)).await? {
+        Record::Media(media) => Ok(ImageTaken { media, first_only }),
+        _ => Err(Reject::NotFound.into()),
+    }
+}
+
+#[handler]
+async fn get_image(call: &Call, command: GetImage) -> Result<ImageData, ApiError> {
+    let GetImage { media: id, size } = command;
+    let read = call.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).find(id);
+    let media = match (read, call.engine.store.record(Key::Media(id)).await.map_err(|error| storage(&error))?) {
+        (_, Some(Record::Media(media))) | (Some(media), _) => media,
+        _ => return Err(gone()),
+    };
+    if media.kind.is_attachment() {
+        let (mime, attachment) = (media.kind.mime().to_owned(), Some(Box::new(media)));
+        return Ok(ImageData { mime, data: String::new(), width: 0, height: 0, film: None, attachment });
+    }
+    let folder = call.engine.content_folder();
+    // a video is never sent whole: its picture stands for it
+    let video = media.kind.is_video();
+    let size = if video && size == ImageSize::Full { ImageSize::Preview } else { size };
+    let loaded = blocking(move || images::load(&folder, id, size)).await;
+    let loaded = loaded??;
+    let film = media.video.map(|video| FilmFace { name: media.name.clone(), video });
+    // without a program that makes one there is no picture of a video
+    let bytes = loaded.or_else(|| video.then(Vec::new)).ok_or_else(gone)?;
+    let mime = match (size, bytes.starts_with(b"\xff\xd8")) {
+        (ImageSize::Full, _) => media.kind.mime(),
+        (_, true) => "image/jpeg",
+        (_, false) => "image/png",
+    };
+    let (width, height) = (media.width, media.height);
+    Ok(ImageData { mime: mime.to_owned(), data: BASE64.encode(bytes), width, height, film, attachment: None })
+}
+
+#[handler]
+async fn read_media(call: &Call, command: ReadMedia) -> Result<MediaRead, ApiError> {
+    let ReadMedia { name, data, keep_metadata } = command;
+    let Taken { media, first_only, .. } = if crate::attachments::is_attachment_name(&name) {
+        call.store_attachment(name, data).await?
+    } else {
+        call.take_in(name, data, keep_metadata).await?
+    };
+    let known = call.shelved(media.id).await?.map(|known| known.name);
+    call.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).keep(media.clone());
+    Ok(MediaRead { media, known, first_only })
+}
+
+#[handler]
+async fn add_media(call: &Call, command: AddMedia) -> Result<Saved, ApiError> {
+    let AddMedia { media, folder } = command;
+    let read: Option<Vec<Media>> = {
+        let reading = call.engine.reading.lock().unwrap_or_else(PoisonError::into_inner);
+        let filed = |id: &MediaId| Some(Media { folder: folder.trim().to_owned(), ..reading.find(*id)? });
+        media.iter().take(Media::TOGETHER_MAX.saturating_add(1)).map(filed).collect()
+    };
+    let media = read.ok_or(Reject::MediaMissing)?;
+    call.saved(Mutation::ImportMedia { media }).await
+}
+
+#[handler]
+async fn fit_image(call: &Call, command: FitImage) -> Result<ImageFitted, ApiError> {
+    let FitImage { media: of, fit } = command;
+    if !fit.is_valid() {
+        return Err(ApiError::new(Code::BadRequest, "The crop area is outside the image. Choose another one."));
+    }
+    let asked = call.known(of).await?;
+    if asked.kind.is_video() || asked.kind.is_attachment() {
+        // it is never read whole, and no image is made of it
+        return Err(BadFile::Unsupported.into());
+    }
+    let root = match asked.made_from {
+        Some(made) => call.media_of(made.media).await?,
+        None => None,
+    };
+    if fit == Fit::default() {
+        return Ok(ImageFitted { media: root.unwrap_or(asked), undo: None });
+    }
+    let made = match asked.made_from {
+        Some(made) => MadeFrom { media: made.media, fit: fit.after(made.fit) },
+        None => MadeFrom { media: of, fit },
+    };
+    // from the first image, so that nothing is lost twice; unless the one that was asked for has other pixels
+    let (source, how) = match (root, asked.made_from) {
+        (Some(root), Some(earlier))
+            if earlier.fit.crop.map_or(root.size(), |crop| crop.rect(root.size()).size) == asked.size() =>
+        {
+            (root, made.fit)
         }
+        _ => (asked, fit),
+    };
+    let place = call.host.image_places().acquire().await.map_err(|error| internal(&error))?;
+    let (folder, now) = (call.engine.content_folder(), call.engine.now());
+    let making = blocking(move || {
+        let bytes = images::load(&folder, source.id, ImageSize::Full)?.ok_or_else(gone)?;
+        let taken = images::fit(&source, &bytes, &how, now)?;
+        images::store(&folder, &taken)?;
+        Ok::<_, ApiError>(taken.media)
+    });
+    let media = making.await??;
+    drop(place);
+    if let Some(media) = call.shelved(media.id).await? {
+        return Ok(ImageFitted { media, undo: None });
     }
+    let id = media.id;
+    let done = call.engine.mutate(Mutation::FitMedia { of, media: Media { made_from: Some(made), ..media } }).await?;
+    Ok(ImageFitted { media: call.known(id).await?, undo: done.undo() })
 }
 
-impl Handle<GetImage> for Call {
-    async fn handle(&self, command: GetImage) -> Result<ImageData, ApiError> {
-        let GetImage { media: id, size } = command;
-        let read = self.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).find(id);
-        let media = match (read, self.engine.store.record(Key::Media(id)).await.map_err(|error| storage(&error))?) {
-            (_, Some(Record::Media(media))) | (Some(media), _) => media,
-            _ => return Err(gone()),
-        };
-        if media.kind.is_attachment() {
-            let (mime, attachment) = (media.kind.mime().to_owned(), Some(Box::new(media)));
-            return Ok(ImageData { mime, data: String::new(), width: 0, height: 0, film: None, attachment });
-        }
-        let folder = self.engine.content_folder();
-        // a video is never sent whole: its picture stands for it
-        let video = media.kind.is_video();
-        let size = if video && size == ImageSize::Full { ImageSize::Preview } else { size };
-        let loaded = tokio::task::spawn_blocking(move || images::load(&folder, id, size)).await;
-        let loaded = loaded.map_err(|error| internal(&error))??;
-        let film = media.video.map(|video| FilmFace { name: media.name.clone(), video });
-        // without a program that makes one there is no picture of a video
-        let bytes = loaded.or_else(|| video.then(Vec::new)).ok_or_else(gone)?;
-        let mime = match (size, bytes.starts_with(b"\xff\xd8")) {
-            (ImageSize::Full, _) => media.kind.mime(),
-            (_, true) => "image/jpeg",
-            (_, false) => "image/png",
-        };
-        let (width, height) = (media.width, media.height);
-        Ok(ImageData { mime: mime.to_owned(), data: BASE64.encode(bytes), width, height, film, attachment: None })
-    }
+#[handler]
+async fn edit_media(call: &Call, command: EditMedia) -> Result<Saved, ApiError> {
+    let EditMedia { media, text, base } = command;
+    let base = base.map(|base| (media, base)).into_iter().collect();
+    call.saved(Mutation::EditMedia { edits: vec![MediaEdit { media, text }], base }).await
 }
 
-impl Handle<ReadMedia> for Call {
-    async fn handle(&self, command: ReadMedia) -> Result<MediaRead, ApiError> {
-        let ReadMedia { name, data, keep_metadata } = command;
-        let Taken { media, first_only, .. } = if crate::attachments::is_attachment_name(&name) {
-            self.store_attachment(name, data).await?
-        } else {
-            self.take_in(name, data, keep_metadata).await?
-        };
-        let known = self.shelved(media.id).await?.map(|known| known.name);
-        self.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).keep(media.clone());
-        Ok(MediaRead { media, known, first_only })
-    }
+#[handler]
+async fn file_media(call: &Call, command: FileMedia) -> Result<Saved, ApiError> {
+    let FileMedia { media, folder, tag } = command;
+    call.saved(Mutation::FileMedia { media, folder, tag }).await
 }
 
-impl Handle<AddMedia> for Call {
-    async fn handle(&self, command: AddMedia) -> Result<Saved, ApiError> {
-        let AddMedia { media, folder } = command;
-        let read: Option<Vec<Media>> = {
-            let reading = self.engine.reading.lock().unwrap_or_else(PoisonError::into_inner);
-            let filed = |id: &MediaId| Some(Media { folder: folder.trim().to_owned(), ..reading.find(*id)? });
-            media.iter().take(Media::TOGETHER_MAX.saturating_add(1)).map(filed).collect()
-        };
-        let media = read.ok_or(Reject::MediaMissing)?;
-        self.saved(Mutation::ImportMedia { media }).await
-    }
+#[handler]
+async fn delete_media(call: &Call, command: DeleteMedia) -> Result<MediaDeleted, ApiError> {
+    let uses = call.engine.store.media_uses().await.map_err(|error| storage(&error))?;
+    let used = command.media.iter().filter(|media| uses.contains_key(media)).count();
+    let done = call.engine.mutate(Mutation::DeleteMedia { media: command.media }).await?;
+    Ok(MediaDeleted { undo: done.undo(), used: u32::try_from(used).unwrap_or(u32::MAX) })
 }
 
-impl Handle<FitImage> for Call {
-    async fn handle(&self, command: FitImage) -> Result<ImageFitted, ApiError> {
-        let FitImage { media: of, fit } = command;
-        if !fit.is_valid() {
-            return Err(ApiError::new(Code::BadRequest, "The crop area is outside the image. Choose another one."));
-        }
-        let asked = self.known(of).await?;
-        if asked.kind.is_video() || asked.kind.is_attachment() {
-            // it is never read whole, and no image is made of it
-            return Err(BadFile::Unsupported.into());
-        }
-        let root = match asked.made_from {
-            Some(made) => self.media_of(made.media).await?,
-            None => None,
-        };
-        if fit == Fit::default() {
-            return Ok(ImageFitted { media: root.unwrap_or(asked), undo: None });
-        }
-        let made = match asked.made_from {
-            Some(made) => MadeFrom { media: made.media, fit: fit.after(made.fit) },
-            None => MadeFrom { media: of, fit },
-        };
-        // from the first image, so that nothing is lost twice; unless the one that was asked for has other pixels
-        let (source, how) = match (root, asked.made_from) {
-            (Some(root), Some(earlier))
-                if earlier.fit.crop.map_or(root.size(), |crop| crop.rect(root.size()).size) == asked.size() =>
-            {
-                (root, made.fit)
-            }
-            _ => (asked, fit),
-        };
-        let place = self.host.image_places().acquire().await.map_err(|error| internal(&error))?;
-        let (folder, now) = (self.engine.content_folder(), self.engine.now());
-        let making = tokio::task::spawn_blocking(move || {
-            let bytes = images::load(&folder, source.id, ImageSize::Full)?.ok_or_else(gone)?;
-            let taken = images::fit(&source, &bytes, &how, now)?;
-            images::store(&folder, &taken)?;
-            Ok::<_, ApiError>(taken.media)
-        });
-        let media = making.await.map_err(|error| internal(&error))??;
-        drop(place);
-        if let Some(media) = self.shelved(media.id).await? {
-            return Ok(ImageFitted { media, undo: None });
-        }
-        let id = media.id;
-        let done =
-            self.engine.mutate(Mutation::FitMedia { of, media: Media { made_from: Some(made), ..media } }).await?;
-        Ok(ImageFitted { media: self.known(id).await?, undo: done.undo() })
-    }
+#[handler]
+async fn get_media(call: &Call, command: GetMedia) -> Result<MediaView, ApiError> {
+    let media = call.shelved(command.media).await?.ok_or(Reject::NotFound)?;
+    let posts = call.engine.store.posts_with(media.id, MediaView::USES_MAX).await;
+    let posts = posts.map_err(|error| storage(&error))?.into_iter();
+    let uses = posts.map(|using| MediaUse {
+        post: using.post,
+        title: using.title,
+        status: using.status,
+        due_at: using.due_at,
+    });
+    let made_from = match media.made_from {
+        Some(made) => call.media_of(made.media).await?,
+        None => None,
+    };
+    let versions = call.engine.store.made_of(media.id, MediaView::USES_MAX).await;
+    let versions = versions.map_err(|error| storage(&error))?;
+    Ok(MediaView { uses: uses.collect(), made_from, versions, media })
 }
 
-impl Handle<EditMedia> for Call {
-    async fn handle(&self, command: EditMedia) -> Result<Saved, ApiError> {
-        let EditMedia { media, text, base } = command;
-        let base = base.map(|base| (media, base)).into_iter().collect();
-        self.saved(Mutation::EditMedia { edits: vec![MediaEdit { media, text }], base }).await
-    }
+#[handler]
+async fn share_media(call: &Call, command: ShareMedia) -> Result<PublicAddress, ApiError> {
+    let team = call.engine.require_team()?;
+    let media = call.shelved(command.media).await?.ok_or(Reject::NotFound)?;
+    let address = crate::teams::share(&call.engine, team, &media).await?;
+    Ok(PublicAddress { url: address.url, expires_at: crate::teams::members::instant(address.expires_at) })
 }
 
-impl Handle<FileMedia> for Call {
-    async fn handle(&self, command: FileMedia) -> Result<Saved, ApiError> {
-        let FileMedia { media, folder, tag } = command;
-        self.saved(Mutation::FileMedia { media, folder, tag }).await
+#[handler]
+async fn list_media(call: &Call, command: ListMedia) -> Result<MediaList, ApiError> {
+    let store = &call.engine.store;
+    let mut all = store.library().await.map_err(|error| storage(&error))?;
+    // what was made of an image that is there stands with it; one whose image is gone stands for itself
+    let there: BTreeSet<MediaId> = all.iter().map(|media| media.id).collect();
+    all.retain(|media| match media.made_from {
+        Some(made) => !there.contains(&made.media) || command.filter.crops && made.fit.crop.is_some(),
+        None => true,
+    });
+    let uses = store.media_uses().await.map_err(|error| storage(&error))?;
+    let used = |media: &Media| uses.get(&media.id).copied().unwrap_or(0);
+    let folders = shelves(all.iter().map(|media| media.folder.as_str()).filter(|folder| !folder.is_empty()));
+    let tags = shelves(all.iter().flat_map(|media| media.tags.iter().map(String::as_str)));
+    let words: Vec<String> = command.filter.text.split_whitespace().map(str::to_lowercase).collect();
+    let mut found: Vec<&Media> = all.iter().filter(|media| fits(media, used(media), &command.filter, &words)).collect();
+    // they come newest first, and what is equal stays so
+    match command.sort {
+        MediaSort::Newest => {}
+        MediaSort::Oldest => found.reverse(),
+        MediaSort::Name => found.sort_by_cached_key(|media| media.name.to_lowercase()),
+        MediaSort::Largest => found.sort_by_key(|media| std::cmp::Reverse(media.bytes)),
+        MediaSort::MostUsed => found.sort_by_key(|media| std::cmp::Reverse(used(media))),
     }
-}
-
-impl Handle<DeleteMedia> for Call {
-    async fn handle(&self, command: DeleteMedia) -> Result<MediaDeleted, ApiError> {
-        let uses = self.engine.store.media_uses().await.map_err(|error| storage(&error))?;
-        let used = command.media.iter().filter(|media| uses.contains_key(media)).count();
-        let done = self.engine.mutate(Mutation::DeleteMedia { media: command.media }).await?;
-        Ok(MediaDeleted { undo: done.undo(), used: u32::try_from(used).unwrap_or(u32::MAX) })
-    }
-}
-
-impl Handle<GetMedia> for Call {
-    async fn handle(&self, command: GetMedia) -> Result<MediaView, ApiError> {
-        let media = self.shelved(command.media).await?.ok_or(Reject::NotFound)?;
-        let posts = self.engine.store.posts_with(media.id, MediaView::USES_MAX).await;
-        let posts = posts.map_err(|error| storage(&error))?.into_iter();
-        let uses = posts.map(|using| MediaUse {
-            post: using.post,
-            title: using.title,
-            status: using.status,
-            due_at: using.due_at,
-        });
-        let made_from = match media.made_from {
-            Some(made) => self.media_of(made.media).await?,
-            None => None,
-        };
-        let versions = self.engine.store.made_of(media.id, MediaView::USES_MAX).await;
-        let versions = versions.map_err(|error| storage(&error))?;
-        Ok(MediaView { uses: uses.collect(), made_from, versions, media })
-    }
-}
-
-impl Handle<ShareMedia> for Call {
-    async fn handle(&self, command: ShareMedia) -> Result<PublicAddress, ApiError> {
-        let team = self.engine.require_team()?;
-        let media = self.shelved(command.media).await?.ok_or(Reject::NotFound)?;
-        let address = crate::teams::share(&self.engine, team, &media).await?;
-        Ok(PublicAddress { url: address.url, expires_at: crate::teams::members::instant(address.expires_at) })
-    }
-}
-
-impl Handle<ListMedia> for Call {
-    async fn handle(&self, command: ListMedia) -> Result<MediaList, ApiError> {
-        let store = &self.engine.store;
-        let mut all = store.library().await.map_err(|error| storage(&error))?;
-        // what was made of an image that is there stands with it; one whose image is gone stands for itself
-        let there: BTreeSet<MediaId> = all.iter().map(|media| media.id).collect();
-        all.retain(|media| match media.made_from {
-            Some(made) => !there.contains(&made.media) || command.filter.crops && made.fit.crop.is_some(),
-            None => true,
-        });
-        let uses = store.media_uses().await.map_err(|error| storage(&error))?;
-        let used = |media: &Media| uses.get(&media.id).copied().unwrap_or(0);
-        let folders = shelves(all.iter().map(|media| media.folder.as_str()).filter(|folder| !folder.is_empty()));
-        let tags = shelves(all.iter().flat_map(|media| media.tags.iter().map(String::as_str)));
-        let words: Vec<String> = command.filter.text.split_whitespace().map(str::to_lowercase).collect();
-        let mut found: Vec<&Media> =
-            all.iter().filter(|media| fits(media, used(media), &command.filter, &words)).collect();
-        // they come newest first, and what is equal stays so
-        match command.sort {
-            MediaSort::Newest => {}
-            MediaSort::Oldest => found.reverse(),
-            MediaSort::Name => found.sort_by_cached_key(|media| media.name.to_lowercase()),
-            MediaSort::Largest => found.sort_by_key(|media| std::cmp::Reverse(media.bytes)),
-            MediaSort::MostUsed => found.sort_by_key(|media| std::cmp::Reverse(used(media))),
-        }
-        let line = |media: &&Media| MediaLine {
-            media: media.id,
-            name: media.name.clone(),
-            kind: media.kind,
-            width: media.width,
-            height: media.height,
-            moves: media.frames > 1 && !media.kind.is_attachment(),
-            video: media.video,
-            alt: media.alt.clone(),
-            uses: used(media),
-        };
-        Ok(MediaList {
-            lines: found.iter().take(MediaList::LINES_MAX).map(line).collect(),
-            found: found.len() as u64,
-            total: all.len() as u64,
-            folders,
-            tags,
-        })
-    }
+    let line = |media: &&Media| MediaLine {
+        media: media.id,
+        name: media.name.clone(),
+        kind: media.kind,
+        width: media.width,
+        height: media.height,
+        moves: media.frames > 1 && !media.kind.is_attachment(),
+        video: media.video,
+        alt: media.alt.clone(),
+        uses: used(media),
+    };
+    Ok(MediaList {
+        lines: found.iter().take(MediaList::LINES_MAX).map(line).collect(),
+        found: found.len() as u64,
+        total: all.len() as u64,
+        folders,
+        tags,
+    })
 }
 
 fn shelves<'a>(names: impl Iterator<Item = &'a str>) -> Vec<Shelf> {

@@ -18,47 +18,43 @@ use jiff::Timestamp;
 use super::collect::collect;
 use super::history::History;
 use super::stored::{self, State};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 const TOP_POSTS: usize = 3;
 
-impl Handle<AddCompetitor> for Call {
-    async fn handle(&self, command: AddCompetitor) -> Result<CompetitorAdded, ApiError> {
-        let mut text = Competitor::parse(&command.handle).map_err(|error| Reject::Field { error })?;
-        text.network = command.network.unwrap_or(text.network);
-        let same = self.engine.documents::<Competitor>().await?.into_iter().find(|saved| saved.text == text);
-        let (saved, undo) = match same {
-            Some(same) => (same, None),
-            None => self.engine.save_document(None, &text, None).await?,
-        };
-        Ok(CompetitorAdded { competitor: saved.id, undo })
-    }
+#[handler]
+async fn add_competitor(call: &Call, command: AddCompetitor) -> Result<CompetitorAdded, ApiError> {
+    let mut text = Competitor::parse(&command.handle).map_err(|error| Reject::Field { error })?;
+    text.network = command.network.unwrap_or(text.network);
+    let same = call.engine.documents::<Competitor>().await?.into_iter().find(|saved| saved.text == text);
+    let (saved, undo) = match same {
+        Some(same) => (same, None),
+        None => call.engine.save_document(None, &text, None).await?,
+    };
+    Ok(CompetitorAdded { competitor: saved.id, undo })
 }
 
-impl Handle<DeleteCompetitor> for Call {
-    async fn handle(&self, command: DeleteCompetitor) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<Competitor>(command.competitor).await
-    }
+#[handler]
+async fn delete_competitor(call: &Call, command: DeleteCompetitor) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<Competitor>(command.competitor).await
 }
 
-impl Handle<CollectCompetitors> for Call {
-    async fn handle(&self, command: CollectCompetitors) -> Result<Comparison, ApiError> {
-        let competitors = match command.competitor {
-            Some(id) => vec![self.engine.document::<Competitor>(id).await?.ok_or(Reject::NotFound)?],
-            None => self.engine.documents().await?,
-        };
-        for competitor in &competitors {
-            collect(&self.engine, competitor).await?;
-        }
-        compare(&self.engine, CompareCompetitors::default()).await
+#[handler]
+async fn collect_competitors(call: &Call, command: CollectCompetitors) -> Result<Comparison, ApiError> {
+    let competitors = match command.competitor {
+        Some(id) => vec![call.engine.document::<Competitor>(id).await?.ok_or(Reject::NotFound)?],
+        None => call.engine.documents().await?,
+    };
+    for competitor in &competitors {
+        collect(&call.engine, competitor).await?;
     }
+    compare(&call.engine, CompareCompetitors::default()).await
 }
 
-impl Handle<CompareCompetitors> for Call {
-    async fn handle(&self, command: CompareCompetitors) -> Result<Comparison, ApiError> {
-        compare(&self.engine, command).await
-    }
+#[handler]
+async fn compare_competitors(call: &Call, command: CompareCompetitors) -> Result<Comparison, ApiError> {
+    compare(&call.engine, command).await
 }
 
 async fn compare(engine: &Engine, request: CompareCompetitors) -> Result<Comparison, ApiError> {

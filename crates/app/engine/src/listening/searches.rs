@@ -15,7 +15,7 @@ use networks::listener::{Found, FoundPost};
 
 use super::access::{self, Problem};
 use super::stored::{self, NAME_MAX, State, cut, public_post};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
 
 const RESULTS_MAX: usize = 100;
@@ -23,53 +23,49 @@ const TEXT_MAX: usize = 1_000;
 
 type Results = State<Vec<SearchResult>>;
 
-impl Handle<SaveSearch> for Call {
-    async fn handle(&self, command: SaveSearch) -> Result<SearchSaved, ApiError> {
-        let SaveSearch { query, networks } = command;
-        let text = SavedSearch { query, networks }.checked().map_err(|error| Reject::Field { error })?;
-        let same = self.engine.documents::<SavedSearch>().await?.into_iter().find(|saved| saved.text == text);
-        let (saved, undo) = match same {
-            Some(same) => (same, None),
-            None => self.engine.save_document(None, &text, None).await?,
-        };
-        Ok(SearchSaved { search: saved.id, undo })
-    }
+#[handler]
+async fn save_search(call: &Call, command: SaveSearch) -> Result<SearchSaved, ApiError> {
+    let SaveSearch { query, networks } = command;
+    let text = SavedSearch { query, networks }.checked().map_err(|error| Reject::Field { error })?;
+    let same = call.engine.documents::<SavedSearch>().await?.into_iter().find(|saved| saved.text == text);
+    let (saved, undo) = match same {
+        Some(same) => (same, None),
+        None => call.engine.save_document(None, &text, None).await?,
+    };
+    Ok(SearchSaved { search: saved.id, undo })
 }
 
-impl Handle<DeleteSearch> for Call {
-    async fn handle(&self, command: DeleteSearch) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<SavedSearch>(command.search).await
-    }
+#[handler]
+async fn delete_search(call: &Call, command: DeleteSearch) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<SavedSearch>(command.search).await
 }
 
-impl Handle<ListSearches> for Call {
-    async fn handle(&self, _: ListSearches) -> Result<Vec<SearchView>, ApiError> {
-        let mut views = Vec::new();
-        for search in self.engine.documents::<SavedSearch>().await? {
-            views.push(view(&self.engine, search).await?);
-        }
-        Ok(views)
+#[handler]
+async fn list_searches(call: &Call, _: ListSearches) -> Result<Vec<SearchView>, ApiError> {
+    let mut views = Vec::new();
+    for search in call.engine.documents::<SavedSearch>().await? {
+        views.push(view(&call.engine, search).await?);
     }
+    Ok(views)
 }
 
-impl Handle<RunSearches> for Call {
-    async fn handle(&self, command: RunSearches) -> Result<Vec<SearchView>, ApiError> {
-        let engine = &self.engine;
-        let searches = match command.search {
-            Some(id) => vec![engine.document::<SavedSearch>(id).await?.ok_or(Reject::NotFound)?],
-            None => engine.documents().await?,
-        };
-        let mut views = Vec::new();
-        for search in searches {
-            if !engine.sample {
-                for network in networks_of(engine, &search.text).await? {
-                    Box::pin(run(engine, &search, network)).await?;
-                }
+#[handler]
+async fn run_searches(call: &Call, command: RunSearches) -> Result<Vec<SearchView>, ApiError> {
+    let engine = &call.engine;
+    let searches = match command.search {
+        Some(id) => vec![engine.document::<SavedSearch>(id).await?.ok_or(Reject::NotFound)?],
+        None => engine.documents().await?,
+    };
+    let mut views = Vec::new();
+    for search in searches {
+        if !engine.sample {
+            for network in networks_of(engine, &search.text).await? {
+                Box::pin(run(engine, &search, network)).await?;
             }
-            views.push(view(engine, search).await?);
         }
-        Ok(views)
+        views.push(view(engine, search).await?);
     }
+    Ok(views)
 }
 
 /// Without any account it is all of them, so that each says what it needs.

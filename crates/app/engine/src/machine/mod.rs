@@ -11,21 +11,20 @@ use serde_json::json;
 use wire::machine::{Fingerprint, PairingCode, PublisherSettings};
 
 pub(crate) use self::moving::resume;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::host::Host;
 use crate::network::bucket;
 use crate::teams::{NotExchanged, failure};
 
-impl Handle<GetMachines> for Call {
-    async fn handle(&self, _: GetMachines) -> Result<Machines, ApiError> {
-        if self.engine.sample {
-            return Ok(Machines::default());
-        }
-        let moving = moving::Move::read(self.host.teams().own()).await?.map(|state| state.step);
-        Ok(Machines { machines: machines(&self.host).await?, moving })
+#[handler]
+async fn get_machines(call: &Call, _: GetMachines) -> Result<Machines, ApiError> {
+    if call.engine.sample {
+        return Ok(Machines::default());
     }
+    let moving = moving::Move::read(call.host.teams().own()).await?.map(|state| state.step);
+    Ok(Machines { machines: machines(&call.host).await?, moving })
 }
 
 async fn machines(host: &Host) -> Result<Vec<Machine>, ApiError> {

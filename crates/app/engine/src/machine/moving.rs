@@ -18,7 +18,8 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{explain, sync};
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
 use crate::errors::{self, internal, storage, storage_io};
 use crate::host::Host;
@@ -63,47 +64,45 @@ async fn lock(own: &Engine) -> Result<FileLock, ApiError> {
     FileLock::take(&own.folder.join("move.lock")).await
 }
 
-impl Handle<MoveToMachine> for Call {
-    async fn handle(&self, command: MoveToMachine) -> Result<TeamOpened, ApiError> {
-        self.engine.may_connect()?;
-        let (host, own) = (&self.host, self.host.teams().own());
-        let _lock = lock(own).await?;
-        let state = match Move::read(own).await? {
-            Some(state) => state,
-            None => Box::pin(begin(host, command)).await?,
-        };
-        let organisation = state.organisation;
-        Box::pin(finish(host, state)).await.map_err(explain)?;
-        host.teams().show(Some(organisation)).await?;
-        Ok(TeamOpened { organisation })
-    }
+#[handler]
+async fn move_to_machine(call: &Call, command: MoveToMachine) -> Result<TeamOpened, ApiError> {
+    call.engine.may_connect()?;
+    let (host, own) = (&call.host, call.host.teams().own());
+    let _lock = lock(own).await?;
+    let state = match Move::read(own).await? {
+        Some(state) => state,
+        None => Box::pin(begin(host, command)).await?,
+    };
+    let organisation = state.organisation;
+    Box::pin(finish(host, state)).await.map_err(explain)?;
+    host.teams().show(Some(organisation)).await?;
+    Ok(TeamOpened { organisation })
 }
 
-impl Handle<CancelMove> for Call {
-    async fn handle(&self, _: CancelMove) -> Result<(), ApiError> {
-        self.engine.not_sample()?;
-        let (teams, own) = (self.host.teams(), self.host.teams().own());
-        let _lock = lock(own).await?;
-        let state = Move::read(own).await?.ok_or(Reject::NotFound)?;
-        if state.step != MoveStep::Posts {
+#[handler]
+async fn cancel_move(call: &Call, _: CancelMove) -> Result<(), ApiError> {
+    call.engine.not_sample()?;
+    let (teams, own) = (call.host.teams(), call.host.teams().own());
+    let _lock = lock(own).await?;
+    let state = Move::read(own).await?.ok_or(Reject::NotFound)?;
+    if state.step != MoveStep::Posts {
+        return Err(MachineProblem::CannotCancel.into());
+    }
+    if let Some(there) = teams.engine(state.organisation) {
+        // an account that was reconnected there in the meantime may have published
+        let logins = there.store.all_credentials().await.map_err(|error| storage(&error))?;
+        let publishers = there.organisation().await.map(|found| found.publishers).unwrap_or_default();
+        if !logins.is_empty() || publishers.iter().any(|publisher| !publisher.accounts.is_empty()) {
             return Err(MachineProblem::CannotCancel.into());
         }
-        if let Some(there) = teams.engine(state.organisation) {
-            // an account that was reconnected there in the meantime may have published
-            let logins = there.store.all_credentials().await.map_err(|error| storage(&error))?;
-            let publishers = there.organisation().await.map(|found| found.publishers).unwrap_or_default();
-            if !logins.is_empty() || publishers.iter().any(|publisher| !publisher.accounts.is_empty()) {
-                return Err(MachineProblem::CannotCancel.into());
-            }
-            let link = &there.require_team()?.link;
-            teams.drop_team(state.organisation).await?;
-            Box::pin(link.end()).await?;
-            teams.forget_server(link.server.origin()).await?;
-        }
-        own.store.unpack().await.map_err(|error| storage(&error))?;
-        own.wake.notify_one();
-        copy_history(own, own).await
+        let link = &there.require_team()?.link;
+        teams.drop_team(state.organisation).await?;
+        Box::pin(link.end()).await?;
+        teams.forget_server(link.server.origin()).await?;
     }
+    own.store.unpack().await.map_err(|error| storage(&error))?;
+    own.wake.notify_one();
+    copy_history(own, own).await
 }
 
 /// Continues an interrupted move, whichever process began it.
@@ -176,6 +175,7 @@ async fn publisher(there: &Engine) -> Result<PublisherId, ApiError> {
     Err(MachineProblem::NoPublisher.into())
 }
 
+#[boxed::boxed]
 async fn finish(host: &Host, mut state: Move) -> Result<(), ApiError> {
     let (own, there) = (host.teams().own(), Box::pin(host.find_team(state.organisation)).await?);
     if state.step == MoveStep::Posts {
@@ -210,8 +210,8 @@ async fn finish(host: &Host, mut state: Move) -> Result<(), ApiError> {
 async fn send_records(own: &Engine, there: &Engine, state: &mut Move) -> Result<(), ApiError> {
     for name in ["media", "avatars"] {
         let (from, to) = (own.folder.join(name), there.folder.join(name));
-        let linked = tokio::task::spawn_blocking(move || link_files(&from, &to)).await;
-        linked.map_err(|error| internal(&error))?.map_err(|error| storage_io(&error))?;
+        let linked = blocking(move || link_files(&from, &to)).await;
+        linked?.map_err(|error| storage_io(&error))?;
     }
     let link = &there.require_team()?.link;
     while let Some(records) = own.store.packed(state.batches_sent).await.map_err(|error| storage(&error))? {
@@ -273,7 +273,7 @@ async fn upload_files(host: &Host, there: &Shared) -> Result<(), ApiError> {
         if host.keeps_running() {
             sync(there).await?
         } else {
-            Box::pin(host.sync_once(there)).await?
+            host.sync_once(there).await?
         }
         let refused = teams::refused_files(there, there.require_team()?).await?;
         let refused: Vec<_> = refused.iter().map(|file| file.media).collect();

@@ -8,7 +8,7 @@ use serde_json::json;
 use uuid::Uuid;
 use wire::machine::{Pair, PairReply, PairingCode, REDIRECT};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::host::Host;
@@ -19,13 +19,12 @@ use crate::texts::texts;
 /// The setting with [`Pair::claim`].
 const CLAIM: &str = "pairing_claim";
 
-impl Handle<PairMachine> for Call {
-    async fn handle(&self, command: PairMachine) -> Result<Machine, ApiError> {
-        self.engine.not_sample()?;
-        let code = command.code.0.parse().map_err(|_| MachineProblem::Mistyped)?;
-        self.engine.may_connect()?;
-        Box::pin(pair(&self.host, code)).await.map_err(super::explain)
-    }
+#[handler]
+async fn pair_machine(call: &Call, command: PairMachine) -> Result<Machine, ApiError> {
+    call.engine.not_sample()?;
+    let code = command.code.0.parse().map_err(|_| MachineProblem::Mistyped)?;
+    call.engine.may_connect()?;
+    Box::pin(pair(&call.host, code)).await.map_err(super::explain)
 }
 
 async fn pair(host: &Host, code: PairingCode) -> Result<Machine, ApiError> {

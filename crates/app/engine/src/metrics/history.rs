@@ -9,34 +9,33 @@ use domain::metrics::{MeasuredPost, Sample};
 use domain::{Key, Reject};
 
 use super::tables::{counts, text};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-impl Handle<GetPostMetrics> for Call {
-    async fn handle(&self, request: GetPostMetrics) -> Result<PostMetrics, ApiError> {
-        let engine = &self.engine;
-        let (found, jobs) = match (request.post, request.id) {
-            (Some(post), None) => {
-                engine.record(Key::Post(post)).await?;
-                let jobs = engine.store.jobs_of_post(post).await.map_err(|error| storage(&error))?;
-                (engine.results_of_post(post).await?, jobs)
-            }
-            (None, Some(id)) => (vec![engine.result(id).await?.ok_or(Reject::NotFound)?], Vec::new()),
-            _ => return Err(ApiError::new(Code::BadRequest, "Give either post or id.")),
-        };
-        let waiting = jobs
-            .iter()
-            .filter(|job| job.parts.first().is_some_and(|part| part.remote.is_some()) && job.taken_down_at.is_none())
-            .map(|job| job.account)
-            .filter(|account| found.iter().all(|result| result.measured.account != *account))
-            .collect();
-        let mut results = Vec::new();
-        for result in found {
-            results.push(history(engine, result).await?);
+#[handler]
+async fn get_post_metrics(call: &Call, request: GetPostMetrics) -> Result<PostMetrics, ApiError> {
+    let engine = &call.engine;
+    let (found, jobs) = match (request.post, request.id) {
+        (Some(post), None) => {
+            engine.record(Key::Post(post)).await?;
+            let jobs = engine.store.jobs_of_post(post).await.map_err(|error| storage(&error))?;
+            (engine.results_of_post(post).await?, jobs)
         }
-        Ok(PostMetrics { results, waiting, definitions: engine.texts().metrics().definitions() })
+        (None, Some(id)) => (vec![engine.result(id).await?.ok_or(Reject::NotFound)?], Vec::new()),
+        _ => return Err(ApiError::new(Code::BadRequest, "Give either post or id.")),
+    };
+    let waiting = jobs
+        .iter()
+        .filter(|job| job.parts.first().is_some_and(|part| part.remote.is_some()) && job.taken_down_at.is_none())
+        .map(|job| job.account)
+        .filter(|account| found.iter().all(|result| result.measured.account != *account))
+        .collect();
+    let mut results = Vec::new();
+    for result in found {
+        results.push(history(engine, result).await?);
     }
+    Ok(PostMetrics { results, waiting, definitions: engine.texts().metrics().definitions() })
 }
 
 async fn history(engine: &Engine, result: PostResult) -> Result<PostHistory, ApiError> {

@@ -16,7 +16,7 @@ use wire::metrics::Item;
 use super::edit::Edit;
 use super::tables::{Changes, json, text};
 use super::write::Tally;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 pub(super) const IMPORTS: Table<3> = Table { name: "metric_import", columns: ["id", "account", "data"] };
@@ -93,27 +93,25 @@ impl Engine {
     }
 }
 
-impl Handle<ListMetricsImports> for Call {
-    async fn handle(&self, _: ListMetricsImports) -> Result<Vec<MetricsImport>, ApiError> {
-        let sql = "SELECT data FROM bulk_metric_import ORDER BY n DESC";
-        self.engine.metric_rows(sql, Vec::new(), |row| row.json()).await
-    }
+#[handler]
+async fn list_metrics_imports(call: &Call, _: ListMetricsImports) -> Result<Vec<MetricsImport>, ApiError> {
+    let sql = "SELECT data FROM bulk_metric_import ORDER BY n DESC";
+    call.engine.metric_rows(sql, Vec::new(), |row| row.json()).await
 }
 
-impl Handle<UndoMetricsImport> for Call {
-    async fn handle(&self, command: UndoMetricsImport) -> Result<MetricsImportUndone, ApiError> {
-        let engine = &self.engine;
-        engine.require_importer().await?;
-        let _lock = engine.lock_metrics().await?;
-        let sql = "SELECT account FROM bulk_metric_import WHERE id = ?1";
-        let account = engine.metric_rows(sql, vec![text(command.import)], |row| row.parsed::<AccountId>()).await?.pop();
-        let account = account.ok_or(Reject::NotFound)?;
-        let mut changes = Changes::default();
-        let edits = take_edits(engine, command.import, account, &mut changes).await?;
-        let undone = Box::pin(revert(engine, account, &edits, &mut changes)).await?;
-        engine.commit_metrics(changes).await?;
-        Ok(undone)
-    }
+#[handler]
+async fn undo_metrics_import(call: &Call, command: UndoMetricsImport) -> Result<MetricsImportUndone, ApiError> {
+    let engine = &call.engine;
+    engine.require_importer().await?;
+    let _lock = engine.lock_metrics().await?;
+    let sql = "SELECT account FROM bulk_metric_import WHERE id = ?1";
+    let account = engine.metric_rows(sql, vec![text(command.import)], |row| row.parsed::<AccountId>()).await?.pop();
+    let account = account.ok_or(Reject::NotFound)?;
+    let mut changes = Changes::default();
+    let edits = take_edits(engine, command.import, account, &mut changes).await?;
+    let undone = Box::pin(revert(engine, account, &edits, &mut changes)).await?;
+    engine.commit_metrics(changes).await?;
+    Ok(undone)
 }
 
 /// Takes an import out of the journal. Returns its edits by item key, without the fields that later imports gave too.

@@ -8,7 +8,7 @@ use domain::id::{AccountId, ConversationId};
 use super::insights::{buckets, default_interval, previous};
 use super::query::{bad_period, bounds};
 use super::tables::json;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 /// Whole conversations, because a wait can begin before the period and end after it.
@@ -58,10 +58,9 @@ fn figures<'a>(entries: impl IntoIterator<Item = &'a Entry>) -> InboxFigures {
     }
 }
 
-impl Handle<GetInboxInsights> for Call {
-    async fn handle(&self, request: GetInboxInsights) -> Result<InboxInsights, ApiError> {
-        self.engine.inbox_insights(&request).await
-    }
+#[handler]
+async fn get_inbox_insights(call: &Call, request: GetInboxInsights) -> Result<InboxInsights, ApiError> {
+    call.engine.inbox_insights(&request).await
 }
 
 impl Engine {

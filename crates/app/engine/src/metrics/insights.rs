@@ -18,17 +18,16 @@ use jiff::{Timestamp, ToSpan};
 use super::query::{Order, Selection, bad_period, bounds};
 use super::search::{ANY_TIME, patterns};
 use super::sums::{Followers, Slice};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 const DAILY_MAX: i32 = 120;
 const RANKED: u32 = 5;
 const LIMIT_DEFAULT: u32 = 50;
 
-impl Handle<GetInsights> for Call {
-    async fn handle(&self, request: GetInsights) -> Result<Insights, ApiError> {
-        self.engine.insights(&request).await
-    }
+#[handler]
+async fn get_insights(call: &Call, request: GetInsights) -> Result<Insights, ApiError> {
+    call.engine.insights(&request).await
 }
 
 /// One period, in total and over time.
@@ -103,6 +102,7 @@ fn has_figure(post: &PostResult, sort: Sort) -> bool {
 }
 
 impl Engine {
+    #[boxed::boxed]
     pub(crate) async fn insights(&self, request: &GetInsights) -> Result<Insights, ApiError> {
         let limit = request.limit.unwrap_or(LIMIT_DEFAULT);
         if limit > GetInsights::LIMIT_MAX {

@@ -166,6 +166,7 @@ impl Engine {
     }
 
     /// Newest first. `until` is exclusive.
+    #[boxed::boxed]
     pub(crate) async fn post_results(
         &self,
         filter: &Filter,

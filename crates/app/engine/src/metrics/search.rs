@@ -8,7 +8,7 @@ use domain::post::PostStatus;
 use jiff::Timestamp;
 
 use super::tables::json;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -68,14 +68,13 @@ fn letter_class(letter: char) -> String {
     }
 }
 
-impl Handle<FindExternalPosts> for Call {
-    async fn handle(
-        &self,
-        FindExternalPosts { text, limit }: FindExternalPosts,
-    ) -> Result<Vec<ExternalPost>, ApiError> {
-        let filter = Filter { text, ..Filter::default() };
-        self.engine.external_posts(&filter, ANY_TIME, limit.unwrap_or(20).clamp(1, 200)).await
-    }
+#[handler]
+async fn find_external_posts(
+    call: &Call,
+    FindExternalPosts { text, limit }: FindExternalPosts,
+) -> Result<Vec<ExternalPost>, ApiError> {
+    let filter = Filter { text, ..Filter::default() };
+    call.engine.external_posts(&filter, ANY_TIME, limit.unwrap_or(20).clamp(1, 200)).await
 }
 
 impl Engine {

@@ -34,6 +34,7 @@ struct Unsent {
 }
 
 /// Does nothing outside an organisation.
+#[boxed::boxed]
 pub(super) async fn share(engine: &Engine) -> Result<(), ApiError> {
     let Some(team) = &engine.team else { return Ok(()) };
     let _lock = FileLock::take(&engine.folder.join("metrics-sync.lock")).await?;

@@ -19,7 +19,7 @@ use wire::metrics::Item;
 
 use super::tables::{Changes, text};
 use super::{collect, share};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
 use crate::errors::vault;
 use crate::{locks, publisher};
@@ -200,62 +200,59 @@ async fn collect_now(engine: Shared, account: Account) -> Result<u64, ApiError> 
     if share::claim(&engine, account.id).await { collect::collect(&engine, &account, true).await } else { Ok(0) }
 }
 
-impl Handle<CollectMetrics> for Call {
-    async fn handle(&self, request: CollectMetrics) -> Result<Collected, ApiError> {
-        let engine = &self.engine;
-        let known = engine.accounts().await?;
-        if !request.accounts.iter().all(|account| known.contains_key(account)) {
-            return Err(Reject::NotFound.into());
-        }
-        let is_asked = |account: AccountId| request.accounts.is_empty() || request.accounts.contains(&account);
-        let mut here = engine.collected_here().await?;
-        here.retain(|account| is_asked(account.id));
-        if here.is_empty() {
-            // all that there is to do, so its failure is the command's
-            share::share(engine).await?;
-        } else {
-            engine.vault.require_open().map_err(vault)?;
-            share::share_quietly(engine).await;
-        }
-        let runs: Vec<_> = here.into_iter().map(|account| Box::pin(collect_now(engine.clone(), account))).collect();
-        let reads = !runs.is_empty();
-        let read: Vec<Result<u64, ApiError>> = futures::stream::iter(runs).buffer_unordered(AT_ONCE).collect().await;
-        if reads {
-            share::share_quietly(engine).await;
-        }
-        let posts = read.into_iter().sum::<Result<u64, ApiError>>()?;
-        let mut accounts = engine.collections().await?;
-        accounts.retain(|collection| is_asked(collection.account));
-        Ok(Collected { posts, accounts })
+#[handler]
+async fn collect_metrics(call: &Call, request: CollectMetrics) -> Result<Collected, ApiError> {
+    let engine = &call.engine;
+    let known = engine.accounts().await?;
+    if !request.accounts.iter().all(|account| known.contains_key(account)) {
+        return Err(Reject::NotFound.into());
     }
+    let is_asked = |account: AccountId| request.accounts.is_empty() || request.accounts.contains(&account);
+    let mut here = engine.collected_here().await?;
+    here.retain(|account| is_asked(account.id));
+    if here.is_empty() {
+        // all that there is to do, so its failure is the command's
+        share::share(engine).await?;
+    } else {
+        engine.vault.require_open().map_err(vault)?;
+        share::share_quietly(engine).await;
+    }
+    let runs: Vec<_> = here.into_iter().map(|account| Box::pin(collect_now(engine.clone(), account))).collect();
+    let reads = !runs.is_empty();
+    let read: Vec<Result<u64, ApiError>> = futures::stream::iter(runs).buffer_unordered(AT_ONCE).collect().await;
+    if reads {
+        share::share_quietly(engine).await;
+    }
+    let posts = read.into_iter().sum::<Result<u64, ApiError>>()?;
+    let mut accounts = engine.collections().await?;
+    accounts.retain(|collection| is_asked(collection.account));
+    Ok(Collected { posts, accounts })
 }
 
-impl Handle<GetCollection> for Call {
-    async fn handle(&self, _: GetCollection) -> Result<Vec<Collection>, ApiError> {
-        self.engine.collections().await
-    }
+#[handler]
+async fn get_collection(call: &Call, _: GetCollection) -> Result<Vec<Collection>, ApiError> {
+    call.engine.collections().await
 }
 
-impl Handle<SetCollection> for Call {
-    async fn handle(&self, request: SetCollection) -> Result<(), ApiError> {
-        let engine = &self.engine;
-        let Record::Account(account) = engine.record(Key::Account(request.account)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        if engine.team.is_some() && !engine.may(Right::Accounts).await? {
-            return Err(ApiError::new(Code::Forbidden, "Your role can’t change how accounts are collected."));
-        }
-        if request.cap_mills.is_some_and(|cap| cap > CollectionSettings::CAP_MAX_MILLS) {
-            return Err(ApiError::new(Code::BadRequest, "The monthly cap can be at most $10,000."));
-        }
-        let _lock = engine.lock_metrics().await?;
-        let before = engine.collection_settings(&account).await?;
-        let settings = CollectionSettings {
-            automatic: request.automatic.unwrap_or(before.automatic),
-            cap_mills: request.cap_mills.unwrap_or(before.cap_mills),
-        };
-        let mut changes = Changes::default();
-        changes.value(account.id, Item::SETTINGS, &settings, engine.now());
-        engine.commit_metrics(changes).await
+#[handler]
+async fn set_collection(call: &Call, request: SetCollection) -> Result<(), ApiError> {
+    let engine = &call.engine;
+    let Record::Account(account) = engine.record(Key::Account(request.account)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    if engine.team.is_some() && !engine.may(Right::Accounts).await? {
+        return Err(ApiError::new(Code::Forbidden, "Your role can’t change how accounts are collected."));
     }
+    if request.cap_mills.is_some_and(|cap| cap > CollectionSettings::CAP_MAX_MILLS) {
+        return Err(ApiError::new(Code::BadRequest, "The monthly cap can be at most $10,000."));
+    }
+    let _lock = engine.lock_metrics().await?;
+    let before = engine.collection_settings(&account).await?;
+    let settings = CollectionSettings {
+        automatic: request.automatic.unwrap_or(before.automatic),
+        cap_mills: request.cap_mills.unwrap_or(before.cap_mills),
+    };
+    let mut changes = Changes::default();
+    changes.value(account.id, Item::SETTINGS, &settings, engine.now());
+    engine.commit_metrics(changes).await
 }

@@ -17,44 +17,44 @@ use contract::{ApiError, Code};
 use store::bulk::{Cell, Row, Table};
 
 use self::file::{Mappings, Outcome, Workspace};
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
-use crate::errors::{internal, storage};
+use crate::errors::storage;
 use crate::import::Upload;
 
 const EXCERPT_MAX: usize = 60;
 const MAPPINGS: Table<2> = Table { name: "metric_mapping", columns: ["header", "data"] };
 
-impl Handle<ImportMetrics> for Call {
-    async fn handle(&self, mut request: ImportMetrics) -> Result<MetricsImported, ApiError> {
-        let engine = &self.engine;
-        if request.year.is_some_and(|year| !(2000..=2999).contains(&year)) {
-            return Err(ApiError::new(Code::BadRequest, "`year` must be between 2000 and 2999."));
-        }
-        let running = engine.transfers.begin(self.caller);
-        let upload = Upload { name: request.name.clone(), encoding: request.encoding.take(), ..Upload::default() };
-        let upload = upload.with_content(std::mem::take(&mut request.table), request.data.take())?;
-        let workspace = Workspace {
-            accounts: engine.metric_accounts(&contract::analytics::Filter::default()).await?,
-            mappings: remembered(engine).await?,
-            zone: engine.zone(),
-            now: engine.now(),
-        };
-        let (choices, transfer) = (request.clone(), Arc::clone(&running.transfer));
-        let reading = tokio::task::spawn_blocking(move || file::read(&upload, &choices, &workspace, &transfer));
-        let Outcome { mut reply, import, mappings } = reading.await.map_err(|error| internal(&error))??;
-        if let Some(obstacle) = obstacle(&reply, &request).filter(|_| !request.preview) {
-            return Err(ApiError::new(Code::BadRequest, obstacle));
-        }
-        let Some(account) = reply.account else { return Ok(reply) };
-        let stored = engine.import_readings(account, import, request.preview, &running.transfer).await?;
-        (reply.posts, reply.days, reply.demographics) = (stored.posts, stored.days, stored.demographics);
-        (reply.linked, reply.replies_removed, reply.import) = (stored.linked, stored.replies_removed, stored.import);
-        if !request.preview {
-            remember(engine, mappings).await;
-        }
-        Ok(reply)
+#[handler]
+async fn import_metrics(call: &Call, mut request: ImportMetrics) -> Result<MetricsImported, ApiError> {
+    let engine = &call.engine;
+    if request.year.is_some_and(|year| !(2000..=2999).contains(&year)) {
+        return Err(ApiError::new(Code::BadRequest, "`year` must be between 2000 and 2999."));
     }
+    let running = engine.transfers.begin(call.caller);
+    let upload = Upload { name: request.name.clone(), encoding: request.encoding.take(), ..Upload::default() };
+    let upload = upload.with_content(std::mem::take(&mut request.table), request.data.take())?;
+    let workspace = Workspace {
+        accounts: engine.metric_accounts(&contract::analytics::Filter::default()).await?,
+        mappings: remembered(engine).await?,
+        zone: engine.zone(),
+        now: engine.now(),
+    };
+    let (choices, transfer) = (request.clone(), Arc::clone(&running.transfer));
+    let reading = blocking(move || file::read(&upload, &choices, &workspace, &transfer));
+    let Outcome { mut reply, import, mappings } = reading.await??;
+    if let Some(obstacle) = obstacle(&reply, &request).filter(|_| !request.preview) {
+        return Err(ApiError::new(Code::BadRequest, obstacle));
+    }
+    let Some(account) = reply.account else { return Ok(reply) };
+    let stored = engine.import_readings(account, import, request.preview, &running.transfer).await?;
+    (reply.posts, reply.days, reply.demographics) = (stored.posts, stored.days, stored.demographics);
+    (reply.linked, reply.replies_removed, reply.import) = (stored.linked, stored.replies_removed, stored.import);
+    if !request.preview {
+        remember(engine, mappings).await;
+    }
+    Ok(reply)
 }
 
 /// Why the file can't be imported as it is.

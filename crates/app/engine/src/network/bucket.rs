@@ -6,7 +6,7 @@ use networks::bucket::{Action, Bucket};
 use networks::{AppKeys, Server, Upload};
 
 use super::keys;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::{call, storage};
 
@@ -75,33 +75,25 @@ pub(crate) fn parse(command: &SaveBucket) -> Result<Bucket, ApiError> {
     })
 }
 
-impl Handle<GetMediaHost> for Call {
-    async fn handle(&self, _: GetMediaHost) -> Result<MediaHost, ApiError> {
-        Ok(MediaHost { bucket: view(&self.engine).await?, team_server: https_team_server(&self.engine) })
-    }
+#[handler]
+async fn get_media_host(call: &Call, _: GetMediaHost) -> Result<MediaHost, ApiError> {
+    Ok(MediaHost { bucket: view(&call.engine).await?, team_server: https_team_server(&call.engine) })
 }
 
-impl Handle<SaveBucket> for Call {
-    async fn handle(&self, command: SaveBucket) -> Result<(), ApiError> {
-        let engine = &self.engine;
-        engine.may_connect()?;
-        let bucket = parse(&command)?;
-        probe(engine, &bucket).await?;
-        keys::seal(engine, NAME, &bucket.key_id, command.secret.0.trim()).await?;
-        let view = BucketView { endpoint: bucket.endpoint, region: bucket.region, name: bucket.name };
-        engine.keeper().store.put_setting(NAME, &serde_json::json!(view)).await.map_err(|error| storage(&error))?;
-        crate::machine::share_settings(engine).await
-    }
+#[handler]
+async fn save_bucket(call: &Call, command: SaveBucket) -> Result<(), ApiError> {
+    let engine = &call.engine;
+    engine.may_connect()?;
+    let bucket = parse(&command)?;
+    probe(engine, &bucket).await?;
+    keys::seal(engine, NAME, &bucket.key_id, command.secret.0.trim()).await?;
+    let view = BucketView { endpoint: bucket.endpoint, region: bucket.region, name: bucket.name };
+    engine.keeper().store.put_setting(NAME, &serde_json::json!(view)).await.map_err(|error| storage(&error))?;
+    crate::machine::share_settings(engine).await
 }
 
-impl Handle<ForgetBucket> for Call {
-    async fn handle(&self, _: ForgetBucket) -> Result<(), ApiError> {
-        self.engine
-            .keeper()
-            .store
-            .put_setting(NAME, &serde_json::Value::Null)
-            .await
-            .map_err(|error| storage(&error))?;
-        keys::forget(&self.engine, NAME).await
-    }
+#[handler]
+async fn forget_bucket(call: &Call, _: ForgetBucket) -> Result<(), ApiError> {
+    call.engine.keeper().store.put_setting(NAME, &serde_json::Value::Null).await.map_err(|error| storage(&error))?;
+    keys::forget(&call.engine, NAME).await
 }

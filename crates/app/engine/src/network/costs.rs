@@ -10,42 +10,39 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
 /// A post that was retried counts for the month in which it went out, if that is within this time of its schedule.
 const LATE_MAX_S: i64 = 366 * 24 * 60 * 60;
 
-impl Handle<GetPostCost> for Call {
-    async fn handle(&self, command: GetPostCost) -> Result<Vec<PostCost>, ApiError> {
-        let Record::Post(post) = self.engine.record(Key::Post(command.post)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let priced = |account: &Account| {
-            let prices_as_of = Prices::of(account)?.as_of.to_owned();
-            Some(PostCost { account: account.id, cost: cost::of_draft(&post.draft, account)?, prices_as_of })
-        };
-        Ok(self.engine.accounts().await?.values().filter_map(priced).collect())
-    }
+#[handler]
+async fn get_post_cost(call: &Call, command: GetPostCost) -> Result<Vec<PostCost>, ApiError> {
+    let Record::Post(post) = call.engine.record(Key::Post(command.post)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let priced = |account: &Account| {
+        let prices_as_of = Prices::of(account)?.as_of.to_owned();
+        Some(PostCost { account: account.id, cost: cost::of_draft(&post.draft, account)?, prices_as_of })
+    };
+    Ok(call.engine.accounts().await?.values().filter_map(priced).collect())
 }
 
-impl Handle<ListCosts> for Call {
-    async fn handle(&self, command: ListCosts) -> Result<Vec<MonthCost>, ApiError> {
-        let engine = &self.engine;
-        let zone = TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC);
-        let month = command.month.unwrap_or_else(|| engine.now().to_zoned(zone.clone()).strftime("%Y-%m").to_string());
-        let range =
-            range(&month, &zone).ok_or_else(|| ApiError::new(Code::BadRequest, "Write the month like 2026-12."))?;
-        let mut costs = Vec::new();
-        for account in engine.accounts().await?.values().filter(|account| !account.removed) {
-            let Some(prices) = Prices::of(account) else { continue };
-            let (published, scheduled) = of_month(engine, account, &prices, range).await?;
-            let prices_as_of = prices.as_of.to_owned();
-            costs.push(MonthCost { account: account.id, month: month.clone(), published, scheduled, prices_as_of });
-        }
-        Ok(costs)
+#[handler]
+async fn list_costs(call: &Call, command: ListCosts) -> Result<Vec<MonthCost>, ApiError> {
+    let engine = &call.engine;
+    let zone = TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC);
+    let month = command.month.unwrap_or_else(|| engine.now().to_zoned(zone.clone()).strftime("%Y-%m").to_string());
+    let range = range(&month, &zone).ok_or_else(|| ApiError::new(Code::BadRequest, "Write the month like 2026-12."))?;
+    let mut costs = Vec::new();
+    for account in engine.accounts().await?.values().filter(|account| !account.removed) {
+        let Some(prices) = Prices::of(account) else { continue };
+        let (published, scheduled) = of_month(engine, account, &prices, range).await?;
+        let prices_as_of = prices.as_of.to_owned();
+        costs.push(MonthCost { account: account.id, month: month.clone(), published, scheduled, prices_as_of });
     }
+    Ok(costs)
 }
 
 fn range(month: &str, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {

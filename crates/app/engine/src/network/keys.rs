@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::{connect, storage, vault};
 use crate::vault::VaultError;
@@ -130,35 +130,33 @@ pub(crate) async fn forget(engine: &Engine, name: &str) -> Result<(), ApiError> 
     engine.keeper().store.delete_credential(slot(name)).await.map(drop).map_err(|error| storage(&error))
 }
 
-impl Handle<SaveAppKeys> for Call {
-    async fn handle(&self, command: SaveAppKeys) -> Result<(), ApiError> {
-        self.engine.may_connect()?;
-        let guide = guide(command.network)?;
-        let (id, secret) =
-            (command.client_id.0.trim(), command.client_secret.as_ref().map_or("", |secret| secret.0.trim()));
-        let (network, port) = (command.network, command.port.unwrap_or(guide.port));
-        let callback = command.callback_url.as_deref().map(str::trim);
-        check(network, id, secret, port, callback).map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
-        let keeper = self.engine.keeper();
-        if !network.needs_https_callback() {
-            keeper
-                .store
-                .put_setting(&port_setting(network), &serde_json::json!(port))
-                .await
-                .map_err(|error| storage(&error))?;
-        }
+#[handler]
+async fn save_app_keys(call: &Call, command: SaveAppKeys) -> Result<(), ApiError> {
+    call.engine.may_connect()?;
+    let guide = guide(command.network)?;
+    let (id, secret) =
+        (command.client_id.0.trim(), command.client_secret.as_ref().map_or("", |secret| secret.0.trim()));
+    let (network, port) = (command.network, command.port.unwrap_or(guide.port));
+    let callback = command.callback_url.as_deref().map(str::trim);
+    check(network, id, secret, port, callback).map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
+    let keeper = call.engine.keeper();
+    if !network.needs_https_callback() {
         keeper
             .store
-            .put_setting(&callback_setting(network), &serde_json::json!(callback))
+            .put_setting(&port_setting(network), &serde_json::json!(port))
             .await
             .map_err(|error| storage(&error))?;
-        seal(&self.engine, network.wire(), id, secret).await
     }
+    keeper
+        .store
+        .put_setting(&callback_setting(network), &serde_json::json!(callback))
+        .await
+        .map_err(|error| storage(&error))?;
+    seal(&call.engine, network.wire(), id, secret).await
 }
 
-impl Handle<ForgetAppKeys> for Call {
-    async fn handle(&self, command: ForgetAppKeys) -> Result<(), ApiError> {
-        guide(command.network)?;
-        forget(&self.engine, command.network.wire()).await
-    }
+#[handler]
+async fn forget_app_keys(call: &Call, command: ForgetAppKeys) -> Result<(), ApiError> {
+    guide(command.network)?;
+    forget(&call.engine, command.network.wire()).await
 }

@@ -20,19 +20,18 @@ use domain::{Key, Record, Reject};
 use url::Url;
 
 use crate::deep_link::parse_return;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
-impl Handle<ListNetworks> for Call {
-    async fn handle(&self, _: ListNetworks) -> Result<Vec<NetworkView>, ApiError> {
-        let mut views = Vec::new();
-        for network in Network::ALL {
-            views.push(view(&self.engine, network).await?);
-        }
-        let (manifests, language) = (self.engine.plugin_manifests().await?, self.engine.texts().language);
-        views.extend(manifests.iter().filter_map(|manifest| plugins::view(manifest, language.code())));
-        Ok(views)
+#[handler]
+async fn list_networks(call: &Call, _: ListNetworks) -> Result<Vec<NetworkView>, ApiError> {
+    let mut views = Vec::new();
+    for network in Network::ALL {
+        views.push(view(&call.engine, network).await?);
     }
+    let (manifests, language) = (call.engine.plugin_manifests().await?, call.engine.texts().language);
+    views.extend(manifests.iter().filter_map(|manifest| plugins::view(manifest, language.code())));
+    Ok(views)
 }
 
 async fn view(engine: &Engine, network: Network) -> Result<NetworkView, ApiError> {
@@ -109,34 +108,31 @@ fn option(spec: &OptionSpec) -> OptionView {
     OptionView { key: spec.key.to_owned(), label, accepts, required: spec.required && only_with.is_empty(), only_with }
 }
 
-impl Handle<ListOptionChoices> for Call {
-    async fn handle(&self, command: ListOptionChoices) -> Result<Vec<String>, ApiError> {
-        let engine = &self.engine;
-        let Record::Account(account) = engine.record(Key::Account(command.account)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let is_suggested = |spec: &OptionSpec| {
-            spec.key == command.key && matches!(spec.kind, OptionKind::Text { suggested: true, .. })
-        };
-        let field = account.destination().and_then(|destination| destination.field(&command.key));
-        let has_choices = field.is_some_and(|field| field.kind == FieldKind::Suggested)
-            || account.network.options().iter().any(is_suggested);
-        if !account.can_publish() || !has_choices {
-            return Ok(Vec::new());
-        }
-        let (adapter, credential) = (engine.adapter_of(&account).await?, engine.credential_if_soon(&account).await?);
-        let choices = adapter.option_choices(&credential, &command.key, &command.options, engine.now()).await;
-        choices.map_err(|error| crate::errors::call(&error))
+#[handler]
+async fn list_option_choices(call: &Call, command: ListOptionChoices) -> Result<Vec<String>, ApiError> {
+    let engine = &call.engine;
+    let Record::Account(account) = engine.record(Key::Account(command.account)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let is_suggested =
+        |spec: &OptionSpec| spec.key == command.key && matches!(spec.kind, OptionKind::Text { suggested: true, .. });
+    let field = account.destination().and_then(|destination| destination.field(&command.key));
+    let has_choices = field.is_some_and(|field| field.kind == FieldKind::Suggested)
+        || account.network.options().iter().any(is_suggested);
+    if !account.can_publish() || !has_choices {
+        return Ok(Vec::new());
     }
+    let (adapter, credential) = (engine.adapter_of(&account).await?, engine.credential_if_soon(&account).await?);
+    let choices = adapter.option_choices(&credential, &command.key, &command.options, engine.now()).await;
+    choices.map_err(|error| crate::errors::call(&error))
 }
 
-impl Handle<PasteCallback> for Call {
-    async fn handle(&self, command: PasteCallback) -> Result<(), ApiError> {
-        let url = Some(command.url.0.trim()).filter(|url| url.len() <= 8_192).and_then(|url| Url::parse(url).ok());
-        let back = url.as_ref().and_then(parse_return).filter(|back| self.engine.flows.waits_for(back));
-        let sentence =
-            "This URL doesn't belong to a sign-in in progress. Copy the whole URL from the browser's address bar.";
-        crate::connect::finish(&self.engine, back.ok_or_else(|| ApiError::new(Code::BadRequest, sentence))?).await;
-        Ok(())
-    }
+#[handler]
+async fn paste_callback(call: &Call, command: PasteCallback) -> Result<(), ApiError> {
+    let url = Some(command.url.0.trim()).filter(|url| url.len() <= 8_192).and_then(|url| Url::parse(url).ok());
+    let back = url.as_ref().and_then(parse_return).filter(|back| call.engine.flows.waits_for(back));
+    let sentence =
+        "This URL doesn't belong to a sign-in in progress. Copy the whole URL from the browser's address bar.";
+    crate::connect::finish(&call.engine, back.ok_or_else(|| ApiError::new(Code::BadRequest, sentence))?).await;
+    Ok(())
 }

@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::keys::{SignInApp, guide};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
 #[derive(Deserialize)]
@@ -89,27 +89,25 @@ async fn change(
     })
 }
 
-impl Handle<ListOrganisationApps> for Call {
-    async fn handle(&self, _: ListOrganisationApps) -> Result<Vec<OrganisationApp>, ApiError> {
-        if self.engine.team.is_none() {
-            return Ok(Vec::new());
-        }
-        let apps: Option<Vec<Value>> = request(&self.engine, "GET", "", None).await?;
-        // a newer server may know more networks
-        Ok(apps.into_iter().flatten().filter_map(|app| serde_json::from_value(app).ok()).collect())
+#[handler]
+async fn list_organisation_apps(call: &Call, _: ListOrganisationApps) -> Result<Vec<OrganisationApp>, ApiError> {
+    if call.engine.team.is_none() {
+        return Ok(Vec::new());
     }
+    let apps: Option<Vec<Value>> = request(&call.engine, "GET", "", None).await?;
+    // a newer server may know more networks
+    Ok(apps.into_iter().flatten().filter_map(|app| serde_json::from_value(app).ok()).collect())
 }
 
-impl Handle<SaveOrganisationApp> for Call {
-    async fn handle(&self, command: SaveOrganisationApp) -> Result<(), ApiError> {
-        let SaveOrganisationApp { network, kind, client_id, client_secret, port, callback_url } = command;
-        let body = json!({ "client_id": client_id, "client_secret": client_secret, "port": port, "callback_url": callback_url });
-        change(&self.engine, "PUT", network, &kind, Some(body)).await
-    }
+#[handler]
+async fn save_organisation_app(call: &Call, command: SaveOrganisationApp) -> Result<(), ApiError> {
+    let SaveOrganisationApp { network, kind, client_id, client_secret, port, callback_url } = command;
+    let body =
+        json!({ "client_id": client_id, "client_secret": client_secret, "port": port, "callback_url": callback_url });
+    change(&call.engine, "PUT", network, &kind, Some(body)).await
 }
 
-impl Handle<RemoveOrganisationApp> for Call {
-    async fn handle(&self, command: RemoveOrganisationApp) -> Result<(), ApiError> {
-        change(&self.engine, "DELETE", command.network, &command.kind, None).await
-    }
+#[handler]
+async fn remove_organisation_app(call: &Call, command: RemoveOrganisationApp) -> Result<(), ApiError> {
+    change(&call.engine, "DELETE", command.network, &command.kind, None).await
 }

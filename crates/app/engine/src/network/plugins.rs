@@ -27,7 +27,7 @@ impl Engine {
     /// Why this computer can't use the account's plug-in. `None` if it can, or needs none.
     pub(crate) async fn plugin_problem(&self, account: &Account) -> Option<String> {
         let destination = account.destination().filter(|_| !account.sample && !account.removed)?;
-        let why = Box::pin(self.plugin(&destination.plugin)).await.err()?;
+        let why = self.plugin(&destination.plugin).await.err()?;
         Some(why.sentence(self.texts(), account.network.name()))
     }
 

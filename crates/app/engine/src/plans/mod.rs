@@ -10,7 +10,7 @@ use domain::team::Role;
 use domain::{Key, Mutation, Record, Reject};
 use remote::Failure;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::teams::link::signed;
 use crate::teams::{Team, failure};
@@ -40,7 +40,7 @@ impl Engine {
         }
         self.require_feature(Feature::Assistant).await?;
         self.require_room(Limit::AiRequests).await?;
-        Box::pin(self.mutate(Mutation::Plan(Change::CountAiRequest))).await.map(drop)
+        self.mutate(Mutation::Plan(Change::CountAiRequest)).await.map(drop)
     }
 
     async fn plan_overview(&self, team: &Team) -> Result<PlanOverview, ApiError> {
@@ -87,57 +87,51 @@ impl Engine {
     }
 }
 
-impl Handle<GetPlan> for Call {
-    async fn handle(&self, _: GetPlan) -> Result<PlanOverview, ApiError> {
-        let Some(team) = &self.engine.team else { return Ok(PlanOverview::default()) };
-        match self.engine.plan_overview(team).await {
-            Err(error) if matches!(error.code, Code::Unreachable | Code::SignedOut | Code::VaultLocked) => {
-                Ok(self.engine.offline_overview().await)
-            }
-            overview => overview,
+#[handler]
+async fn get_plan(call: &Call, _: GetPlan) -> Result<PlanOverview, ApiError> {
+    let Some(team) = &call.engine.team else { return Ok(PlanOverview::default()) };
+    match call.engine.plan_overview(team).await {
+        Err(error) if matches!(error.code, Code::Unreachable | Code::SignedOut | Code::VaultLocked) => {
+            Ok(call.engine.offline_overview().await)
+        }
+        overview => overview,
+    }
+}
+
+#[handler]
+async fn get_subscription(call: &Call, _: GetSubscription) -> Result<Option<Subscription>, ApiError> {
+    Ok(call.engine.subscription().await)
+}
+
+#[handler]
+async fn preview_plan_change(call: &Call, command: PreviewPlanChange) -> Result<PlanPreview, ApiError> {
+    call.engine.preview_plan(&command.plan, command.interval).await
+}
+
+#[handler]
+async fn change_plan(call: &Call, command: ChangePlan) -> Result<PlanChanged, ApiError> {
+    let team = call.engine.require_team()?;
+    let interval = call.engine.preview_plan(&command.plan, command.interval).await?.interval;
+    let link = &team.link;
+    let changed = signed!(link, |access| link.server.change_plan(access, team.organisation, &command.plan, interval));
+    let checkout_url = changed.map_err(|error| failure(&error))?;
+    match &checkout_url {
+        Some(url) => call.engine.open_in_browser(url),
+        None => {
+            // the next command is judged by the new plan; if this sync fails, a later one brings it
+            let _ = Box::pin(call.engine.exchange(team)).await;
+            team.sync_soon();
         }
     }
+    Ok(PlanChanged { checkout_url })
 }
 
-impl Handle<GetSubscription> for Call {
-    async fn handle(&self, _: GetSubscription) -> Result<Option<Subscription>, ApiError> {
-        Ok(self.engine.subscription().await)
-    }
-}
-
-impl Handle<PreviewPlanChange> for Call {
-    async fn handle(&self, command: PreviewPlanChange) -> Result<PlanPreview, ApiError> {
-        self.engine.preview_plan(&command.plan, command.interval).await
-    }
-}
-
-impl Handle<ChangePlan> for Call {
-    async fn handle(&self, command: ChangePlan) -> Result<PlanChanged, ApiError> {
-        let team = self.engine.require_team()?;
-        let interval = self.engine.preview_plan(&command.plan, command.interval).await?.interval;
-        let link = &team.link;
-        let changed =
-            signed!(link, |access| link.server.change_plan(access, team.organisation, &command.plan, interval));
-        let checkout_url = changed.map_err(|error| failure(&error))?;
-        match &checkout_url {
-            Some(url) => self.engine.open_in_browser(url),
-            None => {
-                // the next command is judged by the new plan; if this sync fails, a later one brings it
-                let _ = Box::pin(self.engine.exchange(team)).await;
-                team.sync_soon();
-            }
-        }
-        Ok(PlanChanged { checkout_url })
-    }
-}
-
-impl Handle<OpenBillingPortal> for Call {
-    async fn handle(&self, _: OpenBillingPortal) -> Result<BillingPortal, ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let url = signed!(link, |access| link.server.billing_portal(access, team.organisation));
-        let url = url.map_err(|error| failure(&error))?;
-        self.engine.open_in_browser(&url);
-        Ok(BillingPortal { url })
-    }
+#[handler]
+async fn open_billing_portal(call: &Call, _: OpenBillingPortal) -> Result<BillingPortal, ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let url = signed!(link, |access| link.server.billing_portal(access, team.organisation));
+    let url = url.map_err(|error| failure(&error))?;
+    call.engine.open_in_browser(&url);
+    Ok(BillingPortal { url })
 }

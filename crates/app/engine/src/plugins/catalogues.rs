@@ -15,6 +15,7 @@ use store::bulk::Table;
 use url::Url;
 
 use super::{refusal, stored};
+use crate::blocking::blocking;
 use crate::engine::Engine;
 use crate::errors::{internal, storage, storage_io};
 use crate::feed::FeedFailure;
@@ -60,8 +61,8 @@ impl Offer {
             Location::BuiltIn { manifest, module } => {
                 let module = tokio::fs::read(module).await.map_err(|error| storage_io(&error))?;
                 let manifest = manifest.clone();
-                let packed = tokio::task::spawn_blocking(move || plugin_host::pack(&manifest, &module)).await;
-                packed.map_err(|error| internal(&error))?.map_err(|error| super::install::invalid(engine, &error))
+                let packed = blocking(move || plugin_host::pack(&manifest, &module)).await;
+                packed?.map_err(|error| super::install::invalid(engine, &error))
             }
             Location::Hosted { file, sha256: pinned } => {
                 let mut url = Url::parse(&self.source).map_err(|error| internal(&error))?;
@@ -87,8 +88,8 @@ pub(super) async fn all(engine: &Engine) -> Result<Vec<Catalogue>, ApiError> {
 /// The built-in ones first, so that no catalogue takes their place unasked.
 pub(super) async fn offers(engine: &Engine, catalogues: &[Catalogue]) -> Result<Vec<Offer>, ApiError> {
     let folder = engine.ports.programs.built_in_plugins();
-    let reading = tokio::task::spawn_blocking(move || folder.as_deref().map(built_in).unwrap_or_default());
-    let mut offers = reading.await.map_err(|error| internal(&error))?;
+    let reading = blocking(move || folder.as_deref().map(built_in).unwrap_or_default());
+    let mut offers = reading.await?;
     for catalogue in catalogues {
         offers.extend(catalogue.index.entries().into_iter().map(|entry| Offer {
             manifest: entry.manifest,

@@ -11,8 +11,8 @@ use plugin_host::{Manifest, PackageError, Plugin};
 
 use super::stored::{self, Release};
 use super::{Unavailable, catalogues, organisation, refusal, setup, views};
+use crate::blocking::blocking;
 use crate::engine::Engine;
-use crate::errors::internal;
 
 /// A package that hasn't been checked yet.
 struct Found {
@@ -33,11 +33,12 @@ pub(super) fn invalid(engine: &Engine, error: &PackageError) -> ApiError {
     refusal(PluginProblem::Invalid, sentence)
 }
 
+#[boxed::boxed]
 pub(super) async fn install(engine: &Engine, command: InstallPlugin) -> Result<PluginInstalled, ApiError> {
     let (t, may_manage) = (engine.texts().catalogue, organisation::may_manage(engine).await?);
     let Found { package, source, listed } = Box::pin(find(engine, &command, may_manage)).await?;
-    let reading = tokio::task::spawn_blocking(move || (Plugin::from_package(&package), package));
-    let (plugin, package) = reading.await.map_err(|error| internal(&error))?;
+    let reading = blocking(move || (Plugin::from_package(&package), package));
+    let (plugin, package) = reading.await?;
     let manifest = plugin.map_err(|error| invalid(engine, &error))?.manifest().clone();
     let sha256 = sha256(&package);
     if listed.is_some_and(|listed| listed != manifest)
@@ -119,7 +120,7 @@ async fn find(engine: &Engine, command: &InstallPlugin, may_manage: bool) -> Res
     let package = match (&command.plugin, command.path.clone(), &command.data) {
         (Some(id), None, None) => return find_listed(engine, id, command.catalogue.as_deref(), may_manage).await,
         (None, Some(path), None) => {
-            let read = tokio::task::spawn_blocking(move || read_file(&path)).await.map_err(|error| internal(&error))?;
+            let read = blocking(move || read_file(&path)).await?;
             read.ok_or_else(|| refusal(PluginProblem::Invalid, t.no_file()))?
         }
         (None, None, Some(data)) => base64::engine::general_purpose::STANDARD.decode(data).unwrap_or_default(),

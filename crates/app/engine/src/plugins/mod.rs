@@ -88,6 +88,7 @@ fn refusal(problem: PluginProblem, sentence: impl Into<String>) -> ApiError {
 
 impl Engine {
     /// Asks the database every time, so that a change by another process or by an admin holds at once.
+    #[boxed::boxed]
     pub(crate) async fn plugin(&self, id: &str) -> Result<Arc<Plugin>, Unavailable> {
         let installed = organisation::usable(self, id).await?;
         let loaded = self.plugins.lock().get(id).cloned();

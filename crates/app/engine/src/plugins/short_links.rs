@@ -9,50 +9,44 @@ use plugin_host::sdk::manifest::Kind;
 use plugin_host::{Failure, Violation};
 
 use super::tools::{egress, failed};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-impl Handle<ListShorteners> for Call {
-    async fn handle(&self, _: ListShorteners) -> Result<Vec<Shortener>, ApiError> {
-        shorteners(&self.engine).await
-    }
+#[handler]
+async fn list_shorteners(call: &Call, _: ListShorteners) -> Result<Vec<Shortener>, ApiError> {
+    shorteners(&call.engine).await
 }
 
-impl Handle<ShortenLink> for Call {
-    async fn handle(&self, ShortenLink { url, plugin }: ShortenLink) -> Result<ShortLink, ApiError> {
-        if !is_link(&url) {
-            return Err(ApiError::new(
-                Code::BadRequest,
-                "`url` must be one link that starts with https:// or http://.",
-            ));
-        }
-        let plugin = chosen(&self.engine, plugin).await?;
-        Ok(ShortLink { short_url: shorten(&self.engine, &plugin, &url).await?, url })
+#[handler]
+async fn shorten_link(call: &Call, ShortenLink { url, plugin }: ShortenLink) -> Result<ShortLink, ApiError> {
+    if !is_link(&url) {
+        return Err(ApiError::new(Code::BadRequest, "`url` must be one link that starts with https:// or http://."));
     }
+    let plugin = chosen(&call.engine, plugin).await?;
+    Ok(ShortLink { short_url: shorten(&call.engine, &plugin, &url).await?, url })
 }
 
-impl Handle<ShortenLinks> for Call {
-    async fn handle(&self, ShortenLinks { post, read, plugin }: ShortenLinks) -> Result<Written, ApiError> {
-        let Record::Post(known) = self.engine.record(Key::Post(post)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let links = known.draft.long_links(&self.engine.store.accounts().await.map_err(|error| storage(&error))?);
-        if !(1..=ShortLinks::MAX).contains(&links.len()) {
-            let message = format!("The post needs an account and 1 to {} links that start with http.", ShortLinks::MAX);
-            return Err(ApiError::new(Code::BadRequest, message));
-        }
-        let plugin = chosen(&self.engine, plugin).await?;
-        let mut draft = known.draft.clone();
-        draft.short_links.0.retain(|long, _| links.contains(long));
-        for long in links {
-            if draft.short_links.get(&long).is_none() {
-                let short = shorten(&self.engine, &plugin, &long).await?;
-                draft.short_links.0.insert(long, short);
-            }
-        }
-        self.write(post, Mutation::EditDraft { post, read: read.unwrap_or(known.version), draft, since: None }).await
+#[handler]
+async fn shorten_links(call: &Call, ShortenLinks { post, read, plugin }: ShortenLinks) -> Result<Written, ApiError> {
+    let Record::Post(known) = call.engine.record(Key::Post(post)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let links = known.draft.long_links(&call.engine.store.accounts().await.map_err(|error| storage(&error))?);
+    if !(1..=ShortLinks::MAX).contains(&links.len()) {
+        let message = format!("The post needs an account and 1 to {} links that start with http.", ShortLinks::MAX);
+        return Err(ApiError::new(Code::BadRequest, message));
     }
+    let plugin = chosen(&call.engine, plugin).await?;
+    let mut draft = known.draft.clone();
+    draft.short_links.0.retain(|long, _| links.contains(long));
+    for long in links {
+        if draft.short_links.get(&long).is_none() {
+            let short = shorten(&call.engine, &plugin, &long).await?;
+            draft.short_links.0.insert(long, short);
+        }
+    }
+    call.write(post, Mutation::EditDraft { post, read: read.unwrap_or(known.version), draft, since: None }).await
 }
 
 async fn shorteners(engine: &Engine) -> Result<Vec<Shortener>, ApiError> {

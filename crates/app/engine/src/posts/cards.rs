@@ -8,8 +8,9 @@ use domain::post::Card;
 use domain::{Key, Mutation, Record};
 use networks::page::Page;
 
-use crate::dispatch::{Call, Handle};
-use crate::errors::{internal, storage};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
+use crate::errors::storage;
 use crate::images;
 
 /// Bytes of a card's picture. Source: lexicon app.bsky.embed.external, `thumb`, read 2026-06-03.
@@ -17,22 +18,21 @@ const PICTURE_BYTES: u32 = 1_000_000;
 /// Longer sides show nothing more.
 const PICTURE_SIDE: u32 = 1_200;
 
-impl Handle<ReadCard> for Call {
-    async fn handle(&self, command: ReadCard) -> Result<Card, ApiError> {
-        let url = command.url;
-        let is_link = url.starts_with("https://") || url.starts_with("http://");
-        if !is_link || url.chars().count() > Card::URL_MAX {
-            return Err(ApiError::new(Code::BadRequest, "Link previews need an http or https link."));
-        }
-        if self.engine.sample {
-            return Err(ApiError::new(Code::SampleOnly, "Link previews are not available in the sample workspace."));
-        }
-        let page = self.engine.ports.networks.read_page(&url).await.map_err(|error| {
-            let sentence = "The page could not be loaded. The link will go out without a preview.";
-            ApiError { detail: Some(error.to_string()), ..ApiError::new(Code::Unreachable, sentence) }
-        })?;
-        self.card(url, page).await
+#[handler]
+async fn read_card(call: &Call, command: ReadCard) -> Result<Card, ApiError> {
+    let url = command.url;
+    let is_link = url.starts_with("https://") || url.starts_with("http://");
+    if !is_link || url.chars().count() > Card::URL_MAX {
+        return Err(ApiError::new(Code::BadRequest, "Link previews need an http or https link."));
     }
+    if call.engine.sample {
+        return Err(ApiError::new(Code::SampleOnly, "Link previews are not available in the sample workspace."));
+    }
+    let page = call.engine.ports.networks.read_page(&url).await.map_err(|error| {
+        let sentence = "The page could not be loaded. The link will go out without a preview.";
+        ApiError { detail: Some(error.to_string()), ..ApiError::new(Code::Unreachable, sentence) }
+    })?;
+    call.card(url, page).await
 }
 
 impl Call {
@@ -55,7 +55,7 @@ impl Call {
     /// Stores the picture of a page. It never stands in the library: nobody chose it, and only the post with the card uses it.
     async fn picture(&self, bytes: Vec<u8>) -> Result<Option<MediaId>, ApiError> {
         let (folder, now) = (self.engine.content_folder(), self.engine.now());
-        let making = tokio::task::spawn_blocking(move || -> Result<Option<Media>, ApiError> {
+        let making = blocking(move || -> Result<Option<Media>, ApiError> {
             // a page may name anything as its picture
             let Ok(taken) = images::take("card", &bytes, false, now) else { return Ok(None) };
             let size = Some(Size::new(PICTURE_SIDE, PICTURE_SIDE));
@@ -64,7 +64,7 @@ impl Call {
             images::store(&folder, &taken)?;
             Ok(Some(Media { deleted: true, ..taken.media }))
         });
-        let Some(media) = making.await.map_err(|error| internal(&error))?? else { return Ok(None) };
+        let Some(media) = making.await?? else { return Ok(None) };
         let id = media.id;
         let known = self.engine.store.record(Key::Media(id)).await.map_err(|error| storage(&error))?;
         if !matches!(known, Some(Record::Media(_))) {

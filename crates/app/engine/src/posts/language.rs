@@ -1,10 +1,9 @@
 use contract::ApiError;
 use contract::language::{DetectLanguage, DetectedLanguage};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 
-impl Handle<DetectLanguage> for Call {
-    async fn handle(&self, command: DetectLanguage) -> Result<DetectedLanguage, ApiError> {
-        Ok(DetectedLanguage { language: networks::language::detect(&command.text) })
-    }
+#[handler]
+async fn detect_language(_: &Call, command: DetectLanguage) -> Result<DetectedLanguage, ApiError> {
+    Ok(DetectedLanguage { language: networks::language::detect(&command.text) })
 }

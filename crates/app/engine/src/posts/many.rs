@@ -11,18 +11,17 @@ use domain::reject::Field;
 use domain::speaker::Speaker;
 use domain::{Key, Mutation, Record, Reject, Step, WorkingSet};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
-impl Handle<ChangePosts> for Call {
-    async fn handle(&self, command: ChangePosts) -> Result<PostsChanged, ApiError> {
-        let ChangePosts { posts, change } = command;
-        let change = match change {
-            PostsChange::Persona { persona } => self.speak(persona).await?,
-            change => change,
-        };
-        self.change(posts, change).await
-    }
+#[handler]
+async fn change_posts(call: &Call, command: ChangePosts) -> Result<PostsChanged, ApiError> {
+    let ChangePosts { posts, change } = command;
+    let change = match change {
+        PostsChange::Persona { persona } => call.speak(persona).await?,
+        change => change,
+    };
+    call.change(posts, change).await
 }
 
 impl Call {

@@ -11,7 +11,7 @@ use domain::network::Network;
 use domain::text::mention;
 use futures::future::join_all;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
 /// Texts that are searched, the newest first.
@@ -21,36 +21,35 @@ const PATIENCE: Duration = Duration::from_secs(4);
 /// Fewer letters mean nobody.
 const ASK_FROM: usize = 2;
 
-impl Handle<FindPeople> for Call {
-    async fn handle(&self, command: FindPeople) -> Result<PeopleFound, ApiError> {
-        let typed: String = command.text.chars().take(FindPeople::TEXT_MAX).collect::<String>().to_lowercase();
-        let all = self.engine.accounts().await?;
-        let chosen = command.accounts.iter().take(FindPeople::ACCOUNTS_MAX);
-        let accounts: Vec<&Account> = chosen.filter_map(|id| all.get(id)).filter(|account| !account.removed).collect();
-        let networks: BTreeSet<Network> = accounts.iter().map(|account| account.network).collect();
-        let mut contacts: Vec<Contact> =
-            self.engine.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
-        let people = if typed.contains(' ') { Vec::new() } else { self.named(&typed, &networks, &contacts).await? };
-        contacts.retain(|contact| contact.matches(&typed));
-        contacts.sort_by_cached_key(|contact| contact.name.to_lowercase());
-        contacts.truncate(FindPeople::SHOWN);
-        let mut found = PeopleFound { contacts, people, silent: Vec::new() };
-        if command.ask && typed.chars().count() >= ASK_FROM {
-            let (people, silent) = self.asked(&typed, &accounts).await;
-            for person in people {
-                let same = |known: &&mut PersonFound| {
-                    known.network == person.network && known.handle.eq_ignore_ascii_case(&person.handle)
-                };
-                match found.people.iter_mut().find(same) {
-                    Some(known) => known.name = person.name,
-                    None => found.people.push(person),
-                }
+#[handler]
+async fn find_people(call: &Call, command: FindPeople) -> Result<PeopleFound, ApiError> {
+    let typed: String = command.text.chars().take(FindPeople::TEXT_MAX).collect::<String>().to_lowercase();
+    let all = call.engine.accounts().await?;
+    let chosen = command.accounts.iter().take(FindPeople::ACCOUNTS_MAX);
+    let accounts: Vec<&Account> = chosen.filter_map(|id| all.get(id)).filter(|account| !account.removed).collect();
+    let networks: BTreeSet<Network> = accounts.iter().map(|account| account.network).collect();
+    let mut contacts: Vec<Contact> =
+        call.engine.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
+    let people = if typed.contains(' ') { Vec::new() } else { call.named(&typed, &networks, &contacts).await? };
+    contacts.retain(|contact| contact.matches(&typed));
+    contacts.sort_by_cached_key(|contact| contact.name.to_lowercase());
+    contacts.truncate(FindPeople::SHOWN);
+    let mut found = PeopleFound { contacts, people, silent: Vec::new() };
+    if command.ask && typed.chars().count() >= ASK_FROM {
+        let (people, silent) = call.asked(&typed, &accounts).await;
+        for person in people {
+            let same = |known: &&mut PersonFound| {
+                known.network == person.network && known.handle.eq_ignore_ascii_case(&person.handle)
+            };
+            match found.people.iter_mut().find(same) {
+                Some(known) => known.name = person.name,
+                None => found.people.push(person),
             }
-            found.silent = silent;
         }
-        found.people.truncate(FindPeople::SHOWN);
-        Ok(found)
+        found.silent = silent;
     }
+    found.people.truncate(FindPeople::SHOWN);
+    Ok(found)
 }
 
 impl Call {

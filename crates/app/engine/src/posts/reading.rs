@@ -18,7 +18,7 @@ use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp};
 use store::{Cursor, FoundPost, Order, PostFilter};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::{internal, storage};
 use crate::lines::{Accounts, line, line_of};
 
@@ -131,173 +131,165 @@ fn next_day(day: Date) -> Result<Date, ApiError> {
     day.tomorrow().map_err(|_| ApiError::new(Code::BadRequest, "This date is out of range."))
 }
 
-impl Handle<GetToday> for Call {
-    async fn handle(&self, _: GetToday) -> Result<Today, ApiError> {
-        let store = &self.engine.store;
-        let (_, tz) = self.time_zone()?;
-        let now = self.engine.now();
-        let today = tz.to_datetime(now).date();
-        let (start, end) = (midnight(today, &tz)?, midnight(next_day(today)?, &tz)?);
-        let accounts = self.engine.accounts().await?;
-        let of_day = PostFilter { statuses: PLANNED.to_vec(), ..PostFilter::default() };
-        let going_out = store.posts_between(start, end, &of_day).await.map_err(|error| storage(&error))?;
-        let later = PostFilter {
-            statuses: vec![PostStatus::Scheduled, PostStatus::InReview, PostStatus::ChangesRequested],
-            from: Some(end.max(now)),
-            ..PostFilter::default()
-        };
-        let next = self.first(&later, Order::DueFirst, 1).await?.pop();
-        let in_review = vec![PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
-        let waiting = PostFilter { statuses: in_review, ..PostFilter::default() };
-        let waiting = self.first(&waiting, Order::DueFirst, WAITING_SHOWN).await?;
-        let held = PostFilter { statuses: vec![PostStatus::Held], ..PostFilter::default() };
-        let held_count = store.posts_count(&held).await.map_err(|error| storage(&error))?;
-        let held = match held_count {
-            0 => Vec::new(),
-            _ => self.first(&held, Order::DueFirst, HELD_SHOWN).await?,
-        };
-        let drafts = PostFilter { statuses: vec![PostStatus::Draft], ..PostFilter::default() };
-        let draft_count = store.posts_count(&drafts).await.map_err(|error| storage(&error))?;
-        let drafts = self.first(&drafts, Order::Changed, DRAFTS_SHOWN).await?;
-        let published = self.published(today, &tz).await?;
-        let beside = self.engine.beside(&accounts).await?;
-        let lines = |rows: Vec<store::PostRow>| rows.into_iter().map(|row| line(row, &beside)).collect();
-        Ok(Today {
-            trouble: self.trouble(&accounts).await?,
-            late: self.late(&accounts).await?,
-            next: next.map(|row| line(row, &beside)),
-            blocked: self.blocked(&accounts).await?,
-            going_out: lines(going_out),
-            waiting: lines(waiting),
-            held: lines(held),
-            held_count: u32::try_from(held_count).unwrap_or(u32::MAX),
-            drafts: lines(drafts),
-            draft_count: u32::try_from(draft_count).unwrap_or(u32::MAX),
-            accounts: accounts
-                .values()
-                .filter(|account| !account.removed && account.health != Health::Healthy)
-                .cloned()
-                .collect(),
-            halted: self.halted_series().await?,
-            published,
-        })
-    }
+#[handler]
+async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
+    let store = &call.engine.store;
+    let (_, tz) = call.time_zone()?;
+    let now = call.engine.now();
+    let today = tz.to_datetime(now).date();
+    let (start, end) = (midnight(today, &tz)?, midnight(next_day(today)?, &tz)?);
+    let accounts = call.engine.accounts().await?;
+    let of_day = PostFilter { statuses: PLANNED.to_vec(), ..PostFilter::default() };
+    let going_out = store.posts_between(start, end, &of_day).await.map_err(|error| storage(&error))?;
+    let later = PostFilter {
+        statuses: vec![PostStatus::Scheduled, PostStatus::InReview, PostStatus::ChangesRequested],
+        from: Some(end.max(now)),
+        ..PostFilter::default()
+    };
+    let next = call.first(&later, Order::DueFirst, 1).await?.pop();
+    let in_review = vec![PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
+    let waiting = PostFilter { statuses: in_review, ..PostFilter::default() };
+    let waiting = call.first(&waiting, Order::DueFirst, WAITING_SHOWN).await?;
+    let held = PostFilter { statuses: vec![PostStatus::Held], ..PostFilter::default() };
+    let held_count = store.posts_count(&held).await.map_err(|error| storage(&error))?;
+    let held = match held_count {
+        0 => Vec::new(),
+        _ => call.first(&held, Order::DueFirst, HELD_SHOWN).await?,
+    };
+    let drafts = PostFilter { statuses: vec![PostStatus::Draft], ..PostFilter::default() };
+    let draft_count = store.posts_count(&drafts).await.map_err(|error| storage(&error))?;
+    let drafts = call.first(&drafts, Order::Changed, DRAFTS_SHOWN).await?;
+    let published = call.published(today, &tz).await?;
+    let beside = call.engine.beside(&accounts).await?;
+    let lines = |rows: Vec<store::PostRow>| rows.into_iter().map(|row| line(row, &beside)).collect();
+    Ok(Today {
+        trouble: call.trouble(&accounts).await?,
+        late: call.late(&accounts).await?,
+        next: next.map(|row| line(row, &beside)),
+        blocked: call.blocked(&accounts).await?,
+        going_out: lines(going_out),
+        waiting: lines(waiting),
+        held: lines(held),
+        held_count: u32::try_from(held_count).unwrap_or(u32::MAX),
+        drafts: lines(drafts),
+        draft_count: u32::try_from(draft_count).unwrap_or(u32::MAX),
+        accounts: accounts
+            .values()
+            .filter(|account| !account.removed && account.health != Health::Healthy)
+            .cloned()
+            .collect(),
+        halted: call.halted_series().await?,
+        published,
+    })
 }
 
-impl Handle<ListLabels> for Call {
-    async fn handle(&self, command: ListLabels) -> Result<Vec<Label>, ApiError> {
-        let known = self.engine.store.labels(&command.posts).await.map_err(|error| storage(&error))?;
-        let mut labels: Vec<Label> = known.into_iter().map(|(name, posts)| Label { name, posts }).collect();
-        labels.sort_by_key(|label| std::cmp::Reverse(label.posts));
-        Ok(labels)
-    }
+#[handler]
+async fn list_labels(call: &Call, command: ListLabels) -> Result<Vec<Label>, ApiError> {
+    let known = call.engine.store.labels(&command.posts).await.map_err(|error| storage(&error))?;
+    let mut labels: Vec<Label> = known.into_iter().map(|(name, posts)| Label { name, posts }).collect();
+    labels.sort_by_key(|label| std::cmp::Reverse(label.posts));
+    Ok(labels)
 }
 
-impl Handle<CountPosts> for Call {
-    async fn handle(&self, _: CountPosts) -> Result<BTreeMap<PostStatus, u64>, ApiError> {
-        self.engine.store.counts_by_status().await.map_err(|error| storage(&error))
-    }
+#[handler]
+async fn count_posts(call: &Call, _: CountPosts) -> Result<BTreeMap<PostStatus, u64>, ApiError> {
+    call.engine.store.counts_by_status().await.map_err(|error| storage(&error))
 }
 
-impl Handle<ListPosts> for Call {
-    async fn handle(&self, command: ListPosts) -> Result<Page, ApiError> {
-        let bad = || ApiError::new(Code::BadRequest, "This page cursor is not valid for this list.");
-        let after: Option<Cursor> = command.after.map(|text| text.parse()).transpose().map_err(|_| bad())?;
-        let filter = filter(command.filter);
-        let store = &self.engine.store;
-        let limit = command.limit.clamp(1, 200);
-        let page = store.posts_page(&filter, Order::Changed, after, limit).await.map_err(|error| storage(&error))?;
-        let total = store.posts_count(&filter).await.map_err(|error| storage(&error))?;
-        let accounts = self.engine.accounts().await?;
-        let beside = self.engine.beside(&accounts).await?;
-        let lines = page.rows.into_iter().map(|row| line(row, &beside)).collect();
-        Ok(Page { lines, next: page.next.map(|cursor| cursor.to_string()), total })
-    }
+#[handler]
+async fn list_posts(call: &Call, command: ListPosts) -> Result<Page, ApiError> {
+    let bad = || ApiError::new(Code::BadRequest, "This page cursor is not valid for this list.");
+    let after: Option<Cursor> = command.after.map(|text| text.parse()).transpose().map_err(|_| bad())?;
+    let filter = filter(command.filter);
+    let store = &call.engine.store;
+    let limit = command.limit.clamp(1, 200);
+    let page = store.posts_page(&filter, Order::Changed, after, limit).await.map_err(|error| storage(&error))?;
+    let total = store.posts_count(&filter).await.map_err(|error| storage(&error))?;
+    let accounts = call.engine.accounts().await?;
+    let beside = call.engine.beside(&accounts).await?;
+    let lines = page.rows.into_iter().map(|row| line(row, &beside)).collect();
+    Ok(Page { lines, next: page.next.map(|cursor| cursor.to_string()), total })
 }
 
-impl Handle<FindPosts> for Call {
-    async fn handle(&self, command: FindPosts) -> Result<Vec<Hit>, ApiError> {
-        let limit = command.limit.clamp(1, 50);
-        let found = self.engine.store.posts_found(&command.text, limit).await.map_err(|error| storage(&error))?;
-        let accounts = self.engine.accounts().await?;
-        let beside = self.engine.beside(&accounts).await?;
-        let hits = found.into_iter().map(|FoundPost { mut row, in_title }| {
-            let snippet = if in_title { Vec::new() } else { std::mem::take(&mut row.snippet) };
-            let snippet = snippet.into_iter().map(|part| SnippetPart { text: part.text, hit: part.hit }).collect();
-            Hit { line: line(row, &beside), snippet }
-        });
-        Ok(hits.collect())
-    }
+#[handler]
+async fn find_posts(call: &Call, command: FindPosts) -> Result<Vec<Hit>, ApiError> {
+    let limit = command.limit.clamp(1, 50);
+    let found = call.engine.store.posts_found(&command.text, limit).await.map_err(|error| storage(&error))?;
+    let accounts = call.engine.accounts().await?;
+    let beside = call.engine.beside(&accounts).await?;
+    let hits = found.into_iter().map(|FoundPost { mut row, in_title }| {
+        let snippet = if in_title { Vec::new() } else { std::mem::take(&mut row.snippet) };
+        let snippet = snippet.into_iter().map(|part| SnippetPart { text: part.text, hit: part.hit }).collect();
+        Hit { line: line(row, &beside), snippet }
+    });
+    Ok(hits.collect())
 }
 
-impl Handle<GetCalendar> for Call {
-    async fn handle(&self, command: GetCalendar) -> Result<Calendar, ApiError> {
-        let GetCalendar { from, to, filter: wanted } = command;
-        let days = to.since(from).map_err(|error| internal(&error))?.get_days();
-        if !(0..DAYS_MAX).contains(&days) {
-            return Err(ApiError::new(Code::BadRequest, "The date range must be between one day and one year."));
+#[handler]
+async fn get_calendar(call: &Call, command: GetCalendar) -> Result<Calendar, ApiError> {
+    let GetCalendar { from, to, filter: wanted } = command;
+    let days = to.since(from).map_err(|error| internal(&error))?.get_days();
+    if !(0..DAYS_MAX).contains(&days) {
+        return Err(ApiError::new(Code::BadRequest, "The date range must be between one day and one year."));
+    }
+    let (zone, tz) = call.time_zone()?;
+    let accounts = call.engine.accounts().await?;
+    let (start, end) = (midnight(from, &tz)?, midnight(next_day(to)?, &tz)?);
+    let rows = call.engine.store.posts_between(start, end, &filter(wanted.clone())).await.map_err(|e| storage(&e))?;
+    let free = if days < SLOT_DAYS_MAX {
+        let everything = (wanted == Filter::default()).then_some(rows.as_slice());
+        call.free_in_calendar(&wanted, everything, start, end).await?
+    } else {
+        Vec::new()
+    };
+    let beside = call.engine.beside(&accounts).await?;
+    let (mut rows, mut free) = (rows.into_iter().peekable(), free.into_iter().peekable());
+    let external = call.engine.external_posts(&wanted, (start, end), u32::MAX).await?;
+    let mut external = external.into_iter().rev().peekable();
+    let mut calendar = Vec::new();
+    let mut day = from;
+    while day <= to {
+        let tomorrow = next_day(day)?;
+        let ends = midnight(tomorrow, &tz)?;
+        let mut lines = Vec::new();
+        while let Some(row) = rows.next_if(|row| row.due_at.is_some_and(|due| due < ends)) {
+            lines.push(line(row, &beside));
         }
-        let (zone, tz) = self.time_zone()?;
-        let accounts = self.engine.accounts().await?;
-        let (start, end) = (midnight(from, &tz)?, midnight(next_day(to)?, &tz)?);
-        let rows =
-            self.engine.store.posts_between(start, end, &filter(wanted.clone())).await.map_err(|e| storage(&e))?;
-        let free = if days < SLOT_DAYS_MAX {
-            let everything = (wanted == Filter::default()).then_some(rows.as_slice());
-            self.free_in_calendar(&wanted, everything, start, end).await?
-        } else {
-            Vec::new()
-        };
-        let beside = self.engine.beside(&accounts).await?;
-        let (mut rows, mut free) = (rows.into_iter().peekable(), free.into_iter().peekable());
-        let external = self.engine.external_posts(&wanted, (start, end), u32::MAX).await?;
-        let mut external = external.into_iter().rev().peekable();
-        let mut calendar = Vec::new();
-        let mut day = from;
-        while day <= to {
-            let tomorrow = next_day(day)?;
-            let ends = midnight(tomorrow, &tz)?;
-            let mut lines = Vec::new();
-            while let Some(row) = rows.next_if(|row| row.due_at.is_some_and(|due| due < ends)) {
-                lines.push(line(row, &beside));
-            }
-            let free = std::iter::from_fn(|| free.next_if(|slot| slot.at < ends)).collect();
-            let external = std::iter::from_fn(|| external.next_if(|post| post.published_at < ends)).collect();
-            let before = tz.to_offset(midnight(day, &tz)?).seconds();
-            let clock_change_min = (tz.to_offset(ends).seconds() - before) / 60;
-            calendar.push(CalendarDay { day, lines, external, free, clock_change_min });
-            day = tomorrow;
-        }
-        let mut entries = self.entries_between(from, to).await?;
-        // whoever looks for words does not look for other entries
-        let words = wanted.text.to_lowercase();
-        entries.retain(|Entry { text, .. }| {
-            let said = format!("{} {}", text.title, text.note).to_lowercase();
-            words.split_whitespace().all(|word| said.contains(word))
-        });
-        let campaigns = self.engine.campaigns_between(from, to, &wanted).await?;
-        Ok(Calendar { zone, days: calendar, entries, campaigns })
+        let free = std::iter::from_fn(|| free.next_if(|slot| slot.at < ends)).collect();
+        let external = std::iter::from_fn(|| external.next_if(|post| post.published_at < ends)).collect();
+        let before = tz.to_offset(midnight(day, &tz)?).seconds();
+        let clock_change_min = (tz.to_offset(ends).seconds() - before) / 60;
+        calendar.push(CalendarDay { day, lines, external, free, clock_change_min });
+        day = tomorrow;
     }
+    let mut entries = call.entries_between(from, to).await?;
+    // whoever looks for words does not look for other entries
+    let words = wanted.text.to_lowercase();
+    entries.retain(|Entry { text, .. }| {
+        let said = format!("{} {}", text.title, text.note).to_lowercase();
+        words.split_whitespace().all(|word| said.contains(word))
+    });
+    let campaigns = call.engine.campaigns_between(from, to, &wanted).await?;
+    Ok(Calendar { zone, days: calendar, entries, campaigns })
 }
 
-impl Handle<GetPost> for Call {
-    async fn handle(&self, command: GetPost) -> Result<PostView, ApiError> {
-        let Record::Post(post) = self.engine.record(Key::Post(command.post)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let store = &self.engine.store;
-        let jobs = store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;
-        let media =
-            store.media(&post.draft.images().into_iter().collect::<Vec<_>>()).await.map_err(|error| storage(&error))?;
-        let signed = post.is_signed();
-        let series = match &post.place {
-            Some(place) => match store.record(Key::Series(place.series)).await.map_err(|error| storage(&error))? {
-                Some(Record::Series(series)) => Some(self.engine.series_view(&series).await?),
-                _ => None,
-            },
-            None => None,
-        };
-        let idea = store.idea_of(post.id).await.map_err(|error| storage(&error))?.map(|idea| idea.text);
-        Ok(PostView { post, jobs, media, signed, series, idea })
-    }
+#[handler]
+async fn get_post(call: &Call, command: GetPost) -> Result<PostView, ApiError> {
+    let Record::Post(post) = call.engine.record(Key::Post(command.post)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let store = &call.engine.store;
+    let jobs = store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;
+    let media =
+        store.media(&post.draft.images().into_iter().collect::<Vec<_>>()).await.map_err(|error| storage(&error))?;
+    let signed = post.is_signed();
+    let series = match &post.place {
+        Some(place) => match store.record(Key::Series(place.series)).await.map_err(|error| storage(&error))? {
+            Some(Record::Series(series)) => Some(call.engine.series_view(&series).await?),
+            _ => None,
+        },
+        None => None,
+    };
+    let idea = store.idea_of(post.id).await.map_err(|error| storage(&error))?.map(|idea| idea.text);
+    Ok(PostView { post, jobs, media, signed, series, idea })
 }

@@ -12,7 +12,7 @@ use domain::post::{Content, Post, PostStatus};
 use domain::{Key, Record, Reject};
 use jiff::Timestamp;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 use crate::import::Planned;
 
@@ -21,30 +21,29 @@ const NEAR_S: i64 = 24 * 60 * 60;
 /// So many are shown at most.
 const SHOWN: usize = 10;
 
-impl Handle<FindRepeats> for Call {
-    async fn handle(&self, command: FindRepeats) -> Result<Vec<Repeat>, ApiError> {
-        let Record::Post(post) = self.engine.record(Key::Post(command.post)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let mut repeats = Vec::new();
-        if matches!(post.status, PostStatus::Publishing | PostStatus::Published) {
-            return Ok(repeats);
-        }
-        let planned = post.schedule.as_ref().map(|schedule| schedule.at);
-        let at = command.at.or(planned).unwrap_or_else(|| self.engine.now());
-        for account in post.draft.targets.iter().map(|target| target.account) {
-            let Some(content) = post.draft.content_for(account).filter(|content| !content.is_blank()) else { continue };
-            let (jobs, posts) = self.going_out(account, at, at).await?;
-            for job in jobs.into_iter().filter(|job| job.post != post.id) {
-                let Some(other) = posts.get(&job.post) else { continue };
-                if other.draft.content_for(account).is_some_and(|theirs| content.says_the_same(theirs)) {
-                    repeats.push(Repeat { account, post: other.id, title: other.draft.shown_title(), at: job.due_at });
-                }
+#[handler]
+async fn find_repeats(call: &Call, command: FindRepeats) -> Result<Vec<Repeat>, ApiError> {
+    let Record::Post(post) = call.engine.record(Key::Post(command.post)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let mut repeats = Vec::new();
+    if matches!(post.status, PostStatus::Publishing | PostStatus::Published) {
+        return Ok(repeats);
+    }
+    let planned = post.schedule.as_ref().map(|schedule| schedule.at);
+    let at = command.at.or(planned).unwrap_or_else(|| call.engine.now());
+    for account in post.draft.targets.iter().map(|target| target.account) {
+        let Some(content) = post.draft.content_for(account).filter(|content| !content.is_blank()) else { continue };
+        let (jobs, posts) = call.going_out(account, at, at).await?;
+        for job in jobs.into_iter().filter(|job| job.post != post.id) {
+            let Some(other) = posts.get(&job.post) else { continue };
+            if other.draft.content_for(account).is_some_and(|theirs| content.says_the_same(theirs)) {
+                repeats.push(Repeat { account, post: other.id, title: other.draft.shown_title(), at: job.due_at });
             }
         }
-        repeats.truncate(SHOWN);
-        Ok(repeats)
     }
+    repeats.truncate(SHOWN);
+    Ok(repeats)
 }
 
 /// What each account gets, by the [`words`] and the time, so that a row is compared only with what may repeat it.

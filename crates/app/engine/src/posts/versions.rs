@@ -13,7 +13,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 use store::{Commit, LoggedMutation};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 
 /// The newest so many entries of a post are read.
@@ -206,86 +206,72 @@ impl Call {
     }
 }
 
-impl Handle<ListVersions> for Call {
-    async fn handle(&self, command: ListVersions) -> Result<Versions, ApiError> {
-        let post = self.post(command.post).await?;
-        let Known { before, lines, whole } = self.texts_of(post.id).await?;
-        let mut versions: Vec<Version> = Vec::new();
-        let mut last = None;
-        if let Some((entry, draft)) = before {
-            versions.push(self.unlogged(&post, &draft, Some(entry), post.created_at).await);
-            last = Some(draft);
-        }
-        let mut authors = BTreeMap::new();
-        for line in lines {
-            let Text { entry, began_at, at, actor, draft, restored } = match line {
-                Line::Text(text) if last.as_ref() != Some(&text.draft) => *text,
-                Line::Text(_) => continue,
-                Line::Mark(_, mark) => {
-                    if let Some(version) = versions.last_mut().filter(|version| version.marks.last() != Some(&mark)) {
-                        version.marks.push(mark);
-                    }
-                    continue;
+#[handler]
+async fn list_versions(call: &Call, command: ListVersions) -> Result<Versions, ApiError> {
+    let post = call.post(command.post).await?;
+    let Known { before, lines, whole } = call.texts_of(post.id).await?;
+    let mut versions: Vec<Version> = Vec::new();
+    let mut last = None;
+    if let Some((entry, draft)) = before {
+        versions.push(call.unlogged(&post, &draft, Some(entry), post.created_at).await);
+        last = Some(draft);
+    }
+    let mut authors = BTreeMap::new();
+    for line in lines {
+        let Text { entry, began_at, at, actor, draft, restored } = match line {
+            Line::Text(text) if last.as_ref() != Some(&text.draft) => *text,
+            Line::Text(_) => continue,
+            Line::Mark(_, mark) => {
+                if let Some(version) = versions.last_mut().filter(|version| version.marks.last() != Some(&mark)) {
+                    version.marks.push(mark);
                 }
-            };
-            if let std::collections::btree_map::Entry::Vacant(unknown) = authors.entry(actor) {
-                unknown.insert(self.name(actor).await);
+                continue;
             }
-            let author = authors.get(&actor).cloned().unwrap_or_default();
-            let (title, characters, marks) = (draft.shown_title(), characters(&draft), Vec::new());
-            let (entry, models) = (Some(entry), draft.models_since(last.as_ref()));
-            versions.push(Version {
-                number: 0,
-                entry,
-                began_at,
-                at,
-                author,
-                title,
-                characters,
-                restored,
-                models,
-                marks,
-            });
-            last = Some(draft);
+        };
+        if let std::collections::btree_map::Entry::Vacant(unknown) = authors.entry(actor) {
+            unknown.insert(call.name(actor).await);
         }
-        let (unedited, edits) = crate::edits::history(&self.engine, &post).await?;
-        if last.is_none() && !edits.is_empty() {
-            let version = self.unlogged(&post, &unedited, Some(Entry::Edit { edit: post.id }), post.created_at).await;
-            versions.push(Version { marks: vec![Mark::Published], ..version });
-        }
-        for (edit, draft) in edits {
-            let version = self.unlogged(&edit, &draft, Some(Entry::Edit { edit: edit.id }), edit.created_at).await;
-            versions.push(Version { marks: vec![Mark::Edited], models: Vec::new(), ..version });
-            last = Some(draft);
-        }
-        // of a post that came into the profile as a whole only what stands there now is known; and it may have come of two changes
-        if last.as_ref() != Some(&post.draft) {
-            let models = post.draft.models_since(last.as_ref());
-            versions.push(Version { models, ..self.unlogged(&post, &post.draft, None, post.updated_at).await });
-        }
-        for (number, version) in (1..).zip(&mut versions) {
-            version.number = number;
-        }
-        versions.reverse();
-        Ok(Versions { versions, whole })
+        let author = authors.get(&actor).cloned().unwrap_or_default();
+        let (title, characters, marks) = (draft.shown_title(), characters(&draft), Vec::new());
+        let (entry, models) = (Some(entry), draft.models_since(last.as_ref()));
+        versions.push(Version { number: 0, entry, began_at, at, author, title, characters, restored, models, marks });
+        last = Some(draft);
+    }
+    let (unedited, edits) = crate::edits::history(&call.engine, &post).await?;
+    if last.is_none() && !edits.is_empty() {
+        let version = call.unlogged(&post, &unedited, Some(Entry::Edit { edit: post.id }), post.created_at).await;
+        versions.push(Version { marks: vec![Mark::Published], ..version });
+    }
+    for (edit, draft) in edits {
+        let version = call.unlogged(&edit, &draft, Some(Entry::Edit { edit: edit.id }), edit.created_at).await;
+        versions.push(Version { marks: vec![Mark::Edited], models: Vec::new(), ..version });
+        last = Some(draft);
+    }
+    // of a post that came into the profile as a whole only what stands there now is known; and it may have come of two changes
+    if last.as_ref() != Some(&post.draft) {
+        let models = post.draft.models_since(last.as_ref());
+        versions.push(Version { models, ..call.unlogged(&post, &post.draft, None, post.updated_at).await });
+    }
+    for (number, version) in (1..).zip(&mut versions) {
+        version.number = number;
+    }
+    versions.reverse();
+    Ok(Versions { versions, whole })
+}
+
+#[handler]
+async fn get_version(call: &Call, command: GetVersion) -> Result<Draft, ApiError> {
+    match command.entry {
+        Some(entry) => call.version(command.post, entry).await,
+        None => Ok(call.post(command.post).await?.draft),
     }
 }
 
-impl Handle<GetVersion> for Call {
-    async fn handle(&self, command: GetVersion) -> Result<Draft, ApiError> {
-        match command.entry {
-            Some(entry) => self.version(command.post, entry).await,
-            None => Ok(self.post(command.post).await?.draft),
-        }
-    }
-}
-
-impl Handle<RestoreVersion> for Call {
-    async fn handle(&self, command: RestoreVersion) -> Result<Written, ApiError> {
-        let RestoreVersion { post, read, entry } = command;
-        let draft = self.version(post, entry).await?;
-        self.write(post, Mutation::RestoreVersion { post, read, seen: None, draft }).await
-    }
+#[handler]
+async fn restore_version(call: &Call, command: RestoreVersion) -> Result<Written, ApiError> {
+    let RestoreVersion { post, read, entry } = command;
+    let draft = call.version(post, entry).await?;
+    call.write(post, Mutation::RestoreVersion { post, read, seen: None, draft }).await
 }
 
 /// The text that an entry of the log wrote.

@@ -10,8 +10,9 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::io::AsyncWriteExt as _;
 
-use crate::dispatch::{Call, Handle};
-use crate::errors::{internal, storage_io};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
+use crate::errors::storage_io;
 use crate::export::folder::Folder;
 use crate::teams::link::Link;
 use crate::{export, images, teams};
@@ -68,8 +69,8 @@ impl Call {
             "format": "sendoff/server-export/1", "server": link.server.origin(), "exported_at": now,
             "items": items, "files": files, "missing_files": missing,
         });
-        let finished = tokio::task::spawn_blocking(move || folder.finish("about.json", about.to_string().as_bytes()));
-        finished.await.map_err(|error| internal(&error))??;
+        let finished = blocking(move || folder.finish("about.json", about.to_string().as_bytes()));
+        finished.await??;
         Ok(DataExported { path, items, files, missing })
     }
 
@@ -82,23 +83,20 @@ impl Call {
         }
         tokio::fs::create_dir_all(folder.path(export::FILES)).await.map_err(|error| storage_io(&error))?;
         let (engine, to) = (Arc::clone(&engine), folder.path(&export::file_name(file, media.kind)));
-        let copied =
-            tokio::task::spawn_blocking(move || images::hand_out(&engine.content_folder(), file, media.kind, &to));
-        copied.await.map_err(|error| internal(&error))?
+        let copied = blocking(move || images::hand_out(&engine.content_folder(), file, media.kind, &to));
+        copied.await?
     }
 }
 
-impl Handle<ExportMyData> for Call {
-    async fn handle(&self, command: ExportMyData) -> Result<DataExported, ApiError> {
-        let link = self.host.teams().link(&command.server).await?;
-        Box::pin(self.export_from(&link, "/me/export", "sendoff-my-data")).await
-    }
+#[handler]
+async fn export_my_data(call: &Call, command: ExportMyData) -> Result<DataExported, ApiError> {
+    let link = call.host.teams().link(&command.server).await?;
+    Box::pin(call.export_from(&link, "/me/export", "sendoff-my-data")).await
 }
 
-impl Handle<ExportOrganisation> for Call {
-    async fn handle(&self, _: ExportOrganisation) -> Result<DataExported, ApiError> {
-        let team = self.engine.require_team()?;
-        let route = format!("/organizations/{}/export", team.organisation);
-        Box::pin(self.export_from(&team.link, &route, "sendoff-organisation")).await
-    }
+#[handler]
+async fn export_organisation(call: &Call, _: ExportOrganisation) -> Result<DataExported, ApiError> {
+    let team = call.engine.require_team()?;
+    let route = format!("/organizations/{}/export", team.organisation);
+    Box::pin(call.export_from(&team.link, &route, "sendoff-organisation")).await
 }

@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 pub(crate) use self::personal::expire_daily;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::teams::failure;
 use crate::teams::link::signed;
@@ -50,68 +50,55 @@ impl Engine {
     }
 }
 
-impl Handle<GetPrivacy> for Call {
-    async fn handle(&self, _: GetPrivacy) -> Result<Privacy, ApiError> {
-        if self.engine.team.is_none() {
-            return Ok(Privacy { retention: self.engine.personal_retention().await?, delete_at: None });
-        }
-        self.engine.privacy_request("GET", "/privacy", None).await
+#[handler]
+async fn get_privacy(call: &Call, _: GetPrivacy) -> Result<Privacy, ApiError> {
+    if call.engine.team.is_none() {
+        return Ok(Privacy { retention: call.engine.personal_retention().await?, delete_at: None });
     }
+    call.engine.privacy_request("GET", "/privacy", None).await
 }
 
-impl Handle<PreviewRetention> for Call {
-    async fn handle(&self, command: PreviewRetention) -> Result<Expired, ApiError> {
-        if self.engine.team.is_none() {
-            return self.engine.preview_personal_retention(command.retention).await;
-        }
-        self.engine
-            .organisation_request(
-                "POST",
-                "/retention/preview",
-                Some(self.engine.retention_body(command.retention).await?),
-            )
-            .await
+#[handler]
+async fn preview_retention(call: &Call, command: PreviewRetention) -> Result<Expired, ApiError> {
+    if call.engine.team.is_none() {
+        return call.engine.preview_personal_retention(command.retention).await;
     }
+    call.engine
+        .organisation_request("POST", "/retention/preview", Some(call.engine.retention_body(command.retention).await?))
+        .await
 }
 
-impl Handle<SetRetention> for Call {
-    async fn handle(&self, command: SetRetention) -> Result<Privacy, ApiError> {
-        if self.engine.team.is_none() {
-            return self.set_personal_retention(command.retention).await;
-        }
-        self.engine
-            .privacy_request("PUT", "/retention", Some(self.engine.retention_body(command.retention).await?))
-            .await
+#[handler]
+async fn set_retention(call: &Call, command: SetRetention) -> Result<Privacy, ApiError> {
+    if call.engine.team.is_none() {
+        return call.set_personal_retention(command.retention).await;
     }
+    call.engine.privacy_request("PUT", "/retention", Some(call.engine.retention_body(command.retention).await?)).await
 }
 
-impl Handle<DeleteOrganisation> for Call {
-    async fn handle(&self, command: DeleteOrganisation) -> Result<Privacy, ApiError> {
-        self.engine.privacy_request("POST", "/deletion", Some(json!({ "name": command.name }))).await
-    }
+#[handler]
+async fn delete_organisation(call: &Call, command: DeleteOrganisation) -> Result<Privacy, ApiError> {
+    call.engine.privacy_request("POST", "/deletion", Some(json!({ "name": command.name }))).await
 }
 
-impl Handle<KeepOrganisation> for Call {
-    async fn handle(&self, _: KeepOrganisation) -> Result<Privacy, ApiError> {
-        self.engine.privacy_request("DELETE", "/deletion", None).await
-    }
+#[handler]
+async fn keep_organisation(call: &Call, _: KeepOrganisation) -> Result<Privacy, ApiError> {
+    call.engine.privacy_request("DELETE", "/deletion", None).await
 }
 
-impl Handle<DeleteMyAccount> for Call {
-    async fn handle(&self, command: DeleteMyAccount) -> Result<(), ApiError> {
-        let link = self.host.teams().link(&command.server).await?;
-        let password = command.password.as_ref().map(|password| password.0.as_str());
-        let body = json!({ "password": password, "keep_content": command.keep_content });
-        link.request::<()>("POST", "/me/erasure", Some(body)).await?;
-        Box::pin(self.host.forget_account(&command.server)).await
-    }
+#[handler]
+async fn delete_my_account(call: &Call, command: DeleteMyAccount) -> Result<(), ApiError> {
+    let link = call.host.teams().link(&command.server).await?;
+    let password = command.password.as_ref().map(|password| password.0.as_str());
+    let body = json!({ "password": password, "keep_content": command.keep_content });
+    link.request::<()>("POST", "/me/erasure", Some(body)).await?;
+    Box::pin(call.host.forget_account(&command.server)).await
 }
 
-impl Handle<ProveFactorAt> for Call {
-    async fn handle(&self, command: ProveFactorAt) -> Result<(), ApiError> {
-        let link = self.host.teams().link(&command.server).await?;
-        let page = signed!(link, |access| link.server.factor_page(access)).map_err(|error| failure(&error))?;
-        let opened = self.engine.ports.opener.open(&page);
-        opened.map_err(|error| ApiError::new(Code::Internal, "Your browser could not be opened.").with_detail(error))
-    }
+#[handler]
+async fn prove_factor_at(call: &Call, command: ProveFactorAt) -> Result<(), ApiError> {
+    let link = call.host.teams().link(&command.server).await?;
+    let page = signed!(link, |access| link.server.factor_page(access)).map_err(|error| failure(&error))?;
+    let opened = call.engine.ports.opener.open(&page);
+    opened.map_err(|error| ApiError::new(Code::Internal, "Your browser could not be opened.").with_detail(error))
 }

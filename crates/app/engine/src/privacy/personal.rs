@@ -82,10 +82,10 @@ impl Call {
         // Held until both settings are written, so that a mix of old and new periods deletes nothing.
         self.store_retention(Retention { hold: true, ..retention }).await?;
         let keep_days = Some(retention.messages_days.unwrap_or(0));
-        Box::pin(self.handle(SetInboxSettings { keep_days, ..SetInboxSettings::default() })).await?;
+        self.handle(SetInboxSettings { keep_days, ..SetInboxSettings::default() }).await?;
         self.store_retention(retention).await?;
         self.engine.announce(&[Tag::Inbox], Origin::Shell);
-        Box::pin(self.engine.forget_expired_conversations()).await?;
+        self.engine.forget_expired_conversations().await?;
         Box::pin(self.engine.apply_personal_retention()).await?;
         Ok(Privacy { retention, delete_at: None })
     }

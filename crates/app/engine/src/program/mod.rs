@@ -9,35 +9,34 @@ use std::sync::PoisonError;
 use store::Warning;
 use url::Url;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 use crate::host::WELCOMED;
 use crate::settings;
 
-impl Handle<GetProgram> for Call {
-    async fn handle(&self, _: GetProgram) -> Result<Program, ApiError> {
-        let engine = &self.engine;
-        let person = engine.name_of(engine.person).await?.unwrap_or_default();
-        let welcomed = engine.sample
-            || engine.team.is_some()
-            || engine.store.setting(WELCOMED).await.map_err(|e| storage(&e))?.is_some();
-        Ok(Program {
-            version: self.host.version().to_owned(),
-            profile: engine.folder.display().to_string(),
-            sample: engine.sample,
-            person,
-            welcomed,
-            settings: engine.settings(),
-            zone: engine.zone(),
-            vault: if engine.sample { VaultState::Sample } else { engine.vault.state() },
-            passphrase: engine.vault.has_passphrase(),
-            encrypted: engine.is_encrypted(),
-            publishing: self.host.publishing_state(engine),
-            now: engine.now(),
-            misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
-            failing_jobs: Vec::new(),
-        })
-    }
+#[handler]
+async fn get_program(call: &Call, _: GetProgram) -> Result<Program, ApiError> {
+    let engine = &call.engine;
+    let person = engine.name_of(engine.person).await?.unwrap_or_default();
+    let welcomed = engine.sample
+        || engine.team.is_some()
+        || engine.store.setting(WELCOMED).await.map_err(|e| storage(&e))?.is_some();
+    Ok(Program {
+        version: call.host.version().to_owned(),
+        profile: engine.folder.display().to_string(),
+        sample: engine.sample,
+        person,
+        welcomed,
+        settings: engine.settings(),
+        zone: engine.zone(),
+        vault: if engine.sample { VaultState::Sample } else { engine.vault.state() },
+        passphrase: engine.vault.has_passphrase(),
+        encrypted: engine.is_encrypted(),
+        publishing: call.host.publishing_state(engine),
+        now: engine.now(),
+        misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
+        failing_jobs: call.host.failing_jobs(),
+    })
 }
 
 fn misplaced(warning: &Warning) -> Misplaced {
@@ -47,61 +46,55 @@ fn misplaced(warning: &Warning) -> Misplaced {
     }
 }
 
-impl Handle<NamePerson> for Call {
-    async fn handle(&self, command: NamePerson) -> Result<Saved, ApiError> {
-        let mutation = Mutation::NamePerson { person: self.engine.person, name: command.name };
-        Ok(Saved { undo: self.engine.mutate(mutation).await?.undo() })
-    }
+#[handler]
+async fn name_person(call: &Call, command: NamePerson) -> Result<Saved, ApiError> {
+    let mutation = Mutation::NamePerson { person: call.engine.person, name: command.name };
+    Ok(Saved { undo: call.engine.mutate(mutation).await?.undo() })
 }
 
-impl Handle<ChangeSettings> for Call {
-    async fn handle(&self, command: ChangeSettings) -> Result<Settings, ApiError> {
-        // an organisation has no settings of its own: they are the person's
-        let engine = self.engine.keeper();
-        settings::check(&command.settings)?;
-        let bad = |sentence| ApiError::new(Code::BadRequest, sentence);
-        engine.ports.networks.configure(&settings::for_networks(&command.settings)).map_err(bad)?;
-        if let Err(error) = settings::write(&engine.store, &command.settings).await {
-            // what is not kept is not used either
-            engine.ports.networks.configure(&settings::for_networks(&engine.settings())).map_err(bad)?;
-            return Err(error);
-        }
-        *engine.settings.write().unwrap_or_else(PoisonError::into_inner) = command.settings.clone();
-        Ok(command.settings)
+#[handler]
+async fn change_settings(call: &Call, command: ChangeSettings) -> Result<Settings, ApiError> {
+    // an organisation has no settings of its own: they are the person's
+    let engine = call.engine.keeper();
+    settings::check(&command.settings)?;
+    let bad = |sentence| ApiError::new(Code::BadRequest, sentence);
+    engine.ports.networks.configure(&settings::for_networks(&command.settings)).map_err(bad)?;
+    if let Err(error) = settings::write(&engine.store, &command.settings).await {
+        // what is not kept is not used either
+        engine.ports.networks.configure(&settings::for_networks(&engine.settings())).map_err(bad)?;
+        return Err(error);
     }
+    *engine.settings.write().unwrap_or_else(PoisonError::into_inner) = command.settings.clone();
+    Ok(command.settings)
 }
 
-impl Handle<FinishWelcome> for Call {
-    async fn handle(&self, command: FinishWelcome) -> Result<(), ApiError> {
-        if command.encrypt && !self.engine.sample {
-            crate::at_rest::encrypt_if_new(&self.host).await?;
-        }
-        let value = serde_json::Value::Bool(true);
-        self.engine.store.put_setting(WELCOMED, &value).await.map_err(|error| storage(&error))
+#[handler]
+async fn finish_welcome(call: &Call, command: FinishWelcome) -> Result<(), ApiError> {
+    if command.encrypt && !call.engine.sample {
+        crate::at_rest::encrypt_if_new(&call.host).await?;
     }
+    let value = serde_json::Value::Bool(true);
+    call.engine.store.put_setting(WELCOMED, &value).await.map_err(|error| storage(&error))
 }
 
-impl Handle<OpenSample> for Call {
-    async fn handle(&self, command: OpenSample) -> Result<(), ApiError> {
-        self.host.open_sample(command.kind).await
-    }
+#[handler]
+async fn open_sample(call: &Call, command: OpenSample) -> Result<(), ApiError> {
+    call.host.open_sample(command.kind).await
 }
 
-impl Handle<LeaveSample> for Call {
-    async fn handle(&self, command: LeaveSample) -> Result<(), ApiError> {
-        self.host.leave_sample(command.delete).await
-    }
+#[handler]
+async fn leave_sample(call: &Call, command: LeaveSample) -> Result<(), ApiError> {
+    call.host.leave_sample(command.delete).await
 }
 
-impl Handle<OpenLink> for Call {
-    async fn handle(&self, command: OpenLink) -> Result<(), ApiError> {
-        let url = openable(&command.url, &self.engine.settings().private_servers)?;
-        self.engine
-            .ports
-            .opener
-            .open(url.as_str())
-            .map_err(|error| ApiError::new(Code::Internal, "Your browser could not be opened.").with_detail(error))
-    }
+#[handler]
+async fn open_link(call: &Call, command: OpenLink) -> Result<(), ApiError> {
+    let url = openable(&command.url, &call.engine.settings().private_servers)?;
+    call.engine
+        .ports
+        .opener
+        .open(url.as_str())
+        .map_err(|error| ApiError::new(Code::Internal, "Your browser could not be opened.").with_detail(error))
 }
 
 /// An address that may be handed to the browser: https, a plain host, nothing hidden in it.

@@ -43,6 +43,7 @@ pub(crate) async fn listed(engine: &Engine) -> Result<Vec<BlockedPost>, ApiError
     find(engine, None, plus(engine.now(), LISTED_S)).await
 }
 
+#[boxed::boxed]
 async fn find(engine: &Engine, edits_until: Option<Timestamp>, until: Timestamp) -> Result<Vec<BlockedPost>, ApiError> {
     let statuses = vec![PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
     let filter = PostFilter { statuses, to: edits_until, ..PostFilter::default() };

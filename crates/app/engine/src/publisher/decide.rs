@@ -13,6 +13,7 @@ use super::team;
 use super::unconfirmed::{current, linked, look_again, look_for, read_link, record, would_be_allowed};
 use crate::engine::Engine;
 
+#[boxed::boxed]
 pub(crate) async fn decide(engine: &Engine, id: JobId, decision: Decision) -> Result<JobDecided, ApiError> {
     let mutation = Mutation::Decide { job: id, decision: decision.clone(), seen: None, keys: engine.fresh_keys(1)? };
     let job = current(engine, id).await?;

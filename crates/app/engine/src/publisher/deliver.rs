@@ -15,6 +15,7 @@ use tokio::sync::Notify;
 
 use super::input::Input;
 use super::{Lane, files, look_up, notices, step, step_noting, team, temporary, unconfirmed, until};
+use crate::blocking::blocking;
 use crate::engine::{Engine, Note, Shared};
 use crate::images;
 use crate::sessions::NoSession;
@@ -390,7 +391,7 @@ pub(super) async fn load_images(
             tracing::info!(error.code = ?error.code, "a file of a team is not here yet");
         }
         let (folder, most) = (engine.content_folder(), domain::text::fit::bytes_on_delivery(&media, account.rules()));
-        let loaded = tokio::task::spawn_blocking(move || {
+        let loaded = blocking(move || {
             if media.kind.is_video() {
                 return images::on_disk(&folder, media.id).map(|file| (media, file));
             }

@@ -64,6 +64,7 @@ pub(super) async fn remember(
 }
 
 /// Makes one attempt for each published post that still lacks something, or `only` for one delivery.
+#[boxed::boxed]
 pub(crate) async fn add_pending(engine: &Engine, only: Option<JobId>) -> Result<(), ApiError> {
     for (id, pending) in read(engine).await?.into_iter().filter(|(id, _)| only.is_none_or(|only| only == *id)) {
         let left = match engine.store.record(Key::Job(id)).await.map_err(|error| storage(&error))? {

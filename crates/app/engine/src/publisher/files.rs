@@ -19,7 +19,8 @@ use networks::bucket::{Action, Bucket};
 use networks::scheduler::RemoteScheduler;
 use networks::{Adapter, Credential, ImageFile, MediaHelp, PrepareError, PrepareInput};
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::images;
 use crate::network::{bucket, bucket_cleanup};
@@ -32,10 +33,9 @@ pub(super) const FETCHED_LEAD_S: i64 = 6 * 24 * 60 * 60;
 #[derive(Debug, Default)]
 pub(crate) struct Uploads(Mutex<BTreeMap<JobId, UploadView>>);
 
-impl Handle<ListUploads> for Call {
-    async fn handle(&self, _: ListUploads) -> Result<Vec<UploadView>, ApiError> {
-        Ok(self.engine.uploads.0.lock().unwrap_or_else(PoisonError::into_inner).values().cloned().collect())
-    }
+#[handler]
+async fn list_uploads(call: &Call, _: ListUploads) -> Result<Vec<UploadView>, ApiError> {
+    Ok(call.engine.uploads.0.lock().unwrap_or_else(PoisonError::into_inner).values().cloned().collect())
 }
 
 /// Takes a job's upload off the list when its preparation ends, also if that is cancelled.
@@ -225,7 +225,7 @@ pub(super) async fn thumbnail(engine: &Engine, account: &Account, media: &Media)
         return None;
     }
     let (folder, id) = (engine.content_folder(), media.id);
-    let bytes = tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Thumb)).await.ok()?.ok()??;
+    let bytes = blocking(move || images::load(&folder, id, ImageSize::Thumb)).await.ok()?.ok()??;
     bytes.starts_with(b"\xff\xd8").then(|| bytes.into())
 }
 
@@ -233,8 +233,7 @@ pub(super) async fn thumbnail(engine: &Engine, account: &Account, media: &Media)
 async fn poster(engine: &Engine, files: &[ImageFile], images: &[Image]) -> Option<ImageFile> {
     let (video, image) = files.iter().zip(images).find(|(file, _)| file.kind.is_video())?;
     let (folder, id) = (engine.content_folder(), image.media);
-    let bytes =
-        tokio::task::spawn_blocking(move || images::load(&folder, id, ImageSize::Preview)).await.ok()?.ok()??;
+    let bytes = blocking(move || images::load(&folder, id, ImageSize::Preview)).await.ok()?.ok()??;
     let kind = if bytes.starts_with(b"\xff\xd8") { MediaType::Jpeg } else { MediaType::Png };
     Some(ImageFile {
         bytes: bytes.into(),

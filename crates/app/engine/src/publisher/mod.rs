@@ -32,6 +32,7 @@ mod unconfirmed;
 mod watch;
 
 use std::collections::{HashMap, HashSet};
+use std::panic::AssertUnwindSafe;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -40,9 +41,11 @@ use contract::{ApiError, Origin, Tag};
 use domain::id::{AccountId, JobId, PostId};
 use domain::job::{Job, JobState, Reason, plus};
 use domain::{Key, Mutation, Record};
+use futures::FutureExt;
 use jiff::Timestamp;
 use tokio::sync::Notify;
 
+use crate::blocking::spawn;
 use crate::engine::{Engine, Note, Shared};
 use crate::errors::storage;
 pub(crate) use locked::watch_vault;
@@ -124,34 +127,50 @@ pub(crate) struct Lane {
 
 pub(crate) type SharedRunning = Arc<Mutex<Running>>;
 
-/// Publishes until it is aborted. `since` is the wall clock and the uptime from which on a clock jump is noticed.
-pub(crate) async fn run(engine: Shared, since: (Timestamp, Duration)) {
-    let running = SharedRunning::default();
-    lock(&running).watch.look(since.0, since.1);
-    let mut skew = Skew::default();
-    let mut rechecks = recheck::Rechecks::default();
-    let (mut first, mut looked) = (true, Duration::ZERO);
+/// What outlives a restart of [`run`]. Deliveries continue meanwhile, and a clock jump that the user accepted is no news.
+#[derive(Debug)]
+pub(crate) struct State {
+    running: SharedRunning,
+    skew: Skew,
+    rechecks: recheck::Rechecks,
+    /// No tick has finished yet.
+    first: bool,
+}
+
+impl State {
+    /// A clock jump is measured from now.
+    pub(crate) fn new(engine: &Engine) -> Self {
+        let (running, (now, uptime)) = (SharedRunning::default(), engine.ports.clock.both());
+        lock(&running).watch.look(now, uptime);
+        Self { running, skew: Skew::default(), rechecks: recheck::Rechecks::default(), first: true }
+    }
+}
+
+/// Publishes until it is aborted.
+pub(crate) async fn run(engine: &Shared, state: &mut State) {
+    let State { running, skew, rechecks, first } = state;
+    let mut looked = Duration::ZERO;
     loop {
-        if let Some(by_s) = skew.look(&engine).await {
-            pause_for_clock(&engine, by_s).await;
+        if let Some(by_s) = skew.look(engine).await {
+            pause_for_clock(engine, by_s).await;
         }
         let (now, uptime) = engine.ports.clock.both();
-        let seen = lock(&running).watch.look(now, uptime);
+        let seen = lock(running).watch.look(now, uptime);
         match seen {
             Seen::Steady => {}
             Seen::Resumed { slept } => tracing::info!(slept_s = slept.as_secs(), "the machine was asleep"),
-            Seen::Jumped { by_s } => pause_for_clock(&engine, by_s).await,
+            Seen::Jumped { by_s } => pause_for_clock(engine, by_s).await,
         }
         let early = SHORTEST.saturating_sub(uptime.saturating_sub(looked));
         if !early.is_zero() {
             // with every news at the clock, so that nobody resumes under one that is about to pause it
-            sleep_or_news(&engine, early).await;
+            sleep_or_news(engine, early).await;
             continue;
         }
         looked = engine.ports.clock.uptime();
-        let next = match tick(&engine, &running, first).await {
+        let next = match tick(engine, running, *first).await {
             Ok(next) => {
-                first = false;
+                *first = false;
                 next
             }
             Err(error) => {
@@ -159,9 +178,10 @@ pub(crate) async fn run(engine: Shared, since: (Timestamp, Duration)) {
                 None
             }
         };
-        rechecks.start_due(&engine).await;
+        fail::fail_point!("publisher-ticked");
+        rechecks.start_due(engine).await;
         let wait = next.map_or(TICK, |at| until(engine.now(), at).min(TICK));
-        sleep_or_news(&engine, wait).await;
+        sleep_or_news(engine, wait).await;
     }
 }
 
@@ -358,25 +378,34 @@ fn start(engine: &Shared, running: &SharedRunning, job: Job, work: Work) {
         Arc::clone(running.lanes.entry(job.account).or_default())
     };
     let place = Place { running: Arc::clone(running), job: job.id, engine: Arc::clone(engine) };
-    tokio::spawn(async move {
-        let _in_progress = in_progress;
-        let steady_for = |time| {
-            let (now, uptime) = place.engine.ports.clock.both();
-            lock(&place.running).watch.is_steady_for(time, now, uptime)
-        };
-        match work {
-            Work::Deliver => {
-                deliver::deliver(&place.engine, &lane, &bell, job, steady_for).await;
-                if let Ok(Record::Job(job)) = place.engine.record(Key::Job(place.job)).await {
-                    lock(&place.running).has_ended(&job);
-                }
-            }
-            Work::LookUp => {
-                let _one_at_a_time = lane.making.lock().await;
-                look_up::look_up(&place.engine, job, steady_for).await;
-            }
+    spawn(async move {
+        let outcome = AssertUnwindSafe(attend(&place, &lane, &bell, job, work)).catch_unwind().await;
+        drop(in_progress);
+        if outcome.is_err() {
+            // Its lease or ticket expires, as after a crash. A look-up has neither, and would be repeated at once.
+            tracing::error!(job.id = %place.job, "a delivery panicked");
+            place.engine.ports.clock.sleep(TICK).await;
         }
     });
+}
+
+async fn attend(place: &Place, lane: &Lane, bell: &Notify, job: Job, work: Work) {
+    let steady_for = |time| {
+        let (now, uptime) = place.engine.ports.clock.both();
+        lock(&place.running).watch.is_steady_for(time, now, uptime)
+    };
+    match work {
+        Work::Deliver => {
+            deliver::deliver(&place.engine, lane, bell, job, steady_for).await;
+            if let Ok(Record::Job(job)) = place.engine.record(Key::Job(place.job)).await {
+                lock(&place.running).has_ended(&job);
+            }
+        }
+        Work::LookUp => {
+            let _one_at_a_time = lane.making.lock().await;
+            look_up::look_up(&place.engine, job, steady_for).await;
+        }
+    }
 }
 
 /// Frees the job when the work ends, however it ends.

@@ -47,6 +47,7 @@ pub(super) async fn your_turn(engine: &Engine, job: &Job) {
     trouble(engine, job, NoticeKind::YourTurn, |words| words.your_turn()).await;
 }
 
+#[boxed::boxed]
 pub(super) async fn failed(engine: &Engine, job: &Job) {
     trouble(engine, job, NoticeKind::Failed, |words| words.failed()).await;
 }

@@ -28,7 +28,7 @@ pub(super) async fn report(engine: &Engine, done: &Done) {
         // nobody listening is fine
         let _ = engine.events.send(Event::Delivery(Box::new(delivery)));
     }
-    if let Err(error) = Box::pin(super::extras::add_pending(engine, Some(job.id))).await {
+    if let Err(error) = super::extras::add_pending(engine, Some(job.id)).await {
         tracing::warn!(error.code = ?error.code, "a post's cover or captions must wait");
     }
 }

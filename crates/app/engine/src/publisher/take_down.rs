@@ -18,6 +18,7 @@ const POLL: Duration = Duration::from_millis(100);
 
 /// Removes the replies first: if that stops half way, what is left is still a thread, and the delivery is still live. Returns whether
 /// one more part remains unconfirmed.
+#[boxed::boxed]
 pub(crate) async fn take_down(engine: &Engine, id: JobId, account: &Account) -> Result<bool, ApiError> {
     let job = current(engine, id).await?;
     if job.post.is_edit() {

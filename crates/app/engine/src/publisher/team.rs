@@ -19,6 +19,7 @@ use crate::errors::storage;
 
 /// The accounts of the organisation whose deliveries this computer makes: those that were entrusted to it, and those whose credential
 /// it holds and that were entrusted to nobody. `None`, in the profile of a person alone: all.
+#[boxed::boxed]
 pub(crate) async fn accounts(engine: &Engine) -> Option<BTreeSet<AccountId>> {
     engine.team.as_ref()?;
     let Some(organisation) = engine.organisation().await else { return Some(BTreeSet::new()) };

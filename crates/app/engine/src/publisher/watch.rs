@@ -81,7 +81,7 @@ mod tests {
         }
     }
 
-    #[async_trait::async_trait]
+    #[boxed::async_impl]
     impl Clock for Drowsy {
         fn now(&self) -> Timestamp {
             at(i64::try_from(self.second()).unwrap())

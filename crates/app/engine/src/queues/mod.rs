@@ -17,7 +17,7 @@ use domain::{Key, Mutation, Record, Reject};
 use jiff::Timestamp;
 use store::{PostFilter, PostRow};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::posts::reading::PLANNED;
@@ -28,103 +28,97 @@ const LEAD_S: i64 = 5 * 60;
 const LOOK_DAYS: [i64; 3] = [14, 90, 366];
 const DAY_S: i64 = 24 * 60 * 60;
 
-impl Handle<ListQueues> for Call {
-    async fn handle(&self, _: ListQueues) -> Result<Vec<Queue>, ApiError> {
-        self.queues().await
+#[handler]
+async fn list_queues(call: &Call, _: ListQueues) -> Result<Vec<Queue>, ApiError> {
+    call.queues().await
+}
+
+#[handler]
+async fn save_queue(call: &Call, command: SaveQueue) -> Result<QueueSaved, ApiError> {
+    let text = command.text;
+    let (queue, mutation) = match command.queue {
+        Some(queue) => (queue, Mutation::EditQueue { queue, text, base: command.base }),
+        None => {
+            let queue = QueueId::new(call.engine.fresh_id()?);
+            (queue, Mutation::AddQueue { queue, text })
+        }
+    };
+    let done = call.engine.mutate(mutation).await?;
+    match call.engine.record(Key::Queue(queue)).await? {
+        Record::Queue(queue) => Ok(QueueSaved { queue, undo: done.undo() }),
+        _ => Err(Reject::NotFound.into()),
     }
 }
 
-impl Handle<SaveQueue> for Call {
-    async fn handle(&self, command: SaveQueue) -> Result<QueueSaved, ApiError> {
-        let text = command.text;
-        let (queue, mutation) = match command.queue {
-            Some(queue) => (queue, Mutation::EditQueue { queue, text, base: command.base }),
-            None => {
-                let queue = QueueId::new(self.engine.fresh_id()?);
-                (queue, Mutation::AddQueue { queue, text })
-            }
+#[handler]
+async fn delete_queue(call: &Call, command: DeleteQueue) -> Result<Saved, ApiError> {
+    let done = call.engine.mutate(Mutation::DeleteQueue { queue: command.queue }).await?;
+    Ok(Saved { undo: done.undo() })
+}
+
+#[handler]
+async fn next_slots(call: &Call, command: NextSlots) -> Result<Vec<FreeSlot>, ApiError> {
+    let limit = usize::try_from(command.limit.clamp(1, 20)).unwrap_or(1);
+    call.next_slots(None, command.persona, &command.accounts, limit).await
+}
+
+#[handler]
+async fn queue_post(call: &Call, command: QueuePost) -> Result<Queued, ApiError> {
+    let QueuePost { post, read, queue } = command;
+    let Record::Post(current) = call.engine.record(Key::Post(post)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    // two posts at once: the second one looks after the first one has its time
+    let _alone = call.engine.queueing.lock().await;
+    let found = call.next_slots(queue, current.draft.persona, &accounts(&current), 1).await?.pop();
+    let slot = found.ok_or(BadInput::NoFreeTime)?;
+    let (when, keys) = (slot.when.clone(), call.engine.fresh_keys(1)?);
+    let written = call.write(post, Mutation::SchedulePost { post, read, seen: None, when, keys }).await?;
+    Ok(Queued { written, slot })
+}
+
+#[handler]
+async fn queue_posts(call: &Call, command: QueuePosts) -> Result<PostsChanged, ApiError> {
+    let posts = command.posts;
+    if posts.len() > PostsChange::POSTS_MAX {
+        let (measured, limit) = (posts.len() as u64, PostsChange::POSTS_MAX as u64);
+        return Err(Reject::TooLong { field: Field::Posts, measured, limit }.into());
+    }
+    let _alone = call.engine.queueing.lock().await;
+    let (queues, now) = (call.queues().await?, call.engine.now());
+    let [.., days] = LOOK_DAYS;
+    let mut free = call.engine.free(&queues, plus(now, LEAD_S), plus(now, days * DAY_S)).await?;
+    let (mut times, mut left) = (BTreeMap::new(), Vec::new());
+    let known = call.engine.store.posts(&posts).await.map_err(|error| storage(&error))?;
+    for id in posts {
+        let Some(post) = known.get(&id) else { continue };
+        if post.deleted || post.schedule.is_some() || times.contains_key(&id) {
+            continue;
+        }
+        let accounts = accounts(post);
+        let takes = |queue: &&Queue| queue.takes(post.draft.persona, &accounts);
+        let taking: BTreeSet<QueueId> = queues.iter().filter(takes).map(|queue| queue.id).collect();
+        let why = match free.iter().find(|slot| taking.contains(&slot.queue)).cloned() {
+            // what cannot be scheduled leaves its time to the next one
+            Some(slot) => match call.refusal(id, &PostsChange::MoveTo { when: slot.when.clone() }).await? {
+                None => {
+                    free.retain(|other| minute(other.at) != minute(slot.at) || !taking.contains(&other.queue));
+                    times.insert(id, slot.when);
+                    continue;
+                }
+                Some(why) => ApiError::from(why),
+            },
+            None => BadInput::NoFreeTime.into(),
         };
-        let done = self.engine.mutate(mutation).await?;
-        match self.engine.record(Key::Queue(queue)).await? {
-            Record::Queue(queue) => Ok(QueueSaved { queue, undo: done.undo() }),
-            _ => Err(Reject::NotFound.into()),
-        }
+        left.push(Left { post: id, title: post.draft.shown_title(), why });
     }
-}
-
-impl Handle<DeleteQueue> for Call {
-    async fn handle(&self, command: DeleteQueue) -> Result<Saved, ApiError> {
-        let done = self.engine.mutate(Mutation::DeleteQueue { queue: command.queue }).await?;
-        Ok(Saved { undo: done.undo() })
+    if let (true, Some(first)) = (times.is_empty(), left.first()) {
+        return Err(first.why.clone());
     }
-}
-
-impl Handle<NextSlots> for Call {
-    async fn handle(&self, command: NextSlots) -> Result<Vec<FreeSlot>, ApiError> {
-        let limit = usize::try_from(command.limit.clamp(1, 20)).unwrap_or(1);
-        self.next_slots(None, command.persona, &command.accounts, limit).await
-    }
-}
-
-impl Handle<QueuePost> for Call {
-    async fn handle(&self, command: QueuePost) -> Result<Queued, ApiError> {
-        let QueuePost { post, read, queue } = command;
-        let Record::Post(current) = self.engine.record(Key::Post(post)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        // two posts at once: the second one looks after the first one has its time
-        let _alone = self.engine.queueing.lock().await;
-        let found = self.next_slots(queue, current.draft.persona, &accounts(&current), 1).await?.pop();
-        let slot = found.ok_or(BadInput::NoFreeTime)?;
-        let (when, keys) = (slot.when.clone(), self.engine.fresh_keys(1)?);
-        let written = self.write(post, Mutation::SchedulePost { post, read, seen: None, when, keys }).await?;
-        Ok(Queued { written, slot })
-    }
-}
-
-impl Handle<QueuePosts> for Call {
-    async fn handle(&self, command: QueuePosts) -> Result<PostsChanged, ApiError> {
-        let posts = command.posts;
-        if posts.len() > PostsChange::POSTS_MAX {
-            let (measured, limit) = (posts.len() as u64, PostsChange::POSTS_MAX as u64);
-            return Err(Reject::TooLong { field: Field::Posts, measured, limit }.into());
-        }
-        let _alone = self.engine.queueing.lock().await;
-        let (queues, now) = (self.queues().await?, self.engine.now());
-        let [.., days] = LOOK_DAYS;
-        let mut free = self.engine.free(&queues, plus(now, LEAD_S), plus(now, days * DAY_S)).await?;
-        let (mut times, mut left) = (BTreeMap::new(), Vec::new());
-        let known = self.engine.store.posts(&posts).await.map_err(|error| storage(&error))?;
-        for id in posts {
-            let Some(post) = known.get(&id) else { continue };
-            if post.deleted || post.schedule.is_some() || times.contains_key(&id) {
-                continue;
-            }
-            let accounts = accounts(post);
-            let takes = |queue: &&Queue| queue.takes(post.draft.persona, &accounts);
-            let taking: BTreeSet<QueueId> = queues.iter().filter(takes).map(|queue| queue.id).collect();
-            let why = match free.iter().find(|slot| taking.contains(&slot.queue)).cloned() {
-                // what cannot be scheduled leaves its time to the next one
-                Some(slot) => match self.refusal(id, &PostsChange::MoveTo { when: slot.when.clone() }).await? {
-                    None => {
-                        free.retain(|other| minute(other.at) != minute(slot.at) || !taking.contains(&other.queue));
-                        times.insert(id, slot.when);
-                        continue;
-                    }
-                    Some(why) => ApiError::from(why),
-                },
-                None => BadInput::NoFreeTime.into(),
-            };
-            left.push(Left { post: id, title: post.draft.shown_title(), why });
-        }
-        if let (true, Some(first)) = (times.is_empty(), left.first()) {
-            return Err(first.why.clone());
-        }
-        let answer = self.change(times.keys().copied().collect(), PostsChange::MoveEach { times }).await?;
-        left.extend(answer.left);
-        left.truncate(PostsChanged::LEFT_MAX);
-        Ok(PostsChanged { left, ..answer })
-    }
+    let answer = call.change(times.keys().copied().collect(), PostsChange::MoveEach { times }).await?;
+    left.extend(answer.left);
+    left.truncate(PostsChanged::LEFT_MAX);
+    Ok(PostsChanged { left, ..answer })
 }
 
 fn accounts(post: &Post) -> Vec<AccountId> {

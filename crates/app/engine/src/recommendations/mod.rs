@@ -18,7 +18,7 @@ use domain::{Key, Record};
 use store::bulk::Table;
 use trends::DAY_S;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -27,66 +27,63 @@ const SHOWN_MAX: usize = 5;
 /// A queue has an empty slot again next week, and a topic may rise again.
 const RECURRING_S: i64 = 7 * DAY_S;
 
-impl Handle<ListRecommendations> for Call {
-    async fn handle(&self, _: ListRecommendations) -> Result<Recommendations, ApiError> {
-        let mut recommendations = candidates(&self.engine).await?;
-        recommendations.truncate(SHOWN_MAX);
-        Ok(Recommendations { recommendations, sample: self.engine.sample })
-    }
+#[handler]
+async fn list_recommendations(call: &Call, _: ListRecommendations) -> Result<Recommendations, ApiError> {
+    let mut recommendations = candidates(&call.engine).await?;
+    recommendations.truncate(SHOWN_MAX);
+    Ok(Recommendations { recommendations, sample: call.engine.sample })
 }
 
-impl Handle<DismissRecommendation> for Call {
-    async fn handle(&self, command: DismissRecommendation) -> Result<(), ApiError> {
-        let DismissRecommendation { key, restore } = command;
-        if restore {
-            let deleted = self.engine.store.bulk_delete(&DISMISSALS, "key = ?", vec![key.into()]).await;
-            return deleted.map(drop).map_err(|error| storage(&error));
-        }
-        if dismissed(&self.engine).await?.contains(&key) {
-            return Ok(());
-        }
-        let subject = find(&self.engine, &key).await?.subject;
-        dismiss(&self.engine, key, matches!(subject, Subject::EmptySlot { .. } | Subject::RisingTopic { .. })).await
+#[handler]
+async fn dismiss_recommendation(call: &Call, command: DismissRecommendation) -> Result<(), ApiError> {
+    let DismissRecommendation { key, restore } = command;
+    if restore {
+        let deleted = call.engine.store.bulk_delete(&DISMISSALS, "key = ?", vec![key.into()]).await;
+        return deleted.map(drop).map_err(|error| storage(&error));
     }
+    if dismissed(&call.engine).await?.contains(&key) {
+        return Ok(());
+    }
+    let subject = find(&call.engine, &key).await?.subject;
+    dismiss(&call.engine, key, matches!(subject, Subject::EmptySlot { .. } | Subject::RisingTopic { .. })).await
 }
 
-impl Handle<FollowRecommendation> for Call {
-    async fn handle(&self, command: FollowRecommendation) -> Result<Written, ApiError> {
-        let Recommendation { key, title, subject, .. } = find(&self.engine, &command.key).await?;
-        // the others go away when the post is scheduled
-        let settles = matches!(subject, Subject::PostAgain { .. } | Subject::MoreLikeThis { .. });
-        let draft = match subject {
-            Subject::RisingTopic { trend, .. } => {
-                return Box::pin(self.handle(DraftTrend { trend, audience: None, persona: None })).await;
-            }
-            Subject::UnusedIdea { idea } => return Box::pin(self.handle(DraftIdea { idea, persona: None })).await,
-            Subject::EmptySlot { slot } => self.draft_for(slot.persona, &slot.accounts).await?,
-            Subject::SilentAccount { account } => self.draft_for(None, &[account]).await?,
-            Subject::PostAgain { account, persona, post, text } => {
-                let mut mentions = Vec::new();
-                let base = match post {
-                    Some(post) => match self.engine.record(Key::Post(post)).await {
-                        Ok(Record::Post(post)) => {
-                            mentions = post.draft.mentions;
-                            let variant = post.draft.targets.into_iter().find(|target| target.account == account);
-                            variant.and_then(|target| target.variant).unwrap_or(post.draft.base)
-                        }
-                        _ => Content::text(text),
-                    },
-                    None => Content::text(text),
-                };
-                Draft { base, mentions, ..self.draft_for(persona, &[account]).await? }
-            }
-            Subject::MoreLikeThis { account, persona, .. } => {
-                Draft { title: feeds::one_line(&title, Draft::TITLE_MAX), ..self.draft_for(persona, &[account]).await? }
-            }
-        };
-        let written = Box::pin(self.handle(CreatePost { draft })).await?;
-        if settles {
-            dismiss(&self.engine, key, false).await?;
+#[handler]
+async fn follow_recommendation(call: &Call, command: FollowRecommendation) -> Result<Written, ApiError> {
+    let Recommendation { key, title, subject, .. } = find(&call.engine, &command.key).await?;
+    // the others go away when the post is scheduled
+    let settles = matches!(subject, Subject::PostAgain { .. } | Subject::MoreLikeThis { .. });
+    let draft = match subject {
+        Subject::RisingTopic { trend, .. } => {
+            return call.handle(DraftTrend { trend, audience: None, persona: None }).await;
         }
-        Ok(written)
+        Subject::UnusedIdea { idea } => return call.handle(DraftIdea { idea, persona: None }).await,
+        Subject::EmptySlot { slot } => call.draft_for(slot.persona, &slot.accounts).await?,
+        Subject::SilentAccount { account } => call.draft_for(None, &[account]).await?,
+        Subject::PostAgain { account, persona, post, text } => {
+            let mut mentions = Vec::new();
+            let base = match post {
+                Some(post) => match call.engine.record(Key::Post(post)).await {
+                    Ok(Record::Post(post)) => {
+                        mentions = post.draft.mentions;
+                        let variant = post.draft.targets.into_iter().find(|target| target.account == account);
+                        variant.and_then(|target| target.variant).unwrap_or(post.draft.base)
+                    }
+                    _ => Content::text(text),
+                },
+                None => Content::text(text),
+            };
+            Draft { base, mentions, ..call.draft_for(persona, &[account]).await? }
+        }
+        Subject::MoreLikeThis { account, persona, .. } => {
+            Draft { title: feeds::one_line(&title, Draft::TITLE_MAX), ..call.draft_for(persona, &[account]).await? }
+        }
+    };
+    let written = call.handle(CreatePost { draft }).await?;
+    if settles {
+        dismiss(&call.engine, key, false).await?;
     }
+    Ok(written)
 }
 
 impl Call {
@@ -105,6 +102,7 @@ impl Call {
 }
 
 /// Everything that isn't dismissed: the best of each kind first, then the second best, and so on.
+#[boxed::boxed]
 async fn candidates(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
     let dismissed = dismissed(engine).await?;
     let (post_again, more_like_this) = Box::pin(results::good_posts(engine)).await?;

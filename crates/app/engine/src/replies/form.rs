@@ -17,7 +17,7 @@ use serde_json::json;
 use store::bulk::Table;
 
 use super::{History, account, history_of, persona};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -52,54 +52,52 @@ async fn open(engine: &Engine, id: ConversationId) -> Result<(Account, History, 
     Ok((account(engine, conversation.account).await?, history, to))
 }
 
-impl Handle<SaveReplyDraft> for Call {
-    async fn handle(&self, SaveReplyDraft { conversation, text, images }: SaveReplyDraft) -> Result<(), ApiError> {
-        self.engine.conversation(conversation).await?;
-        save_draft(&self.engine, conversation, &ReplyDraft { text, images }).await
-    }
+#[handler]
+async fn save_reply_draft(
+    call: &Call,
+    SaveReplyDraft { conversation, text, images }: SaveReplyDraft,
+) -> Result<(), ApiError> {
+    call.engine.conversation(conversation).await?;
+    save_draft(&call.engine, conversation, &ReplyDraft { text, images }).await
 }
 
-impl Handle<CheckReply> for Call {
-    async fn handle(&self, command: CheckReply) -> Result<ReplyCount, ApiError> {
-        let (account, _, to) = open(&self.engine, command.conversation).await?;
-        let (used, limit) = to.count(&account, &to.content(&account, &command.text, Vec::new()));
-        Ok(ReplyCount { used, limit })
-    }
+#[handler]
+async fn check_reply(call: &Call, command: CheckReply) -> Result<ReplyCount, ApiError> {
+    let (account, _, to) = open(&call.engine, command.conversation).await?;
+    let (used, limit) = to.count(&account, &to.content(&account, &command.text, Vec::new()));
+    Ok(ReplyCount { used, limit })
 }
 
-impl Handle<GetReplyForm> for Call {
-    async fn handle(&self, GetReplyForm { conversation: id }: GetReplyForm) -> Result<ReplyForm, ApiError> {
-        let (engine, t) = (&self.engine, self.engine.texts().replies);
-        let (account, history, to) = open(engine, id).await?;
-        let (persona, latest) = (persona(engine, account.id).await?, history.received().next_back());
-        let unavailable = match (engine.conversation_to_change(id).await, latest) {
-            (Err(_), _) => Some(t.view_only().to_owned()),
-            (_, None) => Some(t.message_deleted().to_owned()),
-            _ => super::obstacle(engine, &history, &account, &to),
-        };
-        let author = latest.map(|message| message.author.clone()).unwrap_or_default();
-        let mut snippets = engine.store.snippets().await.map_err(|error| storage(&error))?;
-        snippets
-            .retain(|one| one.text.kind == SnippetKind::Reply && one.text.persona.is_none_or(|id| Some(id) == persona));
-        let saved = |one: domain::snippet::Snippet| SavedReply {
-            snippet: one.id,
-            text: fill(one.text.first(), &author, &account),
-            name: one.text.name,
-        };
-        let is_restricted = account.network.inbox().is_some_and(|inbox| inbox.restricts_generated_replies);
-        Ok(ReplyForm {
-            draft: read_draft(engine, id).await?,
-            unavailable,
-            closes_at: history.closes_at(&account, &to),
-            privacy: to.privacy(),
-            max_images: to.rules(&account).and_then(|rules| rules.images.try_into().ok()).unwrap_or(0),
-            persona,
-            saved_replies: snippets.into_iter().map(saved).collect(),
-            image_notice: (engine.team.is_some() && to.privacy() != Privacy::Public)
-                .then(|| t.images_shared().to_owned()),
-            assistant_notice: is_restricted.then(|| t.generated_needs_approval(account.network.name())),
-        })
-    }
+#[handler]
+async fn get_reply_form(call: &Call, GetReplyForm { conversation: id }: GetReplyForm) -> Result<ReplyForm, ApiError> {
+    let (engine, t) = (&call.engine, call.engine.texts().replies);
+    let (account, history, to) = open(engine, id).await?;
+    let (persona, latest) = (persona(engine, account.id).await?, history.received().next_back());
+    let unavailable = match (engine.conversation_to_change(id).await, latest) {
+        (Err(_), _) => Some(t.view_only().to_owned()),
+        (_, None) => Some(t.message_deleted().to_owned()),
+        _ => super::obstacle(engine, &history, &account, &to),
+    };
+    let author = latest.map(|message| message.author.clone()).unwrap_or_default();
+    let mut snippets = engine.store.snippets().await.map_err(|error| storage(&error))?;
+    snippets.retain(|one| one.text.kind == SnippetKind::Reply && one.text.persona.is_none_or(|id| Some(id) == persona));
+    let saved = |one: domain::snippet::Snippet| SavedReply {
+        snippet: one.id,
+        text: fill(one.text.first(), &author, &account),
+        name: one.text.name,
+    };
+    let is_restricted = account.network.inbox().is_some_and(|inbox| inbox.restricts_generated_replies);
+    Ok(ReplyForm {
+        draft: read_draft(engine, id).await?,
+        unavailable,
+        closes_at: history.closes_at(&account, &to),
+        privacy: to.privacy(),
+        max_images: to.rules(&account).and_then(|rules| rules.images.try_into().ok()).unwrap_or(0),
+        persona,
+        saved_replies: snippets.into_iter().map(saved).collect(),
+        image_notice: (engine.team.is_some() && to.privacy() != Privacy::Public).then(|| t.images_shared().to_owned()),
+        assistant_notice: is_restricted.then(|| t.generated_needs_approval(account.network.name())),
+    })
 }
 
 /// A name comes from outside, so it is filled in last and can't mention anyone.
@@ -110,25 +108,24 @@ fn fill(text: &str, author: &Author, account: &Account) -> String {
     text.replace("{account}", own_name).replace("{handle}", &format!("@{}", author.handle)).replace("{name}", name)
 }
 
-impl Handle<DraftReply> for Call {
-    async fn handle(&self, command: DraftReply) -> Result<Suggestions, ApiError> {
-        let engine = &self.engine;
-        engine.conversation_to_change(command.conversation).await?;
-        let (account, history, to) = open(engine, command.conversation).await?;
-        let gone = || ApiError::new(Code::NotFound, engine.texts().replies.message_deleted());
-        let (used, limit) = to.count(&account, &to.content(&account, "", Vec::new()));
-        let request = SuggestText {
-            task: Task::Reply,
-            text: transcript(&history.messages).ok_or_else(gone)?,
-            instruction: command.instruction,
-            persona: persona(engine, account.id).await?,
-            accounts: vec![account.id],
-            max_characters: limit.checked_sub(used.saturating_add(1)),
-            job: command.job,
-            ..SuggestText::default()
-        };
-        Box::pin(engine.suggest(request)).await
-    }
+#[handler]
+async fn draft_reply(call: &Call, command: DraftReply) -> Result<Suggestions, ApiError> {
+    let engine = &call.engine;
+    engine.conversation_to_change(command.conversation).await?;
+    let (account, history, to) = open(engine, command.conversation).await?;
+    let gone = || ApiError::new(Code::NotFound, engine.texts().replies.message_deleted());
+    let (used, limit) = to.count(&account, &to.content(&account, "", Vec::new()));
+    let request = SuggestText {
+        task: Task::Reply,
+        text: transcript(&history.messages).ok_or_else(gone)?,
+        instruction: command.instruction,
+        persona: persona(engine, account.id).await?,
+        accounts: vec![account.id],
+        max_characters: limit.checked_sub(used.saturating_add(1)),
+        job: command.job,
+        ..SuggestText::default()
+    };
+    engine.suggest(request).await
 }
 
 /// Ends with the message to answer. Each message is one line, so none can pose as another.

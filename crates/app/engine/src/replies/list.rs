@@ -11,22 +11,21 @@ use domain::{Mutation, Reject};
 use jiff::Timestamp;
 
 use super::{account, jobs_of};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-impl Handle<ListReplies> for Call {
-    async fn handle(&self, command: ListReplies) -> Result<ReplyList, ApiError> {
-        let engine = &self.engine;
-        if let Some(id) = command.conversation {
-            engine.conversation(id).await?;
-            return Ok(ReplyList { replies: engine.replies_in(id).await? });
-        }
-        let mut unsent = engine.store.unsent_replies().await.map_err(|error| storage(&error))?;
-        // the user has chosen to skip these
-        unsent.retain(|reply| reply.status != PostStatus::Draft);
-        Ok(ReplyList { replies: [views(engine, &unsent).await?, refused(engine).await?].concat() })
+#[handler]
+async fn list_replies(call: &Call, command: ListReplies) -> Result<ReplyList, ApiError> {
+    let engine = &call.engine;
+    if let Some(id) = command.conversation {
+        engine.conversation(id).await?;
+        return Ok(ReplyList { replies: engine.replies_in(id).await? });
     }
+    let mut unsent = engine.store.unsent_replies().await.map_err(|error| storage(&error))?;
+    // the user has chosen to skip these
+    unsent.retain(|reply| reply.status != PostStatus::Draft);
+    Ok(ReplyList { replies: [views(engine, &unsent).await?, refused(engine).await?].concat() })
 }
 
 impl Engine {

@@ -9,13 +9,12 @@ use domain::network::inbox::{Action, Target};
 use networks::CallError;
 
 use super::account;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
-impl Handle<ActOnMessage> for Call {
-    async fn handle(&self, command: ActOnMessage) -> Result<(), ApiError> {
-        self.engine.act_on_message(command.message, command.action, !command.undo).await
-    }
+#[handler]
+async fn act_on_message(call: &Call, command: ActOnMessage) -> Result<(), ApiError> {
+    call.engine.act_on_message(command.message, command.action, !command.undo).await
 }
 
 impl Engine {

@@ -18,45 +18,44 @@ use uuid::Uuid;
 use super::form::{read_draft, save_draft};
 use super::list::refused;
 use super::{History, account, history_of, persona, set_state};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Note, Shared};
 use crate::errors::storage;
 
 /// How long the user waits for the team's server. A later refusal is shown in the conversation.
 const SERVER_WAIT: Duration = Duration::from_secs(3);
 
-impl Handle<ReplyToConversation> for Call {
-    async fn handle(&self, command: ReplyToConversation) -> Result<Replied, ApiError> {
-        let (engine, id) = (&self.engine, command.conversation);
-        let account = account(engine, engine.conversation_to_change(id).await?.account).await?;
-        if command.text.trim().is_empty() && command.images.is_empty() {
-            return Err(Reject::Empty { field: Field::Text }.into());
-        }
-        let typed = ReplyDraft { text: command.text.clone(), images: command.images.clone() };
-        save_draft(engine, id, &typed).await?;
-        let history = history_of(engine, id).await?;
-        let is_unchecked = command.revision.is_none();
-        let change = write(engine, &account, &history, command).await?;
-        // a script that repeats its command gets the same reply
-        let is_repeat = history.current_reply().is_some_and(|last| is_unchecked && change.draft() == Some(&last.draft));
-        let mid = if is_repeat { None } else { engine.mutate(Mutation::Reply(change)).await?.mid };
-        save_draft(engine, id, &ReplyDraft::default()).await?;
-        if let Some((mid, reject)) = refusal(engine, mid).await? {
-            save_draft(engine, id, &typed).await?;
-            settle(engine, mid).await?;
-            return Err(reject.into());
-        }
-        // the server may have given it a later turn
-        let mut replies = engine.replies_in(id).await?.into_iter();
-        let reply = replies.rfind(|one| one.author == engine.person && one.job.is_some()).ok_or(Reject::NotFound)?;
-        if matches!(reply.state, ReplyState::Queued | ReplyState::Sending | ReplyState::Sent)
-            && history_of(engine, id).await?.current_reply().is_some()
-        {
-            set_state(engine, id, State::Waiting).await;
-        }
-        let revision = history.revision(reply.id.turn().saturating_add(1), Some(engine.person));
-        Ok(Replied { reply: reply.id, job: JobId::of(reply.id, account.id), state: reply.state, revision })
+#[handler]
+async fn reply_to_conversation(call: &Call, command: ReplyToConversation) -> Result<Replied, ApiError> {
+    let (engine, id) = (&call.engine, command.conversation);
+    let account = account(engine, engine.conversation_to_change(id).await?.account).await?;
+    if command.text.trim().is_empty() && command.images.is_empty() {
+        return Err(Reject::Empty { field: Field::Text }.into());
     }
+    let typed = ReplyDraft { text: command.text.clone(), images: command.images.clone() };
+    save_draft(engine, id, &typed).await?;
+    let history = history_of(engine, id).await?;
+    let is_unchecked = command.revision.is_none();
+    let change = write(engine, &account, &history, command).await?;
+    // a script that repeats its command gets the same reply
+    let is_repeat = history.current_reply().is_some_and(|last| is_unchecked && change.draft() == Some(&last.draft));
+    let mid = if is_repeat { None } else { engine.mutate(Mutation::Reply(change)).await?.mid };
+    save_draft(engine, id, &ReplyDraft::default()).await?;
+    if let Some((mid, reject)) = refusal(engine, mid).await? {
+        save_draft(engine, id, &typed).await?;
+        settle(engine, mid).await?;
+        return Err(reject.into());
+    }
+    // the server may have given it a later turn
+    let mut replies = engine.replies_in(id).await?.into_iter();
+    let reply = replies.rfind(|one| one.author == engine.person && one.job.is_some()).ok_or(Reject::NotFound)?;
+    if matches!(reply.state, ReplyState::Queued | ReplyState::Sending | ReplyState::Sent)
+        && history_of(engine, id).await?.current_reply().is_some()
+    {
+        set_state(engine, id, State::Waiting).await;
+    }
+    let revision = history.revision(reply.id.turn().saturating_add(1), Some(engine.person));
+    Ok(Replied { reply: reply.id, job: JobId::of(reply.id, account.id), state: reply.state, revision })
 }
 
 async fn write(
@@ -111,27 +110,26 @@ pub(crate) async fn settle(engine: &Engine, mid: Uuid) -> Result<(), ApiError> {
     Ok(())
 }
 
-impl Handle<DecideReply> for Call {
-    async fn handle(&self, DecideReply { reply, decision }: DecideReply) -> Result<(), ApiError> {
-        let engine = &self.engine;
-        if decision == ReplyDecision::Cancel
-            && let Some(view) = refused(engine).await?.into_iter().find(|view| view.id == reply)
-        {
-            restore_text(engine, view.conversation, ReplyDraft { text: view.text, images: view.images }).await?;
-            return settle(engine, reply.uuid()).await;
-        }
-        let Record::Post(post) = engine.record(Key::Post(reply)).await? else { return Err(Reject::NotFound.into()) };
-        let conversation = post.draft.reply_to.as_ref().ok_or(Reject::NotFound)?.conversation;
-        let job = JobId::of(reply, *post.deliveries.first().ok_or(Reject::NotFound)?);
-        let decision = match decision {
-            ReplyDecision::Cancel => return cancel(engine, conversation, post).await,
-            ReplyDecision::Retry => Decision::PublishNow,
-            ReplyDecision::MarkAsSent => Decision::ItIsThere { url: String::new() },
-        };
-        Box::pin(crate::publisher::decide::decide(engine, job, decision)).await?;
-        set_state(engine, conversation, State::Waiting).await;
-        Ok(())
+#[handler]
+async fn decide_reply(call: &Call, DecideReply { reply, decision }: DecideReply) -> Result<(), ApiError> {
+    let engine = &call.engine;
+    if decision == ReplyDecision::Cancel
+        && let Some(view) = refused(engine).await?.into_iter().find(|view| view.id == reply)
+    {
+        restore_text(engine, view.conversation, ReplyDraft { text: view.text, images: view.images }).await?;
+        return settle(engine, reply.uuid()).await;
     }
+    let Record::Post(post) = engine.record(Key::Post(reply)).await? else { return Err(Reject::NotFound.into()) };
+    let conversation = post.draft.reply_to.as_ref().ok_or(Reject::NotFound)?.conversation;
+    let job = JobId::of(reply, *post.deliveries.first().ok_or(Reject::NotFound)?);
+    let decision = match decision {
+        ReplyDecision::Cancel => return cancel(engine, conversation, post).await,
+        ReplyDecision::Retry => Decision::PublishNow,
+        ReplyDecision::MarkAsSent => Decision::ItIsThere { url: String::new() },
+    };
+    crate::publisher::decide::decide(engine, job, decision).await?;
+    set_state(engine, conversation, State::Waiting).await;
+    Ok(())
 }
 
 async fn cancel(engine: &Shared, conversation: ConversationId, post: Post) -> Result<(), ApiError> {
@@ -168,7 +166,7 @@ impl Engine {
         }
         for reply in replies.into_iter().filter(|reply| !reply.deleted) {
             let forget = Mutation::Reply(ReplyChange::Forget { post: reply.id, author: reply.author });
-            if let Err(reject) = Box::pin(self.try_mutate(&forget, Note::default())).await? {
+            if let Err(reject) = self.try_mutate(&forget, Note::default()).await? {
                 tracing::info!(refusal = %reject, "a reply was not removed with its conversation");
             }
         }

@@ -18,6 +18,7 @@ use report::{Logo, Picture, Report, Rgb};
 
 use super::content::Content;
 use super::{campaigns, inbox, sheets};
+use crate::blocking::blocking;
 use crate::engine::Engine;
 use crate::errors::{internal, storage};
 use crate::images;
@@ -57,6 +58,7 @@ struct Renderer<'a> {
 }
 
 /// `from` and `to` replace the period of the settings.
+#[boxed::boxed]
 pub(super) async fn render(
     engine: &Engine,
     settings: &ReportPreset,
@@ -124,7 +126,7 @@ impl Renderer<'_> {
             more.extend(campaigns::sheet(&self.engine.reported_campaigns(period, &self.filter).await?, t));
         }
         let (insights, zone, is_sample) = (self.insights.clone(), self.zone.clone(), self.is_sample());
-        let writing = tokio::task::spawn_blocking(move || {
+        let writing = blocking(move || {
             let posts = sheets::posts(&posts, &insights, &zone, t);
             if is_workbook {
                 let mut all = sheets::all(posts, &insights, is_sample, t);
@@ -134,7 +136,7 @@ impl Renderer<'_> {
             let rows = posts.rows.iter().map(|row| row.iter().map(report::Value::plain).collect::<Vec<_>>());
             crate::export::csv_rows(&posts.columns, rows)
         });
-        writing.await.map_err(|error| internal(&error))?
+        writing.await?
     }
 
     async fn pdf(&mut self, title: &str) -> Result<(Vec<u8>, u32), ApiError> {
@@ -185,13 +187,13 @@ impl Renderer<'_> {
         };
         let (folder, own_logo, brand_logo) =
             (engine.content_folder(), settings.logo, brand.and_then(|brand| brand.logo));
-        let writing = tokio::task::spawn_blocking(move || {
+        let writing = blocking(move || {
             let wants_logo = own_logo.is_some() || brand_logo.is_some();
             let bytes = own_logo.map_or(brand_logo, |id| images::load(&folder, id, ImageSize::Full).ok().flatten());
             report.logo = bytes.and_then(|bytes| logo(&bytes));
             report::pdf(&report).map(|pdf| (pdf, wants_logo && report.logo.is_none()))
         });
-        let (pdf, lacks_logo) = writing.await.map_err(|error| internal(&error))?.map_err(|error| internal(&error))?;
+        let (pdf, lacks_logo) = writing.await?.map_err(|error| internal(&error))?;
         self.warnings.extend(lacks_logo.then(|| t.no_logo().to_owned()));
         self.warnings
             .extend((!pdf.missing.is_empty()).then(|| t.no_font(&pdf.missing.iter().take(20).collect::<String>())));
@@ -203,14 +205,14 @@ impl Renderer<'_> {
         let ids: Vec<PostId> = self.insights.posts.iter().filter_map(|post| post.measured.post).collect();
         let posts = self.engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
         let folder = self.engine.content_folder();
-        let decoding = tokio::task::spawn_blocking(move || {
+        let decoding = blocking(move || {
             let pictures = posts.values().filter_map(|post| {
                 let bytes = images::load(&folder, first_media(&post.draft)?, ImageSize::Thumb).ok()??;
                 Some((post.id, square(&bytes)?))
             });
             pictures.collect()
         });
-        decoding.await.map_err(|error| internal(&error))
+        decoding.await
     }
 
     /// The model sees only the key figures as they are printed, and the assistant refuses any other number.

@@ -47,6 +47,7 @@ use serde_json::json;
 use store::{Commit, JobLogEntry, LogEntry, PostFilter};
 use tokio::sync::broadcast;
 
+use crate::blocking::blocking;
 use crate::engine::{Engine, Shared};
 use crate::errors::{internal, storage};
 use crate::host::{self, SAMPLE, WELCOMED};
@@ -169,11 +170,11 @@ async fn zone(engine: &Engine) -> Result<String, ApiError> {
 }
 
 async fn paint() -> Result<Vec<(Picture, Taken)>, ApiError> {
-    let painting = tokio::task::spawn_blocking(|| {
+    let painting = blocking(|| {
         let all = Picture::ALL.into_iter();
         all.map(|picture| Ok((picture, picture.take()?))).collect::<Result<Vec<_>, ApiError>>()
     });
-    painting.await.map_err(|error| internal(&error))?
+    painting.await?
 }
 
 /// Stores the pictures as if they had been imported `then`, and what was made of them.
@@ -183,7 +184,7 @@ async fn keep(
     then: Timestamp,
 ) -> Result<(BTreeMap<Picture, Media>, Vec<Media>), ApiError> {
     let folder = engine.content_folder();
-    let storing = tokio::task::spawn_blocking(move || {
+    let storing = blocking(move || {
         let (mut kept, mut made_of) = (BTreeMap::new(), Vec::new());
         for (picture, taken) in painted {
             images::store(&folder, &taken)?;
@@ -204,7 +205,7 @@ async fn keep(
         }
         Ok::<_, ApiError>((kept, made_of))
     });
-    storing.await.map_err(|error| internal(&error))?
+    storing.await?
 }
 
 /// The sample while it is told.

@@ -2,7 +2,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use async_trait::async_trait;
 use contract::posts::ImageSize;
 use contract::program::Publishing;
 use domain::hash::ContentHash;
@@ -30,7 +29,7 @@ struct Stopped {
     zone: &'static str,
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Clock for Stopped {
     fn now(&self) -> Timestamp {
         self.now
@@ -69,7 +68,7 @@ impl Keyring for OutOfReach {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Networks for OutOfReach {
     async fn read_page(&self, _: &str) -> Result<Page, CallError> {
         panic!("the sample read a page")

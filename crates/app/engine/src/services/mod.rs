@@ -12,7 +12,7 @@ use networks::services::{Channel, Services};
 use networks::{Adapter, CallError, SignedIn};
 
 use crate::connect::parse_server;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::{self, storage};
 use crate::sessions::NoSession;
@@ -21,7 +21,7 @@ impl Engine {
     /// The adapter that publishes for this account: its service's, or else its network's.
     pub(crate) async fn adapter_of(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
         let Some(destination) = account.destination() else { return self.built_in_adapter(account) };
-        let plugin = Box::pin(self.plugin(&destination.plugin)).await;
+        let plugin = self.plugin(&destination.plugin).await;
         let plugin = plugin.map_err(|why| why.error(self, account.network.name()))?;
         Ok(Arc::new(self.plugin_adapter(&plugin, account.network)?))
     }
@@ -84,74 +84,71 @@ impl Engine {
     }
 }
 
-impl Handle<ListServices> for Call {
-    async fn handle(&self, _: ListServices) -> Result<Vec<ServiceView>, ApiError> {
-        let view = |service: Service| {
-            let descriptor = service.descriptor();
-            ServiceView {
-                service,
-                name: descriptor.name.to_owned(),
-                networks: service.networks().collect(),
-                key_page: descriptor.key_page.to_owned(),
-                self_hosted: descriptor.self_hosted,
-                fetches_media: descriptor.fetches_media,
-                verified: descriptor.verified.is_by_a_server(),
-            }
-        };
-        Ok(Service::ALL.map(view).into())
-    }
+#[handler]
+async fn list_services(_: &Call, _: ListServices) -> Result<Vec<ServiceView>, ApiError> {
+    let view = |service: Service| {
+        let descriptor = service.descriptor();
+        ServiceView {
+            service,
+            name: descriptor.name.to_owned(),
+            networks: service.networks().collect(),
+            key_page: descriptor.key_page.to_owned(),
+            self_hosted: descriptor.self_hosted,
+            fetches_media: descriptor.fetches_media,
+            verified: descriptor.verified.is_by_a_server(),
+        }
+    };
+    Ok(Service::ALL.map(view).into())
 }
 
-impl Handle<ListServiceChannels> for Call {
-    async fn handle(&self, command: ListServiceChannels) -> Result<Vec<ChannelView>, ApiError> {
-        let engine = &self.engine;
-        engine.not_sample()?;
-        let found = engine.channels(command.service, &command.server, command.key).await?;
-        let accounts = engine.store.accounts().await.map_err(|error| storage(&error))?;
-        let view = |(channel, signed_in): (Channel, SignedIn)| {
-            let SignedIn { server, profile, .. } = signed_in;
-            let is_same = |account: &&Account| {
-                !account.removed && account.server == server.origin() && account.profile.remote_id == profile.remote_id
-            };
-            ChannelView {
-                account: accounts.iter().find(is_same).map(|account| account.id),
-                id: channel.id,
-                name: profile.display_name,
-                handle: profile.handle,
-                network: channel.network,
-                kind: channel.kind,
-                disabled: channel.disabled,
-            }
+#[handler]
+async fn list_service_channels(call: &Call, command: ListServiceChannels) -> Result<Vec<ChannelView>, ApiError> {
+    let engine = &call.engine;
+    engine.not_sample()?;
+    let found = engine.channels(command.service, &command.server, command.key).await?;
+    let accounts = engine.store.accounts().await.map_err(|error| storage(&error))?;
+    let view = |(channel, signed_in): (Channel, SignedIn)| {
+        let SignedIn { server, profile, .. } = signed_in;
+        let is_same = |account: &&Account| {
+            !account.removed && account.server == server.origin() && account.profile.remote_id == profile.remote_id
         };
-        Ok(found.into_iter().map(view).collect())
-    }
+        ChannelView {
+            account: accounts.iter().find(is_same).map(|account| account.id),
+            id: channel.id,
+            name: profile.display_name,
+            handle: profile.handle,
+            network: channel.network,
+            kind: channel.kind,
+            disabled: channel.disabled,
+        }
+    };
+    Ok(found.into_iter().map(view).collect())
 }
 
-impl Handle<ConnectService> for Call {
-    async fn handle(&self, command: ConnectService) -> Result<Vec<Connected>, ApiError> {
-        let ConnectService { service, key, server, channels, reconnect } = command;
-        let (engine, name) = (&self.engine, service.name());
-        let t = engine.texts().services;
-        engine.may_connect()?;
-        if reconnect.is_some() && channels.len() != 1 {
-            return Err(ApiError::new(Code::BadRequest, t.choose_one()));
-        }
-        let mut found = engine.channels(service, &server, key).await?;
-        found.retain(|(channel, _)| channels.contains(&channel.id));
-        if found.is_empty() || !channels.iter().all(|id| found.iter().any(|(channel, _)| channel.id == *id)) {
-            return Err(ApiError::new(Code::BadRequest, t.choose_listed(name)));
-        }
-        let usable = |(channel, signed_in): (Channel, SignedIn)| match channel.network {
-            Some(network) if !channel.disabled => Ok((network, signed_in)),
-            Some(_) => Err(ApiError::new(Code::BadRequest, t.channel_disabled(&signed_in.profile.handle, name))),
-            None => Err(ApiError::new(Code::BadRequest, t.channel_unsupported(&signed_in.profile.handle, name))),
-        };
-        let chosen = found.into_iter().map(usable).collect::<Result<Vec<_>, _>>()?;
-        let mut connected = Vec::new();
-        for (network, signed_in) in chosen {
-            connected.push(Connected { account: engine.keep_account(network, signed_in, reconnect).await? });
-        }
-        engine.wake.notify_one();
-        Ok(connected)
+#[handler]
+async fn connect_service(call: &Call, command: ConnectService) -> Result<Vec<Connected>, ApiError> {
+    let ConnectService { service, key, server, channels, reconnect } = command;
+    let (engine, name) = (&call.engine, service.name());
+    let t = engine.texts().services;
+    engine.may_connect()?;
+    if reconnect.is_some() && channels.len() != 1 {
+        return Err(ApiError::new(Code::BadRequest, t.choose_one()));
     }
+    let mut found = engine.channels(service, &server, key).await?;
+    found.retain(|(channel, _)| channels.contains(&channel.id));
+    if found.is_empty() || !channels.iter().all(|id| found.iter().any(|(channel, _)| channel.id == *id)) {
+        return Err(ApiError::new(Code::BadRequest, t.choose_listed(name)));
+    }
+    let usable = |(channel, signed_in): (Channel, SignedIn)| match channel.network {
+        Some(network) if !channel.disabled => Ok((network, signed_in)),
+        Some(_) => Err(ApiError::new(Code::BadRequest, t.channel_disabled(&signed_in.profile.handle, name))),
+        None => Err(ApiError::new(Code::BadRequest, t.channel_unsupported(&signed_in.profile.handle, name))),
+    };
+    let chosen = found.into_iter().map(usable).collect::<Result<Vec<_>, _>>()?;
+    let mut connected = Vec::new();
+    for (network, signed_in) in chosen {
+        connected.push(Connected { account: engine.keep_account(network, signed_in, reconnect).await? });
+    }
+    engine.wake.notify_one();
+    Ok(connected)
 }

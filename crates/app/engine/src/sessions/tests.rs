@@ -2,7 +2,6 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use domain::account::{Limits, Profile, SignIn};
 use domain::job::{Lookup, Outcome, plus};
 use domain::{Key, Record, Reject};
@@ -67,7 +66,7 @@ pub(crate) fn signed_in(who: &str, credential: &str) -> SignedIn {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Adapter for Net {
     fn network(&self) -> Network {
         Network::Bluesky
@@ -149,7 +148,7 @@ pub(crate) struct World {
     net: Arc<Net>,
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Clock for World {
     fn now(&self) -> Timestamp {
         *self.now.lock().unwrap()
@@ -190,7 +189,7 @@ impl Keyring for World {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Networks for World {
     fn adapter(&self, _: Network) -> Option<Arc<dyn Adapter>> {
         Some(self.net.clone())

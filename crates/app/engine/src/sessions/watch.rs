@@ -65,7 +65,7 @@ pub(super) async fn look(engine: &Shared) -> Result<(), ApiError> {
             engine.announce(&[Tag::Accounts], Origin::Scheduler);
         }
     }
-    Box::pin(crate::publisher::extras::add_pending(engine, None)).await?;
+    crate::publisher::extras::add_pending(engine, None).await?;
     crate::network::bucket_cleanup::delete_expired(engine).await
 }
 

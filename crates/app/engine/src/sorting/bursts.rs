@@ -13,7 +13,7 @@ use jiff::Timestamp;
 use serde_json::json;
 use store::{Order, PostFilter};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::metrics::text;
@@ -131,21 +131,19 @@ impl Engine {
     }
 }
 
-impl Handle<ListReplyBursts> for Call {
-    async fn handle(&self, _: ListReplyBursts) -> Result<Vec<ReplyBurst>, ApiError> {
-        let mut bursts = find(&self.engine).await?;
-        let dismissed = known(&self.engine, DISMISSED, &bursts).await?;
-        bursts.retain(|burst| !dismissed.contains_key(&burst.key));
-        Ok(bursts)
-    }
+#[handler]
+async fn list_reply_bursts(call: &Call, _: ListReplyBursts) -> Result<Vec<ReplyBurst>, ApiError> {
+    let mut bursts = find(&call.engine).await?;
+    let dismissed = known(&call.engine, DISMISSED, &bursts).await?;
+    bursts.retain(|burst| !dismissed.contains_key(&burst.key));
+    Ok(bursts)
 }
 
-impl Handle<DismissReplyBurst> for Call {
-    async fn handle(&self, command: DismissReplyBurst) -> Result<(), ApiError> {
-        let bursts = find(&self.engine).await?;
-        let burst = bursts.iter().find(|burst| burst.key == command.key).ok_or(Reject::NotFound)?;
-        let mut dismissed = known(&self.engine, DISMISSED, &bursts).await?;
-        dismissed.insert(command.key, burst.replies);
-        self.engine.store.put_setting(DISMISSED, &json!(dismissed)).await.map_err(|error| storage(&error))
-    }
+#[handler]
+async fn dismiss_reply_burst(call: &Call, command: DismissReplyBurst) -> Result<(), ApiError> {
+    let bursts = find(&call.engine).await?;
+    let burst = bursts.iter().find(|burst| burst.key == command.key).ok_or(Reject::NotFound)?;
+    let mut dismissed = known(&call.engine, DISMISSED, &bursts).await?;
+    dismissed.insert(command.key, burst.replies);
+    call.engine.store.put_setting(DISMISSED, &json!(dismissed)).await.map_err(|error| storage(&error))
 }

@@ -13,9 +13,10 @@ use domain::people::PersonaText;
 use domain::post::{Draft, Post, PostStatus, Target};
 use domain::{Key, Mutation, Record, Reject};
 
-use crate::dispatch::{Call, Handle};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Shared};
-use crate::errors::{internal, storage};
+use crate::errors::storage;
 use crate::files::Folder;
 use crate::images;
 use crate::teams::Team;
@@ -23,42 +24,40 @@ use crate::teams::Team;
 /// How often one post can be brought into one organisation, each time after it was deleted there.
 const ROUNDS_MAX: u32 = 100;
 
-impl Handle<BringToTeam> for Call {
-    async fn handle(&self, command: BringToTeam) -> Result<Brought, ApiError> {
-        let BringToTeam { organisation, posts, keep } = command;
-        let team = self.team_to_bring_to(organisation, posts.len())?;
-        let mut going = Going::new(&self.engine, &team, organisation).await?;
-        let mut brought = Brought::default();
-        for post in posts.into_iter().collect::<BTreeSet<_>>() {
-            match Box::pin(going.bring(post, keep, &mut brought)).await {
-                Ok(()) => {}
-                Err(why) => brought.left.push(self.left(post, why).await),
-            }
+#[handler]
+async fn bring_to_team(call: &Call, command: BringToTeam) -> Result<Brought, ApiError> {
+    let BringToTeam { organisation, posts, keep } = command;
+    let team = call.team_to_bring_to(organisation, posts.len())?;
+    let mut going = Going::new(&call.engine, &team, organisation).await?;
+    let mut brought = Brought::default();
+    for post in posts.into_iter().collect::<BTreeSet<_>>() {
+        match Box::pin(going.bring(post, keep, &mut brought)).await {
+            Ok(()) => {}
+            Err(why) => brought.left.push(call.left(post, why).await),
         }
-        match brought.left.first() {
-            // nothing was done: that is an error, and why
-            Some(left) if brought.posts.is_empty() && brought.already == 0 => Err(left.why.clone()),
-            _ => {
-                brought.left.truncate(PostsChanged::LEFT_MAX);
-                Ok(brought)
-            }
+    }
+    match brought.left.first() {
+        // nothing was done: that is an error, and why
+        Some(left) if brought.posts.is_empty() && brought.already == 0 => Err(left.why.clone()),
+        _ => {
+            brought.left.truncate(PostsChanged::LEFT_MAX);
+            Ok(brought)
         }
     }
 }
 
-impl Handle<TakeBackFromTeam> for Call {
-    async fn handle(&self, command: TakeBackFromTeam) -> Result<PutBack, ApiError> {
-        let TakeBackFromTeam { organisation, posts, moved } = command;
-        let team = self.team_to_bring_to(organisation, posts.len())?;
-        let mut left = Vec::new();
-        for post in posts.into_iter().collect::<BTreeSet<_>>() {
-            if let Err(why) = self.take_back(&team, organisation, post, moved).await {
-                left.push(self.left(post, why).await);
-            }
+#[handler]
+async fn take_back_from_team(call: &Call, command: TakeBackFromTeam) -> Result<PutBack, ApiError> {
+    let TakeBackFromTeam { organisation, posts, moved } = command;
+    let team = call.team_to_bring_to(organisation, posts.len())?;
+    let mut left = Vec::new();
+    for post in posts.into_iter().collect::<BTreeSet<_>>() {
+        if let Err(why) = call.take_back(&team, organisation, post, moved).await {
+            left.push(call.left(post, why).await);
         }
-        left.truncate(PostsChanged::LEFT_MAX);
-        Ok(PutBack { left })
     }
+    left.truncate(PostsChanged::LEFT_MAX);
+    Ok(PutBack { left })
 }
 
 impl Call {
@@ -252,8 +251,8 @@ impl<'a> Going<'a> {
             return Err(Reject::MediaMissing.into());
         };
         let (from, to) = (self.own.content_folder(), self.team.content_folder());
-        let copied = tokio::task::spawn_blocking(move || copy(&from, &to, id, media.kind)).await;
-        if !copied.map_err(|error| internal(&error))?? {
+        let copied = blocking(move || copy(&from, &to, id, media.kind)).await;
+        if !copied?? {
             return Err(Reject::MediaMissing.into());
         }
         // folders and what it was made of are of the library that it comes from

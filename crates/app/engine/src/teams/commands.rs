@@ -17,30 +17,29 @@ use uuid::Uuid;
 use wire::push::Opened;
 
 use crate::deep_link;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, Handle, handler};
 use crate::engine::Shared;
 use crate::errors::storage;
 use crate::teams::link::signed;
 use crate::teams::{self, KnownTeam, failure};
 
-impl Handle<GetTeams> for Call {
-    async fn handle(&self, _: GetTeams) -> Result<Teams, ApiError> {
-        let known = self.host.teams();
-        let mut servers = Vec::new();
-        for server in known.servers().await? {
-            let signed_out = known.link(&server.server).await?.is_signed_out();
-            let (person, name, email) = (server.person, server.name, server.email);
-            servers.push(TeamServer { server: server.server, person, name, email, signed_out });
-        }
-        let mut lines = Vec::new();
-        for team in known.teams().await? {
-            // one that could not be opened is said in the log, and stays in the list
-            lines.push(self.line(team).await?);
-        }
-        lines.extend(self.sample_line().await?);
-        lines.sort_by_key(|line| line.name.to_lowercase());
-        Ok(Teams { open: self.engine.organisation_id(), servers, teams: lines })
+#[handler]
+async fn get_teams(call: &Call, _: GetTeams) -> Result<Teams, ApiError> {
+    let known = call.host.teams();
+    let mut servers = Vec::new();
+    for server in known.servers().await? {
+        let signed_out = known.link(&server.server).await?.is_signed_out();
+        let (person, name, email) = (server.person, server.name, server.email);
+        servers.push(TeamServer { server: server.server, person, name, email, signed_out });
     }
+    let mut lines = Vec::new();
+    for team in known.teams().await? {
+        // one that could not be opened is said in the log, and stays in the list
+        lines.push(call.line(team).await?);
+    }
+    lines.extend(call.sample_line().await?);
+    lines.sort_by_key(|line| line.name.to_lowercase());
+    Ok(Teams { open: call.engine.organisation_id(), servers, teams: lines })
 }
 
 impl Call {
@@ -86,64 +85,58 @@ impl Call {
     }
 }
 
-impl Handle<StartTeamSignIn> for Call {
-    async fn handle(&self, command: StartTeamSignIn) -> Result<ConnectFlow, ApiError> {
-        self.engine.not_sample_team()?;
-        teams::sign_in::start(&self.host, command).await
-    }
+#[handler]
+async fn start_team_sign_in(call: &Call, command: StartTeamSignIn) -> Result<ConnectFlow, ApiError> {
+    call.engine.not_sample_team()?;
+    teams::sign_in::start(&call.host, command).await
 }
 
-impl Handle<TeamSignInProgress> for Call {
-    async fn handle(&self, command: TeamSignInProgress) -> Result<TeamSignIn, ApiError> {
-        let state = self.host.teams().flows.state(command.flow, self.engine.now());
-        state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in has expired."))
-    }
+#[handler]
+async fn team_sign_in_progress(call: &Call, command: TeamSignInProgress) -> Result<TeamSignIn, ApiError> {
+    let state = call.host.teams().flows.state(command.flow, call.engine.now());
+    state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in has expired."))
 }
 
-impl Handle<CancelTeamSignIn> for Call {
-    async fn handle(&self, command: CancelTeamSignIn) -> Result<(), ApiError> {
-        self.host.teams().flows.cancel(command.flow);
-        Ok(())
-    }
+#[handler]
+async fn cancel_team_sign_in(call: &Call, command: CancelTeamSignIn) -> Result<(), ApiError> {
+    call.host.teams().flows.cancel(command.flow);
+    Ok(())
 }
 
-impl Handle<SignOutOfServer> for Call {
-    async fn handle(&self, command: SignOutOfServer) -> Result<(), ApiError> {
-        self.host.teams().link(&command.server).await?.end().await?;
-        self.host.teams().forget_server(&command.server).await
-    }
+#[handler]
+async fn sign_out_of_server(call: &Call, command: SignOutOfServer) -> Result<(), ApiError> {
+    call.host.teams().link(&command.server).await?.end().await?;
+    call.host.teams().forget_server(&command.server).await
 }
 
-impl Handle<FoundTeam> for Call {
-    async fn handle(&self, command: FoundTeam) -> Result<TeamOpened, ApiError> {
-        self.engine.not_sample_team()?;
-        let name = command.name.trim();
-        if name.is_empty() || name.chars().count() > Organisation::NAME_MAX {
-            return Err(ApiError::new(Code::BadRequest, "An organisation's name must be 1 to 80 characters."));
-        }
-        let link = self.host.teams().link(&command.server).await?;
-        let organisation = OrganisationId::new(self.engine.fresh_id()?);
-        let founded = signed!(link, |access| link.server.found(access, organisation, name));
-        founded.map_err(|error| failure(&error))?;
-        self.opened(&command.server, organisation).await
+#[handler]
+async fn found_team(call: &Call, command: FoundTeam) -> Result<TeamOpened, ApiError> {
+    call.engine.not_sample_team()?;
+    let name = command.name.trim();
+    if name.is_empty() || name.chars().count() > Organisation::NAME_MAX {
+        return Err(ApiError::new(Code::BadRequest, "An organisation's name must be 1 to 80 characters."));
     }
+    let link = call.host.teams().link(&command.server).await?;
+    let organisation = OrganisationId::new(call.engine.fresh_id()?);
+    let founded = signed!(link, |access| link.server.found(access, organisation, name));
+    founded.map_err(|error| failure(&error))?;
+    call.opened(&command.server, organisation).await
 }
 
-impl Handle<JoinTeam> for Call {
-    async fn handle(&self, command: JoinTeam) -> Result<TeamOpened, ApiError> {
-        self.engine.not_sample_team()?;
-        let unreadable =
-            || ApiError::new(Code::BadRequest, "This is not a valid invitation. Copy the full link from the email.");
-        let (server, code) = deep_link::invitation(&command.code).ok_or_else(unreadable)?;
-        if server.is_some_and(|server| server != command.server) {
-            return Err(ApiError::new(Code::BadRequest, "This invitation is for another server. Sign in there first."));
-        }
-        let link = self.host.teams().link(&command.server).await?;
-        let code = SecretString::from(code);
-        let joined = signed!(link, |access| link.server.accept(access, &code));
-        let organisation = joined.map_err(|error| failure(&error))?;
-        self.opened(&command.server, organisation).await
+#[handler]
+async fn join_team(call: &Call, command: JoinTeam) -> Result<TeamOpened, ApiError> {
+    call.engine.not_sample_team()?;
+    let unreadable =
+        || ApiError::new(Code::BadRequest, "This is not a valid invitation. Copy the full link from the email.");
+    let (server, code) = deep_link::invitation(&command.code).ok_or_else(unreadable)?;
+    if server.is_some_and(|server| server != command.server) {
+        return Err(ApiError::new(Code::BadRequest, "This invitation is for another server. Sign in there first."));
     }
+    let link = call.host.teams().link(&command.server).await?;
+    let code = SecretString::from(code);
+    let joined = signed!(link, |access| link.server.accept(access, &code));
+    let organisation = joined.map_err(|error| failure(&error))?;
+    call.opened(&command.server, organisation).await
 }
 
 impl Call {
@@ -183,51 +176,48 @@ impl Call {
     }
 }
 
-impl Handle<OpenTeam> for Call {
-    async fn handle(&self, command: OpenTeam) -> Result<(), ApiError> {
-        self.engine.not_sample()?;
-        if let Some(organisation) = command.organisation {
-            let engine = self.host.find_team(organisation).await?;
-            if !engine.has_everything().await {
-                self.first_sync(&engine).await?;
-            }
+#[handler]
+async fn open_team(call: &Call, command: OpenTeam) -> Result<(), ApiError> {
+    call.engine.not_sample()?;
+    if let Some(organisation) = command.organisation {
+        let engine = call.host.find_team(organisation).await?;
+        if !engine.has_everything().await {
+            call.first_sync(&engine).await?;
         }
-        self.host.teams().show(command.organisation).await
     }
+    call.host.teams().show(command.organisation).await
 }
 
-impl Handle<LeaveTeam> for Call {
-    async fn handle(&self, command: LeaveTeam) -> Result<(), ApiError> {
-        let team = self.engine.require_team()?;
-        if !command.only_here && !self.engine.leave(team).await? {
-            return Err(ApiError::new(
-                Code::Unreachable,
-                "The server could not be reached. When it is back, you will leave the organisation and it will be \
-                 removed from this computer.",
-            ));
-        }
-        self.host.teams().drop_team(team.organisation).await
+#[handler]
+async fn leave_team(call: &Call, command: LeaveTeam) -> Result<(), ApiError> {
+    let team = call.engine.require_team()?;
+    if !command.only_here && !call.engine.leave(team).await? {
+        return Err(ApiError::new(
+            Code::Unreachable,
+            "The server could not be reached. When it is back, you will leave the organisation and it will be \
+             removed from this computer.",
+        ));
     }
+    call.host.teams().drop_team(team.organisation).await
 }
 
 /// Answers of the server that are put together.
 const UNSENT_PAGES_MAX: usize = 20;
 
-impl Handle<ListUnsent> for Call {
-    async fn handle(&self, _: ListUnsent) -> Result<Vec<Unsent>, ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let (mut uploads, mut after) = (Vec::new(), None);
-        for _ in 0..UNSENT_PAGES_MAX {
-            let page = signed!(link, |access| link.server.unsent(access, team.organisation, after));
-            let page = page.map_err(|error| failure(&error))?;
-            let Some(last) = page.last() else { break };
-            after = Some(last.id);
-            uploads.extend(page);
-        }
-        let members = self.engine.store.members().await.map_err(|error| storage(&error))?;
-        Ok(unsent(uploads, &members))
+#[handler]
+async fn list_unsent(call: &Call, _: ListUnsent) -> Result<Vec<Unsent>, ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let (mut uploads, mut after) = (Vec::new(), None);
+    for _ in 0..UNSENT_PAGES_MAX {
+        let page = signed!(link, |access| link.server.unsent(access, team.organisation, after));
+        let page = page.map_err(|error| failure(&error))?;
+        let Some(last) = page.last() else { break };
+        after = Some(last.id);
+        uploads.extend(page);
     }
+    let members = call.engine.store.members().await.map_err(|error| storage(&error))?;
+    Ok(unsent(uploads, &members))
 }
 
 /// Whatever has words, the newest first. Of a draft that was saved again and again only how it stood at last.

@@ -88,6 +88,7 @@ fn open(key: &PrivateKey, account: AccountId, sealed: &str) -> Option<Zeroizing<
 
 impl Engine {
     /// The record of the open organisation; `None` in the own profile, and before the first exchange.
+    #[boxed::boxed]
     pub(crate) async fn organisation(&self) -> Option<Organisation> {
         match self.store.record(Key::Organisation(self.organisation_id()?)).await {
             Ok(Some(Record::Organisation(organisation))) => Some(organisation),
@@ -202,6 +203,7 @@ impl Engine {
 
     /// Brings the sign-ins on this computer in line with what the organisation says: those that were entrusted to somebody else go,
     /// those that were entrusted to this computer come. Only while nothing waits for the server, which may still refuse it.
+    #[boxed::boxed]
     pub(crate) async fn look_after_sign_ins(&self, team: &Team) -> Result<(), ApiError> {
         // also while changes wait, which on a busy publisher can be after every sync
         if let Err(error) = self.check_in(team).await {

@@ -19,8 +19,9 @@ use wire::media::{Offer, SMALL_PART_BYTES, Standing, part_size, parts_of};
 
 use super::link::{NoAccess, failure, signed};
 use super::team::Team;
+use crate::blocking::blocking;
 use crate::engine::Engine;
-use crate::errors::{internal, storage, storage_io};
+use crate::errors::{storage, storage_io};
 use crate::images;
 use crate::locks::FileLock;
 
@@ -263,6 +264,7 @@ impl From<Failure> for NotSent {
 }
 
 /// `until`: when its turn is over, by the clock that nobody can set.
+#[boxed::boxed]
 async fn send(engine: &Engine, team: &Team, media: &Media, until: Duration) -> Result<Went, NotSent> {
     let (link, organisation, file) = (&team.link, team.organisation, Digest(*media.id.bytes()));
     let offer = Offer { sha256: file, size: media.bytes, mime: media.kind.mime().to_owned() };
@@ -293,6 +295,7 @@ pub(crate) async fn fetch(engine: &Engine, team: &Team, media: &Media) -> Result
     fetch_until(engine, team, media, Duration::MAX).await.map(drop)
 }
 
+#[boxed::boxed]
 async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duration) -> Result<Went, ApiError> {
     let place = images::path(&engine.folder, media.id, ImageSize::Full);
     if place.exists() {
@@ -317,7 +320,7 @@ async fn download(engine: &Engine, team: &Team, media: &Media, until: Duration) 
         return Ok(went);
     }
     let (folder, id, kind) = (engine.content_folder(), media.id, media.kind);
-    let kept = tokio::task::spawn_blocking(move || {
+    let kept = blocking(move || {
         let parts = part_ends(&unfinished).into_iter().map(|end| folder.files.open(&unfinished.join(end.to_string())));
         let kept = images::adopt(&folder, id, kind, parts);
         // wrong parts too, or the next attempt would build on them
@@ -326,7 +329,7 @@ async fn download(engine: &Engine, team: &Team, media: &Media, until: Duration) 
         }
         kept
     });
-    let kept = kept.await.map_err(|error| internal(&error))?;
+    let kept = kept.await?;
     match kept? {
         true => Ok(Went::Whole),
         false => Err(ApiError::new(Code::BadAnswer, "A team file is damaged on the server.")),
@@ -356,8 +359,8 @@ async fn load(engine: &Engine, team: &Team, media: &Media, into: &Path, until: D
         };
         have = have.saturating_add(part.len() as u64);
         let (folder, path) = (engine.content_folder(), into.join(have.to_string()));
-        let written = tokio::task::spawn_blocking(move || images::write(&folder, &path, &part)).await;
-        written.map_err(|error| internal(&error))??;
+        let written = blocking(move || images::write(&folder, &path, &part)).await;
+        written??;
     }
     Ok(Went::Whole)
 }

@@ -15,130 +15,124 @@ use domain::{Record, team};
 use remote::AuditQuery;
 
 use super::members::instant;
-use crate::dispatch::{Call, Handle};
-use crate::errors::{internal, storage};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
+use crate::errors::storage;
 use crate::export::audit::AuditFile;
 use crate::teams::failure;
 use crate::teams::history;
 use crate::teams::link::signed;
 
-impl Handle<AddGuest> for Call {
-    async fn handle(&self, command: AddGuest) -> Result<Guest, ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let AddGuest { email, name, personas } = command;
-        let guest = remote::NewGuest { email: email.trim().to_owned(), name, personas };
-        let added = signed!(link, |access| link.server.add_guest(access, team.organisation, &guest));
-        let added = added.map_err(|error| failure(&error))?;
-        // they are a member there now: the list here shows them after the next exchange
-        team.wake.notify_one();
-        Ok(Guest { person: added.person, email: added.email })
-    }
+#[handler]
+async fn add_guest(call: &Call, command: AddGuest) -> Result<Guest, ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let AddGuest { email, name, personas } = command;
+    let guest = remote::NewGuest { email: email.trim().to_owned(), name, personas };
+    let added = signed!(link, |access| link.server.add_guest(access, team.organisation, &guest));
+    let added = added.map_err(|error| failure(&error))?;
+    // they are a member there now: the list here shows them after the next exchange
+    team.wake.notify_one();
+    Ok(Guest { person: added.person, email: added.email })
 }
 
-impl Handle<ListGuests> for Call {
-    async fn handle(&self, _: ListGuests) -> Result<Vec<Guest>, ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let listed = signed!(link, |access| link.server.guests(access, team.organisation));
-        let listed = listed.map_err(|error| failure(&error))?;
-        Ok(listed.into_iter().map(|guest| Guest { person: guest.person, email: guest.email }).collect())
-    }
+#[handler]
+async fn list_guests(call: &Call, _: ListGuests) -> Result<Vec<Guest>, ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let listed = signed!(link, |access| link.server.guests(access, team.organisation));
+    let listed = listed.map_err(|error| failure(&error))?;
+    Ok(listed.into_iter().map(|guest| Guest { person: guest.person, email: guest.email }).collect())
 }
 
-impl Handle<ListGuestLinks> for Call {
-    async fn handle(&self, command: ListGuestLinks) -> Result<GuestLinks, ApiError> {
-        let Some(team) = &self.engine.team else { return Ok(GuestLinks::default()) };
-        let names = self.names().await?;
-        // whoever may not ask is noted for having asked
-        let may = self.engine.may(Right::Content).await? && self.writes(command.post).await;
-        // most organisations have no guests, and are not asked for each post
-        if !may || !names.values().any(|(_, role)| role.is_outside()) {
-            return Ok(GuestLinks::default());
+#[handler]
+async fn list_guest_links(call: &Call, command: ListGuestLinks) -> Result<GuestLinks, ApiError> {
+    let Some(team) = &call.engine.team else { return Ok(GuestLinks::default()) };
+    let names = call.names().await?;
+    // whoever may not ask is noted for having asked
+    let may = call.engine.may(Right::Content).await? && call.writes(command.post).await;
+    // most organisations have no guests, and are not asked for each post
+    if !may || !names.values().any(|(_, role)| role.is_outside()) {
+        return Ok(GuestLinks::default());
+    }
+    let link = &team.link;
+    let listed = signed!(link, |access| link.server.guest_links(access, team.organisation, command.post));
+    let listed = listed.map_err(|error| failure(&error))?;
+    let name = |person| names.get(&person).map(|(name, _)| name.clone()).unwrap_or_default();
+    let view = |link: remote::GuestLink| GuestLink {
+        id: link.id,
+        person: link.person,
+        name: name(link.person),
+        sent_at: instant(link.made_at),
+        expires_at: instant(link.expires_at),
+        opened_at: link.opened_at.map(instant),
+    };
+    Ok(GuestLinks {
+        links: listed.links.into_iter().map(view).collect(),
+        taken_back: listed.taken_back.into_iter().map(|person| (person, name(person))).collect(),
+    })
+}
+
+#[handler]
+async fn ask_guest(call: &Call, command: AskGuest) -> Result<(), ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let AskGuest { post, person } = command;
+    let asked = signed!(link, |access| link.server.ask_guest(access, team.organisation, post, person));
+    asked.map_err(|error| failure(&error))
+}
+
+#[handler]
+async fn revoke_guest_link(call: &Call, command: RevokeGuestLink) -> Result<(), ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let revoked = signed!(link, |access| link.server.revoke_link(access, team.organisation, command.id));
+    revoked.map_err(|error| failure(&error))
+}
+
+#[handler]
+async fn list_audit(call: &Call, command: ListAudit) -> Result<AuditPage, ApiError> {
+    let ListAudit { before, topic, range } = command;
+    let mut asked = query(topic, range, false);
+    asked.before = before;
+    let mut known = Known::of(call).await?;
+    let mut lines = Vec::new();
+    // of a rare topic a page may be empty and still go on
+    loop {
+        let page = call.audit(&asked).await?;
+        asked.before = page.before;
+        for line in page.lines {
+            lines.push(known.view(call, &line).await);
         }
-        let link = &team.link;
-        let listed = signed!(link, |access| link.server.guest_links(access, team.organisation, command.post));
-        let listed = listed.map_err(|error| failure(&error))?;
-        let name = |person| names.get(&person).map(|(name, _)| name.clone()).unwrap_or_default();
-        let view = |link: remote::GuestLink| GuestLink {
-            id: link.id,
-            person: link.person,
-            name: name(link.person),
-            sent_at: instant(link.made_at),
-            expires_at: instant(link.expires_at),
-            opened_at: link.opened_at.map(instant),
-        };
-        Ok(GuestLinks {
-            links: listed.links.into_iter().map(view).collect(),
-            taken_back: listed.taken_back.into_iter().map(|person| (person, name(person))).collect(),
-        })
-    }
-}
-
-impl Handle<AskGuest> for Call {
-    async fn handle(&self, command: AskGuest) -> Result<(), ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let AskGuest { post, person } = command;
-        let asked = signed!(link, |access| link.server.ask_guest(access, team.organisation, post, person));
-        asked.map_err(|error| failure(&error))
-    }
-}
-
-impl Handle<RevokeGuestLink> for Call {
-    async fn handle(&self, command: RevokeGuestLink) -> Result<(), ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let revoked = signed!(link, |access| link.server.revoke_link(access, team.organisation, command.id));
-        revoked.map_err(|error| failure(&error))
-    }
-}
-
-impl Handle<ListAudit> for Call {
-    async fn handle(&self, command: ListAudit) -> Result<AuditPage, ApiError> {
-        let ListAudit { before, topic, range } = command;
-        let mut asked = query(topic, range, false);
-        asked.before = before;
-        let mut known = Known::of(self).await?;
-        let mut lines = Vec::new();
-        // of a rare topic a page may be empty and still go on
-        loop {
-            let page = self.audit(&asked).await?;
-            asked.before = page.before;
-            for line in page.lines {
-                lines.push(known.view(self, &line).await);
-            }
-            if asked.before.is_none() || !lines.is_empty() {
-                let history_changed = history::changed(&self.engine.store).await.map_err(|error| storage(&error))?;
-                return Ok(AuditPage { lines, before: asked.before, history_changed });
-            }
+        if asked.before.is_none() || !lines.is_empty() {
+            let history_changed = history::changed(&call.engine.store).await.map_err(|error| storage(&error))?;
+            return Ok(AuditPage { lines, before: asked.before, history_changed });
         }
     }
 }
 
-impl Handle<ExportAudit> for Call {
-    async fn handle(&self, command: ExportAudit) -> Result<ExportedAudit, ApiError> {
-        let ExportAudit { topic, range, format } = command;
-        let mut asked = query(topic, range, true);
-        let mut known = Known::of(self).await?;
-        let mut file = AuditFile::begin(format, self.host.documents(), self.engine.now())?;
-        loop {
-            let page = self.audit(&asked).await?;
-            let mut lines = Vec::with_capacity(page.lines.len());
-            for line in page.lines {
-                lines.push((known.view(self, &line).await, line));
-            }
-            asked.before = page.before;
-            let is_last = page.before.is_none();
-            let written = tokio::task::spawn_blocking(move || {
-                file.add(&lines)?;
-                Ok::<_, ApiError>(file)
-            });
-            file = written.await.map_err(|error| internal(&error))??;
-            if is_last {
-                let written = tokio::task::spawn_blocking(move || file.end());
-                return written.await.map_err(|error| internal(&error))?;
-            }
+#[handler]
+async fn export_audit(call: &Call, command: ExportAudit) -> Result<ExportedAudit, ApiError> {
+    let ExportAudit { topic, range, format } = command;
+    let mut asked = query(topic, range, true);
+    let mut known = Known::of(call).await?;
+    let mut file = AuditFile::begin(format, call.host.documents(), call.engine.now())?;
+    loop {
+        let page = call.audit(&asked).await?;
+        let mut lines = Vec::with_capacity(page.lines.len());
+        for line in page.lines {
+            lines.push((known.view(call, &line).await, line));
+        }
+        asked.before = page.before;
+        let is_last = page.before.is_none();
+        let written = blocking(move || {
+            file.add(&lines)?;
+            Ok::<_, ApiError>(file)
+        });
+        file = written.await??;
+        if is_last {
+            let written = blocking(move || file.end());
+            return written.await?;
         }
     }
 }

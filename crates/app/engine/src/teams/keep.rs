@@ -1,18 +1,22 @@
 //! Keeps the profile of an organisation in step with its server, for as long as the program runs.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 use std::time::Duration;
 
 use contract::teams::Sync;
 use contract::{Origin, Tag};
 use domain::Key;
+use futures::FutureExt;
+use futures::future::BoxFuture;
 
 use super::approvals::Told;
 use super::exchange::{Exchanged, NotExchanged};
 use super::team::Team;
 use super::{notices, shared};
 use crate::engine::Shared;
-use crate::host::Host;
+use crate::host::{Host, Jobs};
+use crate::locks::{self, FileLock};
 
 /// Between two looks at the server, as long as it answers: while nothing is heard of it, and while it tells of changes by itself.
 const STEADY: Duration = Duration::from_secs(5);
@@ -31,29 +35,42 @@ const ELSEWHERE: Duration = Duration::from_secs(3);
 /// What the server took is kept for this long, in case that it is restored from an older backup.
 const KEPT_DAYS: i64 = 30;
 
+/// These run beside the exchange and end with it.
+const LOOPS: [for<'a> fn(&'a Shared, &'a Team) -> BoxFuture<'a, ()>; 4] = [
+    |engine, team| Box::pin(super::listen::listen(engine, team)),
+    |engine, team| Box::pin(super::presence::tell(engine, team)),
+    |engine, team| Box::pin(crate::inbox::keep_shared(engine, team)),
+    |engine, team| Box::pin(files(engine, team)),
+];
+
 /// Exchanges until the program ends, or the membership.
-pub(crate) async fn keep(host: Host, engine: Shared) {
+pub(crate) async fn keep(host: &Host, engine: &Shared) {
     let Some(team) = &engine.team else { return };
-    let Ok(file) = crate::files::private(&engine.folder.join(crate::locks::SYNC)) else {
-        tracing::error!("the lock file of an organisation cannot be made: nothing is exchanged");
-        return;
-    };
-    let mut lock = fd_lock::RwLock::new(file);
-    let mut followed = None;
-    loop {
-        // the lock is the system's and ends with the process, however it ends
-        if let Ok(_held) = lock.try_write() {
-            let ended = tokio::select! {
-                ended = exchange(&engine, team) => ended,
-                // these end with the exchange
-                () = super::listen::listen(&engine, team) => Ended::Profile,
-                () = super::presence::tell(&engine, team) => Ended::Profile,
-                () = Box::pin(crate::inbox::keep_shared(&engine, team)) => Ended::Profile,
-                () = files(&engine, team) => Ended::Profile,
-            };
+    let (mut followed, mut logged) = (None, false);
+    while !team.is_over() {
+        let lock = FileLock::try_take_enforced(&engine.folder.join(locks::SYNC));
+        if let Err(error) = &lock
+            && !std::mem::replace(&mut logged, true)
+        {
+            tracing::error!(%error, "the sync lock can't be taken: nothing is synced until it can");
+        }
+        if let Ok(Some(lock)) = lock {
+            let (lock, mut jobs) = (Arc::new(lock), Jobs::default());
+            for run in LOOPS {
+                let lock = Arc::clone(&lock);
+                jobs.start(host, engine, "sync", move |_, engine| {
+                    let _held = &lock;
+                    engine.team.as_ref().map_or_else(|| async {}.boxed(), |team| run(engine, team))
+                });
+            }
+            let ended = exchange(engine, team).await;
+            jobs.end().await;
             match ended {
                 Ended::Profile => return,
-                Ended::Membership => break,
+                Ended::Membership => {
+                    drop(lock);
+                    return host.end_membership(engine, team).await;
+                }
                 Ended::Account => {
                     if let Err(error) = Box::pin(host.forget_account(team.link.server.origin())).await {
                         tracing::error!(error.code = ?error.code, "a deleted account's data is still on this computer");
@@ -62,13 +79,9 @@ pub(crate) async fn keep(host: Host, engine: Shared) {
                 }
             }
         }
-        shared::follow(&engine, team, &mut followed).await;
+        shared::follow(engine, team, &mut followed).await;
         engine.ports.clock.sleep(ELSEWHERE).await;
-        if team.is_over() {
-            return;
-        }
     }
-    host.end_membership(&engine, team).await;
 }
 
 enum Ended {

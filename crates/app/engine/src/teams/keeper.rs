@@ -13,7 +13,6 @@ use remote::Membership;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use store::{OpenError, Replica, Store};
-use tokio::task::AbortHandle;
 
 use super::link::Link;
 use super::sign_in::Pending;
@@ -21,7 +20,7 @@ use super::team::{self, Team};
 use crate::connect::Flows;
 use crate::engine::{Engine, Shared};
 use crate::errors::{self, internal, storage};
-use crate::host::{PERSON, forget_removed};
+use crate::host::{Jobs, PERSON, forget_removed};
 use crate::locks::FileLock;
 
 /// Settings of the own profile.
@@ -64,7 +63,7 @@ pub(crate) struct KnownTeam {
 #[derive(Debug)]
 struct Open {
     engine: Shared,
-    tasks: Vec<AbortHandle>,
+    jobs: Vec<Jobs>,
 }
 
 /// What this program has of teams.
@@ -120,10 +119,12 @@ impl Teams {
         self.own.store.put_setting(name, &value).await.map_err(|error| storage(&error))
     }
 
+    #[boxed::boxed]
     pub(crate) async fn servers(&self) -> Result<Vec<KnownServer>, ApiError> {
         self.kept(SERVERS).await
     }
 
+    #[boxed::boxed]
     pub(crate) async fn teams(&self) -> Result<Vec<KnownTeam>, ApiError> {
         self.kept(TEAMS).await
     }
@@ -139,6 +140,7 @@ impl Teams {
     }
 
     /// The link to a server that somebody has signed in at.
+    #[boxed::boxed]
     pub(crate) async fn link(&self, server: &str) -> Result<Arc<Link>, ApiError> {
         let known = self.server(server).await?;
         Ok(self.link_of(&known))
@@ -234,6 +236,7 @@ impl Teams {
         Ok(Some(engine))
     }
 
+    #[boxed::boxed]
     async fn open_profile(&self, known: &KnownServer, team: &KnownTeam) -> Result<Shared, ApiError> {
         let folder = team::folder(&self.own, team.organisation);
         // a former membership, whose removal was interrupted
@@ -271,11 +274,9 @@ impl Teams {
     }
 
     /// Keeps an open profile, and what runs for it.
-    pub(crate) fn opened(&self, organisation: OrganisationId, engine: Shared, tasks: Vec<AbortHandle>) {
+    pub(crate) fn opened(&self, organisation: OrganisationId, engine: Shared, jobs: Vec<Jobs>) {
         let mut open = self.open.write().unwrap_or_else(PoisonError::into_inner);
-        if let Some(before) = open.insert(organisation, Open { engine, tasks }) {
-            before.tasks.iter().for_each(AbortHandle::abort);
-        }
+        open.insert(organisation, Open { engine, jobs });
     }
 
     pub(crate) fn engine(&self, organisation: OrganisationId) -> Option<Shared> {
@@ -322,6 +323,7 @@ impl Teams {
     }
 
     /// Takes an organisation off this computer, with everything in its profile.
+    #[boxed::boxed]
     pub(crate) async fn drop_team(&self, organisation: OrganisationId) -> Result<(), ApiError> {
         let _one = self.change().await?;
         let folder = team::folder(&self.own, organisation);
@@ -337,11 +339,11 @@ impl Teams {
             self.show(None).await?;
         }
         let open = self.open.write().unwrap_or_else(PoisonError::into_inner).remove(&organisation);
-        if let Some(Open { engine, tasks }) = open {
-            tasks.iter().for_each(AbortHandle::abort);
+        if let Some(Open { engine, jobs }) = open {
             if let Some(team) = &engine.team {
                 team.end();
             }
+            futures::future::join_all(jobs.into_iter().map(Jobs::end)).await;
             // Windows can't delete an open database. Elsewhere, calls that are under way may finish with it.
             if cfg!(windows) {
                 Box::pin(engine.store.retire()).await;

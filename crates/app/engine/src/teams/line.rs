@@ -2,7 +2,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use domain::id::OrganisationId;
 use remote::Failure;
 use wire::Fault;
@@ -81,7 +80,7 @@ impl Width {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Line {
     fn room(&self) -> usize {
         self.link.width.of(BODIES_MAX)

@@ -17,84 +17,83 @@ use jiff::Timestamp;
 use remote::Offer;
 use store::Attention;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::errors::storage;
 use crate::teams::failure;
 use crate::teams::link::signed;
 
-impl Handle<GetTeam> for Call {
-    async fn handle(&self, _: GetTeam) -> Result<Option<Team>, ApiError> {
-        let engine = &self.engine;
-        let Some(organisation) = engine.organisation_id() else { return Ok(None) };
-        let now = engine.now();
-        let all = engine.store.members().await.map_err(|error| storage(&error))?;
-        let (active, gone): (Vec<Member>, _) = all.into_iter().partition(Member::is_active);
-        let mut former: Vec<FormerMember> =
-            gone.into_iter().map(|member| FormerMember { person: member.person, name: member.name }).collect();
-        former.sort_by_key(|member| (member.name.to_lowercase(), member.person));
-        let mut members: Vec<MemberView> = active
-            .into_iter()
-            .map(|member| MemberView {
-                person: member.person,
-                name: member.name,
-                role: member.role,
-                personas: member.personas,
-                view_only: member.view_only,
-                joined_at: member.joined_at,
-                away: member.away.filter(|away| away.until > now),
-            })
-            .collect();
-        members.sort_by_key(|member| (member.name.to_lowercase(), member.person));
-        let me = members.iter().find(|member| member.person == engine.person);
-        // before the first exchange nobody knows: nothing is offered that may be refused
-        let role = me.map_or(Role::Creator, |me| me.role);
-        let limit = u32::try_from(Team::WAITING_MAX).unwrap_or(u32::MAX);
-        let mut waiting = Vec::new();
-        for pending in engine.store.pending(limit).await.map_err(|error| storage(&error))? {
-            let title = self.title(pending.post).await?;
-            let (what, post, made_at, doubtful) = (pending.name, pending.post, pending.made_at, pending.doubtful);
-            waiting.push(Waiting { what, post, title, made_at, doubtful });
-        }
-        let mut attention = Vec::new();
-        for refused in engine.store.attention().await.map_err(|error| storage(&error))? {
-            let mutation: Option<Mutation> = serde_json::from_str(&refused.body).ok();
-            let title = match &mutation {
-                Some(Mutation::ChangeRole { person, .. }) => self.subject(Key::Member(*person)).await,
-                Some(Mutation::PutRole { role }) => role.name.clone(),
-                _ => self.title(refused.post).await?,
-            };
-            attention.push(refused_view(refused, mutation, title));
-        }
-        let (server, sync, mut files) = match &engine.team {
-            Some(team) => (
-                team.link.server.origin().to_owned(),
-                self.host.sync_state(engine, team).await,
-                crate::teams::refused_files(engine, team).await?,
-            ),
-            None => (String::new(), contract::teams::Sync::NotRunning, Vec::new()),
-        };
-        let files_count = files.len() as u64;
-        files.truncate(Team::WAITING_MAX);
-        let roles = engine.organisation().await.map(|organisation| organisation.roles).unwrap_or_default();
-        let waiting_count = engine.store.pending_count().await.map_err(|error| storage(&error))?;
-        Ok(Some(Team {
-            organisation,
-            server,
-            name: crate::teams::name_of(engine).await,
-            me: engine.person,
-            role,
-            roles,
-            members,
-            former,
-            sync,
-            live: engine.team.as_ref().is_some_and(|team| team.ear.is_open()),
-            waiting,
-            waiting_count,
-            attention,
-            files,
-            files_count,
-        }))
+#[handler]
+async fn get_team(call: &Call, _: GetTeam) -> Result<Option<Team>, ApiError> {
+    let engine = &call.engine;
+    let Some(organisation) = engine.organisation_id() else { return Ok(None) };
+    let now = engine.now();
+    let all = engine.store.members().await.map_err(|error| storage(&error))?;
+    let (active, gone): (Vec<Member>, _) = all.into_iter().partition(Member::is_active);
+    let mut former: Vec<FormerMember> =
+        gone.into_iter().map(|member| FormerMember { person: member.person, name: member.name }).collect();
+    former.sort_by_key(|member| (member.name.to_lowercase(), member.person));
+    let mut members: Vec<MemberView> = active
+        .into_iter()
+        .map(|member| MemberView {
+            person: member.person,
+            name: member.name,
+            role: member.role,
+            personas: member.personas,
+            view_only: member.view_only,
+            joined_at: member.joined_at,
+            away: member.away.filter(|away| away.until > now),
+        })
+        .collect();
+    members.sort_by_key(|member| (member.name.to_lowercase(), member.person));
+    let me = members.iter().find(|member| member.person == engine.person);
+    // before the first exchange nobody knows: nothing is offered that may be refused
+    let role = me.map_or(Role::Creator, |me| me.role);
+    let limit = u32::try_from(Team::WAITING_MAX).unwrap_or(u32::MAX);
+    let mut waiting = Vec::new();
+    for pending in engine.store.pending(limit).await.map_err(|error| storage(&error))? {
+        let title = call.title(pending.post).await?;
+        let (what, post, made_at, doubtful) = (pending.name, pending.post, pending.made_at, pending.doubtful);
+        waiting.push(Waiting { what, post, title, made_at, doubtful });
     }
+    let mut attention = Vec::new();
+    for refused in engine.store.attention().await.map_err(|error| storage(&error))? {
+        let mutation: Option<Mutation> = serde_json::from_str(&refused.body).ok();
+        let title = match &mutation {
+            Some(Mutation::ChangeRole { person, .. }) => call.subject(Key::Member(*person)).await,
+            Some(Mutation::PutRole { role }) => role.name.clone(),
+            _ => call.title(refused.post).await?,
+        };
+        attention.push(refused_view(refused, mutation, title));
+    }
+    let (server, sync, mut files) = match &engine.team {
+        Some(team) => (
+            team.link.server.origin().to_owned(),
+            call.host.sync_state(engine, team).await,
+            crate::teams::refused_files(engine, team).await?,
+        ),
+        None => (String::new(), contract::teams::Sync::NotRunning, Vec::new()),
+    };
+    let files_count = files.len() as u64;
+    files.truncate(Team::WAITING_MAX);
+    let roles = engine.organisation().await.map(|organisation| organisation.roles).unwrap_or_default();
+    let waiting_count = engine.store.pending_count().await.map_err(|error| storage(&error))?;
+    Ok(Some(Team {
+        organisation,
+        server,
+        name: crate::teams::name_of(engine).await,
+        me: engine.person,
+        role,
+        roles,
+        members,
+        former,
+        sync,
+        live: engine.team.as_ref().is_some_and(|team| team.ear.is_open()),
+        waiting,
+        waiting_count,
+        attention,
+        files,
+        files_count,
+    }))
 }
 
 fn refused_view(refused: Attention, mutation: Option<Mutation>, title: String) -> Refused {
@@ -131,187 +130,172 @@ impl Call {
     }
 }
 
-impl Handle<SettleRefused> for Call {
-    async fn handle(&self, command: SettleRefused) -> Result<Settled, ApiError> {
-        let engine = &self.engine;
-        let all = engine.store.attention().await.map_err(|error| storage(&error))?;
-        let refused = all.into_iter().find(|refused| refused.mid == command.id);
-        let refused = refused.ok_or_else(|| ApiError::new(Code::NotFound, "This has already been resolved."))?;
-        let post = match command.how {
-            Settle::Discard => None,
-            Settle::KeepAsDraft => {
-                let draft = serde_json::from_str(&refused.body).ok().and_then(draft_in);
-                let draft = draft.ok_or_else(|| {
-                    ApiError::new(Code::BadRequest, "This change has no draft. Copy its text instead.")
-                })?;
-                // first the draft: what is interrupted in between leaves the words twice and not never
-                let post = PostId::new(engine.fresh_id()?);
-                engine.mutate(Mutation::CreatePost { post, draft }).await?;
-                Some(post)
-            }
-            Settle::Again => {
-                let reject = serde_json::from_str::<Reject>(&refused.reject);
-                let may_pass = matches!(reject, Ok(Reject::FactorNeeded | Reject::Plan { .. }));
-                let mutation = serde_json::from_str(&refused.body).ok().filter(|_| may_pass);
-                let mutation: Mutation = mutation.ok_or_else(|| {
-                    ApiError::new(Code::BadRequest, "The server would reject this again. Redo the change instead.")
-                })?;
-                engine.mutate(mutation).await?;
-                None
-            }
-        };
-        engine.store.settle_attention(command.id).await.map_err(|error| storage(&error))?;
-        Ok(Settled { post })
-    }
-}
-
-impl Handle<SyncNow> for Call {
-    async fn handle(&self, _: SyncNow) -> Result<(), ApiError> {
-        let team = self.engine.require_team()?;
-        if !self.host.keeps_running() {
-            return self.host.sync_once(&self.engine).await;
+#[handler]
+async fn settle_refused(call: &Call, command: SettleRefused) -> Result<Settled, ApiError> {
+    let engine = &call.engine;
+    let all = engine.store.attention().await.map_err(|error| storage(&error))?;
+    let refused = all.into_iter().find(|refused| refused.mid == command.id);
+    let refused = refused.ok_or_else(|| ApiError::new(Code::NotFound, "This has already been resolved."))?;
+    let post = match command.how {
+        Settle::Discard => None,
+        Settle::KeepAsDraft => {
+            let draft = serde_json::from_str(&refused.body).ok().and_then(draft_in);
+            let draft = draft
+                .ok_or_else(|| ApiError::new(Code::BadRequest, "This change has no draft. Copy its text instead."))?;
+            // first the draft: what is interrupted in between leaves the words twice and not never
+            let post = PostId::new(engine.fresh_id()?);
+            engine.mutate(Mutation::CreatePost { post, draft }).await?;
+            Some(post)
         }
-        // another process may be the one that syncs; on a full disk this one still does what it can
-        if let Err(error) = crate::teams::shared::ask(&self.engine).await {
-            tracing::warn!(error.code = ?error.code, "other processes were not asked to sync");
+        Settle::Again => {
+            let reject = serde_json::from_str::<Reject>(&refused.reject);
+            let may_pass = matches!(reject, Ok(Reject::FactorNeeded | Reject::Plan { .. }));
+            let mutation = serde_json::from_str(&refused.body).ok().filter(|_| may_pass);
+            let mutation: Mutation = mutation.ok_or_else(|| {
+                ApiError::new(Code::BadRequest, "The server would reject this again. Redo the change instead.")
+            })?;
+            engine.mutate(mutation).await?;
+            None
         }
-        team.sync_soon();
-        Ok(())
-    }
+    };
+    engine.store.settle_attention(command.id).await.map_err(|error| storage(&error))?;
+    Ok(Settled { post })
 }
 
-impl Handle<Attend> for Call {
-    async fn handle(&self, command: Attend) -> Result<(), ApiError> {
-        let Attend { post, open } = command;
-        for other in self.host.teams().engines() {
-            if let (Some(team), false) = (&other.team, std::sync::Arc::ptr_eq(&other, &self.engine)) {
-                team.presence.leave();
-            }
+#[handler]
+async fn sync_now(call: &Call, _: SyncNow) -> Result<(), ApiError> {
+    let team = call.engine.require_team()?;
+    if !call.host.keeps_running() {
+        return call.host.sync_once(&call.engine).await;
+    }
+    // another process may be the one that syncs; on a full disk this one still does what it can
+    if let Err(error) = crate::teams::shared::ask(&call.engine).await {
+        tracing::warn!(error.code = ?error.code, "other processes were not asked to sync");
+    }
+    team.sync_soon();
+    Ok(())
+}
+
+#[handler]
+async fn attend(call: &Call, command: Attend) -> Result<(), ApiError> {
+    let Attend { post, open } = command;
+    for other in call.host.teams().engines() {
+        if let (Some(team), false) = (&other.team, std::sync::Arc::ptr_eq(&other, &call.engine)) {
+            team.presence.leave();
         }
-        if let Some(team) = &self.engine.team {
-            team.presence.attend(post, open, self.engine.ports.clock.uptime());
-        }
-        Ok(())
     }
+    if let Some(team) = &call.engine.team {
+        team.presence.attend(post, open, call.engine.ports.clock.uptime());
+    }
+    Ok(())
 }
 
-impl Handle<ListPresent> for Call {
-    async fn handle(&self, command: ListPresent) -> Result<Vec<Present>, ApiError> {
-        let Some(team) = &self.engine.team else { return Ok(Vec::new()) };
-        let there = team.presence.beside(command.post);
-        if there.is_empty() {
-            return Ok(Vec::new());
-        }
-        let members = self.engine.store.members().await.map_err(|error| storage(&error))?;
-        // somebody of whom nothing is known here yet is named once they are
-        let known = members.into_iter().filter(|member| there.contains(&member.person));
-        let mut present: Vec<Present> =
-            known.map(|member| Present { person: member.person, name: member.name }).collect();
-        present.sort_by_key(|present| (present.name.to_lowercase(), present.person));
-        Ok(present)
+#[handler]
+async fn list_present(call: &Call, command: ListPresent) -> Result<Vec<Present>, ApiError> {
+    let Some(team) = &call.engine.team else { return Ok(Vec::new()) };
+    let there = team.presence.beside(command.post);
+    if there.is_empty() {
+        return Ok(Vec::new());
     }
+    let members = call.engine.store.members().await.map_err(|error| storage(&error))?;
+    // somebody of whom nothing is known here yet is named once they are
+    let known = members.into_iter().filter(|member| there.contains(&member.person));
+    let mut present: Vec<Present> = known.map(|member| Present { person: member.person, name: member.name }).collect();
+    present.sort_by_key(|present| (present.name.to_lowercase(), present.person));
+    Ok(present)
 }
 
-impl Handle<SettleMerge> for Call {
-    async fn handle(&self, command: SettleMerge) -> Result<Written, ApiError> {
-        let SettleMerge { post, read } = command;
-        self.write(post, Mutation::SettleMerge { post, read, seen: None }).await
-    }
+#[handler]
+async fn settle_merge(call: &Call, command: SettleMerge) -> Result<Written, ApiError> {
+    let SettleMerge { post, read } = command;
+    call.write(post, Mutation::SettleMerge { post, read, seen: None }).await
 }
 
-impl Handle<RenameTeam> for Call {
-    async fn handle(&self, command: RenameTeam) -> Result<Saved, ApiError> {
-        self.engine.require_organisation()?;
-        let done = self.engine.mutate(Mutation::RenameOrganisation { name: command.name }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn rename_team(call: &Call, command: RenameTeam) -> Result<Saved, ApiError> {
+    call.engine.require_organisation()?;
+    let done = call.engine.mutate(Mutation::RenameOrganisation { name: command.name }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
-impl Handle<ChangeMember> for Call {
-    async fn handle(&self, command: ChangeMember) -> Result<Saved, ApiError> {
-        let ChangeMember { person, role, personas, view_only } = command;
-        self.engine.require_organisation()?;
-        let Record::Member(member) = self.engine.record(Key::Member(person)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        let mut undo = Vec::new();
-        if member.role != role {
-            undo.push(self.engine.mutate(Mutation::ChangeRole { person, role }).await?.undo());
-        }
-        if member.personas != personas || member.view_only != view_only {
-            let grant = Mutation::GrantPersonas { person, personas, view_only };
-            undo.push(self.engine.mutate(grant).await?.undo());
-        }
-        // of two changes one step back would leave half of them
-        Ok(Saved { undo: if let [one] = undo.as_slice() { *one } else { None } })
+#[handler]
+async fn change_member(call: &Call, command: ChangeMember) -> Result<Saved, ApiError> {
+    let ChangeMember { person, role, personas, view_only } = command;
+    call.engine.require_organisation()?;
+    let Record::Member(member) = call.engine.record(Key::Member(person)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let mut undo = Vec::new();
+    if member.role != role {
+        undo.push(call.engine.mutate(Mutation::ChangeRole { person, role }).await?.undo());
     }
+    if member.personas != personas || member.view_only != view_only {
+        let grant = Mutation::GrantPersonas { person, personas, view_only };
+        undo.push(call.engine.mutate(grant).await?.undo());
+    }
+    // of two changes one step back would leave half of them
+    Ok(Saved { undo: if let [one] = undo.as_slice() { *one } else { None } })
 }
 
-impl Handle<SaveRole> for Call {
-    async fn handle(&self, command: SaveRole) -> Result<Saved, ApiError> {
-        let SaveRole { role, name, permissions } = command;
-        self.engine.require_organisation()?;
-        let id = match role {
-            Some(id) => id,
-            None => RoleId::new(self.engine.fresh_id()?),
-        };
-        let done = self.engine.mutate(Mutation::PutRole { role: OwnRole { id, name, permissions } }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn save_role(call: &Call, command: SaveRole) -> Result<Saved, ApiError> {
+    let SaveRole { role, name, permissions } = command;
+    call.engine.require_organisation()?;
+    let id = match role {
+        Some(id) => id,
+        None => RoleId::new(call.engine.fresh_id()?),
+    };
+    let done = call.engine.mutate(Mutation::PutRole { role: OwnRole { id, name, permissions } }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
-impl Handle<DeleteRole> for Call {
-    async fn handle(&self, command: DeleteRole) -> Result<Saved, ApiError> {
-        let DeleteRole { role } = command;
-        self.engine.require_organisation()?;
-        // the rules see one member at a time; whoever gets it meanwhile elsewhere may do nothing until they get another
-        let members = self.engine.store.members().await.map_err(|error| storage(&error))?;
-        if members.iter().any(|member| member.is_active() && member.role == Role::Own(role)) {
-            return Err(Reject::RoleInUse.into());
-        }
-        let done = self.engine.mutate(Mutation::DeleteRole { role }).await?;
-        Ok(Saved { undo: done.undo() })
+#[handler]
+async fn delete_role(call: &Call, command: DeleteRole) -> Result<Saved, ApiError> {
+    let DeleteRole { role } = command;
+    call.engine.require_organisation()?;
+    // the rules see one member at a time; whoever gets it meanwhile elsewhere may do nothing until they get another
+    let members = call.engine.store.members().await.map_err(|error| storage(&error))?;
+    if members.iter().any(|member| member.is_active() && member.role == Role::Own(role)) {
+        return Err(Reject::RoleInUse.into());
     }
+    let done = call.engine.mutate(Mutation::DeleteRole { role }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
-impl Handle<RemoveMember> for Call {
-    async fn handle(&self, command: RemoveMember) -> Result<Saved, ApiError> {
-        self.engine.require_organisation()?;
-        let done = self.engine.mutate(Mutation::RemoveMember { person: command.person }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn remove_member(call: &Call, command: RemoveMember) -> Result<Saved, ApiError> {
+    call.engine.require_organisation()?;
+    let done = call.engine.mutate(Mutation::RemoveMember { person: command.person }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
-impl Handle<ListInvitations> for Call {
-    async fn handle(&self, _: ListInvitations) -> Result<Vec<Invitation>, ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let listed = signed!(link, |access| link.server.invitations(access, team.organisation));
-        Ok(listed.map_err(|error| failure(&error))?.into_iter().map(invitation).collect())
-    }
+#[handler]
+async fn list_invitations(call: &Call, _: ListInvitations) -> Result<Vec<Invitation>, ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let listed = signed!(link, |access| link.server.invitations(access, team.organisation));
+    Ok(listed.map_err(|error| failure(&error))?.into_iter().map(invitation).collect())
 }
 
-impl Handle<Invite> for Call {
-    async fn handle(&self, command: Invite) -> Result<Invitation, ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let Invite { email, role, personas, anyone_with_link } = command;
-        self.engine.require_room(domain::plan::Limit::Members).await?;
-        let offer = Offer { email: email.trim().to_owned(), role, personas, anyone_with_link };
-        let invited = signed!(link, |access| link.server.invite(access, team.organisation, &offer));
-        let mut invited = invited.map(invitation).map_err(|error| failure(&error))?;
-        crate::machine::readdress(&self.host, &mut invited.link).await;
-        Ok(invited)
-    }
+#[handler]
+async fn invite(call: &Call, command: Invite) -> Result<Invitation, ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let Invite { email, role, personas, anyone_with_link } = command;
+    call.engine.require_room(domain::plan::Limit::Members).await?;
+    let offer = Offer { email: email.trim().to_owned(), role, personas, anyone_with_link };
+    let invited = signed!(link, |access| link.server.invite(access, team.organisation, &offer));
+    let mut invited = invited.map(invitation).map_err(|error| failure(&error))?;
+    crate::machine::readdress(&call.host, &mut invited.link).await;
+    Ok(invited)
 }
 
-impl Handle<RevokeInvitation> for Call {
-    async fn handle(&self, command: RevokeInvitation) -> Result<(), ApiError> {
-        let team = self.engine.require_team()?;
-        let link = &team.link;
-        let revoked = signed!(link, |access| link.server.revoke_invitation(access, team.organisation, command.id));
-        revoked.map_err(|error| failure(&error))
-    }
+#[handler]
+async fn revoke_invitation(call: &Call, command: RevokeInvitation) -> Result<(), ApiError> {
+    let team = call.engine.require_team()?;
+    let link = &team.link;
+    let revoked = signed!(link, |access| link.server.revoke_invitation(access, team.organisation, command.id));
+    revoked.map_err(|error| failure(&error))
 }
 
 fn invitation(invitation: remote::Invitation) -> Invitation {
@@ -332,58 +316,52 @@ pub(crate) fn instant(millis: i64) -> Timestamp {
     Timestamp::from_millisecond(millis).unwrap_or(Timestamp::UNIX_EPOCH)
 }
 
-impl Handle<ListPublishers> for Call {
-    async fn handle(&self, _: ListPublishers) -> Result<Vec<PublisherView>, ApiError> {
-        let Some(organisation) = self.engine.organisation().await else { return Ok(Vec::new()) };
-        let here = self.engine.publisher_with_key().await;
-        let members = self.engine.store.members().await.map_err(|error| storage(&error))?;
-        let name = |person| members.iter().find(|member| member.person == person).map(|member| member.name.clone());
-        let view = |publisher: domain::team::Publisher| PublisherView {
-            person: name(publisher.person).unwrap_or_default(),
-            here: Some(publisher.id) == here,
-            accounts: u32::try_from(publisher.accounts.len()).unwrap_or(u32::MAX),
-            id: publisher.id,
-            name: publisher.name,
-        };
-        Ok(organisation.publishers.into_iter().map(view).collect())
-    }
+#[handler]
+async fn list_publishers(call: &Call, _: ListPublishers) -> Result<Vec<PublisherView>, ApiError> {
+    let Some(organisation) = call.engine.organisation().await else { return Ok(Vec::new()) };
+    let here = call.engine.publisher_with_key().await;
+    let members = call.engine.store.members().await.map_err(|error| storage(&error))?;
+    let name = |person| members.iter().find(|member| member.person == person).map(|member| member.name.clone());
+    let view = |publisher: domain::team::Publisher| PublisherView {
+        person: name(publisher.person).unwrap_or_default(),
+        here: Some(publisher.id) == here,
+        accounts: u32::try_from(publisher.accounts.len()).unwrap_or(u32::MAX),
+        id: publisher.id,
+        name: publisher.name,
+    };
+    Ok(organisation.publishers.into_iter().map(view).collect())
 }
 
-impl Handle<OfferPublishing> for Call {
-    async fn handle(&self, command: OfferPublishing) -> Result<(), ApiError> {
-        self.engine.offer_publishing(command.name).await
-    }
+#[handler]
+async fn offer_publishing(call: &Call, command: OfferPublishing) -> Result<(), ApiError> {
+    call.engine.offer_publishing(command.name).await
 }
 
-impl Handle<EndPublishing> for Call {
-    async fn handle(&self, command: EndPublishing) -> Result<Saved, ApiError> {
-        self.engine.require_organisation()?;
-        let done = self.engine.mutate(Mutation::EndPublishing { publisher: command.publisher }).await?;
-        Ok(Saved { undo: done.undo() })
-    }
+#[handler]
+async fn end_publishing(call: &Call, command: EndPublishing) -> Result<Saved, ApiError> {
+    call.engine.require_organisation()?;
+    let done = call.engine.mutate(Mutation::EndPublishing { publisher: command.publisher }).await?;
+    Ok(Saved { undo: done.undo() })
 }
 
-impl Handle<EntrustAccount> for Call {
-    async fn handle(&self, command: EntrustAccount) -> Result<(), ApiError> {
-        crate::machine::share_settings(&self.engine).await?;
-        self.engine.entrust(command.account, command.publisher).await
-    }
+#[handler]
+async fn entrust_account(call: &Call, command: EntrustAccount) -> Result<(), ApiError> {
+    crate::machine::share_settings(&call.engine).await?;
+    call.engine.entrust(command.account, command.publisher).await
 }
 
-impl Handle<OpenAccount> for Call {
-    async fn handle(&self, command: OpenAccount) -> Result<(), ApiError> {
-        let link = self.host.teams().link(&command.server).await?;
-        let page = signed!(link, |access| link.server.account_page(access));
-        self.open(&page.map_err(|error| failure(&error))?)
-    }
+#[handler]
+async fn open_account(call: &Call, command: OpenAccount) -> Result<(), ApiError> {
+    let link = call.host.teams().link(&command.server).await?;
+    let page = signed!(link, |access| link.server.account_page(access));
+    call.open(&page.map_err(|error| failure(&error))?)
 }
 
-impl Handle<ProveFactor> for Call {
-    async fn handle(&self, _: ProveFactor) -> Result<(), ApiError> {
-        let link = &self.engine.require_team()?.link;
-        let page = signed!(link, |access| link.server.factor_page(access));
-        self.open(&page.map_err(|error| failure(&error))?)
-    }
+#[handler]
+async fn prove_factor(call: &Call, _: ProveFactor) -> Result<(), ApiError> {
+    let link = &call.engine.require_team()?.link;
+    let page = signed!(link, |access| link.server.factor_page(access));
+    call.open(&page.map_err(|error| failure(&error))?)
 }
 
 impl Call {
@@ -393,34 +371,31 @@ impl Call {
     }
 }
 
-impl Handle<ListDevices> for Call {
-    async fn handle(&self, command: ListDevices) -> Result<Vec<DeviceView>, ApiError> {
-        let link = self.host.teams().link(&command.server).await?;
-        let listed = signed!(link, |access| link.server.devices(access));
-        let view = |device: remote::Device| DeviceView {
-            id: device.id,
-            name: device.name,
-            enrolled_at: instant(device.enrolled_at),
-            last_seen_at: instant(device.last_seen_at),
-            current: device.current,
-        };
-        Ok(listed.map_err(|error| failure(&error))?.into_iter().map(view).collect())
-    }
+#[handler]
+async fn list_devices(call: &Call, command: ListDevices) -> Result<Vec<DeviceView>, ApiError> {
+    let link = call.host.teams().link(&command.server).await?;
+    let listed = signed!(link, |access| link.server.devices(access));
+    let view = |device: remote::Device| DeviceView {
+        id: device.id,
+        name: device.name,
+        enrolled_at: instant(device.enrolled_at),
+        last_seen_at: instant(device.last_seen_at),
+        current: device.current,
+    };
+    Ok(listed.map_err(|error| failure(&error))?.into_iter().map(view).collect())
 }
 
-impl Handle<RenameDevice> for Call {
-    async fn handle(&self, command: RenameDevice) -> Result<(), ApiError> {
-        let RenameDevice { server, id, name } = command;
-        let link = self.host.teams().link(&server).await?;
-        let renamed = signed!(link, |access| link.server.rename_device(access, id, &name));
-        renamed.map_err(|error| failure(&error))
-    }
+#[handler]
+async fn rename_device(call: &Call, command: RenameDevice) -> Result<(), ApiError> {
+    let RenameDevice { server, id, name } = command;
+    let link = call.host.teams().link(&server).await?;
+    let renamed = signed!(link, |access| link.server.rename_device(access, id, &name));
+    renamed.map_err(|error| failure(&error))
 }
 
-impl Handle<RevokeDevice> for Call {
-    async fn handle(&self, command: RevokeDevice) -> Result<(), ApiError> {
-        let link = self.host.teams().link(&command.server).await?;
-        let revoked = signed!(link, |access| link.server.revoke_device(access, command.id));
-        revoked.map_err(|error| failure(&error))
-    }
+#[handler]
+async fn revoke_device(call: &Call, command: RevokeDevice) -> Result<(), ApiError> {
+    let link = call.host.teams().link(&command.server).await?;
+    let revoked = signed!(link, |access| link.server.revoke_device(access, command.id));
+    revoked.map_err(|error| failure(&error))
 }

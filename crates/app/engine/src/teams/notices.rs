@@ -9,6 +9,7 @@ use domain::text::graphemes;
 use domain::{Key, Mutation, Record};
 use tokio::sync::mpsc;
 
+use crate::blocking::spawn;
 use crate::engine::{Engine, Shared};
 use crate::ports::{Notice, NoticeKind, Offer, Opens};
 
@@ -142,7 +143,7 @@ fn approval(engine: &Shared, post: &Post) -> Offer {
     let (engine, post, words) = (Arc::downgrade(engine), post.clone(), engine.texts().notices);
     let (id, read, seen) = (post.id, post.version, Some(post.seen()));
     let review = Mutation::Review { post: id, read, seen, verdict: Verdict::Approve, note: String::new() };
-    tokio::spawn(async move {
+    spawn(async move {
         // none comes if the notification goes, or the profile
         let Some(engine) = answer.recv().await.and_then(|()| engine.upgrade()) else { return };
         match engine.mutate(review).await {

@@ -58,6 +58,7 @@ impl Host {
     }
 
     /// Syncs here, or waits for the process that syncs this organisation.
+    #[boxed::boxed]
     pub(crate) async fn sync_once(&self, engine: &Shared) -> Result<(), ApiError> {
         let (team, clock) = (engine.require_team()?, &engine.ports.clock);
         let (began, mut request) = (clock.uptime(), None);

@@ -3,11 +3,10 @@
 use contract::ApiError;
 use contract::phone::{GetPhoneLink, PhoneLink};
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 
-impl Handle<GetPhoneLink> for Call {
-    async fn handle(&self, _: GetPhoneLink) -> Result<PhoneLink, ApiError> {
-        let team = self.engine.require_team()?;
-        team.link.request("GET", &format!("/v1/orgs/{}/phone-link", team.organisation), None).await
-    }
+#[handler]
+async fn get_phone_link(call: &Call, _: GetPhoneLink) -> Result<PhoneLink, ApiError> {
+    let team = call.engine.require_team()?;
+    team.link.request("GET", &format!("/v1/orgs/{}/phone-link", team.organisation), None).await
 }

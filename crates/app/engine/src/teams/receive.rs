@@ -4,7 +4,6 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use contract::teams::Sync;
 use contract::{Origin, Tag};
 use wire::Fault;
@@ -70,7 +69,7 @@ impl Counted<'_> {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Counted<'_> {
     fn room(&self) -> usize {
         self.line.room()
@@ -112,7 +111,7 @@ mod tests {
     #[derive(Debug, Default)]
     struct Noted(Mutex<Vec<u64>>);
 
-    #[async_trait]
+    #[boxed::async_impl]
     impl Clock for Noted {
         fn now(&self) -> Timestamp {
             Timestamp::UNIX_EPOCH

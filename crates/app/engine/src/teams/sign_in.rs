@@ -87,7 +87,7 @@ async fn redeem(host: &Host, pending: Pending, back: Return) -> Result<(), ApiEr
         return Err(ApiError::new(Code::BadAnswer, "The response came from a different server than expected."));
     }
     let link = begin_session(host, pending, &code, None).await?;
-    Box::pin(host.find_teams(link.server.origin())).await.map(drop)
+    host.find_teams(link.server.origin()).await.map(drop)
 }
 
 /// Redeems an authorization code and stores the session. `address` is that of an always-on machine.

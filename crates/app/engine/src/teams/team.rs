@@ -20,8 +20,9 @@ use super::listen::Ear;
 use super::presence::Presence;
 use super::receive::Counted;
 use super::written::Told;
+use crate::blocking::blocking;
 use crate::engine::{Engine, Shared};
-use crate::errors::{internal, storage_io};
+use crate::errors::storage_io;
 use crate::locks::FileLock;
 
 /// What makes a profile one of an organisation.
@@ -128,6 +129,7 @@ impl Engine {
     }
 
     /// Sends what waits and takes what came, and keeps how that ended.
+    #[boxed::boxed]
     pub(crate) async fn exchange(&self, team: &Team) -> Result<Exchanged, NotExchanged> {
         self.exchange_in_turn(team, &team.exchanging.lock().await).await
     }
@@ -228,6 +230,7 @@ impl Engine {
     }
 
     /// Whether the server has taken the change `mid`: asks now. In the own profile it is nobody's to decide.
+    #[boxed::boxed]
     pub(crate) async fn is_granted(&self, mid: Option<Uuid>) -> bool {
         let (Some(team), Some(mid)) = (&self.team, mid) else { return true };
         let was_taken = async || self.store.was_taken(mid).await.unwrap_or(false);
@@ -321,7 +324,7 @@ pub(super) fn mark_left(folder: &Path) -> Result<(), ApiError> {
 
 /// Deletes the folder of an organisation if that was left.
 pub(super) async fn remove_if_left(folder: PathBuf) -> Result<(), ApiError> {
-    let removed = tokio::task::spawn_blocking(move || {
+    let removed = blocking(move || {
         let mark = folder.with_extension(LEFT);
         if !mark.exists() {
             return Ok(());
@@ -331,7 +334,7 @@ pub(super) async fn remove_if_left(folder: PathBuf) -> Result<(), ApiError> {
             _ => std::fs::remove_file(mark),
         }
     });
-    removed.await.map_err(|error| internal(&error))?.map_err(|error| storage_io(&error))
+    removed.await?.map_err(|error| storage_io(&error))
 }
 
 /// Goes on with removals that were interrupted, of all organisations whose folders lie in `folder`.

@@ -8,7 +8,6 @@ mod slow;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
-use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::mutation::Since;
 use domain::post::{Content, Draft};
@@ -82,7 +81,7 @@ impl Desk<'_> {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Desk<'_> {
     async fn push(&self, push: &Push) -> Result<PushReply, Trouble> {
         // over the wire, as bytes
@@ -242,18 +241,11 @@ async fn whatever_the_line_does_everything_arrives_once() {
         let ledger = bakery_of_two().await;
         let (ada, ben) = (Laptop::new(ADA, 10).await, Laptop::new(BEN, 20).await);
         ada.exchange(&ledger).await;
-        let dice = AtomicU64::new(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1);
-        let line = || {
-            let mut roll = dice.load(Ordering::Relaxed);
-            roll ^= roll << 13;
-            roll ^= roll >> 7;
-            roll ^= roll << 17;
-            dice.store(roll, Ordering::Relaxed);
-            match roll % 5 {
-                0 => Line::Cut,
-                1 => Line::AnswerLost,
-                _ => Line::Fine,
-            }
+        let dice = std::sync::Mutex::new(fastrand::Rng::with_seed(seed));
+        let line = || match dice.lock().unwrap().u8(..5) {
+            0 => Line::Cut,
+            1 => Line::AnswerLost,
+            _ => Line::Fine,
         };
         for number in 1..6 {
             ada.does(&Mutation::CreatePost { post: post(number), draft: draft("One.") }).await.unwrap();
@@ -365,7 +357,7 @@ async fn a_restored_server_gets_back_what_it_lost() {
 /// Notes what is asked, in that order.
 struct Noted<'a>(Desk<'a>, Mutex<Vec<&'static str>>);
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Noted<'_> {
     async fn push(&self, push: &Push) -> Result<PushReply, Trouble> {
         self.1.lock().unwrap().push("push");
@@ -419,7 +411,7 @@ async fn much_that_waits_goes_in_several_pushes_before_a_pull_whichever_answer_i
 /// An organisation with so much that not everything comes at once.
 struct Large<'a>(Desk<'a>);
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Large<'_> {
     async fn push(&self, push: &Push) -> Result<PushReply, Trouble> {
         self.0.push(push).await
@@ -469,7 +461,7 @@ async fn what_is_newest_is_worked_with_before_everything_came() {
 /// The server has a record of a kind that this program does not know.
 struct Newer<'a>(Desk<'a>);
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Newer<'_> {
     async fn push(&self, push: &Push) -> Result<PushReply, Trouble> {
         self.0.push(push).await

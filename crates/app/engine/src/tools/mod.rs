@@ -8,19 +8,19 @@ pub(crate) use agent_tools::idea;
 pub use agent_tools::{INSTRUCTIONS, SHARED, find_accounts, find_persona, writes};
 use agent_tools::{MARK, Workspace};
 use assistant::tool_calls::ToolDefinition;
+use contract::ApiError;
 use contract::accounts::ListAccounts;
 use contract::ask::Tool;
 use contract::audiences::ListAudiences;
 use contract::ideas::SaveIdea;
 use contract::personas::ListPersonas;
 use contract::posts::CreatePost;
-use contract::{ApiError, Command};
 use domain::id::{AccountId, PersonaId};
 use futures::future::BoxFuture;
 use serde_json::{Value, json};
 
 use crate::Host;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::Call;
 
 pub fn definition(tool: Tool) -> ToolDefinition {
     let (name, description) = agent_tools::texts(tool);
@@ -39,12 +39,12 @@ pub(crate) struct Tools<'a> {
 impl<'a> Tools<'a> {
     /// A hidden persona's accounts are hidden too, and so is every post that goes to one of them.
     pub(crate) async fn open(call: &'a Call, hidden_personas: Vec<PersonaId>) -> Result<Self, ApiError> {
-        let all = run(call, ListPersonas {}).await?.into_iter().map(|view| view.persona);
+        let all = call.run(ListPersonas {}).await?.into_iter().map(|view| view.persona);
         let (hidden, personas): (Vec<_>, Vec<_>) = all.partition(|persona| hidden_personas.contains(&persona.id));
         let hidden_accounts: BTreeSet<_> = hidden.into_iter().flat_map(|persona| persona.text.accounts).collect();
-        let accounts = run(call, ListAccounts {}).await?.into_iter().map(|view| view.account);
+        let accounts = call.run(ListAccounts {}).await?.into_iter().map(|view| view.account);
         let accounts = accounts.filter(|account| !hidden_accounts.contains(&account.id)).collect();
-        let (voices, audiences) = (call.engine.documents().await?, run(call, ListAudiences {}).await?);
+        let (voices, audiences) = (call.engine.documents().await?, call.run(ListAudiences {}).await?);
         let workspace = Workspace { personas, accounts, voices, audiences };
         Ok(Self { call, workspace, hidden_personas, hidden_accounts })
     }
@@ -69,25 +69,17 @@ impl Host {
                 Tool::CreateIdea => {
                     let mut text = idea(arguments)?;
                     text.tags.push(MARK.to_owned());
-                    let saved = run(&call, SaveIdea { idea: None, text, column: None, base: None }).await?;
+                    let saved = call.run(SaveIdea { idea: None, text, column: None, base: None }).await?;
                     Ok(json!({ "idea": saved.idea }))
                 }
                 Tool::CreateDraft => {
                     let (mut draft, check) = tools.workspace.draft(arguments)?;
                     draft.labels.insert(MARK.to_owned());
-                    let post = run(&call, CreatePost { draft }).await?.post;
+                    let post = call.run(CreatePost { draft }).await?.post;
                     Ok(json!({ "post": post, "status": "draft", "check": check.report }))
                 }
                 _ => tools.read(tool, arguments).await,
             }
         })
     }
-}
-
-/// Boxed, so that a future that may run many commands stays small.
-fn run<C: Command>(call: &Call, command: C) -> BoxFuture<'_, Result<C::Reply, ApiError>>
-where
-    Call: Handle<C>,
-{
-    Box::pin(call.run(command))
 }

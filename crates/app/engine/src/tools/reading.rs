@@ -15,7 +15,7 @@ use domain::id::{AccountId, PostId};
 use domain::post::Post;
 use serde_json::{Value, json};
 
-use super::{Tools, run};
+use super::Tools;
 use crate::read_request;
 
 impl Tools<'_> {
@@ -27,19 +27,19 @@ impl Tools<'_> {
             Tool::GetCalendar => self.calendar(parse(arguments)?).await?,
             Tool::FindPosts => {
                 let hits =
-                    run(self.call, FindPosts { text: parse::<Search>(arguments)?.text, limit: FOUND_MAX }).await?;
+                    self.call.run(FindPosts { text: parse::<Search>(arguments)?.text, limit: FOUND_MAX }).await?;
                 let lines =
                     hits.into_iter().map(|hit| hit.line).filter(|line| self.shows(line.persona, &line.accounts));
                 json!({ "posts": lines.collect::<Vec<_>>() })
             }
             Tool::GetPost => describe_post(&self.post(read_request::<GetPost>(arguments)?.post).await?),
-            Tool::ListIdeas => json!(run(self.call, GetIdeas {}).await?),
+            Tool::ListIdeas => json!(self.call.run(GetIdeas {}).await?),
             Tool::ListTrends => self.trends(read_request(arguments)?).await?,
             Tool::GetInsights => self.insights(read_request(arguments)?).await?,
             Tool::GetBestTimes => {
                 let mut request: GetBestTimes = read_request(arguments)?;
                 self.narrow(&mut request.filter)?;
-                let mut times = run(self.call, request).await?;
+                let mut times = self.call.run(request).await?;
                 if !self.hidden_personas.is_empty() {
                     times.by_label.clear();
                 }
@@ -53,7 +53,7 @@ impl Tools<'_> {
     }
 
     pub(crate) async fn post(&self, post: PostId) -> Result<Post, ApiError> {
-        let post = run(self.call, GetPost { post }).await?.post;
+        let post = self.call.run(GetPost { post }).await?.post;
         let accounts: Vec<AccountId> = post.draft.targets.iter().map(|target| target.account).collect();
         // a reply belongs to the inbox, and may be private
         let is_shown = post.id.is_listed() && self.shows(post.draft.persona, &accounts);
@@ -63,7 +63,7 @@ impl Tools<'_> {
     async fn calendar(&self, days: Days) -> Result<Value, ApiError> {
         let engine = &self.call.engine;
         let (from, to) = days.range(engine.metric_zone().to_datetime(engine.now()).date());
-        let mut calendar = run(self.call, GetCalendar { from, to, filter: Filter::default() }).await?;
+        let mut calendar = self.call.run(GetCalendar { from, to, filter: Filter::default() }).await?;
         for day in &mut calendar.days {
             day.lines.retain(|line| self.shows(line.persona, &line.accounts));
             day.free.retain(|slot| self.shows(slot.persona, &slot.accounts));
@@ -75,9 +75,9 @@ impl Tools<'_> {
     }
 
     async fn trends(&self, request: ListTrends) -> Result<Value, ApiError> {
-        let mut trends = run(self.call, request).await?;
+        let mut trends = self.call.run(request).await?;
         if !self.hidden_personas.is_empty() {
-            let mut hidden = run(self.call, ListAudiences {}).await?;
+            let mut hidden = self.call.run(ListAudiences {}).await?;
             hidden.retain(|audience| audience.text.personas.iter().any(|id| self.hidden_personas.contains(id)));
             let is_hidden = |id| hidden.iter().any(|audience| audience.id == id);
             trends.trends.retain(|trend| !trend.audiences.iter().any(|fit| is_hidden(fit.audience)));
@@ -88,7 +88,7 @@ impl Tools<'_> {
 
     async fn insights(&self, mut request: GetInsights) -> Result<Value, ApiError> {
         self.narrow(&mut request.filter)?;
-        let mut insights = run(self.call, request).await?;
+        let mut insights = self.call.run(request).await?;
         // a hidden persona may have posted on someone else's account
         if !self.hidden_personas.is_empty() {
             for posts in [&mut insights.best, &mut insights.worst, &mut insights.posts] {

@@ -18,130 +18,123 @@ use trends::words;
 use super::list::Lens;
 use super::poll::{self, Which};
 use super::stored::{self, MUTES};
-use crate::dispatch::{Call, Handle};
-use crate::errors::{internal, storage};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
+use crate::errors::storage;
 
 const MUTES_MAX: usize = 500;
 const MUTE_MAX: usize = 300;
 const SAMPLES_MAX: usize = 10_000_000;
 const COUNT_MAX: f64 = 1e12;
 
-impl Handle<ListTrends> for Call {
-    async fn handle(&self, command: ListTrends) -> Result<Trends, ApiError> {
-        let lens = Lens::of(&self.engine, command.persona, command.audience).await?;
-        // first, so that a source that counts as checked always comes with its trends
-        let sources = lens.source_views(&self.engine).await?;
-        Ok(Trends {
-            trends: lens.trends(&self.engine).await?,
-            sources,
-            retention_days: stored::retention_days(&self.engine).await?,
-            sample: self.engine.sample,
-            muted: lens.muted,
-        })
-    }
+#[handler]
+async fn list_trends(call: &Call, command: ListTrends) -> Result<Trends, ApiError> {
+    let lens = Lens::of(&call.engine, command.persona, command.audience).await?;
+    // first, so that a source that counts as checked always comes with its trends
+    let sources = lens.source_views(&call.engine).await?;
+    Ok(Trends {
+        trends: lens.trends(&call.engine).await?,
+        sources,
+        retention_days: stored::retention_days(&call.engine).await?,
+        sample: call.engine.sample,
+        muted: lens.muted,
+    })
 }
 
-impl Handle<SaveTrendSource> for Call {
-    async fn handle(&self, command: SaveTrendSource) -> Result<TrendSourceSaved, ApiError> {
-        let SaveTrendSource { source, text, base } = command;
-        let stored = match source {
-            Some(id) => self.engine.document::<TrendSource>(id).await?.map(|source| source.text.audiences),
-            None => None,
-        };
-        // an audience that was deleted since may stay: that can be undone
-        let added = text.audiences.iter().filter(|id| stored.as_ref().is_none_or(|stored| !stored.contains(id)));
-        for audience in added.take(TrendSource::AUDIENCES_MAX).copied().collect::<Vec<_>>() {
-            self.engine.document::<Audience>(audience).await?.ok_or(Reject::NotFound)?;
-        }
-        let (saved, undo) = self.engine.save_document(source, &text, base.as_ref()).await?;
-        Ok(TrendSourceSaved { source: saved.id, undo })
+#[handler]
+async fn save_trend_source(call: &Call, command: SaveTrendSource) -> Result<TrendSourceSaved, ApiError> {
+    let SaveTrendSource { source, text, base } = command;
+    let stored = match source {
+        Some(id) => call.engine.document::<TrendSource>(id).await?.map(|source| source.text.audiences),
+        None => None,
+    };
+    // an audience that was deleted since may stay: that can be undone
+    let added = text.audiences.iter().filter(|id| stored.as_ref().is_none_or(|stored| !stored.contains(id)));
+    for audience in added.take(TrendSource::AUDIENCES_MAX).copied().collect::<Vec<_>>() {
+        call.engine.document::<Audience>(audience).await?.ok_or(Reject::NotFound)?;
     }
+    let (saved, undo) = call.engine.save_document(source, &text, base.as_ref()).await?;
+    Ok(TrendSourceSaved { source: saved.id, undo })
 }
 
-impl Handle<DeleteTrendSource> for Call {
-    async fn handle(&self, command: DeleteTrendSource) -> Result<Saved, ApiError> {
-        self.engine.delete_document::<TrendSource>(command.source).await
-    }
+#[handler]
+async fn delete_trend_source(call: &Call, command: DeleteTrendSource) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<TrendSource>(command.source).await
 }
 
-impl Handle<CheckTrends> for Call {
-    async fn handle(&self, command: CheckTrends) -> Result<Vec<SourceView>, ApiError> {
-        if self.engine.sample {
-            return Err(ApiError::new(Code::SampleOnly, "The sample workspace doesn’t connect to the internet."));
-        }
-        self.engine.require_feature(domain::plan::Feature::Trends).await?;
-        if let Some(source) = command.source {
-            self.engine.document::<TrendSource>(source).await?.ok_or(Reject::NotFound)?;
-        }
-        Box::pin(poll::round(&self.engine, Which::Asked(command.source))).await?;
-        Lens::of(&self.engine, None, None).await?.source_views(&self.engine).await
+#[handler]
+async fn check_trends(call: &Call, command: CheckTrends) -> Result<Vec<SourceView>, ApiError> {
+    if call.engine.sample {
+        return Err(ApiError::new(Code::SampleOnly, "The sample workspace doesn’t connect to the internet."));
     }
+    call.engine.require_feature(domain::plan::Feature::Trends).await?;
+    if let Some(source) = command.source {
+        call.engine.document::<TrendSource>(source).await?.ok_or(Reject::NotFound)?;
+    }
+    Box::pin(poll::round(&call.engine, Which::Asked(command.source))).await?;
+    Lens::of(&call.engine, None, None).await?.source_views(&call.engine).await
 }
 
-impl Handle<MuteTopic> for Call {
-    async fn handle(&self, command: MuteTopic) -> Result<(), ApiError> {
-        let topic = field::required("topic", &command.topic, MUTE_MAX).map_err(|error| Reject::Field { error })?;
-        let (store, key) = (&self.engine.store, words::key(&topic));
-        let written = if command.unmute {
-            store.bulk_delete(&MUTES, "key = ?", vec![key.into()]).await.map(drop)
-        } else if stored::muted(&self.engine).await?.len() < MUTES_MAX {
-            store.bulk_put(&MUTES, &[[key.into(), topic.into()]]).await
-        } else {
-            return Err(Reject::Field { error: FieldError::new("topic", Problem::TooMany { limit: MUTES_MAX }) }.into());
-        };
-        written.map_err(|error| storage(&error))
-    }
+#[handler]
+async fn mute_topic(call: &Call, command: MuteTopic) -> Result<(), ApiError> {
+    let topic = field::required("topic", &command.topic, MUTE_MAX).map_err(|error| Reject::Field { error })?;
+    let (store, key) = (&call.engine.store, words::key(&topic));
+    let written = if command.unmute {
+        store.bulk_delete(&MUTES, "key = ?", vec![key.into()]).await.map(drop)
+    } else if stored::muted(&call.engine).await?.len() < MUTES_MAX {
+        store.bulk_put(&MUTES, &[[key.into(), topic.into()]]).await
+    } else {
+        return Err(Reject::Field { error: FieldError::new("topic", Problem::TooMany { limit: MUTES_MAX }) }.into());
+    };
+    written.map_err(|error| storage(&error))
 }
 
-impl Handle<SetTrendRetention> for Call {
-    async fn handle(&self, command: SetTrendRetention) -> Result<(), ApiError> {
-        if !(30..=365).contains(&command.days) {
-            return Err(bad_field("days", "Trend history can be kept for 30 to 365 days."));
-        }
-        let days = command.days.into();
-        self.engine.store.put_setting(stored::RETENTION, &days).await.map_err(|error| storage(&error))?;
-        if !self.engine.sample {
-            Box::pin(poll::round(&self.engine, Which::Prune)).await?;
-        }
-        Ok(())
+#[handler]
+async fn set_trend_retention(call: &Call, command: SetTrendRetention) -> Result<(), ApiError> {
+    if !(30..=365).contains(&command.days) {
+        return Err(bad_field("days", "Trend history can be kept for 30 to 365 days."));
     }
+    let days = command.days.into();
+    call.engine.store.put_setting(stored::RETENTION, &days).await.map_err(|error| storage(&error))?;
+    if !call.engine.sample {
+        Box::pin(poll::round(&call.engine, Which::Prune)).await?;
+    }
+    Ok(())
 }
 
-impl Handle<SaveTrendAsIdea> for Call {
-    async fn handle(&self, command: SaveTrendAsIdea) -> Result<IdeaSaved, ApiError> {
-        let trend = self.engine.trend(&command.trend).await?;
-        let mut lines = vec![format!("{} ({})", trend.evidence, trend.sources.join(", ")), trend.about.clone()];
-        lines.extend(trend.examples.iter().map(|example| format!("{}\n{}", example.title, example.url)));
-        lines.retain(|line| !line.is_empty());
-        let text = IdeaText {
-            title: feeds::one_line(&trend.title, Idea::TITLE_MAX),
-            note: lines.join("\n\n").chars().take(Idea::NOTE_MAX).collect(),
-            link: trend.link.unwrap_or_default(),
-            tags: vec![self.engine.texts().trends.idea_tag().to_owned()],
-        };
-        Box::pin(self.handle(SaveIdea { idea: None, text, column: None, base: None })).await
-    }
+#[handler]
+async fn save_trend_as_idea(call: &Call, command: SaveTrendAsIdea) -> Result<IdeaSaved, ApiError> {
+    let trend = call.engine.trend(&command.trend).await?;
+    let mut lines = vec![format!("{} ({})", trend.evidence, trend.sources.join(", ")), trend.about.clone()];
+    lines.extend(trend.examples.iter().map(|example| format!("{}\n{}", example.title, example.url)));
+    lines.retain(|line| !line.is_empty());
+    let text = IdeaText {
+        title: feeds::one_line(&trend.title, Idea::TITLE_MAX),
+        note: lines.join("\n\n").chars().take(Idea::NOTE_MAX).collect(),
+        link: trend.link.unwrap_or_default(),
+        tags: vec![call.engine.texts().trends.idea_tag().to_owned()],
+    };
+    call.handle(SaveIdea { idea: None, text, column: None, base: None }).await
 }
 
-impl Handle<DraftTrend> for Call {
-    async fn handle(&self, command: DraftTrend) -> Result<Written, ApiError> {
-        let trend = self.engine.trend(&command.trend).await?;
-        let best = trend.audiences.iter().find(|fit| fit.fits() || trend.audiences.len() == 1);
-        let audience = command.audience.or(best.map(|fit| fit.audience));
-        let persona = match (command.persona, audience) {
-            (None, Some(audience)) => self.persona_for(audience).await?,
-            (chosen, _) => chosen,
-        };
-        let draft = Draft {
-            title: feeds::one_line(&trend.title, Draft::TITLE_MAX),
-            base: Content::text(opening(&trend)),
-            audience,
-            ..self.draft_of(persona).await?
-        };
-        let written = Box::pin(self.handle(CreatePost { draft })).await?;
-        crate::recommendations::settle_trend(&self.engine, &trend.key).await?;
-        Ok(written)
-    }
+#[handler]
+async fn draft_trend(call: &Call, command: DraftTrend) -> Result<Written, ApiError> {
+    let trend = call.engine.trend(&command.trend).await?;
+    let best = trend.audiences.iter().find(|fit| fit.fits() || trend.audiences.len() == 1);
+    let audience = command.audience.or(best.map(|fit| fit.audience));
+    let persona = match (command.persona, audience) {
+        (None, Some(audience)) => call.persona_for(audience).await?,
+        (chosen, _) => chosen,
+    };
+    let draft = Draft {
+        title: feeds::one_line(&trend.title, Draft::TITLE_MAX),
+        base: Content::text(opening(&trend)),
+        audience,
+        ..call.draft_of(persona).await?
+    };
+    let written = call.handle(CreatePost { draft }).await?;
+    crate::recommendations::settle_trend(&call.engine, &trend.key).await?;
+    Ok(written)
 }
 
 impl Call {
@@ -161,22 +154,21 @@ fn opening(trend: &Trend) -> String {
     }
 }
 
-impl Handle<DetectBursts> for Call {
-    async fn handle(&self, command: DetectBursts) -> Result<Bursts, ApiError> {
-        let DetectBursts { counts, step_s } = command;
-        if step_s == Some(0) {
-            return Err(bad_field("step_s", "`step_s` must be at least 1."));
-        }
-        if counts.len() > SAMPLES_MAX {
-            return Err(bad_field("counts", "A series can have up to 10,000,000 counts."));
-        }
-        if let Some(index) = counts.iter().position(|count| count.is_some_and(|it| !(0.0..=COUNT_MAX).contains(&it))) {
-            let sentence = "A count must be between 0 and 1,000,000,000,000, or null for time that wasn’t observed.";
-            return Err(bad_field(&format!("counts[{index}]"), sentence));
-        }
-        let detecting = tokio::task::spawn_blocking(move || trends::burst::alarms(&counts, step_s.unwrap_or(300)));
-        Ok(Bursts { alarms: detecting.await.map_err(|error| internal(&error))? })
+#[handler]
+async fn detect_bursts(_: &Call, command: DetectBursts) -> Result<Bursts, ApiError> {
+    let DetectBursts { counts, step_s } = command;
+    if step_s == Some(0) {
+        return Err(bad_field("step_s", "`step_s` must be at least 1."));
     }
+    if counts.len() > SAMPLES_MAX {
+        return Err(bad_field("counts", "A series can have up to 10,000,000 counts."));
+    }
+    if let Some(index) = counts.iter().position(|count| count.is_some_and(|it| !(0.0..=COUNT_MAX).contains(&it))) {
+        let sentence = "A count must be between 0 and 1,000,000,000,000, or null for time that wasn’t observed.";
+        return Err(bad_field(&format!("counts[{index}]"), sentence));
+    }
+    let detecting = blocking(move || trends::burst::alarms(&counts, step_s.unwrap_or(300)));
+    Ok(Bursts { alarms: detecting.await? })
 }
 
 fn bad_field(path: &str, sentence: &str) -> ApiError {

@@ -46,6 +46,7 @@ struct Report<'a> {
 }
 
 impl Lens {
+    #[boxed::boxed]
     pub(super) async fn of(
         engine: &Engine,
         persona: Option<PersonaId>,

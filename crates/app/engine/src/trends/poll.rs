@@ -16,8 +16,8 @@ use trends::{DAY_S, HOUR_S, Reading, Watch};
 
 use super::alarms;
 use super::stored::{self, State, Stored};
+use crate::blocking::blocking;
 use crate::engine::{Engine, Shared};
-use crate::errors::internal;
 use crate::feed::{FeedFailure, FeedRead, Validators};
 
 /// Wikimedia allows three requests at a time.
@@ -73,6 +73,7 @@ async fn documents_change(events: &mut Receiver<Event>) {
 }
 
 /// Returns the seconds until the next round; `None` if there is nothing to wait for.
+#[boxed::boxed]
 pub(super) async fn round(engine: &Engine, which: Which) -> Result<Option<i64>, ApiError> {
     let sources = engine.documents::<TrendSource>().await?;
     let mut states = stored::states(engine).await?;
@@ -249,14 +250,14 @@ async fn update(
     let before = std::mem::take(&mut stored.signals);
     (stored.state.identity, stored.state.watch) = (stored::identity(source), watch);
     let source = source.clone();
-    let assessing = tokio::task::spawn_blocking(move || {
+    let assessing = blocking(move || {
         stored.history.forget_before(cutoff);
         if stored.state.read_at.is_some_and(|at| at >= cutoff) {
             stored.signals = trends::assess(&source, &stored.history, &stored.state.watch);
         }
         stored
     });
-    let stored = assessing.await.map_err(|error| internal(&error))?;
+    let stored = assessing.await?;
     // first, so that a crash in between loses no alarm
     alarms::raise(engine, id, &before, &stored, cutoff).await?;
     stored::save(engine, id, &stored).await?;

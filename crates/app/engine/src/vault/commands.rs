@@ -8,7 +8,7 @@ use contract::vault::{
 use contract::{ApiError, Code};
 use zeroize::Zeroizing;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors;
 use crate::sessions;
@@ -30,56 +30,51 @@ pub(crate) async fn blocking<R: Send + 'static>(
         return Err(ApiError::new(Code::SampleOnly, "The sample workspace has no vault."));
     }
     let engine = Arc::clone(engine);
-    let done = tokio::task::spawn_blocking(move || work(&engine.vault)).await;
-    done.map_err(|error| errors::internal(&error))?.map_err(errors::vault)
+    let done = crate::blocking::blocking(move || work(&engine.vault)).await;
+    done?.map_err(errors::vault)
 }
 
-impl Handle<CreateVault> for Call {
-    async fn handle(&self, command: CreateVault) -> Result<RecoveryKey, ApiError> {
-        let protect = protect(command.protection);
-        let key = blocking(&self.engine, move |vault| vault.create(&protect)).await?;
-        Ok(RecoveryKey { key: Secret(key.to_string()) })
-    }
+#[handler]
+async fn create_vault(call: &Call, command: CreateVault) -> Result<RecoveryKey, ApiError> {
+    let protect = protect(command.protection);
+    let key = blocking(&call.engine, move |vault| vault.create(&protect)).await?;
+    Ok(RecoveryKey { key: Secret(key.to_string()) })
 }
 
-impl Handle<RenewRecoveryKey> for Call {
-    async fn handle(&self, _: RenewRecoveryKey) -> Result<RecoveryKey, ApiError> {
-        let key = blocking(&self.engine, Vault::renew_recovery_key).await?;
-        Ok(RecoveryKey { key: Secret(key.to_string()) })
-    }
+#[handler]
+async fn renew_recovery_key(call: &Call, _: RenewRecoveryKey) -> Result<RecoveryKey, ApiError> {
+    let key = blocking(&call.engine, Vault::renew_recovery_key).await?;
+    Ok(RecoveryKey { key: Secret(key.to_string()) })
 }
 
-impl Handle<ProtectVault> for Call {
-    async fn handle(&self, command: ProtectVault) -> Result<Protected, ApiError> {
-        let protect = protect(command.protection);
-        let alone = blocking(&self.engine, move |vault| vault.protect_anew(&protect)).await?;
-        Ok(Protected { alone })
-    }
+#[handler]
+async fn protect_vault(call: &Call, command: ProtectVault) -> Result<Protected, ApiError> {
+    let protect = protect(command.protection);
+    let alone = blocking(&call.engine, move |vault| vault.protect_anew(&protect)).await?;
+    Ok(Protected { alone })
 }
 
-impl Handle<ConfirmRecoveryKey> for Call {
-    async fn handle(&self, command: ConfirmRecoveryKey) -> Result<(), ApiError> {
-        let typed = Zeroizing::new(command.key.0);
-        blocking(&self.engine, move |vault| vault.confirm(&typed)).await
-    }
+#[handler]
+async fn confirm_recovery_key(call: &Call, command: ConfirmRecoveryKey) -> Result<(), ApiError> {
+    let typed = Zeroizing::new(command.key.0);
+    blocking(&call.engine, move |vault| vault.confirm(&typed)).await
 }
 
-impl Handle<SaveRecoveryKey> for Call {
-    async fn handle(&self, command: SaveRecoveryKey) -> Result<RecoveryKeySaved, ApiError> {
-        let typed = Zeroizing::new(command.key.0);
-        let name = format!("sendoff-recovery-key-{}.txt", self.engine.now().strftime("%Y-%m-%d-%H%M%S"));
-        let folder = outside_of(&self.engine.keeper().folder, self.host.documents()).to_owned();
-        let advice = self.engine.texts().vault.recovery_key_file();
-        blocking(&self.engine, move |vault| {
-            let text = Zeroizing::new(format!("{}\n\n{advice}\n", vault.check_recovery_key(&typed)?.as_str()));
-            let path = folder.join(name);
-            std::fs::create_dir_all(&folder)?;
-            crate::files::replace(&path, text.as_bytes())?;
-            vault.confirm(&typed)?;
-            Ok(RecoveryKeySaved { path: path.display().to_string() })
-        })
-        .await
-    }
+#[handler]
+async fn save_recovery_key(call: &Call, command: SaveRecoveryKey) -> Result<RecoveryKeySaved, ApiError> {
+    let typed = Zeroizing::new(command.key.0);
+    let name = format!("sendoff-recovery-key-{}.txt", call.engine.now().strftime("%Y-%m-%d-%H%M%S"));
+    let folder = outside_of(&call.engine.keeper().folder, call.host.documents()).to_owned();
+    let advice = call.engine.texts().vault.recovery_key_file();
+    blocking(&call.engine, move |vault| {
+        let text = Zeroizing::new(format!("{}\n\n{advice}\n", vault.check_recovery_key(&typed)?.as_str()));
+        let path = folder.join(name);
+        std::fs::create_dir_all(&folder)?;
+        crate::files::replace(&path, text.as_bytes())?;
+        vault.confirm(&typed)?;
+        Ok(RecoveryKeySaved { path: path.display().to_string() })
+    })
+    .await
 }
 
 /// With `--profile`, exports go into the profile. The recovery key must not: a copy of that folder would unlock itself.
@@ -87,37 +82,33 @@ fn outside_of<'a>(profile: &'a Path, documents: &'a Path) -> &'a Path {
     profile.parent().filter(|_| documents.starts_with(profile)).unwrap_or(documents)
 }
 
-impl Handle<UnlockVault> for Call {
-    async fn handle(&self, command: UnlockVault) -> Result<(), ApiError> {
-        let passphrase = command.passphrase.map(|secret| Zeroizing::new(secret.0));
-        let opened =
-            blocking(&self.engine, move |vault| vault.unlock(passphrase.as_ref().map(|text| text.as_str()))).await;
-        self.engine.wake.notify_one();
-        opened
-    }
+#[handler]
+async fn unlock_vault(call: &Call, command: UnlockVault) -> Result<(), ApiError> {
+    let passphrase = command.passphrase.map(|secret| Zeroizing::new(secret.0));
+    let opened = blocking(&call.engine, move |vault| vault.unlock(passphrase.as_ref().map(|text| text.as_str()))).await;
+    call.engine.wake.notify_one();
+    opened
 }
 
-impl Handle<RecoverVault> for Call {
-    async fn handle(&self, command: RecoverVault) -> Result<(), ApiError> {
-        let typed = Zeroizing::new(command.key.0);
-        let protect = protect(command.protection);
-        blocking(&self.engine, move |vault| vault.recover(&typed, &protect)).await?;
-        self.engine.wake.notify_one();
-        Ok(())
-    }
+#[handler]
+async fn recover_vault(call: &Call, command: RecoverVault) -> Result<(), ApiError> {
+    let typed = Zeroizing::new(command.key.0);
+    let protect = protect(command.protection);
+    blocking(&call.engine, move |vault| vault.recover(&typed, &protect)).await?;
+    call.engine.wake.notify_one();
+    Ok(())
 }
 
-impl Handle<ReplaceVault> for Call {
-    async fn handle(&self, command: ReplaceVault) -> Result<RecoveryKey, ApiError> {
-        let (protect, now) = (protect(command.protection), self.engine.now());
-        let key = blocking(&self.engine, move |vault| vault.replace(&protect, now)).await?;
-        let teams = self.host.teams();
-        for engine in teams.engines().iter().chain([teams.own()]) {
-            // the key is told this one time, whatever fails now: who uses a sign-in later finds out as well
-            if let Err(error) = sessions::lose_all(engine).await {
-                tracing::warn!(error.code = ?error.code, "an account is not marked as one to reconnect yet");
-            }
+#[handler]
+async fn replace_vault(call: &Call, command: ReplaceVault) -> Result<RecoveryKey, ApiError> {
+    let (protect, now) = (protect(command.protection), call.engine.now());
+    let key = blocking(&call.engine, move |vault| vault.replace(&protect, now)).await?;
+    let teams = call.host.teams();
+    for engine in teams.engines().iter().chain([teams.own()]) {
+        // the key is told this one time, whatever fails now: who uses a sign-in later finds out as well
+        if let Err(error) = sessions::lose_all(engine).await {
+            tracing::warn!(error.code = ?error.code, "an account is not marked as one to reconnect yet");
         }
-        Ok(RecoveryKey { key: Secret(key.to_string()) })
     }
+    Ok(RecoveryKey { key: Secret(key.to_string()) })
 }

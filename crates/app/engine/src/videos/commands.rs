@@ -14,8 +14,8 @@ use contract::{ApiError, Code};
 use domain::media::{Media, MediaType};
 use domain::{Key, Mutation, Record, Reject};
 
-use crate::dispatch::{Call, Handle};
-use crate::errors::internal;
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
 use crate::images;
 use crate::videos::ffmpeg::{self, Encodes};
 use crate::videos::{self, Incoming, Staging};
@@ -34,7 +34,7 @@ impl Call {
         let encode = self.encodes().begin(media.id)?;
         let (folder, now) = (self.engine.content_folder(), self.engine.now());
         let (from, media, EncodeVideo { room, cut, .. }) = (media.clone(), media.clone(), command.clone());
-        let made = tokio::task::spawn_blocking(move || {
+        let made = blocking(move || {
             if !images::path(&folder, media.id, ImageSize::Full).is_file() {
                 return Err(Reject::MediaMissing.into());
             }
@@ -45,58 +45,52 @@ impl Call {
         });
         let made = made.await;
         self.encodes().end(from.id);
-        let made = made.map_err(|error| internal(&error))??;
+        let made = made??;
         Ok(Media { alt: from.alt, folder: from.folder, tags: from.tags, ..made })
     }
 }
 
-impl Handle<BeginVideo> for Call {
-    async fn handle(&self, command: BeginVideo) -> Result<VideoBegun, ApiError> {
-        let BeginVideo { name, bytes, keep_metadata } = command;
-        let upload = self.staging().begin(&self.engine.content_folder(), name, bytes, keep_metadata)?;
-        Ok(VideoBegun { upload })
-    }
+#[handler]
+async fn begin_video(call: &Call, command: BeginVideo) -> Result<VideoBegun, ApiError> {
+    let BeginVideo { name, bytes, keep_metadata } = command;
+    let upload = call.staging().begin(&call.engine.content_folder(), name, bytes, keep_metadata)?;
+    Ok(VideoBegun { upload })
 }
 
-impl Handle<AppendVideo> for Call {
-    async fn handle(&self, command: AppendVideo) -> Result<(), ApiError> {
-        let AppendVideo { upload, offset, data } = command;
-        let malformed = || ApiError::new(Code::BadRequest, "Part of this video was not received. Add it again.");
-        // four letters carry three bytes
-        if data.len() / 4 * 3 > AppendVideo::PIECE_MAX + 3 {
-            return Err(malformed());
-        }
-        let engine = Arc::clone(&self.engine);
-        let written = tokio::task::spawn_blocking(move || {
-            let bytes = BASE64.decode(data.as_bytes()).map_err(|error| malformed().with_detail(error.to_string()))?;
-            engine.staging.lock().unwrap_or_else(PoisonError::into_inner).file(upload)?.append(offset, &bytes)
-        });
-        written.await.map_err(|error| internal(&error))?
+#[handler]
+async fn append_video(call: &Call, command: AppendVideo) -> Result<(), ApiError> {
+    let AppendVideo { upload, offset, data } = command;
+    let malformed = || ApiError::new(Code::BadRequest, "Part of this video was not received. Add it again.");
+    // four letters carry three bytes
+    if data.len() / 4 * 3 > AppendVideo::PIECE_MAX + 3 {
+        return Err(malformed());
     }
+    let engine = Arc::clone(&call.engine);
+    let written = blocking(move || {
+        let bytes = BASE64.decode(data.as_bytes()).map_err(|error| malformed().with_detail(error.to_string()))?;
+        engine.staging.lock().unwrap_or_else(PoisonError::into_inner).file(upload)?.append(offset, &bytes)
+    });
+    written.await?
 }
 
-impl Handle<FinishVideo> for Call {
-    async fn handle(&self, command: FinishVideo) -> Result<MediaRead, ApiError> {
-        let staged = self.staging().finish(command.upload)?;
-        let (folder, now) = (self.engine.content_folder(), self.engine.now());
-        let ffmpeg = ffmpeg::find(&self.engine.ports);
-        let taken = tokio::task::spawn_blocking(move || {
-            videos::take_in(staged.into_incoming(&folder)?, &folder, ffmpeg.as_deref(), now)
-        });
-        let taken = taken.await;
-        self.staging().over(command.upload);
-        let media = taken.map_err(|error| internal(&error))??;
-        let known = self.shelved(media.id).await?.map(|known| known.name);
-        self.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).keep(media.clone());
-        Ok(MediaRead { media, known, first_only: false })
-    }
+#[handler]
+async fn finish_video(call: &Call, command: FinishVideo) -> Result<MediaRead, ApiError> {
+    let staged = call.staging().finish(command.upload)?;
+    let (folder, now) = (call.engine.content_folder(), call.engine.now());
+    let ffmpeg = ffmpeg::find(&call.engine.ports);
+    let taken = blocking(move || videos::take_in(staged.into_incoming(&folder)?, &folder, ffmpeg.as_deref(), now));
+    let taken = taken.await;
+    call.staging().over(command.upload);
+    let media = taken??;
+    let known = call.shelved(media.id).await?.map(|known| known.name);
+    call.engine.reading.lock().unwrap_or_else(PoisonError::into_inner).keep(media.clone());
+    Ok(MediaRead { media, known, first_only: false })
 }
 
-impl Handle<AbandonVideo> for Call {
-    async fn handle(&self, command: AbandonVideo) -> Result<(), ApiError> {
-        self.staging().abandon(command.upload);
-        Ok(())
-    }
+#[handler]
+async fn abandon_video(call: &Call, command: AbandonVideo) -> Result<(), ApiError> {
+    call.staging().abandon(command.upload);
+    Ok(())
 }
 
 /// The name of a file, with the ending of what it became.
@@ -106,32 +100,29 @@ fn named_mp4(name: &str) -> String {
     format!("{stem}.{}", MediaType::Mp4.extension())
 }
 
-impl Handle<EncodeVideo> for Call {
-    async fn handle(&self, command: EncodeVideo) -> Result<Encoded, ApiError> {
-        let Record::Media(media) = self.engine.record(Key::Media(command.media)).await? else {
-            return Err(Reject::NotFound.into());
-        };
-        if media.video.is_none() && media.kind != domain::media::MediaType::Gif {
-            return Err(Reject::NotFound.into());
-        }
-        let made = self.encode(&media, &command).await?;
-        if let Some(known) = self.shelved(made.id).await? {
-            return Ok(Encoded { media: known });
-        }
-        self.engine.mutate(Mutation::ImportMedia { media: vec![made.clone()] }).await?;
-        Ok(Encoded { media: made })
+#[handler]
+async fn encode_video(call: &Call, command: EncodeVideo) -> Result<Encoded, ApiError> {
+    let Record::Media(media) = call.engine.record(Key::Media(command.media)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    if media.video.is_none() && media.kind != domain::media::MediaType::Gif {
+        return Err(Reject::NotFound.into());
     }
+    let made = call.encode(&media, &command).await?;
+    if let Some(known) = call.shelved(made.id).await? {
+        return Ok(Encoded { media: known });
+    }
+    call.engine.mutate(Mutation::ImportMedia { media: vec![made.clone()] }).await?;
+    Ok(Encoded { media: made })
 }
 
-impl Handle<EncodeProgress> for Call {
-    async fn handle(&self, command: EncodeProgress) -> Result<EncodeState, ApiError> {
-        Ok(EncodeState { percent: self.encodes().percent(command.media) })
-    }
+#[handler]
+async fn encode_progress(call: &Call, command: EncodeProgress) -> Result<EncodeState, ApiError> {
+    Ok(EncodeState { percent: call.encodes().percent(command.media) })
 }
 
-impl Handle<CancelEncode> for Call {
-    async fn handle(&self, command: CancelEncode) -> Result<(), ApiError> {
-        self.encodes().cancel(command.media);
-        Ok(())
-    }
+#[handler]
+async fn cancel_encode(call: &Call, command: CancelEncode) -> Result<(), ApiError> {
+    call.encodes().cancel(command.media);
+    Ok(())
 }

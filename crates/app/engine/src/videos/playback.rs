@@ -15,8 +15,9 @@ use domain::id::MediaId;
 use domain::media::Media;
 
 use super::ffmpeg;
-use crate::dispatch::{Call, Handle};
-use crate::errors::{internal, storage_io};
+use crate::blocking::blocking;
+use crate::dispatch::{Call, handler};
+use crate::errors::storage_io;
 use crate::files::Folder;
 use crate::images;
 
@@ -35,39 +36,37 @@ impl Call {
     }
 }
 
-impl Handle<ReadVideo> for Call {
-    async fn handle(&self, ReadVideo { media, offset }: ReadVideo) -> Result<VideoChunk, ApiError> {
-        let mime = self.stored_video(media).await?.kind.mime().to_owned();
-        let folder = self.engine.content_folder();
-        let reading = tokio::task::spawn_blocking(move || -> io::Result<VideoChunk> {
-            let (mut file, mut chunk) = (images::open(&folder, media)?, Vec::new());
-            let bytes = file.size()?;
-            if offset < bytes {
-                file.seek(SeekFrom::Start(offset))?;
-                file.take(ReadVideo::CHUNK).read_to_end(&mut chunk)?;
-            }
-            let next = offset.checked_add(ReadVideo::CHUNK).filter(|next| *next < bytes);
-            Ok(VideoChunk { mime, bytes, data: BASE64.encode(chunk), next })
-        });
-        reading.await.map_err(|error| internal(&error))?.map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => Reject::NotFound.into(),
-            _ => storage_io(&error),
-        })
-    }
+#[handler]
+async fn read_video(call: &Call, ReadVideo { media, offset }: ReadVideo) -> Result<VideoChunk, ApiError> {
+    let mime = call.stored_video(media).await?.kind.mime().to_owned();
+    let folder = call.engine.content_folder();
+    let reading = blocking(move || -> io::Result<VideoChunk> {
+        let (mut file, mut chunk) = (images::open(&folder, media)?, Vec::new());
+        let bytes = file.size()?;
+        if offset < bytes {
+            file.seek(SeekFrom::Start(offset))?;
+            file.take(ReadVideo::CHUNK).read_to_end(&mut chunk)?;
+        }
+        let next = offset.checked_add(ReadVideo::CHUNK).filter(|next| *next < bytes);
+        Ok(VideoChunk { mime, bytes, data: BASE64.encode(chunk), next })
+    });
+    reading.await?.map_err(|error| match error.kind() {
+        io::ErrorKind::NotFound => Reject::NotFound.into(),
+        _ => storage_io(&error),
+    })
 }
 
-impl Handle<GetVideoPreview> for Call {
-    async fn handle(&self, command: GetVideoPreview) -> Result<Option<String>, ApiError> {
-        let (media, folder) = (self.stored_video(command.media).await?, self.engine.content_folder());
-        let Some(program) = ffmpeg::find(&self.engine.ports) else { return Ok(None) };
-        let stop = Arc::new(AtomicBool::new(false));
-        let earlier = LATEST.lock().unwrap_or_else(PoisonError::into_inner).replace(Arc::clone(&stop));
-        if let Some(earlier) = earlier {
-            earlier.store(true, Ordering::Relaxed);
-        }
-        let encoding = tokio::task::spawn_blocking(move || preview(&program, &folder, &media, &stop));
-        encoding.await.map_err(|error| internal(&error))?.map(Some)
+#[handler]
+async fn get_video_preview(call: &Call, command: GetVideoPreview) -> Result<Option<String>, ApiError> {
+    let (media, folder) = (call.stored_video(command.media).await?, call.engine.content_folder());
+    let Some(program) = ffmpeg::find(&call.engine.ports) else { return Ok(None) };
+    let stop = Arc::new(AtomicBool::new(false));
+    let earlier = LATEST.lock().unwrap_or_else(PoisonError::into_inner).replace(Arc::clone(&stop));
+    if let Some(earlier) = earlier {
+        earlier.store(true, Ordering::Relaxed);
     }
+    let encoding = blocking(move || preview(&program, &folder, &media, &stop));
+    encoding.await?.map(Some)
 }
 
 /// VP8 and Vorbis, which WebKitGTK plays without further packages.

@@ -128,11 +128,8 @@ fn what_is_no_film_says_why() {
 #[test]
 fn whatever_was_done_to_a_film_nothing_panics_and_nothing_is_left() {
     let profile = tempfile::tempdir().unwrap();
-    let mut state = 0x5eed_u64;
-    let mut next = |below: usize| {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        usize::try_from(state >> 33).unwrap() % below
-    };
+    let mut random = fastrand::Rng::with_seed(0x5eed);
+    let mut next = |below: usize| random.usize(..below);
     let (mut taken, mut refused) = (0, 0);
     for round in 0..600 {
         let film = [BREAD, TURNED, FRAGMENTS, WEB, LIVE][round % 5];

@@ -16,7 +16,7 @@ use domain::{Key, Mutation, Record, Reject};
 use serde_json::json;
 
 use crate::ai::bad_request;
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, Handle, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::locks::FileLock;
@@ -29,6 +29,7 @@ async fn lock(engine: &Engine) -> Result<FileLock, ApiError> {
     FileLock::take(&engine.folder.join("assistant.lock")).await
 }
 
+#[boxed::boxed]
 pub(super) async fn load(engine: &Engine) -> Result<Vec<ChatTurn>, ApiError> {
     let stored = engine.store.setting(SETTING).await.map_err(|error| storage(&error))?;
     let mut chat: Vec<ChatTurn> = stored.and_then(|value| serde_json::from_value(value).ok()).unwrap_or_default();
@@ -92,49 +93,45 @@ pub(super) fn when(schedule: &Schedule) -> When {
     When { local: schedule.local, zone: schedule.zone.clone(), fold: schedule.fold }
 }
 
-impl Handle<GetAssistantChat> for Call {
-    async fn handle(&self, _: GetAssistantChat) -> Result<Vec<ChatTurn>, ApiError> {
-        let mut chat = load(&self.engine).await?;
-        if chat.iter().flat_map(|turn| &turn.proposals).any(|proposal| proposal.undo.is_some()) {
-            let changes = self.handle(ListChanges {}).await?.undo;
-            for proposal in chat.iter_mut().flat_map(|turn| &mut turn.proposals) {
-                proposal.undo = proposal.undo.filter(|undo| changes.iter().any(|change| change.undo == *undo));
-            }
+#[handler]
+async fn get_assistant_chat(call: &Call, _: GetAssistantChat) -> Result<Vec<ChatTurn>, ApiError> {
+    let mut chat = load(&call.engine).await?;
+    if chat.iter().flat_map(|turn| &turn.proposals).any(|proposal| proposal.undo.is_some()) {
+        let changes = call.handle(ListChanges {}).await?.undo;
+        for proposal in chat.iter_mut().flat_map(|turn| &mut turn.proposals) {
+            proposal.undo = proposal.undo.filter(|undo| changes.iter().any(|change| change.undo == *undo));
         }
-        Ok(chat)
     }
+    Ok(chat)
 }
 
-impl Handle<ClearAssistantChat> for Call {
-    async fn handle(&self, _: ClearAssistantChat) -> Result<(), ApiError> {
-        let _lock = lock(&self.engine).await?;
-        save(&self.engine, &[]).await
-    }
+#[handler]
+async fn clear_assistant_chat(call: &Call, _: ClearAssistantChat) -> Result<(), ApiError> {
+    let _lock = lock(&call.engine).await?;
+    save(&call.engine, &[]).await
 }
 
-impl Handle<DismissProposal> for Call {
-    async fn handle(&self, command: DismissProposal) -> Result<(), ApiError> {
-        let _lock = lock(&self.engine).await?;
-        let mut chat = load(&self.engine).await?;
-        not_yet_accepted(&mut chat, &command.proposal)?.state = ProposalState::Dismissed;
-        save(&self.engine, &chat).await
-    }
+#[handler]
+async fn dismiss_proposal(call: &Call, command: DismissProposal) -> Result<(), ApiError> {
+    let _lock = lock(&call.engine).await?;
+    let mut chat = load(&call.engine).await?;
+    not_yet_accepted(&mut chat, &command.proposal)?.state = ProposalState::Dismissed;
+    save(&call.engine, &chat).await
 }
 
-impl Handle<AcceptProposal> for Call {
-    async fn handle(&self, command: AcceptProposal) -> Result<ProposalAccepted, ApiError> {
-        let _lock = lock(&self.engine).await?;
-        let mut chat = load(&self.engine).await?;
-        let proposal = not_yet_accepted(&mut chat, &command.proposal)?;
-        let time = proposal.change.schedulable_at().filter(|_| command.schedule).map(when);
-        if command.schedule && time.is_none() {
-            return Err(bad_request("Only a draft with a time, accounts and no problems can be scheduled from here."));
-        }
-        let accepted = Box::pin(apply(self, &mut proposal.change, time)).await?;
-        (proposal.state, proposal.undo) = (ProposalState::Accepted, accepted.undo);
-        save(&self.engine, &chat).await?;
-        Ok(accepted)
+#[handler]
+async fn accept_proposal(call: &Call, command: AcceptProposal) -> Result<ProposalAccepted, ApiError> {
+    let _lock = lock(&call.engine).await?;
+    let mut chat = load(&call.engine).await?;
+    let proposal = not_yet_accepted(&mut chat, &command.proposal)?;
+    let time = proposal.change.schedulable_at().filter(|_| command.schedule).map(when);
+    if command.schedule && time.is_none() {
+        return Err(bad_request("Only a draft with a time, accounts and no problems can be scheduled from here."));
     }
+    let accepted = Box::pin(apply(call, &mut proposal.change, time)).await?;
+    (proposal.state, proposal.undo) = (ProposalState::Accepted, accepted.undo);
+    save(&call.engine, &chat).await?;
+    Ok(accepted)
 }
 
 async fn apply(call: &Call, change: &mut ProposedChange, time: Option<When>) -> Result<ProposalAccepted, ApiError> {

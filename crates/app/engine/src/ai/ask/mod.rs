@@ -17,7 +17,7 @@ use domain::id::PersonaId;
 use super::jobs::Job;
 use super::model::Model;
 use super::{bad_request, brief, failure};
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::tools::Tools;
 
@@ -42,52 +42,51 @@ struct Session<'a> {
     turn: ChatTurn,
 }
 
-impl Handle<AskAssistant> for Call {
-    async fn handle(&self, command: AskAssistant) -> Result<ChatTurn, ApiError> {
-        let (engine, question) = (&*self.engine, command.question.trim());
-        if question.is_empty() {
-            return Err(bad_request("Write a `question` first."));
-        }
-        if question.chars().nth(SuggestText::TEXT_MAX).is_some() {
-            return Err(ModelFault::LongText.into());
-        }
-        let job = engine.model_owner().ai.jobs.begin(command.job)?;
-        if let Some(persona) = command.persona {
-            brief::persona(engine, persona).await?;
-        }
-        let (model, hidden) = job.run(Box::pin(open_model(engine, command.persona))).await?;
-        let tools = Tools::open(self, hidden.clone()).await?;
-        // the question can then only be about a persona that must stay here
-        if tools.workspace.personas.is_empty() && tools.workspace.accounts.is_empty() && !hidden.is_empty() {
-            return Err(ModelFault::LocalOnly.into());
-        }
-        let only_persona =
-            tools.workspace.personas.first().filter(|_| tools.workspace.personas.len() == 1).map(|persona| persona.id);
-        let mut session = Session {
-            call: self,
-            tools,
-            persona: command.persona.or(only_persona),
-            evidence: Evidence::default(),
-            budget: if model.endpoint.is_self_hosted() { LOCAL_BUDGET } else { HOSTED_BUDGET },
-            rewrites: 0,
-            turn: ChatTurn {
-                at: engine.now(),
-                question: question.to_owned(),
-                model: model.name.clone(),
-                hidden_personas: hidden,
-                incomplete: true,
-                ..ChatTurn::default()
-            },
-        };
-        // finished proposals are worth keeping, even if the closing words are missing
-        if let Err(error) = Box::pin(session.converse(&model, &job)).await
-            && (session.turn.proposals.is_empty() || error.model == Some(ModelFault::Cancelled))
-        {
-            return Err(error);
-        }
-        chat::append(engine, session.turn.clone()).await?;
-        Ok(session.turn)
+#[handler]
+async fn ask_assistant(call: &Call, command: AskAssistant) -> Result<ChatTurn, ApiError> {
+    let (engine, question) = (&*call.engine, command.question.trim());
+    if question.is_empty() {
+        return Err(bad_request("Write a `question` first."));
     }
+    if question.chars().nth(SuggestText::TEXT_MAX).is_some() {
+        return Err(ModelFault::LongText.into());
+    }
+    let job = engine.model_owner().ai.jobs.begin(command.job)?;
+    if let Some(persona) = command.persona {
+        brief::persona(engine, persona).await?;
+    }
+    let (model, hidden) = job.run(Box::pin(open_model(engine, command.persona))).await?;
+    let tools = Tools::open(call, hidden.clone()).await?;
+    // the question can then only be about a persona that must stay here
+    if tools.workspace.personas.is_empty() && tools.workspace.accounts.is_empty() && !hidden.is_empty() {
+        return Err(ModelFault::LocalOnly.into());
+    }
+    let only_persona =
+        tools.workspace.personas.first().filter(|_| tools.workspace.personas.len() == 1).map(|persona| persona.id);
+    let mut session = Session {
+        call,
+        tools,
+        persona: command.persona.or(only_persona),
+        evidence: Evidence::default(),
+        budget: if model.endpoint.is_self_hosted() { LOCAL_BUDGET } else { HOSTED_BUDGET },
+        rewrites: 0,
+        turn: ChatTurn {
+            at: engine.now(),
+            question: question.to_owned(),
+            model: model.name.clone(),
+            hidden_personas: hidden,
+            incomplete: true,
+            ..ChatTurn::default()
+        },
+    };
+    // finished proposals are worth keeping, even if the closing words are missing
+    if let Err(error) = Box::pin(session.converse(&model, &job)).await
+        && (session.turn.proposals.is_empty() || error.model == Some(ModelFault::Cancelled))
+    {
+        return Err(error);
+    }
+    chat::append(engine, session.turn.clone()).await?;
+    Ok(session.turn)
 }
 
 /// Also returns the personas that this model must not see.

@@ -16,13 +16,10 @@ async fn ask(turn: Turn<'_>, draft: &mut Draft, request: SuggestText) -> Result<
     }
     turn.claim().await?;
     let accounts = draft.targets.iter().map(|target| target.account).collect();
-    let answer = Box::pin(turn.engine.suggest(SuggestText {
-        persona: draft.persona,
-        accounts,
-        link_tags: draft.link_tags.clone(),
-        ..request
-    }))
-    .await?;
+    let answer = turn
+        .engine
+        .suggest(SuggestText { persona: draft.persona, accounts, link_tags: draft.link_tags.clone(), ..request })
+        .await?;
     draft.note_model(&answer.model);
     Ok(answer)
 }

@@ -15,6 +15,7 @@ use crate::engine::Engine;
 use crate::publisher::{deliver, look_up, notices, step};
 
 /// A confirmed copy isn't asked about before its time, which spares the services' quotas.
+#[boxed::boxed]
 pub(super) async fn all(engine: &Engine, retries: &mut Retries) -> Result<(), ApiError> {
     let _guard = engine.remote_locks.following.lock().await;
     let Some((survey, copies)) = Survey::with_copies(engine).await? else { return Ok(()) };

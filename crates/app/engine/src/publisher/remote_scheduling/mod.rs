@@ -19,7 +19,7 @@ use networks::{CallError, Credential};
 use crate::engine::Engine;
 use crate::sessions::NoSession;
 pub(crate) use survey::{Survey, UPCOMING};
-pub(crate) use watch::run;
+pub(crate) use watch::{keep_following, keep_placing, keep_warning};
 
 /// One pass of each kind at a time, so that a command neither repeats the background's work nor returns before it is done.
 #[derive(Debug, Default)]

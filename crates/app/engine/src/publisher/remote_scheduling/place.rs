@@ -23,6 +23,7 @@ const CANDIDATES: u64 = 500;
 const HORIZON_S: i64 = 10 * 365 * 24 * 60 * 60;
 
 /// Hands over every post that can be, earliest first.
+#[boxed::boxed]
 pub(super) async fn all(engine: &Engine, retries: &mut Retries) -> Result<(), ApiError> {
     let _guard = engine.remote_locks.placing.lock().await;
     let survey = Survey::take(engine).await?;

@@ -23,32 +23,31 @@ const NOTIFY_AFTER_S: i64 = 20;
 const THROTTLE: Duration = Duration::from_millis(500);
 const RETRY_MAX_S: i64 = 60 * 60;
 
-/// Runs until it is aborted. The loops are separate, so that a long upload or a hanging server delays no withdrawal or warning.
-pub(crate) async fn run(engine: &Engine) {
-    let placing = async {
-        let (mut events, mut retries) = (engine.events.subscribe(), Retries::default());
-        loop {
-            let result = Box::pin(place::all(engine, &mut retries)).await;
-            wait(engine, &mut events, result).await;
+/// The three loops are separate, so that a long upload or a hanging server delays no withdrawal or warning.
+pub(crate) async fn keep_placing(engine: &Engine) {
+    let (mut events, mut retries) = (engine.events.subscribe(), Retries::default());
+    loop {
+        let result = Box::pin(place::all(engine, &mut retries)).await;
+        wait(engine, &mut events, result).await;
+    }
+}
+
+pub(crate) async fn keep_following(engine: &Engine) {
+    let (mut events, mut retries) = (engine.events.subscribe(), Retries::default());
+    loop {
+        let result = Box::pin(follow::all(engine, &mut retries)).await;
+        wait(engine, &mut events, result).await;
+    }
+}
+
+pub(crate) async fn keep_warning(engine: &Engine) {
+    let mut pending = HashMap::new();
+    loop {
+        engine.ports.clock.sleep(TICK).await;
+        if let Err(error) = warn(engine, &mut pending).await {
+            tracing::warn!(error.code = ?error.code, "remotely scheduled posts could not be checked");
         }
-    };
-    let following = async {
-        let (mut events, mut retries) = (engine.events.subscribe(), Retries::default());
-        loop {
-            let result = Box::pin(follow::all(engine, &mut retries)).await;
-            wait(engine, &mut events, result).await;
-        }
-    };
-    let warning = async {
-        let mut pending = HashMap::new();
-        loop {
-            engine.ports.clock.sleep(TICK).await;
-            if let Err(error) = warn(engine, &mut pending).await {
-                tracing::warn!(error.code = ?error.code, "remotely scheduled posts could not be checked");
-            }
-        }
-    };
-    futures::future::join3(placing, following, warning).await;
+    }
 }
 
 /// Waits for a change or the next tick.

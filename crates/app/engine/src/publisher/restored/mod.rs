@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use store::Store;
 
-use crate::dispatch::{Call, Handle};
+use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Note, PAUSED};
 use crate::errors::{internal, storage, vault};
 use crate::locks::FileLock;
@@ -81,7 +81,7 @@ pub(crate) fn before_resuming(engine: &Engine) -> BoxFuture<'_, Result<(), ApiEr
 /// Returns whether the rules accepted the step.
 async fn record(engine: &Engine, job: JobId, step: RemoteStep) -> Result<bool, ApiError> {
     let mutation = Mutation::RemoteScheduling(RemoteChange::Step { job, key: String::new(), step }).within_bounds();
-    let done = Box::pin(engine.try_mutate(&mutation, Note::default())).await?;
+    let done = engine.try_mutate(&mutation, Note::default()).await?;
     engine.announce(&[Tag::Jobs, Tag::Posts], Origin::Scheduler);
     Ok(done.is_ok())
 }
@@ -165,16 +165,14 @@ async fn check(own: &Engine, pending: Pending) -> Result<Vec<review::Verdict>, A
     Box::pin(review::all(own, pending.backup_at)).await
 }
 
-impl Handle<CheckRestore> for Call {
-    async fn handle(&self, _: CheckRestore) -> Result<Vec<RestoredDelivery>, ApiError> {
-        let Some(pending) = pending(&self.engine).await? else { return Ok(Vec::new()) };
-        let verdicts = check(self.engine.keeper(), pending).await?;
-        Ok(verdicts.into_iter().filter(|verdict| verdict.is_waiting).map(|verdict| verdict.delivery).collect())
-    }
+#[handler]
+async fn check_restore(call: &Call, _: CheckRestore) -> Result<Vec<RestoredDelivery>, ApiError> {
+    let Some(pending) = pending(&call.engine).await? else { return Ok(Vec::new()) };
+    let verdicts = check(call.engine.keeper(), pending).await?;
+    Ok(verdicts.into_iter().filter(|verdict| verdict.is_waiting).map(|verdict| verdict.delivery).collect())
 }
 
-impl Handle<ConfirmRestore> for Call {
-    async fn handle(&self, command: ConfirmRestore) -> Result<Vec<RestoredDelivery>, ApiError> {
-        confirm(self.engine.keeper(), command.send_unchecked).await
-    }
+#[handler]
+async fn confirm_restore(call: &Call, command: ConfirmRestore) -> Result<Vec<RestoredDelivery>, ApiError> {
+    confirm(call.engine.keeper(), command.send_unchecked).await
 }

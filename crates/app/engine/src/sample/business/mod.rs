@@ -39,6 +39,7 @@ use super::history::History;
 use super::people::fixed;
 use super::random::Random;
 use super::{DAY_S, SEED};
+use crate::blocking::blocking;
 use crate::engine::Engine;
 use crate::errors::{internal, storage};
 use crate::host::SAMPLE;
@@ -57,8 +58,8 @@ pub(crate) fn organisation() -> OrganisationId {
 pub(crate) async fn fill(engine: &Engine) -> Result<usize, ApiError> {
     engine.store.put_setting(SAMPLE, &json!(true)).await.map_err(|error| storage(&error))?;
     let (folder, language, now) = (engine.content_folder(), engine.settings().language, engine.now());
-    let storing = tokio::task::spawn_blocking(move || photos::store(&folder, language, plus(now, -200 * DAY_S)));
-    let library = storing.await.map_err(|error| internal(&error))??;
+    let storing = blocking(move || photos::store(&folder, language, plus(now, -200 * DAY_S)));
+    let library = storing.await??;
     let (mut records, mut sample) = Builder::new(engine, library)?;
     sample.build()?;
     let (written, job_log) = sample.history.take();

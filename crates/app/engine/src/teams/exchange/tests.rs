@@ -12,7 +12,7 @@ use super::*;
 #[derive(Default)]
 struct Kept(Mutex<Vec<Mutation>>);
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Kept {
     async fn push(&self, _: &Push) -> Result<PushReply, Trouble> {
         Err(Trouble::Unreachable)

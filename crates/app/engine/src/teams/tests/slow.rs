@@ -13,7 +13,7 @@ const BYTES: usize = 50_000;
 
 struct Narrow<'a>(Desk<'a>, Width);
 
-#[async_trait]
+#[boxed::async_impl]
 impl Remote for Narrow<'_> {
     fn room(&self) -> usize {
         self.1.of(BODIES_MAX)
