@@ -91,3 +91,19 @@ start-hide = Hide
 # $done (Digits), $all (Digits)
 start-progress = { $done } of { $all } done
 start-done = done
+
+# $jobs (String)
+failing-title = Some background work keeps failing: { $jobs }.
+failing-posts-stopped = Scheduled posts may not go out until this is fixed.
+failing-posts-at-risk = Some posts may be late or miss recent changes, so check your upcoming posts.
+failing-posts-fine = Scheduled posts still go out.
+failing-advice = Sendoff keeps retrying. If this notice stays, quit Sendoff and start it again. If it comes back, check for an update or report the problem.
+job-publishing = Publishing
+job-remote-scheduling = Scheduling on the networks
+job-sync = Sync
+job-time-zone = Time zone checks
+job-reminders = Warnings and reminders
+job-account-checks = Account checks
+job-search = Search
+job-retention = Deleting old data
+job-other = Other tasks

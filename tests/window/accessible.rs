@@ -29,8 +29,9 @@ fn every_row_of_the_screen_table_is_accessible_with_each_of_its_tabs() {
         return;
     }
     let (Some(axe), Some(mut desk)) = (Axe::installed(), Desk::new()) else { return };
-    let rows = include_str!("../../ui/src/screens/mod.rs").lines();
-    let paths: Vec<&str> = rows.filter_map(|row| Some(row.split_once("\" => ")?.0.split_once('"')?.1)).collect();
+    let rows = include_str!("../../ui/state/src/screens/mod.rs").lines();
+    let rows = rows.skip_while(|row| *row != "screens! {").take_while(|row| *row != "}");
+    let paths: Vec<&str> = rows.filter_map(|row| row.split('"').nth(1).filter(|path| path.starts_with('/'))).collect();
     assert!(paths.contains(&"/") && paths.contains(&"/vault"), "{paths:?}");
     desk.without_motion();
     let window = desk.open();

@@ -36,6 +36,7 @@ mod entries;
 mod everyday;
 mod factor;
 mod facts;
+mod failing_jobs;
 mod few_keys;
 mod films;
 mod first_day;

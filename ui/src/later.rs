@@ -78,7 +78,9 @@ mod split {
 fn html_of(part: Part) -> Html {
     match part {
         Part::Screen(route) => screens::draw(route),
-        Part::Attention => html! { <><BackupNotice /><screens::plan::PlanNotice /><screens::team::AttentionCard /></> },
+        Part::Attention => {
+            html! { <><screens::today::FailingJobs /><BackupNotice /><screens::plan::PlanNotice /><screens::team::AttentionCard /></> }
+        }
         Part::Automations => html! { <screens::automations::AutomationsToday /> },
         Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
         Part::Recommendations => html! { <screens::recommendations::Recommendations /> },

@@ -1,18 +1,12 @@
 //! The interface of Sendoff: a window on the program, without rules of its own.
 
 mod app;
-mod backend;
 mod components;
 mod events;
-mod files;
 mod frame;
-mod i18n;
 mod later;
-mod platform;
 mod route;
-mod screen;
 mod screens;
-mod state;
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -24,6 +18,8 @@ use contract::posts::GetToday;
 use contract::program::GetProgram;
 use contract::teams::GetTeams;
 use gloo_timers::callback::Timeout;
+use ui_state as state;
+use ui_state::{backend, files, i18n, platform, screen};
 
 /// What the first screen shows is drawn at once if it is there by then; after that, whatever is there.
 const TOGETHER_MS: u32 = 150;

@@ -30,17 +30,3 @@ pub fn use_replace() -> Callback<Route> {
         }
     })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_place_has_an_address_that_leads_back() {
-        let post = domain::id::PostId::new(uuid::Uuid::from_u128(7));
-        for route in crate::screens::ROUTES.iter().copied().chain([Route::Post { post }, Route::Welcome]) {
-            assert_eq!(Route::recognize(&route.to_path()), Some(route));
-        }
-        assert_eq!(Route::recognize("/compose/not-a-post"), Some(Route::Nowhere));
-    }
-}

@@ -2,7 +2,7 @@
 // compiled before the code that takes it is there, unless the shell's `ahead.rs` has begun that already
 const wasm = globalThis.compiledAhead ??= WebAssembly.compileStreaming(fetch('./sendoff-ui_bg.wasm'))
 
-// For `ui/src/i18n/load.rs`. The language that was used last is fetched while the code compiles.
+// For `ui/state/src/i18n/load.rs`. The language that was used last is fetched while the code compiles.
 const texts = new Map()
 const textsOf = (code) => {
   if (!texts.has(code)) texts.set(code, fetch(`./texts/${code}.json`).then((response) => response.json()))

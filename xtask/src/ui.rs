@@ -26,7 +26,7 @@ pub enum Profile {
     Release,
     /// The profile `wasm-quick`: quick to rebuild and fast enough for tests.
     Quick,
-    /// Quick to build, with assertions.
+    /// Quick to build, with assertions and function names.
     Dev,
 }
 
@@ -155,7 +155,8 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
         .map_err(|error| anyhow!("{error:#}"))
         .with_context(|| format!("could not split {}", wasm.display()))?;
     step("interface: JavaScript bindings");
-    let release = profile == Profile::Release;
+    // function names would add more than half to what each start of the window loads
+    let strip = profile != Profile::Dev;
     wasm_bindgen_cli_support::Bindgen::new()
         .input_path(&first)
         // the second part calls into the first
@@ -165,10 +166,10 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
             bindgen
                 .typescript(false)
                 .debug(profile == Profile::Dev)
-                // the window cannot read it, and it makes up most of the file; the names stay for panics
+                // the window cannot read it, and it makes up most of the file
                 .keep_debug(false)
-                .remove_name_section(release)
-                .remove_producers_section(release)
+                .remove_name_section(strip)
+                .remove_producers_section(strip)
                 .omit_default_module_path(true)
                 .generate(out)
         })
@@ -176,7 +177,7 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
     fs::remove_file(&first)?;
     for entry in fs::read_dir(&parts)? {
         let entry = entry?;
-        if release && entry.path().extension().is_some_and(|end| end == "wasm") {
+        if strip && entry.path().extension().is_some_and(|end| end == "wasm") {
             let stripped = crate::wasm_names::strip(&fs::read(entry.path())?).context("a WASM part is cut short")?;
             fs::write(entry.path(), stripped)?;
         }

@@ -6,7 +6,7 @@ use domain::account::Account;
 use domain::id::AccountId;
 use domain::network::Network;
 use domain::people::PersonaColor;
-use unicode_segmentation::UnicodeSegmentation;
+use ui_state::components::avatar::initial;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -86,13 +86,6 @@ pub fn Avatar(props: &AvatarProps) -> Html {
     }
 }
 
-/// The first letter or digit as people see it, so that an emoji of several code points stays whole.
-fn initial(name: &str) -> String {
-    let mut letters = name.graphemes(true);
-    let first = letters.clone().find(|letter| letter.chars().any(char::is_alphanumeric));
-    first.or_else(|| letters.next()).unwrap_or("·").to_uppercase()
-}
-
 #[derive(Properties, PartialEq)]
 pub struct DotProps {
     pub color: PersonaColor,
@@ -141,20 +134,5 @@ pub fn AccountChip(props: &AccountChipProps) -> Html {
             </button>
         },
         None => html! { <span {class}>{ inner }</span> },
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_initial_is_a_whole_letter() {
-        assert_eq!(initial("ada.example"), "A");
-        assert_eq!(initial("@ben"), "B");
-        assert_eq!(initial("👩‍🍳 Ines"), "I");
-        assert_eq!(initial("👩‍🍳"), "👩‍🍳");
-        assert_eq!(initial("שלום"), "ש");
-        assert_eq!(initial(""), "·");
     }
 }

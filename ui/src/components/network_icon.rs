@@ -1,51 +1,10 @@
 //! The networks' logos. They are characters of a small font, so a month of posts costs no more to draw than letters would (ADR 108).
 
-use std::collections::BTreeSet;
-
 use domain::network::Network;
+pub use ui_state::components::network_icon::{logo, logos, logos_up_to};
 use yew::prelude::*;
 
 use super::networks;
-
-/// A row shows so many icons; with more networks, the last one becomes a count.
-const SHOWN: usize = 4;
-
-/// The code point in Bootstrap Icons. A new one must also be added to the subset in `ui/assets` (`docs/dependencies.md`).
-/// A plug-in has its initial.
-pub fn logo(network: Network) -> String {
-    let icon = match network {
-        Network::Plugin(name) => return name.key().chars().take(1).flat_map(char::to_uppercase).collect(),
-        Network::Bluesky => "\u{f7f9}",
-        Network::Mastodon => "\u{f647}",
-        Network::X => "\u{f8db}",
-        Network::LinkedIn => "\u{f472}",
-        Network::Threads => "\u{f8d9}",
-        Network::Instagram => "\u{f437}",
-        Network::Facebook => "\u{f344}",
-        Network::TikTok => "\u{f6cc}",
-        Network::YouTube => "\u{f62b}",
-        Network::Pinterest => "\u{f663}",
-        Network::Reddit => "\u{f650}",
-        Network::Telegram => "\u{f5b3}",
-        Network::Discord => "\u{f300}",
-    };
-    icon.to_owned()
-}
-
-/// The value of `data-logos` for these networks, each once.
-pub fn logos(networks: &[Network]) -> String {
-    logos_up_to(networks, SHOWN)
-}
-
-/// The same in the room of `most` icons, at least two.
-pub fn logos_up_to(networks: &[Network], most: usize) -> String {
-    let distinct: BTreeSet<Network> = networks.iter().copied().collect();
-    let used = || distinct.iter().copied();
-    match distinct.len() {
-        count if count <= most => used().map(logo).collect(),
-        count => format!("{}+{}", used().take(most - 1).map(logo).collect::<String>(), count - (most - 1)),
-    }
-}
 
 /// The icons of a post's networks, with their names for screen readers and as a tooltip.
 pub fn network_icons(list: &[Network]) -> Html {
@@ -62,21 +21,4 @@ pub struct NetworkIconProps {
 #[component]
 pub fn NetworkIcon(props: &NetworkIconProps) -> Html {
     html! { <span class="logos" aria-hidden="true" data-logos={logo(props.network)} /> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_two_networks_share_an_icon() {
-        assert_eq!(Network::ALL.into_iter().map(logo).collect::<BTreeSet<_>>().len(), Network::ALL.len());
-    }
-
-    #[test]
-    fn a_long_row_ends_in_a_count() {
-        let [bluesky, mastodon, x] = [Network::Bluesky, Network::Mastodon, Network::X].map(logo);
-        assert_eq!(logos(&[Network::X, Network::Bluesky, Network::X]), format!("{bluesky}{x}"));
-        assert_eq!(logos(&Network::ALL), format!("{bluesky}{mastodon}{x}+10"));
-    }
 }

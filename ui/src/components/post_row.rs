@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::personas::PersonaView;
 use contract::posts::PostLine;
 use contract::remote_scheduling::Sender;
-use domain::network::Network;
+pub use ui_state::components::post_row::networks;
 use yew::prelude::*;
 
 use super::{Dot, Glyph, Icon, Status, To, listed, network_icons, thumbnail};
@@ -136,28 +136,4 @@ pub fn PostRow(props: &PostRowProps) -> Html {
 /// "Waits for Legal"
 pub fn waits_for(line: &PostLine, t: &Texts) -> String {
     t.approvals.waits_for(&listed(&line.waits_for, t.approvals.and()))
-}
-
-/// "Bluesky, Mastodon"; each once, with how many accounts when there are several.
-pub fn networks(list: &[Network]) -> String {
-    let names = list.iter().copied().collect::<std::collections::BTreeSet<_>>().into_iter().map(|network| {
-        let count = list.iter().filter(|other| **other == network).count();
-        match count {
-            1 => network.name().to_owned(),
-            more => format!("{} ×{more}", network.name()),
-        }
-    });
-    names.collect::<Vec<_>>().join(", ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_network_is_named_once() {
-        assert_eq!(networks(&[Network::Mastodon, Network::Bluesky]), "Bluesky, Mastodon");
-        assert_eq!(networks(&[Network::Bluesky, Network::Bluesky]), "Bluesky ×2");
-        assert_eq!(networks(&[]), "");
-    }
 }

@@ -1,27 +1,10 @@
 use domain::job::JobState;
 use domain::post::PostStatus;
+pub use ui_state::components::status::sign;
 use yew::prelude::*;
 
 use super::{Glyph, Icon};
 use crate::i18n::use_texts;
-
-/// The sign of a state, so that no colour has to be told apart.
-pub const fn sign(status: PostStatus) -> Icon {
-    match status {
-        PostStatus::Draft => Icon::Compose,
-        PostStatus::InReview => Icon::Eye,
-        PostStatus::ChangesRequested => Icon::Reply,
-        PostStatus::Rejected => Icon::Refuse,
-        PostStatus::Scheduled => Icon::Clock,
-        PostStatus::Held => Icon::Hold,
-        PostStatus::Publishing => Icon::Rising,
-        PostStatus::Published => Icon::Check,
-        PostStatus::YourTurn => Icon::Bell,
-        PostStatus::Unsure => Icon::Question,
-        PostStatus::Missed => Icon::Never,
-        PostStatus::Failed => Icon::Cross,
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub struct StatusProps {
@@ -72,16 +55,4 @@ pub fn JobStatus(props: &JobStatusProps) -> Html {
 
 const fn like(status: PostStatus) -> (&'static str, Icon) {
     (status.wire(), sign(status))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_state_has_a_sign_of_its_own() {
-        for (at, status) in PostStatus::ALL.into_iter().enumerate() {
-            assert!(PostStatus::ALL.into_iter().skip(at + 1).all(|other| sign(other) != sign(status)), "{status:?}");
-        }
-    }
 }

@@ -14,9 +14,7 @@ use contract::queues::QueueSaved;
 use contract::series::SeriesStopped;
 use contract::snippets::SnippetSaved;
 use domain::id::MeasuredId;
-use jiff::Timestamp;
-use jiff::civil::{Date, DateTime};
-use jiff::tz::TimeZone;
+pub use ui_state::frame::context::Clock;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -24,7 +22,6 @@ use crate::backend::call;
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::state::keys::Cmd;
-use crate::state::time;
 use crate::state::toasts::{Action, Toasts};
 
 /// The program's own state, always loaded inside the frame.
@@ -32,66 +29,6 @@ use crate::state::toasts::{Action, Toasts};
 pub fn use_program() -> Rc<Program> {
     #[expect(clippy::expect_used, reason = "the frame gives it to everything inside it")]
     use_context::<Rc<Program>>().expect("a screen outside the frame")
-}
-
-/// The time, and how this person reads it. Changes twice a minute.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Clock {
-    pub now: Timestamp,
-    /// IANA name of the viewer's zone.
-    pub zone_name: AttrValue,
-    pub zone: TimeZone,
-    pub texts: &'static Texts,
-}
-
-impl Clock {
-    pub fn local(&self, at: Timestamp) -> DateTime {
-        self.zone.to_datetime(at)
-    }
-
-    pub fn today(&self) -> Date {
-        self.local(self.now).date()
-    }
-
-    /// "14:30"
-    pub fn time(&self, at: Timestamp) -> String {
-        time::time(self.local(at))
-    }
-
-    /// "14:30" today, "Sat 09:40" this week, "24 Dec, 09:00" else.
-    pub fn moment(&self, at: Timestamp) -> String {
-        self.texts.time.moment(self.local(at), self.today())
-    }
-
-    /// "in 2 h 14 min"
-    pub fn relative(&self, at: Timestamp) -> String {
-        self.texts.time.relative(at, self.now)
-    }
-
-    /// Absolute and relative together: "Sat 09:40, in 6 days".
-    pub fn both(&self, at: Timestamp) -> String {
-        format!("{}, {}", self.moment(at), self.relative(at))
-    }
-
-    /// "Sat 28 Nov 2026, 09:00"
-    pub fn full(&self, at: Timestamp) -> String {
-        self.texts.time.full(self.local(at))
-    }
-
-    /// The time as a post's own zone shows it, if that clock differs from the viewer's: "09:00 Tokyo".
-    pub fn elsewhere(&self, at: Timestamp, zone: &str) -> Option<String> {
-        let theirs = TimeZone::get(zone).ok()?;
-        if time::same_clock(&theirs, &self.zone, at) {
-            return None;
-        }
-        let local = theirs.to_datetime(at);
-        let city = time::city(zone);
-        if local.date() == self.local(at).date() {
-            Some(format!("{} {city}", time::time(local)))
-        } else {
-            Some(format!("{} {} {city}", self.texts.time.weekday_short(local.date()), time::time(local)))
-        }
-    }
 }
 
 #[hook]

@@ -19,7 +19,6 @@ mod shell;
 mod shortcuts;
 mod sidebar;
 pub mod simple_view;
-pub mod standing;
 mod state_line;
 mod switcher;
 mod sync_chip;
@@ -27,7 +26,8 @@ pub mod team;
 mod toasts;
 pub mod type_ahead;
 pub mod unload;
-pub mod writing;
+
+pub use ui_state::frame::{standing, writing};
 
 pub use dialogs::DialogsProps;
 pub use shell::Shell;

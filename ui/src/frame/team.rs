@@ -11,6 +11,7 @@ use contract::{ApiError, Command, Profile};
 use domain::id::{OrganisationId, PersonaId};
 use domain::team::Permission;
 use gloo_timers::future::TimeoutFuture;
+pub use ui_state::frame::team::Invitation;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -22,14 +23,6 @@ use crate::route::Route;
 /// How often the desk is looked at while its last words are being stored, and how many times, in all two seconds.
 const LOOK_MS: u32 = 50;
 const LOOKS: u32 = 40;
-
-/// An invitation to an organisation.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Invitation {
-    /// The address of the server that it is from, if it says so.
-    pub server: Option<String>,
-    pub code: String,
-}
 
 /// `teams.example.org` of `https://teams.example.org`: how people name a server.
 pub fn host(server: &str) -> &str {

@@ -1,4 +1,4 @@
-//! One folder per screen, and the table that gives each its route, sidebar entry, palette command, keys and lazy loading.
+//! One folder per screen. The table of routes and sidebar entries is in [`ui_state::screens`].
 
 pub mod accounts;
 pub mod api;
@@ -49,55 +49,46 @@ pub mod welcome;
 pub mod white_label;
 pub mod zones;
 
+pub use ui_state::screens::Route;
+use yew::prelude::*;
+
 /// The frame draws this one itself, so its code is in the first WASM file.
 pub use self::today::TodayScreen as FirstScreen;
-use crate::components::Icon;
-use crate::screen::{Entry, Group, screens};
 
-// in the order of the sidebar; a row without an entry is only reached from other screens
-screens! {
-    Today "/" => today::TodayScreen,
-        Entry::new(Icon::Today, |t| t.frame.today(), "t", |t| t.commands.go_to_today());
-    Compose "/compose" => compose::ComposeScreen,
-        Entry::new(Icon::Compose, |t| t.frame.compose(), "w", |t| t.commands.go_to_compose())
-            .with_shortcuts(compose::SHORTCUTS);
-    Calendar "/calendar" => calendar::CalendarScreen,
-        Entry::new(Icon::Calendar, |t| t.frame.calendar(), "c", |t| t.commands.go_to_calendar())
-            .with_shortcuts(calendar::texts::SHORTCUTS);
-    Inbox "/inbox" => inbox::InboxScreen, inbox::ENTRY;
-    Approvals "/approvals" => approvals::ApprovalsScreen,
-        Entry::new(Icon::Signed, |t| t.approvals.title(), "v", |t| t.commands.go_to_approvals())
-            .shown_if(|workspace| workspace.has_chains);
-    Insights "/insights" => insights::InsightsScreen, insights::ENTRY;
-    Ideas "/ideas" => ideas::IdeasScreen,
-        Entry::new(Icon::Idea, |t| t.ideas.title(), "i", |t| t.commands.go_to_ideas())
-            .with_shortcuts(&[assistant::PLAN_WEEK])
-            .in_group(Group::Content);
-    Trends "/trends" => trends::TrendsScreen, trends::ENTRY.in_group(Group::Content);
-    Listening "/listening" => listening::ListeningScreen, listening::ENTRY.in_group(Group::Content);
-    Library "/library" => library::LibraryScreen,
-        Entry::new(Icon::Library, |t| t.library.title(), "l", |t| t.commands.go_to_library()).in_group(Group::Content);
-    Automations "/automations" => automations::AutomationsScreen, automations::ENTRY.in_group(Group::Content);
-    Accounts "/accounts" => accounts::AccountsScreen,
-        Entry::new(Icon::Accounts, |t| t.frame.accounts(), "a", |t| t.commands.go_to_accounts()).in_group(Group::Workspace);
-    Personas "/personas" => personas::PersonasScreen,
-        Entry::new(Icon::Personas, |t| t.frame.personas(), "p", |t| t.commands.go_to_personas()).in_group(Group::Workspace);
-    Audiences "/audiences" => audiences::AudiencesScreen, audiences::ENTRY.in_group(Group::Workspace);
-    Facts "/facts" => facts::FactsScreen, facts::ENTRY.in_group(Group::Workspace);
-    Team "/team" => team::TeamScreen,
-        Entry::new(Icon::Team, |t| t.team.title(), "m", |t| t.commands.go_to_team())
-            .in_group(Group::Workspace)
-            .shown_if(|workspace| !workspace.is_sample || workspace.has_chains);
-    Settings "/settings" => settings::SettingsScreen,
-        Entry::new(Icon::Settings, |t| t.frame.settings(), "s", |t| t.commands.go_to_settings()).in_group(Group::Footer);
-    Help "/help" => help::HelpScreen, help::ENTRY.in_group(Group::Footer);
-    InstagramGrid "/instagram-grid" => instagram_grid::InstagramGridScreen;
-    Audit "/audit" => audit::AuditScreen;
-    Api "/api" => api::ApiScreen;
-    WhiteLabel "/white-label" => white_label::WhiteLabelScreen;
-    SingleSignOn "/single-sign-on" => sso::SingleSignOnScreen;
-    Privacy "/privacy" => privacy::PrivacyScreen;
-    Plan "/plan" => plan::PlanScreen;
-    Plugins "/plugins" => plugins::PluginsScreen;
-    Vault "/vault" => vault::VaultScreen;
+/// Only [`crate::later`] calls this, which keeps the screens' code out of the first WASM file.
+pub fn draw(route: Route) -> Html {
+    match route {
+        Route::Today => html! { <today::TodayScreen /> },
+        Route::Compose => html! { <compose::ComposeScreen /> },
+        Route::Calendar => html! { <calendar::CalendarScreen /> },
+        Route::Inbox => html! { <inbox::InboxScreen /> },
+        Route::Approvals => html! { <approvals::ApprovalsScreen /> },
+        Route::Insights => html! { <insights::InsightsScreen /> },
+        Route::Ideas => html! { <ideas::IdeasScreen /> },
+        Route::Trends => html! { <trends::TrendsScreen /> },
+        Route::Listening => html! { <listening::ListeningScreen /> },
+        Route::Library => html! { <library::LibraryScreen /> },
+        Route::Automations => html! { <automations::AutomationsScreen /> },
+        Route::Accounts => html! { <accounts::AccountsScreen /> },
+        Route::Personas => html! { <personas::PersonasScreen /> },
+        Route::Audiences => html! { <audiences::AudiencesScreen /> },
+        Route::Facts => html! { <facts::FactsScreen /> },
+        Route::Team => html! { <team::TeamScreen /> },
+        Route::Settings => html! { <settings::SettingsScreen /> },
+        Route::Help => html! { <help::HelpScreen /> },
+        Route::InstagramGrid => html! { <instagram_grid::InstagramGridScreen /> },
+        Route::Audit => html! { <audit::AuditScreen /> },
+        Route::Api => html! { <api::ApiScreen /> },
+        Route::WhiteLabel => html! { <white_label::WhiteLabelScreen /> },
+        Route::SingleSignOn => html! { <sso::SingleSignOnScreen /> },
+        Route::Privacy => html! { <privacy::PrivacyScreen /> },
+        Route::Plan => html! { <plan::PlanScreen /> },
+        Route::Plugins => html! { <plugins::PluginsScreen /> },
+        Route::Vault => html! { <vault::VaultScreen /> },
+        Route::Post { post } if post.is_edit() => html! { <edits::OpenEdit {post} /> },
+        Route::Post { post } if post.is_reply() => html! { <inbox::OpenReply {post} /> },
+        Route::Post { post } => html! { <compose::ComposeScreen post={Some(post)} /> },
+        // the frame draws these itself
+        Route::Welcome | Route::Nowhere => Html::default(),
+    }
 }

@@ -69,7 +69,7 @@ pub fn prepare() -> Result<()> {
     Ok(fs::write(stamp, serde_json::to_vec(&listing)?)?)
 }
 
-/// `texts/<tag>.json` for each language, which `ui/src/i18n/load.rs` reads.
+/// `texts/<tag>.json` for each language, which `ui/state/src/i18n/load.rs` reads.
 pub fn for_window() -> Result<BTreeMap<PathBuf, Vec<u8>>> {
     let (english, mut languages) = (files(ENGLISH)?, languages()?);
     // a workspace may be set to it when it isn't generated

@@ -136,8 +136,14 @@ const RULES: &[Rule] = &[
         never_below: &["tauri"],
     },
     Rule {
-        package: "sendoff-ui",
+        package: "ui-state",
         ours: &["domain", "contract", "charts", "locale", "network-texts", "yew-anchored"],
+        never: &["tokio", "tauri", "reqwest", "sea-orm", "sqlx"],
+        never_below: &[],
+    },
+    Rule {
+        package: "sendoff-ui",
+        ours: &["domain", "contract", "charts", "locale", "network-texts", "ui-state", "yew-anchored"],
         never: &["tokio", "tauri", "reqwest", "sea-orm", "sqlx"],
         never_below: &[],
     },

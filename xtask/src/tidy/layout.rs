@@ -5,23 +5,23 @@ use std::collections::BTreeSet;
 
 const SCREENS: &str = "ui/src/screens/";
 /// These name the screens that the frame mounts.
-const TABLE: &[&str] = &["ui/src/screen.rs", "ui/src/later.rs", "ui/src/app.rs"];
+const TABLE: &[&str] = &["ui/src/later.rs", "ui/src/app.rs"];
 
 pub fn check(tracked: &Tracked) -> Vec<String> {
     let screens: BTreeSet<&str> =
         tracked.all().filter_map(|file| Some(file.path.strip_prefix(SCREENS)?.split_once('/')?.0)).collect();
     let mut wrong = Vec::new();
-    for file in tracked.below("ui/src") {
-        if !file.path.starts_with(SCREENS) && !TABLE.contains(&file.path.as_str()) {
+    for file in tracked.below("ui/src").chain(tracked.below("ui/state/src")) {
+        if !file.path.contains("/src/screens/") && !TABLE.contains(&file.path.as_str()) {
             wrong.extend(screens_named(file, &screens).map(|screen| {
                 format!("{}: names `screens::{screen}`; move what is shared out of the screen", file.path)
             }));
         }
     }
     for File { path, .. } in tracked.all() {
-        let name = path.strip_prefix("ui/styles/").or_else(|| path.strip_prefix("ui/src/i18n/"));
+        let name = path.strip_prefix("ui/styles/").or_else(|| path.strip_prefix("ui/state/src/i18n/"));
         if let Some(screen) = name.and_then(|name| screens.get(name.split(['.', '/']).next()?)) {
-            wrong.push(format!("{path}: belongs in {SCREENS}{screen}"));
+            wrong.push(format!("{path}: belongs in the folder `screens/{screen}`"));
         }
         if path.starts_with("crates/app/engine/src/handlers") {
             wrong.push(format!("{path}: a command belongs in its feature's folder"));
@@ -76,10 +76,10 @@ mod tests {
 
     #[test]
     fn a_features_files_are_in_its_folder() {
-        for path in ["ui/styles/team.css", "ui/src/i18n/team.rs", "crates/app/engine/src/handlers/posts.rs"] {
+        for path in ["ui/styles/team.css", "ui/state/src/i18n/team.rs", "crates/app/engine/src/handlers/posts.rs"] {
             assert_eq!(violations(path, ""), 1, "{path}");
         }
-        for path in ["ui/styles/forms.css", "ui/src/i18n/errors.rs", "ui/src/screens/team/style.css"] {
+        for path in ["ui/styles/forms.css", "ui/state/src/i18n/errors.rs", "ui/src/screens/team/style.css"] {
             assert_eq!(violations(path, ""), 0, "{path}");
         }
     }

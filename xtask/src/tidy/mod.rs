@@ -9,6 +9,7 @@ mod dependencies;
 mod features;
 mod files;
 mod layout;
+mod messages;
 mod migrations;
 mod names;
 mod sizes;
@@ -39,6 +40,7 @@ pub fn run() -> Result<()> {
     report("banned calls", calls::check(&tracked));
     report("banned words", words::check(&tracked));
     report("texts", texts::check(&tracked));
+    report("unused messages", messages::check(&tracked));
     report("layout", layout::check(&tracked));
     report("wire names", wire_names::check(&tracked));
     report("migrations", migrations::check(&tracked, &migrations::History::read()?));

@@ -32,7 +32,7 @@ const READS_GERMAN: &[&str] = &[
     "crates/net/networks/src/language.rs",
     "crates/lib/tabular/src/dates.rs",
     "crates/lib/trends/src/assess.rs",
-    "ui/src/state/fuzzy.rs",
+    "ui/state/src/fuzzy.rs",
 ];
 /// Lines that keep the two-language functions of version 0.2.0 working, by file and beginning. Their texts are in `locales/`.
 const RELEASED: [(&str, &str); 6] = [

@@ -2,11 +2,12 @@
 
 mod frame;
 mod grid;
-mod number;
 mod rows;
 mod series;
 mod shapes;
 mod sparkline;
+
+use ui_state::components::chart::number;
 
 pub use grid::HeatMap;
 pub use number::{Unit, decimal, signed_percent};

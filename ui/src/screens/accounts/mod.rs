@@ -1,21 +1,17 @@
 //! Accounts: where posts go, how they are, and how to connect one.
 
-pub mod address;
 mod browser;
 mod by_hand;
 mod choose;
-mod connect;
 mod connection_check;
 mod dialog;
 mod failed;
 mod form;
-mod limits;
 mod paste;
 mod picture;
 mod plugin;
 mod row;
 mod service;
-mod texts;
 mod ways;
 
 use contract::accounts::{AccountView, ListAccounts, RemoveAccount};
@@ -24,6 +20,8 @@ use domain::account::Account;
 use domain::id::AccountId;
 use domain::network::Network;
 use domain::team::Permission;
+pub use ui_state::screens::accounts::address;
+use ui_state::screens::accounts::{connect, limits};
 use yew::prelude::*;
 
 use self::connect::Action;

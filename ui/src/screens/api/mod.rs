@@ -4,7 +4,6 @@ mod connected;
 mod log;
 mod registered;
 mod removal;
-mod texts;
 mod tokens;
 mod webhooks;
 

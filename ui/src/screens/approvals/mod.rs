@@ -6,10 +6,8 @@ mod difference;
 mod guests;
 mod list;
 mod note;
-mod queue;
 mod review;
 mod said;
-mod texts;
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -20,6 +18,7 @@ use contract::personas::ListPersonas;
 use contract::posts::GetPost;
 use domain::approval::Verdict;
 use domain::id::PostId;
+use ui_state::screens::approvals::queue;
 use yew::prelude::*;
 
 use self::decisions::use_offline;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use contract::ask::{ChatTurn, Tool, ToolUse};
+use contract::ask::{ChatTurn, ToolUse};
 use serde_json::Value;
 use yew::prelude::*;
 
@@ -58,27 +58,5 @@ fn tool_use(used: &ToolUse, t: AskTexts) -> Html {
                 <pre class="assistant-prompt">{ result }</pre>
             </details>
         </li>
-    }
-}
-
-impl AskTexts {
-    pub(super) fn tool(&self, tool: Tool) -> &'static str {
-        match tool {
-            Tool::ListAccounts => self.root().frame.accounts(),
-            Tool::ListPersonas => self.root().frame.personas(),
-            Tool::GetCalendar => self.root().frame.calendar(),
-            Tool::ListIdeas => self.root().ideas.title(),
-            Tool::ListTrends => self.root().trends.title(),
-            Tool::GetInsights => self.root().insights.title(),
-            Tool::FindPosts => self.post_search(),
-            Tool::GetPost => self.post(),
-            Tool::GetBestTimes => self.best_times(),
-            Tool::CheckText => self.text_check(),
-            Tool::SearchFacts => self.facts(),
-            Tool::ReadPage => self.web_page(),
-            Tool::CreateIdea => self.new_idea(),
-            Tool::CreateDraft => self.new_draft(),
-            Tool::MovePost => self.move_post(),
-        }
     }
 }

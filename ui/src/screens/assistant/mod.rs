@@ -9,9 +9,8 @@ mod rating;
 mod settings;
 mod suggestion;
 mod text_models;
-mod texts;
 
 pub use self::job::{ModelRequest, Streaming};
-pub use self::plan::{PLAN_WEEK, PlanWeekButton};
+pub use self::plan::PlanWeekButton;
 pub use self::settings::AiSettings;
 pub use self::suggestion::{Assisted, SetUpNotice, destination, failure, is_usable, verdict};

@@ -7,6 +7,7 @@ use contract::assistant::{AcceptPlannedPost, PlanWeek, PlannedPost, Suggestions,
 use contract::models::GetAssistant;
 use contract::personas::ListPersonas;
 use domain::id::PersonaId;
+pub use ui_state::screens::assistant::plan::PLAN_WEEK;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -15,10 +16,7 @@ use super::suggestion::{SetUpNotice, destination, failure, is_usable, verdict};
 use crate::backend::{call, use_query};
 use crate::components::{Button, Dialog, Field, Glyph, Icon, Look, Notice, Select, Skeleton};
 use crate::frame::context::{Bound, use_commands, use_frame};
-use crate::route::Route;
-use crate::state::keys::{Cmd, Shortcut};
-
-pub const PLAN_WEEK: Shortcut = Shortcut::new(Route::Ideas, "p", |t| t.assistant.plan_week());
+use crate::state::keys::Cmd;
 
 #[component]
 pub fn PlanWeekButton() -> Html {

@@ -7,6 +7,7 @@ use contract::personas::{ListPersonas, PersonaView};
 use domain::document::Typed;
 use domain::document::audience::Audience;
 use domain::id::DocumentId;
+use ui_state::screens::audiences::{DELETE, EDIT, NEW, NEXT, PREVIOUS};
 use yew::prelude::*;
 
 use self::form::AudienceForm;
@@ -15,19 +16,8 @@ use crate::components::{Bar, Button, Dot, Empty, Icon, IconButton, Look, Skeleto
 use crate::frame::context::{Bound, Clock, use_commands, use_frame};
 use crate::frame::team::use_team;
 use crate::platform;
-use crate::route::Route;
-use crate::screen::Entry;
-use crate::state::keys::{Cmd, Shortcut};
+use crate::state::keys::Cmd;
 use crate::state::time;
-
-const NEW: Shortcut = Shortcut::new(Route::Audiences, "n", |t| t.audiences.new_audience());
-const NEXT: Shortcut = Shortcut::new(Route::Audiences, "j", |t| t.audiences.next_audience()).step();
-const PREVIOUS: Shortcut = Shortcut::new(Route::Audiences, "k", |t| t.audiences.previous_audience()).step();
-const EDIT: Shortcut = Shortcut::new(Route::Audiences, "e", |t| t.audiences.edit_audience());
-const DELETE: Shortcut = Shortcut::new(Route::Audiences, "Delete", |t| t.audiences.delete_audience());
-
-pub const ENTRY: Entry = Entry::new(Icon::Target, |t| t.audiences.title(), "u", |t| t.audiences.go_to_audiences())
-    .with_shortcuts(&[NEW, NEXT, PREVIOUS, EDIT, DELETE]);
 
 /// What the form edits: a stored audience, or a new one.
 type Editing = (Option<DocumentId>, Audience);

@@ -1,7 +1,6 @@
 //! Who did what in the open organisation. Only the server knows all of it.
 
 mod range;
-mod texts;
 
 use std::rc::Rc;
 

@@ -1,36 +1,12 @@
 //! Whose lines are shown, and of which days.
 
-use contract::guests::AuditRange;
 use contract::teams::GetTeam;
-use domain::id::PersonId;
-use jiff::Timestamp;
-use jiff::civil::Date;
+pub use ui_state::screens::audit::range::Chosen;
 use yew::prelude::*;
 
 use crate::backend::use_query;
 use crate::components::{DateField, Field, Select};
-use crate::frame::context::{Clock, use_frame};
-
-/// Days as they stand in their fields.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Chosen {
-    person: Option<PersonId>,
-    since: String,
-    until: String,
-}
-
-impl Chosen {
-    pub fn range(&self, clock: &Clock) -> AuditRange {
-        // the first digits of a year that is being typed are a year too
-        let day = |text: &str| text.parse().ok().filter(|day: &Date| day.year() >= 2000);
-        let begins = |day: Date| -> Option<Timestamp> { Some(day.to_zoned(clock.zone.clone()).ok()?.timestamp()) };
-        AuditRange {
-            person: self.person,
-            since: day(&self.since).and_then(begins),
-            until: day(&self.until).and_then(|last| last.tomorrow().ok()).and_then(begins),
-        }
-    }
-}
+use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -68,26 +44,5 @@ pub fn RangeFields(props: &Props) -> Html {
             <Field id="audit-since" label={t.since()}><DateField id="audit-since" past=true value={props.chosen.since.clone()} onchange={on_since} /></Field>
             <Field id="audit-until" label={t.until()}><DateField id="audit-until" past=true value={props.chosen.until.clone()} onchange={on_until} /></Field>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use jiff::tz::TimeZone;
-
-    use super::*;
-
-    #[test]
-    fn days_are_whole_and_those_of_the_clock_on_the_wall() {
-        let zone_name = "Europe/Berlin";
-        let zone = TimeZone::get(zone_name).unwrap();
-        let clock =
-            Clock { now: Timestamp::UNIX_EPOCH, zone_name: zone_name.into(), zone, texts: crate::i18n::english() };
-        let chosen = Chosen { person: None, since: "2026-12-01".into(), until: "2026-12-01".into() };
-        let AuditRange { since, until, .. } = chosen.range(&clock);
-        assert_eq!(since, "2026-11-30T23:00:00Z".parse().ok());
-        assert_eq!(until, "2026-12-01T23:00:00Z".parse().ok());
-        let typed = Chosen { since: "0002-12-01".into(), until: String::new(), ..chosen };
-        assert_eq!(typed.range(&clock), AuditRange::default());
     }
 }

@@ -98,7 +98,7 @@ pub fn DryRunResult(props: &Props) -> Html {
     let rows = result.rows.iter().take(SHOWN).map(|row| {
         html! {
             <li class="rule-run">
-                { t.outcome(row.outcome) }
+                { super::words::outcome(t, row.outcome) }
                 <div class="grow">
                     <p class="rule-run-title"><bdi>{ &row.title }</bdi></p>
                     if !row.text.is_empty() { <p class="rule-text sm" dir="auto">{ &row.text }</p> }

@@ -45,7 +45,7 @@ pub fn RunLog(props: &Props) -> Html {
                             if let Some(status) = run.post_status.filter(|_| !matches!(run.outcome, Outcome::Stopped | Outcome::Failed)) {
                                 <Status {status} />
                             } else {
-                                { t.outcome(run.outcome) }
+                                { super::words::outcome(t, run.outcome) }
                             }
                         </div>
                         <p class="sm muted">{ t.why(run.why) }{ goes_on.unwrap_or_default() }</p>

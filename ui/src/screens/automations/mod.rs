@@ -6,7 +6,6 @@ mod dry_run;
 mod editor;
 mod form;
 mod gallery;
-mod kinds;
 mod level;
 mod log;
 mod part;
@@ -24,6 +23,7 @@ use domain::document::automation::Automation;
 use domain::id::DocumentId;
 use domain::plan::{Feature, Need};
 use domain::team::Permission;
+use ui_state::screens::automations::{DELETE, EDIT, NEW, NEXT, PREVIOUS, kinds};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -43,19 +43,8 @@ use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::team::{use_may, use_team};
 use crate::i18n::AutomationsTexts;
 use crate::platform;
-use crate::route::Route;
-use crate::screen::Entry;
 use crate::screens::plan::PlanGate;
-use crate::state::keys::{Cmd, Shortcut};
-
-const NEW: Shortcut = Shortcut::new(Route::Automations, "n", |t| t.automations.new_rule());
-const NEXT: Shortcut = Shortcut::new(Route::Automations, "j", |t| t.automations.next_rule()).step();
-const PREVIOUS: Shortcut = Shortcut::new(Route::Automations, "k", |t| t.automations.previous_rule()).step();
-const EDIT: Shortcut = Shortcut::new(Route::Automations, "e", |t| t.automations.edit_rule());
-const DELETE: Shortcut = Shortcut::new(Route::Automations, "Delete", |t| t.automations.delete_rule());
-
-pub const ENTRY: Entry = Entry::new(Icon::Bolt, |t| t.automations.title(), "b", |t| t.automations.go_to_automations())
-    .with_shortcuts(&[NEW, NEXT, PREVIOUS, EDIT, DELETE]);
+use crate::state::keys::Cmd;
 
 /// The dialog that is open.
 #[derive(Debug, Clone, PartialEq, Eq)]

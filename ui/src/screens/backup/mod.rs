@@ -6,7 +6,7 @@ mod review;
 mod settings;
 
 use contract::Code;
-use contract::backup::{BackupStatus, BackupTask, CancelBackup, GetBackupStatus};
+use contract::backup::{BackupTask, CancelBackup, GetBackupStatus};
 use yew::prelude::*;
 
 pub use self::restore::RestoreDialog;
@@ -14,23 +14,13 @@ use self::review::ReviewDialog;
 pub use self::settings::BackupsDialog;
 use crate::backend::{Action, use_query};
 use crate::components::{Button, Look, Notice, NoticeTone};
-use crate::frame::context::{Clock, use_frame};
-use crate::i18n::{BackupTexts, Texts};
+use crate::frame::context::use_frame;
+use crate::i18n::Texts;
 use crate::screens::settings::{AddServer, use_settings};
 
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
     pub onclose: Callback<()>,
-}
-
-impl BackupTexts {
-    fn summary(self, status: &BackupStatus, clock: &Clock) -> String {
-        match (&status.plan, &status.last_good) {
-            (None, _) => self.off().to_owned(),
-            (_, None) => self.none_yet().to_owned(),
-            (_, Some(made)) => self.last_good(&clock.moment(made.at), &self.root().library.size(made.bytes_total)),
-        }
-    }
 }
 
 pub fn error_notice(action: &Action, texts: &Texts) -> Html {

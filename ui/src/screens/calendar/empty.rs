@@ -1,6 +1,6 @@
 //! The calendar without posts: what belongs here, and the one next thing to do.
 
-use contract::posts::Filter;
+use ui_state::screens::calendar::empty::words;
 use yew::prelude::*;
 
 use super::grid::Grid;
@@ -47,13 +47,6 @@ pub fn NothingHere() -> Html {
     }
 }
 
-/// What was typed, if that is all that filters.
-fn words(filter: &Filter) -> Option<&str> {
-    let typed = filter.text.trim();
-    let alone = *filter == Filter { text: filter.text.clone(), ..Filter::default() };
-    (alone && !typed.is_empty()).then_some(typed)
-}
-
 #[derive(Properties, PartialEq)]
 pub struct EmptyNoteProps {
     pub grid: Grid,
@@ -66,19 +59,4 @@ pub fn EmptyNote(props: &EmptyNoteProps) -> Html {
         return Html::default();
     }
     html! { <div class="empty-over"><div class="card"><NothingHere /></div></div> }
-}
-
-#[cfg(test)]
-mod tests {
-    use domain::post::PostStatus;
-
-    use super::*;
-
-    #[test]
-    fn what_was_typed_is_named_only_if_nothing_else_filters() {
-        let typed = Filter { text: " rye ".into(), ..Filter::default() };
-        assert_eq!(words(&typed), Some("rye"));
-        assert_eq!(words(&Filter { statuses: vec![PostStatus::Missed], ..typed }), None);
-        assert_eq!(words(&Filter { text: "  ".into(), ..Filter::default() }), None);
-    }
 }

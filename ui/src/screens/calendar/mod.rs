@@ -24,7 +24,6 @@ mod move_dialog;
 mod moving;
 mod picked_bar;
 mod planning;
-pub mod texts;
 mod timing;
 mod week;
 mod week_day;
@@ -37,6 +36,7 @@ use contract::posts::{Filter, PostLine};
 use domain::id::PostId;
 use gloo_timers::callback::Timeout;
 use jiff::civil::Date;
+pub use ui_state::screens::calendar::texts;
 use yew::prelude::*;
 
 use self::commands::for_selected;

@@ -7,6 +7,7 @@ use domain::document::campaign::Campaign;
 use domain::entry::Entry;
 use domain::post::PostStatus;
 use jiff::civil::Date;
+use ui_state::screens::calendar::month::{EVENT, count, room, share, space};
 use yew::prelude::*;
 
 use super::campaigns::{lanes, segment};
@@ -22,19 +23,9 @@ use crate::i18n::use_texts;
 use crate::state::current::{Place, Seen, seen};
 use crate::state::keys::{Cmd, caps};
 use crate::state::month::{days, moved, problems_first, urgency, week_start};
-
-/// In `rem`: one event with the gap below it, the day's number with its padding, and the names of the weekdays.
-const EVENT: f64 = 1.625;
-const NUMBER: f64 = 1.875;
-const WEEKDAYS: f64 = 1.75;
-/// In `rem`, with the gap: a post of three lines and one of two, and a note or an event.
-const THREE_LINES: f64 = 3.0;
-const TWO_LINES: f64 = 2.0;
 const STRIP: f64 = 1.375;
 /// Of what stands on a day beside the posts so many are shown; the list shows all.
 const STRIPS_MAX: usize = 2;
-/// A week is never lower than this; then the month scrolls.
-const WEEK_MIN: f64 = 6.875;
 /// Up to this width a day has room for what tells most, and no more.
 const NARROW: f64 = 70.0;
 /// Up to this width a day has no room for thumbnails.
@@ -102,38 +93,6 @@ pub fn Month(props: &MonthProps) -> Html {
             <EmptyNote grid={grid.clone()} />
         </div>
     }
-}
-
-/// The height that a day has for its posts, in a month of this height. Both in `rem`.
-fn space(height: f64, weeks: usize) -> f64 {
-    ((height - WEEKDAYS) / count(weeks)).max(WEEK_MIN) - NUMBER
-}
-
-fn count(rows: usize) -> f64 {
-    u32::try_from(rows).map_or(f64::MAX, f64::from)
-}
-
-/// How many one-line rows fit into so many `rem`.
-fn rows(space: f64) -> usize {
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a handful of rows")]
-    let rows = (space / EVENT).floor().max(0.0) as usize;
-    rows
-}
-
-/// How many rows a day shows: of two lines if at least three of those fit, because one line cuts a title short.
-fn room(space: f64) -> usize {
-    let tall = rows(space * EVENT / TWO_LINES);
-    if tall >= 3 { tall } else { rows(space).max(1) }
-}
-
-/// How many lines each of a day's posts gets, and how many free slots follow them. Free slots give way to readable titles.
-fn share(space: f64, posts: usize, free: usize) -> (u8, usize) {
-    let fitting = |free: usize| {
-        let fits = |(_, height): &(u8, f64)| count(posts) * height + count(free) * EVENT <= space;
-        [(3, THREE_LINES), (2, TWO_LINES)].into_iter().find(fits).map(|(lines, _)| (lines, free))
-    };
-    let free = free.min(rows(space).saturating_sub(posts));
-    (0..=free).rev().find_map(fitting).unwrap_or((1, free))
 }
 
 /// One day of a calendar. It equals the day of another answer on which the same stands.
@@ -277,31 +236,4 @@ pub fn clock_mark(day: &CalendarDay, t: &'static crate::i18n::Texts) -> Html {
     let by = t.time.span(minutes.abs() * 60);
     let text = if minutes > 0 { t.calendar.clock_forward(&by) } else { t.calendar.clock_back(&by) };
     html! { <span class="clock-mark">{ text }</span> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_day_shows_what_fits_and_at_least_one() {
-        let fits = |height, weeks| rows(space(height, weeks));
-        assert_eq!(fits(743.0 / 16.0, 5), 4);
-        assert_eq!(fits(943.0 / 16.0, 5), 5);
-        assert_eq!(fits(100.0 / 16.0, 6), 3, "low windows scroll instead");
-        assert_eq!(fits(743.0 / 32.0, 5), 3, "text of twice the size");
-        assert_eq!(fits(0.0, 6), 3);
-    }
-
-    #[test]
-    fn posts_take_the_lines_that_their_day_can_spare() {
-        // five weeks in a window of 1280 by 800
-        let day = space(698.0 / 16.0, 5);
-        assert_eq!((room(day), [1, 2, 3].map(|posts| share(day, posts, 0).0)), (3, [3, 3, 2]));
-        let low = space(698.0 / 16.0, 6);
-        assert_eq!((room(low), [1, 2, 3].map(|posts| share(low, posts, 0).0)), (3, [3, 2, 1]), "six weeks");
-        assert_eq!(share(day - EVENT, 2, 0), (2, 0), "above the button for the rest");
-        assert_eq!(share(day, 2, 5), (2, 1), "free slots give way");
-        assert_eq!(share(day, 0, 5), (3, 4));
-    }
 }

@@ -7,8 +7,8 @@ use domain::id::PostId;
 use domain::mutation::When;
 use domain::schedule::Schedule;
 use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
+use ui_state::screens::calendar::timing::alongside;
 use yew::prelude::*;
 
 use super::CalendarHandle;
@@ -32,15 +32,6 @@ pub enum NewTime {
 fn when(at: Timestamp, zone: &str) -> Option<When> {
     let Schedule { local, zone, fold, .. } = Schedule::at_instant(at, zone).ok()?;
     Some(When { local, zone, fold })
-}
-
-/// Where a post at `due` goes when the one that leads the selection goes `from` one time `to` another: as far on the wall clock.
-fn alongside(due: Timestamp, from: Timestamp, to: Timestamp, zone: &TimeZone) -> Option<Timestamp> {
-    if due == from {
-        return Some(to);
-    }
-    let by = zone.to_datetime(to).duration_since(zone.to_datetime(from));
-    zone.to_timestamp(zone.to_datetime(due).checked_add(by).ok()?).ok()
 }
 
 /// Moves a post, with the whole selection if it is part of one. Each post keeps its own time zone.
@@ -109,18 +100,4 @@ pub fn proposed(current: Option<Timestamp>, day: Date, clock: &Clock) -> Option<
     let local = clock.local(clock.now);
     let into_hour = local.duration_since(local.date().at(local.hour(), 0, 0, 0));
     if wanted > clock.now { Some(wanted) } else { clock.now.checked_add(hour - into_hour).ok() }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_selection_keeps_its_times_of_day_across_a_clock_change() {
-        let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
-        let at = |text: &str| text.parse::<Timestamp>().unwrap();
-        let (from, to) = (at("2026-10-22T09:00+02:00"), at("2026-10-23T10:00+02:00"));
-        assert_eq!(alongside(from, from, to, &zone), Some(to));
-        assert_eq!(alongside(at("2026-10-24T12:00+02:00"), from, to, &zone), Some(at("2026-10-25T13:00+01:00")));
-    }
 }

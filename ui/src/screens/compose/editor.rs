@@ -18,6 +18,7 @@ use domain::network::Network;
 use domain::post::{Content, Draft, Merge, PostStatus};
 use domain::schedule::Schedule;
 use gloo_events::EventListener;
+use ui_state::screens::compose::editor::blocked;
 use yew::prelude::*;
 
 use super::accounts_row::{AccountsRow, Layers};
@@ -27,7 +28,7 @@ use super::audience::{AudienceBox, use_wording};
 use super::awake::awake;
 use super::campaign::{CampaignBox, use_tagging};
 use super::checklist::Checklist;
-use super::checks::{Blocker, MediaById, alt_gauge, audience, blockers, part_checks};
+use super::checks::{MediaById, alt_gauge, audience, blockers, part_checks};
 use super::comments::CommentsBox;
 use super::desk::{self, Done, Sheet, use_sheet};
 use super::edit::{Change, Layer};
@@ -61,7 +62,7 @@ use crate::components::facts::FactWarnings;
 use crate::components::{Button, Icon, Look, Notice};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::team::{use_reads_only, use_team};
-use crate::i18n::{ComposeTexts, Texts};
+use crate::i18n::Texts;
 use crate::screens::assistant::Assisted;
 use crate::screens::insights::PostResults;
 use crate::screens::networks::hosting::MediaHostWarning;
@@ -431,55 +432,4 @@ fn use_said(sheet: &Rc<Sheet>, toaster: Toaster, texts: &'static Texts) {
             toaster.done(text, &written);
         }
     });
-}
-
-/// Why the post cannot be scheduled, in one sentence.
-fn blocked(
-    unread: bool,
-    outline: &Outline,
-    targets: &[Account],
-    uploads: &Uploads,
-    found: &[Blocker],
-    t: &ComposeTexts,
-) -> Option<AttrValue> {
-    if unread {
-        return Some(t.merge_first().into());
-    }
-    if outline.targets.is_empty() {
-        return Some(t.blocked_accounts().into());
-    }
-    if targets.len() < outline.targets.len() || targets.iter().any(|account| account.removed) {
-        return Some(t.blocked_gone().into());
-    }
-    // it would go out without the file, and what comes after a sign-off withdraws it
-    if uploads.running().is_some() {
-        return Some(t.blocked_files().into());
-    }
-    match found.len() {
-        0 => None,
-        count => Some(t.blocked_rules(count).into()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use domain::post::Target;
-
-    use super::super::sample::bluesky;
-    use super::super::uploads::{Failure, Upload, UploadState};
-    use super::*;
-    use crate::i18n::english;
-
-    #[test]
-    fn nothing_goes_out_while_a_file_is_on_its_way_into_it() {
-        let accounts = [bluesky(1)];
-        let targets = accounts.iter().map(|account| Target { account: account.id, variant: None }).collect();
-        let outline = Outline::of(&Draft { targets, ..Draft::default() });
-        let says = |state| {
-            let upload = Upload { id: 1, layer: Layer::Base, part: 0, name: "oven.mp4".into(), video: true, state };
-            blocked(false, &outline, &accounts, &Uploads(vec![upload]), &[], &english().compose)
-        };
-        assert_eq!(says(UploadState::Storing).as_deref(), Some(english().compose.blocked_files()));
-        assert_eq!(says(UploadState::Failed(Failure::Unreadable)), None);
-    }
 }

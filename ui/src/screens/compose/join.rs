@@ -7,6 +7,7 @@ use domain::id::AccountId;
 use domain::network::Network;
 use domain::post::Draft;
 use domain::text::join::joined;
+pub use ui_state::screens::compose::join::JOIN;
 use yew::prelude::*;
 
 use super::desk::Sheet;
@@ -14,10 +15,7 @@ use super::edit::{Edit, Layer};
 use super::hands::Hands;
 use crate::components::{Button, Notice};
 use crate::frame::context::{Bound, use_commands, use_frame};
-use crate::route::Route;
-use crate::state::keys::{Cmd, Shortcut};
-
-pub const JOIN: Shortcut = Shortcut::new(Route::Compose, "z", |t| t.compose.join_thread()).with_alt();
+use crate::state::keys::Cmd;
 
 /// The accounts that would get a thread although their network has none. On an account's own tab, only that account.
 pub fn joinable(draft: &Draft, layer: Layer, accounts: &[Account]) -> Vec<(AccountId, Network)> {

@@ -9,6 +9,7 @@ use domain::document::contact::Contact;
 use domain::mentions::{Style, can_link};
 use domain::network::Network;
 use domain::post::Draft;
+pub use ui_state::screens::compose::mentioned::MentionEdit;
 use yew::prelude::*;
 
 use super::edit::Edit;
@@ -16,27 +17,6 @@ use crate::backend::use_query;
 use crate::components::{Button, Icon, IconButton};
 use crate::i18n::{ContactsTexts, use_texts};
 use crate::screens::contacts::{ContactForm, ContactsButton};
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum MentionEdit {
-    Use(Contact),
-    /// A page from a network's search.
-    AddHandles(Contact),
-    /// By name.
-    Remove(String),
-}
-
-impl MentionEdit {
-    /// As [`edit`](super::edit::edit). No text is lost, so no undo is offered.
-    pub fn apply(self, draft: &mut Draft) -> Option<Edit> {
-        match self {
-            Self::Use(contact) => draft.mention(contact),
-            Self::AddHandles(contact) => draft.add_handles(contact),
-            Self::Remove(name) => draft.mentions.retain(|contact| contact.name != name),
-        }
-        None
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -123,14 +103,4 @@ fn per_network(contact: &Contact, accounts: &[Account], t: &'static ContactsText
         .into_iter()
         .map(|(network, text)| html! { <><dt class="muted">{ network.name() }</dt><dd><bdi>{ text }</bdi></dd></> });
     html! { if !accounts.is_empty() { <dl class="sm">{ for lines }</dl> } }
-}
-
-/// One line for each handle, so that a comparison of two versions shows what changed.
-pub fn described(contacts: &[Contact]) -> String {
-    let lines = contacts.iter().flat_map(|contact| {
-        let handles = contact.handles.iter().chain(&contact.names);
-        std::iter::once(format!("@{}", contact.name))
-            .chain(handles.map(|(network, value)| format!("{}: {value}", network.name())))
-    });
-    lines.collect::<Vec<_>>().join("\n")
 }

@@ -4,20 +4,13 @@ mod accounts_row;
 mod approval;
 mod assist;
 mod audience;
-mod awake;
 mod by_hand;
 mod campaign;
 mod checklist;
-mod checks;
-mod choice;
 pub mod comments;
-pub mod desk;
-mod edit;
 mod editor;
 mod emoji;
 mod first_comment;
-mod fitting;
-mod fixes;
 mod hands;
 mod header;
 mod history;
@@ -34,25 +27,18 @@ mod mentioned;
 mod merge_review;
 mod notices;
 mod options;
-mod outline;
 mod part;
 mod persona;
 mod picker;
 mod present;
 mod preview;
-mod primary;
 mod repeat;
-#[cfg(test)]
-mod sample;
-mod save;
 mod save_line;
 mod shelf;
 mod short_links;
 mod start;
 mod stay_on;
-mod swaps;
 mod taken;
-mod texts;
 mod uploads;
 
 use std::rc::Rc;
@@ -64,6 +50,8 @@ use contract::snippets::ListSnippets;
 use domain::id::PostId;
 use domain::post::Draft;
 use domain::snippet::Snippet;
+pub use ui_state::screens::compose::desk;
+use ui_state::screens::compose::{awake, checks, choice, edit, fitting, fixes, outline, primary, save, swaps};
 use yew::prelude::*;
 
 pub use self::assist::{DraftFrom, draft_from};
@@ -88,10 +76,7 @@ use crate::frame::kept::use_calendar;
 use crate::frame::team::{use_read_only_personas, use_team};
 use crate::i18n::use_texts;
 use crate::route::{Route, use_replace};
-use crate::state::keys::Shortcut;
 use crate::state::snippets::signed_base;
-
-pub const SHORTCUTS: &[Shortcut] = &[assist::OPEN, assist::ACCEPT, join::JOIN, super::edits::EDIT];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -1,10 +1,9 @@
 //! Who else has this post open right now: it is said of this desk as long as the post is on it, and shown of the others.
 
-use std::collections::BTreeSet;
-
 use contract::teams::{Attend, ListPresent, Present};
 use domain::id::PostId;
 use gloo_timers::callback::Interval;
+use ui_state::screens::compose::present::given;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -39,13 +38,6 @@ fn say(post: PostId, open: bool) {
     });
 }
 
-/// The first word of each name, where that tells them apart: there is little room, and the whole names stand in the title.
-fn given<'a>(names: &[&'a str]) -> Vec<&'a str> {
-    let first: Vec<&str> = names.iter().map(|name| name.split_whitespace().next().unwrap_or(name)).collect();
-    let told_apart = first.iter().collect::<BTreeSet<_>>().len() == first.len();
-    if told_apart { first } else { names.to_vec() }
-}
-
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub post: PostId,
@@ -71,17 +63,5 @@ pub fn PresentPeople(props: &Props) -> Html {
                 <bdi class="sm cut">{ texts.compose.here_too(&names) }</bdi>
             }
         </span>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn given_names_are_enough_where_they_tell_people_apart() {
-        assert_eq!(given(&["Ben Okafor", "Dagny Sørensen-Valderrama"]), ["Ben", "Dagny"]);
-        assert_eq!(given(&["Ben Okafor", "Ben Lind"]), ["Ben Okafor", "Ben Lind"]);
-        assert_eq!(given(&["", "李小龙"]), ["", "李小龙"]);
     }
 }

@@ -94,8 +94,3 @@ async fn shorten(plugin: &str, missing: Vec<String>, links: &mut ShortLinks) -> 
     }
     result
 }
-
-/// One line for each link, for comparing versions.
-pub fn described(links: &ShortLinks) -> String {
-    links.0.iter().map(|(long, short)| format!("{short} → {long}")).collect::<Vec<_>>().join("\n")
-}

@@ -10,11 +10,10 @@ use std::rc::Rc;
 use contract::edits::ListPostEdits;
 use contract::posts::GetPost;
 use contract::{ApiError, Code};
-use domain::edit::Obstacle;
 use domain::id::PostId;
-use domain::network::Network;
 use domain::post::Draft;
 use domain::text::difference::words;
+pub use ui_state::screens::edits::EDIT;
 use yew::prelude::*;
 
 use self::dialog::EditDialog;
@@ -22,12 +21,10 @@ use self::list::EditCard;
 use crate::backend::use_query;
 use crate::components::{Button, Icon, Notice, Skeleton, view};
 use crate::frame::context::{Bound, use_commands};
-use crate::i18n::{EditsTexts, Texts, use_texts};
+use crate::i18n::{Texts, use_texts};
 use crate::route::{Route, use_replace};
 use crate::screens::compose::{Changed, changes};
-use crate::state::keys::{Cmd, Shortcut};
-
-pub const EDIT: Shortcut = Shortcut::new(Route::Compose, "", |t| t.edits.title());
+use crate::state::keys::Cmd;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -92,23 +89,4 @@ pub fn difference<'a>(before: impl Iterator<Item = &'a String>, text: &str, text
 /// The engine names the cause of a bad request in the user's language, and the general text for the code would hide it.
 fn explain(error: &ApiError, texts: &Texts) -> String {
     if error.code == Code::BadRequest { error.message.clone() } else { texts.error(error) }
-}
-
-impl EditsTexts {
-    pub fn obstacle(self, why: Obstacle, network: Network) -> String {
-        let network = network.name();
-        match why {
-            Obstacle::NotPublished => self.not_published(network),
-            Obstacle::NotSupported => self.not_supported(network),
-            Obstacle::Manual => self.manual(network),
-            Obstacle::Service => self.service(network),
-            Obstacle::NotIdentified => self.not_identified(network),
-            Obstacle::NeedsPremium => self.needs_premium(network),
-            Obstacle::WindowClosed => self.window_closed(network),
-            Obstacle::KindOfPost => self.kind_of_post(network),
-            Obstacle::FixedTitle => self.fixed_title(network),
-            Obstacle::EditInProgress => self.in_progress(network),
-            Obstacle::Unchanged => self.unchanged(network),
-        }
-    }
 }

@@ -5,11 +5,11 @@ mod files;
 mod form;
 mod outdated;
 mod page;
-mod texts;
 
 use contract::facts::{FactKind, FactSaved, ListFacts, SearchFacts};
 use contract::personas::ListPersonas;
 use domain::id::PersonaId;
+use ui_state::screens::facts::NEW;
 use yew::prelude::*;
 
 use self::card::FactCard;
@@ -24,13 +24,8 @@ use crate::frame::context::{Bound, Undoable, use_commands};
 use crate::frame::team::use_team;
 use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
-use crate::screen::Entry;
-use crate::state::keys::{Cmd, Shortcut};
-
-const NEW: Shortcut = Shortcut::new(Route::Facts, "n", |t| t.facts.new_note());
+use crate::state::keys::Cmd;
 const SEARCH_PACE_MS: u32 = 300;
-
-pub const ENTRY: Entry = Entry::new(Icon::Table, |t| t.facts.title(), "f", |t| t.facts.go_to()).with_shortcuts(&[NEW]);
 
 impl Undoable for FactSaved {
     fn undo(&self) -> Option<u64> {

@@ -1,27 +1,20 @@
 //! Help: the user's manual, which ships with the app and works offline.
 
 mod article;
-mod manual;
 
 use pulldown_cmark::HeadingLevel;
+use ui_state::screens::help::{SEARCH, manual};
 use yew::prelude::*;
 
 pub use self::article::Excerpt;
 use self::article::{Article, heading_id, link};
 use self::manual::{PAGES, Place, search};
-use crate::components::{Bar, Button, Icon, Look, TextInput};
+use crate::components::{Bar, Button, Look, TextInput};
 use crate::frame::context::{Bound, Offers, use_commands};
 use crate::i18n::use_texts;
 use crate::platform;
-use crate::route::Route;
-use crate::screen::Entry;
-use crate::state::keys::{Cmd, Shortcut};
-
-const SEARCH: Shortcut = Shortcut::new(Route::Help, "/", |t| t.help.search_the_manual());
+use crate::state::keys::Cmd;
 const FIELD: &str = "help-search";
-
-pub const ENTRY: Entry =
-    Entry::new(Icon::Help, |t| t.help.title(), "h", |t| t.help.help_and_user_guide()).with_shortcuts(&[SEARCH]);
 
 #[component]
 pub fn HelpScreen() -> Html {

@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use contract::ideas::{IdeaView, SaveIdea};
 use domain::id::{ColumnId, IdeaId};
-use domain::idea::{Idea, IdeaText};
+use domain::idea::Idea;
 use domain::team::Permission;
 use gloo_timers::callback::Timeout;
+use ui_state::screens::ideas::editor::Fields;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -15,7 +16,7 @@ use crate::backend::call;
 use crate::components::{Button, Dialog, Field, Icon, Look, Select, TextArea, TextInput};
 use crate::frame::context::use_frame;
 use crate::frame::team::use_may;
-use crate::state::board::{Shown, tags};
+use crate::state::board::Shown;
 use crate::state::storing::{Storing, store};
 
 #[derive(Properties, PartialEq)]
@@ -30,45 +31,6 @@ pub struct EditorProps {
 
 /// Typing pauses this long before it is stored, in milliseconds.
 const QUIET_MS: u32 = 600;
-
-/// The fields as they are typed.
-#[derive(Debug, Clone, PartialEq)]
-struct Fields {
-    title: String,
-    note: String,
-    link: String,
-    tags: String,
-}
-
-impl Fields {
-    fn of(text: &IdeaText) -> Self {
-        let IdeaText { title, note, link, tags } = text.clone();
-        Self { title, note, link, tags: tags.join(", ") }
-    }
-
-    /// The note does not fit. It is not cut: nobody would notice what is missing.
-    fn is_too_long(&self) -> bool {
-        self.note.chars().nth(Idea::NOTE_MAX).is_some()
-    }
-
-    /// What is to be stored, within its bounds; without a title, or with a note that is too long, the stored one stays.
-    fn text(&self, stored: &IdeaText) -> IdeaText {
-        if *self == Self::of(stored) {
-            return stored.clone();
-        }
-        let cut = |text: &str, most: usize| text.chars().take(most).collect::<String>();
-        let title = if self.title.trim().is_empty() { &stored.title } else { &self.title };
-        let note = if self.is_too_long() { &stored.note } else { &self.note };
-        let tags: Vec<String> = tags(&self.tags).iter().map(|tag| cut(tag, Idea::TAG_MAX)).collect();
-        let tags = domain::media::tidy_tags(tags.iter().map(String::as_str)).into_iter().take(Idea::TAGS_MAX);
-        IdeaText {
-            title: cut(title.trim(), Idea::TITLE_MAX),
-            note: note.clone(),
-            link: cut(self.link.trim(), Idea::LINK_MAX),
-            tags: tags.collect(),
-        }
-    }
-}
 
 #[component]
 pub fn IdeaEditor(props: &EditorProps) -> Html {
@@ -220,23 +182,5 @@ pub fn IdeaEditor(props: &EditorProps) -> Html {
                 </Field>
             </div>
         </Dialog>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_note_that_is_too_long_is_not_cut_and_everything_else_is_stored() {
-        let stored = IdeaText { title: "Rye".into(), note: "Seven loaves.".into(), ..IdeaText::default() };
-        let mut fields = Fields::of(&stored);
-        fields.title = "Rye week".into();
-        fields.note = "é".repeat(Idea::NOTE_MAX + 1);
-        assert!(fields.is_too_long());
-        assert_eq!(fields.text(&stored), IdeaText { title: "Rye week".into(), ..stored.clone() });
-        fields.note.pop();
-        assert!(!fields.is_too_long());
-        assert_eq!(fields.text(&stored).note, fields.note);
     }
 }

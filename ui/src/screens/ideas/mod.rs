@@ -4,7 +4,6 @@ mod card;
 mod column;
 mod editor;
 mod moving;
-mod texts;
 
 use std::rc::Rc;
 

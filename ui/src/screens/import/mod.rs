@@ -5,7 +5,6 @@ mod questions;
 mod rows;
 mod service;
 mod service_posts;
-mod texts;
 
 use std::rc::Rc;
 
@@ -15,6 +14,7 @@ use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, Imported,
 use contract::{ApiError, Code};
 use domain::id::AccountId;
 use domain::service::Service;
+use ui_state::screens::import::choose_date;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -313,11 +313,6 @@ fn Meaning(props: &MeaningProps) -> Html {
     }
 }
 
-/// Another column may write its dates in another order: that is found out anew.
-fn choose_date(columns: &mut Columns, at: Option<u32>) {
-    (columns.date, columns.order) = (at, None);
-}
-
 /// A status column that is left out is recognised again, unless it is ignored.
 fn choose_status(columns: &mut Columns, at: Option<u32>) {
     columns.ignored.append(&mut columns.status);
@@ -379,16 +374,4 @@ fn Done(props: &DoneProps) -> Html {
 fn said_done(imported: &Imported, t: &'static ImportTexts) -> String {
     let came = t.came(imported.posts);
     if imported.left_out == 0 { came } else { format!("{came} {}", t.left_out(imported.left_out)) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn another_column_of_dates_brings_its_own_order() {
-        let mut columns = Columns { date: Some(1), order: Some(DateOrder::DayFirst), ..Columns::default() };
-        choose_date(&mut columns, Some(2));
-        assert_eq!(columns, Columns { date: Some(2), ..Columns::default() });
-    }
 }

@@ -20,7 +20,6 @@ mod review;
 mod saved;
 mod settings;
 mod state;
-mod texts;
 
 use contract::inbox::{CollectInbox, GetInboxSummary, InboxCollector, ListInboxAccounts};
 use yew::prelude::*;
@@ -34,10 +33,6 @@ use crate::backend::{call, use_action, use_query};
 use crate::components::{Bar, Button, Empty, Glyph, Icon, IconButton, MenuItem, Skeleton, To, view};
 use crate::frame::context::{use_commands, use_frame, use_program};
 use crate::route::Route;
-use crate::screen::Entry;
-
-pub const ENTRY: Entry =
-    Entry::new(Icon::Inbox, |t| t.inbox.title(), "e", |t| t.inbox.go()).with_shortcuts(keys::SHORTCUTS);
 
 #[component]
 pub fn InboxScreen() -> Html {

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use contract::analytics::{CollectMetrics, Collection, Collector, SetCollection};
 use domain::id::AccountId;
-use domain::metrics::{CollectionSettings, Trouble};
+use domain::metrics::Trouble;
 use domain::network::cost::dollars;
+use ui_state::screens::insights::collection::parse_dollars;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -129,34 +130,5 @@ fn Cap(props: &CapProps) -> Html {
                 <Button disabled={mills.is_none_or(|mills| mills == props.mills)} onclick={save.reform(|_: MouseEvent| ())}>{ t.save_cap() }</Button>
             </div>
         </Field>
-    }
-}
-
-/// Dollars with at most two decimals, as thousandths. "1,000" is refused, since it means 1 or 1000 depending on the reader.
-fn parse_dollars(text: &str) -> Option<u64> {
-    let text = text.trim().trim_matches('$').trim();
-    let (whole, cents) = text.split_once(['.', ',']).unwrap_or((text, ""));
-    if cents.len() > 2 || !whole.chars().chain(cents.chars()).all(|digit| digit.is_ascii_digit()) {
-        return None;
-    }
-    let mills = u64::from(whole.parse::<u32>().ok()?) * 1000 + format!("{cents:0<3}").parse::<u64>().ok()?;
-    (mills <= CollectionSettings::CAP_MAX_MILLS).then_some(mills)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{dollars, parse_dollars};
-
-    #[test]
-    fn a_cap_is_read_as_people_type_it() {
-        assert_eq!(["3", " $3.5 ", "0,05", "10000"].map(parse_dollars), [3_000, 3_500, 50, 10_000_000].map(Some));
-        assert_eq!(["", "-1", "1,000", "1e3", "10000.01", "五"].map(parse_dollars), [None; 6]);
-    }
-
-    #[test]
-    fn every_amount_in_cents_is_read_back_as_it_is_shown() {
-        for mills in (0..=10_000_000_u64).step_by(9_970) {
-            assert_eq!(parse_dollars(&dollars(mills)), Some(mills));
-        }
     }
 }

@@ -12,13 +12,14 @@ mod inbox;
 mod overview;
 mod post;
 mod posts;
-mod selection;
-mod texts;
 mod tiles;
 mod works;
 
 use contract::analytics::{Collection, Collector, GetCollection, Insights, Period};
 use domain::metrics::{Source, Trouble};
+use ui_state::screens::insights::{
+    AUDIENCE, COLLECT, COMPETITORS, DEFINITIONS, INBOX, OVERVIEW, POSTS, SEARCH, SOURCES, WORKS, selection,
+};
 use yew::prelude::*;
 
 use self::audience::AudienceView;
@@ -35,21 +36,9 @@ use crate::backend::use_query;
 use crate::components::{Bar, Button, Empty, Glyph, Icon, IconButton, Look, Segmented, Skeleton, To, view};
 use crate::frame::context::{Bound, Clock, OpenResult, use_clock, use_commands, use_program};
 use crate::route::Route;
-use crate::screen::Entry;
 use crate::screens::insights_files::{ImportButton, ReportButton};
 use crate::screens::listening::Competitors;
 use crate::state::keys::{Cmd, Shortcut};
-
-const OVERVIEW: Shortcut = Shortcut::new(Route::Insights, "1", |t| t.insights.tab_overview());
-const POSTS: Shortcut = Shortcut::new(Route::Insights, "2", |t| t.insights.tab_posts());
-const AUDIENCE: Shortcut = Shortcut::new(Route::Insights, "3", |t| t.insights.tab_audience());
-const WORKS: Shortcut = Shortcut::new(Route::Insights, "4", |t| t.insights.tab_what_works());
-const SOURCES: Shortcut = Shortcut::new(Route::Insights, "5", |t| t.insights.tab_data_sources());
-const INBOX: Shortcut = Shortcut::new(Route::Insights, "6", |t| t.inbox.title());
-const COMPETITORS: Shortcut = Shortcut::new(Route::Insights, "7", |t| t.listening.competitors());
-const COLLECT: Shortcut = Shortcut::new(Route::Insights, "r", |t| t.insights.collect_now());
-const DEFINITIONS: Shortcut = Shortcut::new(Route::Insights, "d", |t| t.insights.definitions());
-const SEARCH: Shortcut = Shortcut::new(Route::Insights, "/", |t| t.insights.search_all_posts());
 
 const TABS: [(Tab, &Shortcut); 7] = [
     (Tab::Overview, &OVERVIEW),
@@ -60,9 +49,6 @@ const TABS: [(Tab, &Shortcut); 7] = [
     (Tab::Inbox, &INBOX),
     (Tab::Competitors, &COMPETITORS),
 ];
-
-pub const ENTRY: Entry = Entry::new(Icon::Chart, |t| t.insights.title(), "n", |t| t.insights.go_to_insights())
-    .with_shortcuts(&[OVERVIEW, POSTS, AUDIENCE, WORKS, SOURCES, INBOX, COMPETITORS, SEARCH, COLLECT, DEFINITIONS]);
 
 #[component]
 pub fn InsightsScreen() -> Html {

@@ -1,10 +1,8 @@
 //! The dialogs of Insights that deal with files: importing figures, and exporting a report.
 
 mod import;
-mod import_texts;
 mod report;
 mod report_form;
-mod report_texts;
 
 use domain::id::PersonaId;
 use jiff::civil::Date;

@@ -10,6 +10,7 @@ use domain::account::Account;
 use domain::id::{AccountId, PostId};
 use domain::network::Network;
 use domain::team::Permission;
+pub use ui_state::screens::instagram_grid::OPEN_GRID;
 use yew::prelude::*;
 
 use self::tile::{TileView, tile_id};
@@ -20,9 +21,7 @@ use crate::frame::team::use_may;
 use crate::i18n::use_texts;
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::state::keys::{Cmd, Shortcut};
-
-pub const OPEN_GRID: Shortcut = Shortcut::new(Route::Calendar, "5", |t| t.instagram_grid.title());
+use crate::state::keys::Cmd;
 const REMEMBERED: &str = "instagram-grid";
 
 /// `None` while they are loading.

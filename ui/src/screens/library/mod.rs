@@ -5,7 +5,6 @@ mod grid;
 mod inspector;
 mod several;
 mod share;
-mod texts;
 
 use std::rc::Rc;
 

@@ -6,6 +6,7 @@ mod post;
 
 use contract::listening::{DeleteSearch, ListSearches, RunSearches, SaveSearch, SearchSaved, SearchView};
 use domain::id::DocumentId;
+use ui_state::screens::listening::{NEW, RUN};
 use yew::prelude::*;
 
 use self::add::AddField;
@@ -16,18 +17,10 @@ use crate::components::{Bar, Button, Empty, Icon, IconButton, Notice, NoticeTone
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame, use_program, use_toaster};
 use crate::frame::team::use_team;
 use crate::platform;
-use crate::route::Route;
-use crate::screen::Entry;
-use crate::state::keys::{Cmd, Shortcut};
+use crate::state::keys::Cmd;
 
 /// Opening a search runs it again if its results are older.
 const FRESH_S: i64 = 10 * 60;
-
-const NEW: Shortcut = Shortcut::new(Route::Listening, "n", |t| t.listening.new_search());
-const RUN: Shortcut = Shortcut::new(Route::Listening, "r", |t| t.listening.search_now());
-
-pub const ENTRY: Entry =
-    Entry::new(Icon::Eye, |t| t.listening.title(), "d", |t| t.listening.go_to()).with_shortcuts(&[NEW, RUN]);
 
 impl Undoable for SearchSaved {
     fn undo(&self) -> Option<u64> {

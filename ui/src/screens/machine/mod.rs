@@ -2,7 +2,6 @@
 
 mod moving;
 mod pair;
-mod texts;
 
 use contract::machine::{CancelMove, GetMachines, MoveStep};
 use yew::prelude::*;

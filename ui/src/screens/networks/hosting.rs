@@ -12,18 +12,6 @@ use crate::frame::context::use_frame;
 use crate::i18n::HostingTexts;
 use crate::route::Route;
 
-impl HostingTexts {
-    pub fn fields(&self) -> [&'static str; 5] {
-        [
-            self.fields_endpoint(),
-            self.fields_region(),
-            self.fields_bucket_name(),
-            self.fields_access_key_id(),
-            self.fields_secret_access_key(),
-        ]
-    }
-}
-
 const EXAMPLES: [&str; 5] = ["https://s3.eu-central-1.amazonaws.com", "eu-central-1", "", "", ""];
 
 pub fn bucket_fields(

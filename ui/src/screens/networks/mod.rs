@@ -9,7 +9,6 @@ mod keys;
 mod options;
 mod plugin_fields;
 mod suggested;
-mod texts;
 
 pub use cost::{CostBox, MonthFact};
 pub use file_field::OptionFile;

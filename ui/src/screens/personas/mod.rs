@@ -1,14 +1,13 @@
 //! Personas: who speaks, to whom, in which voice and where.
 
-mod editing;
 mod editor;
-mod texts;
 mod voice;
 
 use contract::accounts::ListAccounts;
 use contract::personas::{DeletePersona, ListPersonas, PersonaView};
 use domain::id::PersonaId;
 use domain::people::{Persona, PersonaColor, PersonaText};
+use ui_state::screens::personas::editing;
 use yew::prelude::*;
 
 use self::editor::PersonaEditor;

@@ -2,14 +2,13 @@
 
 mod brand;
 mod change;
-mod money;
 mod notice;
 mod offers;
-mod texts;
 
 use contract::Code;
 use contract::plans::{GetPlan, GetSubscription, OpenBillingPortal, PlanOverview, PlanPreview};
 use domain::plan::{Billing, Level, Limit, Meter, Status};
+use ui_state::screens::plan::money;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

@@ -6,9 +6,7 @@ mod row;
 mod setup;
 
 use contract::automations::ImportAutomation;
-use contract::plugins::{
-    BUILT_IN, FILE, InstallPlugin, ListPlugins, PluginInstalled, PluginKind, PluginView, Plugins, RecipeView,
-};
+use contract::plugins::{InstallPlugin, ListPlugins, PluginInstalled, PluginView, Plugins, RecipeView};
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -21,37 +19,11 @@ pub use self::setup::field;
 use crate::backend::{call, use_query};
 use crate::components::{Bar, Button, Empty, Icon, Notice, Section, Skeleton, TextInput, To, view};
 use crate::frame::context::use_frame;
-use crate::i18n::{CatalogueTexts, use_texts};
+use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
 
 /// A little above the engine's limit, which gives the message.
 const READ_BYTES: i32 = 9 * 1024 * 1024;
-
-impl CatalogueTexts {
-    fn kind(self, kind: PluginKind) -> &'static str {
-        match kind {
-            PluginKind::Destination => self.kind_destination(),
-            PluginKind::Shortener => self.kind_shortener(),
-            PluginKind::TrendSource => self.kind_trend_source(),
-            PluginKind::Step => self.kind_step(),
-        }
-    }
-
-    /// A catalogue goes by its URL, because it chooses its own name.
-    fn source(self, source: &str) -> String {
-        match source {
-            BUILT_IN => self.source_built_in().to_owned(),
-            FILE => self.source_file().to_owned(),
-            url => self.source_catalogue(url.trim_start_matches("https://").trim_end_matches("/index.json")),
-        }
-    }
-
-    fn origin(self, plugin: &PluginView) -> String {
-        let author = if plugin.source == BUILT_IN { String::new() } else { plugin.author.clone() };
-        let parts = [self.version(&plugin.version), author, self.source(&plugin.source)];
-        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
-    }
-}
 
 /// The row in Settings.
 #[component]

@@ -8,7 +8,6 @@ mod language;
 mod person;
 mod publishing;
 mod servers;
-mod texts;
 mod updates;
 
 use contract::program::Settings;

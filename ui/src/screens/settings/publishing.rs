@@ -1,23 +1,11 @@
 use contract::program::Publishing;
 use contract::publishing::SetPublishing;
+use ui_state::screens::settings::publishing::graces;
 use yew::prelude::*;
 
 use super::PartProps;
 use crate::components::{Select, Switch};
 use crate::frame::context::{use_frame, use_program};
-
-/// Offered grace times, in seconds.
-const GRACES: [u32; 8] = [0, 5 * 60, 15 * 60, 30 * 60, 3_600, 3 * 3_600, 6 * 3_600, 24 * 3_600];
-
-/// The offered grace times and the one that is set, if it is another.
-fn graces(current: u32) -> Vec<u32> {
-    let mut all = GRACES.to_vec();
-    if !all.contains(&current) {
-        all.push(current);
-        all.sort_unstable();
-    }
-    all
-}
 
 /// Whether posts go out, and how late they may.
 #[component]
@@ -67,17 +55,5 @@ pub fn PublishingSection(props: &PartProps) -> Html {
                 <Select id="grace" {options} value={settings.grace_s.to_string()} onchange={on_grace} />
             </div>
         </>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_grace_time_of_ones_own_stays_in_the_list() {
-        assert_eq!(graces(1_800), GRACES);
-        assert_eq!(graces(100).get(1), Some(&100));
-        assert_eq!(graces(100).len(), GRACES.len() + 1);
     }
 }

@@ -9,20 +9,6 @@ use crate::backend::use_query;
 use crate::components::{Button, Look, Notice, NoticeTone, Switch};
 use crate::frame::context::{use_frame, use_program};
 use crate::frame::team::put_down;
-use crate::i18n::UpdatesTexts;
-
-impl UpdatesTexts {
-    pub fn fault(&self, fault: UpdateFault) -> &'static str {
-        match fault {
-            UpdateFault::Unreachable => self.fault_unreachable(),
-            UpdateFault::BadResponse => self.fault_bad_response(),
-            UpdateFault::NotForThisSystem => self.fault_not_for_this_system(),
-            UpdateFault::BadSignature => self.fault_bad_signature(),
-            UpdateFault::Publishing => self.fault_publishing(),
-            UpdateFault::NotInstalled => self.fault_not_installed(),
-        }
-    }
-}
 
 #[component]
 pub fn Updates(props: &PartProps) -> Html {

@@ -2,7 +2,6 @@
 
 mod form;
 mod pick;
-mod texts;
 
 use std::rc::Rc;
 

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use contract::Code;
-use contract::teams::{Invitation, Invite, ListInvitations, RevokeInvitation};
+use contract::teams::{Invitation, ListInvitations, RevokeInvitation};
 use domain::team::OwnRole;
+use ui_state::screens::team::invitations::again;
 use yew::prelude::*;
 
 use super::devices::{Absent, is_offline};
@@ -66,12 +67,6 @@ struct RowProps {
     on_link: Callback<Invitation>,
 }
 
-/// The same once more.
-fn again(invitation: &Invitation) -> Invite {
-    let Invitation { email, role, personas, anyone_with_link, .. } = invitation.clone();
-    Invite { email, role, personas, anyone_with_link }
-}
-
 #[component]
 fn Row(props: &RowProps) -> Html {
     let (texts, clock, toaster) = use_frame();
@@ -115,32 +110,5 @@ fn Row(props: &RowProps) -> Html {
             <IconButton icon={Icon::Trash} label={t.revoke_named(&email)} onclick={revoke} />
             if *barred { <Prove again={send} /> }
         </li>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use domain::id::PersonaId;
-    use domain::team::Role;
-    use jiff::Timestamp;
-    use uuid::Uuid;
-
-    use super::*;
-
-    #[test]
-    fn an_invitation_that_is_sent_again_is_the_same() {
-        let invitation = Invitation {
-            id: Uuid::nil(),
-            email: "ben@example.org".into(),
-            role: Role::Viewer,
-            personas: Some(vec![PersonaId::new(Uuid::nil())]),
-            anyone_with_link: true,
-            invited_at: Timestamp::UNIX_EPOCH,
-            expires_at: Timestamp::UNIX_EPOCH,
-            link: None,
-        };
-        let Invite { email, role, personas, anyone_with_link } = again(&invitation);
-        assert_eq!((email, role, personas), (invitation.email, invitation.role, invitation.personas));
-        assert!(anyone_with_link, "or whoever signs in by another service cannot follow it");
     }
 }

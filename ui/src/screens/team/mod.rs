@@ -8,7 +8,6 @@ pub mod chains;
 mod devices;
 mod found;
 mod hand_over;
-mod invitation;
 mod invitations;
 mod invite;
 mod join;
@@ -24,13 +23,12 @@ mod role_fields;
 mod roles;
 mod sample;
 mod servers;
-mod sign_in;
 mod sign_in_dialog;
 mod sync;
-mod texts;
 mod unsent;
 
 use contract::teams::GetTeam;
+use ui_state::screens::team::sign_in;
 use yew::prelude::*;
 
 pub use self::attempt::use_attempt;

@@ -1,4 +1,5 @@
 use contract::posts::DayCount;
+use ui_state::screens::today::chart::{BARS_HEIGHT, bar_height};
 use yew::prelude::*;
 
 use crate::frame::context::use_frame;
@@ -11,7 +12,6 @@ pub struct WeekProps {
 
 const WIDTH: u32 = 280;
 const BARS_TOP: u32 = 18;
-const BARS_HEIGHT: u32 = 66;
 
 /// How many posts went out on each of the last seven days.
 #[component]
@@ -47,29 +47,5 @@ pub fn Week(props: &WeekProps) -> Html {
             </svg>
             <p class="sm"><b>{ t.today.week_total(total) }</b>{ " " }<span class="muted">{ t.today.week_note() }</span></p>
         </div>
-    }
-}
-
-/// A day with posts is never drawn as empty; a day without is a line.
-fn bar_height(posts: u32, most: u32) -> u32 {
-    match (posts, most) {
-        (0, _) | (_, 0) => 2,
-        (posts, most) => {
-            u32::try_from(u64::from(posts) * u64::from(BARS_HEIGHT) / u64::from(most)).unwrap_or(BARS_HEIGHT).max(6)
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn bars_keep_their_proportions_and_small_numbers_stay_visible() {
-        assert_eq!(bar_height(10, 10), BARS_HEIGHT);
-        assert_eq!(bar_height(5, 10), BARS_HEIGHT / 2);
-        assert_eq!(bar_height(1, 1_000), 6);
-        assert_eq!(bar_height(0, 10), 2);
-        assert_eq!(bar_height(u32::MAX, u32::MAX), BARS_HEIGHT);
     }
 }

@@ -3,6 +3,7 @@
 mod accounts;
 mod blocked;
 mod chart;
+mod failing_jobs;
 mod held;
 mod late;
 mod start;
@@ -14,12 +15,14 @@ use contract::personas::{ListPersonas, PersonaView};
 use contract::posts::{GetToday, PostLine, Today};
 use contract::remote_scheduling::ListSenders;
 use domain::post::PostStatus;
+use ui_state::screens::today::are_out;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use self::accounts::AccountsCard;
 use self::chart::Week;
+pub use self::failing_jobs::FailingJobs;
 use self::held::OnHold;
 use self::late::Late;
 pub use self::start::show_checklist;
@@ -257,11 +260,6 @@ fn GoingOut(props: &GoingOutProps) -> Html {
     }
 }
 
-/// There are posts, and all of them are published.
-fn are_out(mut states: impl Iterator<Item = PostStatus>) -> bool {
-    states.next() == Some(PostStatus::Published) && states.all(|state| state == PostStatus::Published)
-}
-
 #[derive(Properties, PartialEq)]
 struct SentBackProps {
     lines: Vec<PostLine>,
@@ -320,21 +318,5 @@ fn step(by: i32) {
     };
     if let Some(row) = rows.get(target) {
         row.focus().ok();
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_day_is_over_once_all_its_posts_are_published() {
-        use PostStatus::{Failed, Held, Missed, Published, Unsure};
-        let over = |states: &[PostStatus]| are_out(states.iter().copied());
-        assert!(over(&[Published, Published]));
-        assert!(!over(&[]));
-        for state in [Missed, Failed, Unsure, Held] {
-            assert!(!over(&[Published, state]) && !over(&[state, Published]), "{state:?}");
-        }
     }
 }

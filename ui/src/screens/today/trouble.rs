@@ -7,6 +7,7 @@ use domain::id::{JobId, PostId};
 use domain::job::{Decision, JobState, Reason};
 use domain::network::Network;
 use gloo_timers::callback::Timeout;
+use ui_state::screens::today::trouble::heir;
 use yew::prelude::*;
 
 use super::blocked::BlockedCard;
@@ -105,12 +106,6 @@ fn use_next_when_done(list: &[Trouble]) {
         });
         move || drop(timer)
     });
-}
-
-/// What stands in the place of the first that is gone.
-fn heir(before: &[JobId], now: &[JobId]) -> Option<JobId> {
-    let at = before.iter().position(|job| !now.contains(job))?;
-    now.get(at).or(now.last()).copied()
 }
 
 fn title_id(job: JobId) -> String {
@@ -262,20 +257,5 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
             <MarkAsPosted job={job.clone()} by_hand={job.state == JobState::Handed} open={*asking == Asking::WhereIsIt} onclose={close.clone()} />
             <SendAgain open={*asking == Asking::SendAgain} place={network.name().to_owned()} on_profile={open_profile} onyes={decide.reform(|()| Decision::PublishNow)} onclose={close} />
         </article>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_next_card_takes_the_place_of_one_that_is_done() {
-        let [a, b, c] = [1, 2, 3].map(|number| JobId::new(uuid::Uuid::from_u128(number)));
-        assert_eq!(heir(&[a, b, c], &[a, c]), Some(c));
-        assert_eq!(heir(&[a, b, c], &[a, b]), Some(b), "behind the last there is only the one before");
-        assert_eq!(heir(&[a], &[]), None);
-        assert_eq!(heir(&[a, b], &[a, b]), None);
-        assert_eq!(heir(&[], &[a]), None);
     }
 }

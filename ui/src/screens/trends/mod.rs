@@ -3,7 +3,6 @@
 mod card;
 mod form;
 mod side;
-mod texts;
 
 use contract::assistant::Source;
 use contract::audiences::ListAudiences;
@@ -13,6 +12,7 @@ use contract::trends::{CheckTrends, DraftTrend, ListTrends, MuteTopic, SaveTrend
 use domain::document::trend_source::TrendSource;
 use domain::id::DocumentId;
 use domain::plan::{Feature, Need};
+use ui_state::screens::trends::{ASSIST, CHECK, DRAFT, IDEA, MUTE, NEW, NEXT, PREVIOUS};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -26,25 +26,12 @@ use crate::frame::team::use_team;
 use crate::i18n::Texts;
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screen::Entry;
 use crate::screens::compose::{DraftFrom, draft_from, write_in};
 use crate::screens::plan::PlanGate;
-use crate::state::keys::{Cmd, Shortcut};
+use crate::state::keys::Cmd;
 
 /// Topics that aren't rising are shown up to this number, and the rest on request.
 const OTHERS_MAX: usize = 20;
-
-const NEXT: Shortcut = Shortcut::new(Route::Trends, "j", |t| t.trends.next_trend()).step();
-const PREVIOUS: Shortcut = Shortcut::new(Route::Trends, "k", |t| t.trends.previous_trend()).step();
-const IDEA: Shortcut = Shortcut::new(Route::Trends, "i", |t| t.trends.save_as_idea());
-const DRAFT: Shortcut = Shortcut::new(Route::Trends, "d", |t| t.trends.draft_a_post());
-const ASSIST: Shortcut = Shortcut::new(Route::Trends, "a", |t| t.trends.draft_with_ai());
-const MUTE: Shortcut = Shortcut::new(Route::Trends, "m", |t| t.trends.mute_topic());
-const NEW: Shortcut = Shortcut::new(Route::Trends, "n", |t| t.trends.add_source());
-const CHECK: Shortcut = Shortcut::new(Route::Trends, "r", |t| t.trends.check_now());
-
-pub const ENTRY: Entry = Entry::new(Icon::Trend, |t| t.trends.title(), "r", |t| t.trends.go_to_trends())
-    .with_shortcuts(&[NEXT, PREVIOUS, IDEA, DRAFT, ASSIST, MUTE, NEW, CHECK]);
 
 impl Undoable for IdeaSaved {
     fn undo(&self) -> Option<u64> {

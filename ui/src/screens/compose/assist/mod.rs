@@ -13,6 +13,7 @@ use std::rc::Rc;
 use contract::assistant::{Source, Task};
 use domain::account::Account;
 use domain::id::{DocumentId, PersonaId};
+pub(super) use ui_state::screens::compose::assist::{ACCEPT, OPEN};
 use yew::prelude::*;
 
 use self::panel::{Opening, Panel};
@@ -25,9 +26,6 @@ use crate::frame::context::{Bound, use_commands};
 use crate::i18n::use_texts;
 use crate::route::Route;
 use crate::state::keys::{Cmd, Shortcut};
-
-pub(super) const OPEN: Shortcut = Shortcut::new(Route::Compose, "j", |t| t.compose.ask_assistant()).with_alt();
-pub(super) const ACCEPT: Shortcut = Shortcut::new(Route::Compose, "y", |t| t.compose.accept_suggestion()).with_alt();
 /// Offered once for each task, under the task's name.
 const RUN: Shortcut = Shortcut::new(Route::Compose, "", |t| t.compose.run_assistant_task()).step();
 

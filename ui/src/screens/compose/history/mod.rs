@@ -1,7 +1,5 @@
 //! The history of a post: its versions, what changed from one to another, and the way back.
 
-mod compare;
-
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
@@ -10,6 +8,7 @@ use contract::posts::{GetVersion, ImageSize, ListVersions, Mark as Event, Restor
 use domain::id::{MediaId, PostId};
 use domain::post::Draft;
 use domain::text::difference::Mark;
+use ui_state::screens::compose::history::compare;
 use yew::prelude::*;
 
 pub use self::compare::{Changed, Names, compare};

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use contract::cards::ReadCard;
 use domain::post::Card;
-use domain::text::bluesky::{Feature, facets};
 use gloo_timers::callback::Timeout;
+pub use ui_state::screens::compose::part::card::link;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -40,15 +40,6 @@ pub struct Props {
 /// Of the button that adds or removes the card.
 pub fn id(part: usize) -> String {
     format!("link-card-{part}")
-}
-
-/// The first link of a text, as a card is made of it.
-pub fn link(text: &str) -> Option<String> {
-    let mut facets = facets(text).into_iter();
-    facets.find_map(|facet| match facet.feature {
-        Feature::Link { uri } => Some(uri),
-        _ => None,
-    })
 }
 
 #[component]
@@ -126,16 +117,5 @@ pub fn face(card: &Card) -> Html {
                 <span class="xs muted" dir="ltr">{ host }</span>
             </div>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_link_makes_the_card() {
-        assert_eq!(link("See ada.com/rye and https://b.example").as_deref(), Some("https://ada.com/rye"));
-        assert_eq!(link("No link, @ada.example #tag"), None);
     }
 }

@@ -1,9 +1,7 @@
 //! One entry of the thread: text, images, counters, and what a network would refuse.
 
 pub mod card;
-mod caret;
 mod drag;
-mod fields;
 mod images;
 pub mod mentions;
 mod paper;
@@ -19,6 +17,8 @@ use domain::network::Network;
 use domain::network::options::Options;
 use domain::post::Part;
 use domain::text::{Fix, Measure, Rule};
+pub use ui_state::screens::compose::part::{Caret, Focus};
+use ui_state::screens::compose::part::{caret, fields};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -41,24 +41,6 @@ use crate::components::{Button, Glyph, Icon, Look, Menu, MenuItem, Select};
 use crate::files::{ACCEPTED, files_of};
 use crate::i18n::{ComposeTexts, use_texts};
 use crate::state::keys::Cmd;
-
-/// Asks a part to take the focus.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Focus {
-    pub part: usize,
-    pub caret: Caret,
-    /// Grows with every request, so that the same part can be asked twice.
-    pub turn: u32,
-}
-
-/// Where the caret of a part goes.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Caret {
-    Start,
-    End,
-    /// These characters are selected.
-    On(Range<usize>),
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

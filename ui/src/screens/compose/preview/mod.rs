@@ -2,11 +2,9 @@
 
 mod bluesky;
 mod by_hand;
-mod look;
 mod mastodon;
 mod options;
 mod plugin;
-pub mod rich;
 
 use std::rc::Rc;
 
@@ -14,6 +12,8 @@ use domain::account::Account;
 use domain::id::{AccountId, MediaId};
 use domain::network::Network;
 use domain::post::{Content, Image, Part};
+use ui_state::screens::compose::preview::look;
+pub use ui_state::screens::compose::preview::rich;
 use yew::prelude::*;
 
 use self::bluesky::BlueskyPost;

@@ -1,8 +1,7 @@
 //! To which posts a chain applies.
 
-use std::collections::BTreeSet;
-
 use domain::network::Network;
+pub use ui_state::screens::team::chains::covers::toggle;
 use yew::prelude::*;
 
 use super::dialog::Edit;
@@ -23,13 +22,6 @@ pub struct Props {
     pub edit: Edit,
     /// It names nothing.
     pub wrong: bool,
-}
-
-/// Takes it out if it is in, and puts it in if not.
-pub fn toggle<T: Ord>(set: &mut BTreeSet<T>, one: T) {
-    if !set.remove(&one) {
-        set.insert(one);
-    }
 }
 
 #[component]
@@ -94,18 +86,4 @@ pub fn CoversFields(props: &Props) -> Html {
 /// What is wrong with this, if anything is.
 pub fn error(wrong: bool, fault: Fault, texts: &ChainsTexts) -> Option<AttrValue> {
     wrong.then(|| texts.fault(fault).into())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_second_press_takes_the_first_back() {
-        let mut set = BTreeSet::new();
-        toggle(&mut set, 1);
-        assert_eq!(set, [1].into());
-        toggle(&mut set, 1);
-        assert!(set.is_empty());
-    }
 }

@@ -1,15 +1,15 @@
 //! A chain as a drawing, and what it covers in words.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use contract::accounts::AccountView;
 use contract::personas::PersonaView;
 use contract::teams::MemberView;
-use domain::approval::{ChainStep, ChainText, Condition, Quorum};
+use domain::approval::{ChainStep, ChainText, Quorum};
 use domain::id::PersonId;
 use domain::network::Network;
 use domain::team::{OwnRole, Role};
+use ui_state::screens::team::chains::drawn::said;
 use yew::prelude::*;
 
 use crate::components::{Icon, Link, listed};
@@ -77,19 +77,6 @@ fn asked(step: &ChainStep, known: &Known, texts: &All) -> String {
     }
 }
 
-fn said(condition: &Condition, t: &ChainsTexts) -> String {
-    match condition {
-        Condition::HasLink => t.has_link().to_owned(),
-        Condition::MoreAccountsThan(accounts) => t.more_accounts(*accounts),
-        Condition::Mentions(words) => t.mentions(&quoted(words, t)),
-        Condition::Labelled(labels) => t.labelled(labels.len(), &quoted(labels, t)),
-    }
-}
-
-fn quoted(words: &BTreeSet<String>, t: &ChainsTexts) -> String {
-    words.iter().map(|word| t.quoted(word)).collect::<Vec<_>>().join(", ")
-}
-
 /// "Harbour Bakery, Bluesky · one after the other"
 pub fn summary(text: &ChainText, known: &Known, texts: &All) -> String {
     let t = &texts.chains;
@@ -108,19 +95,4 @@ pub fn summary(text: &ChainText, known: &Known, texts: &All) -> String {
         text.replies.then_some(t.replies_short()),
     ];
     std::iter::once(covers.as_str()).chain(more.into_iter().flatten()).collect::<Vec<_>>().join(" · ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::i18n::{english, german};
-
-    #[test]
-    fn labels_stand_in_the_quotation_marks_of_the_language() {
-        let one = Condition::Labelled(["Anzeige".into()].into());
-        let two = Condition::Labelled(["Anzeige".into(), "Kunde".into()].into());
-        assert_eq!(said(&one, &german().chains), "das Etikett „Anzeige“ hat");
-        assert_eq!(said(&two, &german().chains), "eines dieser Etiketten hat: „Anzeige“, „Kunde“");
-        assert_eq!(said(&two, &english().chains), "is labelled “Anzeige”, “Kunde”");
-    }
 }

@@ -4,7 +4,6 @@ mod covers;
 mod dialog;
 mod drawn;
 mod step;
-mod texts;
 
 use std::rc::Rc;
 

@@ -1,0 +1,4 @@
+pub mod decisions;
+pub mod queue;
+pub mod review;
+pub mod texts;

@@ -1,0 +1,6 @@
+pub mod empty;
+pub mod entry_form;
+pub mod month;
+pub mod moving;
+pub mod texts;
+pub mod timing;

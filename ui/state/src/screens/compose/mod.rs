@@ -1,0 +1,32 @@
+pub mod assist;
+pub mod audience;
+pub mod awake;
+pub mod checks;
+pub mod choice;
+pub mod desk;
+pub mod edit;
+pub mod editor;
+pub mod fitting;
+pub mod fixes;
+pub mod history;
+pub mod join;
+pub mod leaving;
+pub mod mentioned;
+pub mod outline;
+pub mod part;
+pub mod persona;
+pub mod present;
+pub mod preview;
+pub mod primary;
+#[cfg(test)]
+mod sample;
+pub mod save;
+pub mod short_links;
+pub mod start;
+pub mod swaps;
+pub mod texts;
+pub mod uploads;
+
+use crate::keys::Shortcut;
+
+pub const SHORTCUTS: &[Shortcut] = &[assist::OPEN, assist::ACCEPT, join::JOIN, super::edits::EDIT];

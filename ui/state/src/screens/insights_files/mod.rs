@@ -1,0 +1,2 @@
+pub mod import_texts;
+pub mod report_texts;

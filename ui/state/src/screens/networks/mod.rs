@@ -1,0 +1,2 @@
+pub mod hosting;
+pub mod texts;

@@ -1,0 +1,2 @@
+pub mod editing;
+pub mod texts;

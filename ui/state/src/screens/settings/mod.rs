@@ -1,0 +1,4 @@
+pub mod publishing;
+pub mod servers;
+pub mod texts;
+pub mod updates;

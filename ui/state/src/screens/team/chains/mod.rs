@@ -1,0 +1,3 @@
+pub mod covers;
+pub mod drawn;
+pub mod texts;

@@ -1,0 +1,27 @@
+//! The interface names each of its messages. They are public in `ui/state`, so the compiler doesn't report unused ones.
+
+use super::files::Tracked;
+use std::collections::HashSet;
+
+pub fn check(tracked: &Tracked) -> Vec<String> {
+    let code = tracked.below("ui").filter(|file| file.path.ends_with(".rs"));
+    let words: HashSet<_> = code.flat_map(|file| file.text.split(|c: char| !c.is_alphanumeric() && c != '_')).collect();
+    let Some(list) = tracked.get("ui/state/src/i18n/mod.rs") else { return vec!["no list of texts".to_owned()] };
+    let features = list.text.lines().filter_map(|line| line.trim().strip_suffix(','));
+    let mut wrong = Vec::new();
+    for file in features.filter_map(|name| tracked.get(&format!("locales/en/{}.ftl", name.replace('_', "-")))) {
+        let messages = locale_source::read_english(&file.text, &mut Vec::new());
+        let unused = messages.iter().filter(|it| !it.is_included && !words.contains(&*it.id.replace('-', "_")));
+        wrong.extend(unused.map(|message| format!("{}: `{}` is unused", file.path, message.id)));
+    }
+    wrong
+}
+
+#[test]
+fn an_unused_message_is_found() {
+    let tracked = Tracked::planted(&[
+        ("ui/state/src/i18n/mod.rs", "today,\nt.all_out()"),
+        ("locales/en/today.ftl", "all-out = Done\nold = Old\n"),
+    ]);
+    assert_eq!(check(&tracked), ["locales/en/today.ftl: `old` is unused"]);
+}
