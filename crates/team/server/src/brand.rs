@@ -15,7 +15,6 @@ use http::{HeaderMap, HeaderValue, header};
 use lettre::message::Mailbox;
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
-use utoipa_axum::routes;
 
 pub(crate) use self::context::{
     activate, activate_for_flow, active, is_active, mark_flow, name, origin, other_origin, scope, serves, site,
@@ -27,6 +26,7 @@ use crate::authorize::pages::{Page, page};
 use crate::database::{Migration, migration};
 use crate::error::{Code, Error};
 use crate::extract::Path;
+use crate::handler::routes;
 use crate::policy::Policy;
 use crate::router::Row;
 use crate::texts::current;

@@ -6,13 +6,13 @@ use domain::id::{AccountId, OrganisationId, PublisherId};
 use domain::team::Right;
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;
 use crate::database::{Migration, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path2, Path3};
+use crate::handler::routes;
 use crate::organisations::refused;
 use crate::policy::{Policy, Signed};
 use crate::router::Row;

@@ -22,6 +22,7 @@ pub mod error;
 pub mod extract;
 pub mod factor;
 pub mod guests;
+mod handler;
 pub mod housekeeping;
 pub mod id;
 mod inbox;

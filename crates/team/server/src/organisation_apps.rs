@@ -10,13 +10,13 @@ use domain::team::Right;
 use http::StatusCode;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::{Deserialize, Serialize};
-use utoipa_axum::routes;
 use zeroize::Zeroizing;
 
 use crate::app::App;
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2, Query};
+use crate::handler::routes;
 use crate::organisations::refused;
 use crate::policy::{Policy, Signed};
 use crate::router::Row;

@@ -18,10 +18,10 @@ use utoipa::openapi::path::{ParameterIn, PathItem};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{Content, OpenApi, Ref, RefOr, ResponseBuilder, SecurityRequirement};
 use utoipa_axum::router::UtoipaMethodRouter;
-use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::{self, Policy};
 use crate::{authorize, description, observe, people, sessions, status};
 

@@ -4,9 +4,8 @@
 mod hooks;
 mod reports;
 
-use utoipa_axum::routes;
-
 use crate::database::{Migration, migration};
+use crate::handler::routes;
 use crate::policy::Policy::{Public, Signed};
 use crate::router::Row;
 

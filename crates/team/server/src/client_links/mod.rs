@@ -21,7 +21,6 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, Zoned};
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;
@@ -30,6 +29,7 @@ use crate::authorize::pages::{self, Page};
 use crate::brand;
 use crate::database::Tenant;
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::Policy::Browser;
 use crate::random::{Kind, Token};
 use crate::rest::caller::Membership;

@@ -17,12 +17,12 @@ use domain::id::PersonId;
 use secrecy::{ExposeSecret, SecretString};
 use sha2::{Digest, Sha256};
 use totp_rs::{Builder, Secret, Totp};
-use utoipa_axum::routes;
 use zeroize::Zeroizing;
 
 use crate::app::App;
 use crate::database::{Migration, Tx, migration};
 use crate::error::Error;
+use crate::handler::routes;
 use crate::mail::{Letter, outbox};
 use crate::people::events::{self, Event};
 use crate::people::lock;

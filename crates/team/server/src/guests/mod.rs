@@ -18,12 +18,12 @@ use domain::id::{OrganisationId, PersonId, PostId};
 use domain::witness::Witnessed;
 use jiff::Timestamp;
 use ledger::Asking;
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;
 use crate::database::{Migration, Tenant, Tx, migration};
 use crate::error::{Error, one_line};
+use crate::handler::routes;
 use crate::mail::{Letter, outbox};
 use crate::organisations::refused;
 use crate::policy::Policy;

@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 use domain::id::{AccountId, ConversationId, OrganisationId, PersonId, PostId};
 use domain::inbox::Rights;
 use domain::{Record, Scope};
-use utoipa_axum::routes;
 use uuid::Uuid;
 use wire::Fault;
 use wire::hash::Kind;
@@ -19,6 +18,7 @@ use wire::inbox::PAGE_BYTES;
 
 use crate::app::App;
 use crate::database::{Migration, Tx, migration};
+use crate::handler::routes;
 use crate::organisations::compressed;
 use crate::policy::Policy;
 use crate::router::Row;

@@ -14,7 +14,6 @@ use rustls::server::AlwaysResolvesServerRawPublicKeys;
 use rustls::sign::CertifiedKey;
 use rustls_pki_types::{CertificateDer, PrivatePkcs8KeyDer};
 use tokio::sync::Notify;
-use utoipa_axum::routes;
 use wire::machine::{Address, Fingerprint};
 use zeroize::Zeroizing;
 
@@ -22,6 +21,7 @@ pub(crate) use self::pairing::invitation;
 use crate::app::App;
 use crate::database::{Migration, migration};
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::Policy;
 use crate::router::Row;
 

@@ -17,12 +17,12 @@ use domain::id::{MediaId, OrganisationId};
 use domain::media::MediaType;
 use domain::team::Right;
 use std::time::Duration;
-use utoipa_axum::routes;
 use wire::Digest;
 
 use crate::app::App;
 use crate::database::{Migration, migration};
 use crate::error::Error;
+use crate::handler::routes;
 use crate::policy::{Policy, Signed};
 use crate::router::Row;
 use crate::{organisations, witness};

@@ -12,7 +12,6 @@ use domain::id::{AccountId, OrganisationId, PostId};
 use domain::metrics::MeasuredPost;
 use http::StatusCode;
 use jiff::Timestamp;
-use utoipa_axum::routes;
 use wire::metrics::{ITEM_BYTES, Item, PAGE_BYTES};
 
 use self::access::Access;
@@ -21,6 +20,7 @@ use crate::at_rest::columns::METRIC_BODY;
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::Path2;
+use crate::handler::routes;
 use crate::organisations::{compressed, refused};
 use crate::policy::{Policy, Signed};
 use crate::router::Row;

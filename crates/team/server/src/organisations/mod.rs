@@ -19,12 +19,12 @@ use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 use tower_http::compression::predicate::SizeAbove;
 use utoipa_axum::router::{UtoipaMethodRouter, UtoipaMethodRouterExt};
-use utoipa_axum::routes;
 use wire::{ErrorReply, Fault};
 
 use crate::app::App;
 use crate::database::{Migration, Tx, migration};
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::Policy;
 use crate::router::Row;
 

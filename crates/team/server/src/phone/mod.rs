@@ -15,9 +15,8 @@ mod settings;
 mod sign_in;
 mod visit;
 
-use utoipa_axum::routes;
-
 use crate::database::{Migration, migration};
+use crate::handler::routes;
 use crate::policy::Policy::{Browser, Signed};
 use crate::router::Row;
 

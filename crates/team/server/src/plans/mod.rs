@@ -14,12 +14,12 @@ mod webhook;
 
 use domain::id::OrganisationId;
 use domain::plan::{Counted, Feature, Limit, Need, Refusal, Subscription, decide};
-use utoipa_axum::routes;
 use wire::push::Answer;
 
 use crate::app::App;
 use crate::database::{Migration, migration};
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::organisations::refused;
 use crate::policy::Policy;
 use crate::router::Row;

@@ -14,7 +14,6 @@ mod rewrite;
 mod scrub;
 
 use ledger::StoreError;
-use utoipa_axum::routes;
 
 pub(crate) use account::is_on_hold;
 pub(crate) use jobs::{is_erased, was_deleted};
@@ -23,6 +22,7 @@ pub(crate) use retention::{figures_kept_since, messages_kept_since};
 use crate::app::App;
 use crate::database::{Migration, migration};
 use crate::error::Error;
+use crate::handler::routes;
 use crate::organisations::refused;
 use crate::policy::Policy;
 use crate::router::Row;

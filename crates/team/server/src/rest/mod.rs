@@ -30,7 +30,6 @@ pub(crate) mod write;
 use egress::{Egress, EgressError};
 use ledger::Ledger;
 use tokio::sync::Notify;
-use utoipa_axum::routes;
 
 pub(crate) use self::caller::Caller;
 pub(crate) use self::describe::describe;
@@ -40,6 +39,7 @@ pub(crate) use self::tokens::{admit_token, has_api_token, revoke_tokens};
 use crate::client_links::manage as client_links;
 use crate::config::Config;
 use crate::database::{Database, Migration, migration};
+use crate::handler::routes;
 use crate::policy::Policy::{Public, Signed};
 use crate::router::Row;
 

@@ -18,7 +18,6 @@ use axum::response::{IntoResponse, Response};
 use domain::id::OrganisationId;
 use http::{HeaderMap, header};
 use serde_json::{Value, json};
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 pub(crate) use members::{Listed, listed, reconcile};
@@ -26,6 +25,7 @@ pub(crate) use members::{Listed, listed, reconcile};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::Policy;
 use crate::random::{Kind, Token};
 use crate::router::Row;

@@ -33,7 +33,6 @@ use domain::team::Role;
 use domain::witness::Witnessed;
 use egress::{Egress, EgressError};
 use moka::sync::Cache;
-use utoipa_axum::routes;
 
 pub(crate) use admission::lesser;
 pub(crate) use claims::Identity;
@@ -52,6 +51,7 @@ use crate::app::App;
 use crate::config::Config;
 use crate::database::{Migration, Tx, migration};
 use crate::error::Error;
+use crate::handler::routes;
 use crate::id::SessionId;
 use crate::organisations::refused;
 use crate::policy::Policy;

@@ -14,13 +14,13 @@ use std::time::Duration;
 
 use domain::id::OrganisationId;
 use tokio::task::{AbortHandle, JoinSet};
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 pub(crate) use self::send::secret_place;
 use crate::app::App;
 use crate::database::{Database, Tenant};
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::Policy::Signed;
 use crate::rest::content::index;
 use crate::router::Row;

@@ -21,12 +21,12 @@ use rmcp::transport::streamable_http_server::session::never::NeverSessionManager
 use rmcp::transport::streamable_http_server::{StreamableHttpServerConfig, StreamableHttpService};
 use rmcp::{ErrorData, RoleServer, ServerHandler};
 use serde_json::{Value, json};
-use utoipa_axum::routes;
 
 use super::caller::{Caller, Membership};
 use super::parse::{self, buffered};
 use crate::app::App;
 use crate::error::{Code, Error, Problem};
+use crate::handler::routes;
 use crate::policy::Policy;
 use crate::router::Row;
 

@@ -15,10 +15,10 @@ mod token;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use serde::Serialize;
-use utoipa_axum::routes;
 
 pub(crate) use self::register::{UNUSED_MS, USED_MS};
 use crate::error::{Code, Error};
+use crate::handler::routes;
 use crate::policy::Policy::{Browser, Public, Signed};
 use crate::router::Row;
 
