@@ -23,7 +23,9 @@ pub fn use_state<'a, T: 'static>(init: impl FnOnce() -> T + 'a) -> impl Hook<Out
 }
 
 #[inline]
-pub fn use_state_eq<'a, T: PartialEq + 'static>(init: impl FnOnce() -> T + 'a) -> impl Hook<Output = UseStateHandle<T>> {
+pub fn use_state_eq<'a, T: PartialEq + 'static>(
+    init: impl FnOnce() -> T + 'a,
+) -> impl Hook<Output = UseStateHandle<T>> {
     yew::use_state_eq(Box::new(init) as Box<dyn FnOnce() -> T + 'a>)
 }
 
