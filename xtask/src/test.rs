@@ -13,7 +13,7 @@ const FULL_ONLY: &str = "loro-comparison";
 const NEED_SYSTEM: &[&str] = &[
     "adapters",
     "encryption",
-    "engine",
+    "engine-core",
     "ledger",
     "networks",
     "report",

@@ -26,7 +26,7 @@ const RULES: &[Rule] = &[
     Rule { package: "wire", ours: &["domain", "network-texts"], never: &[], never_below: PURE },
     Rule {
         package: "ledger",
-        ours: &["domain", "encryption", "wire"],
+        ours: &["boxed", "domain", "encryption", "wire"],
         never: &["reqwest", "hyper", "axum", "sea-orm"],
         never_below: &["tauri", "reqwest"],
     },
@@ -116,6 +116,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "server",
         ours: &[
+            "background",
             "charts",
             "domain",
             "wire",
@@ -184,6 +185,20 @@ const RULES: &[Rule] = &[
     Rule { package: "xtask", ours: &["locale-source"], never: &[], never_below: &["tauri"] },
 ];
 
+/// The engine's crates from the bottom up. They share the row of `engine`, and each may also use those before it.
+const ENGINE: &[&str] = &[
+    "engine-core",
+    "engine-backup",
+    "engine-planning",
+    "engine-import",
+    "engine-insights",
+    "engine-assistant",
+    "engine-sample",
+    "engine-reports",
+    "engine-automations",
+    "engine",
+];
+
 /// Used by tests alone, and free in what it uses.
 const TESTS_ONLY: &str = "testkit";
 
@@ -237,13 +252,16 @@ pub fn check(graph: &Graph) -> Vec<String> {
         if name == TESTS_ONLY {
             continue;
         }
-        let Some(rule) = RULES.iter().find(|rule| rule.package == name) else {
+        let layers_below = ENGINE.iter().position(|layer| layer == name).and_then(|at| ENGINE.get(..at));
+        let row = if layers_below.is_some() { "engine" } else { name };
+        let Some(rule) = RULES.iter().find(|rule| rule.package == row) else {
             wrong.push(format!("{name} has no row in the table: say in tidy what it may use"));
             continue;
         };
         for dependency in package.dependencies.iter().filter(|dependency| !dependency.for_tests()) {
             let used = dependency.name.as_str();
-            if ours.contains(used) && used != TESTS_ONLY && !rule.ours.contains(&used) {
+            let allowed = rule.ours.contains(&used) || layers_below.unwrap_or_default().contains(&used);
+            if ours.contains(used) && used != TESTS_ONLY && !allowed {
                 wrong.push(format!("{name} may not use {used}"));
             }
             if rule.never.contains(&used) {
@@ -406,6 +424,9 @@ mod tests {
             ("networks", "store"),
             ("networks", "reqwest"),
             ("engine", "egress"),
+            ("engine-core", "engine-sample"),
+            ("engine-import", "sqlx"),
+            ("sendoff-cli", "engine-core"),
             ("engine", "keyring"),
             ("engine", "sqlx"),
             ("sendoff", "store"),

@@ -23,7 +23,7 @@ pub fn check(tracked: &Tracked) -> Vec<String> {
         if let Some(screen) = name.and_then(|name| screens.get(name.split(['.', '/']).next()?)) {
             wrong.push(format!("{path}: belongs in the folder `screens/{screen}`"));
         }
-        if path.starts_with("crates/app/engine/src/handlers") {
+        if path.starts_with("crates/app/engine") && path.contains("/src/handlers") {
             wrong.push(format!("{path}: a command belongs in its feature's folder"));
         }
     }

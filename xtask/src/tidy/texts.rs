@@ -21,13 +21,13 @@ const GERMAN_LETTERS: [char; 8] = ['ä', 'ö', 'ü', 'Ä', 'Ö', 'Ü', 'ß', '�
 
 /// Not the interface: the list of languages, the sample's content and tools.
 const EXEMPT: [&str; 5] =
-    ["crates/model/locale/", "crates/app/engine/src/sample/", "tests/support/sim/", "tests/support/testkit/", "xtask/"];
+    ["crates/model/locale/", "crates/app/engine-sample/src/", "tests/support/sim/", "tests/support/testkit/", "xtask/"];
 /// These recognise German in what users write or import.
 const READS_GERMAN: &[&str] = &[
     "crates/lib/assistant/src/",
     "crates/model/domain/src/text/mention.rs",
-    "crates/app/engine/src/import/names.rs",
-    "crates/app/engine/src/metrics/search.rs",
+    "crates/app/engine-import/src/import/names.rs",
+    "crates/app/engine-core/src/metrics/search.rs",
     "crates/lib/meaning/src/",
     "crates/net/networks/src/language.rs",
     "crates/lib/tabular/src/dates.rs",
@@ -84,7 +84,7 @@ mod tests {
             let in_test = format!("mod tests {{\n{line}");
             assert_eq!(found("ui/src/app.rs", line), 1, "{line}");
             assert_eq!(found("ui/src/app.rs", &in_test), 0);
-            assert_eq!(found("crates/app/engine/src/sample/people.rs", line), 0);
+            assert_eq!(found("crates/app/engine-sample/src/people.rs", line), 0);
         }
     }
 }

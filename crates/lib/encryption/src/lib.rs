@@ -2,6 +2,7 @@
 
 mod files;
 mod key;
+pub mod sealed;
 mod stream;
 #[cfg(test)]
 mod tests;

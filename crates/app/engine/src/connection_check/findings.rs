@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use contract::connection_check::{ConnectionCheck, Finding, Status, Topic};
 use contract::{ApiError, Code};
 use domain::account::{Account, SignIn};
+use engine_core::texts::ConnectionCheckTexts;
 use jiff::Timestamp;
 use networks::inspection::{AppMode, Inspection, Permissions, Purpose, Quota, Unit};
-
-use crate::texts::ConnectionCheckTexts;
 
 pub(super) struct Findings<'a> {
     t: ConnectionCheckTexts,

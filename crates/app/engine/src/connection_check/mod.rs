@@ -8,14 +8,14 @@ use contract::connection_check::{CheckConnection, ConnectionCheck, Status, Topic
 use domain::account::Account;
 use domain::network::descriptor::MediaTransport;
 use domain::post::Content;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use engine_core::errors;
+use engine_core::network::bucket;
+use engine_core::publisher::team;
 
 use self::findings::Findings;
 pub use self::test_posts::{ReadBack, test_image};
-use crate::dispatch::{Call, handler};
-use crate::engine::Engine;
-use crate::errors;
-use crate::network::bucket;
-use crate::publisher::team;
 
 #[handler]
 async fn check_connection(call: &Call, command: CheckConnection) -> Result<ConnectionCheck, ApiError> {

@@ -6,12 +6,12 @@ use contract::ApiError;
 use domain::Reject;
 use domain::account::Account;
 use domain::job::{Job, Lookup, plus};
+use engine_core::errors::{call, internal};
 use futures::future::BoxFuture;
 use image::codecs::jpeg::JpegEncoder;
 use networks::reader::Ask;
 
-use crate::errors::{call, internal};
-use crate::host::Host;
+use crate::Host;
 
 /// Seconds to wait before each try. A new post can take a while to appear in a network's lists.
 const WAITS_S: [u64; 4] = [0, 3, 12, 45];
@@ -45,7 +45,7 @@ impl Host {
         account: &'a Account,
     ) -> BoxFuture<'a, Result<ReadBack, ApiError>> {
         Box::pin(self.until_found(move || async move {
-            let (engine, part) = (self.open_call(0).engine, job.parts.last().ok_or(Reject::NotFound)?);
+            let (engine, part) = (self.0.open_call(0).engine, job.parts.last().ok_or(Reject::NotFound)?);
             let (Some(request), Some(sent_at), Some(own)) = (&part.request, part.first_ticket_at, &part.remote) else {
                 return Err(Reject::NotFound.into());
             };
@@ -72,7 +72,7 @@ impl Host {
         account: &'a Account,
     ) -> BoxFuture<'a, Result<ReadBack, ApiError>> {
         Box::pin(self.until_found(move || async move {
-            let (engine, own) = (self.open_call(0).engine, job.remote().ok_or(Reject::NotFound)?);
+            let (engine, own) = (self.0.open_call(0).engine, job.remote().ok_or(Reject::NotFound)?);
             let (adapter, credential) = (engine.adapter_of(account).await?, engine.credential_if_soon(account).await?);
             let unsupported = ReadBack::Unsupported("This account reports no figures for new posts.".to_owned());
             let Some(reader) = adapter.reader() else { return Ok(unsupported) };
@@ -97,7 +97,7 @@ impl Host {
     where
         F: Future<Output = Result<ReadBack, ApiError>>,
     {
-        let (engine, mut last) = (self.open_call(0).engine, ReadBack::Missing(String::new()));
+        let (engine, mut last) = (self.0.open_call(0).engine, ReadBack::Missing(String::new()));
         for wait_s in WAITS_S {
             if matches!(last, ReadBack::Missing(_)) {
                 engine.ports.clock.sleep(Duration::from_secs(wait_s)).await;

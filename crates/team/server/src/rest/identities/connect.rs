@@ -9,10 +9,6 @@ use domain::id::{AccountId, OrganisationId};
 use domain::network::Network;
 use domain::network::descriptor::Address;
 use domain::team::{Organisation, Publisher};
-use hpke::aead::ChaCha20Poly1305;
-use hpke::kdf::HkdfSha256;
-use hpke::kem::X25519HkdfSha256;
-use hpke::{Deserializable as _, Kem, OpModeS, Serializable as _};
 use networks::{AppKeys, BlueskyConfig, ConnectError, ImportedTokens, Mastodon, Server, SignedIn};
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
@@ -212,15 +208,5 @@ pub(super) async fn withdraw(app: &App, org: OrganisationId, account: AccountId)
 
 /// HPKE (RFC 9180), bound to the account.
 fn seal(key: &str, account: AccountId, plain: &[u8]) -> Option<String> {
-    let key: wire::Digest = key.to_ascii_lowercase().parse().ok()?;
-    let key = <X25519HkdfSha256 as Kem>::PublicKey::from_bytes(&key.0).ok()?;
-    let (encapsulated, sealed) = hpke::single_shot_seal::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
-        &OpModeS::Base,
-        &key,
-        wire::LOGIN_SEAL_INFO,
-        plain,
-        account.uuid().as_bytes(),
-    )
-    .ok()?;
-    Some(STANDARD.encode([encapsulated.to_bytes().as_slice(), &sealed].concat()))
+    Some(STANDARD.encode(encryption::sealed::seal(key, wire::LOGIN_SEAL_INFO, account.uuid().as_bytes(), plain)?))
 }

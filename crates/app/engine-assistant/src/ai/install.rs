@@ -1,0 +1,172 @@
+//! Getting a model onto this computer: a download of our own, or a pull by Ollama.
+
+use std::path::PathBuf;
+
+use assistant::catalogue::{self, File};
+use assistant::{download, llama};
+use contract::models::{
+    CatalogueModel, DeleteModel, INSTALL_JOB, InstallModel, ModelFault, ModelPurpose, ModelView, TextModel,
+};
+use contract::{ApiError, Origin, Tag};
+use domain::Reject;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use engine_core::errors::storage_io;
+use engine_core::locks::FileLock;
+
+use super::State;
+use super::config::{self, Choice};
+use super::jobs::Job;
+use super::text_models::{EMBEDDING, ENTAILMENT};
+use super::{bad_request, choose, failure};
+
+pub(super) fn catalogue(engine: &Engine) -> Vec<CatalogueModel> {
+    let folder = config::models_folder(engine);
+    let view = |model: &catalogue::Model| CatalogueModel {
+        id: model.id.clone(),
+        name: model.name.clone(),
+        licence: model.licence.clone(),
+        bytes: model.files().map(|file| file.bytes).sum(),
+        downloaded_bytes: model.files().map(|file| file.bytes_on_disk(&folder)).sum(),
+        installed: model.files().all(|file| file.path(&folder).is_file()),
+        vision: model.projector.is_some(),
+    };
+    catalogue::models().iter().map(view).collect()
+}
+
+pub(super) fn text_models(engine: &Engine) -> Vec<TextModel> {
+    let folder = config::models_folder(engine);
+    let view = |(purpose, id)| {
+        let model = catalogue::text_model(id)?;
+        let model = CatalogueModel {
+            id: model.id.clone(),
+            name: model.name.clone(),
+            licence: model.licence.clone(),
+            bytes: model.files().iter().map(|file| file.bytes).sum(),
+            downloaded_bytes: model.files().iter().map(|file| file.bytes_on_disk(&folder)).sum(),
+            installed: model.files().iter().all(|file| file.path(&folder).is_file()),
+            vision: false,
+        };
+        Some(TextModel { purpose, model })
+    };
+    [(ModelPurpose::Entailment, ENTAILMENT), (ModelPurpose::Embedding, EMBEDDING)]
+        .into_iter()
+        .filter_map(view)
+        .collect()
+}
+
+fn listed(id: &str) -> Result<&'static catalogue::Model, ApiError> {
+    catalogue::models().iter().find(|model| model.id == id).ok_or_else(|| Reject::NotFound.into())
+}
+
+/// Also keeps a second process from appending to the same file.
+fn exclusive(engine: &Engine) -> Result<FileLock, ApiError> {
+    let lock =
+        FileLock::try_take(&engine.model_owner().folder.join("models.lock")).map_err(|error| storage_io(&error))?;
+    Ok(lock.ok_or(ModelFault::Installing)?)
+}
+
+#[handler]
+async fn install_model(call: &Call, command: InstallModel) -> Result<ModelView, ApiError> {
+    let engine = &*call.engine;
+    config::require_on(engine)?;
+    let lock = exclusive(engine)?;
+    let job = State::of(engine).jobs.begin(Some(INSTALL_JOB))?;
+    engine.announce(&[Tag::Assistant], Origin::Shell);
+    let installed = match catalogue::text_model(&command.model) {
+        Some(model) => {
+            job.run(Box::pin(install_text_model(engine, model, &command.mirror, &job))).await.map(Installed::Text)
+        }
+        None => job.run(Box::pin(install(engine, &command, &job))).await.map(Installed::Chat),
+    };
+    drop((job, lock));
+    // also after a failure, which leaves a download to resume
+    engine.announce(&[Tag::Assistant], Origin::Shell);
+    match installed? {
+        Installed::Chat(choice) => choose::choose(engine, choice).await,
+        Installed::Text(view) => Ok(view),
+    }
+}
+
+enum Installed {
+    Chat(Choice),
+    Text(ModelView),
+}
+
+async fn install_text_model(
+    engine: &Engine,
+    model: &catalogue::TextModel,
+    mirror: &str,
+    job: &Job<'_>,
+) -> Result<ModelView, ApiError> {
+    let (mut before, total) = (0, model.files().iter().map(|file| file.bytes).sum());
+    for file in model.files() {
+        fetch(engine, &file.at_mirror(mirror), (before, total), job).await?;
+        before += file.bytes;
+    }
+    Ok(ModelView { name: model.name.clone(), url: String::new(), host: String::new(), local: true, has_key: false })
+}
+
+async fn install(engine: &Engine, command: &InstallModel, job: &Job<'_>) -> Result<Choice, ApiError> {
+    if !command.url.is_empty() {
+        let file = File::custom(&command.url, &command.sha256);
+        let file = file.map_err(|_| bad_request("Enter the file’s URL and its SHA-256 of 64 hexadecimal digits."))?;
+        let weights = fetch(engine, &file, (0, 0), job).await?;
+        if !llama::is_gguf(&weights) {
+            tokio::fs::remove_file(&weights).await.map_err(|error| storage_io(&error))?;
+            return Err(ModelFault::NotGguf.into());
+        }
+        let name = file.url.split(['?', '#']).next().and_then(|path| path.rsplit('/').next()).unwrap_or_default();
+        let name = name.trim_end_matches(".gguf").chars().take(100).collect();
+        return Ok(Choice::File { name, weights, projector: None });
+    }
+    let model = listed(&command.model)?;
+    if !command.ollama.is_empty() {
+        let endpoint = config::endpoint(engine, &command.ollama)?;
+        let on_progress = |done, total| job.report(|progress| (progress.done, progress.total) = (done, total));
+        endpoint.pull(&model.ollama, on_progress).await.map_err(failure)?;
+        let (url, local) = (endpoint.url().to_owned(), endpoint.is_loopback());
+        return Ok(Choice::Endpoint { url, model: model.ollama.clone(), local });
+    }
+    let total = model.files().map(|file| file.bytes).sum();
+    let weights = fetch(engine, &model.weights.at_mirror(&command.mirror), (0, total), job).await?;
+    let projector = match &model.projector {
+        Some(file) => Some(fetch(engine, &file.at_mirror(&command.mirror), (model.weights.bytes, total), job).await?),
+        None => None,
+    };
+    Ok(Choice::File { name: model.name.clone(), weights, projector })
+}
+
+/// `before` and `total` are the bytes of the model's earlier files, and of all of them.
+async fn fetch(engine: &Engine, file: &File, (before, total): (u64, u64), job: &Job<'_>) -> Result<PathBuf, ApiError> {
+    let client = State::of(engine)
+        .connections
+        .for_downloads(&engine.model_owner().settings().private_servers)
+        .map_err(failure)?;
+    let folder = std::path::absolute(config::models_folder(engine)).map_err(|error| storage_io(&error))?;
+    let on_progress = |done: u64, size: u64| {
+        job.report(|progress| (progress.done, progress.total) = (before + done, total.max(size)))
+    };
+    download::fetch(&client, file, &folder, on_progress).await.map_err(failure)
+}
+
+#[handler]
+async fn delete_model(call: &Call, command: DeleteModel) -> Result<(), ApiError> {
+    let engine = &*call.engine;
+    let (folder, _lock) = (config::models_folder(engine), exclusive(engine)?);
+    let files: Vec<&File> = if let Some(model) = catalogue::text_model(&command.model) {
+        State::of(engine).text_models.unload().await;
+        model.files().to_vec()
+    } else {
+        let model = listed(&command.model)?;
+        if matches!(config::read(engine).await?.choice, Some(Choice::File { name, .. }) if name == model.name) {
+            config::choose(engine, None).await?;
+        }
+        model.files().collect()
+    };
+    let paths: Vec<PathBuf> = files.iter().flat_map(|file| [file.path(&folder), file.partial_path(&folder)]).collect();
+    for path in paths.iter().filter(|path| path.exists()).collect::<Vec<_>>() {
+        tokio::fs::remove_file(path).await.map_err(|error| storage_io(&error))?;
+    }
+    Ok(())
+}

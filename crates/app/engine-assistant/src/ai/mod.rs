@@ -1,0 +1,79 @@
+//! The assistant: choosing a model, running checked tasks with it, and voice hints. What it knows about prompts, checks and servers
+//! is in the crate `assistant`. The model, its key and its usage belong to the computer, so they are kept in the user's own profile.
+
+pub mod ask;
+mod brief;
+mod choose;
+mod config;
+mod install;
+mod jobs;
+pub mod model;
+mod plan;
+mod rating;
+mod reply;
+mod runtime;
+pub mod suggest;
+pub mod text_models;
+mod topics;
+mod usage;
+mod voice;
+mod warnings;
+
+use assistant::{Connections, Error};
+use contract::ApiError;
+use contract::models::ModelFault;
+use engine_core::engine::Engine;
+use engine_core::errors::storage_io;
+
+#[derive(Debug, Default)]
+pub(crate) struct State {
+    connections: Connections,
+    jobs: jobs::Jobs,
+    runtime: runtime::Runtime,
+    text_models: text_models::TextModels,
+}
+
+impl State {
+    fn of(engine: &Engine) -> &Self {
+        engine.model_owner().state()
+    }
+}
+
+/// Cancels every request and download, and ends `llama-server`.
+pub async fn shut_down(own: &Engine) {
+    let state: &State = own.state();
+    state.jobs.cancel_all();
+    state.runtime.stop().await;
+}
+
+fn failure(error: Error) -> ApiError {
+    let fault = match &error {
+        Error::Disk(error) => return storage_io(error),
+        Error::BadUrl => ModelFault::BadUrl,
+        Error::NotAllowed(_) => ModelFault::NotAllowed,
+        Error::Unreachable(_) => ModelFault::Unreachable,
+        Error::Slow => ModelFault::Slow,
+        Error::BadKey(_) => ModelFault::BadKey,
+        Error::RateLimited(_) => ModelFault::RateLimited,
+        Error::WorkspaceKey(_) => ModelFault::WorkspaceKey,
+        Error::NoCredit(_) => ModelFault::NoCredit,
+        Error::Blocked(_) => ModelFault::Blocked,
+        Error::Forbidden(_) => ModelFault::Forbidden,
+        Error::NotChat(_) => ModelFault::NotChat,
+        Error::Interrupted => ModelFault::Interrupted,
+        Error::ContextFull(_) => ModelFault::ContextFull,
+        Error::UnknownModel(_) => ModelFault::UnknownModel,
+        Error::NoVision(_) => ModelFault::NoVision,
+        Error::NoTools(_) | Error::UnparsedToolCall => ModelFault::NoTools,
+        Error::Refused(_) => ModelFault::Refused,
+        Error::BadAnswer(_) => ModelFault::BadAnswer,
+        Error::DidNotStart(_) => ModelFault::DidNotStart,
+        Error::Download(_) => ModelFault::DownloadFailed,
+        Error::Checksum => ModelFault::Checksum,
+    };
+    ApiError::from(fault).with_detail(error.to_string())
+}
+
+fn bad_request(sentence: &str) -> ApiError {
+    ApiError::new(contract::Code::BadRequest, sentence)
+}

@@ -1,0 +1,49 @@
+//! Drafts a reply to a conversation in the inbox.
+
+use contract::assistant::{SuggestText, Suggestions, Task};
+use contract::replies::DraftReply;
+use contract::{ApiError, Code};
+use domain::inbox::Message;
+use engine_core::dispatch::{Call, handler};
+use engine_core::replies::form::open;
+use engine_core::replies::persona;
+
+use crate::ai::suggest::suggest;
+
+/// The assistant sees this many messages, and this many characters of each.
+const CONTEXT: (usize, usize) = (5, 1_000);
+
+#[handler]
+async fn draft_reply(call: &Call, command: DraftReply) -> Result<Suggestions, ApiError> {
+    let engine = &call.engine;
+    engine.conversation_to_change(command.conversation).await?;
+    let (account, history, to) = open(engine, command.conversation).await?;
+    let gone = || ApiError::new(Code::NotFound, engine.texts().replies.message_deleted());
+    let (used, limit) = to.count(&account, &to.content(&account, "", Vec::new()));
+    let request = SuggestText {
+        task: Task::Reply,
+        text: transcript(&history.messages).ok_or_else(gone)?,
+        instruction: command.instruction,
+        persona: persona(engine, account.id).await?,
+        accounts: vec![account.id],
+        max_characters: limit.checked_sub(used.saturating_add(1)),
+        job: command.job,
+        ..SuggestText::default()
+    };
+    suggest(engine, request).await
+}
+
+/// Ends with the message to answer. Each message is one line, so none can pose as another.
+fn transcript(messages: &[Message]) -> Option<String> {
+    let line = |speaker: &str, text: &str| {
+        let text: String = text.split_whitespace().collect::<Vec<_>>().join(" ").chars().take(CONTEXT.1).collect();
+        format!("{speaker}: {text}")
+    };
+    let recent = messages.iter().rev().filter(|one| !one.deleted).skip_while(|one| one.own).take(CONTEXT.0);
+    let mut lines: Vec<String> = recent.map(|one| line(if one.own { "We" } else { "They" }, &one.text)).collect();
+    lines.first()?;
+    let about = messages.iter().filter_map(|one| one.about.as_ref()).find(|about| !about.text.is_empty());
+    lines.extend(about.map(|about| line("Post", &about.text)));
+    lines.reverse();
+    Some(lines.join("\n"))
+}

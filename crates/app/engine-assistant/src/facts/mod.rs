@@ -1,0 +1,118 @@
+//! A persona's facts (ADR 126). The rules are in the `facts` crate.
+
+mod commands;
+mod import;
+mod outdated;
+pub mod search;
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use contract::ApiError;
+use contract::facts::{Contradiction, ContradictionKind, FactKind, Passage};
+use domain::document::fact::Fact;
+use domain::document::{Kind, Typed};
+use domain::id::PersonaId;
+use engine_core::blocking::blocking;
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+use facts::{ConflictKind, Index, Source};
+use tokio::sync::Mutex;
+
+const CONTRADICTIONS_MAX: usize = 100;
+/// As many claims to avoid as fit in a prompt. The check uses all of them.
+const PROMPT_CLAIMS_MAX: usize = 20;
+
+#[derive(Debug, Default)]
+pub(crate) struct State {
+    indexed: Mutex<HashMap<PersonaId, Arc<Indexed>>>,
+    /// Held while passages are embedded in the background.
+    embedding: Mutex<()>,
+}
+
+/// One version of a persona's facts.
+#[derive(Debug)]
+struct Indexed {
+    facts: Vec<Typed<Fact>>,
+    index: Index,
+    /// The results for the texts of upcoming posts. Today asks again whenever any post changes.
+    checked: Mutex<HashMap<String, Vec<Contradiction>>>,
+}
+
+fn source(fact: &Fact) -> Source<'_> {
+    Source { title: &fact.title, text: &fact.text, avoid: fact.kind == FactKind::Avoid, replaced: &fact.replaced }
+}
+
+impl Indexed {
+    fn new(facts: Vec<Typed<Fact>>) -> Self {
+        let index = Index::new(&facts.iter().map(|fact| source(&fact.text)).collect::<Vec<_>>());
+        Self { facts, index, checked: Mutex::default() }
+    }
+
+    fn quote(&self, passage: &facts::Passage) -> Option<Passage> {
+        let fact = self.facts.get(passage.source)?;
+        Some(Passage { fact: fact.id, title: fact.text.title.clone(), text: passage.quote() })
+    }
+
+    fn check(&self, text: &str) -> Vec<Contradiction> {
+        let conflicts = if self.facts.is_empty() { Vec::new() } else { self.index.check(text) };
+        let contradictions = conflicts.into_iter().take(CONTRADICTIONS_MAX).filter_map(|conflict| {
+            Some(Contradiction {
+                kind: match conflict.kind {
+                    ConflictKind::Value => ContradictionKind::Value,
+                    ConflictKind::Opposite => ContradictionKind::Opposite,
+                    ConflictKind::Avoid => ContradictionKind::Avoid,
+                },
+                statement: text.get(conflict.sentence)?.trim().to_owned(),
+                start: conflict.span.start,
+                end: conflict.span.end,
+                found: text.get(conflict.span)?.trim().to_owned(),
+                expected: conflict.expected.to_owned(),
+                passage: self.quote(conflict.passage)?,
+            })
+        });
+        // the variants of a post repeat its sentences
+        let mut seen = HashSet::new();
+        contradictions
+            .filter(|one| seen.insert([&one.statement, &one.found, &one.passage.text].map(String::clone)))
+            .collect()
+    }
+}
+
+async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {
+    let documents = engine.store.documents_of(Kind::Fact.wire(), persona).await.map_err(|error| storage(&error))?;
+    Ok(documents.iter().filter_map(|document| document.read()).collect())
+}
+
+/// Compares the index with the database on each use, so sync, undo and other processes need not announce their changes.
+async fn indexed(engine: &Engine, persona: PersonaId) -> Result<Arc<Indexed>, ApiError> {
+    let facts = stored(engine, persona).await?;
+    let mut cache = engine.state::<State>().indexed.lock().await;
+    if let Some(known) = cache.get(&persona).filter(|known| known.facts == facts) {
+        return Ok(Arc::clone(known));
+    }
+    let built = Arc::new(blocking(move || Indexed::new(facts)).await?);
+    cache.insert(persona, Arc::clone(&built));
+    Ok(built)
+}
+
+pub(crate) async fn fact_conflicts(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    text: &str,
+) -> Result<Vec<Contradiction>, ApiError> {
+    let Some(persona) = persona else { return Ok(Vec::new()) };
+    let (indexed, text) = (indexed(engine, persona).await?, text.to_owned());
+    blocking(move || indexed.check(&text)).await
+}
+
+pub(crate) async fn claims_to_avoid(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<String>, ApiError> {
+    let Some(persona) = persona else { return Ok(Vec::new()) };
+    let indexed = indexed(engine, persona).await?;
+    Ok(indexed.index.claims_to_avoid().take(PROMPT_CLAIMS_MAX).map(str::to_owned).collect())
+}
+
+/// The passages that a model's answer draws on. Code decides that, so a model can't invent a citation.
+pub(crate) fn cited(passages: &[Passage], answer: &str) -> Vec<Passage> {
+    passages.iter().filter(|passage| facts::uses(answer, &passage.text)).cloned().collect()
+}

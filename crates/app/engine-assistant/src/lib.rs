@@ -1,0 +1,10 @@
+//! The features that use a model: the assistant, facts, semantic search and the tools for agents.
+
+pub mod ai;
+mod facts;
+pub mod semantic_search;
+pub mod tools;
+
+/// Marks this crate's command handlers.
+#[derive(Debug)]
+pub struct Handlers;

@@ -1,0 +1,81 @@
+//! The tools of the MCP server and of Ask. They run the ordinary commands, so the user's role applies.
+
+mod reading;
+
+use std::collections::BTreeSet;
+
+use agent_tools::{MARK, Workspace};
+pub(crate) use agent_tools::{SHARED, idea};
+use assistant::tool_calls::ToolDefinition;
+use contract::ApiError;
+use contract::accounts::ListAccounts;
+use contract::ask::Tool;
+use contract::audiences::ListAudiences;
+use contract::ideas::SaveIdea;
+use contract::personas::ListPersonas;
+use contract::posts::CreatePost;
+use domain::id::{AccountId, PersonaId};
+use engine_core::dispatch::Call;
+use engine_core::host::Host;
+use futures::future::BoxFuture;
+use serde_json::{Value, json};
+
+pub fn definition(tool: Tool) -> ToolDefinition {
+    let (name, description) = agent_tools::texts(tool);
+    ToolDefinition { name, description, parameters: agent_tools::schema(tool) }
+}
+
+/// The part of a workspace that a model may read.
+#[derive(Debug)]
+pub(crate) struct Tools<'a> {
+    call: &'a Call,
+    pub workspace: Workspace,
+    pub hidden_personas: Vec<PersonaId>,
+    hidden_accounts: BTreeSet<AccountId>,
+}
+
+impl<'a> Tools<'a> {
+    /// A hidden persona's accounts are hidden too, and so is every post that goes to one of them.
+    pub(crate) async fn open(call: &'a Call, hidden_personas: Vec<PersonaId>) -> Result<Self, ApiError> {
+        let all = call.run(ListPersonas {}).await?.into_iter().map(|view| view.persona);
+        let (hidden, personas): (Vec<_>, Vec<_>) = all.partition(|persona| hidden_personas.contains(&persona.id));
+        let hidden_accounts: BTreeSet<_> = hidden.into_iter().flat_map(|persona| persona.text.accounts).collect();
+        let accounts = call.run(ListAccounts {}).await?.into_iter().map(|view| view.account);
+        let accounts = accounts.filter(|account| !hidden_accounts.contains(&account.id)).collect();
+        let (voices, audiences) = (call.engine.documents().await?, call.run(ListAudiences {}).await?);
+        let workspace = Workspace { personas, accounts, voices, audiences };
+        Ok(Self { call, workspace, hidden_personas, hidden_accounts })
+    }
+
+    fn shows(&self, persona: Option<PersonaId>, accounts: &[AccountId]) -> bool {
+        persona.is_none_or(|persona| !self.hidden_personas.contains(&persona))
+            && !accounts.iter().any(|account| self.hidden_accounts.contains(account))
+    }
+}
+
+/// Runs one of the [`SHARED`] tools for an agent, whose drafts and ideas are saved at once. The reply is a JSON object.
+///
+/// # Errors
+/// The arguments don't fit the tool, or its command fails.
+pub fn use_tool(host: &Host, tool: Tool, arguments: Value) -> BoxFuture<'_, Result<Value, ApiError>> {
+    Box::pin(async move {
+        agent_tools::check_size(&arguments)?;
+        let call = host.open_call(0);
+        let tools = Tools::open(&call, Vec::new()).await?;
+        match tool {
+            Tool::CreateIdea => {
+                let mut text = idea(arguments)?;
+                text.tags.push(MARK.to_owned());
+                let saved = call.run(SaveIdea { idea: None, text, column: None, base: None }).await?;
+                Ok(json!({ "idea": saved.idea }))
+            }
+            Tool::CreateDraft => {
+                let (mut draft, check) = tools.workspace.draft(arguments)?;
+                draft.labels.insert(MARK.to_owned());
+                let post = call.run(CreatePost { draft }).await?.post;
+                Ok(json!({ "post": post, "status": "draft", "check": check.report }))
+            }
+            _ => tools.read(tool, arguments).await,
+        }
+    })
+}

@@ -1,0 +1,114 @@
+//! The tools that only read.
+
+use agent_tools::{Days, FOUND_MAX, Search, describe_post, parse};
+use contract::analytics::{self, GetInsights};
+use contract::ask::Tool;
+use contract::audiences::ListAudiences;
+use contract::calendar::GetCalendar;
+use contract::ideas::GetIdeas;
+use contract::insights::GetBestTimes;
+use contract::posts::{Filter, FindPosts, GetPost};
+use contract::trends::ListTrends;
+use contract::{ApiError, Code};
+use domain::Reject;
+use domain::id::{AccountId, PostId};
+use domain::post::Post;
+use engine_core::dispatch::read as read_request;
+use serde_json::{Value, json};
+
+use super::Tools;
+
+impl Tools<'_> {
+    pub(crate) async fn read(&self, tool: Tool, mut arguments: Value) -> Result<Value, ApiError> {
+        self.workspace.resolve_filter(&mut arguments)?;
+        Ok(match tool {
+            Tool::ListAccounts => self.workspace.list_accounts(),
+            Tool::ListPersonas => self.workspace.list_personas(),
+            Tool::GetCalendar => self.calendar(parse(arguments)?).await?,
+            Tool::FindPosts => {
+                let hits =
+                    self.call.run(FindPosts { text: parse::<Search>(arguments)?.text, limit: FOUND_MAX }).await?;
+                let lines =
+                    hits.into_iter().map(|hit| hit.line).filter(|line| self.shows(line.persona, &line.accounts));
+                json!({ "posts": lines.collect::<Vec<_>>() })
+            }
+            Tool::GetPost => describe_post(&self.post(read_request::<GetPost>(arguments)?.post).await?),
+            Tool::ListIdeas => json!(self.call.run(GetIdeas {}).await?),
+            Tool::ListTrends => self.trends(read_request(arguments)?).await?,
+            Tool::GetInsights => self.insights(read_request(arguments)?).await?,
+            Tool::GetBestTimes => {
+                let mut request: GetBestTimes = read_request(arguments)?;
+                self.narrow(&mut request.filter)?;
+                let mut times = self.call.run(request).await?;
+                if !self.hidden_personas.is_empty() {
+                    times.by_label.clear();
+                }
+                json!(times)
+            }
+            Tool::CheckText => self.workspace.check_text(arguments)?,
+            Tool::CreateIdea | Tool::CreateDraft | Tool::SearchFacts | Tool::ReadPage | Tool::MovePost => {
+                return Err(ApiError::new(Code::UnknownCommand, "This tool isn't available here."));
+            }
+        })
+    }
+
+    pub(crate) async fn post(&self, post: PostId) -> Result<Post, ApiError> {
+        let post = self.call.run(GetPost { post }).await?.post;
+        let accounts: Vec<AccountId> = post.draft.targets.iter().map(|target| target.account).collect();
+        // a reply belongs to the inbox, and may be private
+        let is_shown = post.id.is_listed() && self.shows(post.draft.persona, &accounts);
+        if is_shown { Ok(post) } else { Err(Reject::NotFound.into()) }
+    }
+
+    async fn calendar(&self, days: Days) -> Result<Value, ApiError> {
+        let engine = &self.call.engine;
+        let (from, to) = days.range(engine.metric_zone().to_datetime(engine.now()).date());
+        let mut calendar = self.call.run(GetCalendar { from, to, filter: Filter::default() }).await?;
+        for day in &mut calendar.days {
+            day.lines.retain(|line| self.shows(line.persona, &line.accounts));
+            day.free.retain(|slot| self.shows(slot.persona, &slot.accounts));
+        }
+        let days = calendar.days.iter().filter(|day| !day.lines.is_empty() || !day.free.is_empty());
+        let days: Vec<Value> =
+            days.map(|day| json!({ "day": day.day, "posts": day.lines, "free_slots": day.free })).collect();
+        Ok(json!({ "zone": calendar.zone, "from": from, "to": to, "days": days, "notes": calendar.entries }))
+    }
+
+    async fn trends(&self, request: ListTrends) -> Result<Value, ApiError> {
+        let mut trends = self.call.run(request).await?;
+        if !self.hidden_personas.is_empty() {
+            let mut hidden = self.call.run(ListAudiences {}).await?;
+            hidden.retain(|audience| audience.text.personas.iter().any(|id| self.hidden_personas.contains(id)));
+            let is_hidden = |id| hidden.iter().any(|audience| audience.id == id);
+            trends.trends.retain(|trend| !trend.audiences.iter().any(|fit| is_hidden(fit.audience)));
+            trends.sources.clear();
+        }
+        Ok(json!(trends))
+    }
+
+    async fn insights(&self, mut request: GetInsights) -> Result<Value, ApiError> {
+        self.narrow(&mut request.filter)?;
+        let mut insights = self.call.run(request).await?;
+        // a hidden persona may have posted on someone else's account
+        if !self.hidden_personas.is_empty() {
+            for posts in [&mut insights.best, &mut insights.worst, &mut insights.posts] {
+                posts.retain(|post| self.shows(post.persona, &[post.measured.account]));
+            }
+            insights.by_persona.retain(|group| self.shows(group.key, &[]));
+            (insights.by_audience, insights.by_label, insights.found) = (Vec::new(), Vec::new(), None);
+        }
+        Ok(json!(insights))
+    }
+
+    /// Limits figures to the accounts that aren't hidden.
+    fn narrow(&self, filter: &mut analytics::Filter) -> Result<(), ApiError> {
+        let hides_accounts = !self.hidden_accounts.is_empty();
+        if !self.shows(filter.persona, &filter.accounts) || (hides_accounts && self.workspace.accounts.is_empty()) {
+            return Err(Reject::NotFound.into());
+        }
+        if hides_accounts && filter.accounts.is_empty() {
+            filter.accounts = self.workspace.accounts.iter().map(|account| account.id).collect();
+        }
+        Ok(())
+    }
+}

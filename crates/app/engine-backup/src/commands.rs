@@ -1,0 +1,111 @@
+//! The commands. They apply to the whole workspace, whichever organisation is shown.
+
+use std::sync::Arc;
+
+use contract::backup::{
+    BackUpWorkspace, BackupMade, BackupProblem, BackupSnapshot, BackupStatus, CancelBackup, ChooseBackupFolder,
+    GetBackupStatus, ListBackups, RestoreWorkspace, SetUpBackups, TestBackup, TurnOffBackups,
+};
+use contract::{ApiError, Code};
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Shared;
+use engine_core::errors::storage;
+use engine_core::publisher::restored;
+
+use super::location::{KEYS, Location};
+use super::repository::Repository;
+use super::schedule::{self, Status};
+use super::{blocking, failure, restore, task};
+
+fn own(call: &Call) -> Result<&Shared, ApiError> {
+    if call.engine.sample {
+        return Err(ApiError::new(Code::SampleOnly, "The sample workspace has no backups."));
+    }
+    Ok(call.host.teams().own())
+}
+
+#[handler]
+async fn get_backup_status(call: &Call, _: GetBackupStatus) -> Result<BackupStatus, ApiError> {
+    let Ok(own) = own(call) else { return Ok(BackupStatus::default()) };
+    let plan = schedule::plan(own).await?;
+    let status = if plan.is_some() { Status::read(own) } else { Status::default() };
+    Ok(BackupStatus {
+        needs_attention: plan.as_ref().is_some_and(|plan| status.needs_attention(plan, own.now())),
+        plan,
+        last_good: status.last_good,
+        tested_at: status.tested_at,
+        problem: status.error.map(|error| error.backup.map_or(error.message, |problem| failure(own, problem).message)),
+        progress: own.state::<super::State>().progress(),
+        restored_from: restored::pending(own).await?.map(|pending| pending.backup_at),
+    })
+}
+
+#[handler]
+async fn set_up_backups(call: &Call, command: SetUpBackups) -> Result<(), ApiError> {
+    let (own, SetUpBackups { folder, bucket, every_hours, keep_days }) = (own(call)?, command);
+    if !matches!((every_hours, keep_days), (None | Some(1..=720), None | Some(1..=3_650))) {
+        return Err(failure(own, BackupProblem::BadSchedule));
+    }
+    if let Some(location) = Location::given(own, folder, bucket)? {
+        let _lock = task::lock(own)?;
+        schedule::prepare(&location).await?;
+        schedule::save_location(own, &location).await?;
+    }
+    let mut plan = schedule::require_plan(own).await?;
+    plan.every_hours = every_hours.unwrap_or(plan.every_hours);
+    plan.keep_days = keep_days.unwrap_or(plan.keep_days);
+    schedule::save_plan(own, &plan).await?;
+    own.state::<super::State>().wake.notify_one();
+    Ok(())
+}
+
+#[handler]
+async fn turn_off_backups(call: &Call, _: TurnOffBackups) -> Result<(), ApiError> {
+    let own = own(call)?;
+    own.store.delete_setting(schedule::PLAN).await.map_err(|error| storage(&error))?;
+    engine_core::network::keys::forget(own, KEYS).await
+}
+
+#[handler]
+async fn choose_backup_folder(call: &Call, _: ChooseBackupFolder) -> Result<Option<String>, ApiError> {
+    let opener = Arc::clone(&call.engine.ports.opener);
+    let chosen = blocking(move || opener.ask_for_folder()).await?;
+    Ok(chosen.map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?.map(|path| path.display().to_string()))
+}
+
+#[handler]
+async fn back_up_workspace(call: &Call, command: BackUpWorkspace) -> Result<BackupMade, ApiError> {
+    schedule::back_up(&call.host, Location::given(own(call)?, command.folder, command.bucket)?).await
+}
+
+#[handler]
+async fn test_backup(call: &Call, _: TestBackup) -> Result<BackupSnapshot, ApiError> {
+    schedule::test(own(call)?).await
+}
+
+#[handler]
+async fn cancel_backup(call: &Call, _: CancelBackup) -> Result<(), ApiError> {
+    own(call)?.state::<super::State>().cancelled.send_replace(true);
+    Ok(())
+}
+
+#[handler]
+async fn list_backups(call: &Call, command: ListBackups) -> Result<Vec<BackupSnapshot>, ApiError> {
+    let own = own(call)?;
+    let location = match Location::given(own, command.folder, command.bucket)? {
+        Some(location) => location,
+        None => Location::saved(own, &schedule::require_plan(own).await?.location).await?,
+    };
+    let repositories = match command.recovery_key {
+        Some(key) => Repository::find(&location, &key.0).await?,
+        None => vec![Repository::open(location, &Status::read(own).installation).await?],
+    };
+    Ok(restore::snapshots(&repositories).into_iter().map(|(repository, id)| repository.describe(id)).collect())
+}
+
+#[handler]
+async fn restore_workspace(call: &Call, mut command: RestoreWorkspace) -> Result<BackupSnapshot, ApiError> {
+    let own = own(call)?;
+    let location = Location::given(own, command.folder.take(), command.bucket.take())?;
+    restore::restore(&call.host, location.ok_or_else(|| failure(own, BackupProblem::NoLocation))?, command).await
+}

@@ -1,0 +1,22 @@
+//! Encrypted, incremental backups of a workspace and its organisations. docs/backup.md describes the format.
+
+mod commands;
+mod create;
+mod location;
+mod prune;
+mod repository;
+mod restore;
+mod schedule;
+mod task;
+
+use encryption::hex;
+use engine_core::blocking::blocking;
+use engine_core::restore::problem::{self, failure};
+use engine_core::restore::{LOCK, swap};
+
+pub use self::schedule::run;
+pub(crate) use self::task::State;
+
+/// Marks this crate's command handlers.
+#[derive(Debug)]
+pub struct Handlers;

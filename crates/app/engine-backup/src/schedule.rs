@@ -1,0 +1,224 @@
+//! The saved plan, the outcome of the last runs, and when the next one is due.
+
+use std::time::Duration;
+
+use contract::ApiError;
+use contract::backup::{BackupMade, BackupPlan, BackupProblem, BackupSnapshot, BackupTask};
+use engine_core::engine::{Engine, Shared};
+use engine_core::errors::{storage, storage_io, vault};
+use engine_core::host::Host;
+use engine_core::publisher::restored;
+use engine_core::restore::STATUS;
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::create::Backup;
+use super::location::Location;
+use super::problem::is_damage;
+use super::repository::Repository;
+use super::task::Task;
+use super::{failure, prune, restore};
+
+pub(super) const PLAN: &str = "backup_plan";
+
+const TICK: Duration = Duration::from_secs(60);
+const HOUR_S: i64 = 60 * 60;
+const RETRY_S: i64 = 15 * 60;
+const TEST_EVERY_S: i64 = 7 * 24 * HOUR_S;
+const OVERDUE_S: i64 = 48 * HOUR_S;
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Status {
+    /// Random, and not part of a backup.
+    pub installation: String,
+    pub last_good: Option<BackupMade>,
+    pub tested_at: Option<Timestamp>,
+    pub error: Option<ApiError>,
+    /// When the last run failed or was cancelled.
+    stopped_at: Option<Timestamp>,
+    damaged: bool,
+    /// Of the key file at the location.
+    fingerprint: String,
+}
+
+/// A time in the future means that the clock was wrong.
+fn is_older(at: Option<Timestamp>, seconds: i64, now: Timestamp) -> bool {
+    at.is_none_or(|at| (now.as_second() - at.as_second()).abs() >= seconds)
+}
+
+impl Status {
+    pub(super) fn read(own: &Engine) -> Self {
+        std::fs::read(own.folder.join(STATUS))
+            .ok()
+            .and_then(|bytes| serde_json::from_slice(&bytes).ok())
+            .unwrap_or_default()
+    }
+
+    fn write(&self, own: &Engine) -> Result<(), ApiError> {
+        engine_core::files::replace(&own.folder.join(STATUS), json!(self).to_string().as_bytes())
+            .map_err(|error| storage_io(&error))
+    }
+
+    fn record<T>(mut self, own: &Engine, result: Result<T, ApiError>) -> Result<T, ApiError> {
+        let error = result.as_ref().err();
+        self.stopped_at = error.map(|_| own.now());
+        if error.is_none_or(|error| error.backup != Some(BackupProblem::Cancelled)) {
+            self.damaged = error.is_some_and(|error| self.damaged || is_damage(error));
+            self.error = error.map(|error| ApiError { detail: None, ..error.clone() });
+        }
+        let written = self.write(own);
+        result.and_then(|value| written.map(|()| value))
+    }
+
+    fn is_late(&self, plan: &BackupPlan, by_s: i64, now: Timestamp) -> bool {
+        is_older(self.last_good.as_ref().map(|made| made.at), i64::from(plan.every_hours) * HOUR_S + by_s, now)
+    }
+
+    pub(super) fn needs_attention(&self, plan: &BackupPlan, now: Timestamp) -> bool {
+        let was_tried = self.last_good.is_some() || self.stopped_at.is_some();
+        let is_untested = self.error.is_some() && is_older(self.tested_at, TEST_EVERY_S + OVERDUE_S, now);
+        self.damaged || is_untested || (was_tried && self.is_late(plan, OVERDUE_S, now))
+    }
+}
+
+pub(super) async fn plan(own: &Engine) -> Result<Option<BackupPlan>, ApiError> {
+    let saved = own.store.setting(PLAN).await.map_err(|error| storage(&error))?;
+    Ok(saved.and_then(|saved| serde_json::from_value(saved).ok()))
+}
+
+pub(super) async fn require_plan(own: &Engine) -> Result<BackupPlan, ApiError> {
+    plan(own).await?.ok_or_else(|| failure(own, BackupProblem::NoLocation))
+}
+
+pub(super) async fn save_plan(own: &Engine, plan: &BackupPlan) -> Result<(), ApiError> {
+    own.store.put_setting(PLAN, &json!(plan)).await.map_err(|error| storage(&error))
+}
+
+pub(super) async fn save_location(own: &Engine, location: &Location) -> Result<(), ApiError> {
+    let old = plan(own).await?;
+    location.save_keys(own).await?;
+    let status = Status::read(own);
+    match &old {
+        Some(old) if old.location == location.view() => Status { stopped_at: None, ..status }.write(own)?,
+        _ => Status { installation: status.installation, ..Status::default() }.write(own)?,
+    }
+    let (every_hours, keep_days) = old.map_or((24, 30), |old| (old.every_hours, old.keep_days));
+    save_plan(own, &BackupPlan { location: location.view(), every_hours, keep_days }).await
+}
+
+/// The caller holds the lock.
+async fn open(location: Location) -> Result<Repository, ApiError> {
+    let mut status = Status::read(&location.own);
+    if status.installation.is_empty() {
+        status.installation = location.own.fresh_id()?.to_string();
+        status.write(&location.own)?;
+    }
+    Repository::open(location, &status.installation).await
+}
+
+/// Checks that a newly chosen location can be listed, written and read.
+pub(super) async fn prepare(location: &Location) -> Result<(), ApiError> {
+    location.own.vault.require_open().map_err(vault)?;
+    location.create().await?;
+    let mut repository = open(location.clone()).await?;
+    repository.update_key_file().await?;
+    repository.key_file().await.map(drop)
+}
+
+pub(super) async fn back_up(host: &Host, given: Option<Location>) -> Result<BackupMade, ApiError> {
+    let own = host.teams().own();
+    let task = Task::begin(own, BackupTask::Backup)?;
+    // a restored copy could unpack posts that the machine already has
+    if own.store.setting(store::MOVE).await.map_err(|error| storage(&error))?.is_some() {
+        return Err(failure(own, BackupProblem::Busy));
+    }
+    let saved = plan(own).await?.map(|plan| plan.location);
+    if let Some(new) = given.as_ref().filter(|given| saved != Some(given.view())) {
+        task.run(Box::pin(prepare(new))).await?;
+        if saved.is_none() {
+            save_location(own, new).await?;
+        }
+    }
+    let plan = require_plan(own).await?;
+    let is_planned = given.as_ref().is_none_or(|given| given.view() == plan.location);
+    let work = async {
+        let location = match given {
+            Some(location) => location,
+            None => Location::saved(own, &plan.location).await?,
+        };
+        let mut repository = open(location).await?;
+        let fingerprint = repository.update_key_file().await?;
+        let engines = [vec![own.clone()], host.teams().engines()].concat();
+        let made = Backup { repository: &mut repository, task: &task, repair: Status::read(own).damaged }
+            .run(&engines)
+            .await?;
+        fail::fail_point!("backup-finished");
+        // a bucket may forbid deleting
+        if is_planned && let Err(error) = prune::prune(&repository, plan.keep_days, own.now()).await {
+            tracing::warn!(error.code = ?error.code, "old backups were not pruned");
+        }
+        Ok((made, fingerprint))
+    };
+    let result = task.run(Box::pin(work)).await;
+    let mut status = Status::read(own);
+    let result = result.map(|(made, fingerprint)| {
+        (status.last_good, status.fingerprint) = (Some(made.clone()), fingerprint);
+        made
+    });
+    if is_planned { status.record(own, result) } else { result }
+}
+
+pub(super) async fn test(own: &Shared) -> Result<BackupSnapshot, ApiError> {
+    let (plan, task) = (require_plan(own).await?, Task::begin(own, BackupTask::Test)?);
+    let work = async { restore::test(&open(Location::saved(own, &plan.location).await?).await?, &task).await };
+    let result = task.run(Box::pin(work)).await;
+    let mut status = Status::read(own);
+    match &result {
+        Ok(_) => status.tested_at = Some(own.now()),
+        Err(error) if is_damage(error) || error.backup == Some(BackupProblem::NoBackup) => {
+            (status.last_good, status.tested_at) = (None, None)
+        }
+        Err(_) => {}
+    }
+    status.record(own, result)
+}
+
+async fn run_due(host: &Host) -> Result<(), ApiError> {
+    let own = host.teams().own();
+    let Some(plan) = plan(own).await? else { return Ok(()) };
+    let Ok(key_file) = own.vault.backup_key_file() else { return Ok(()) };
+    let (status, now) = (Status::read(own), own.now());
+    // a repair downloads everything, and whoever cancels wants a break
+    let pause_s = if status.damaged || status.error.is_none() { 6 * HOUR_S } else { RETRY_S };
+    // a trial restore must not become the latest backup
+    if !is_older(status.stopped_at, pause_s, now) || restored::pending(own).await?.is_some() {
+        return Ok(());
+    }
+    if status.damaged || status.fingerprint != key_file.fingerprint || status.is_late(&plan, 0, now) {
+        back_up(host, None).await?;
+    } else if status.stopped_at.is_some() {
+        // a failed test is repeated after the next backup
+        return Ok(());
+    }
+    if is_older(status.tested_at, TEST_EVERY_S, now) {
+        test(own).await?;
+    }
+    Ok(())
+}
+
+/// Runs backups and tests when they are due, until it is aborted.
+#[boxed::boxed]
+pub async fn run(host: Host) {
+    let own = host.teams().own();
+    loop {
+        tokio::select! {
+            () = own.ports.clock.sleep(TICK) => {}
+            () = own.state::<super::State>().wake.notified() => {}
+        }
+        if let Err(error) = Box::pin(run_due(&host)).await {
+            tracing::warn!(error.code = ?error.code, problem = ?error.backup, "a scheduled backup or its test failed");
+        }
+    }
+}

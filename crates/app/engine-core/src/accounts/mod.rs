@@ -1,0 +1,293 @@
+use std::collections::BTreeSet;
+
+use contract::accounts::{
+    AccountView, AddByHand, CancelConnect, CheckAccount, ConnectFlow, ConnectProgress, ConnectState,
+    ConnectWithPassword, Connected, ListAccounts, PublishedBy, RemoveAccount, SetGrace, StartConnect,
+};
+use contract::program::Saved;
+use contract::{ApiError, Code};
+use domain::account::{Account, Health, Limits, Profile, SignIn};
+use domain::id::{AccountId, PublisherId};
+use domain::job::Refusal;
+use domain::team::Organisation;
+use domain::{Key, Mutation, Record, Reject};
+use networks::CallError;
+use secrecy::SecretString;
+
+use crate::connect;
+use crate::dispatch::{Call, handler};
+use crate::errors::{self, storage};
+use crate::publisher::remote_scheduling::{scheduler_of, withdraw_all};
+use crate::sessions::NoSession;
+
+const JOBS_COUNTED: u64 = 10_000;
+/// Characters of the name of an account by hand.
+const HANDLE_MAX: usize = 100;
+/// Bytes of the address of its profile.
+const URL_MAX: usize = 500;
+
+impl Call {
+    pub async fn account(&self, id: AccountId) -> Result<Account, ApiError> {
+        match self.engine.record(Key::Account(id)).await? {
+            Record::Account(account) => Ok(account),
+            _ => Err(Reject::NotFound.into()),
+        }
+    }
+
+    async fn plugin_problem(&self, account: &Account, by: &PublishedBy) -> Option<String> {
+        match by {
+            PublishedBy::Here | PublishedBy::Publisher { here: true, .. } => self.engine.plugin_problem(account).await,
+            _ => None,
+        }
+    }
+
+    async fn view(&self, account: Account) -> Result<AccountView, ApiError> {
+        let open = self.engine.store.open_jobs(JOBS_COUNTED).await.map_err(|error| storage(&error))?;
+        let waiting = open.iter().filter(|job| job.account == account.id).count();
+        let published_by = self.holders().await?.of(&account);
+        let refusal = self.engine.refusals().await?.of(&account);
+        let scheduler = scheduler_of(&self.engine, &account).map(str::to_owned);
+        Ok(AccountView {
+            plugin_problem: self.plugin_problem(&account, &published_by).await,
+            account,
+            scheduler,
+            waiting: u32::try_from(waiting).unwrap_or(u32::MAX),
+            published_by,
+            refusal,
+        })
+    }
+}
+
+/// Who publishes where.
+struct Holders {
+    organisation: Option<Organisation>,
+    here: Option<PublisherId>,
+    held: BTreeSet<AccountId>,
+}
+
+impl Holders {
+    fn of(&self, account: &Account) -> PublishedBy {
+        let Some(organisation) = &self.organisation else { return PublishedBy::Here };
+        match organisation.publisher_of(account.id) {
+            Some(publisher) => {
+                PublishedBy::Publisher { name: publisher.name.clone(), here: Some(publisher.id) == self.here }
+            }
+            None if self.held.contains(&account.id) || account.is_by_hand() => PublishedBy::Here,
+            None => PublishedBy::Elsewhere,
+        }
+    }
+}
+
+impl Call {
+    async fn holders(&self) -> Result<Holders, ApiError> {
+        // the sample's accounts have no logins, here or elsewhere
+        let Some(organisation) = self.engine.organisation().await.filter(|_| !self.engine.sample) else {
+            return Ok(Holders { organisation: None, here: None, held: BTreeSet::new() });
+        };
+        Ok(Holders {
+            held: self.engine.publishes_to(&organisation).await?,
+            here: self.engine.publisher().await,
+            organisation: Some(organisation),
+        })
+    }
+}
+
+#[handler]
+async fn list_accounts(call: &Call, _: ListAccounts) -> Result<Vec<AccountView>, ApiError> {
+    let store = &call.engine.store;
+    let open = store.open_jobs(JOBS_COUNTED).await.map_err(|error| storage(&error))?;
+    let accounts = store.accounts().await.map_err(|error| storage(&error))?;
+    let waiting = |id| open.iter().filter(|job| job.account == id).count();
+    let holders = call.holders().await?;
+    let refusals = call.engine.refusals().await?;
+    let view = |account: Account| AccountView {
+        plugin_problem: None,
+        refusal: refusals.of(&account),
+        waiting: u32::try_from(waiting(account.id)).unwrap_or(u32::MAX),
+        published_by: holders.of(&account),
+        scheduler: scheduler_of(&call.engine, &account).map(str::to_owned),
+        account,
+    };
+    let mut views: Vec<AccountView> = accounts.into_iter().filter(|account| !account.removed).map(view).collect();
+    for view in &mut views {
+        view.plugin_problem = call.plugin_problem(&view.account, &view.published_by).await;
+    }
+    Ok(views)
+}
+
+#[handler]
+async fn connect_with_password(call: &Call, command: ConnectWithPassword) -> Result<Connected, ApiError> {
+    let engine = &call.engine;
+    engine.may_connect()?;
+    let server = connect::server_for(engine, command.network, &command.server)?;
+    let password = SecretString::from(command.password.0);
+    let adapter = engine.adapter(command.network)?;
+    let signed_in = adapter
+        .sign_in_password(server.as_ref(), command.handle.trim(), &password, engine.now())
+        .await
+        .map_err(|error| errors::connect(&error))?;
+    let account = engine.keep_account(command.network, signed_in, command.reconnect).await?;
+    engine.wake.notify_one();
+    Ok(Connected { account })
+}
+
+#[handler]
+async fn add_by_hand(call: &Call, command: AddByHand) -> Result<Connected, ApiError> {
+    let engine = &call.engine;
+    engine.not_sample()?;
+    engine.require_built_in(command.network)?;
+    let (handle, url) = (command.handle.trim(), command.url.trim());
+    if handle.is_empty() || handle.chars().count() > HANDLE_MAX {
+        return Err(ApiError::new(Code::BadRequest, "Enter an account name of up to 100 characters."));
+    }
+    let is_address = |url: &str| url::Url::parse(url).is_ok_and(|url| url.scheme() == "https" && url.has_host());
+    if !url.is_empty() && (url.len() > URL_MAX || !is_address(url)) {
+        return Err(ApiError::new(Code::BadRequest, "The profile URL must start with https://."));
+    }
+    let accounts = engine.store.accounts().await.map_err(|error| storage(&error))?;
+    let same = |account: &&Account| {
+        let named =
+            account.network == command.network && account.profile.handle.to_lowercase() == handle.to_lowercase();
+        account.is_by_hand() && named
+    };
+    let known = match command.account {
+        Some(id) => {
+            let account = accounts.iter().find(|account| account.id == id).ok_or(Reject::NotFound)?;
+            if !account.is_by_hand() || account.network != command.network {
+                return Err(Reject::OtherAccount.into());
+            }
+            Some(account)
+        }
+        None => accounts.iter().find(same),
+    };
+    let id = match known {
+        Some(account) => account.id,
+        None => AccountId::new(engine.fresh_id()?),
+    };
+    let profile = Profile {
+        // nobody but this program knows it
+        remote_id: id.to_string(),
+        handle: handle.to_owned(),
+        display_name: handle.to_owned(),
+        url: url.to_owned(),
+        limits: Limits::Book { premium: command.premium && command.network.has_premium() },
+    };
+    let (sign_in, ends_at) = (SignIn::ByHand, None);
+    let mutation = match known {
+        Some(account) => Mutation::Reconnect { account: account.id, sign_in, profile, ends_at, server: None },
+        None => Mutation::ConnectAccount {
+            account: Box::new(Account {
+                id,
+                network: command.network,
+                server: String::new(),
+                sign_in,
+                profile,
+                health: Health::Healthy,
+                ends_at,
+                checked_at: engine.now(),
+                grace_s: engine.settings().grace_s,
+                remote_scheduling: false,
+                removed: false,
+                sample: false,
+                created_at: engine.now(),
+            }),
+        },
+    };
+    engine.mutate(mutation).await?;
+    engine.wake.notify_one();
+    Ok(Connected { account: id })
+}
+
+#[handler]
+async fn start_connect(call: &Call, command: StartConnect) -> Result<ConnectFlow, ApiError> {
+    connect::start(&call.engine, command).await
+}
+
+#[handler]
+async fn connect_progress(call: &Call, command: ConnectProgress) -> Result<ConnectState, ApiError> {
+    let state = call.engine.flows.state(command.flow, call.engine.now());
+    state.ok_or_else(|| ApiError::new(Code::NotFound, "This sign-in has expired."))
+}
+
+#[handler]
+async fn cancel_connect(call: &Call, command: CancelConnect) -> Result<(), ApiError> {
+    call.engine.flows.cancel(command.flow);
+    Ok(())
+}
+
+#[handler]
+async fn check_account(call: &Call, command: CheckAccount) -> Result<AccountView, ApiError> {
+    let account = call.account(command.account).await?;
+    let here = match call.holders().await?.of(&account) {
+        PublishedBy::Here => true,
+        PublishedBy::Elsewhere => false,
+        PublishedBy::Publisher { here, .. } => here,
+    };
+    // only who holds the sign-in can ask the network
+    if account.sample || account.is_by_hand() || !here {
+        return call.view(account).await;
+    }
+    call.engine.check_account(&account).await?;
+    call.view(call.account(command.account).await?).await
+}
+
+impl crate::engine::Engine {
+    /// Asks the network for profile and limits, and keeps what it says of the account's health.
+    #[boxed::boxed]
+    pub async fn check_account(&self, account: &Account) -> Result<(), ApiError> {
+        let adapter = self.adapter_of(account).await?;
+        let credential = match self.credential(account).await {
+            Err(NoSession::Reconnect) => {
+                self.sign_in_ended(account).await;
+                return Err(NoSession::Reconnect.into());
+            }
+            credential => credential?,
+        };
+        let mut checked = adapter.check(&credential, self.now()).await;
+        if checked == Err(CallError::SignInRefused) {
+            let fresh = self.renew(account, &credential).await?;
+            checked = adapter.check(&fresh, self.now()).await;
+        }
+        match checked {
+            Ok(checked) => {
+                let (account, profile, ends_at) = (account.id, checked.profile, checked.ends_at);
+                self.mutate(Mutation::RecordProfile { account, profile, ends_at }).await?;
+                Ok(())
+            }
+            Err(CallError::SignInRefused) => {
+                self.sign_in_ended(account).await;
+                Err(errors::call(&CallError::SignInRefused))
+            }
+            Err(error) => {
+                // missing credits and a cap are the app's matter: a new sign-in wouldn't help
+                if let CallError::Refused { status, detail } = &error
+                    && Refusal::of(*status, detail.as_str()) == Refusal::Other
+                {
+                    self.account_refused(account, detail.as_str()).await?;
+                }
+                if matches!(error, CallError::NoAnswer { .. }) && account.health == Health::Healthy {
+                    let health = Health::Unreachable { since: self.now() };
+                    self.mutate(Mutation::RecordHealth { account: account.id, health }).await?;
+                }
+                Err(account
+                    .service()
+                    .map_or_else(|| errors::call(&error), |service| self.service_error(service, &error)))
+            }
+        }
+    }
+}
+
+#[handler]
+async fn set_grace(call: &Call, command: SetGrace) -> Result<Saved, ApiError> {
+    let mutation = Mutation::SetGrace { account: command.account, grace_s: command.grace_s };
+    Ok(Saved { undo: call.engine.mutate(mutation).await?.undo() })
+}
+
+#[handler]
+async fn remove_account(call: &Call, command: RemoveAccount) -> Result<Saved, ApiError> {
+    withdraw_all(&call.engine, command.account).await?;
+    let done = call.engine.mutate(Mutation::RemoveAccount { account: command.account }).await?;
+    // the credential stays until it can no longer be undone
+    call.host.forget_later(&call.engine, command.account);
+    Ok(Saved { undo: done.undo() })
+}

@@ -1,0 +1,272 @@
+//! Sign-ins in the system's browser: started here, finished by a deep link or by a loopback listener, each at most once.
+
+mod choose;
+mod flows;
+mod loopback;
+mod manual;
+mod plugin;
+mod scopes;
+mod switch;
+mod way_back;
+
+use std::sync::Arc;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use contract::accounts::{ComeBack, ConnectFlow, ConnectState, StartConnect};
+use contract::{ApiError, Code, Origin, Tag};
+use domain::account::Account;
+use domain::id::AccountId;
+use domain::network::{Network, descriptor};
+use domain::{Key, Mutation, Record, Reject};
+use networks::{Adapter, Callback, OAuthPending, OAuthStart, Server, SignedIn};
+use url::Url;
+
+pub(crate) use self::flows::Flows;
+pub(crate) use self::way_back::WayBack;
+use crate::deep_link::Return;
+use crate::engine::{Engine, Shared};
+use crate::errors::{connect, internal, storage};
+use crate::network::keys;
+
+/// The address that the deep link comes back to.
+const DEEP_LINK: &str = "sendoff://oauth/callback";
+
+/// What it takes to finish the sign-in of an account.
+#[derive(Debug)]
+pub(crate) struct Pending {
+    network: Network,
+    reconnect: Option<AccountId>,
+    stage: Stage,
+}
+
+#[derive(Debug)]
+enum Stage {
+    Browser(Arc<dyn Adapter>, Box<OAuthPending>),
+    Choosing(Vec<SignedIn>),
+}
+
+/// The sign-ins of accounts under way in one profile.
+pub(crate) type AccountFlows = Flows<Pending, ConnectState>;
+
+/// Begins a sign-in and sends the browser on its way.
+pub(crate) async fn start(engine: &Shared, command: StartConnect) -> Result<ConnectFlow, ApiError> {
+    engine.may_connect()?;
+    let now = engine.now();
+    let network = command.network;
+    let adapter = engine.adapter(network)?;
+    let server = server_for(engine, network, &command.server)?;
+    let app = Box::pin(keys::for_sign_in(engine, &command)).await?;
+    let come_back = command.come_back.unwrap_or(match network.descriptor().and_then(|known| known.ways_back.first()) {
+        Some(descriptor::WayBack::Loopback) => ComeBack::Loopback,
+        Some(descriptor::WayBack::DeepLink | descriptor::WayBack::Https) | None => ComeBack::DeepLink,
+    });
+    let way = match &app {
+        // the relay page returns by the deep link; any other page by pasting its URL
+        Some(app) if network.needs_https_callback() => {
+            WayBack::open(engine, ComeBack::DeepLink, &app.callback_url).await?
+        }
+        Some(app) if come_back == ComeBack::Loopback => {
+            // only one sign-in can listen there
+            engine.flows.cancel_waiting(|pending| pending.network == network);
+            WayBack::open_at(engine, app.port, app.callback_url == descriptor::localhost_callback_url(app.port)).await?
+        }
+        _ => WayBack::open(engine, come_back, DEEP_LINK).await?,
+    };
+    let redirect = Url::parse(&way.redirect).map_err(|error| internal(&error))?;
+    let (state, keys) = (way.secret.clone(), app.map(|app| app.keys));
+    let start = OAuthStart { server, keys, handle: command.handle.trim().to_owned(), redirect, state, now };
+    let mut oauth = adapter.begin_oauth(start).await.map_err(|error| connect(&error))?;
+    if let Some(unwanted) = Box::pin(scopes::unwanted(engine, adapter.as_ref(), &command)).await {
+        oauth.leave_out(unwanted);
+    }
+    wait_for_browser(engine, way, (network, adapter), oauth, command.reconnect)
+}
+
+fn wait_for_browser(
+    engine: &Shared,
+    mut way: WayBack,
+    (network, adapter): (Network, Arc<dyn Adapter>),
+    oauth: OAuthPending,
+    reconnect: Option<AccountId>,
+) -> Result<ConnectFlow, ApiError> {
+    let expires_at = oauth.expires_at.min(engine.sign_in_ends());
+    let url = oauth.authorize_url.clone();
+
+    let number = engine.random_number()?;
+    let listener = {
+        let own = Arc::clone(engine);
+        way.listen(engine, move |back| async move { finish(&own, back).await })
+    };
+    let pending = Pending { network, reconnect, stage: Stage::Browser(adapter, Box::new(oauth)) };
+    engine.flows.wait(number, way.secret, pending, expires_at, listener);
+    engine.browse(&url);
+    Ok(ConnectFlow { flow: number, url: url.into(), expires_at })
+}
+
+/// Takes what the browser brought back. What belongs to no sign-in under way is dropped before anything is contacted.
+pub(crate) async fn finish(engine: &Shared, back: Return) {
+    let Some((number, pending)) = engine.flows.take(&back, engine.now()) else {
+        tracing::warn!("a sign-in came back that nobody waits for");
+        return;
+    };
+    let Pending { network, reconnect, stage: Stage::Browser(adapter, oauth) } = pending else { return };
+    engine.announce(&[Tag::Accounts], Origin::Shell);
+    let callback = Callback { code: back.code, state: back.state, iss: back.iss, error: back.error };
+    let finished = match adapter.finish_oauth_all(*oauth, callback, engine.now()).await {
+        Ok(found) => choose::offer(engine, number, network, reconnect, found).await,
+        Err(error) => Err(connect(&error)),
+    };
+    let state = finished.unwrap_or_else(|error| ConnectState::Failed { error });
+    engine.flows.settle(number, state);
+    engine.announce(&[Tag::Accounts, Tag::Personas], Origin::Shell);
+}
+
+/// The server that was typed or, for a network with one API, the address in the settings.
+pub(crate) fn server_for(engine: &Engine, network: Network, typed: &str) -> Result<Option<Server>, ApiError> {
+    let typed = parse_server(typed)?;
+    let Some(api) = crate::settings::api_address(&engine.settings(), network) else { return Ok(typed) };
+    let api = parse_server(&api)?;
+    if typed.is_some() && typed != api {
+        let sentence =
+            format!("Leave the server empty. The API address for {} is a setting (api_addresses).", network.name());
+        return Err(ApiError::new(Code::BadRequest, sentence));
+    }
+    Ok(api)
+}
+
+pub(crate) fn parse_server(typed: &str) -> Result<Option<Server>, ApiError> {
+    if typed.trim().is_empty() {
+        return Ok(None);
+    }
+    Server::parse(typed).map(Some).map_err(|error| ApiError::new(Code::BadRequest, error.to_string()))
+}
+
+impl Engine {
+    /// Accounts belong to the own profile, and their credentials into an open vault.
+    pub fn not_sample(&self) -> Result<(), ApiError> {
+        if self.sample {
+            return Err(ApiError::new(
+                Code::SampleOnly,
+                "You cannot connect accounts in the sample workspace. Leave it to connect your own.",
+            ));
+        }
+        Ok(())
+    }
+
+    pub fn may_connect(&self) -> Result<(), ApiError> {
+        self.not_sample()?;
+        self.vault.require_open().map_err(crate::errors::vault)
+    }
+
+    pub(crate) fn require_built_in(&self, network: Network) -> Result<(), ApiError> {
+        if network.is_plugin() {
+            return Err(ApiError::new(Code::BadRequest, self.texts().plugin_accounts.only_by_plugin(network.name())));
+        }
+        Ok(())
+    }
+
+    /// Who speaks with the network.
+    ///
+    /// # Errors
+    /// Nobody does: its accounts are served by hand.
+    pub fn adapter(&self, network: Network) -> Result<Arc<dyn Adapter>, ApiError> {
+        self.require_built_in(network)?;
+        self.ports.networks.adapter(network).ok_or_else(|| {
+            let sentence = format!(
+                "Sendoff cannot publish to {} automatically. Add the account for manual posting.",
+                network.name()
+            );
+            ApiError::new(Code::BadRequest, sentence)
+        })
+    }
+
+    /// Keeps a finished sign-in: as a new account, or as the renewed sign-in of one that is known.
+    #[boxed::boxed]
+    pub(crate) async fn keep_account(
+        &self,
+        network: Network,
+        signed_in: SignedIn,
+        reconnect: Option<AccountId>,
+    ) -> Result<AccountId, ApiError> {
+        let server = signed_in.server.origin().to_owned();
+        let remote_id = &signed_in.profile.remote_id;
+        let known = self.store.account_by_remote(network, &server, remote_id).await.map_err(|error| storage(&error))?;
+        let connects_manual = match self.connects_manual(network, reconnect, &signed_in, known.as_ref()).await {
+            Ok(connects_manual) => connects_manual,
+            Err(error) => {
+                self.sign_out(network, signed_in.credential);
+                return Err(error);
+            }
+        };
+        let known = known.map(|account| account.id);
+        // whoever asked for one account and came back as another, known or not, is told so by the rule
+        if let Some(account) = reconnect.or(known) {
+            let renewed = self.mutate(Mutation::Reconnect {
+                account,
+                sign_in: signed_in.sign_in,
+                profile: signed_in.profile,
+                ends_at: signed_in.ends_at,
+                server: connects_manual.then_some(server),
+            });
+            if let Err(error) = renewed.await {
+                self.sign_out(network, signed_in.credential);
+                return Err(error);
+            }
+            self.signed_in_here(account).await?;
+            self.keep_credential(account, &signed_in.credential).await?;
+            return Ok(account);
+        }
+        let id = AccountId::new(self.fresh_id()?);
+        let account = Account {
+            id,
+            network,
+            server,
+            sign_in: signed_in.sign_in,
+            profile: signed_in.profile,
+            health: domain::account::Health::Healthy,
+            ends_at: signed_in.ends_at,
+            checked_at: self.now(),
+            grace_s: self.settings().grace_s,
+            remote_scheduling: false,
+            removed: false,
+            sample: false,
+            created_at: self.now(),
+        };
+        self.mutate(Mutation::ConnectAccount { account: Box::new(account) }).await?;
+        self.keep_credential(id, &signed_in.credential).await?;
+        Ok(id)
+    }
+
+    /// Whether `reconnect` names an account that this sign-in takes over. If so, that account is now manual.
+    async fn connects_manual(
+        &self,
+        network: Network,
+        reconnect: Option<AccountId>,
+        signed_in: &SignedIn,
+        known: Option<&Account>,
+    ) -> Result<bool, ApiError> {
+        let Some(id) = reconnect else { return Ok(false) };
+        match self.record(Key::Account(id)).await? {
+            Record::Account(account) if account.network != network => Err(Reject::OtherAccount.into()),
+            Record::Account(account) if switch::is_switch(&account, signed_in) => {
+                Box::pin(switch::prepare(self, &account, signed_in, known)).await.map(|()| true)
+            }
+            _ => Ok(false),
+        }
+    }
+
+    /// 256 random bits as text.
+    pub(crate) fn random_text(&self) -> Result<String, ApiError> {
+        let mut bytes = [0u8; 32];
+        self.ports.entropy.fill(&mut bytes).map_err(|error| internal(&error))?;
+        Ok(URL_SAFE_NO_PAD.encode(bytes))
+    }
+
+    /// A number that JavaScript keeps exactly.
+    pub(crate) fn random_number(&self) -> Result<u64, ApiError> {
+        let mut bytes = [0u8; 8];
+        self.ports.entropy.fill(&mut bytes).map_err(|error| internal(&error))?;
+        Ok(u64::from_be_bytes(bytes) >> 12)
+    }
+}

@@ -1,0 +1,59 @@
+//! Reading and writing documents of any type (`domain::document`). A feature's handlers are thin wrappers around these.
+
+use contract::ApiError;
+use contract::program::Saved;
+use domain::automation::Managed;
+use domain::document::{Body, FieldError, Problem, Typed, Write};
+use domain::id::DocumentId;
+use domain::{Key, Mutation, Record, Reject};
+
+use crate::engine::Engine;
+use crate::errors::storage;
+
+impl Engine {
+    /// Those that aren't deleted, oldest first.
+    pub async fn documents<B: Body>(&self) -> Result<Vec<Typed<B>>, ApiError> {
+        let stored = self.store.documents(Some(B::KIND.wire())).await.map_err(|error| storage(&error))?;
+        Ok(stored.iter().filter_map(|document| document.read()).collect())
+    }
+
+    /// `None` if it doesn't exist, is deleted or has another type.
+    pub async fn document<B: Body>(&self, id: DocumentId) -> Result<Option<Typed<B>>, ApiError> {
+        Ok(match self.store.record(Key::Document(id)).await.map_err(|error| storage(&error))? {
+            Some(Record::Document(document)) => document.read(),
+            _ => None,
+        })
+    }
+
+    /// Edits the document with this id, or adds one. Returns it as it is stored, and the number that undoes the change.
+    pub async fn save_document<B: Body>(
+        &self,
+        id: Option<DocumentId>,
+        body: &B,
+        base: Option<&B>,
+    ) -> Result<(Typed<B>, Option<u64>), ApiError> {
+        let write = match id {
+            Some(id) => Write::edit(id, body, base),
+            None if self.documents::<B>().await?.len() >= B::COUNT_MAX => {
+                let error = FieldError::new(B::KIND.wire(), Problem::TooMany { limit: B::COUNT_MAX });
+                return Err(Reject::Field { error }.into());
+            }
+            None => Write::add(DocumentId::new(self.fresh_id()?), body),
+        };
+        let id = write.document;
+        let undo = self.mutate(Mutation::WriteDocument(write)).await?.undo();
+        Ok((self.document(id).await?.ok_or(Reject::NotFound)?, undo))
+    }
+
+    pub async fn delete_document<B: Body>(&self, id: DocumentId) -> Result<Saved, ApiError> {
+        self.document::<B>(id).await?.ok_or(Reject::NotFound)?;
+        Ok(Saved { undo: self.mutate(Mutation::WriteDocument(Write::delete::<B>(id))).await?.undo() })
+    }
+}
+
+pub async fn managed<M: Managed>(engine: &Engine, id: DocumentId) -> Result<Option<M>, ApiError> {
+    Ok(match engine.store.record(Key::Document(id)).await.map_err(|error| storage(&error))? {
+        Some(Record::Document(document)) => M::read(&document),
+        _ => None,
+    })
+}

@@ -1,0 +1,466 @@
+//! One open profile.
+
+use std::any::Any;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
+
+use contract::program::{Publishing, Settings};
+use contract::{ApiError, Changed, Event, Origin, Tag};
+use domain::id::{PersonId, PostId};
+use domain::job::Job;
+use domain::mutation::PartKeys;
+use domain::post::{Content, Draft, Post, PostStatus};
+use domain::{Context, Key, Mutation, Record, Reject, Step, WorkingSet};
+use jiff::Timestamp;
+use serde_json::{Value, json};
+use store::{Commit, JobLogEntry, Store};
+use tokio::sync::{Notify, broadcast, watch};
+use uuid::Uuid;
+
+use crate::approvals::Waiting;
+use crate::connect::AccountFlows;
+use crate::errors::storage;
+use crate::ports::Ports;
+use crate::sessions::Sessions;
+use crate::teams::Team;
+use crate::texts::{PublisherTexts, Texts, texts};
+use crate::transfers::Transfers;
+use crate::vault::Vault;
+
+/// Every part of every account.
+const KEYS_PER_POST: usize = Content::PARTS_MAX * Draft::TARGETS_MAX + 1;
+
+/// Setting of the own profile, for all profiles of the program: publishing is paused since, or [`RESUMED`].
+pub(crate) const PAUSED: &str = "paused_since";
+/// In that setting: when a person resumed publishing.
+const RESUMED: &str = "resumed_at";
+
+/// Whether posts go out: one answer for all profiles of the program.
+#[derive(Debug)]
+pub(crate) struct Pause {
+    pub state: watch::Sender<Publishing>,
+    /// What the setting said last; held while it is read.
+    setting: tokio::sync::Mutex<Option<Value>>,
+    /// Shared by the deliveries in progress, and held exclusively while an update is installed.
+    pub deliveries: Arc<tokio::sync::RwLock<()>>,
+}
+
+/// An append-only list, so that a value can be borrowed without a lock.
+#[derive(Debug, Default)]
+struct States(OnceLock<(Box<dyn Any + Send + Sync>, Box<Self>)>);
+
+/// A mutation that was done.
+#[derive(Debug)]
+pub struct Done {
+    /// Its number in the log, by which it can be taken back.
+    pub seq: u64,
+    /// By what the server of a team knows it.
+    pub mid: Option<Uuid>,
+    pub writes: Vec<Record>,
+    pub can_undo: bool,
+}
+
+/// What is written down beside a mutation.
+#[derive(Debug, Default)]
+pub struct Note {
+    /// Replaces the step's usual sentence in the job's log.
+    pub sentence: Option<&'static str>,
+    /// The network's literal words, for the job's log.
+    pub detail: String,
+    /// The number of the mutation that this one takes back. For a batch of an import: the batch that it continues.
+    pub undoes: Option<u64>,
+}
+
+impl Done {
+    pub fn post(&self, id: PostId) -> Option<&Post> {
+        self.writes.iter().find_map(|record| match record {
+            Record::Post(post) if post.id == id => Some(post),
+            _ => None,
+        })
+    }
+
+    pub fn job(&self) -> Option<&Job> {
+        self.writes.iter().find_map(|record| match record {
+            Record::Job(job) => Some(job),
+            _ => None,
+        })
+    }
+
+    pub fn undo(&self) -> Option<u64> {
+        self.can_undo.then_some(self.seq)
+    }
+}
+
+#[derive(Debug)]
+pub struct Engine {
+    pub store: Store,
+    pub vault: Arc<Vault>,
+    /// Reads and writes media and other content. Organisations share the personal workspace's.
+    pub files: encryption::Files,
+    /// Only that of the personal workspace is used.
+    pub(crate) encryption: Mutex<contract::at_rest::Encryption>,
+    pub ports: Ports,
+    pub folder: PathBuf,
+    pub sample: bool,
+    pub person: PersonId,
+    /// None: the profile of one person alone.
+    pub team: Option<Team>,
+    /// It contains the sample's organisation, which has no [`Team`].
+    pub(crate) sample_team: AtomicBool,
+    pub(crate) sessions: Sessions,
+    pub(crate) flows: AccountFlows,
+    pub(crate) uploads: crate::publisher::files::Uploads,
+    pub settings: Arc<RwLock<Settings>>,
+    pub(crate) pause: Arc<Pause>,
+    /// Another process publishes for this profile.
+    elsewhere: AtomicBool,
+    /// Wakes the publisher: something is due earlier than it thinks.
+    pub wake: Notify,
+    pub events: broadcast::Sender<Event>,
+    /// Held while a free time of a queue is looked for and taken.
+    pub queueing: tokio::sync::Mutex<()>,
+    pub(crate) waiting: tokio::sync::Mutex<Option<Waiting>>,
+    /// Files that were read for the library.
+    pub(crate) reading: Mutex<crate::library::Reading>,
+    /// Videos that come in piece by piece.
+    pub(crate) staging: Mutex<crate::videos::Staging>,
+    pub(crate) encodes: Mutex<crate::videos::ffmpeg::Encodes>,
+    pub transfers: Transfers,
+    pub(crate) remote_locks: crate::publisher::remote_scheduling::Locks,
+    states: States,
+    pub(crate) plugins: crate::plugins::Loaded,
+    /// The first idempotency key, in microseconds, that this process did not use yet.
+    next_key: Mutex<u64>,
+    /// The newest entry of the log that this process wrote or has announced.
+    pub(crate) last_seen: AtomicU64,
+}
+
+impl Engine {
+    #[expect(clippy::too_many_arguments, reason = "the one place where a profile is put together")]
+    pub fn new(
+        store: Store,
+        vault: Arc<Vault>,
+        ports: Ports,
+        folder: PathBuf,
+        sample: bool,
+        person: PersonId,
+        settings: Settings,
+        publishing: Publishing,
+        events: broadcast::Sender<Event>,
+    ) -> Self {
+        Self {
+            store,
+            vault,
+            files: encryption::Files::default(),
+            encryption: Mutex::default(),
+            ports,
+            folder,
+            sample,
+            person,
+            team: None,
+            sample_team: AtomicBool::new(false),
+            sessions: Sessions::default(),
+            flows: AccountFlows::default(),
+            uploads: Default::default(),
+            settings: Arc::new(RwLock::new(settings)),
+            pause: Arc::new(Pause {
+                state: watch::Sender::new(publishing),
+                setting: tokio::sync::Mutex::default(),
+                deliveries: Arc::default(),
+            }),
+            elsewhere: AtomicBool::new(false),
+            wake: Notify::new(),
+            events,
+            remote_locks: Default::default(),
+            queueing: tokio::sync::Mutex::default(),
+            waiting: tokio::sync::Mutex::default(),
+            reading: Mutex::default(),
+            staging: Mutex::default(),
+            encodes: Mutex::default(),
+            transfers: Transfers::default(),
+            states: States::default(),
+            plugins: crate::plugins::Loaded::default(),
+            next_key: Mutex::new(0),
+            last_seen: AtomicU64::new(0),
+        }
+    }
+
+    /// The profile of an organisation. Settings, vault and pause are those of the person's own one.
+    pub(crate) fn of_team(store: Store, folder: PathBuf, person: PersonId, team: Team) -> Self {
+        let own = Arc::clone(&team.own);
+        let (vault, ports, events) = (Arc::clone(&own.vault), own.ports.clone(), own.events.clone());
+        Self {
+            files: own.files.clone(),
+            team: Some(team),
+            settings: Arc::clone(&own.settings),
+            pause: Arc::clone(&own.pause),
+            ..Self::new(store, vault, ports, folder, false, person, own.settings(), Publishing::Running, events)
+        }
+    }
+
+    /// What a feature keeps in memory for this workspace: one value of each type, created on first use.
+    pub fn state<T: Any + Default + Send + Sync>(&self) -> &T {
+        let mut rest = &self.states;
+        loop {
+            let (value, next) = rest.0.get_or_init(|| (Box::new(T::default()), Box::default()));
+            match value.downcast_ref() {
+                Some(value) => return value,
+                None => rest = next,
+            }
+        }
+    }
+
+    pub fn now(&self) -> Timestamp {
+        self.ports.clock.now()
+    }
+
+    pub fn settings(&self) -> Settings {
+        self.settings.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// In the user's language.
+    pub fn texts(&self) -> &'static Texts {
+        texts(self.settings.read().unwrap_or_else(PoisonError::into_inner).language)
+    }
+
+    /// Whether posts of this profile go out. A pause holds for every process, so it is told before who publishes.
+    pub fn publishing(&self) -> Publishing {
+        let state = self.pause.state.borrow().clone();
+        let elsewhere = state == Publishing::Running && self.elsewhere.load(Ordering::Relaxed);
+        if elsewhere { Publishing::Elsewhere } else { state }
+    }
+
+    /// Notes whether another process publishes for this profile; tells the windows if that changed.
+    pub(crate) fn set_elsewhere(&self, elsewhere: bool) {
+        if self.elsewhere.swap(elsewhere, Ordering::Relaxed) != elsewhere {
+            self.announce(&[Tag::Program], Origin::Scheduler);
+        }
+    }
+
+    /// A person pauses or resumes publishing, for all profiles and in every process.
+    pub(crate) async fn set_paused(&self, paused: bool, origin: Origin) -> Result<(), ApiError> {
+        if !paused {
+            crate::publisher::restored::before_resuming(self).await?;
+        }
+        let now = self.now();
+        // with its time, so that it is news to another process that paused for its clock
+        let setting = if paused { json!(now) } else { json!({ RESUMED: now }) };
+        self.keeper().store.put_setting(PAUSED, &setting).await.map_err(|error| storage(&error))?;
+        self.follow_pause(origin).await
+    }
+
+    /// Pauses or resumes if the setting says something new, whichever process wrote it.
+    pub(crate) async fn follow_pause(&self, origin: Origin) -> Result<(), ApiError> {
+        let mut last = self.pause.setting.lock().await;
+        let setting = self.keeper().store.setting(PAUSED).await.map_err(|error| storage(&error))?;
+        if *last != setting {
+            self.pause.state.send_replace(match &setting {
+                Some(since) if since.get(RESUMED).is_none() => {
+                    // what cannot be read did not say that posts may go out
+                    let since = serde_json::from_value(since.clone()).unwrap_or_else(|_| self.now());
+                    Publishing::Paused { since }
+                }
+                _ => Publishing::Running,
+            });
+            *last = setting;
+            self.announce(&[Tag::Program], origin);
+        }
+        Ok(())
+    }
+
+    /// Pauses until a person has looked at the clock; false if publishing was paused before.
+    pub(crate) fn pause_for_clock(&self, by_s: i64) -> bool {
+        let paused = self.pause.state.send_if_modified(|state| {
+            let running = *state == Publishing::Running;
+            if running {
+                *state = Publishing::ClockJumped { by_s };
+            }
+            running
+        });
+        if paused {
+            self.announce(&[Tag::Program], Origin::Scheduler);
+        }
+        paused
+    }
+
+    /// The zone that times are shown in.
+    pub fn zone(&self) -> String {
+        let chosen = self.settings().zone;
+        if chosen.is_empty() { self.ports.clock.zone() } else { chosen }
+    }
+
+    pub fn announce(&self, tags: &[Tag], origin: Origin) {
+        // nobody listening is fine
+        let _ = self.events.send(Event::Changed(Changed { tags: tags.to_vec(), origin }));
+    }
+
+    /// A fresh UUID of version 7: time first, so that records lie in the order in which they were made.
+    pub fn fresh_id(&self) -> Result<Uuid, ApiError> {
+        let mut random = [0u8; 10];
+        self.ports.entropy.fill(&mut random).map_err(|error| crate::errors::internal(&error))?;
+        let millis = u64::try_from(self.now().as_millisecond()).unwrap_or(0);
+        Ok(uuid::Builder::from_unix_timestamp_millis(millis, &random).into_uuid())
+    }
+
+    /// The start of a range of idempotency keys, enough for so many posts, that was never used before by this process.
+    pub fn fresh_keys(&self, posts: usize) -> Result<PartKeys, ApiError> {
+        let mut random = [0u8; 2];
+        self.ports.entropy.fill(&mut random).map_err(|error| crate::errors::internal(&error))?;
+        let now = u64::try_from(self.now().as_microsecond()).unwrap_or(0);
+        let mut next = self.next_key.lock().unwrap_or_else(PoisonError::into_inner);
+        let micros = now.max(*next);
+        let taken = KEYS_PER_POST.saturating_mul(posts.max(1));
+        *next = micros.saturating_add(u64::try_from(taken).unwrap_or(u64::MAX));
+        Ok(PartKeys { micros, clock_id: u16::from_be_bytes(random) & 0x3ff })
+    }
+
+    /// Runs one mutation to its end: decided by the rulebook, written with its log entry in one transaction.
+    ///
+    /// # Errors
+    /// The rule's refusal, or what the disk said.
+    #[boxed::boxed]
+    pub async fn mutate(&self, mutation: Mutation) -> Result<Done, ApiError> {
+        self.mutate_noting(mutation, Note::default()).await
+    }
+
+    /// As [`Engine::mutate`], with what else there is to write down.
+    pub async fn mutate_noting(&self, mutation: Mutation, note: Note) -> Result<Done, ApiError> {
+        match self.try_mutate(&mutation, note).await? {
+            Ok(done) => Ok(done),
+            Err(reject) => Err(Box::pin(self.explain(reject)).await),
+        }
+    }
+
+    /// As [`Engine::mutate`]; the publisher tells refusals apart.
+    #[boxed::boxed]
+    pub async fn try_mutate(&self, mutation: &Mutation, note: Note) -> Result<Result<Done, Reject>, ApiError> {
+        let context = self.context();
+        let words = self.texts().publisher;
+        let mut outcome = None;
+        let waits = self.waiting()?;
+        let mid = waits.as_ref().map(|waits| waits.mid);
+        let committed = self
+            .store
+            .mutate(|set: &WorkingSet| {
+                // in the transaction that applies it: nothing comes in between from elsewhere
+                let mutation = match mutation.bound(&context, set) {
+                    Step::Need(keys) => return Step::Need(keys),
+                    Step::Done(mutation) => mutation,
+                };
+                match domain::apply(&context, set, &mutation) {
+                    Step::Need(keys) => Step::Need(keys),
+                    Step::Done(Err(reject)) => Step::Done(Err(reject)),
+                    Step::Done(Ok(writes)) => {
+                        let mutation = mutation.as_done(&writes);
+                        // what the server of a team would not take is not offered
+                        let fits = |back: &Mutation| {
+                            waits.is_none()
+                                || serde_json::to_string(back).is_ok_and(|body| body.len() <= wire::push::BODIES_MAX)
+                        };
+                        let inverse = domain::inverse(set, &mutation).filter(fits);
+                        let mut commit = commit(&context, &mutation, &writes, inverse.as_ref(), words, &note);
+                        commit.pending = waits.as_ref().map(|waits| waits.entry(&mutation, &writes));
+                        outcome = Some((writes, inverse.is_some()));
+                        Step::Done(Ok(commit))
+                    }
+                }
+            })
+            .await
+            .map_err(|error| storage(&error))?;
+        let committed = match committed {
+            Ok(committed) => committed,
+            Err(reject) => return Ok(Err(reject)),
+        };
+        self.last_seen.fetch_max(committed.seq, Ordering::Relaxed);
+        let (writes, can_undo) = outcome.unwrap_or_default();
+        if writes.iter().any(|record| matches!(record, Record::Job(_))) {
+            self.wake.notify_one();
+        }
+        if let Some(team) = &self.team {
+            team.wake.notify_one();
+        }
+        if self.organisation_id().is_some() {
+            // who has to agree, or who is there, is different now
+            let of_people = |record: &Record| match record {
+                // counting usage leaves the time alone
+                Record::Organisation(organisation) => organisation.updated_at == context.now,
+                other => matches!(other, Record::Member(_)),
+            };
+            if writes.iter().any(of_people) {
+                Box::pin(self.recount()).await;
+            }
+        }
+        Ok(Ok(Done { seq: committed.seq, mid, writes, can_undo }))
+    }
+
+    /// What a person is called here; `None` if nobody knows them.
+    pub async fn name_of(&self, person: PersonId) -> Result<Option<String>, ApiError> {
+        let key = if self.organisation_id().is_some() { Key::Member(person) } else { Key::Person(person) };
+        Ok(match self.store.record(key).await.map_err(|error| storage(&error))? {
+            Some(Record::Member(member)) => Some(member.name),
+            Some(Record::Person(person)) => Some(person.name),
+            _ => None,
+        })
+    }
+
+    pub async fn record(&self, key: Key) -> Result<Record, ApiError> {
+        let found = self.store.record(key).await.map_err(|error| storage(&error))?;
+        found.ok_or_else(|| Reject::NotFound.into())
+    }
+}
+
+fn commit(
+    context: &Context,
+    mutation: &Mutation,
+    writes: &[Record],
+    inverse: Option<&Mutation>,
+    words: PublisherTexts,
+    note: &Note,
+) -> Commit {
+    let mut commit = Commit::of(context, mutation, writes.to_vec());
+    commit.log.inverse = inverse.and_then(|inverse| serde_json::to_value(inverse).ok());
+    commit.log.undoes = note.undoes;
+    let jobs = writes.iter().filter_map(|record| match record {
+        Record::Job(job) => Some(job),
+        _ => None,
+    });
+    // an applied edit also updates its post's deliveries, which took no step
+    let is_edit = jobs.clone().any(|job| job.post.is_edit());
+    commit.job_log = jobs
+        .filter(|job| job.post.is_edit() == is_edit)
+        .map(|job| JobLogEntry {
+            job: job.id,
+            at: context.now,
+            step: mutation.name().to_owned(),
+            // the sentence is the first line; what the network literally said follows
+            detail: format!(
+                "{}\n{}",
+                note.sentence.map_or_else(|| words.step(mutation, job), str::to_owned),
+                note.detail
+            ),
+        })
+        .collect();
+    // what is taken back is an entry of its own, however soon it comes
+    commit.coalesce = matches!(mutation, Mutation::EditDraft { .. }) && note.undoes.is_none();
+    commit
+}
+
+/// What a write to a post answers.
+pub fn written(done: &Done, post: PostId) -> Result<contract::posts::Written, ApiError> {
+    let stored = done.post(post).ok_or(Reject::NotFound)?;
+    Ok(contract::posts::Written { post, version: stored.version, status: stored.status, undo: done.undo() })
+}
+
+/// The words that "still to come" means.
+pub const OPEN: [PostStatus; 6] = [
+    PostStatus::Draft,
+    PostStatus::InReview,
+    PostStatus::ChangesRequested,
+    PostStatus::Rejected,
+    PostStatus::Scheduled,
+    PostStatus::Held,
+];
+
+/// A shared profile.
+pub type Shared = Arc<Engine>;

@@ -1,0 +1,293 @@
+//! `get_insights`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use analytics::schedule::DAY_S;
+use analytics::tally::Sums;
+use contract::analytics::{
+    AccountGroup, Activity, Compare, Filter, GetInsights, Group, Insights, Interval, Period, Point, PostResult, Sort,
+    Totals,
+};
+use contract::{ApiError, Code};
+use domain::document::audience::Audience;
+use domain::id::{AccountId, PersonaId};
+use domain::metrics::Source;
+use domain::network::Network;
+use jiff::{Timestamp, ToSpan};
+
+use super::query::{Order, Selection, bad_period, bounds};
+use super::search::{ANY_TIME, patterns};
+use super::sums::{Followers, Slice};
+use crate::dispatch::{Call, handler};
+use crate::engine::Engine;
+
+const DAILY_MAX: i32 = 120;
+const RANKED: u32 = 5;
+const LIMIT_DEFAULT: u32 = 50;
+
+#[handler]
+async fn get_insights(call: &Call, request: GetInsights) -> Result<Insights, ApiError> {
+    call.engine.insights(&request).await
+}
+
+/// One period, in total and over time.
+#[derive(Debug)]
+struct Course {
+    totals: Totals,
+    series: Vec<Point>,
+    followers: BTreeMap<AccountId, Followers>,
+}
+
+fn days(period: Period) -> i32 {
+    period.from.until(period.to).map_or(1, |span| span.get_days() + 1)
+}
+
+pub(super) fn default_interval(period: Period) -> Interval {
+    if days(period) > DAILY_MAX { Interval::Week } else { Interval::Day }
+}
+
+pub(super) fn previous(period: Period, compare: Compare) -> Option<Period> {
+    let back = match compare {
+        Compare::PreviousPeriod => days(period).days(),
+        Compare::PreviousYear => 1.year(),
+    };
+    Some(Period { from: period.from.checked_sub(back).ok()?, to: period.to.checked_sub(back).ok()? })
+}
+
+pub(super) fn buckets(period: Period, interval: Interval) -> Vec<Period> {
+    let length = if interval == Interval::Week { 7 } else { 1 };
+    let starts = period.from.series(length.days()).take_while(|day| *day <= period.to);
+    starts.map(|from| Period { from, to: from.saturating_add((length - 1).days()).min(period.to) }).collect()
+}
+
+/// Adds each slice to the groups that `keys` names for it.
+fn groups<K: Ord>(slices: &[Slice], keys: impl Fn(&Slice) -> Vec<K>, name: impl Fn(&K) -> String) -> Vec<Group<K>> {
+    let mut sums: BTreeMap<K, Sums> = BTreeMap::new();
+    for slice in slices {
+        for key in keys(slice) {
+            sums.entry(key).or_default().add(&slice.sums);
+        }
+    }
+    let group = |(key, sums): (K, Sums)| Group { name: name(&key), key, summary: sums.summary() };
+    let mut groups: Vec<Group<K>> = sums.into_iter().map(group).collect();
+    groups.sort_by_key(|group| std::cmp::Reverse(group.summary.engagements));
+    groups
+}
+
+/// The group without a key takes what has none.
+fn or_none<K>(keys: Vec<K>) -> Vec<Option<K>> {
+    if keys.is_empty() { vec![None] } else { keys.into_iter().map(Some).collect() }
+}
+
+/// Followers and activity can't be filtered like this.
+fn is_of_posts(filter: &Filter) -> bool {
+    filter.audience.is_some() || filter.label.is_some() || filter.format.is_some()
+}
+
+fn has_figure(post: &PostResult, sort: Sort) -> bool {
+    let figures = &post.measured.figures;
+    match sort {
+        Sort::Published => true,
+        Sort::Views => figures.views.is_some(),
+        Sort::Engagements => post.engagements.is_some(),
+        Sort::Likes => figures.likes.is_some(),
+        Sort::Replies => figures.replies.is_some(),
+        Sort::Reposts => figures.reposts.is_some(),
+        Sort::Quotes => figures.quotes.is_some(),
+        Sort::Saves => figures.saves.is_some(),
+        Sort::Clicks => figures.clicks.is_some(),
+        Sort::RateByViews => post.rate_by_views.is_some(),
+        Sort::RateByFollowers => post.rate_by_followers.is_some(),
+    }
+}
+
+impl Engine {
+    #[boxed::boxed]
+    pub async fn insights(&self, request: &GetInsights) -> Result<Insights, ApiError> {
+        let limit = request.limit.unwrap_or(LIMIT_DEFAULT);
+        if limit > GetInsights::LIMIT_MAX {
+            return Err(ApiError::new(Code::BadRequest, "Ask for at most 1,000 posts at a time."));
+        }
+        let (period, since, until) = self.metric_period(request.from, request.to, request.days)?;
+        let previous_period = previous(period, request.compare).ok_or_else(bad_period)?;
+        let interval = request.interval.unwrap_or(default_interval(period));
+        let (selection, range) = (self.selection(&request.filter).await?, (since, until));
+        let patterns = &patterns(&request.search);
+        let listed = if patterns.is_empty() { range } else { ANY_TIME };
+        let order = Order {
+            patterns,
+            sort: request.sort,
+            ascending: request.ascending,
+            age_min_s: None,
+            limit,
+            offset: request.offset,
+        };
+        let without_youtube = self.without_youtube(&selection, &request.filter).await?;
+        let summed = without_youtube.as_ref().unwrap_or(&selection);
+        // each query has a connection of its own
+        let (mut now, before, mut slices, posts, found, (best, worst)) = futures::try_join!(
+            Box::pin(self.course(summed, &request.filter, period, interval)),
+            Box::pin(self.course(summed, &request.filter, previous_period, interval)),
+            Box::pin(self.slices(&selection, range)),
+            Box::pin(self.sorted_results(&selection, listed, order)),
+            Box::pin(self.count_found(&selection, patterns)),
+            Box::pin(self.ranked(&selection, range, request.rank_by.unwrap_or(Sort::Engagements))),
+        )?;
+        let (accounts, audiences) = (self.accounts().await?, self.documents::<Audience>().await?);
+
+        let is_apart = |account: &AccountId| {
+            without_youtube.is_some() && accounts.get(account).is_some_and(|one| one.network == Network::YouTube)
+        };
+        let apart: Vec<AccountId> = selection.accounts.iter().map(|account| account.id).filter(is_apart).collect();
+        if !apart.is_empty() && !is_of_posts(&request.filter) {
+            now.followers.extend(self.followers_in(&apart, period).await?);
+        }
+
+        let mut by_account: BTreeMap<AccountId, Sums> = now.followers.keys().map(|id| (*id, Sums::default())).collect();
+        for slice in &slices {
+            by_account.entry(slice.account).or_default().add(&slice.sums);
+        }
+        let by_account = by_account.into_iter().filter_map(|(key, sums)| {
+            let (account, followers) = (accounts.get(&key)?, now.followers.get(&key).copied().unwrap_or_default());
+            (sums.posts > 0 || followers.count.is_some() || followers.change.is_some()).then(|| AccountGroup {
+                key,
+                name: account.full_handle(),
+                network: account.network,
+                summary: sums.summary(),
+                followers: followers.count,
+                follower_change: followers.change,
+            })
+        });
+        let mut by_account: Vec<AccountGroup> = by_account.collect();
+        by_account.sort_by_key(|group| std::cmp::Reverse(group.summary.engagements));
+
+        let persona_name =
+            |id: PersonaId| selection.personas.iter().find(|one| one.id == id).map(|one| one.text.name.clone());
+        let personas_of = |slice: &Slice| match slice.persona.or(request.filter.persona) {
+            Some(persona) => vec![persona_name(persona).map(|_| persona)],
+            None => {
+                let owners = selection.personas.iter().filter(|one| one.text.accounts.contains(&slice.account));
+                or_none(owners.map(|one| one.id).collect())
+            }
+        };
+        let audience_name = |id| audiences.iter().find(|one| one.id == id).map(|one| one.text.name.clone());
+        let t = self.texts().metrics();
+        let or_words = |name: Option<String>, none: &str| name.unwrap_or_else(|| none.to_owned());
+        let mut sources: BTreeSet<Source> = slices.iter().map(|slice| slice.source).collect();
+        sources.extend(selection.accounts.iter().any(|account| account.sample).then_some(Source::Sample));
+        let by_network = groups(
+            &slices,
+            |slice| Vec::from_iter(accounts.get(&slice.account).map(|account| account.network)),
+            |network| network.name().to_owned(),
+        );
+        slices.retain(|slice| !is_apart(&slice.account));
+        Ok(Insights {
+            period,
+            previous_period,
+            zone: self.zone(),
+            interval,
+            totals: now.totals,
+            previous_totals: before.totals,
+            series: now.series,
+            previous_series: before.series,
+            by_account,
+            by_network,
+            by_persona: groups(&slices, personas_of, |id| or_words(id.and_then(persona_name), t.no_persona())),
+            by_audience: groups(
+                &slices,
+                |slice| vec![slice.audience.filter(|id| audience_name(*id).is_some())],
+                |id| or_words(id.and_then(audience_name), t.no_audience()),
+            ),
+            by_label: groups(
+                &slices,
+                |slice| or_none(slice.labels.clone()),
+                |label| or_words(label.clone(), t.no_label()),
+            ),
+            by_format: groups(&slices, |slice| vec![slice.format], |format| t.format_name(*format).to_owned()),
+            best,
+            worst,
+            posts,
+            found,
+            sources,
+            definitions: self.texts().metrics().definitions(),
+        })
+    }
+
+    /// YouTube's terms forbid adding its figures to those of other networks. `None` if the selection doesn't mix them.
+    async fn without_youtube(&self, selection: &Selection, filter: &Filter) -> Result<Option<Selection>, ApiError> {
+        let mut networks = selection.networks.clone();
+        if !networks.remove(&Network::YouTube) || networks.is_empty() {
+            return Ok(None);
+        }
+        let has_others = selection.accounts.iter().any(|account| account.network != Network::YouTube);
+        if !has_others && !selection.accounts.is_empty() {
+            return Ok(None);
+        }
+        let others = Filter { networks: networks.into_iter().collect(), ..filter.clone() };
+        Ok(Some(self.selection(&others).await?))
+    }
+
+    async fn course(
+        &self,
+        selection: &Selection,
+        filter: &Filter,
+        period: Period,
+        interval: Interval,
+    ) -> Result<Course, ApiError> {
+        let (zone, buckets) = (self.metric_zone(), buckets(period, interval));
+        let today = zone.to_datetime(self.now()).date();
+        let mut ranges = Vec::new();
+        for bucket in &buckets {
+            let (since, until) = bounds(*bucket, &zone)?;
+            ranges.push((since.as_second(), until.as_second()));
+        }
+        let accounts: Vec<AccountId> =
+            selection.accounts.iter().filter(|_| !is_of_posts(filter)).map(|account| account.id).collect();
+        let past: Vec<Period> = buckets.iter().copied().take_while(|bucket| bucket.from <= today).collect();
+        let of_posts = self.post_sums(selection, &ranges).await?;
+        let of_accounts = self.account_sums(&accounts, &past).await?;
+        let followers = self.followers_in(&accounts, period).await?;
+
+        // a day's loss shows as 0 in the series, but counts in the total
+        let whole = past.first().zip(past.last()).map(|(first, last)| Period { from: first.from, to: last.to });
+        let whole = self.account_sums(&accounts, whole.as_slice()).await?;
+        let activity = whole.get(&0).map_or_else(Activity::default, |whole| whole.activity);
+
+        let (mut all, mut series) = (Sums::default(), Vec::new());
+        for (position, bucket) in (0_u64..).zip(&buckets) {
+            let posts = of_posts.get(&position).copied().unwrap_or_default();
+            let own = of_accounts.get(&position).copied().unwrap_or_default();
+            all.add(&posts);
+            series.push(Point {
+                day: bucket.from,
+                summary: posts.summary(),
+                followers: own.followers,
+                follower_accounts: own.accounts,
+                activity: own.activity,
+            });
+        }
+        let totals = Totals {
+            summary: all.summary(),
+            followers: followers.values().filter_map(|one| one.count).reduce(u64::saturating_add),
+            follower_change: followers.values().filter_map(|one| one.change).reduce(i64::saturating_add),
+            activity,
+        };
+        Ok(Course { totals, series, followers })
+    }
+
+    /// The best and the worst posts.
+    async fn ranked(
+        &self,
+        selection: &Selection,
+        range: (Timestamp, Timestamp),
+        sort: Sort,
+    ) -> Result<(Vec<PostResult>, Vec<PostResult>), ApiError> {
+        let order = Order { patterns: &[], sort, ascending: false, age_min_s: None, limit: RANKED, offset: 0 };
+        let mut best = self.sorted_results(selection, range, order).await?;
+        best.retain(|post| has_figure(post, sort));
+        let order = Order { ascending: true, age_min_s: Some(DAY_S), ..order };
+        let mut worst = self.sorted_results(selection, range, order).await?;
+        worst.retain(|post| has_figure(post, sort) && best.iter().all(|one| one.measured.id != post.measured.id));
+        Ok((best, worst))
+    }
+}

@@ -1,0 +1,99 @@
+//! The user's own S3 bucket. Like app keys, it belongs to this computer and is never synced.
+
+use contract::media_host::{BucketView, ForgetBucket, GetMediaHost, MediaHost, SaveBucket};
+use contract::{ApiError, Code};
+use networks::bucket::{Action, Bucket};
+use networks::{AppKeys, Server, Upload};
+
+use super::keys;
+use crate::dispatch::{Call, handler};
+use crate::engine::Engine;
+use crate::errors::{call, storage};
+
+/// The name of its setting, and of its keys in the vault.
+const NAME: &str = "media_bucket";
+
+pub(crate) async fn view(engine: &Engine) -> Result<Option<BucketView>, ApiError> {
+    let saved = engine.keeper().store.setting(NAME).await.map_err(|error| storage(&error))?;
+    Ok(saved.and_then(|saved| serde_json::from_value(saved).ok()))
+}
+
+pub async fn read(engine: &Engine) -> Result<Option<Bucket>, ApiError> {
+    let Some(view) = view(engine).await? else { return Ok(None) };
+    with_keys(engine, view, NAME).await
+}
+
+/// Adds the keys that the vault keeps under `slot`.
+pub async fn with_keys(engine: &Engine, view: BucketView, slot: &str) -> Result<Option<Bucket>, ApiError> {
+    let BucketView { endpoint, region, name } = view;
+    let Some(AppKeys { client_id, client_secret: Some(secret) }) = keys::open(engine, slot).await? else {
+        return Ok(None);
+    };
+    let key_id = secrecy::ExposeSecret::expose_secret(&client_id).to_owned();
+    Ok(Some(Bucket { endpoint, region, name, key_id, secret }))
+}
+
+/// The team server's origin, if a network could reach it.
+pub fn https_team_server(engine: &Engine) -> Option<String> {
+    let server = &engine.team.as_ref()?.link.server;
+    (server.origin().starts_with("https://") && server.machine().is_none()).then(|| server.origin().to_owned())
+}
+
+/// Stores a small file, downloads it as a network would, and deletes it.
+pub async fn probe(engine: &Engine, bucket: &Bucket) -> Result<(), ApiError> {
+    let (object, bytes) = (format!("sendoff/test-{}", engine.fresh_id()?), Upload::from("test"));
+    for action in [Action::Put { bytes: &bytes, mime: "text/plain" }, Action::Get, Action::Delete] {
+        engine.ports.networks.bucket(bucket, &object, action).await.map_err(|error| call(&error))?;
+    }
+    Ok(())
+}
+
+pub fn parse(command: &SaveBucket) -> Result<Bucket, ApiError> {
+    let bad = |sentence: &str| ApiError::new(Code::BadRequest, sentence);
+    let endpoint = Server::parse(&command.endpoint)
+        .map_err(|_| bad("Enter the endpoint, such as https://s3.eu-central-1.amazonaws.com."))?;
+    let (name, region) =
+        (command.name.trim(), Some(command.region.trim()).filter(|region| !region.is_empty()).unwrap_or("auto"));
+    let is_name = |text: &str| {
+        (2..=63).contains(&text.len())
+            && text.starts_with(char::is_alphanumeric)
+            && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte))
+    };
+    if !is_name(name) || !is_name(region) {
+        return Err(bad("The bucket's name and region have only letters, digits, hyphens and dots."));
+    }
+    let (key_id, secret) = (command.key_id.0.trim(), command.secret.0.trim());
+    if [key_id, secret].iter().any(|key| key.is_empty() || !keys::is_key(key)) {
+        return Err(bad("Enter the access key ID and the secret access key, without spaces."));
+    }
+    Ok(Bucket {
+        endpoint: endpoint.origin().to_owned(),
+        region: region.to_owned(),
+        name: name.to_owned(),
+        key_id: key_id.to_owned(),
+        secret: secret.into(),
+    })
+}
+
+#[handler]
+async fn get_media_host(call: &Call, _: GetMediaHost) -> Result<MediaHost, ApiError> {
+    Ok(MediaHost { bucket: view(&call.engine).await?, team_server: https_team_server(&call.engine) })
+}
+
+#[handler]
+async fn save_bucket(call: &Call, command: SaveBucket) -> Result<(), ApiError> {
+    let engine = &call.engine;
+    engine.may_connect()?;
+    let bucket = parse(&command)?;
+    probe(engine, &bucket).await?;
+    keys::seal(engine, NAME, &bucket.key_id, command.secret.0.trim()).await?;
+    let view = BucketView { endpoint: bucket.endpoint, region: bucket.region, name: bucket.name };
+    engine.keeper().store.put_setting(NAME, &serde_json::json!(view)).await.map_err(|error| storage(&error))?;
+    crate::machine::share_settings(engine).await
+}
+
+#[handler]
+async fn forget_bucket(call: &Call, _: ForgetBucket) -> Result<(), ApiError> {
+    call.engine.keeper().store.put_setting(NAME, &serde_json::Value::Null).await.map_err(|error| storage(&error))?;
+    keys::forget(&call.engine, NAME).await
+}

@@ -1,0 +1,142 @@
+//! Publishing for an organisation: the server decides which computer begins, and grants every ticket, before anything leaves.
+//!
+//! A step that the server has not taken within the exchange that follows it counts as not taken: the delivery is given back, the
+//! ticket unused. Should the server take both later, it finds them in this order, and nothing was sent in between.
+
+use std::collections::BTreeSet;
+
+use contract::ApiError;
+use contract::teams::Sync;
+use domain::id::AccountId;
+use domain::job::{Job, JobState, Outcome, Reason, back_off_s, plus};
+use domain::team::Right;
+use domain::{Key, Mutation, Record};
+use jiff::Timestamp;
+
+use super::{step, step_noting};
+use crate::engine::{Done, Engine};
+use crate::errors::storage;
+
+/// The accounts of the organisation whose deliveries this computer makes: those that were entrusted to it, and those whose credential
+/// it holds and that were entrusted to nobody. `None`, in the profile of a person alone: all.
+#[boxed::boxed]
+pub async fn accounts(engine: &Engine) -> Option<BTreeSet<AccountId>> {
+    engine.team.as_ref()?;
+    let Some(organisation) = engine.organisation().await else { return Some(BTreeSet::new()) };
+    Some(engine.publishes_to(&organisation).await.unwrap_or_default())
+}
+
+/// Deliveries of one person's posts that are looked at in one tick, beside those of this computer's own accounts.
+const SIGNED: u64 = 2_000;
+
+/// What whoever signed a post off has to do with its other deliveries: those to accounts by hand are theirs, and answered; of the
+/// others they are told if nobody makes them. Those who manage members stand in for whoever is no member any more.
+pub(super) async fn signed_off_here(
+    engine: &Engine,
+    accounts: &BTreeSet<AccountId>,
+    until: Timestamp,
+    now: Timestamp,
+    missed: &mut Vec<Job>,
+) -> Result<Vec<Job>, ApiError> {
+    let manages = engine.may(Right::Members).await.unwrap_or_default();
+    let signed = engine.store.signed_jobs_to_look_at(engine.person, manages, accounts, until, SIGNED).await;
+    let known = engine.accounts().await?;
+    let mut by_hand = Vec::new();
+    for job in signed.map_err(|error| storage(&error))? {
+        match known.get(&job.account) {
+            Some(account) if account.is_by_hand() => by_hand.push(job),
+            _ => missed.extend(miss_if_nobody_did(engine, &job, now).await),
+        }
+    }
+    Ok(by_hand)
+}
+
+/// After the last moment at which a delivery could have gone on its computer gets so long to say that it did not.
+const SILENT_S: i64 = 60;
+
+/// The computer that looks after a delivery may be off: then whoever signed the post off learns from their own that it did not go out,
+/// or that nobody knows how far it came. Gives it back then.
+async fn miss_if_nobody_did(engine: &Engine, job: &Job, now: Timestamp) -> Option<Job> {
+    let silent_since = plus(job.given_up_at()?, SILENT_S);
+    // only whoever has heard from the server since then knows that nobody else did it
+    let heard =
+        matches!(engine.team.as_ref().map(|team| team.sync()), Some(Sync::UpToDate { at }) if at > silent_since);
+    if !heard || now <= silent_since {
+        return None;
+    }
+    let reason = match job.begun() {
+        true if job.has_ticket() => Reason::Interrupted,
+        false if waits_for_approval(engine, job).await => Reason::NotApproved,
+        _ => Reason::NobodyPublishing,
+    };
+    step(engine, Mutation::Miss { job: job.id, reason }).await
+}
+
+/// Those who have to agree to it have not, as far as is known here: it is not made ready, and nothing of it is uploaded. Whether
+/// it may go out is asked again by its ticket. A word that says otherwise is counted anew.
+pub(super) async fn waits_for_approval(engine: &Engine, job: &Job) -> bool {
+    let Ok(Some(board)) = engine.board().await else { return false };
+    let Ok(accounts) = engine.accounts().await else { return false };
+    let Ok(Record::Post(post)) = engine.record(Key::Post(job.post)).await else { return false };
+    if !post.is_signed() {
+        return false;
+    }
+    let waits = !board.lets_go(&post, &accounts);
+    if waits != post.status.is_in_review() {
+        engine.recount_some(&[post.id]).await;
+    }
+    waits
+}
+
+/// Takes a delivery on.
+pub(super) async fn claim(engine: &Engine, job: &Job) -> Option<Job> {
+    let claim = Mutation::Claim { job: job.id };
+    if engine.team.is_none() {
+        return step(engine, claim).await;
+    }
+    let done = engine.try_mutate(&claim, crate::engine::Note::default()).await.ok()?.ok()?;
+    if engine.is_granted(done.mid).await {
+        let job = current(engine, job).await?;
+        // somebody else may have been first
+        return (Some(job.fence) == done.job().map(|claimed| claimed.fence)).then_some(job);
+    }
+    let claimed = current(engine, job).await.filter(|job| job.state == JobState::Claimed)?;
+    let wait = back_off_s(claimed.failures.saturating_add(1)).min(60);
+    let (fence, not_before) = (claimed.fence, plus(engine.now(), wait));
+    let reason = Reason::NeverSent { detail: engine.texts().publisher.team_server_unreachable().to_owned() };
+    step_noting(engine, Mutation::Release { job: claimed.id, fence, not_before, reason }, String::new()).await;
+    None
+}
+
+/// The delivery with its ticket, if it counts. One that the server refused is as it was, and there is nothing to report.
+pub(super) async fn ticket(engine: &Engine, done: &Done) -> Option<Job> {
+    let granted = done.job()?;
+    let is_ours =
+        |job: &Job| job.state == JobState::Sending && job.fence == granted.fence && job.attempt == granted.attempt;
+    if engine.is_granted(done.mid).await {
+        let job = if engine.team.is_some() { current(engine, granted).await? } else { granted.clone() };
+        return Some(job).filter(is_ours);
+    }
+    // after a refusal, another computer may hold a ticket with the same number (ADR 147)
+    let _suspended = engine.suspend_sync().await?;
+    current(engine, granted).await.filter(is_ours)?;
+    let outcome = Outcome::NeverSent { detail: engine.texts().publisher.team_server_unreachable().to_owned() };
+    let report = Mutation::Report { job: granted.id, attempt: granted.attempt, outcome };
+    step_noting(engine, report, String::new()).await;
+    None
+}
+
+/// The server refused the ticket and left the delivery as it was. Most often its clock is a moment behind; for any other reason the
+/// rules refuse it here too by now.
+pub(super) async fn is_still_ready(engine: &Engine, prepared: &Job) -> bool {
+    let Some(job) = current(engine, prepared).await else { return false };
+    let in_time = job.begun() || engine.now() <= job.latest_start();
+    engine.team.is_some() && in_time && job.state == JobState::Prepared && job.fence == prepared.fence
+}
+
+async fn current(engine: &Engine, job: &Job) -> Option<Job> {
+    match engine.record(Key::Job(job.id)).await {
+        Ok(Record::Job(job)) => Some(job),
+        _ => None,
+    }
+}

@@ -1,0 +1,74 @@
+//! Like, hide and block. Repeating them is harmless, so they need no ticket.
+
+use contract::replies::ActOnMessage;
+use contract::{ApiError, Code};
+use domain::Reject;
+use domain::account::Account;
+use domain::id::MessageId;
+use domain::network::inbox::{Action, Target};
+use networks::CallError;
+
+use super::account;
+use crate::dispatch::{Call, handler};
+use crate::engine::Engine;
+
+#[handler]
+async fn act_on_message(call: &Call, command: ActOnMessage) -> Result<(), ApiError> {
+    call.engine.act_on_message(command.message, command.action, !command.undo).await
+}
+
+impl Engine {
+    pub async fn act_on_message(&self, id: MessageId, action: Action, on: bool) -> Result<(), ApiError> {
+        let message = self.message(id).await?.ok_or(Reject::NotFound)?;
+        self.conversation_to_change(message.conversation).await?;
+        let account = account(self, message.account).await?;
+        if message.own || !account.network.inbox().is_some_and(|inbox| inbox.allows(action, message.kind)) {
+            return Err(not_offered(self, &account));
+        }
+        if !self.sample && !account.sample {
+            Box::pin(on_network(self, &account, &message.target, action, on)).await?;
+        }
+        let mut changed = self.messages_of(message.conversation).await?;
+        changed.retain(|one| one.id == id || (action == Action::Block && one.author.id == message.author.id));
+        for one in &mut changed {
+            match action {
+                Action::Like => one.liked = on,
+                Action::Hide => one.hidden = on,
+                Action::Block => one.blocked = on,
+            }
+        }
+        self.put_messages(changed).await.map(drop)
+    }
+}
+
+fn not_offered(engine: &Engine, account: &Account) -> ApiError {
+    ApiError::new(Code::BadRequest, engine.texts().replies.action_not_offered(account.network.name()))
+}
+
+async fn on_network(
+    engine: &Engine,
+    account: &Account,
+    target: &Target,
+    action: Action,
+    on: bool,
+) -> Result<(), ApiError> {
+    let (t, handle) = (engine.texts().replies, account.full_handle());
+    if crate::publisher::team::accounts(engine).await.is_some_and(|here| !here.contains(&account.id)) {
+        return Err(ApiError::new(Code::BadRequest, t.login_elsewhere(&handle)));
+    }
+    let adapter = engine.adapter_of(account).await?;
+    let inbox = adapter.inbox().ok_or_else(|| not_offered(engine, account))?;
+    let credential = engine.credential(account).await?;
+    let mut done = inbox.act(&credential, target, action, on, engine.now()).await;
+    if done == Err(CallError::SignInRefused) {
+        let fresh = engine.renew(account, &credential).await?;
+        done = inbox.act(&fresh, target, action, on, engine.now()).await;
+    }
+    done.map_err(|error| match error {
+        CallError::Refused { status: 403, detail } => {
+            ApiError::new(Code::NetworkRefused, t.action_not_permitted(account.network.name(), &handle))
+                .with_detail(detail.as_str())
+        }
+        error => crate::errors::call(&error),
+    })
+}

@@ -1,0 +1,154 @@
+//! Connects the channels of a publishing service (ADR 120).
+
+use std::sync::Arc;
+
+use contract::accounts::Connected;
+use contract::services::{ChannelView, ConnectService, ListServiceChannels, ListServices, ServiceView};
+use contract::vault::Secret;
+use contract::{ApiError, Code};
+use domain::account::Account;
+use domain::service::Service;
+use networks::services::{Channel, Services};
+use networks::{Adapter, CallError, SignedIn};
+
+use crate::connect::parse_server;
+use crate::dispatch::{Call, handler};
+use crate::engine::Engine;
+use crate::errors::{self, storage};
+use crate::sessions::NoSession;
+
+impl Engine {
+    /// The adapter that publishes for this account: its service's, or else its network's.
+    pub async fn adapter_of(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
+        let Some(destination) = account.destination() else { return self.built_in_adapter(account) };
+        let plugin = self.plugin(&destination.plugin).await;
+        let plugin = plugin.map_err(|why| why.error(self, account.network.name()))?;
+        Ok(Arc::new(self.plugin_adapter(&plugin, account.network)?))
+    }
+
+    /// For features that plug-ins don't have.
+    pub(crate) fn built_in_adapter(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
+        match account.service() {
+            Some(service) => Ok(self.services(service)?.adapter(service, account.network)),
+            None => self.adapter(account.network),
+        }
+    }
+
+    pub fn services(&self, service: Service) -> Result<&Services, ApiError> {
+        let unreachable = || ApiError::new(Code::Unreachable, self.texts().services.unreachable(service.name()));
+        self.ports.networks.services().ok_or_else(unreachable)
+    }
+
+    pub fn service_error(&self, service: Service, error: &CallError) -> ApiError {
+        let (t, name) = (self.texts().services, service.name());
+        let message = match error {
+            CallError::SignInRefused => t.wrong_key(name),
+            CallError::RateLimited { .. } => t.out_of_quota(name),
+            CallError::Blocked { .. } => t.blocked(name),
+            CallError::Refused { status: 404, .. } => t.wrong_url(name),
+            CallError::Refused { detail, .. } => detail.to_string(),
+            _ => t.unreachable(name),
+        };
+        ApiError { message, ..errors::call(error) }
+    }
+
+    /// The channels of the key that a connected account uses, on `server` if one is given.
+    pub async fn connected_channels(
+        &self,
+        service: Service,
+        server: &str,
+    ) -> Result<Vec<(Channel, SignedIn)>, ApiError> {
+        let (server, accounts) = (parse_server(server)?, self.accounts().await?);
+        let key_needed = || ApiError::new(Code::BadRequest, self.texts().services.key_needed(service.name()));
+        let account = accounts.values().find(|account| {
+            let is_there = server.as_ref().is_none_or(|server| account.server == server.origin());
+            account.service() == Some(service) && account.can_publish() && is_there
+        });
+        let credential = self.credential(account.ok_or_else(key_needed)?).await.map_err(|error| match error {
+            NoSession::Reconnect => key_needed(),
+            NoSession::Later(error) => error,
+        })?;
+        let found = self.services(service)?.channels_of(&credential, self.now()).await;
+        found.map_err(|error| self.service_error(service, &error))
+    }
+
+    pub async fn channels(
+        &self,
+        service: Service,
+        server: &str,
+        key: Secret,
+    ) -> Result<Vec<(Channel, SignedIn)>, ApiError> {
+        let server = parse_server(server)?;
+        let found = self.services(service)?.channels(service, server.as_ref(), &key.0.into(), self.now()).await;
+        found.map_err(|error| self.service_error(service, &error))
+    }
+}
+
+#[handler]
+async fn list_services(_: &Call, _: ListServices) -> Result<Vec<ServiceView>, ApiError> {
+    let view = |service: Service| {
+        let descriptor = service.descriptor();
+        ServiceView {
+            service,
+            name: descriptor.name.to_owned(),
+            networks: service.networks().collect(),
+            key_page: descriptor.key_page.to_owned(),
+            self_hosted: descriptor.self_hosted,
+            fetches_media: descriptor.fetches_media,
+            verified: descriptor.verified.is_by_a_server(),
+        }
+    };
+    Ok(Service::ALL.map(view).into())
+}
+
+#[handler]
+async fn list_service_channels(call: &Call, command: ListServiceChannels) -> Result<Vec<ChannelView>, ApiError> {
+    let engine = &call.engine;
+    engine.not_sample()?;
+    let found = engine.channels(command.service, &command.server, command.key).await?;
+    let accounts = engine.store.accounts().await.map_err(|error| storage(&error))?;
+    let view = |(channel, signed_in): (Channel, SignedIn)| {
+        let SignedIn { server, profile, .. } = signed_in;
+        let is_same = |account: &&Account| {
+            !account.removed && account.server == server.origin() && account.profile.remote_id == profile.remote_id
+        };
+        ChannelView {
+            account: accounts.iter().find(is_same).map(|account| account.id),
+            id: channel.id,
+            name: profile.display_name,
+            handle: profile.handle,
+            network: channel.network,
+            kind: channel.kind,
+            disabled: channel.disabled,
+        }
+    };
+    Ok(found.into_iter().map(view).collect())
+}
+
+#[handler]
+async fn connect_service(call: &Call, command: ConnectService) -> Result<Vec<Connected>, ApiError> {
+    let ConnectService { service, key, server, channels, reconnect } = command;
+    let (engine, name) = (&call.engine, service.name());
+    let t = engine.texts().services;
+    engine.may_connect()?;
+    if reconnect.is_some() && channels.len() != 1 {
+        return Err(ApiError::new(Code::BadRequest, t.choose_one()));
+    }
+    let mut found = engine.channels(service, &server, key).await?;
+    found.retain(|(channel, _)| channels.contains(&channel.id));
+    if found.is_empty() || !channels.iter().all(|id| found.iter().any(|(channel, _)| channel.id == *id)) {
+        return Err(ApiError::new(Code::BadRequest, t.choose_listed(name)));
+    }
+    let usable = |(channel, signed_in): (Channel, SignedIn)| match channel.network {
+        Some(network) if !channel.disabled => Ok((network, signed_in)),
+        Some(_) => Err(ApiError::new(Code::BadRequest, t.channel_disabled(&signed_in.profile.handle, name))),
+        None => Err(ApiError::new(Code::BadRequest, t.channel_unsupported(&signed_in.profile.handle, name))),
+    };
+    let chosen = found.into_iter().map(usable).collect::<Result<Vec<_>, _>>()?;
+    let mut connected = Vec::new();
+    for (network, signed_in) in chosen {
+        connected.push(Connected { account: engine.keep_account(network, signed_in, reconnect).await? });
+    }
+    engine.wake.notify_one();
+    Ok(connected)
+}

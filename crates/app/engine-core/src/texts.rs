@@ -1,0 +1,37 @@
+//! The engine's texts, from `locales/*/engine-*.ftl`. `Engine::texts` has them in the user's language.
+
+mod reports;
+
+locale::texts! {
+    "engine-":
+    automations,
+    backup,
+    best_times,
+    campaigns,
+    catalogue,
+    connect,
+    connection_check,
+    edits,
+    feeds,
+    inbox,
+    listening,
+    machine,
+    notices,
+    plugin_accounts,
+    publisher,
+    recommendations,
+    remote_scheduling,
+    replies,
+    reports,
+    semantic_search,
+    services,
+    sorting,
+    trends,
+    vault,
+}
+
+impl Texts {
+    pub fn metrics(&self) -> analytics::definitions::MetricsTexts {
+        analytics::definitions::texts(self.language).metrics
+    }
+}

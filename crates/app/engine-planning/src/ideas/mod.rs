@@ -1,0 +1,141 @@
+use std::collections::BTreeMap;
+
+use contract::ApiError;
+use contract::ideas::{
+    ColumnView, DeleteColumn, DeleteIdea, DraftIdea, GetIdeas, IdeaBoard, IdeaSaved, IdeaView, MoveColumn, MoveIdea,
+    SaveColumn, SaveIdea,
+};
+use contract::posts::Written;
+use contract::program::Saved;
+use domain::document::idea_photo::IdeaPhoto;
+use domain::id::{ColumnId, IdeaId, PersonaId, PostId};
+use domain::idea::{Board, Idea, IdeaText};
+use domain::post::{Content, Draft, Image, Target};
+use domain::{Key, Mutation, Record, Reject};
+use engine_core::dispatch::{Call, handler};
+use engine_core::errors::storage;
+
+#[handler]
+async fn get_ideas(call: &Call, _: GetIdeas) -> Result<IdeaBoard, ApiError> {
+    let store = &call.engine.store;
+    let board = board(call).await?;
+    let ideas = store.ideas().await.map_err(|error| storage(&error))?;
+    let posts: Vec<PostId> = ideas.iter().filter_map(|idea| idea.post).collect();
+    let statuses = store.statuses(&posts).await.map_err(|error| storage(&error))?;
+    let mut ideas: BTreeMap<IdeaId, Idea> = ideas.into_iter().map(|idea| (idea.id, idea)).collect();
+    let photos = call.engine.documents::<IdeaPhoto>().await?;
+    let photos: BTreeMap<_, _> = photos.iter().filter_map(|photo| photo.text.idea.zip(photo.text.media)).collect();
+    let mut view = |idea: IdeaId| {
+        let idea = ideas.remove(&idea)?;
+        let status = idea.post.and_then(|post| statuses.get(&post).copied());
+        Some(IdeaView { status, photo: photos.get(&idea.id).copied(), idea })
+    };
+    let columns = board.columns.into_iter().map(|column| ColumnView {
+        column: column.id,
+        name: column.name,
+        ideas: column.ideas.into_iter().filter_map(&mut view).collect(),
+    });
+    Ok(IdeaBoard { columns: columns.collect() })
+}
+
+#[handler]
+async fn save_idea(call: &Call, command: SaveIdea) -> Result<IdeaSaved, ApiError> {
+    let SaveIdea { idea, text, column, base } = command;
+    let (idea, mutation) = match idea {
+        Some(idea) => (idea, Mutation::EditIdea { idea, text, base }),
+        None => {
+            let idea = IdeaId::new(call.engine.fresh_id()?);
+            let column = match column {
+                Some(column) => column,
+                None => board(call).await?.columns.first().map(|column| column.id).ok_or(Reject::NotFound)?,
+            };
+            (idea, Mutation::AddIdea { idea, text, column })
+        }
+    };
+    Ok(IdeaSaved { idea, undo: call.engine.mutate(mutation).await?.undo() })
+}
+
+#[handler]
+async fn move_idea(call: &Call, command: MoveIdea) -> Result<Saved, ApiError> {
+    let MoveIdea { idea, column, before } = command;
+    call.saved(Mutation::MoveIdea { idea, column, before }).await
+}
+
+#[handler]
+async fn delete_idea(call: &Call, command: DeleteIdea) -> Result<Saved, ApiError> {
+    call.saved(Mutation::DeleteIdea { idea: command.idea }).await
+}
+
+#[handler]
+async fn draft_idea(call: &Call, command: DraftIdea) -> Result<Written, ApiError> {
+    let engine = &call.engine;
+    let Record::Idea(idea) = engine.record(Key::Idea(command.idea)).await? else {
+        return Err(Reject::NotFound.into());
+    };
+    let mut base = Content::text(words(&idea.text));
+    let photo = engine.document::<IdeaPhoto>(IdeaPhoto::id(idea.id)).await?.and_then(|photo| photo.text.media);
+    if let Some((photo, part)) = photo.zip(base.parts.first_mut())
+        && let Some(Record::Media(media)) =
+            engine.store.record(Key::Media(photo)).await.map_err(|error| storage(&error))?
+    {
+        part.images.push(Image { media: photo, alt: media.alt });
+    }
+    let draft = Draft {
+        title: idea.text.title.clone(),
+        base,
+        labels: idea.text.tags.iter().take(Draft::LABELS_MAX).cloned().collect(),
+        ..draft_of(call, command.persona).await?
+    };
+    let post = PostId::new(engine.fresh_id()?);
+    call.write(post, Mutation::DraftIdea { idea: idea.id, post, draft }).await
+}
+
+#[handler]
+async fn save_column(call: &Call, command: SaveColumn) -> Result<Saved, ApiError> {
+    let SaveColumn { column, name } = command;
+    let mutation = match column {
+        Some(column) => Mutation::RenameColumn { column, name },
+        None => {
+            let column = ColumnId::new(call.engine.fresh_id()?);
+            Mutation::AddColumn { column, name, before: None, ideas: Vec::new() }
+        }
+    };
+    call.saved(mutation).await
+}
+
+#[handler]
+async fn move_column(call: &Call, command: MoveColumn) -> Result<Saved, ApiError> {
+    let MoveColumn { column, before } = command;
+    call.saved(Mutation::MoveColumn { column, before }).await
+}
+
+#[handler]
+async fn delete_column(call: &Call, command: DeleteColumn) -> Result<Saved, ApiError> {
+    call.saved(Mutation::DeleteColumn { column: command.column }).await
+}
+
+/// An empty post in the name of a persona: it goes to her accounts, with her tags on its links.
+pub async fn draft_of(call: &Call, persona: Option<PersonaId>) -> Result<Draft, ApiError> {
+    let Some(id) = persona else { return Ok(Draft::default()) };
+    let text = match call.engine.record(Key::Persona(id)).await? {
+        Record::Persona(persona) if !persona.deleted => persona.text,
+        _ => return Err(Reject::NotFound.into()),
+    };
+    let known = call.engine.accounts().await?;
+    let usable = text.accounts.into_iter().filter(|id| known.get(id).is_some_and(|account| !account.removed));
+    let targets = usable.map(|account| Target { account, variant: None }).collect();
+    Ok(Draft { persona, targets, link_tags: text.link_tags, ..Draft::default() })
+}
+
+async fn board(call: &Call) -> Result<Board, ApiError> {
+    match call.engine.store.record(Key::Board(Board::ID)).await.map_err(|error| storage(&error))? {
+        Some(Record::Board(board)) => Ok(board),
+        _ => Ok(Board::blank()),
+    }
+}
+
+/// What a post begins with: the note, or the title of an idea without one, and where it came from.
+fn words(idea: &IdeaText) -> String {
+    let text = if idea.note.trim().is_empty() { idea.title.as_str() } else { idea.note.trim() };
+    if idea.link.is_empty() || text.contains(&idea.link) { text.to_owned() } else { format!("{text}\n\n{}", idea.link) }
+}

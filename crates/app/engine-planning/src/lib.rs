@@ -1,0 +1,22 @@
+//! Writing and planning posts: the calendar, queues, ideas, campaigns, undo and exports.
+
+pub mod audiences;
+pub mod campaigns;
+mod changes;
+mod comments;
+mod contacts;
+mod emoji;
+mod entries;
+pub mod export;
+mod guests;
+pub mod ideas;
+mod instagram_grid;
+mod personas;
+pub mod posts;
+pub mod queues;
+mod snippets;
+mod trash;
+
+/// Marks this crate's command handlers.
+#[derive(Debug)]
+pub struct Handlers;

@@ -1,0 +1,13 @@
+//! Writing, scheduling and listing posts.
+
+pub mod cards;
+mod commands;
+mod join;
+mod language;
+pub mod many;
+mod people;
+pub(crate) mod reading;
+pub mod repeats;
+mod upcoming;
+pub(crate) mod versions;
+mod zones;

@@ -1,0 +1,51 @@
+//! Posts that are still to go out.
+
+use std::sync::Arc;
+
+use contract::ApiError;
+use contract::program::Publishing;
+use contract::remote_scheduling::RemoteWarning;
+use contract::upcoming::{Blocked, GetUpcoming, Upcoming};
+use engine_core::dispatch::{Call, handler};
+use engine_core::errors::storage;
+use engine_core::lines::{Accounts, line_of};
+use engine_core::publisher::remote_scheduling::{Survey, UPCOMING};
+use engine_core::publisher::{blocked, team};
+use store::{Order, PostFilter};
+
+pub(crate) async fn blocked(call: &Call, accounts: &Accounts) -> Result<Vec<Blocked>, ApiError> {
+    let t = call.engine.texts().publisher;
+    let view = |one: blocked::BlockedPost| Blocked {
+        line: line_of(&one.post, accounts, Vec::new()),
+        by: one.by,
+        sentence: t.blocked(one.by).to_owned(),
+    };
+    Ok(blocked::listed(&call.engine).await?.into_iter().map(view).collect())
+}
+
+#[handler]
+async fn get_upcoming(call: &Call, _: GetUpcoming) -> Result<Upcoming, ApiError> {
+    let mut engines = call.host.teams().engines();
+    engines.push(Arc::clone(call.host.teams().own()));
+    let mut upcoming = Upcoming::default();
+    for engine in engines.iter().filter(|engine| engine.publishing() != Publishing::Elsewhere) {
+        let accounts = match team::accounts(engine).await {
+            Some(here) if here.is_empty() => continue,
+            here => here.into_iter().flatten().collect(),
+        };
+        let survey = Survey::take(engine).await?;
+        let copies = survey.copies().await?;
+        let mut warnings = copies.iter().filter(|one| survey.is_here(one.account.id)).map(|one| survey.warning(one));
+        upcoming.withdrawing |= warnings.any(|warning| warning.is_some_and(|one| one != RemoteWarning::Overdue));
+        let handed_over = survey.posts_handed_over(&copies).await?;
+        let filter = PostFilter { statuses: UPCOMING.to_vec(), accounts, ..PostFilter::default() };
+        let posts = engine.store.posts_count(&filter).await.map_err(|error| storage(&error))?;
+        upcoming.posts += posts.saturating_sub(handed_over.len() as u64);
+        let limit = u32::try_from(handed_over.len() + 1).unwrap_or(u32::MAX);
+        let first = engine.store.posts_page(&filter, Order::DueFirst, None, limit).await;
+        let rows = first.map_err(|error| storage(&error))?.rows.into_iter();
+        let due = rows.filter(|row| !handed_over.contains(&row.id)).filter_map(|row| row.due_at);
+        upcoming.next = due.chain(upcoming.next).min();
+    }
+    Ok(upcoming)
+}

@@ -1,0 +1,233 @@
+//! What a PDF report says. A figure that no network reported is left out, or shown as a dash.
+
+use std::collections::BTreeMap;
+
+use contract::analytics::{Group, Insights, Interval, Point};
+use contract::campaigns::CampaignResults;
+use contract::inbox_insights::InboxInsights;
+use domain::document::report_preset::{ReportPreset, Section};
+use domain::id::PostId;
+use domain::metrics::{Demographic, Summary};
+use engine_core::texts::ReportsTexts;
+use jiff::tz::TimeZone;
+use report::{Block, Chart, ChartKind, KeyFigure, Picture, Row, Table, Value};
+
+use super::figures::{Figure, name, number, shown};
+
+/// Rows of a breakdown, and of one dimension of an audience.
+const GROUPS_MAX: usize = 20;
+const DEMOGRAPHICS_MAX: usize = 5;
+
+#[derive(Debug)]
+pub(super) struct Content<'a> {
+    pub t: &'static ReportsTexts,
+    pub settings: &'a ReportPreset,
+    /// Its `posts` are the best ones.
+    pub insights: &'a Insights,
+    pub zone: &'a TimeZone,
+    /// By account name.
+    pub demographics: &'a [(String, Vec<Demographic>)],
+    pub pictures: &'a BTreeMap<PostId, Picture>,
+    pub inbox: &'a InboxInsights,
+    pub campaigns: &'a [CampaignResults],
+}
+
+impl Content<'_> {
+    pub fn is_empty(&self) -> bool {
+        let totals = &self.insights.totals;
+        totals.summary.posts == 0 && totals.followers.is_none() && totals.activity == Default::default()
+    }
+
+    /// `summary`: the assistant's text and its model.
+    pub fn blocks(&self, summary: Option<(String, String)>) -> Vec<Block> {
+        let t = self.t;
+        let mut blocks = vec![match self.is_empty() {
+            true => Block::Paragraph(t.empty().to_owned()),
+            false => Block::KeyFigures(self.key_figures()),
+        }];
+        let mut section = |title: &str, content: Vec<Block>| {
+            if !content.is_empty() {
+                blocks.push(Block::Heading(title.to_owned()));
+                blocks.extend(content);
+            }
+        };
+        let note = Some(self.settings.note.clone()).filter(|note| !note.is_empty()).map(Block::Paragraph);
+        let written =
+            summary.into_iter().flat_map(|(text, model)| [Block::Paragraph(text), Block::Note(t.written_by(&model))]);
+        section(t.summary(), note.into_iter().chain(written).collect());
+        let with_charts = self.settings.has(Section::Charts);
+        section(t.root().campaigns.title(), super::campaigns::blocks(self.campaigns, with_charts, t));
+        for kind in Section::ALL.into_iter().filter(|kind| self.settings.has(*kind)) {
+            match kind {
+                // older releases couldn't read a preset that named a section for the inbox
+                Section::Audience => {
+                    section(t.audience(), if self.is_empty() { Vec::new() } else { self.audience() });
+                    section(t.inbox(), super::inbox::blocks(self.inbox, t));
+                }
+                _ if self.is_empty() => {}
+                Section::Charts => section(t.over_time(), self.charts()),
+                Section::BestPosts => section(t.best_posts(), self.best_posts().into_iter().collect()),
+                Section::Breakdowns => section(t.breakdowns(), self.breakdowns()),
+                Section::Definitions => section(t.definitions(), self.definitions()),
+            }
+        }
+        blocks
+    }
+
+    pub fn key_figures(&self) -> Vec<KeyFigure> {
+        let (t, Insights { totals, previous_totals, .. }) = (self.t, self.insights);
+        let followers = totals.followers.map(|followers| KeyFigure {
+            label: name(self.insights, "followers"),
+            value: t.count(followers),
+            change: totals.follower_change.map(|change| t.in_period(&t.signed(change))).unwrap_or_default(),
+            rose: totals.follower_change.filter(|change| *change != 0).map(|change| change > 0),
+        });
+        let of_posts = Figure::ALL.into_iter().filter_map(|figure| {
+            let (now, before) = (figure.of(&totals.summary), figure.of(&previous_totals.summary));
+            let is = number(&now)?;
+            // without posts before there is nothing to compare with
+            let was = number(&before).filter(|_| previous_totals.summary.posts > 0);
+            let relative = was.filter(|was| *was > 0.0).map(|was| format!("{} · ", t.signed_percent(is / was - 1.0)));
+            let change = was.map(|_| format!("{}{}", relative.unwrap_or_default(), t.before(&shown(&before, t))));
+            Some(KeyFigure {
+                label: figure.name(self.insights),
+                value: shown(&now, t),
+                change: change.unwrap_or_default(),
+                rose: was.filter(|was| was.total_cmp(&is).is_ne()).map(|was| is > was),
+            })
+        });
+        followers.into_iter().chain(of_posts).collect()
+    }
+
+    fn charts(&self) -> Vec<Block> {
+        let (t, insights) = (self.t, self.insights);
+        let chart = |title: String, kind: ChartKind, read: &dyn Fn(&Point) -> Option<u64>| {
+            let series =
+                |points: &[Point]| points.iter().map(|point| read(point).map(|count| count as f64)).collect::<Vec<_>>();
+            let (values, mut comparison) = (series(&insights.series), series(&insights.previous_series));
+            let mut legend = if insights.interval == Interval::Week { t.by_week() } else { t.by_day() }.to_owned();
+            if comparison.iter().any(Option::is_some) {
+                legend = format!("{legend} · {}", if kind == ChartKind::Bars { t.grey() } else { t.dashed() });
+            } else {
+                comparison.clear();
+            }
+            let labels = insights.series.iter().map(|point| t.day(point.day)).collect();
+            let has_values = values.iter().any(Option::is_some);
+            let chart = Chart { title, legend, kind, labels, values, comparison, decimal_mark: t.decimal_mark() };
+            has_values.then_some(Block::Chart(chart))
+        };
+        // a sum over fewer accounts would look like growth
+        let accounts = insights.series.iter().map(|point| point.follower_accounts).max();
+        let followers = |point: &Point| point.followers.filter(|_| Some(point.follower_accounts) == accounts);
+        let (views, engagements) = (Figure::Views.name(insights), Figure::Engagements.name(insights));
+        let charts = [
+            chart(name(insights, "followers"), ChartKind::Level, &followers),
+            chart(views.clone(), ChartKind::Bars, &|point| point.summary.figures.views)
+                .or_else(|| chart(t.activity(&views), ChartKind::Line, &|point| point.activity.views)),
+            chart(engagements.clone(), ChartKind::Bars, &|point| point.summary.engagements)
+                .or_else(|| chart(t.activity(&engagements), ChartKind::Line, &|point| point.activity.engagements)),
+        ];
+        charts.into_iter().flatten().collect()
+    }
+
+    /// Those of the figures that the period has.
+    fn known(&self, figures: &[Figure]) -> Vec<Figure> {
+        figures.iter().copied().filter(|figure| figure.of(&self.insights.totals.summary) != Value::Empty).collect()
+    }
+
+    fn columns(&self, first: &str, figures: &[Figure]) -> Vec<String> {
+        std::iter::once(first.to_owned()).chain(figures.iter().map(|figure| figure.name(self.insights))).collect()
+    }
+
+    fn best_posts(&self) -> Option<Block> {
+        let t = self.t;
+        let figures =
+            self.known(&[Figure::Views, Figure::Likes, Figure::Replies, Figure::Reposts, Figure::Engagements]);
+        let rows = self.insights.posts.iter().map(|post| {
+            let day = t.full_day(self.zone.to_datetime(post.measured.published_at).date());
+            Row {
+                text: if post.measured.text.trim().is_empty() { t.no_text() } else { post.measured.text.as_str() }
+                    .to_owned(),
+                detail: format!("{day} · {} · {}", post.network.name(), post.handle),
+                link: Some(post.measured.url.clone()),
+                picture: post.measured.post.and_then(|id| self.pictures.get(&id)).cloned(),
+                figures: figures.iter().map(|figure| shown(&figure.of_post(post), t)).collect(),
+            }
+        });
+        let rows: Vec<Row> = rows.collect();
+        (!rows.is_empty()).then(|| Block::Table(Table { columns: self.columns(t.post(), &figures), rows }))
+    }
+
+    fn breakdowns(&self) -> Vec<Block> {
+        let (t, insights) = (self.t, self.insights);
+        let figures = self.known(&[
+            Figure::Posts,
+            Figure::Views,
+            Figure::Engagements,
+            Figure::RateByViews,
+            Figure::RateByFollowers,
+        ]);
+        let cells = |summary: &Summary| figures.iter().map(|figure| shown(&figure.of(summary), t)).collect::<Vec<_>>();
+        let accounts = insights.by_account.iter().map(|account| {
+            let change = account.follower_change.map(|change| format!(" ({})", t.signed(change))).unwrap_or_default();
+            let followers = account
+                .followers
+                .map(|count| format!(" · {}: {}{change}", name(insights, "followers"), t.count(count)));
+            let detail = format!("{}{}", account.network.name(), followers.unwrap_or_default());
+            Row { text: account.name.clone(), detail, figures: cells(&account.summary), ..Row::default() }
+        });
+        let accounts = Table { columns: self.columns(t.account(), &figures), rows: accounts.collect() };
+        let groups = [
+            (t.network(), named(&insights.by_network)),
+            (t.persona(), named(&insights.by_persona)),
+            (t.format(), named(&insights.by_format)),
+            (t.label(), named(&insights.by_label)),
+        ];
+        // a single group would repeat the totals
+        let groups = groups.into_iter().filter(|(_, groups)| groups.len() > 1).map(|(first, groups)| {
+            let rows = groups.into_iter().map(|(name, summary)| Row {
+                text: name.to_owned(),
+                figures: cells(summary),
+                ..Row::default()
+            });
+            Table { columns: self.columns(first, &figures), rows: rows.collect() }
+        });
+        std::iter::once(accounts).chain(groups).filter(|table| !table.rows.is_empty()).map(Block::Table).collect()
+    }
+
+    fn audience(&self) -> Vec<Block> {
+        let t = self.t;
+        let mut blocks = Vec::new();
+        for (account, groups) in self.demographics {
+            for (dimension, title) in t.dimensions() {
+                let mut groups: Vec<&Demographic> =
+                    groups.iter().filter(|group| group.dimension == dimension).collect();
+                groups.sort_by(|a, b| b.share.total_cmp(&a.share));
+                let rows = groups.into_iter().take(DEMOGRAPHICS_MAX).map(|group| {
+                    let share =
+                        format!("{}{}", if group.is_upper_bound { "< " } else { "" }, t.percent(group.share, 0));
+                    Row { text: group.value.clone(), figures: vec![share], ..Row::default() }
+                });
+                let table = Table {
+                    columns: vec![format!("{title} · {account}"), t.share().to_owned()],
+                    rows: rows.collect(),
+                };
+                blocks.extend((!table.rows.is_empty()).then_some(Block::Table(table)));
+            }
+        }
+        blocks
+    }
+
+    fn definitions(&self) -> Vec<Block> {
+        let mut used: Vec<&str> = self.known(&Figure::ALL).into_iter().map(Figure::key).collect();
+        used.extend(self.insights.totals.followers.map(|_| "followers"));
+        let definitions =
+            self.insights.definitions.iter().filter(|definition| used.contains(&definition.figure.as_str()));
+        let notes = definitions.map(|definition| format!("{}: {}", definition.name, definition.text));
+        notes.chain([self.t.dash().to_owned()]).map(Block::Note).collect()
+    }
+}
+
+fn named<K>(groups: &[Group<K>]) -> Vec<(&str, &Summary)> {
+    groups.iter().take(GROUPS_MAX).map(|group| (group.name.as_str(), &group.summary)).collect()
+}

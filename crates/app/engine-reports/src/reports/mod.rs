@@ -1,0 +1,140 @@
+//! The commands of reports and their presets.
+
+mod campaigns;
+mod content;
+mod figures;
+mod inbox;
+mod render;
+mod sheets;
+
+use std::path::Path;
+
+use contract::program::Saved;
+use contract::reports::{
+    DeleteReportPreset, ExportReport, ExportedReport, GetReportDefaults, ListReportPresets, OpenReport, ReportDefaults,
+    ReportFormat, ReportPresetSaved, ReportPresets, SaveReportAs, SaveReportPreset,
+};
+use contract::{ApiError, Code};
+use domain::document::report_preset::ReportPreset;
+use domain::id::{DocumentId, MediaId};
+use domain::{Key, Reject};
+use engine_core::blocking::blocking;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use engine_core::errors::storage_io;
+
+use self::render::{DEFAULT_COLOR, render};
+
+/// How the folder of each report begins.
+const FOLDER: &str = "sendoff-report";
+
+#[derive(Debug)]
+pub struct RenderedReport {
+    pub file_name: String,
+    pub title: String,
+    pub pdf: Vec<u8>,
+}
+
+/// The PDF of a saved preset, for its period as of today.
+pub async fn render_report_preset(engine: &Engine, preset: DocumentId) -> Result<RenderedReport, ApiError> {
+    let settings = report_preset(engine, preset).await?;
+    let rendered = render(engine, &settings, (None, None), ReportFormat::Pdf).await?;
+    Ok(RenderedReport { file_name: rendered.file_name, title: rendered.title, pdf: rendered.bytes })
+}
+
+async fn report_preset(engine: &Engine, preset: DocumentId) -> Result<ReportPreset, ApiError> {
+    Ok(engine.document::<ReportPreset>(preset).await?.ok_or(Reject::NotFound)?.text)
+}
+
+#[handler]
+async fn export_report(call: &Call, command: ExportReport) -> Result<ExportedReport, ApiError> {
+    let ExportReport { format, preset, settings, persona, from, to } = command;
+    let mut settings = match (preset, settings) {
+        (Some(_), Some(_)) => {
+            return Err(ApiError::new(Code::BadRequest, "Give `preset` or `settings`, not both."));
+        }
+        (Some(preset), None) => report_preset(&call.engine, preset).await?,
+        (None, settings) => {
+            settings.unwrap_or_default().checked_for_export().map_err(|error| Reject::Field { error })?
+        }
+    };
+    settings.persona = persona.or(settings.persona);
+    let rendered = render(&call.engine, &settings, (from, to), format).await?;
+    let documents = call.host.documents();
+    let path =
+        engine_planning::export::save(documents, FOLDER, call.engine.now(), rendered.file_name, rendered.bytes).await?;
+    let (period, posts) = (rendered.insights.period, rendered.insights.totals.summary.posts);
+    Ok(ExportedReport {
+        path,
+        from: period.from,
+        to: period.to,
+        posts,
+        pages: rendered.pages,
+        warnings: rendered.warnings,
+    })
+}
+
+/// Accepts only a file that `export_report` wrote: opening an arbitrary path would start programs.
+fn exported_report<'a>(call: &Call, path: &'a str) -> Result<&'a Path, ApiError> {
+    let path = Path::new(path);
+    let is_ours = |folder: &Path| {
+        folder.parent() == Some(call.host.documents())
+            && folder.file_name().and_then(|name| name.to_str()).is_some_and(|name| name.starts_with(FOLDER))
+    };
+    let is_report =
+        path.extension().is_some_and(|extension| ["pdf", "csv", "xlsx"].iter().any(|known| extension == *known));
+    if !is_report || !path.parent().is_some_and(is_ours) || !path.is_file() {
+        return Err(ApiError::new(Code::NotFound, "There is no such report. It may have been moved or deleted."));
+    }
+    Ok(path)
+}
+
+#[handler]
+async fn save_report_as(call: &Call, command: SaveReportAs) -> Result<Option<String>, ApiError> {
+    let (report, opener) = (exported_report(call, &command.path)?.to_owned(), call.engine.ports.opener.clone());
+    let saving = blocking(move || {
+        let name = report.file_name().unwrap_or_default().to_string_lossy();
+        let chosen = opener.ask_where_to_save(&name).map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
+        let Some(copy) = chosen else { return Ok(None) };
+        let written = std::fs::read(&report).and_then(|bytes| engine_core::files::replace(&copy, &bytes));
+        written.map(|()| Some(copy.display().to_string())).map_err(|error| storage_io(&error))
+    });
+    saving.await?
+}
+
+#[handler]
+async fn get_report_defaults(call: &Call, _: GetReportDefaults) -> Result<ReportDefaults, ApiError> {
+    let brand = crate::brand::brand(&call.engine).await?;
+    let [red, green, blue] = brand.as_ref().and_then(|brand| brand.colour).unwrap_or(DEFAULT_COLOR);
+    let logo = brand.and_then(|brand| brand.logo).map(|bytes| MediaId::of(&bytes));
+    Ok(ReportDefaults { color: format!("#{red:02x}{green:02x}{blue:02x}"), logo })
+}
+
+#[handler]
+async fn open_report(call: &Call, command: OpenReport) -> Result<(), ApiError> {
+    let path = exported_report(call, &command.path)?;
+    let failed = |error| ApiError::new(Code::Internal, "No program could open the report.").with_detail(error);
+    call.engine.ports.opener.open_file(path).map_err(failed)
+}
+
+#[handler]
+async fn list_report_presets(call: &Call, _: ListReportPresets) -> Result<ReportPresets, ApiError> {
+    let mut presets = call.engine.documents::<ReportPreset>().await?;
+    presets.sort_by_cached_key(|preset| preset.text.name.to_lowercase());
+    Ok(presets)
+}
+
+#[handler]
+async fn save_report_preset(call: &Call, command: SaveReportPreset) -> Result<ReportPresetSaved, ApiError> {
+    let SaveReportPreset { preset, text, base } = command;
+    for key in text.persona.map(Key::Persona).into_iter().chain(text.logo.map(Key::Media)) {
+        call.engine.record(key).await?;
+    }
+    let (preset, undo) = call.engine.save_document(preset, &text, base.as_ref()).await?;
+    Ok(ReportPresetSaved { preset, undo })
+}
+
+#[handler]
+async fn delete_report_preset(call: &Call, command: DeleteReportPreset) -> Result<Saved, ApiError> {
+    call.engine.delete_document::<ReportPreset>(command.preset).await
+}

@@ -1,0 +1,252 @@
+//! Gathers a report's figures and writes them in one format.
+
+use std::collections::BTreeMap;
+
+use contract::ApiError;
+use contract::analytics::{Filter, GetInsights, Insights, Interval, Sort};
+use contract::assistant::{SuggestText, Task};
+use contract::inbox_insights::{GetInboxInsights, InboxInsights};
+use contract::posts::ImageSize;
+use contract::reports::ReportFormat;
+use domain::document::report_preset::{Paper, ReportPreset};
+use domain::id::PostId;
+use domain::metrics::Source;
+use domain::{Key, Record};
+use engine_assistant::ai::suggest::suggest;
+use engine_core::blocking::blocking;
+use engine_core::engine::Engine;
+use engine_core::errors::{internal, storage};
+use engine_core::images;
+use engine_core::texts::ReportsTexts;
+use engine_core::thumbnails::first_media;
+use engine_planning::campaigns::results::reported_campaigns;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use report::{Logo, Picture, Report, Rgb};
+
+use super::content::Content;
+use super::{campaigns, inbox, sheets};
+
+pub(super) const DEFAULT_COLOR: Rgb = [43, 85, 217];
+const BEST_POSTS: u32 = 10;
+/// Rows of a CSV file or a sheet.
+const POSTS_MAX: u32 = 100_000;
+/// Pixels of a logo's longer side.
+const LOGO_SIDE: u32 = 640;
+/// Pixels of a post's picture before it is cropped to a square.
+const PICTURE_SIDE: u32 = 200;
+const SUMMARY_CHARACTERS: u32 = 700;
+
+#[derive(Debug)]
+pub(super) struct Rendered {
+    pub title: String,
+    pub file_name: String,
+    pub bytes: Vec<u8>,
+    pub insights: Insights,
+    pub pages: Option<u32>,
+    pub warnings: Vec<String>,
+}
+
+struct Renderer<'a> {
+    engine: &'a Engine,
+    t: &'static ReportsTexts,
+    settings: &'a ReportPreset,
+    filter: Filter,
+    insights: Insights,
+    zone: TimeZone,
+    /// The persona's name, if the report is about one.
+    client: Option<String>,
+    warnings: Vec<String>,
+}
+
+/// `from` and `to` replace the period of the settings.
+#[boxed::boxed]
+pub(super) async fn render(
+    engine: &Engine,
+    settings: &ReportPreset,
+    (from, to): (Option<Date>, Option<Date>),
+    format: ReportFormat,
+) -> Result<Rendered, ApiError> {
+    engine.require_feature(domain::plan::Feature::Reports).await?;
+    let t = &engine.texts().reports;
+    let zone = TimeZone::get(&engine.zone()).map_err(|error| internal(&error))?;
+    let client = match settings.persona {
+        Some(persona) => match engine.record(Key::Persona(persona)).await? {
+            Record::Persona(persona) => Some(persona.text.name),
+            _ => None,
+        },
+        None => None,
+    };
+    let (first, last) = settings.period.days(zone.to_datetime(engine.now()).date());
+    let (from, to) = if from.or(to).is_some() { (from, to) } else { (Some(first), Some(last)) };
+    let filter = Filter { persona: settings.persona, accounts: settings.accounts.clone(), ..Filter::default() };
+    let interval = (format == ReportFormat::Xlsx).then_some(Interval::Day);
+    let (sort, limit) = (Sort::Engagements, Some(BEST_POSTS));
+    let request = GetInsights { from, to, filter: filter.clone(), interval, sort, limit, ..GetInsights::default() };
+    let insights = engine.insights(&request).await?;
+
+    let title = if settings.title.is_empty() { t.title() } else { settings.title.as_str() }.to_owned();
+    let mut renderer = Renderer { engine, t, settings, filter, insights, zone, client, warnings: Vec::new() };
+    let (bytes, pages, extension) = match format {
+        ReportFormat::Pdf => renderer.pdf(&title).await.map(|(bytes, pages)| (bytes, Some(pages), "pdf"))?,
+        ReportFormat::Csv => (renderer.spreadsheet(false).await?, None, "csv"),
+        ReportFormat::Xlsx => (renderer.spreadsheet(true).await?, None, "xlsx"),
+    };
+    let Renderer { insights, client, warnings, .. } = renderer;
+    let name = slug(&format!("{} {title}", client.unwrap_or_default()));
+    let file_name = format!("{name}{}-{}.{extension}", insights.period.from, insights.period.to);
+    Ok(Rendered { title, file_name, bytes, insights, pages, warnings })
+}
+
+/// Letters and digits, with a hyphen after each word.
+fn slug(text: &str) -> String {
+    let text: String = text.to_lowercase().chars().take(50).collect();
+    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).flat_map(|word| [word, "-"]).collect()
+}
+
+impl Renderer<'_> {
+    fn is_sample(&self) -> bool {
+        self.insights.sources.contains(&Source::Sample)
+    }
+
+    async fn inbox(&self) -> Result<InboxInsights, ApiError> {
+        let (period, interval) = (self.insights.period, Some(self.insights.interval));
+        let (from, to, filter) = (Some(period.from), Some(period.to), self.filter.clone());
+        self.engine.inbox_insights(&GetInboxInsights { from, to, days: None, filter, interval }).await
+    }
+
+    async fn spreadsheet(&mut self, is_workbook: bool) -> Result<Vec<u8>, ApiError> {
+        let (t, period) = (self.t, self.insights.period);
+        let (_, since, until) = self.engine.metric_period(Some(period.from), Some(period.to), None)?;
+        let posts = self.engine.post_results(&self.filter, Some(since), Some(until), POSTS_MAX).await?;
+        if self.insights.totals.summary.posts > u64::from(POSTS_MAX) {
+            self.warnings.push(t.too_many(&t.count(POSTS_MAX.into())));
+        }
+        let mut more = Vec::new();
+        if is_workbook {
+            more = inbox::sheets(&self.inbox().await?, t);
+            more.extend(campaigns::sheet(&reported_campaigns(self.engine, period, &self.filter).await?, t));
+        }
+        let (insights, zone, is_sample) = (self.insights.clone(), self.zone.clone(), self.is_sample());
+        let writing = blocking(move || {
+            let posts = sheets::posts(&posts, &insights, &zone, t);
+            if is_workbook {
+                let mut all = sheets::all(posts, &insights, is_sample, t);
+                all.extend(more);
+                return report::xlsx(&all).map_err(|error| internal(&error));
+            }
+            let rows = posts.rows.iter().map(|row| row.iter().map(report::Value::plain).collect::<Vec<_>>());
+            engine_planning::export::csv_rows(&posts.columns, rows)
+        });
+        writing.await?
+    }
+
+    async fn pdf(&mut self, title: &str) -> Result<(Vec<u8>, u32), ApiError> {
+        let (t, settings, engine) = (self.t, self.settings, self.engine);
+        let mut demographics = Vec::new();
+        for account in &self.insights.by_account {
+            let groups = engine.demographics(account.key).await?.map(|found| found.groups);
+            demographics.extend(groups.map(|groups| (format!("{} {}", account.network.name(), account.name), groups)));
+        }
+        let (pictures, inbox) = (self.pictures().await?, self.inbox().await?);
+        let campaigns = reported_campaigns(engine, self.insights.period, &self.filter).await?;
+        let content = Content {
+            t,
+            settings,
+            insights: &self.insights,
+            zone: &self.zone,
+            demographics: &demographics,
+            pictures: &pictures,
+            inbox: &inbox,
+            campaigns: &campaigns,
+        };
+        let mut summary = None;
+        if settings.summary && !content.is_empty() {
+            match self.summarise(&content).await {
+                Ok(written) => summary = Some(written),
+                Err(reason) => self.warnings.push(t.no_summary(&reason)),
+            }
+        }
+        let brand = crate::brand::brand(engine).await?;
+        let [period, before] =
+            [self.insights.period, self.insights.previous_period].map(|days| t.period(days.from, days.to));
+        let client = self.client.clone().unwrap_or_else(|| match self.insights.by_account.as_slice() {
+            accounts if settings.accounts.is_empty() || accounts.is_empty() => t.all_accounts().to_owned(),
+            accounts => accounts.iter().map(|account| account.name.as_str()).collect::<Vec<_>>().join(", "),
+        });
+        let sample = self.is_sample().then(|| t.sample().to_owned());
+        let author = brand.as_ref().map(|brand| brand.name.clone()).filter(|name| !name.is_empty());
+        let footer = [sample.clone(), author, Some(period.clone()), Some(client.clone())];
+        let mut report = Report {
+            title: title.to_owned(),
+            subtitles: [client, t.compared_with(&period, &before)].into_iter().chain(sample).collect(),
+            footer: footer.into_iter().flatten().collect::<Vec<_>>().join(" · "),
+            language: t.root().language.code().to_owned(),
+            color: settings.rgb().or(brand.as_ref().and_then(|brand| brand.colour)).unwrap_or(DEFAULT_COLOR),
+            logo: None,
+            paper: if settings.paper == Paper::Letter { report::Paper::Letter } else { report::Paper::A4 },
+            blocks: content.blocks(summary),
+        };
+        let (folder, own_logo, brand_logo) =
+            (engine.content_folder(), settings.logo, brand.and_then(|brand| brand.logo));
+        let writing = blocking(move || {
+            let wants_logo = own_logo.is_some() || brand_logo.is_some();
+            let bytes = own_logo.map_or(brand_logo, |id| images::load(&folder, id, ImageSize::Full).ok().flatten());
+            report.logo = bytes.and_then(|bytes| logo(&bytes));
+            report::pdf(&report).map(|pdf| (pdf, wants_logo && report.logo.is_none()))
+        });
+        let (pdf, lacks_logo) = writing.await?.map_err(|error| internal(&error))?;
+        self.warnings.extend(lacks_logo.then(|| t.no_logo().to_owned()));
+        self.warnings
+            .extend((!pdf.missing.is_empty()).then(|| t.no_font(&pdf.missing.iter().take(20).collect::<String>())));
+        Ok((pdf.bytes, u32::try_from(pdf.pages).unwrap_or(u32::MAX)))
+    }
+
+    /// The first picture of each best post. A file that is missing or damaged is left out.
+    async fn pictures(&self) -> Result<BTreeMap<PostId, Picture>, ApiError> {
+        let ids: Vec<PostId> = self.insights.posts.iter().filter_map(|post| post.measured.post).collect();
+        let posts = self.engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
+        let folder = self.engine.content_folder();
+        let decoding = blocking(move || {
+            let pictures = posts.values().filter_map(|post| {
+                let bytes = images::load(&folder, first_media(&post.draft)?, ImageSize::Thumb).ok()??;
+                Some((post.id, square(&bytes)?))
+            });
+            pictures.collect()
+        });
+        decoding.await
+    }
+
+    /// The model sees only the key figures as they are printed, and the assistant refuses any other number.
+    async fn summarise(&self, content: &Content<'_>) -> Result<(String, String), String> {
+        let period = self.t.period(self.insights.period.from, self.insights.period.to);
+        let facts = content.key_figures().into_iter().map(|figure| match figure.change.is_empty() {
+            true => format!("{}: {}", figure.label, figure.value),
+            false => format!("{}: {} ({})", figure.label, figure.value, figure.change),
+        });
+        let request = SuggestText {
+            task: Task::Summarise,
+            text: std::iter::once(period).chain(facts).collect::<Vec<_>>().join("\n"),
+            persona: self.settings.persona,
+            language: self.t.root().language.code().parse().ok(),
+            max_characters: Some(SUMMARY_CHARACTERS),
+            ..SuggestText::default()
+        };
+        let answer = suggest(self.engine, request).await.map_err(|error| error.message)?;
+        let passed = answer.suggestions.into_iter().find(|suggestion| suggestion.is_clean());
+        passed.map(|suggestion| (suggestion.text, answer.model)).ok_or_else(|| self.t.unchecked_summary().to_owned())
+    }
+}
+
+fn square(bytes: &[u8]) -> Option<Picture> {
+    let whole = image::load_from_memory(&imaging::thumbnail(bytes, PICTURE_SIDE).ok()?).ok()?;
+    let side = whole.width().min(whole.height());
+    let middle = whole.crop_imm((whole.width() - side) / 2, (whole.height() - side) / 2, side, side);
+    Some(Picture { width: side, height: side, rgba: middle.into_rgba8().into_raw() })
+}
+
+fn logo(bytes: &[u8]) -> Option<Logo> {
+    let small = imaging::thumbnail(bytes, LOGO_SIDE).ok()?;
+    let pixels = image::load_from_memory(&small).ok()?.into_rgba8();
+    Some(Logo { width: pixels.width(), height: pixels.height(), rgba: pixels.into_raw() })
+}

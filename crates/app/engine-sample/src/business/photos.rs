@@ -1,0 +1,68 @@
+//! The sample's images. They were drawn for Sendoff and contain no words, so both languages use them.
+
+use std::collections::BTreeMap;
+
+use contract::ApiError;
+use contract::program::Language;
+use domain::media::Media;
+use engine_core::files::Folder;
+use engine_core::{avatars, images};
+use jiff::Timestamp;
+
+use super::accounts::Channel;
+use super::{Both, pick};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Photo {
+    Bags,
+    Beans,
+    Cherries,
+    Cupping,
+    Cups,
+    Farm,
+    Iced,
+    Latte,
+    PourOver,
+    Roaster,
+    Shop,
+}
+
+pub(super) type Library = BTreeMap<Photo, Media>;
+
+const LOGO: &[u8] = include_bytes!("images/logo.jpg");
+const PORTRAIT: &[u8] = include_bytes!("images/founder.jpg");
+
+const CAFE: Both = ["Café", "Café"];
+const ROASTERY: Both = ["Roastery", "Rösterei"];
+const ORIGIN: Both = ["Origin", "Ursprung"];
+
+/// The file, its name, its folder and its alt text.
+#[rustfmt::skip]
+const FILES: [(Photo, &[u8], Both, Both, Both); 11] = [
+    (Photo::Bags, include_bytes!("images/bags.jpg"), ["coffee-bags", "kaffeebeutel"], ROASTERY, ["Three coffee bags in green, brown and yellow, each with a kestrel logo.", "Drei Kaffeebeutel in Grün, Braun und Gelb, jeder mit einem Falken als Logo."]),
+    (Photo::Beans, include_bytes!("images/beans.jpg"), ["roast-levels", "roestgrade"], ROASTERY, ["Coffee beans in five columns, from green to dark brown.", "Kaffeebohnen in fünf Spalten, von Grün bis Dunkelbraun."]),
+    (Photo::Cherries, include_bytes!("images/cherries.jpg"), ["coffee-cherries", "kaffeekirschen"], ORIGIN, ["A branch with ripe red coffee cherries.", "Ein Zweig mit reifen roten Kaffeekirschen."]),
+    (Photo::Cupping, include_bytes!("images/cupping.jpg"), ["tasting-table", "verkostung"], ROASTERY, ["Six bowls of coffee and a tasting spoon, seen from above.", "Sechs Schalen Kaffee und ein Probierlöffel, von oben gesehen."]),
+    (Photo::Cups, include_bytes!("images/cups.jpg"), ["two-cups", "zwei-tassen"], CAFE, ["A red cup and a blue cup steaming side by side.", "Eine rote und eine blaue Tasse dampfen nebeneinander."]),
+    (Photo::Farm, include_bytes!("images/farm.jpg"), ["huila-farm", "finca-in-huila"], ORIGIN, ["Rows of coffee bushes below mountains and a red sun.", "Reihen von Kaffeesträuchern vor Bergen und einer roten Sonne."]),
+    (Photo::Iced, include_bytes!("images/iced.jpg"), ["cold-brew", "cold-brew"], CAFE, ["Two glasses of iced coffee and a slice of orange.", "Zwei Gläser Kaffee auf Eis und eine Orangenscheibe."]),
+    (Photo::Latte, include_bytes!("images/latte.jpg"), ["flat-white", "flat-white"], CAFE, ["A flat white with a tulip in the foam, on a pink saucer.", "Ein Flat White mit Tulpenmuster auf einer rosa Untertasse."]),
+    (Photo::PourOver, include_bytes!("images/pourover.jpg"), ["pour-over", "handfilter"], CAFE, ["A kettle pours water into a red filter on a glass jug.", "Aus einem Kessel fließt Wasser in einen roten Filter auf einer Glaskanne."]),
+    (Photo::Roaster, include_bytes!("images/roaster.jpg"), ["drum-roaster", "trommelroester"], ROASTERY, ["A drum roaster with fresh beans in its cooling tray.", "Ein Trommelröster mit frischen Bohnen im Kühlsieb."]),
+    (Photo::Shop, include_bytes!("images/shop.jpg"), ["shopfront", "laden"], CAFE, ["The shopfront, with a striped awning and a green door.", "Der Laden mit gestreifter Markise und grüner Tür."]),
+];
+
+/// Stores the images as if they had been imported `then`, and the profile pictures. Blocks.
+pub(super) fn store(folder: &Folder, language: Language, then: Timestamp) -> Result<Library, ApiError> {
+    let mut library = Library::new();
+    for (photo, bytes, name, album, alt) in FILES {
+        let taken = images::take(&format!("{}.jpg", pick(language, name)), bytes, false, then)?;
+        images::store(folder, &taken)?;
+        let (alt, folder) = (pick(language, alt).to_owned(), pick(language, album).to_owned());
+        library.insert(photo, Media { alt, folder, ..taken.media });
+    }
+    for channel in Channel::ALL {
+        avatars::store(folder, channel.id(), if channel.is_founders() { PORTRAIT } else { LOGO })?;
+    }
+    Ok(library)
+}
