@@ -1,6 +1,6 @@
 //! Generates a JSON Schema for the request of every command from the source of the request types, for `sendoff describe`.
 //!
-//! A type that this cannot describe never fails the build. It gets a schema with `x-unknown`, which `tests/describe.rs` reports.
+//! A type that this cannot describe never fails the build. It gets a schema with `x-unknown`, which `tests/cli/describe.rs` reports.
 
 mod attributes;
 mod schema;

@@ -53,11 +53,8 @@ fn the_model_gets_related_sentences_with_equal_values_spelled_alike() {
 fn any_text_can_be_read_and_agrees_with_itself() {
     let odd =
         ["99999999999999999999", "0", "1/0", "٣", "İ", "\n", "-", ".", ":", "'", "@", "#", "👩‍👩‍👧", "\u{0}", "million"];
-    let (words, mut seed): (Vec<&str>, usize) = (REWRITES.split_whitespace().collect(), 1);
-    let mut pick = |from: &[&'static str]| {
-        seed = seed.wrapping_mul(1_103_515_245).wrapping_add(12_345);
-        from[(seed >> 16) % from.len()]
-    };
+    let (words, mut random): (Vec<&str>, _) = (REWRITES.split_whitespace().collect(), fastrand::Rng::with_seed(1));
+    let mut pick = |from: &[&'static str]| from[random.usize(..from.len())];
     let mut previous = String::new();
     for _ in 0..1_000 {
         let written: String = (0..12)

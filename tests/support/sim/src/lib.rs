@@ -3,7 +3,7 @@
 //! the same seed gives the same trace.
 //!
 //! The server's store is memory, the desks' databases are real ones, and time is a figure. Publishers and the network are models that take
-//! the real steps at the server, with posts of one part; threads and clocks that are set are in `crates/model/domain/tests/machine`.
+//! the real steps at the server, with posts of one part; threads and clocks that are set are in `crates/model/domain/tests/domain/machine`.
 
 mod approvals;
 mod check;

@@ -1,0 +1,10 @@
+//! The rules, through the crate's public API.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
+
+mod approvals;
+mod bounds;
+mod machine;
+mod merge;
+mod office;
+mod team;
+mod text;

@@ -1,0 +1,18 @@
+//! The text rules, proven on the networks' own test data and on Unicode's.
+
+mod bluesky;
+mod captions;
+mod check;
+mod data;
+mod fit;
+mod fix;
+mod js;
+mod link;
+mod mastodon;
+mod mentions;
+mod options;
+mod properties;
+mod short_links;
+mod syntax;
+mod unicode;
+mod x;
