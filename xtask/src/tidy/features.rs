@@ -11,7 +11,7 @@ pub fn check() -> Result<Vec<String>> {
     let tree = |selection: &[&str]| {
         output(cargo().args(["tree", "--locked", "--prefix", "none", "--format", "{p}|{f}"]).args(selection))
     };
-    let workspace = tree(&["--workspace", "--exclude", "xtask", "--exclude", "loro-comparison"])?;
+    let workspace = tree(&["--workspace", "--exclude", "xtask"])?;
     Ok(missing(&workspace, &tree(&["--package", "features"])?))
 }
 
