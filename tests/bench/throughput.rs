@@ -3,10 +3,6 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
-#[path = "../../crates/team/ledger/tests/ledger/postgres.rs"]
-#[allow(dead_code)]
-mod postgres;
-
 use std::io::{Seek as _, SeekFrom, Write as _};
 use std::path::Path;
 use std::sync::Arc;
@@ -15,7 +11,8 @@ use std::time::{Duration, Instant};
 use domain::Mutation;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::post::{Content, Draft, Part};
-use ledger::store::{OrgStore, SqliteStore};
+use fakes::postgres::{Cluster, Syncs};
+use ledger::store::{OrgStore, PgStore, SqliteStore};
 use ledger::{Ledger, Limits};
 use sqlx::sqlite::{SqliteConnectOptions, SqlitePoolOptions};
 use uuid::Uuid;
@@ -45,7 +42,12 @@ async fn all(time: Duration) {
     }
     let one = Limits { batch: 1, ..Limits::default() };
     measure("SQLite, one per commit", open("one.db").await, 256, one, time, syncs).await;
-    if let Some(store) = postgres::store().await {
+    if let Some(cluster) = Cluster::start(Syncs::Always) {
+        let database = cluster.database();
+        let owner = sqlx::PgPool::connect(&database.owner).await.unwrap();
+        ledger::migrations::postgres(&owner).await.unwrap();
+        ledger::migrations::grant_postgres(&owner, "serving").await.unwrap();
+        let store = Arc::new(PgStore::connect(database.serving.parse().unwrap(), 16).await.unwrap());
         for callers in [1, 64, 256] {
             let store: Arc<dyn OrgStore> = Arc::<ledger::store::PgStore>::clone(&store);
             measure("PostgreSQL", store, callers, Limits::default(), time, syncs).await;

@@ -67,7 +67,6 @@ mod replies;
 mod reports;
 mod retention;
 mod returns;
-mod s3;
 mod sample;
 mod series;
 mod services;

@@ -363,7 +363,7 @@ fn without_a_way_to_look_a_post_up_the_user_is_asked() {
 
 #[test]
 fn a_real_s3_server_accepts_the_signed_urls() {
-    let (s3, studio) = (crate::s3::S3::start(), Studio::new());
+    let (s3, studio) = (testkit::s3::S3::start(), Studio::new());
     studio.ask("change_settings", s3.exception());
     let refused = studio.app.call("save_bucket", s3.bucket("wrong-secret")).unwrap_err();
     assert!(refused.answer.to_string().contains("SignatureDoesNotMatch"), "{refused:?}");

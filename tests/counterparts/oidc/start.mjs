@@ -1,5 +1,5 @@
 // A certified OpenID provider: start.mjs CLIENT SECRET REDIRECT...
-// Prints READY and its port. Whoever types a name on its page is that person.
+// Prints READY and its port, and ends with its standard input. Whoever types a name on its page is that person.
 import { createServer } from 'node:http'
 import { Provider } from 'oidc-provider'
 
@@ -22,4 +22,5 @@ const provider = new Provider(`http://127.0.0.1:${port}`, {
   cookies: { keys: ['for tests alone'] },
 })
 server.on('request', provider.callback())
+process.stdin.on('end', () => process.exit()).resume()
 console.log('READY', port)

@@ -10,12 +10,12 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
+use testkit::s3::S3;
 use testkit::{Failure, HandClock, TeamServer, until};
 
 use super::{Marked, PATIENCE, files, search, state};
 use crate::ada::Program;
 use crate::metrics::ask;
-use crate::s3::S3;
 
 const DAY: Duration = Duration::from_secs(86_400);
 

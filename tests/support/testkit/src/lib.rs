@@ -5,36 +5,25 @@
 #![expect(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test kit fails the test it is part of")]
 #![expect(clippy::indexing_slicing, reason = "a missing field of a server's answer fails the test")]
 
-pub mod app_view;
 pub mod blog;
-pub mod browser;
 pub mod catalogue;
 pub mod clock;
 pub mod device;
 pub mod film;
 pub mod gotosocial;
-pub mod http;
 pub mod inboxes;
 pub mod inside;
 pub mod machine;
 pub mod model;
 pub mod older;
-pub mod people;
 pub mod picture;
 pub mod platforms;
 pub mod plugin_services;
-pub mod postgres;
 pub mod prism;
-pub mod process;
 pub mod programs;
-pub mod proxy;
-pub mod scripted;
-pub mod servers;
 pub mod services;
-pub mod stripe;
 pub mod teams;
 pub mod text_models;
-pub mod wait;
 pub mod wat_plugins;
 #[cfg(unix)]
 pub mod window;
@@ -43,6 +32,7 @@ pub mod x;
 
 pub use clock::HandClock;
 pub use device::{Device, Failure};
+pub use fakes::{app_view, browser, http, people, postgres, process, proxy, s3, scripted, servers, stripe, wait};
 pub use http::block_on;
 pub use people::{BlueskyPerson, PASSWORD};
 pub use proxy::{Asked, Fault, Proxy};

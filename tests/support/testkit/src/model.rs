@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 use std::io::{Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -10,8 +10,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use crate::proxy::read_message;
-use crate::scripted::{Request, now};
+use crate::scripted::{Request, listen, now};
 
 /// What each scripted answer reports as its usage.
 pub const TOKENS: u64 = 100;
@@ -97,16 +96,9 @@ impl ScriptedModel {
     /// # Panics
     /// There is no free port.
     pub fn start() -> Self {
-        let socket = TcpListener::bind(("127.0.0.1", 0)).expect("a port");
-        let (port, state) = (socket.local_addr().expect("an address").port(), Arc::<Mutex<State>>::default());
+        let state = Arc::<Mutex<State>>::default();
         let shared = Arc::clone(&state);
-        std::thread::spawn(move || {
-            for stream in socket.incoming().flatten() {
-                let state = Arc::clone(&shared);
-                std::thread::spawn(move || exchange(stream, &state));
-            }
-        });
-        Self { port, state }
+        Self { port: listen(move |request, stream| exchange(&request, stream, &shared)), state }
     }
 
     pub fn url(&self) -> String {
@@ -137,9 +129,8 @@ impl ScriptedModel {
     }
 }
 
-fn exchange(mut stream: TcpStream, state: &Mutex<State>) -> Option<()> {
+fn exchange(request: &Request, mut stream: TcpStream, state: &Mutex<State>) -> Option<()> {
     stream.set_nodelay(true).ok()?;
-    let request = Request::parse(&read_message(&mut stream).ok()?)?;
     let listing = |body: Value| Reply::Plain(200, "application/json", body.to_string());
     let reply = match request.path() {
         "/v1/models" => listing(json!({ "data": [{ "id": "relayed" }, { "id": "tiny" }] })),

@@ -24,10 +24,9 @@ pub fn png(width: u32, height: u32, seed: u8) -> Vec<u8> {
 /// # Panics
 /// It cannot be written.
 pub fn cutout(width: u32, height: u32) -> Vec<u8> {
-    let mut state = 7_u32;
+    let mut random = fastrand::Rng::with_seed(7);
     let picture = RgbaImage::from_fn(width, height, |x, y| {
-        state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-        let [red, green, blue, _] = state.to_be_bytes().map(|grain| 100 + grain / 16);
+        let [red, green, blue, _] = random.u32(..).to_be_bytes().map(|grain| 100 + grain / 16);
         Rgba([red, green, blue, if x + y < 200 { 0 } else { 255 }])
     });
     let mut file = Cursor::new(Vec::new());

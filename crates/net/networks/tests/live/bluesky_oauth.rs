@@ -8,8 +8,8 @@ use serde_json::Value;
 use url::Url;
 
 use crate::bluesky_post::record;
-use crate::browser::{callback, consent_on_pds, decline_on_pds};
-use crate::people::{PASSWORD, Person, bluesky, key, now, picture, post, secret, server, stored, unique};
+use crate::browser::{callback, consent, decline};
+use crate::people::{Person, bluesky, key, now, picture, post, secret, server, stored, unique};
 use crate::servers::{self, Pds};
 
 pub const REDIRECT: &str = "http://127.0.0.1:49152/oauth/callback";
@@ -42,7 +42,7 @@ async fn walk(pds: &Pds, adapter: &Bluesky, person: &Person, begun: OAuthStart) 
          rpc:app.bsky.feed.searchPosts?aud=*",
         "no more than needed"
     );
-    let back = consent_on_pds(&pending.authorize_url, &person.handle, &person.did, PASSWORD).await;
+    let back = consent(&pending.authorize_url, &person.handle).await;
     assert!(back.as_str().starts_with(REDIRECT), "{back}");
     assert!(callback(&back).iss.is_some_and(|iss| iss == pds.url));
     adapter.finish_oauth(pending, callback(&back), now).await
@@ -147,7 +147,7 @@ async fn saying_no_connects_nothing() {
     let Some(pds) = servers::pds() else { return };
     let (adapter, ada) = (bluesky(pds), Person::on(pds, "ada").await);
     let pending = adapter.begin_oauth(start(None, &ada.handle, now())).await.unwrap();
-    let back = decline_on_pds(&pending.authorize_url, &ada.handle, PASSWORD).await;
+    let back = decline(&pending.authorize_url, &ada.handle).await;
     let error = adapter.finish_oauth(pending, callback(&back), now()).await.unwrap_err();
     assert_eq!(error, ConnectError::Declined);
 }
@@ -160,7 +160,7 @@ async fn another_account_than_the_one_that_was_asked_for() {
     let ben = Person::on(pds, "ben").await;
     let for_ada = adapter.begin_oauth(start(None, &ada.handle, now())).await.unwrap();
     let for_ben = adapter.begin_oauth(start(None, &ben.handle, now())).await.unwrap();
-    let back = callback(&consent_on_pds(&for_ben.authorize_url, &ben.handle, &ben.did, PASSWORD).await);
+    let back = callback(&consent(&for_ben.authorize_url, &ben.handle).await);
     let swapped = Callback { state: for_ada.state.clone(), ..back };
     let error = adapter.finish_oauth(for_ada, swapped, now()).await.unwrap_err();
     assert!(matches!(error, ConnectError::Refused { status: 400, .. }), "the verifier is another one: {error:?}");
@@ -169,7 +169,7 @@ async fn another_account_than_the_one_that_was_asked_for() {
 /// A flow that has come back from the browser, and the callback it brought.
 async fn returned(pds: &Pds, adapter: &Bluesky, ada: &Person) -> (OAuthPending, Callback) {
     let pending = adapter.begin_oauth(start(Some(pds), &ada.handle, now())).await.unwrap();
-    let back = consent_on_pds(&pending.authorize_url, &ada.handle, &ada.did, PASSWORD).await;
+    let back = consent(&pending.authorize_url, &ada.handle).await;
     (pending, callback(&back))
 }
 

@@ -1,10 +1,10 @@
 //! Posts on a real PDS, read back by somebody else and compared byte for byte.
 
 use domain::job::{Lookup, Outcome, Remote};
+use fakes::proxy::{Fault, Proxy};
 use networks::{Adapter, Bluesky, BlueskyConfig, Credential, PrepareError, PrepareInput};
 use serde_json::{Value, json};
 
-use crate::fake::Lossy;
 use crate::people::{
     PASSWORD, Person, answer, bluesky, egress, film, key, now, other_client, picture, post, reply, secret,
 };
@@ -219,14 +219,14 @@ async fn what_breaks_the_rules_is_refused() {
 async fn an_answer_that_is_lost_after_the_server_acted() {
     let Some(pds) = servers::pds() else { return };
     let (_, ada, credential) = connected(pds).await;
-    let wire = Lossy::before(&pds.url).await;
+    let wire = Proxy::start(fakes::servers::port_of(&pds.url));
     let mut stored: Value = serde_json::from_slice(credential.as_bytes()).unwrap();
-    stored["pds"] = wire.url.as_str().into();
+    stored["pds"] = wire.url().into();
     let credential = Credential::from_bytes(stored.to_string().as_bytes()).unwrap();
-    let adapter = Bluesky::new(egress(&[&wire.url]), BlueskyConfig::default());
+    let adapter = Bluesky::new(egress(&[&wire.url()]), BlueskyConfig::default());
     let key = key();
     let request = adapter.prepare(&credential, post(&key, "did it arrive?")).await.unwrap();
-    wire.lose_next_answer();
+    wire.fault(Fault::AnswerLost, 1, |_| true);
     let outcome = adapter.send(&credential, &request, &key, now()).await;
     assert!(matches!(outcome, Outcome::Ambiguous { .. }), "{outcome:?}");
     let found = adapter.look_up(&credential, &request, &key, now(), now()).await;

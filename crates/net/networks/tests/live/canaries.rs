@@ -50,7 +50,7 @@ impl<'a> MakeWriter<'a> for Heard {
 /// Repeats everything it was told in an error of its own.
 fn parrot(status: u16) -> impl Fn(&Asked) -> Answer + Send + Sync {
     move |asked| {
-        let heard = format!("{} {} {:?} {}", asked.method, asked.path, asked.headers, asked.body);
+        let heard = format!("{} {} {:?} {}", asked.method, asked.target, asked.headers, asked.text());
         Answer::json(status, &serde_json::json!({ "error": "Parrot", "message": heard }))
     }
 }
@@ -62,7 +62,7 @@ async fn no_secret_comes_out() {
     let _log = tracing::subscriber::set_default(log);
     let mut echoed = 0;
     for status in [200, 400, 401, 403, 422, 500] {
-        let fake = Fake::start(parrot(status)).await;
+        let fake = Fake::start(parrot(status));
         let config =
             BlueskyConfig { plc: server(&fake.url), default_server: server(&fake.url), ..BlueskyConfig::default() };
         let bluesky = Bluesky::new(egress(&[&fake.url]), config);
@@ -101,7 +101,7 @@ async fn no_secret_comes_out() {
                 heard.all(&error);
             }
         }
-        echoed += fake.asked().iter().filter(|asked| format!("{asked:?}").contains("canary")).count();
+        echoed += fake.asked().iter().filter(|asked| format!("{asked:?} {}", asked.text()).contains("canary")).count();
     }
     assert!(echoed > 30, "the secrets were really sent: {echoed}");
     finishing(&heard).await;
@@ -116,15 +116,14 @@ async fn no_secret_comes_out() {
 
 /// A flow whose code, verifier and client secret are all repeated by the server.
 async fn finishing(heard: &Heard) {
-    let fake = Fake::start(|asked: &Asked| match asked.path.as_str() {
+    let fake = Fake::start(|asked: &Asked| match asked.target.as_str() {
         "/api/v1/apps" => Answer::json(
             200,
             &serde_json::json!({ "client_id": "an-id-that-is-public", "client_secret": "canary-client-secret" }),
         ),
         "/oauth/token" => parrot(400)(asked),
         _ => Answer::json(404, &serde_json::json!({ "error": "Record not found" })),
-    })
-    .await;
+    });
     let adapter = mastodon(&fake.url);
     let begun = OAuthStart { state: "canary-state".to_owned(), ..crate::mastodon::start(&fake.url) };
     heard.debug(&begun);
@@ -136,7 +135,7 @@ async fn finishing(heard: &Heard) {
     let error = adapter.finish_oauth(pending, back, now()).await.unwrap_err();
     heard.all(&error);
     heard.debug(&error.detail());
-    let verifier = fake.asked().last().unwrap().field("code_verifier").unwrap();
+    let verifier = fake.asked().last().unwrap().parameter("code_verifier");
     assert!(!heard.0.lock().unwrap().contains(&verifier));
 }
 

@@ -59,7 +59,7 @@ pub fn mastodon_credential(url: &str) -> Credential {
 
 #[tokio::test]
 async fn nothing_is_sent_where_nobody_listens() {
-    let url = Fake::nobody().await;
+    let url = Fake::nobody();
     for outcome in Accounts::at(&url).send().await {
         assert!(matches!(outcome, Outcome::NeverSent { .. }), "{outcome:?}");
     }
@@ -99,7 +99,7 @@ async fn what_is_not_known_is_called_so() {
         answers.push(Answer::json(status, &json!({ "error": "InternalServerError", "message": "x" })));
     }
     for answer in answers {
-        let fake = Fake::always(answer.clone()).await;
+        let fake = Fake::always(answer.clone());
         for outcome in Accounts::at(&fake.url).send().await {
             assert!(matches!(outcome, Outcome::Ambiguous { .. }), "{answer:?}: {outcome:?}");
         }
@@ -111,22 +111,21 @@ async fn what_is_not_known_is_called_so() {
 async fn refusals_are_definite() {
     for status in [400, 403, 404, 413, 422] {
         let error = json!({ "error": "Validation failed: Text is too long", "message": "" });
-        let fake = Fake::always(Answer::json(status, &error)).await;
+        let fake = Fake::always(Answer::json(status, &error));
         for outcome in Accounts::at(&fake.url).send().await {
             let Outcome::Refused { status: told, detail } = &outcome else { panic!("{status}: {outcome:?}") };
             assert_eq!((*told, detail.contains("too long")), (status, true), "{detail}");
         }
     }
-    let fake = Fake::always(Answer::json(401, &json!({ "error": "The access token is invalid" }))).await;
+    let fake = Fake::always(Answer::json(401, &json!({ "error": "The access token is invalid" })));
     assert_eq!(Accounts::at(&fake.url).send().await, [Outcome::SignInRefused, Outcome::SignInRefused]);
-    let fake =
-        Fake::always(Answer::json(400, &json!({ "error": "ExpiredToken", "message": "Token has expired" }))).await;
+    let fake = Fake::always(Answer::json(400, &json!({ "error": "ExpiredToken", "message": "Token has expired" })));
     assert_eq!(Accounts::at(&fake.url).send().await.first(), Some(&Outcome::SignInRefused));
 }
 
 #[tokio::test]
 async fn limits_are_waited_for() {
-    let fake = Fake::always(Answer::text(429, "text/html", "slow down").with("retry-after", "120")).await;
+    let fake = Fake::always(Answer::text(429, "text/html", "slow down").with("retry-after", "120"));
     let accounts = Accounts::at(&fake.url);
     for outcome in accounts.send().await {
         let Outcome::RateLimited { until } = outcome else { panic!("{outcome:?}") };
@@ -154,7 +153,7 @@ async fn a_failing_server_does_not_end_a_sign_in() {
         Answer::json(400, &json!({ "error": "invalid_request" })),
         Answer::json(400, &json!({ "error": "invalid_client_metadata" })),
     ] {
-        let fake = Fake::always(answer.clone()).await;
+        let fake = Fake::always(answer.clone());
         for (adapter, credential, _) in &Accounts::at(&fake.url).0 {
             let error = adapter.refresh(credential, now()).await.unwrap_err();
             assert!(matches!(error, RefreshError::Temporary { .. }), "{answer:?}: {error:?}");
@@ -162,7 +161,7 @@ async fn a_failing_server_does_not_end_a_sign_in() {
         assert_eq!(fake.asked().len(), 2, "{answer:?}");
     }
     for (number, code) in ["ExpiredToken", "invalid_grant"].into_iter().enumerate() {
-        let fake = Fake::always(Answer::json(400, &json!({ "error": code }))).await;
+        let fake = Fake::always(Answer::json(400, &json!({ "error": code })));
         let accounts = Accounts::at(&fake.url);
         let (adapter, credential, _) = &accounts.0[number];
         assert_eq!(adapter.refresh(credential, now()).await.unwrap_err(), RefreshError::Ended, "{code}");
@@ -181,7 +180,7 @@ async fn what_cannot_be_looked_up_is_not_called_absent() {
         Answer::json(429, &json!({ "error": "Too many requests" })),
         Answer::json(500, &json!({ "error": "RecordNotFound" })),
     ] {
-        let fake = Fake::always(answer.clone()).await;
+        let fake = Fake::always(answer.clone());
         for found in Accounts::at(&fake.url).look_up().await {
             assert!(matches!(found, Lookup::Unknown { .. }), "{answer:?}: {found:?}");
         }
@@ -195,7 +194,7 @@ async fn an_endless_list_ends() {
         let status = |number: u32| json!({ "id": number.to_string(), "created_at": "2099-01-01T00:00:00Z", "content": "<p>y</p>" });
         Answer::json(200, &(0..40).map(status).collect::<Vec<_>>().into())
     };
-    let fake = Fake::start(page).await;
+    let fake = Fake::start(page);
     let (adapter, credential) = (mastodon(&fake.url), mastodon_credential(&fake.url));
     let request = r#"{"status":"x","visibility":"public"}"#;
     let found = adapter.look_up(&credential, request, KEY, now(), now()).await;
@@ -206,44 +205,41 @@ async fn an_endless_list_ends() {
 #[tokio::test]
 async fn an_image_that_is_worked_on_is_waited_for() {
     let polled = std::sync::atomic::AtomicU32::new(0);
-    let fake = Fake::start(move |asked: &Asked| match asked.path.as_str() {
+    let fake = Fake::start(move |asked: &Asked| match asked.target.as_str() {
         "/api/v2/media" => Answer::json(202, &json!({ "id": "9/../1", "url": null })),
         "/api/v1/media/9%2F..%2F1" if polled.fetch_add(1, std::sync::atomic::Ordering::SeqCst) == 0 => {
             Answer::json(206, &json!({ "id": "9/../1", "url": null }))
         }
         "/api/v1/media/9%2F..%2F1" => Answer::json(200, &json!({ "id": "9/../1", "url": "https://x.example/9.png" })),
         _ => Answer::json(500, &json!({ "error": "no such path" })),
-    })
-    .await;
+    });
     let images = [crate::people::picture("slow")];
     let input = networks::PrepareInput { images: &images, ..crate::people::post(KEY, "x") };
     let request = mastodon(&fake.url).prepare(&mastodon_credential(&fake.url), input).await.unwrap();
     assert!(request.contains(r#""media_ids":["9/../1"]"#), "{request}");
     assert_eq!(fake.asked().len(), 3);
     let upload = &fake.asked()[0];
-    assert!(upload.body.contains("name=\"description\"") && upload.body.contains("image/png"));
+    assert!(upload.text().contains("name=\"description\"") && upload.text().contains("image/png"));
 }
 
 #[tokio::test]
 async fn a_video_is_sent_as_one_and_waited_for() {
-    let fake = Fake::start(move |asked: &Asked| match asked.path.as_str() {
+    let fake = Fake::start(move |asked: &Asked| match asked.target.as_str() {
         "/api/v2/media" => Answer::json(202, &json!({ "id": "7", "url": null })),
         "/api/v1/media/7" => Answer::json(200, &json!({ "id": "7", "url": "https://x.example/7.mp4" })),
         _ => Answer::json(500, &json!({ "error": "no such path" })),
-    })
-    .await;
+    });
     let images = [crate::people::film("Loaves")];
     let input = networks::PrepareInput { images: &images, ..crate::people::post(KEY, "x") };
     let request = mastodon(&fake.url).prepare(&mastodon_credential(&fake.url), input).await.unwrap();
     assert!(request.contains(r#""media_ids":["7"]"#), "{request}");
     let upload = &fake.asked()[0];
-    assert!(upload.body.contains("video.mp4") && upload.body.contains("video/mp4"));
+    assert!(upload.text().contains("video.mp4") && upload.text().contains("video/mp4"));
     // one that the server cannot work with is a refusal, in its words
-    let fake = Fake::start(move |asked: &Asked| match asked.path.as_str() {
+    let fake = Fake::start(move |asked: &Asked| match asked.target.as_str() {
         "/api/v2/media" => Answer::json(202, &json!({ "id": "7", "url": null })),
         _ => Answer::json(422, &json!({ "error": "240fps videos are not supported" })),
-    })
-    .await;
+    });
     let input = networks::PrepareInput { images: &images, ..crate::people::post(KEY, "x") };
     let refused = mastodon(&fake.url).prepare(&mastodon_credential(&fake.url), input).await.unwrap_err();
     assert!(
@@ -251,8 +247,7 @@ async fn a_video_is_sent_as_one_and_waited_for() {
         "{refused:?}"
     );
     // and a Bluesky sign-in that may not upload videos says how to get one
-    let fake =
-        Fake::always(Answer::json(403, &json!({ "error": "ScopeMissingError", "message": "blob:video/mp4" }))).await;
+    let fake = Fake::always(Answer::json(403, &json!({ "error": "ScopeMissingError", "message": "blob:video/mp4" })));
     let key = domain::text::tid::tid(1_700_000_000_000_000, 7);
     let input = networks::PrepareInput { images: &images, ..crate::people::post(&key, "x") };
     let adapter = Bluesky::new(egress(&[&fake.url]), BlueskyConfig::default());
@@ -276,7 +271,7 @@ async fn why_a_password_was_not_taken() {
         (Answer::Reset, |e| matches!(e, ConnectError::Unreachable { .. })),
     ];
     for (answer, expected) in cases {
-        let fake = Fake::always(answer.clone()).await;
+        let fake = Fake::always(answer.clone());
         let adapter = Bluesky::new(egress(&[&fake.url]), BlueskyConfig::default());
         let password = secret("a-password");
         let error = adapter.sign_in_password(Some(&server(&fake.url)), "ada.test", &password, now()).await.unwrap_err();

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use url::Url;
 
 use crate::bluesky_oauth::REDIRECT;
-use crate::browser::{callback, consent_on_mastodon};
+use crate::browser::{callback, consent};
 use crate::fake::{Answer, Fake};
 use crate::people::{answer, mastodon, now, other_client, post, secret, server, stored, unique};
 use crate::servers;
@@ -26,7 +26,7 @@ pub fn start(url: &str) -> OAuthStart {
 pub async fn connected(url: &str, username: &str) -> (Mastodon, SignedIn) {
     let adapter = mastodon(url);
     let pending = adapter.begin_oauth(start(url)).await.unwrap();
-    let back = consent_on_mastodon(&pending.authorize_url, username).await;
+    let back = consent(&pending.authorize_url, username).await;
     let signed_in = adapter.finish_oauth(pending, callback(&back), now()).await.unwrap();
     (adapter, signed_in)
 }
@@ -45,7 +45,7 @@ async fn the_browser_connects_the_account() {
     assert_eq!((query["code_challenge_method"].as_str(), query["code_challenge"].len()), ("S256", 43));
     assert_eq!((&query["state"], query["redirect_uri"].as_str()), (&state, REDIRECT));
     assert_eq!(query["force_login"], "true", "who is signed in there may be another account");
-    let back = consent_on_mastodon(&pending.authorize_url, "ada").await;
+    let back = consent(&pending.authorize_url, "ada").await;
     let signed_in = adapter.finish_oauth(pending, callback(&back), now()).await.unwrap();
 
     assert_eq!((signed_in.sign_in, signed_in.ends_at), (SignIn::OAuth, None));
@@ -106,8 +106,8 @@ async fn a_callback_that_is_not_ours_is_refused() {
 
 /// A server from before metadata and fine-grained scopes, in its smallest form.
 fn old_server(granted: &'static str) -> impl Fn(&crate::fake::Asked) -> Answer + Send + Sync {
-    move |asked| match asked.path.as_str() {
-        "/api/v1/apps" if asked.body.contains("read:accounts") => {
+    move |asked| match asked.target.as_str() {
+        "/api/v1/apps" if asked.text().contains("read:accounts") => {
             Answer::json(422, &json!({ "error": "Validation failed: Scopes doesn't match" }))
         }
         "/api/v1/apps" => Answer::json(200, &json!({ "client_id": "an-old-client", "client_secret": "an-old-secret" })),
@@ -123,7 +123,7 @@ fn old_server(granted: &'static str) -> impl Fn(&crate::fake::Asked) -> Answer +
 
 #[tokio::test]
 async fn old_servers_are_asked_in_their_own_way() {
-    let old = Fake::start(old_server("read write")).await;
+    let old = Fake::start(old_server("read write"));
     let adapter = mastodon(&old.url);
     let pending = adapter.begin_oauth(start(&old.url)).await.unwrap();
     assert!(pending.authorize_url.as_str().starts_with(&format!("{}/oauth/authorize?", old.url)));
@@ -137,22 +137,22 @@ async fn old_servers_are_asked_in_their_own_way() {
 
 #[tokio::test]
 async fn what_was_not_allowed_is_named() {
-    let stingy = Fake::start(old_server("read")).await;
+    let stingy = Fake::start(old_server("read"));
     let adapter = mastodon(&stingy.url);
     let pending = adapter.begin_oauth(start(&stingy.url)).await.unwrap();
     let back = Callback { code: Some(secret("a-code")), state: pending.state.clone(), ..Callback::default() };
     let error = adapter.finish_oauth(pending, back, now()).await.unwrap_err();
     assert_eq!(error, ConnectError::ScopeMissing { missing: "write:statuses write:media".to_owned() });
-    assert!(stingy.asked().iter().any(|asked| asked.path == "/oauth/revoke"), "the token is given back");
+    assert!(stingy.asked().iter().any(|asked| asked.target == "/oauth/revoke"), "the token is given back");
 }
 
 #[tokio::test]
 async fn a_server_of_another_kind_is_named() {
-    let page = Fake::always(Answer::text(200, "text/html", "<html>A shop</html>")).await;
+    let page = Fake::always(Answer::text(200, "text/html", "<html>A shop</html>"));
     let error = mastodon(&page.url).begin_oauth(start(&page.url)).await.unwrap_err();
     assert!(matches!(error, ConnectError::NotThisNetwork { .. }), "{error:?}");
     assert!(error.to_string().contains("is not a Mastodon server"), "{error}");
-    let nobody = Fake::nobody().await;
+    let nobody = Fake::nobody();
     let error = mastodon(&nobody).begin_oauth(start(&nobody)).await.unwrap_err();
     assert!(matches!(error, ConnectError::Unreachable { .. }), "{error:?}");
     let _: Value = json!(error.detail().unwrap().as_str());

@@ -2,10 +2,10 @@
 
 use domain::job::{Lookup, Outcome, Remote, plus};
 use domain::post::Visibility;
+use fakes::proxy::{Fault, Proxy};
 use networks::{Adapter, Credential, Mastodon, PrepareInput};
 use serde_json::{Value, json};
 
-use crate::fake::Lossy;
 use crate::mastodon::connected;
 use crate::people::{answer, film, mastodon, now, other_client, picture, post, reply, stored, unique};
 use crate::servers;
@@ -173,14 +173,14 @@ async fn a_text_that_is_too_long_is_refused() {
 async fn an_answer_that_is_lost_after_the_server_acted() {
     let Some(real) = servers::mastodon() else { return };
     let (_, signed_in) = connected(&real.url, "ada").await;
-    let wire = Lossy::before(&real.url).await;
+    let wire = Proxy::start(fakes::servers::port_of(&real.url));
     let mut credential: Value = serde_json::from_slice(signed_in.credential.as_bytes()).unwrap();
-    credential["server"] = wire.url.as_str().into();
+    credential["server"] = wire.url().into();
     let credential = Credential::from_bytes(credential.to_string().as_bytes()).unwrap();
-    let adapter = mastodon(&wire.url);
+    let adapter = mastodon(&wire.url());
     let (key, started) = (idempotency_key(), now());
     let request = adapter.prepare(&credential, post(&key, &key)).await.unwrap();
-    wire.lose_next_answer();
+    wire.fault(Fault::AnswerLost, 1, |_| true);
     let outcome = adapter.send(&credential, &request, &key, now()).await;
     assert!(matches!(outcome, Outcome::Ambiguous { .. }), "{outcome:?}");
     let found = adapter.look_up(&credential, &request, &key, started, now()).await;

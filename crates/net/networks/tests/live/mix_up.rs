@@ -14,14 +14,13 @@ use crate::servers;
 type Changed = Arc<dyn Fn(&Asked, &str) -> Option<Answer> + Send + Sync>;
 
 /// A sign-in server for the AT Protocol that behaves well, except for what `change` says.
-async fn sign_in_server(change: Changed) -> Fake {
+fn sign_in_server(change: Changed) -> Fake {
     let own: Arc<Mutex<String>> = Arc::default();
     let known = Arc::clone(&own);
     let fake = Fake::start(move |asked| {
         let url = known.lock().unwrap().clone();
         change(asked, &url).unwrap_or_else(|| well_behaved(asked, &url))
-    })
-    .await;
+    });
     *own.lock().unwrap() = fake.url.clone();
     fake
 }
@@ -36,7 +35,7 @@ fn metadata(url: &str) -> Value {
 }
 
 fn well_behaved(asked: &Asked, url: &str) -> Answer {
-    match asked.path.as_str() {
+    match asked.target.as_str() {
         "/.well-known/oauth-protected-resource" => {
             Answer::json(200, &json!({ "resource": url, "authorization_servers": [url] }))
         }
@@ -89,29 +88,29 @@ async fn a_server_that_is_not_good_enough_is_refused_before_the_browser_opens() 
         let change: Changed = Arc::new(move |asked, url| {
             let mut metadata = metadata(url);
             edit(&mut metadata);
-            (asked.path == "/.well-known/oauth-authorization-server").then(|| Answer::json(200, &metadata))
+            (asked.target == "/.well-known/oauth-authorization-server").then(|| Answer::json(200, &metadata))
         });
-        let fake = sign_in_server(change).await;
+        let fake = sign_in_server(change);
         let error = adapter(&[&fake.url], &fake.url).begin_oauth(at(&fake)).await.unwrap_err();
         assert!(expected(&error), "{number}: {error:?}");
-        assert!(!fake.asked().iter().any(|asked| asked.path == "/par"), "{number}");
+        assert!(!fake.asked().iter().any(|asked| asked.target == "/par"), "{number}");
     }
 }
 
 #[tokio::test]
 async fn every_flow_has_its_own_challenge_and_pushes_it() {
-    let fake = sign_in_server(Arc::new(|_, _| None)).await;
+    let fake = sign_in_server(Arc::new(|_, _| None));
     let adapter = adapter(&[&fake.url], &fake.url);
     let mut challenges = std::collections::BTreeSet::new();
     for _ in 0..20 {
         let pending = adapter.begin_oauth(at(&fake)).await.unwrap();
         let names: Vec<String> = pending.authorize_url.query_pairs().map(|(name, _)| name.into_owned()).collect();
         assert_eq!(names, ["client_id", "request_uri"], "nothing else passes through the browser");
-        let pushed = fake.asked().into_iter().rfind(|asked| asked.path == "/par").unwrap();
-        assert_eq!(pushed.field("code_challenge_method").unwrap(), "S256");
-        assert_eq!(pushed.field("state").unwrap(), pending.state);
-        assert!(pushed.header("dpop").is_some());
-        challenges.insert(pushed.field("code_challenge").unwrap());
+        let pushed = fake.asked().into_iter().rfind(|asked| asked.target == "/par").unwrap();
+        assert_eq!(pushed.parameter("code_challenge_method"), "S256");
+        assert_eq!(pushed.parameter("state"), pending.state);
+        assert!(pushed.headers.contains_key("dpop"));
+        challenges.insert(pushed.parameter("code_challenge"));
     }
     assert_eq!(challenges.len(), 20);
 }
@@ -122,12 +121,12 @@ async fn a_server_that_wants_new_nonces_for_ever_is_asked_twice() {
     let change: Changed = Arc::new(move |asked, _| {
         let next = number.fetch_add(1, std::sync::atomic::Ordering::SeqCst).to_string();
         let again = Answer::json(400, &json!({ "error": "use_dpop_nonce" })).with("dpop-nonce", next);
-        (asked.path == "/par").then_some(again)
+        (asked.target == "/par").then_some(again)
     });
-    let fake = sign_in_server(change).await;
+    let fake = sign_in_server(change);
     let error = adapter(&[&fake.url], &fake.url).begin_oauth(at(&fake)).await.unwrap_err();
     assert!(matches!(error, ConnectError::Refused { status: 400, .. }), "{error:?}");
-    assert_eq!(fake.asked().iter().filter(|asked| asked.path == "/par").count(), 2);
+    assert_eq!(fake.asked().iter().filter(|asked| asked.target == "/par").count(), 2);
 }
 
 #[tokio::test]
@@ -138,9 +137,9 @@ async fn a_server_cannot_hand_out_tokens_for_an_account_of_another() {
     let change: Changed = Arc::new(move |asked, _| {
         let tokens = json!({ "access_token": "forged", "token_type": "DPoP", "refresh_token": "forged", "expires_in": 3600,
             "scope": "atproto transition:generic", "sub": did });
-        (asked.path == "/token").then(|| Answer::json(200, &tokens))
+        (asked.target == "/token").then(|| Answer::json(200, &tokens))
     });
-    let fake = sign_in_server(change).await;
+    let fake = sign_in_server(change);
     let adapter = adapter(&[&fake.url, &pds.url, &pds.plc], &pds.plc);
     let pending = adapter.begin_oauth(at(&fake)).await.unwrap();
     let back = come_back(&pending.state, &fake.url);
@@ -172,7 +171,7 @@ async fn tokens_must_be_bound_and_allow_enough() {
             tokens.as_object_mut().unwrap().extend(edit.clone());
             let service =
                 json!([{ "id": "#atproto_pds", "type": "AtprotoPersonalDataServer", "serviceEndpoint": url }]);
-            match asked.path.as_str() {
+            match asked.target.as_str() {
                 "/token" => Some(Answer::json(200, &tokens)),
                 "/did:plc:aaaaaaaaaaaaaaaaaaaaaaaa" => {
                     Some(Answer::json(200, &json!({ "id": "did:plc:aaaaaaaaaaaaaaaaaaaaaaaa", "service": service })))
@@ -180,7 +179,7 @@ async fn tokens_must_be_bound_and_allow_enough() {
                 _ => None,
             }
         });
-        let fake = sign_in_server(change).await;
+        let fake = sign_in_server(change);
         let adapter = adapter(&[&fake.url], &fake.url);
         let pending = adapter.begin_oauth(at(&fake)).await.unwrap();
         let back = come_back(&pending.state, &fake.url);
@@ -196,11 +195,10 @@ async fn tokens_must_be_bound_and_allow_enough() {
 async fn a_mastodon_server_cannot_send_codes_elsewhere() {
     let own: Arc<Mutex<Value>> = Arc::default();
     let known = Arc::clone(&own);
-    let fake = Fake::start(move |asked| match asked.path.as_str() {
+    let fake = Fake::start(move |asked| match asked.target.as_str() {
         "/.well-known/oauth-authorization-server" => Answer::json(200, &known.lock().unwrap()),
         _ => Answer::json(500, &json!({ "error": "not reached" })),
-    })
-    .await;
+    });
     let good = json!({ "issuer": format!("{}/", fake.url), "authorization_endpoint": format!("{}/oauth/authorize", fake.url),
         "token_endpoint": format!("{}/oauth/token", fake.url), "code_challenge_methods_supported": ["S256"] });
     let begin = async |change: (&str, Value)| {

@@ -1,10 +1,10 @@
 //! People with accounts, the program as they use it, and what they read with other clients.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use egress::{Egress, Exception, Policy};
+pub use fakes::http::client as other_client;
 use jiff::Timestamp;
 use networks::{Bluesky, BlueskyConfig, Credential, ImageFile, Mastodon, PrepareInput, Reply, Server};
 use secrecy::SecretString;
@@ -14,19 +14,6 @@ use url::Url;
 use crate::servers::Pds;
 
 pub const PASSWORD: &str = "hunter2hunter2";
-
-/// Another client than the program: it creates accounts, and reads what was published.
-pub fn other_client() -> &'static reqwest::Client {
-    static CLIENT: OnceLock<reqwest::Client> = OnceLock::new();
-    CLIENT.get_or_init(make_client)
-}
-
-#[expect(clippy::disallowed_methods, reason = "the tests' own client, which is not the program")]
-fn make_client() -> reqwest::Client {
-    let _ = rustls::crypto::ring::default_provider().install_default();
-    // each test has its own runtime: a kept connection would die with the runtime that made it
-    reqwest::Client::builder().pool_max_idle_per_host(0).redirect(reqwest::redirect::Policy::none()).build().unwrap()
-}
 
 /// The program's client, allowed to talk to these servers on this machine.
 pub fn egress(urls: &[&str]) -> Egress {

@@ -14,7 +14,7 @@ const KEY: &str = "3jzfcijpj2z2a";
 const DID: &str = "did:plc:aaaaaaaaaaaaaaaaaaaaaaaa";
 
 fn akkoma(asked: &Asked) -> Answer {
-    match asked.path.as_str() {
+    match asked.target.as_str() {
         "/api/v1/accounts/verify_credentials" => Answer::json(200, &json!({ "id": "7", "username": "ada" })),
         "/api/v1/instance" => Answer::json(
             200,
@@ -29,7 +29,7 @@ fn akkoma(asked: &Asked) -> Answer {
 
 #[tokio::test]
 async fn akkoma_names_its_limits_at_the_top_level_and_takes_an_image() {
-    let fake = Fake::start(akkoma).await;
+    let fake = Fake::start(akkoma);
     let (adapter, credential) = (mastodon(&fake.url), mastodon_credential(&fake.url));
     let Limits::Mastodon(told) = adapter.check(&credential, now()).await.unwrap().profile.limits else { panic!() };
     assert_eq!((told.software, told.max_characters, told.description_limit), (Software::Akkoma, 5000, 5000));
@@ -43,7 +43,7 @@ async fn akkoma_names_its_limits_at_the_top_level_and_takes_an_image() {
 
 #[tokio::test]
 async fn akkoma_says_with_403_that_a_token_was_revoked() {
-    let fake = Fake::always(Answer::json(403, &json!({ "error": "Invalid credentials." }))).await;
+    let fake = Fake::always(Answer::json(403, &json!({ "error": "Invalid credentials." })));
     let (adapter, credential) = (mastodon(&fake.url), mastodon_credential(&fake.url));
     assert_eq!(adapter.check(&credential, now()).await, Err(CallError::SignInRefused));
     assert_eq!(adapter.send(&credential, "{}", KEY, now()).await, Outcome::SignInRefused);
@@ -54,12 +54,11 @@ async fn look_for_rye(differs: Value, claims: &Claims) -> Lookup {
     let mut status = json!({ "id": "1", "created_at": now().to_string(), "content": "<p>Rye</p>",
         "visibility": "public", "sensitive": true, "spoiler_text": "Bread", "language": "en" });
     status.as_object_mut().unwrap().extend(differs.as_object().unwrap().clone());
-    let fake = Fake::start(move |asked: &Asked| match asked.path.as_str() {
+    let fake = Fake::start(move |asked: &Asked| match asked.target.as_str() {
         path if path.contains("max_id") => Answer::json(200, &json!([])),
         path if path.contains("/accounts/") => Answer::json(200, &json!([status])),
         _ => Answer::json(404, &json!({ "error": "Not Found" })),
-    })
-    .await;
+    });
     mastodon(&fake.url).look_up_among(&mastodon_credential(&fake.url), RYE, KEY, claims, now(), now()).await
 }
 
@@ -93,7 +92,7 @@ async fn a_status_is_ours_only_if_all_that_was_sent_is_equal_and_nobody_else_cla
 #[tokio::test]
 async fn a_page_from_somebody_in_between_is_no_deletion() {
     for status in [200, 404] {
-        let fake = Fake::always(Answer::text(status, "text/html", "<h1>Hotel Wi-Fi</h1>")).await;
+        let fake = Fake::always(Answer::text(status, "text/html", "<h1>Hotel Wi-Fi</h1>"));
         let remote = |id: String| Remote { id, url: String::new(), cid: String::new() };
         let status = remote("1".to_owned());
         assert!(mastodon(&fake.url).take_down(&mastodon_credential(&fake.url), &status, now()).await.is_err());
@@ -105,7 +104,7 @@ async fn a_page_from_somebody_in_between_is_no_deletion() {
 #[tokio::test]
 async fn a_sign_in_from_before_deleting_was_asked_for_says_so() {
     let message = "Missing required scope \"repo:app.bsky.feed.post?action=delete\"";
-    let fake = Fake::always(Answer::json(403, &json!({ "error": "ScopeMissingError", "message": message }))).await;
+    let fake = Fake::always(Answer::json(403, &json!({ "error": "ScopeMissingError", "message": message })));
     let record = Remote { id: format!("at://{DID}/app.bsky.feed.post/{KEY}"), url: String::new(), cid: String::new() };
     let refused = hosted(&fake.url).take_down(&bluesky_credential(&fake.url), &record, now()).await;
     assert_eq!(refused, Err(TakeDownError::NotPermitted));
@@ -126,18 +125,15 @@ async fn bluesky_takes_a_video_within_the_servers_limit_and_the_accounts_quota()
         (json!({ "canUpload": false, "message": "Verify your email first" }), Some("Verify your email first")),
     ] {
         let fake = Fake::start(move |asked: &Asked| {
-            let body = match asked.path.split('?').next().unwrap().rsplit('.').next().unwrap() {
+            let body = match asked.target.split('?').next().unwrap().rsplit('.').next().unwrap() {
                 "getSession" => json!({ "did": DID, "handle": "ada.example", "emailConfirmed": false }),
                 "describeServer" => json!({ "blobUploadLimit": 52_428_800 }),
                 "getServiceAuth" => json!({ "token": "for-the-video-service" }),
-                "getUploadLimits" if asked.header("authorization") == Some("Bearer for-the-video-service") => {
-                    quota.clone()
-                }
+                "getUploadLimits" if asked.header("authorization") == "Bearer for-the-video-service" => quota.clone(),
                 _ => json!({ "blob": {} }),
             };
             Answer::json(200, &body)
-        })
-        .await;
+        });
         let (adapter, credential) = (hosted(&fake.url), bluesky_credential(&fake.url));
         let told = PdsLimits { upload_limit: Some(52_428_800), email_unverified: true, post_scopes: false };
         assert_eq!(adapter.check(&credential, now()).await.unwrap().profile.limits, Limits::Pds(told));

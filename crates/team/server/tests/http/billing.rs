@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use fakes::stripe::{FAILING_CARD, GOOD_CARD, KEY, PLANS, Stripe, WEBHOOK_SECRET};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -9,7 +10,6 @@ use crate::both;
 use crate::organisations::{ORG, accept, code, found, invite, logged};
 use crate::plans::{choose, define, enforced, get, operator};
 use crate::stage::{Desktop, Device, PASSWORD, Stage, Store, address};
-use crate::stripe::{FAILING_CARD, GOOD_CARD, PLANS, Stripe, WEBHOOK_SECRET};
 
 struct Shop {
     stage: Stage,
@@ -23,7 +23,9 @@ struct Shop {
 impl Shop {
     async fn open(store: Store, plans: &str) -> Option<Self> {
         let stripe = Stripe::start()?;
-        let stage = Stage::with(store, |config| config.stripe = Some(stripe.settings())).await;
+        let settings =
+            server::config::Stripe::new(Some(&stripe.url.parse().unwrap()), KEY.into(), WEBHOOK_SECRET.into()).unwrap();
+        let stage = Stage::with(store, |config| config.stripe = Some(settings)).await;
         define(&stage, plans).unwrap();
         let replica = if store == Store::Postgres { Some(stage.beside().await) } else { None };
         let email = address("ada");

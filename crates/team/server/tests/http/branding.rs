@@ -6,6 +6,7 @@ use base64::Engine as _;
 use domain::Mutation;
 use domain::document::Write;
 use domain::document::brand::Brand;
+use fakes::stripe::PLANS;
 use serde_json::json;
 use sha2::Digest as _;
 
@@ -14,7 +15,6 @@ use crate::guests::{link, office, prove};
 use crate::organisations::{ORG, invite};
 use crate::plans::{define, operator, pushed};
 use crate::stage::{Mailbox, Stage, address};
-use crate::stripe::PLANS;
 
 both!(the_brand_is_on_guest_pages_and_emails_while_the_plan_includes_it, |store| {
     let stage = Stage::with(store, |config| config.ask_guests_every = Duration::from_millis(100)).await;
@@ -46,7 +46,7 @@ both!(the_brand_is_on_guest_pages_and_emails_while_the_plan_includes_it, |store|
 
     let ben = address("ben");
     assert_eq!(invite(&stage, &ada, &ben, "creator").await.0, 200);
-    let mail = Mailbox::new().wait(&ben, 1).await.remove(0).replace("=\r\n", "").replace("=\n", "");
+    let mail = Mailbox::shared().unwrap().wait(&ben, 1).await.remove(0).replace("=\r\n", "").replace("=\n", "");
     assert!(
         mail.contains("Rye &lt;b&gt; bakery") && mail.contains("background:#ffd400") && mail.contains(&logo),
         "{mail}"

@@ -3,7 +3,7 @@
 use server::sessions::proof::Purpose;
 
 use crate::both;
-use crate::stage::{Browser, Device, PASSWORD, Stage, Store, address, pkce};
+use crate::stage::{Device, PASSWORD, Stage, Store, address, pkce};
 
 both!(ada_makes_an_account_and_is_signed_in, |store| {
     let stage = Stage::new(store).await;
@@ -238,7 +238,7 @@ async fn cookies_are_out_of_reach_of_scripts_and_other_sites() {
 
     let stage =
         Stage::with(Store::Sqlite, |config| config.public_url = "https://sendoff.example".parse().unwrap()).await;
-    let mut browser = Browser::new(&stage);
+    let mut browser = stage.browser();
     browser.origin = format!("http://{}", stage.address);
     let page = browser.get(&query).await;
     let cookie = page.headers["set-cookie"].to_str().unwrap().to_owned();

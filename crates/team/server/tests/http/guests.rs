@@ -105,7 +105,7 @@ pub async fn office(stage: &Stage, ada: &str, client: &str) -> Option<(Desktop, 
 /// The path of the newest link that came.
 pub async fn link(email: &str, known: &[String]) -> String {
     until("a link", async || {
-        let mails = Mailbox::new().all(email);
+        let mails = Mailbox::shared().unwrap().all(email);
         mails.iter().rev().find_map(|mail| {
             let mail = mail.replace("=\r\n", "").replace("=\n", "");
             let link = mail.split("/review/").nth(1)?.chars().take(47).collect::<String>();
@@ -116,10 +116,10 @@ pub async fn link(email: &str, known: &[String]) -> String {
 }
 
 pub async fn prove(browser: &mut Browser, link: &str, email: &str) {
-    let before = Mailbox::new().all(email).len();
+    let before = Mailbox::shared().unwrap().all(email).len();
     assert!(browser.post(&format!("{link}/code"), &[]).await.says("name=\"code\""));
-    Mailbox::new().wait(email, before + 1).await;
-    let code = Mailbox::new().code(email).await;
+    Mailbox::shared().unwrap().wait(email, before + 1).await;
+    let code = Mailbox::shared().unwrap().code(email).await;
     let proven = browser.post(&format!("{link}/prove"), &[("code", &code)]).await;
     assert_eq!((proven.status, proven.headers["location"].to_str().unwrap()), (303, link));
 }
@@ -156,7 +156,7 @@ both!(a_client_is_asked_by_mail_and_what_they_say_counts, |store| {
     assert!(page.status == 200 && page.says("c…@example.com") && !page.says("Rye") && !page.says(&client), "{page:?}");
     assert!(!clara.post(&format!("{first}/decide"), &[("verdict", "approve")]).await.says("Rye"));
     assert!(clara.post(&format!("{first}/code"), &[]).await.says("name=\"code\""));
-    Mailbox::new().wait(&client, 2).await;
+    Mailbox::shared().unwrap().wait(&client, 2).await;
     assert!(clara.post(&format!("{first}/prove"), &[("code", "0000-0000")]).await.says("role=\"alert\""));
     prove(&mut clara, &first, &client).await;
     let mut times = Vec::new();
@@ -337,10 +337,10 @@ both!(a_client_is_asked_once_others_have_let_their_time_pass, |store| {
     let (_, reply) = push(&stage, &ada, 1, 5, &[edit]).await;
     assert_eq!(reply["results"][0]["s"], "applied", "{reply}");
     pass(&stage, Duration::from_secs(3600)).await;
-    assert!(Mailbox::new().all(&deputy).is_empty(), "there is time left");
+    assert!(Mailbox::shared().unwrap().all(&deputy).is_empty(), "there is time left");
     stage.clock.advance(Duration::from_secs(3700));
     link(&deputy, &[]).await;
-    assert_eq!(Mailbox::new().all(&client).len(), 1, "nobody is asked twice");
+    assert_eq!(Mailbox::shared().unwrap().all(&client).len(), 1, "nobody is asked twice");
 });
 
 both!(a_client_who_does_not_answer_is_reminded_once, |store| {
@@ -364,16 +364,16 @@ both!(a_client_who_does_not_answer_is_reminded_once, |store| {
     assert!(reply["results"].as_array().unwrap().iter().all(|one| one["s"] == "applied"), "{reply}");
     let second = link(&client, std::slice::from_ref(&first)).await;
     pass(&stage, Duration::from_secs(35 * 3600)).await;
-    assert_eq!(Mailbox::new().all(&client).len(), 2, "there is time left");
+    assert_eq!(Mailbox::shared().unwrap().all(&client).len(), 2, "there is time left");
     stage.clock.advance(Duration::from_secs(2 * 3600));
     let third = link(&client, &[first, second.clone()]).await;
     let mut browser = stage.browser();
     assert_eq!(browser.get(&second).await.status, 200, "a reminder that got lost takes no link away");
     prove(&mut browser, &third, &client).await;
     assert!(browser.get(&third).await.says("Please respond by"));
-    let mails = Mailbox::new().all(&client).len();
+    let mails = Mailbox::shared().unwrap().all(&client).len();
     pass(&stage, Duration::from_secs(10 * 3600)).await;
-    assert_eq!(Mailbox::new().all(&client).len(), mails, "once");
+    assert_eq!(Mailbox::shared().unwrap().all(&client).len(), mails, "once");
 });
 
 both!(what_a_role_does_not_allow_stands_in_the_log, |store| {

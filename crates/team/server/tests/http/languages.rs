@@ -25,7 +25,7 @@ async fn app_is_in(stage: &Stage, who: &Desktop, language: &str) {
 
 /// The HTML part of the `nth` email to an address.
 async fn email(to: &str, nth: usize) -> String {
-    let raw = Mailbox::new().wait(to, nth).await.remove(nth - 1).replace('\r', "");
+    let raw = Mailbox::shared().unwrap().wait(to, nth).await.remove(nth - 1).replace('\r', "");
     let (head, body) = raw.split_once("text/html").unwrap().1.split_once("\n\n").unwrap();
     let body = body.split("\n--").next().unwrap();
     if head.contains("base64") {
@@ -36,7 +36,7 @@ async fn email(to: &str, nth: usize) -> String {
 }
 
 both!(signing_up_follows_the_browser_and_the_account_keeps_its_language, |store| {
-    let Some(mailbox) = Mailbox::try_new() else { return };
+    let Some(mailbox) = Mailbox::shared() else { return };
     let stage = Stage::new(store).await;
     let (mut browser, device, ada) = (german_browser(&stage), Device::new("Laptop"), address("ada"));
     let begun = device.begin(&stage, &mut browser).await;

@@ -35,7 +35,7 @@ both!(attackers_lock_the_account_for_strangers_and_not_for_its_person, |store| {
     let stage = guarded(store).await;
     let ada = address("ada");
     let mut own = from(&stage, "198.51.100.1").await;
-    if crate::stage::Mailbox::try_new().is_none() {
+    if crate::stage::Mailbox::shared().is_none() {
         return;
     }
     let begun = Device::new("Laptop").begin(&stage, &mut own).await;
@@ -111,7 +111,7 @@ async fn a_header_of_the_clients_own_changes_nothing() {
 #[tokio::test]
 async fn mails_to_one_address_are_few() {
     let stage = guarded(Store::Sqlite).await;
-    if crate::stage::Mailbox::try_new().is_none() {
+    if crate::stage::Mailbox::shared().is_none() {
         return;
     }
     let ada = address("ada");

@@ -7,7 +7,7 @@ use crate::stage::{Device, Mailbox, PASSWORD, Stage, Store, address, until};
 
 both!(a_mail_is_plain_and_simple_and_holds_nothing_that_was_typed, |store| {
     let stage = Stage::new(store).await;
-    let Some(mailbox) = Mailbox::try_new() else { return };
+    let Some(mailbox) = Mailbox::shared() else { return };
     let ada = address("ada");
     let mut browser = stage.browser();
     let begun = Device::new("Laptop").begin(&stage, &mut browser).await;
@@ -32,7 +32,7 @@ both!(a_mail_is_plain_and_simple_and_holds_nothing_that_was_typed, |store| {
 
 both!(an_address_cannot_begin_another_header_or_recipient, |store| {
     let stage = Stage::new(store).await;
-    if Mailbox::try_new().is_none() {
+    if Mailbox::shared().is_none() {
         return;
     }
     let mut browser = stage.browser();
@@ -63,7 +63,7 @@ async fn put_off(stage: &Stage) {
 
 both!(a_mail_that_is_not_taken_survives_a_restart_and_goes_out_once, |store| {
     let stage = Stage::new(store).await;
-    let Some(mailbox) = Mailbox::try_new() else { return };
+    let Some(mailbox) = Mailbox::shared() else { return };
     let ada = address("ada");
     mailbox.refuse(&ada, true);
     let mut browser = stage.browser();
@@ -84,7 +84,7 @@ both!(a_mail_that_is_not_taken_survives_a_restart_and_goes_out_once, |store| {
 
 #[tokio::test]
 async fn a_wrong_smtp_password_keeps_the_email_until_it_is_fixed() {
-    let Some(mailbox) = Mailbox::try_new() else { return };
+    let Some(mailbox) = Mailbox::shared() else { return };
     let with_password = |password: &'static str| {
         move |config: &mut server::config::Config| {
             config.mail.as_mut().unwrap().login = Some(("ada".into(), password.into()))
@@ -107,7 +107,7 @@ async fn a_wrong_smtp_password_keeps_the_email_until_it_is_fixed() {
 
 both!(a_mail_whose_code_is_too_old_is_not_sent, |store| {
     let stage = Stage::new(store).await;
-    let Some(mailbox) = Mailbox::try_new() else { return };
+    let Some(mailbox) = Mailbox::shared() else { return };
     let ada = address("ada");
     mailbox.refuse(&ada, true);
     let mut browser = stage.browser();
@@ -123,7 +123,7 @@ both!(a_mail_whose_code_is_too_old_is_not_sent, |store| {
 #[tokio::test]
 async fn what_waits_in_the_database_cannot_be_read_there() {
     let stage = Stage::new(Store::Sqlite).await;
-    let Some(mailbox) = Mailbox::try_new() else { return };
+    let Some(mailbox) = Mailbox::shared() else { return };
     let ada = address("ada");
     mailbox.refuse(&ada, true);
     let mut browser = stage.browser();

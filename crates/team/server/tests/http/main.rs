@@ -11,9 +11,6 @@
 )]
 
 mod stage;
-#[path = "../../../../../tests/support/testkit/src/stripe.rs"]
-#[allow(dead_code)]
-mod stripe;
 
 #[cfg(unix)]
 mod at_rest;
@@ -29,6 +26,7 @@ mod devices;
 mod factor;
 mod guests;
 mod hostile_provider;
+mod jobs;
 mod kinds;
 mod languages;
 mod limits;

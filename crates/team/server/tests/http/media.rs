@@ -17,17 +17,15 @@ use crate::stage::{Desktop, PASSWORD, Stage, Store, address, bucket, until};
 /// A PNG as far as its first bytes say, and noise behind them.
 fn picture(size: usize, seed: u8) -> Vec<u8> {
     let mut bytes = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec();
-    let mut state = u64::from(seed) | 1;
-    while bytes.len() < size {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        bytes.extend_from_slice(&state.to_le_bytes());
-    }
+    let mut noise = vec![0; size];
+    fastrand::Rng::with_seed(seed.into()).fill(&mut noise);
+    bytes.append(&mut noise);
     bytes.truncate(size);
     bytes
 }
 
 pub fn sha256(bytes: &[u8]) -> String {
-    Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(Sha256::digest(bytes))
 }
 
 fn part_of(bytes: &[u8], number: usize) -> &[u8] {
@@ -158,8 +156,8 @@ both!(a_file_goes_there_in_parts_and_back, |store| {
 });
 
 both!(files_can_lie_in_s3, |store| {
-    let s3 = bucket().await;
-    let stage = Stage::with(store, |config| config.media.place = MediaPlace::S3(s3.settings.clone())).await;
+    let s3 = fakes::s3::S3::start();
+    let stage = Stage::with(store, |config| config.media.place = MediaPlace::S3(bucket(&s3))).await;
     let Some(ada) = stage.register(&address("ada"), PASSWORD).await else { return };
     found(&stage, &ada).await;
     goes_there_and_back(stage, ada).await;

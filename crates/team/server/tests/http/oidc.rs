@@ -10,7 +10,7 @@ use crate::stage::{Browser, Device, Oidc, PASSWORD, Page, Stage, Store, address,
 pub async fn with_provider(store: Store) -> Option<(Stage, Oidc)> {
     let port = free_port();
     let back = format!("http://127.0.0.1:{port}/authorize/provider/corp/callback");
-    let oidc = Oidc::start(&[back]).await?;
+    let oidc = Oidc::start(&back)?;
     let stage = Stage::with(store, |config| {
         config.listen.set_port(port);
         config.public_url.set_port(Some(port)).unwrap();

@@ -72,7 +72,7 @@ both!(a_forgotten_password_is_replaced_by_mail_and_all_devices_are_out, |store| 
 both!(a_mailed_code_has_five_tries_and_half_an_hour_and_one_browser, |store| {
     let stage = Stage::new(store).await;
     let ada = address("ada");
-    if crate::stage::Mailbox::try_new().is_none() {
+    if crate::stage::Mailbox::shared().is_none() {
         return;
     }
     let mut browser = stage.browser();

@@ -8,6 +8,7 @@ use domain::hash::ContentHash;
 use domain::id::PostId;
 use domain::mutation::{PartKeys, Since, When};
 use domain::schedule::Fold;
+use fakes::stripe::PLANS;
 use reqwest::Method;
 use serde_json::json;
 use wire::push::{Envelope, Push};
@@ -16,7 +17,6 @@ use crate::guests::draft;
 use crate::organisations::id;
 use crate::plans::{connected, define, operator, scheduled};
 use crate::stage::{Desktop, PASSWORD, Stage, Store, address};
-use crate::stripe::PLANS;
 
 const CLIENTS: u128 = 8;
 const ROUNDS: u128 = 101;

@@ -7,13 +7,13 @@ use domain::Mutation;
 use domain::id::PostId;
 use domain::mutation::{ImportedPost, PartKeys, When};
 use domain::schedule::Fold;
+use fakes::stripe::PLANS;
 use reqwest::Method;
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
 
 use crate::organisations::{ORG, accept, code, found, id, invite, logged, pull, push};
 use crate::stage::{Desktop, Device, PASSWORD, Stage, Store, address};
-use crate::stripe::PLANS;
 use crate::{both, factor, guests};
 
 /// What the program prints, or why it does nothing.

@@ -285,7 +285,7 @@ both!(after_an_erasure_the_person_is_in_no_table_or_export, |store| {
     applied(reader, &ada, 3, &[post(4, "Life goes on.")]).await;
 
     // the address is free again; the mailbox still has the first registration's code
-    let (mailbox, mut browser, device) = (Mailbox::new(), stage.browser(), Device::new("Laptop"));
+    let (mailbox, mut browser, device) = (Mailbox::shared().unwrap(), stage.browser(), Device::new("Laptop"));
     let first = mailbox.code(&ben_mail).await;
     let begun = device.begin(&stage, &mut browser).await;
     let page = browser.register(&begun.flow, "Ben", &ben_mail, PASSWORD).await;

@@ -14,7 +14,7 @@ use crate::both;
 use crate::client_links::require_approver;
 use crate::plans::operator;
 use crate::rest::{Client, bakery, member};
-use crate::stage::{Browser, PASSWORD, Stage, Store, counterpart_folder, skipped, until};
+use crate::stage::{Browser, PASSWORD, Stage, Store, installed, until};
 
 const BROWSER_KEY: [u8; 32] = [7; 32];
 const AUTH: [u8; 16] = [9; 16];
@@ -107,11 +107,7 @@ impl Bakery {
 
     /// The last message with its verified VAPID claims.
     fn decrypt(&self) -> Option<Value> {
-        let Some(python) = Some(counterpart_folder()?.join("web-push-venv/bin/python")).filter(|path| path.exists())
-        else {
-            skipped("http_ece is not installed");
-            return None;
-        };
+        let python = installed("web-push-venv/bin/python")?;
         let (headers, body) = self.received.lock().unwrap().last().cloned().unwrap();
         assert!(headers["content-encoding"] == "aes128gcm" && headers["ttl"] == "43200", "{headers:?}");
         let output = std::process::Command::new(python)

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use crate::stage::{PASSWORD, Stage, Store, address, counterpart_folder, skipped, until};
+use crate::stage::{PASSWORD, Stage, Store, address, installed, until};
 use suite::size;
 
 /// What is looked at in each answer.
@@ -15,12 +15,7 @@ const NOT_ASKED: &str = "^/(v1/(sign-out|sign-out-everywhere|devices/.*|me/passw
                          (content|media|organizations|platform-identities).*)$";
 
 pub fn program() -> Option<PathBuf> {
-    let program = counterpart_folder().map(|folder| folder.join("schemathesis-venv/bin/schemathesis"));
-    let program = program.filter(|program| program.exists());
-    if program.is_none() {
-        skipped("schemathesis is not installed");
-    }
-    program
+    installed("schemathesis-venv/bin/schemathesis")
 }
 
 fn run(program: &Path, origin: &str, more: &[&str]) -> Output {

@@ -31,7 +31,7 @@ pub async fn call(stage: &Stage, who: &Desktop, route: &str, body: Option<Value>
 async fn with_providers(store: Store, orgs: &[&str]) -> Option<(Stage, Vec<Oidc>)> {
     let (port, mut providers) = (free_port(), Vec::new());
     for org in orgs {
-        providers.push(Oidc::start(&[format!("http://127.0.0.1:{port}/sso/{org}/callback")]).await?);
+        providers.push(Oidc::start(&format!("http://127.0.0.1:{port}/sso/{org}/callback"))?);
     }
     let stage = Stage::with(store, |config| {
         config.listen.set_port(port);

@@ -57,7 +57,7 @@ async fn the_pages_take_the_same_time_for_everybody() {
     // the short form stops sooner if the times agree, and otherwise takes as many samples
     let samples = suite::size(40, 500);
     let stage = Stage::with(Store::Sqlite, |config| config.hashing = Cost { parallel: 1, ..Cost::default() }).await;
-    if Mailbox::try_new().is_none() {
+    if Mailbox::shared().is_none() {
         return;
     }
     let (known, shut_out) = (address("ada"), address("ben"));

@@ -1,4 +1,4 @@
-//! dev.to, Ghost and Lemmy 0.19.
+//! dev.to, Ghost, WordPress and Lemmy 0.19.
 
 use serde_json::json;
 
@@ -48,6 +48,20 @@ pub(super) fn ghost(state: &mut State, request: &Request) -> Response {
         ["PUT", "posts", _, ""] if post["updated_at"] != UPDATED => error(409, "UpdateCollisionError"),
         ["PUT", "posts", id, ""] if post["status"] == "draft" && state.remove(id) => ok(json!({ "posts": [post] })),
         _ => error(404, "NotFoundError"),
+    }
+}
+
+/// It doesn't check the password. The full suite also runs a real WordPress.
+pub(super) fn wordpress(state: &mut State, request: &Request) -> Response {
+    let raw = |key: &str| json!({ "raw": request.json()[key] });
+    let post = |id| json!({ "id": id, "link": "https://site.example/rye", "title": raw("title"), "content": raw("content") });
+    match (request.method.as_str(), request.parameter("rest_route").trim_start_matches("/wp/v2/")) {
+        ("GET", "users/me") => ok(json!({ "id": 2, "username": "ada", "capabilities": { "publish_posts": true } })),
+        ("POST", "media") => state.upload(request.part("file"), json!({ "id": 4 })),
+        ("GET", "posts") => ok(state.newest_first()),
+        ("POST", "posts") => Response::new(201, state.add(request, post)),
+        ("DELETE", route) if state.remove(route.trim_start_matches("posts/")) => ok(json!({})),
+        _ => Response::new(404, json!({ "code": "rest_no_route" })),
     }
 }
 

@@ -55,6 +55,7 @@ impl Service {
             "matrix" => (chats::matrix, user),
             "shlink" => (shorteners::shlink, json!({ "api_key": TOKEN })),
             "slack" => (chats::slack, json!({ "token": TOKEN })),
+            "wordpress" => (articles::wordpress, user),
             other => panic!("no server for {other}"),
         };
         let state = Arc::<Mutex<State>>::default();
@@ -83,8 +84,9 @@ impl Service {
 
     /// Whether this is a request that publishes.
     pub fn is_send(asked: &Asked) -> bool {
-        let path = asked.line.split([' ', '?']).nth(1).unwrap_or_default();
-        let ends = ["/articles", "/admin/posts/", "/localPosts", "/v3/post", "/chat.postMessage"];
+        let line = asked.line.replace("?rest_route=", "");
+        let path = line.split([' ', '?', '&']).nth(1).unwrap_or_default();
+        let ends = ["/articles", "/admin/posts/", "/localPosts", "/v3/post", "/wp/v2/posts", "/chat.postMessage"];
         !asked.line.starts_with("GET") && (path.contains("/send/") || ends.iter().any(|end| path.ends_with(end)))
     }
 

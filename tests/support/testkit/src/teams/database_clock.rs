@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use secrecy::ExposeSecret as _;
 
-use super::{TeamServer, cluster};
+use super::TeamServer;
+use crate::postgres::Cluster;
 
 impl TeamServer {
     /// Sets PostgreSQL's clock ahead of real time, for this database only. Restart the server after the first call.
@@ -19,7 +20,7 @@ impl TeamServer {
              CREATE OR REPLACE FUNCTION public.clock_timestamp() RETURNS timestamptz LANGUAGE sql \
              AS $$SELECT pg_catalog.clock_timestamp() + interval '{seconds} seconds'$$"
         );
-        let mut psql = cluster().expect("PostgreSQL runs").program("psql");
+        let mut psql = Cluster::shared().expect("PostgreSQL runs").program("psql");
         assert!(psql.args(["-Xqc", sql.as_str(), url.expose_secret()]).status().expect("psql starts").success());
     }
 }

@@ -1,7 +1,6 @@
 //! A server for teams: the real one, in this process, with a real mail server, and people who sign in at its pages.
 
 mod database_clock;
-mod mailbox;
 mod pages;
 mod provider;
 
@@ -9,9 +8,10 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use anyhow::Result;
+use fakes::mailbox::{self, Mailbox};
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
-use server::config::Config;
+use server::config::{Config, Smtp, SmtpSecurity};
 use server::keys;
 use server::limits::Quotas;
 use server::people::hashing::Cost;
@@ -24,10 +24,10 @@ use url::Url;
 use crate::block_on;
 use crate::clock::HandClock;
 use crate::http::runtime;
-use crate::postgres::{Addresses, Cluster, Syncs};
+use crate::postgres::{Addresses, Cluster};
 use crate::proxy::Proxy;
 use crate::servers::free_port;
-use mailbox::Mailbox;
+use crate::stripe::{KEY, WEBHOOK_SECRET};
 pub use pages::allow_app;
 pub use provider::IdentityProvider;
 
@@ -41,7 +41,7 @@ pub struct TeamServer {
     /// Its address, without a slash at the end.
     pub origin: String,
     pub clock: Arc<HandClock>,
-    mailbox: Arc<Mailbox>,
+    mailbox: &'static Mailbox,
     config: Config,
     folder: TempDir,
     running: Option<Running>,
@@ -127,12 +127,18 @@ impl TeamServer {
 
     fn start_with(change: impl FnOnce(&mut Config)) -> Option<Self> {
         let folder = TempDir::new().expect("a folder");
-        let mailbox = Arc::new(Mailbox::start()?);
+        let mailbox = Mailbox::shared()?;
         let mut config = Config::local(folder.path().join("data")).expect("a configuration");
         config.hashing = Cost::TESTS_ONLY;
         config.quotas = Quotas::unlimited();
         config.ask_guests_every = Duration::from_millis(500);
-        config.mail = Some(mailbox.smtp());
+        config.mail = Some(Smtp {
+            host: "127.0.0.1".into(),
+            port: mailbox.port,
+            security: SmtpSecurity::None,
+            login: Some((Mailbox::USER.into(), Mailbox::PASSWORD.into())),
+            from: "Sendoff <sendoff@example.com>".parse().unwrap(),
+        });
         change(&mut config);
         if config.listen.port() == 0 {
             // it comes back at the same port after a stop, and an ephemeral port could be taken by then
@@ -180,7 +186,9 @@ impl TeamServer {
     /// It does not start again.
     pub fn sells_plans(&mut self, stripe: &crate::stripe::Stripe) {
         self.stop();
-        self.config.stripe = Some(stripe.settings());
+        let settings =
+            server::config::Stripe::new(Some(&stripe.url.parse().unwrap()), KEY.into(), WEBHOOK_SECRET.into()).unwrap();
+        self.config.stripe = Some(settings);
         let file = self.folder.path().join("plans.toml");
         std::fs::write(&file, crate::stripe::PLANS).expect("a file");
         let apply = server::plans::operator::PlanCommand::Apply { file };
@@ -239,10 +247,10 @@ impl TeamServer {
 
     /// On PostgreSQL, from the one to the other of two databases whose names are that of its own with these ends.
     fn copies_database(&self, from: &str, to: &str) {
-        let (Some(address), Some(cluster)) = (&self.config.database_url, cluster()) else { return };
+        let Some(address) = &self.config.database_url else { return };
         let address: Url = address.expose_secret().parse().expect("an address");
         let name = address.path().trim_start_matches('/');
-        cluster.copies(&format!("{name}{from}"), &format!("{name}{to}"));
+        Cluster::shared().expect("PostgreSQL runs").copies(&format!("{name}{from}"), &format!("{name}{to}"));
     }
 
     /// Restarts with a DNS-over-HTTPS resolver on this local port.
@@ -290,14 +298,8 @@ impl TeamServer {
     }
 
     /// A mail address that no other story uses.
-    ///
-    /// # Panics
-    /// There is no randomness.
     pub fn address(name: &str) -> String {
-        let mut bytes = [0; 8];
-        getrandom::fill(&mut bytes).expect("randomness");
-        let tail: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-        format!("{}.{tail}@example.com", name.to_lowercase())
+        mailbox::address(&name.to_lowercase())
     }
 
     /// Somebody new in front of the browser: makes an account with the code from their mail; answers where it leads back to.
@@ -305,7 +307,7 @@ impl TeamServer {
     /// # Panics
     /// A page was not what it should be.
     pub fn registers(&self, authorize: &str, name: &str, email: &str) -> String {
-        block_on(pages::register(authorize, name, email, PASSWORD, &self.mailbox))
+        block_on(pages::register(authorize, name, email, PASSWORD, self.mailbox))
     }
 
     /// Somebody who has an account signs in; answers where that leads back to.
@@ -321,7 +323,7 @@ impl TeamServer {
     /// # Panics
     /// There is none, or the page is not what it should be.
     pub fn follows_invitation(&self, email: &str) -> String {
-        block_on(pages::invitation(&self.mailbox, email))
+        block_on(pages::invitation(self.mailbox, email))
     }
 }
 
@@ -346,7 +348,7 @@ impl TeamServer {
     /// # Panics
     /// There is none.
     pub fn asks(&self, email: &str) -> String {
-        pages::link(&self.mailbox, email, "/review/")
+        pages::link(self.mailbox, email, "/review/")
     }
 
     /// A guest follows the first link that they get, proves who they are, and says their word. Returns the page that they saw.
@@ -354,7 +356,7 @@ impl TeamServer {
     /// # Panics
     /// A page was not what it should be.
     pub fn guest_says(&self, email: &str, verdict: &str) -> String {
-        block_on(pages::review(&self.mailbox, email, verdict))
+        block_on(pages::review(self.mailbox, email, verdict))
     }
 
     /// The newest email to somebody that has these words.
@@ -370,7 +372,7 @@ impl TeamServer {
     /// # Panics
     /// There is none.
     pub fn code(&self, email: &str) -> String {
-        pages::code(&self.mailbox, email)
+        block_on(self.mailbox.code(email))
     }
 }
 
@@ -399,18 +401,9 @@ fn on(config: &mut Config, Addresses { serving, owner }: Addresses) {
     config.database_owner_url = Some(owner.into());
 }
 
-/// One for all stories; it ends with the program. `None` where PostgreSQL is not installed.
-fn cluster() -> Option<&'static Cluster> {
-    static CLUSTER: OnceLock<Option<Cluster>> = OnceLock::new();
-    CLUSTER.get_or_init(|| Cluster::start(Syncs::Never)).as_ref()
-}
-
 /// A new, migrated database of PostgreSQL; `None` where that is not installed.
 fn database() -> Option<Addresses> {
-    let Some(cluster) = cluster() else {
-        suite::missing("PostgreSQL is not installed");
-        return None;
-    };
+    let cluster = Cluster::shared()?;
     static MIGRATED: OnceLock<Addresses> = OnceLock::new();
     let template = MIGRATED.get_or_init(|| {
         let (template, folder) = (cluster.database(), TempDir::new().expect("a folder"));

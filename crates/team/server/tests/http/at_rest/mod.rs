@@ -73,7 +73,7 @@ fn places_with(stage: &Stage, text: &str) -> String {
     if let Some(owner) = &stage.app.config.database_owner_url {
         let dump = postgres_program("pg_dump").arg(owner.expose_secret()).output().unwrap();
         assert!(dump.status.success(), "{}", String::from_utf8_lossy(&dump.stderr));
-        let hex: String = text.bytes().map(|byte| format!("{byte:02x}")).collect();
+        let hex = hex::encode(text);
         let dump = String::from_utf8(dump.stdout).unwrap();
         places.extend(dump.lines().filter(|line| line.contains(text) || line.contains(&hex)));
     }
@@ -161,8 +161,8 @@ async fn queue_upgrade(stage: &Stage) {
 }
 
 both!(no_mark_is_in_the_data_folder_the_dump_or_the_bucket, |store| {
-    let s3 = bucket().await;
-    let stage = Stage::with(store, |config| config.media.place = MediaPlace::S3(s3.settings.clone())).await;
+    let s3 = fakes::s3::S3::start();
+    let stage = Stage::with(store, |config| config.media.place = MediaPlace::S3(bucket(&s3))).await;
     let Some(ada) = marked_bakery(&stage).await else { return };
     assert_eq!(places_with(&stage, MARK) + &files_with(&s3.path(), MARK), "");
     assert!(s3.files() == 2 && !places_with(&stage, "@example.com").is_empty(), "the search finds what is there");
@@ -179,8 +179,8 @@ both!(no_mark_is_in_the_data_folder_the_dump_or_the_bucket, |store| {
 });
 
 both!(plain_data_is_served_and_encrypted_in_the_background, |store| {
-    let s3 = bucket().await;
-    let stage = Stage::with(store, |config| config.media.place = MediaPlace::S3(s3.settings.clone())).await;
+    let s3 = fakes::s3::S3::start();
+    let stage = Stage::with(store, |config| config.media.place = MediaPlace::S3(bucket(&s3))).await;
     let Some(ada) = marked_bakery(&stage).await else { return };
     store_plain(&stage, &ada, &s3.path(), 10, 5).await;
     fs::write(&files_in(&s3.path().join("parts"))[0], image(2)).unwrap();

@@ -161,7 +161,7 @@ async fn the_api_needs_a_plan_that_includes_it() {
     let Some((ada, org)) = bakery(&stage).await else { return };
     let token = ada.token_with(&org, &["content:read", "organization:read"]).await;
     let post = format!("/content/{}", ada.send("POST /content", json!({ "text": "Rye" })).await.id());
-    crate::plans::define(&stage, crate::stripe::PLANS).unwrap();
+    crate::plans::define(&stage, fakes::stripe::PLANS).unwrap();
     crate::plans::operator(&stage, &["plan", "assign", &org, "free"]).unwrap();
     crate::stage::until("the plan applies", async || (token.get("/content").await.status == 402).then_some(())).await;
     token.get(&post).await.is(402);

@@ -102,7 +102,7 @@ impl Client {
 
 /// Registers through the API and returns the session. `None` without a mail server.
 pub async fn register(stage: &Stage, email: &str) -> Option<Value> {
-    let (mailbox, anyone) = (crate::stage::Mailbox::try_new()?, Client::new(stage, ""));
+    let (mailbox, anyone) = (crate::stage::Mailbox::shared()?, Client::new(stage, ""));
     let begun = anyone.send("POST /auth/register", json!({ "email": email, "password": PASSWORD })).await.is(202);
     let confirm = json!({ "registration_id": begun["registration_id"], "code": mailbox.code(email).await });
     Some(anyone.send("POST /auth/register/confirm", confirm).await.is(201))

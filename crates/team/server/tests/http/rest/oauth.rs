@@ -8,7 +8,7 @@ use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 
 use super::{Client, bakery, member, register, signed_in};
 use crate::both;
-use crate::stage::{Browser, PASSWORD, Page, Stage, Store, address, counterpart_folder, skipped};
+use crate::stage::{Browser, PASSWORD, Page, Stage, Store, address};
 
 /// Nothing follows the redirect.
 const CALLBACK: &str = "http://127.0.0.1:49152/callback";
@@ -97,7 +97,7 @@ impl Setup {
 
     /// Runs an app that is built on an independent library, and consents for it.
     async fn run_app(&mut self, variables: &[(&str, &str)]) {
-        let Some(folder) = counterpart_folder() else { return skipped("the OAuth and MCP clients are not installed") };
+        let Some(folder) = fakes::servers::counterparts() else { return };
         let mut node = tokio::process::Command::new(folder.join("bin/node"));
         node.args(["--input-type=module", "--eval", include_str!("../../../../../../tests/counterparts/mcp/apps.mjs")]);
         node.env("SERVER", &self.stage.origin).env("CALLBACK", CALLBACK).envs(variables.iter().copied());

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::{bakery, member, tomorrow};
 use crate::both;
-use crate::stage::{Stage, Store, counterpart_folder, skipped, until};
+use crate::stage::{Stage, Store, installed, until};
 
 /// A receiver on this machine that keeps what it gets.
 #[derive(Clone)]
@@ -53,11 +53,7 @@ impl Receiver {
 
 /// Whether the official library accepts a message; `None` if it isn't installed.
 fn verifies(secret: &str, headers: &HeaderMap, body: &str) -> Option<bool> {
-    let python = counterpart_folder().map(|folder| folder.join("standardwebhooks-venv/bin/python"));
-    let Some(python) = python.filter(|python| python.exists()) else {
-        skipped("the Standard Webhooks library is not installed");
-        return None;
-    };
+    let python = installed("standardwebhooks-venv/bin/python")?;
     let headers: Value = headers.iter().map(|(name, value)| (name.as_str(), value.to_str().unwrap())).collect();
     let verify = "import json, sys; from standardwebhooks import Webhook; \
                   Webhook(sys.argv[1]).verify(sys.argv[2], json.loads(sys.argv[3]))";

@@ -6,7 +6,7 @@ use super::company::Company;
 use super::profiles::{Profile, email};
 use crate::both;
 use crate::rest::Client;
-use crate::stage::{Store, counterpart_folder, skipped};
+use crate::stage::{Store, installed};
 
 /// An identity provider with a SCIM token.
 pub struct Directory(pub Client);
@@ -55,8 +55,7 @@ async fn directory(store: Store) -> (Company, Directory) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn scim2_tester_passes() {
-    let python = counterpart_folder().map(|folder| folder.join("scim-venv/bin/python"));
-    let Some(python) = python.filter(|python| python.exists()) else { return skipped("scim2-tester is not installed") };
+    let Some(python) = installed("scim-venv/bin/python") else { return };
     let (company, directory) = directory(Store::Sqlite).await;
     let mut command = std::process::Command::new(python);
     command.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/counterparts/scim/check.py"));
@@ -161,11 +160,8 @@ both!(the_requests_of_entra_work, |store| {
 async fn a_damaged_filter_or_path_is_refused_or_understood() {
     let (_company, directory) = directory(Store::Sqlite).await;
     let user = format!("Users/{}", directory.adds("Ben").await);
-    let mut seed = 5_usize;
-    let mut next = |below: usize| {
-        seed = seed.wrapping_mul(1_103_515_245).wrapping_add(12_345);
-        (seed >> 8) % below
-    };
+    let mut random = fastrand::Rng::with_seed(5);
+    let mut next = |below| random.usize(..below);
     let noise = ["", " ", "(", ")", "[", "]", "\"", "\\", ".", "İ🍞", "\0", " not ", " or ", &"(".repeat(500)];
     let values = json!([null, "x", 7, true, [], [[]], {}, { "value": "x" }, [{ "primary": "no" }]]);
     let mut seen = std::collections::BTreeSet::new();

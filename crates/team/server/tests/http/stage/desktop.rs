@@ -3,12 +3,12 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ed25519_dalek::{Signer, SigningKey};
+use fakes::pages::{Browser, pair};
 use serde_json::Value;
 use server::sessions::proof::{self, Purpose};
 use sha2::{Digest, Sha256};
 
 use super::Stage;
-use super::browser::{Browser, pair};
 
 pub const REDIRECT: &str = "http://127.0.0.1:49152/callback";
 

@@ -1,23 +1,20 @@
 //! A server with what belongs to it, and people who use it.
 
-mod browser;
-mod counterpart;
 mod desktop;
-mod mailbox;
 mod postgres;
-mod s3;
 
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use fakes::s3::S3;
 use jiff::{SignedDuration, Timestamp};
 use reqwest::Method;
 use serde_json::Value;
 use server::app::App;
 use server::clock::{Clock, SystemClock};
-use server::config::Config;
+use server::config::{Config, Smtp, SmtpSecurity};
 use server::database::{Tenant, Tx};
 use server::limits::Quotas;
 use server::people::hashing::Cost;
@@ -27,12 +24,13 @@ use tempfile::TempDir;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 
-pub use browser::{Browser, Page};
-pub use counterpart::{Oidc, folder as counterpart_folder, skipped};
 pub use desktop::{Begun, Desktop, Device, pkce, token};
-pub use mailbox::Mailbox;
-pub use postgres::{database, free_port, has_postgres, postgres_program};
-pub use s3::bucket;
+pub use fakes::free_port;
+pub use fakes::mailbox::{Mailbox, address};
+pub use fakes::oidc::Oidc;
+pub use fakes::pages::{Browser, Page};
+pub use fakes::servers::installed;
+pub use postgres::{database, has_postgres, postgres_program};
 
 /// A password that nobody has guessed yet.
 pub const PASSWORD: &str = "correct horse battery staple";
@@ -125,7 +123,13 @@ impl Stage {
         // no URL in a request is ever contacted unless its test allows it
         config.outbound.only_allowed = true;
         config.metrics_listen = Some("127.0.0.1:0".parse().unwrap());
-        config.mail = mailbox::smtp();
+        config.mail = Mailbox::shared().map(|mailbox| Smtp {
+            host: "127.0.0.1".into(),
+            port: mailbox.port,
+            security: SmtpSecurity::None,
+            login: Some((Mailbox::USER.into(), Mailbox::PASSWORD.into())),
+            from: "Sendoff <sendoff@example.com>".parse().unwrap(),
+        });
         if store == Store::Postgres {
             let (serving, owner) = postgres::migrated_database().await;
             config.database_url = Some(serving.into());
@@ -153,7 +157,7 @@ impl Stage {
         let served = tokio::spawn(server.serve(async move {
             let _ = stopped.await;
         }));
-        let http = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
+        let http = fakes::http::builder().build().unwrap();
         Self {
             origin: app.origin().to_owned(),
             address: address.unwrap(),
@@ -211,11 +215,11 @@ impl Stage {
     }
 
     pub fn browser(&self) -> Browser {
-        Browser::new(self)
+        Browser::new(&self.http, self.origin.clone())
     }
 
-    pub fn mailbox(&self) -> Mailbox {
-        Mailbox::new()
+    pub fn mailbox(&self) -> &'static Mailbox {
+        Mailbox::shared().unwrap()
     }
 
     /// A JSON request, signed in with `token` or not.
@@ -258,7 +262,7 @@ impl Stage {
     /// Registers through the pages with the mailed code; answers the device that is signed in then. `None` without a mail
     /// server.
     pub async fn register(&self, email: &str, password: &str) -> Option<Desktop> {
-        let mailbox = Mailbox::try_new()?;
+        let mailbox = Mailbox::shared()?;
         let mut browser = self.browser();
         let device = Device::new("Laptop");
         let begun = device.begin(self, &mut browser).await;
@@ -269,12 +273,14 @@ impl Stage {
     }
 }
 
-/// An address that no other story uses.
-pub fn address(name: &str) -> String {
-    let mut bytes = [0; 8];
-    getrandom::fill(&mut bytes).unwrap();
-    let tail: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-    format!("{name}.{tail}@example.com")
+pub fn bucket(s3: &S3) -> server::config::S3 {
+    server::config::S3 {
+        bucket: S3::BUCKET.into(),
+        region: "us-east-1".into(),
+        endpoint: Some(s3.url().parse().unwrap()),
+        access_key_id: S3::KEY.into(),
+        secret_access_key: S3::SECRET.into(),
+    }
 }
 
 /// Waits for a condition, never for a time.

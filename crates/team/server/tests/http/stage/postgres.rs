@@ -1,31 +1,18 @@
 //! A throw-away PostgreSQL for this test program; it ends when the program does.
 
-#[path = "../../../../../../tests/support/testkit/src/postgres.rs"]
-#[allow(dead_code)]
-mod cluster;
-
 use std::process::Command;
-use std::sync::OnceLock;
 
-pub use cluster::free_port;
-use cluster::{Addresses, Cluster, Syncs};
+use fakes::postgres::{Addresses, Cluster};
 use server::config::Config;
 use tokio::sync::OnceCell;
 
-use super::counterpart::skipped;
-
 /// Whether there is a PostgreSQL; says so if not, and fails where everything must run.
 pub fn has_postgres() -> bool {
-    let there = Cluster::is_installed();
-    if !there {
-        skipped("PostgreSQL is not installed");
-    }
-    there
+    Cluster::shared().is_some()
 }
 
 fn cluster() -> &'static Cluster {
-    static CLUSTER: OnceLock<Option<Cluster>> = OnceLock::new();
-    CLUSTER.get_or_init(|| Cluster::start(Syncs::Never)).as_ref().expect("asked for with `has_postgres`")
+    Cluster::shared().expect("asked for with `has_postgres`")
 }
 
 /// One of the programs that came with it, such as `pg_dump`.

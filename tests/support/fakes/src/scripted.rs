@@ -22,7 +22,7 @@ pub struct Request {
 }
 
 impl Request {
-    pub(crate) fn parse(bytes: &[u8]) -> Option<Self> {
+    fn parse(bytes: &[u8]) -> Option<Self> {
         let (head, body) = bytes.split_at(head_end(bytes)?);
         let mut lines = std::str::from_utf8(head).ok()?.lines();
         let mut first = lines.next()?.split(' ').map(str::to_owned);
@@ -44,6 +44,10 @@ impl Request {
         let query = self.target.split_once('?').map_or("", |(_, query)| query);
         let mut pairs = url::form_urlencoded::parse(query.as_bytes()).chain(url::form_urlencoded::parse(&self.body));
         pairs.find(|(key, _)| key == name).map(|(_, value)| value.into_owned()).unwrap_or_default()
+    }
+
+    pub fn text(&self) -> String {
+        String::from_utf8_lossy(&self.body).into_owned()
     }
 
     pub fn json(&self) -> Value {
@@ -98,21 +102,35 @@ pub fn now() -> Timestamp {
 /// # Panics
 /// There is no free port.
 pub fn serve(answer: impl Fn(&Request) -> Response + Send + Sync + 'static) -> u16 {
+    listen(move |request, stream| respond(&request, answer(&request), stream))
+}
+
+/// As [`serve`], for answers that are streamed or broken: `exchange` writes the bytes itself.
+pub fn listen(exchange: impl Fn(Request, TcpStream) -> Option<()> + Send + Sync + 'static) -> u16 {
+    accept(Arc::new(exchange))
+}
+
+fn accept(exchange: Arc<dyn Fn(Request, TcpStream) -> Option<()> + Send + Sync>) -> u16 {
     let socket = TcpListener::bind(("127.0.0.1", 0)).expect("a port");
     let port = socket.local_addr().expect("an address").port();
-    let answer = Arc::new(answer);
     std::thread::spawn(move || {
-        for stream in socket.incoming().flatten() {
-            let answer = Arc::clone(&answer);
-            std::thread::spawn(move || exchange(stream, &*answer));
+        for mut stream in socket.incoming().flatten() {
+            let exchange = Arc::clone(&exchange);
+            std::thread::spawn(move || exchange(Request::parse(&read_message(&mut stream).ok()?)?, stream));
         }
     });
     port
 }
 
-fn exchange(mut stream: TcpStream, answer: &dyn Fn(&Request) -> Response) -> Option<()> {
+/// Answers the next request to this socket, and returns it.
+pub fn answer_once(socket: &TcpListener, response: Response) -> Option<Request> {
+    let (mut stream, _) = socket.accept().ok()?;
     let request = Request::parse(&read_message(&mut stream).ok()?)?;
-    let Response { status, headers, body, date, file } = answer(&request);
+    respond(&request, response, stream).map(|()| request)
+}
+
+fn respond(request: &Request, response: Response, mut stream: TcpStream) -> Option<()> {
+    let Response { status, headers, body, date, file } = response;
     let body =
         if request.method == "HEAD" { Vec::new() } else { file.unwrap_or_else(|| body.to_string().into_bytes()) };
     let date = DateTimePrinter::new().timestamp_to_rfc9110_string(&date.unwrap_or_else(now)).ok()?;

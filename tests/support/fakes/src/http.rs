@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use reqwest::{Client, RequestBuilder};
+use reqwest::{Client, ClientBuilder, RequestBuilder};
 use serde_json::Value;
 use tokio::runtime::Runtime;
 
@@ -26,14 +26,16 @@ pub fn block_on<T>(work: impl Future<Output = T>) -> T {
 /// The client; it follows no redirects.
 pub fn client() -> &'static Client {
     static CLIENT: OnceLock<Client> = OnceLock::new();
-    CLIENT.get_or_init(make)
+    // a pooled connection would die with the runtime of the test that opened it
+    CLIENT.get_or_init(|| builder().pool_max_idle_per_host(0).build().expect("a client"))
 }
 
+/// Follows no redirects, and doesn't spend time on loading the system's certificates.
 #[expect(clippy::disallowed_methods, reason = "the tests' own client, which is not the program")]
-fn make() -> Client {
+pub fn builder() -> ClientBuilder {
     // a second installation is refused, which is fine
     let _ = rustls::crypto::ring::default_provider().install_default();
-    Client::builder().pool_max_idle_per_host(0).redirect(reqwest::redirect::Policy::none()).build().expect("a client")
+    Client::builder().tls_certs_only([]).redirect(reqwest::redirect::Policy::none())
 }
 
 /// The JSON of an answer that must be a success.

@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use reqwest::header::{COOKIE, LOCATION, ORIGIN, SET_COOKIE};
 use url::Url;
 
-use super::Stage;
-
+#[derive(Debug)]
 pub struct Browser {
     http: reqwest::Client,
     pub origin: String,
@@ -32,12 +31,18 @@ impl Page {
 
     /// The address that leads back to the program, from the redirect or from the page that opens it.
     pub fn back(&self) -> Url {
-        if let Some(location) = self.location() {
-            return location;
-        }
-        let start = self.body.find("content=\"0;url=").unwrap_or_else(|| panic!("no way back: {self:?}")) + 15;
-        let end = self.body[start..].find('"').unwrap() + start;
-        self.body[start..end].replace("&amp;", "&").parse().unwrap()
+        self.target().parse().unwrap()
+    }
+
+    /// Where a redirect or a refresh leads. It may be a path.
+    pub fn target(&self) -> String {
+        let location = self.headers.get(LOCATION).map(|location| location.to_str().unwrap().to_owned());
+        location.unwrap_or_else(|| self.between("content=\"0;url=", "\""))
+    }
+
+    pub fn between(&self, start: &str, end: &str) -> String {
+        let found = self.body.split_once(start).and_then(|(_, rest)| rest.split_once(end));
+        found.unwrap_or_else(|| panic!("no {start} in {self:?}")).0.replace("&amp;", "&")
     }
 
     pub fn code(&self) -> String {
@@ -46,9 +51,7 @@ impl Page {
 
     /// The value of a hidden field.
     pub fn field(&self, name: &str) -> String {
-        let mark = format!("name=\"{name}\" value=\"");
-        let start = self.body.find(&mark).unwrap_or_else(|| panic!("no field {name}: {self:?}")) + mark.len();
-        self.body[start..].split('"').next().unwrap().to_owned()
+        self.between(&format!("name=\"{name}\" value=\""), "\"")
     }
 
     pub fn says(&self, text: &str) -> bool {
@@ -61,16 +64,15 @@ pub fn pair(url: &Url, name: &str) -> String {
 }
 
 impl Browser {
-    pub fn new(stage: &Stage) -> Self {
-        let (http, origin) = (stage.http.clone(), stage.origin.clone());
-        Self { http, origin, cookies: BTreeMap::new(), forwarded_for: None, language: None }
+    pub fn new(http: &reqwest::Client, origin: String) -> Self {
+        Self { http: http.clone(), origin, cookies: BTreeMap::new(), forwarded_for: None, language: None }
     }
 
     fn cookie(&self) -> String {
         self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("; ")
     }
 
-    async fn send(&mut self, mut request: reqwest::RequestBuilder) -> Page {
+    pub async fn send(&mut self, mut request: reqwest::RequestBuilder) -> Page {
         if !self.cookies.is_empty() {
             request = request.header(COOKIE, self.cookie());
         }

@@ -1,6 +1,4 @@
 //! Ports for servers that can't listen on port 0, because their address must be known first or must survive a restart.
-//!
-//! This file uses only `std`, so that tests of other crates can include it by its path.
 
 use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::ops::Range;

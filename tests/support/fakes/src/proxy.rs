@@ -270,7 +270,8 @@ fn ask(server: u16, request: &[u8]) -> io::Result<Vec<u8>> {
     Ok(answer)
 }
 
-fn deliver(client: &mut TcpStream, answer: &[u8]) -> io::Result<()> {
+/// Sends the bytes, and ends the connection cleanly.
+pub fn deliver(client: &mut TcpStream, answer: &[u8]) -> io::Result<()> {
     client.write_all(answer)?;
     client.shutdown(Shutdown::Write)?;
     // until the other side has read it all
@@ -278,7 +279,8 @@ fn deliver(client: &mut TcpStream, answer: &[u8]) -> io::Result<()> {
     client.read(&mut [0; 1]).map(drop)
 }
 
-fn reset(client: &TcpStream) -> io::Result<()> {
+/// Makes the connection end with a reset.
+pub fn reset(client: &TcpStream) -> io::Result<()> {
     Ok(set_socket_linger(client, Some(Duration::ZERO))?)
 }
 

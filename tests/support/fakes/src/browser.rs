@@ -42,8 +42,8 @@ async fn on_pds(authorize: &Url, visitor: &Visitor) -> Result<Url> {
     let session = tab.call("/sign-in", &words, None).await?;
     let token = session["ephemeralToken"].as_str();
     let did = &session["account"]["did"];
-    let decision = if visitor.declines { "/reject" } else { "/consent" };
-    let answer = tab.call(decision, &json!({ "did": did }), token).await?;
+    let (decision, body) = if visitor.declines { ("/reject", json!({})) } else { ("/consent", json!({ "did": did })) };
+    let answer = tab.call(decision, &body, token).await?;
     let back = tab.open(answer["url"].as_str().context("where to go back")?, "same-origin").await?;
     location(&back)
 }

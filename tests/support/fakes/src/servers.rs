@@ -9,7 +9,7 @@ use std::time::{Duration, SystemTime};
 use serde_json::Value;
 
 use crate::app_view::AppView;
-pub use crate::postgres::free_port;
+pub use crate::free_port;
 use crate::process::Process;
 use crate::proxy::Proxy;
 use crate::wait::until;
@@ -57,6 +57,11 @@ impl Pds {
     /// # Panics
     /// It does not start.
     pub fn start(root: &Path, name: &str) -> Self {
+        Self::start_with(root, name, &[])
+    }
+
+    /// With more variables for `start.mjs`.
+    pub fn start_with(root: &Path, name: &str, variables: &[(&str, &str)]) -> Self {
         let (real, plc) = (free_port(), free_port());
         let proxy = Proxy::start(real);
         let shown = proxy.port;
@@ -66,6 +71,7 @@ impl Pds {
         command
             .args(["--import", "./loopback.mjs", "--import"])
             .arg(behind)
+            .args(["--import", concat!(env!("CARGO_MANIFEST_DIR"), "/servers/cheap-passwords.mjs")])
             .arg("start.mjs")
             .current_dir(root.join("atproto-pds"))
             .env("PDS_PORT", shown.to_string())
@@ -73,7 +79,8 @@ impl Pds {
             .env("PLC_PORT", plc.to_string())
             .env("LISTEN_INSTEAD", format!("{shown}:{real}"))
             .env("DATA_DIR", data_folder(name))
-            .env("LOG_ENABLED", "false");
+            .env("LOG_ENABLED", "false")
+            .envs(variables.iter().copied());
         let (process, ready) = start(command);
         let text = |name: &str| ready[name].as_str().expect("an address").to_owned();
         Self { url: text("pds"), plc: text("plc"), proxy, app_view, _process: process }
@@ -132,6 +139,20 @@ pub fn counterparts() -> Option<PathBuf> {
     None
 }
 
+/// A file or folder among the [`counterparts`]. `None`, and the test is skipped, if it isn't installed.
+pub fn installed(path: &str) -> Option<PathBuf> {
+    let found = counterparts()?.join(path);
+    if !found.exists() {
+        suite::missing(format_args!("{path} is not installed: cargo xtask test"));
+    }
+    found.exists().then_some(found)
+}
+
+/// A file in `tests/counterparts`.
+pub(crate) fn source(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../counterparts").join(path)
+}
+
 /// A web server that is not ours over this folder, and its address. `None` as [`counterparts`].
 ///
 /// # Panics
@@ -165,8 +186,14 @@ fn age_of(time: SystemTime) -> Option<Duration> {
     SystemTime::now().duration_since(time).ok()
 }
 
+/// Starts a server and waits for its line `READY port`.
+pub(crate) fn start_on_any_port(command: Command) -> (Process, u16) {
+    let (process, port) = start(command);
+    (process, serde_json::from_value(port).expect("a port"))
+}
+
 /// Starts a server and waits for its line `READY {json}`.
-pub(crate) fn start(mut command: Command) -> (Process, Value) {
+pub fn start(mut command: Command) -> (Process, Value) {
     command.env("STOP_WITH_STDIN", "1");
     let mut process = Process::start(command);
     let ready = until("a server is ready", START, || {

@@ -1,16 +1,11 @@
 //! A throw-away PostgreSQL that can be killed and started again; it ends when the program does, however that ends.
-//!
-//! Needs nothing but the programs of PostgreSQL: tests of other crates take this file in by its path.
-
-#[path = "ports.rs"]
-mod ports;
 
 use std::io::{BufRead, BufReader, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::Mutex;
+use std::sync::{Mutex, OnceLock};
 
-pub use ports::free_port;
+pub use crate::free_port;
 
 /// Whether the system is asked to put onto the disk what was committed. The end of a process loses nothing either way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -112,8 +107,14 @@ fn as_somebody() -> Vec<&'static str> {
 }
 
 impl Cluster {
-    pub fn is_installed() -> bool {
-        programs().is_some()
+    /// The cluster that the tests of this program share. `None`, and the test is skipped, if PostgreSQL isn't installed.
+    pub fn shared() -> Option<&'static Self> {
+        static CLUSTER: OnceLock<Option<Cluster>> = OnceLock::new();
+        let cluster = CLUSTER.get_or_init(|| Self::start(Syncs::Never));
+        if cluster.is_none() {
+            suite::missing("PostgreSQL is not installed");
+        }
+        cluster.as_ref()
     }
 
     /// `None` where PostgreSQL is not installed.
@@ -172,9 +173,7 @@ impl Cluster {
     }
 
     fn create(&self, template: &str) -> Addresses {
-        let mut bytes = [0; 8];
-        getrandom::fill(&mut bytes).expect("randomness");
-        let name: String = bytes.iter().map(|byte| char::from(b'a' + byte % 26)).collect();
+        let name: String = std::iter::repeat_with(fastrand::lowercase).take(8).collect();
         self.asks("postgres", &format!("CREATE DATABASE {name} TEMPLATE {template}"));
         let of = |role: &str| format!("postgres://{role}@127.0.0.1:{}/{name}", self.port);
         Addresses { serving: of("serving"), owner: of("sendoff") }

@@ -1,14 +1,14 @@
 //! localstripe, with the additions in `tests/counterparts/stripe/start.py`.
-//!
-//! This file uses nothing else of the test kit, so that the server's tests can include it by its path.
 
-use std::io::{BufRead, BufReader};
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 
 use reqwest::Client;
 use serde_json::{Value, json};
 
+use crate::process::Process;
+use crate::servers::{installed, source, start_on_any_port};
+
+pub const KEY: &str = "sk_test_for_tests_alone";
 pub const WEBHOOK_SECRET: &str = "whsec_for_tests_alone";
 pub const GOOD_CARD: &str = "4242424242424242";
 /// Stripe accepts it, and declines every charge.
@@ -44,7 +44,7 @@ stripe_yearly = "price_paid_year"
 #[derive(Debug)]
 pub struct Stripe {
     pub url: String,
-    child: Child,
+    _process: Process,
 }
 
 impl Stripe {
@@ -53,27 +53,10 @@ impl Stripe {
     /// # Panics
     /// It doesn't start, or is missing in continuous integration.
     pub fn start() -> Option<Self> {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
-        let installed = std::env::var_os("SENDOFF_COUNTERPARTS");
-        let python =
-            installed.map_or_else(|| root.join("target/counterparts"), PathBuf::from).join("stripe-venv/bin/python");
-        if !python.exists() {
-            suite::missing("localstripe is not installed");
-            return None;
-        }
-        let mut command = Command::new(python);
-        command.arg(root.join("tests/counterparts/stripe/start.py")).stdin(Stdio::piped()).stdout(Stdio::piped());
-        let (mut child, mut ready) = (command.spawn().expect("Python starts"), String::new());
-        BufReader::new(child.stdout.as_mut().expect("a pipe")).read_line(&mut ready).expect("a line");
-        let port = ready.trim().strip_prefix("READY ").expect("localstripe starts");
-        Some(Self { url: format!("http://127.0.0.1:{port}"), child })
-    }
-
-    /// # Panics
-    /// Never: its URL is on this machine.
-    pub fn settings(&self) -> server::config::Stripe {
-        let (url, key) = (self.url.parse().expect("a URL"), "sk_test_for_tests_alone");
-        server::config::Stripe::new(Some(&url), key.into(), WEBHOOK_SECRET.into()).expect("valid settings")
+        let mut command = Command::new(installed("stripe-venv/bin/python")?);
+        command.arg(source("stripe/start.py"));
+        let (process, port) = start_on_any_port(command);
+        Some(Self { url: format!("http://127.0.0.1:{port}"), _process: process })
     }
 
     /// From now on localstripe signs each event and sends it to this server, a second later.
@@ -93,12 +76,5 @@ impl Stripe {
     pub async fn submits(&self, client: &Client, page: &str, form: Value) -> bool {
         assert!(page.starts_with(&self.url), "{page}");
         client.post(page).json(&form).send().await.expect("an answer").status().is_success()
-    }
-}
-
-impl Drop for Stripe {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
     }
 }

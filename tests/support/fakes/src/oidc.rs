@@ -1,0 +1,30 @@
+//! `oidc-provider`, a certified OpenID provider. Whoever types a name on its page is that person.
+
+use std::process::Command;
+
+use crate::process::Process;
+use crate::servers::{installed, source, start_on_any_port};
+
+/// It stops when it is dropped.
+#[derive(Debug)]
+pub struct Oidc {
+    pub issuer: String,
+    pub port: u16,
+    _process: Process,
+}
+
+impl Oidc {
+    pub const CLIENT: &str = "sendoff-server";
+    pub const SECRET: &str = "a-secret-of-the-provider-for-tests-alone";
+
+    /// `None` if it isn't installed.
+    pub fn start(redirect_uri: &str) -> Option<Self> {
+        let mut command = Command::new(installed("bin/node")?);
+        // passed as text, so that its imports resolve in the installed folder
+        let script = std::fs::read_to_string(source("oidc/start.mjs")).unwrap();
+        command.current_dir(installed("oidc")?).args(["--input-type=module", "--eval", &script]);
+        command.args(["start.mjs", Self::CLIENT, Self::SECRET, redirect_uri]);
+        let (process, port) = start_on_any_port(command);
+        Some(Self { issuer: format!("http://127.0.0.1:{port}"), port, _process: process })
+    }
+}
