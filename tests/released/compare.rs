@@ -2,13 +2,13 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::release::Release;
+use crate::release::{Release, lasts};
 
 /// Differences that correct a wrong result of a release, by the start of their line. Give each one its reason.
 const CORRECTED: &[&str] = &[];
 
 /// What of `old` is not in `new`. Objects may have more fields; lists keep their length and order.
-fn lost(old: &Value, new: &Value, at: &str) -> Vec<String> {
+pub fn lost(old: &Value, new: &Value, at: &str) -> Vec<String> {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => old
             .iter()
@@ -45,6 +45,13 @@ fn by_network(networks: &Value) -> Value {
     networks.as_array().unwrap().iter().map(|row| (row["network"].as_str().unwrap(), row.clone())).collect()
 }
 
+/// The installed plug-ins as an object, so that the built-in catalogue may change.
+fn by_plugin(mut reply: Value) -> Value {
+    let installed = reply["plugins"].as_array().unwrap().iter().filter(|row| row["installed"] == true);
+    reply["plugins"] = installed.map(|row| (row["id"].as_str().unwrap(), row.clone())).collect();
+    reply
+}
+
 /// Repeats the requests that are recorded in the file `answers`, and lists what is lost from their replies.
 pub fn differences(release: &Release, profile: &str, answers: &str) -> Vec<String> {
     differences_by(release, answers, |one| {
@@ -57,11 +64,12 @@ pub fn differences_by(release: &Release, answers: &str, ask: impl Fn(&Value) -> 
     let Value::Array(recorded) = release.json(answers) else { panic!("{answers} is not a list") };
     assert!(!recorded.is_empty(), "{answers} is empty");
     let mut wrong = Vec::new();
-    for mut one in recorded {
+    for mut one in recorded.into_iter().filter(|one| one.get("until").is_none_or(lasts)) {
         let (old, command, request) = (one["reply"].take(), one["command"].as_str().unwrap(), &one["request"]);
         let at = format!("{command} {:.60}: reply", request.to_string());
         match ask(&one) {
             Ok(new) if command == "list_networks" => wrong.extend(lost(&by_network(&old), &by_network(&new), &at)),
+            Ok(new) if command == "list_plugins" => wrong.extend(lost(&by_plugin(old), &by_plugin(new), &at)),
             Ok(new) if command == "get_calendar" => wrong.extend(lost(&by_name(old), &by_name(new), &at)),
             Ok(new) => wrong.extend(lost(&old, &new, &at)),
             Err(error) => wrong.push(format!("{at} is an error: {error}")),

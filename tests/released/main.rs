@@ -6,6 +6,7 @@
 
 mod commands;
 mod compare;
+mod encrypted;
 mod mcp;
 mod mutations;
 mod openapi;

@@ -34,6 +34,10 @@ fn encrypt(release: &release::Release, profile: &str, passphrase: &str) {
     let mut protect = release.sendoff(profile, Some(passphrase));
     release::output(protect.env("SENDOFF_TEST_CHEAP_VAULT", "1").args(["call", "protect_vault", &request])).unwrap();
     assert_eq!(release.call(profile, Some(passphrase), "encrypt_workspace", &json!({}))["state"], "encrypted");
+    assert_no_plain_database(release, profile);
+}
+
+pub fn assert_no_plain_database(release: &release::Release, profile: &str) {
     let mut grep = std::process::Command::new("grep");
     let found = grep.args(["-rlaE", "SQLite format 3|CREATE TABLE"]).arg(release.path(profile)).output().unwrap();
     assert_eq!(found.status.code(), Some(1), "{found:?}");
@@ -41,7 +45,7 @@ fn encrypt(release: &release::Release, profile: &str, passphrase: &str) {
 
 #[test]
 fn the_encrypted_profile_gives_the_recorded_replies() {
-    for release in release::all() {
+    for release in release::unencrypted() {
         let passphrase = release.fact("/passphrase");
         encrypt(&release, "profile", passphrase);
         let mut wrong = differences_by(&release, "profile-answers.json", |one| {
@@ -55,7 +59,7 @@ fn the_encrypted_profile_gives_the_recorded_replies() {
 
 #[test]
 fn an_encrypted_organisation_keeps_its_unsent_changes() {
-    for release in release::all() {
+    for release in release::unencrypted() {
         let passphrase = release.fact("/member/passphrase");
         let waiting = |passphrase| release.call("member", passphrase, "get_team", &json!({}))["waiting"].take();
         let before = waiting(None);

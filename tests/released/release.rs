@@ -15,10 +15,10 @@ use testkit::wait::Backoff;
 use testkit::{programs, until};
 
 /// The folders of all releases, oldest first.
-pub const RELEASES: &[&str] = &["77d8672b", "3f03c9ee"];
+pub const RELEASES: &[&str] = &["77d8672b", "3f03c9ee", "49769072"];
 pub const PATIENCE: Duration = Duration::from_secs(60);
 /// How long another run on this machine may keep the fixtures' port.
-const PORT_PATIENCE: Duration = Duration::from_secs(180);
+pub const PORT_PATIENCE: Duration = Duration::from_secs(180);
 
 pub fn fixtures(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../released").join(name)
@@ -26,6 +26,20 @@ pub fn fixtures(name: &str) -> PathBuf {
 
 pub fn all() -> impl Iterator<Item = Release> {
     RELEASES.iter().map(|name| Release::copy(name))
+}
+
+/// The releases whose fixtures are stored in plain text.
+pub fn unencrypted() -> impl Iterator<Item = Release> {
+    all().take(2)
+}
+
+pub fn encrypted() -> impl Iterator<Item = Release> {
+    RELEASES[2..].iter().map(|name| Release::copy(name))
+}
+
+/// Whether a token or link that ends at this Unix time still works.
+pub fn lasts(end: &Value) -> bool {
+    end.as_i64().is_some_and(|end| testkit::scripted::now().as_second() < end)
 }
 
 pub struct Release {
@@ -60,6 +74,11 @@ impl Release {
     /// The text at a JSON pointer into `facts.json`.
     pub fn fact(&self, pointer: &str) -> &str {
         self.facts.pointer(pointer).and_then(Value::as_str).unwrap_or_else(|| panic!("facts.json has no {pointer}"))
+    }
+
+    /// Where the profiles expect their servers.
+    pub fn port(&self) -> u16 {
+        self.facts["port"].as_u64().unwrap().try_into().unwrap()
     }
 
     /// `sendoff` or `sendoff-server`, without any setting, proxy, browser or desktop of whoever runs the tests.

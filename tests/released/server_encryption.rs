@@ -40,7 +40,7 @@ fn finishes(release: &Release) -> Duration {
 #[test]
 fn no_plain_text_is_left_after_an_upgrade_that_was_killed() {
     let mut durations = Vec::new();
-    for release in release::all() {
+    for release in release::unencrypted() {
         assert!(plain_files(&release.path("server")).len() >= 2, "the ledger and an image");
         // A backup from before the upgrade verifies as it is.
         output(release.program("sendoff-server").arg("--data").arg(release.path("server")).args(["audit", "verify"]))
@@ -49,7 +49,7 @@ fn no_plain_text_is_left_after_an_upgrade_that_was_killed() {
     }
     let kills = size(1, 25);
     for kill in 1..=kills {
-        for (release, duration) in release::all().zip(&durations) {
+        for (release, duration) in release::unencrypted().zip(&durations) {
             let mut server = release.program("sendoff-server");
             server.arg("--data").arg(release.path("server")).args(["--listen", "127.0.0.1:0"]);
             let mut server = server.stderr(Stdio::null()).spawn().unwrap();
@@ -58,5 +58,12 @@ fn no_plain_text_is_left_after_an_upgrade_that_was_killed() {
             server.wait().unwrap();
             finishes(&release);
         }
+    }
+}
+
+#[test]
+fn data_that_a_release_encrypted_stays_encrypted() {
+    for release in release::encrypted() {
+        finishes(&release);
     }
 }

@@ -2,15 +2,14 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use engine::ports::Clock as _;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 use testkit::process::Process;
 use testkit::servers::free_port;
-use testkit::{HandClock, http, until, until_is};
+use testkit::{http, until, until_is};
 
 use crate::compare::differences;
-use crate::release::{self, PATIENCE, Release, output};
+use crate::release::{self, PATIENCE, Release, lasts, output};
 
 /// One of the people in `facts.json`, at a profile.
 struct Person<'a> {
@@ -25,9 +24,10 @@ impl Person<'_> {
         self.release.fact(&format!("/{}/{name}", self.role))
     }
 
-    /// With the vault locked.
+    /// With the vault locked, unless the profile is encrypted.
     fn call(&self, command: &str, request: &Value) -> Value {
-        self.release.call(self.profile, None, command, request)
+        let passphrase = (self.release.facts[self.role]["encrypted"] == true).then(|| self.fact("passphrase"));
+        self.release.call(self.profile, passphrase, command, request)
     }
 
     fn start(&self, arguments: &[&str]) -> Process {
@@ -64,7 +64,7 @@ fn member_sends_the_unsent_change(release: &Release, port: u16) {
 
     let request = json!({ "server": member.server });
     if let Err(error) = release.try_call("member", Some(member.fact("passphrase")), "list_devices", &request) {
-        let has_ended = HandClock::real().now().as_second() >= release.facts["session_ends"].as_i64().unwrap();
+        let has_ended = !lasts(&release.facts["session_ends"]);
         assert!(has_ended && error.contains("\"signed_out\""), "the old session no longer works: {error}");
         member.sign_in();
     }
@@ -72,6 +72,10 @@ fn member_sends_the_unsent_change(release: &Release, port: u16) {
     until_is("what waits to be sent", &json!([]), PATIENCE, || team()["waiting"].take());
     assert_eq!(team()["attention"], json!([]), "the server refused the change");
     syncing.end();
+    if release.facts["member"]["inbox"] == true {
+        // changes to conversations aren't listed as waiting
+        member.call("sync_now", &json!({}));
+    }
 }
 
 /// A new computer knows only what the server has.
@@ -88,13 +92,13 @@ fn owner_finds_everything_on_a_new_computer(release: &Release, port: u16) {
     let request = json!({ "media": release.fact("/image"), "size": "full" });
     let image = until("the image arrives", PATIENCE, || release.try_call("new", None, "get_image", &request).ok());
     let hash = Sha256::digest(STANDARD.decode(image["data"].as_str().unwrap()).unwrap());
-    assert_eq!(hash.iter().map(|byte| format!("{byte:02x}")).collect::<String>(), release.fact("/image"));
+    assert_eq!(hex::encode(hash), release.fact("/image"));
 }
 
 #[test]
 fn a_members_unsent_change_reaches_the_owner_through_the_old_server_data() {
     for release in release::all() {
-        let port = u16::try_from(release.facts["port"].as_u64().unwrap()).unwrap();
+        let port = release.port();
         // first, so that the member's profile never talks to another process on that port
         let _server = release.serve(port);
         member_sends_the_unsent_change(&release, port);
