@@ -96,13 +96,16 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
         if names_fields {
             return crate::rest::parse::json(&bytes).map(Self);
         }
-        serde_json::from_slice(&bytes).map(Self).map_err(|error| {
-            Error::with(
-                Code::Malformed,
-                format!("The body is malformed at line {}, column {}.", error.line(), error.column()),
-            )
-        })
+        // the same deserialiser as above, so that `T`'s parser is compiled once
+        let mut reader = serde_json::Deserializer::from_slice(&bytes);
+        let value = serde_path_to_error::deserialize(&mut reader).map_err(|error| malformed(error.inner()))?;
+        reader.end().map_err(|error| malformed(&error))?;
+        Ok(Self(value))
     }
+}
+
+pub(crate) fn malformed(error: &serde_json::Error) -> Error {
+    Error::with(Code::Malformed, format!("The body is malformed at line {}, column {}.", error.line(), error.column()))
 }
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Form<T> {
@@ -110,7 +113,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Form<T> {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Error> {
         let bytes = bytes(request, state, "application/x-www-form-urlencoded").await?;
-        from_pairs(&bytes).map(Self)
+        serde_urlencoded::from_bytes(&bytes).map(Self).map_err(|_| Code::Malformed.into())
     }
 }
 
@@ -121,12 +124,11 @@ impl<S: Sync, T: DeserializeOwned> FromRequestParts<S> for Query<T> {
         if crate::rest::owns(parts.uri.path()) {
             return crate::rest::parse::query(parts.uri.query().unwrap_or_default()).map(Self);
         }
-        from_pairs(parts.uri.query().unwrap_or_default().as_bytes()).map(Self)
+        let pairs = url::form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes());
+        serde_path_to_error::deserialize(serde_urlencoded::Deserializer::new(pairs))
+            .map(Self)
+            .map_err(|_| Code::Malformed.into())
     }
-}
-
-fn from_pairs<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Error> {
-    serde_urlencoded::from_bytes(bytes).map_err(|_| Code::Malformed.into())
 }
 
 impl<S: Send + Sync, T: std::str::FromStr> FromRequestParts<S> for Path<T> {

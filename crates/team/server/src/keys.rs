@@ -137,7 +137,7 @@ fn mac(key: &[u8; BYTES], parts: &[&[u8]]) -> [u8; 32] {
 impl Root {
     fn new(bytes: Zeroizing<[u8; BYTES]>) -> Self {
         let name = mac(&bytes, &[b"sendoff-server/key-name/1"]);
-        let name = name.iter().take(NAME_BYTES).map(|byte| format!("{byte:02x}")).collect();
+        let name = hex::encode(name.split_at(NAME_BYTES).0);
         Self { name, bytes }
     }
 

@@ -12,6 +12,7 @@ pub mod authorize;
 pub mod automations;
 pub mod backup;
 mod brand;
+mod cache;
 mod client_links;
 pub mod clock;
 pub mod config;

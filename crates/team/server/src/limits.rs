@@ -11,11 +11,11 @@ use governor::clock::{Clock, DefaultClock};
 use governor::nanos::Nanos;
 use governor::state::{InMemoryState, NotKeyed, StateStore};
 use governor::{Quota, RateLimiter};
-use moka::sync::Cache;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::address::ClientAddress;
+use crate::cache::{self, Cache};
 use crate::error::{Code, Error};
 use crate::random::TokenHash;
 
@@ -115,7 +115,7 @@ impl<K: Hash + Eq + Clone + Send + Sync + 'static> StateStore for Bounded<K> {
     where
         F: Fn(Option<Nanos>) -> Result<(T, Nanos), E>,
     {
-        self.0.get_with_by_ref(key, Arc::default).measure_and_replace(&NotKeyed::NonKey, f)
+        self.0.get_or_default(key).0.measure_and_replace(&NotKeyed::NonKey, f)
     }
 }
 
@@ -125,7 +125,7 @@ struct Limiter<K: Hash + Eq + Clone + Send + Sync + 'static> {
 
 impl<K: Hash + Eq + Clone + Send + Sync + 'static> Limiter<K> {
     fn new(allowance: Allowance) -> Self {
-        let cache = Cache::builder().max_capacity(KEYS_MAX).time_to_idle(FORGET_AFTER).build();
+        let cache = Cache::new(cache::capacity(KEYS_MAX).time_to_idle(FORGET_AFTER));
         let quota = Quota::with_period(allowance.one_per)
             .unwrap_or(Quota::per_minute(NonZeroU32::MIN))
             .allow_burst(allowance.burst);
@@ -180,7 +180,7 @@ impl std::fmt::Debug for Limits {
 impl Limits {
     pub fn new(quotas: Quotas) -> Self {
         Self {
-            batches: Cache::builder().max_capacity(KEYS_MAX).time_to_idle(FORGET_AFTER).build(),
+            batches: Cache::new(cache::capacity(KEYS_MAX).time_to_idle(FORGET_AFTER)),
             requests: Limiter::new(quotas.requests),
             account: Limiter::new(quotas.account),
             address: Limiter::new(quotas.address),

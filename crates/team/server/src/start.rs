@@ -1,6 +1,6 @@
 //! The data folder: made for its owner alone, and used by one server at a time.
 
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::io;
 use std::path::Path;
 
@@ -10,8 +10,13 @@ const LOCK: &str = "server.lock";
 
 /// Keeps other servers out of a data folder until the process ends, however it ends.
 #[derive(Debug)]
-pub struct FolderLock {
-    _guard: fd_lock::RwLockWriteGuard<'static, File>,
+pub struct FolderLock(File);
+
+impl Drop for FolderLock {
+    /// Closing isn't enough while a child process that is being started shares the file.
+    fn drop(&mut self) {
+        let _ = self.0.unlock();
+    }
 }
 
 /// Makes the folder if it is missing, takes it from all but its owner, and locks it for this process.
@@ -23,14 +28,10 @@ pub fn take_folder(folder: &Path) -> Result<FolderLock, DatabaseError> {
     fs::create_dir_all(folder).map_err(wrong)?;
     only_for_owner(folder).map_err(wrong)?;
     let file = File::options().create(true).truncate(false).write(true).open(folder.join(LOCK)).map_err(wrong)?;
-    // the lock lives as long as the process, which has one for each data folder
-    let lock = Box::leak(Box::new(fd_lock::RwLock::new(file)));
-    match lock.try_write() {
-        Ok(guard) => Ok(FolderLock { _guard: guard }),
-        Err(error) if error.kind() == io::ErrorKind::WouldBlock => {
-            Err(DatabaseError::InUse(folder.display().to_string()))
-        }
-        Err(error) => Err(wrong(error)),
+    match file.try_lock() {
+        Ok(()) => Ok(FolderLock(file)),
+        Err(TryLockError::WouldBlock) => Err(DatabaseError::InUse(folder.display().to_string())),
+        Err(TryLockError::Error(error)) => Err(wrong(error)),
     }
 }
 

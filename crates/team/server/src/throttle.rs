@@ -129,7 +129,7 @@ pub(crate) struct Batch {
 /// The caller never waits for the database. While that is unreachable, each replica's own limit still applies.
 fn count_in_batches(app: &App, allowance: Allowance, key: String) -> Result<(), Error> {
     let Database::Postgres(pool) = &app.database else { return Ok(()) };
-    let (batch, now) = (app.limits.batches.get_with_by_ref(&key, Default::default), app.clock.millis());
+    let (batch, now) = (app.limits.batches.get_or_default(&key).0, app.clock.millis());
     let wait = batch.blocked_until.load(Relaxed).saturating_sub(now);
     if wait > 0 {
         return Err(refusal(wait));

@@ -10,13 +10,13 @@ use axum::response::{IntoResponse, Redirect, Response};
 use domain::id::OrganisationId;
 use http::uri::{Authority, PathAndQuery};
 use http::{Method, StatusCode, Uri, header};
-use moka::sync::Cache;
 use serde::Deserialize;
 use uuid::Uuid;
 
 use super::Branding;
 use super::context::{self, Site};
 use crate::app::App;
+use crate::cache::{self, Cache};
 use crate::database::Tenant;
 use crate::error::{Code, Error, Problem};
 use crate::extract::Query;
@@ -31,18 +31,18 @@ pub(crate) struct Hosts(Cache<String, Option<OrganisationId>>);
 
 impl Default for Hosts {
     fn default() -> Self {
-        Self(Cache::builder().max_capacity(10_000).time_to_live(CACHED).build())
+        Self(Cache::new(cache::capacity(10_000).time_to_live(CACHED)))
     }
 }
 
 impl Hosts {
     pub(super) fn forget(&self, host: &str) {
-        self.0.invalidate(host);
+        self.0.invalidate(&host.to_owned());
     }
 }
 
 async fn organisation_at(app: &App, host: &str) -> Result<Option<OrganisationId>, Error> {
-    if let Some(known) = app.hosts.0.get(host) {
+    if let Some(known) = app.hosts.0.get(&host.to_owned()) {
         return Ok(known);
     }
     let mut tx = app.database.read_in(Tenant::All).await?;

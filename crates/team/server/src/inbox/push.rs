@@ -54,7 +54,7 @@ pub(crate) async fn push_inbox(
     let (mut reply, mut items) = (InboxPushed::default(), Vec::new());
     for value in push.items {
         let body = value.to_string();
-        match serde_json::from_value::<Item>(value) {
+        match serde_json::from_str::<Item>(&body) {
             Ok(item) if body.len() <= ITEM_BYTES && is_allowed(&item) => items.push((item, body)),
             _ => reply.refused += 1,
         }

@@ -4,13 +4,14 @@ use axum::extract::State;
 use domain::team::Role;
 use http::StatusCode;
 use serde_json::json;
+use serde_json::value::RawValue;
 use wire::machine::{MovedRecords, PublisherSettings};
 use wire::push::Answer;
 
 use super::{Machine, pairing};
 use crate::app::App;
 use crate::error::{Code, Error};
-use crate::extract::Json;
+use crate::extract::{Json, malformed};
 use crate::organisations::refused;
 use crate::policy::Signed;
 
@@ -28,8 +29,10 @@ async fn owned<'a>(app: &'a App, signed: &Signed) -> Result<&'a Machine, Error> 
 pub(super) async fn records(
     State(app): State<App>,
     signed: Signed,
-    Json(moved): Json<MovedRecords>,
+    Json(body): Json<Box<RawValue>>,
 ) -> Result<StatusCode, Error> {
+    // the extractor would compile another parser for every kind of record
+    let moved: MovedRecords = serde_json::from_str(body.get()).map_err(|error| malformed(&error))?;
     let organisation = owned(&app, &signed).await?.fingerprint.organisation();
     match app
         .ledger

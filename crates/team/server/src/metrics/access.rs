@@ -58,7 +58,7 @@ impl Access {
     /// Changes whenever the member may see something else.
     pub(super) fn fingerprint(&self) -> String {
         let described = serde_json::to_vec(&(self.personas(), &self.hidden)).unwrap_or_default();
-        Sha256::digest(&described).iter().take(12).map(|byte| format!("{byte:02x}")).collect()
+        hex::encode(Sha256::digest(&described).split_at(12).0)
     }
 
     /// The persona of each of these posts that has one. Empty if it makes no difference to this member.

@@ -7,7 +7,6 @@ use axum::response::{IntoResponse, Response};
 use domain::id::{OrganisationId, PersonId, PostId};
 use http::StatusCode;
 use ledger::Ledger;
-use moka::sync::Cache;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 use wire::newest::Newest;
@@ -19,6 +18,7 @@ use wire::{ErrorReply, Fault};
 
 use super::Refused;
 use crate::app::App;
+use crate::cache::{self, Cache};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path, Path2, Query};
 use crate::policy::Signed;
@@ -31,13 +31,13 @@ pub(crate) struct Lately(Cache<(OrganisationId, PersonId), ()>);
 
 impl Default for Lately {
     fn default() -> Self {
-        Self(Cache::builder().max_capacity(100_000).time_to_live(Duration::from_secs(60)).build())
+        Self(Cache::new(cache::capacity(100_000).time_to_live(Duration::from_secs(60))))
     }
 }
 
 impl Lately {
     async fn let_in(&self, ledger: &Ledger, org: OrganisationId, person: PersonId) -> Result<(), Fault> {
-        if !self.0.contains_key(&(org, person)) {
+        if self.0.get(&(org, person)).is_none() {
             ledger.member(org, person).await?;
             self.0.insert((org, person), ());
         }

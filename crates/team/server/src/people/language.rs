@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use domain::id::{OrganisationId, PersonId};
 use locale::Language;
-use moka::sync::Cache;
 use uuid::Uuid;
 
 use crate::app::App;
+use crate::cache::{self, Cache};
 use crate::database::{Migration, Tx, migration};
 use crate::error::one_line;
 use crate::policy::Signed;
@@ -39,7 +39,7 @@ pub(crate) struct Reported(Cache<Uuid, Language>);
 
 impl Reported {
     pub(crate) fn new() -> Self {
-        Self(Cache::builder().max_capacity(100_000).time_to_live(Duration::from_secs(600)).build())
+        Self(Cache::new(cache::capacity(100_000).time_to_live(Duration::from_secs(600))))
     }
 
     /// A failure doesn't fail the request. It is tried again when the entry expires.

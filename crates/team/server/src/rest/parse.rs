@@ -151,12 +151,11 @@ mod tests {
     #[test]
     fn damaged_bodies_get_a_short_error() {
         let body = br#"{"text":"a\u00e4","replies":[{"text":"b","limit":7}]}"#;
-        let mut seed = 1_u64;
+        let mut random = fastrand::Rng::with_seed(1);
         for _ in 0..2_000 {
             let mut damaged = body.to_vec();
             for _ in 0..2 {
-                seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-                damaged[(seed >> 33) as usize % body.len()] = (seed >> 20).to_le_bytes()[0];
+                damaged[random.usize(..body.len())] = random.u8(..);
             }
             if let Err(error) = json::<Post>(&damaged) {
                 assert!(error.code == Code::Malformed && error.sentence().len() < 200, "{error:?}");

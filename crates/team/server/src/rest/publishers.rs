@@ -9,7 +9,6 @@ use std::time::Duration;
 use axum::extract::State;
 use domain::Mutation;
 use domain::id::{AccountId, OrganisationId};
-use moka::sync::Cache;
 use serde::Serialize;
 use uuid::Uuid;
 use wire::push::{Answer, Opened, Push, PushReply};
@@ -17,6 +16,7 @@ use wire::push::{Answer, Opened, Push, PushReply};
 use super::caller::Caller;
 use super::shapes::{Time, page};
 use crate::app::App;
+use crate::cache::{self, Cache};
 use crate::error::Error;
 use crate::extract::Path;
 use crate::id::DeviceId;
@@ -33,7 +33,7 @@ pub(super) struct Heard(Cache<(OrganisationId, DeviceId), ()>);
 
 impl Default for Heard {
     fn default() -> Self {
-        Self(Cache::builder().max_capacity(100_000).time_to_live(NOTED_EVERY).build())
+        Self(Cache::new(cache::capacity(100_000).time_to_live(NOTED_EVERY)))
     }
 }
 
@@ -86,7 +86,8 @@ pub(crate) async fn note(app: &App, org: OrganisationId, signed: &Signed, subjec
 
 /// A device pulled, or its event stream is alive.
 pub(crate) fn heard_from(app: &App, org: OrganisationId, device: DeviceId) {
-    if app.rest.heard.0.entry((org, device)).or_default().is_fresh() {
+    let ((), is_new) = app.rest.heard.0.get_or_default(&(org, device));
+    if is_new {
         mark(app, org, device, ONLINE_MS);
     }
 }

@@ -32,7 +32,6 @@ use domain::id::{OrganisationId, PersonId};
 use domain::team::Role;
 use domain::witness::Witnessed;
 use egress::{Egress, EgressError};
-use moka::sync::Cache;
 
 pub(crate) use admission::lesser;
 pub(crate) use claims::Identity;
@@ -48,6 +47,7 @@ pub use stored::has_provider;
 pub(crate) use stored::secret_place;
 
 use crate::app::App;
+use crate::cache::{self, Cache};
 use crate::config::Config;
 use crate::database::{Migration, Tx, migration};
 use crate::error::Error;
@@ -81,8 +81,8 @@ impl Shared {
         Ok(Self {
             egress: Egress::new(config.outbound.policy_with(config.sso_allow.clone()))?,
             providers: server_providers::Providers::new(config)?,
-            sessions: Cache::builder().max_capacity(100_000).build(),
-            required: Cache::builder().max_capacity(100_000).time_to_live(POLICY_CACHED).build(),
+            sessions: Cache::new(cache::capacity(100_000)),
+            required: Cache::new(cache::capacity(100_000).time_to_live(POLICY_CACHED)),
         })
     }
 }

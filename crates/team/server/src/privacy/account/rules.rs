@@ -28,8 +28,9 @@ pub(super) struct Erased {
 impl Erased {
     /// The record without the phrases, or as it is if that would make it unreadable.
     fn scrubbed(&self, record: Record) -> Record {
-        let Ok(mut value) = serde_json::to_value(&record) else { return record };
-        if self.phrases.scrub(&mut value) { serde_json::from_value(value).unwrap_or(record) } else { record }
+        // through text, whose serialiser and parser are compiled already
+        let Ok(mut value) = serde_json::to_string(&record).and_then(|json| json.parse()) else { return record };
+        if self.phrases.scrub(&mut value) { serde_json::from_str(&value.to_string()).unwrap_or(record) } else { record }
     }
 
     /// `pending`: what is going to be sent stays exactly as it was approved.

@@ -16,10 +16,10 @@ use domain::{Key, Record};
 use http::{HeaderValue, header};
 use ledger::store::StoredRow;
 use ledger::{Ledger, StoreError};
-use moka::sync::Cache;
 
 use super::view::ContentView;
 use crate::app::App;
+use crate::cache::{self, Cache};
 use crate::error::{Code, Error};
 use crate::extract::Path;
 use crate::rest::batch::Batcher;
@@ -61,9 +61,9 @@ pub(in crate::rest) struct Reader {
 impl Reader {
     pub(in crate::rest) fn start(ledger: Ledger) -> Self {
         let rows = Batcher::start(move |asked: Vec<Asked>| read_all(ledger.clone(), asked));
-        let weight = |_: &RowHashes, reply: &(HeaderValue, Bytes)| u32::try_from(reply.1.len()).unwrap_or(u32::MAX);
-        let replies = Cache::builder().weigher(weight).max_capacity(REPLIES_BYTES).time_to_live(REPLIES_KEPT).build();
-        Self { rows, last: Cache::new(100_000), replies }
+        let weight = |reply: &(HeaderValue, Bytes)| u32::try_from(reply.1.len()).unwrap_or(u32::MAX);
+        let replies = Cache::weighted(cache::capacity(REPLIES_BYTES).time_to_live(REPLIES_KEPT), weight);
+        Self { rows, last: Cache::new(cache::capacity(100_000)), replies }
     }
 }
 

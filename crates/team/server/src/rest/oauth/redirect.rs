@@ -95,11 +95,10 @@ mod tests {
 
     #[test]
     fn a_changed_url_never_leads_elsewhere() {
-        let mut seed = 1_u64;
+        let mut random = fastrand::Rng::with_seed(1);
         for original in REGISTERED.into_iter().cycle().take(4_000) {
-            seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             let mut changed = original.to_owned();
-            changed.insert((seed >> 33) as usize % original.len(), char::from((seed >> 20).to_le_bytes()[0]));
+            changed.insert(random.usize(..original.len()), char::from(random.u8(..)));
             if let Some(found) = find(&[original.to_owned()], Some(&changed)) {
                 let known = Url::parse(original).unwrap();
                 assert_eq!((found.scheme(), found.host(), found.path()), (known.scheme(), known.host(), known.path()));
