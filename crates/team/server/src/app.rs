@@ -34,6 +34,7 @@ pub struct Shared {
     pub hashing: Hashing,
     pub limits: Limits,
     pub metrics: Metrics,
+    pub(crate) jobs: background::Runner,
     pub(crate) living: Living,
     pub(crate) hosts: crate::brand::Hosts,
     pub(crate) languages: crate::people::language::Reported,
@@ -89,11 +90,13 @@ impl App {
     ) -> Result<Self, AppError> {
         let ledger = Ledger::new(Arc::new(store.clone()));
         let issuer = config.issuer();
+        let jobs = background::Runner::default();
         Ok(Self(Arc::new(Shared {
             access_tokens: AccessTokens::new(&keys, issuer.clone())?,
             hashing: Hashing::new(config.hashing).map_err(AppError::Hashing)?,
             limits: Limits::new(config.quotas),
-            metrics: Metrics::new(),
+            metrics: Metrics::new(jobs.clone()),
+            jobs,
             hosts: crate::brand::Hosts::default(),
             languages: crate::people::language::Reported::new(),
             living: Living::start(database.clone(), Arc::clone(&clock)),

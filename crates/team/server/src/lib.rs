@@ -27,6 +27,7 @@ mod handler;
 pub mod housekeeping;
 pub mod id;
 mod inbox;
+mod jobs;
 pub mod keys;
 pub mod limits;
 mod living;

@@ -8,7 +8,9 @@ use axum::body::Body;
 use axum::extract::{MatchedPath, Request};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderName, HeaderValue, header};
-use prometheus_client::encoding::EncodeLabelSet;
+use prometheus_client::collector::Collector;
+use prometheus_client::encoding::{DescriptorEncoder, EncodeLabelSet, NoLabelSet};
+use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
@@ -55,6 +57,26 @@ struct MailLabel {
     outcome: &'static str,
 }
 
+/// The label is `name`, because Prometheus sets `job` itself.
+#[derive(Debug)]
+struct JobHealth(background::Runner);
+
+impl Collector for JobHealth {
+    fn encode(&self, mut encoder: DescriptorEncoder) -> std::fmt::Result {
+        let jobs = self.0.health();
+        let mut panics = encoder.encode_descriptor("job_panics", "Panics by job.", None, MetricType::Counter)?;
+        for (name, health) in &jobs {
+            panics.encode_family(&[("name", *name)])?.encode_counter::<NoLabelSet, _, u64>(&health.panics, None)?;
+        }
+        let mut failing =
+            encoder.encode_descriptor("job_failing", "1 while a job keeps panicking.", None, MetricType::Gauge)?;
+        for (name, health) in &jobs {
+            failing.encode_family(&[("name", *name)])?.encode_gauge(&i64::from(health.is_failing()))?;
+        }
+        Ok(())
+    }
+}
+
 /// What `GET /metrics` tells. The number of series is bounded: routes come from the table, methods and outcomes are few.
 #[derive(Debug)]
 pub struct Metrics {
@@ -73,7 +95,7 @@ pub struct Metrics {
 }
 
 impl Metrics {
-    pub(crate) fn new() -> Self {
+    pub(crate) fn new(jobs: background::Runner) -> Self {
         let mut registry = Registry::with_prefix("sendoff");
         let requests = Family::default();
         let seconds = Family::<RouteLabel, Histogram>::new_with_constructor(|| {
@@ -97,6 +119,7 @@ impl Metrics {
         registry.register("http_connections_refused", "Connections beyond the bounds", connections_refused.clone());
         registry.register("http_connections_cut", "Connections of clients that did not read", connections_cut.clone());
         registry.register("live_streams", "Open streams that tell of changes", live_streams.clone());
+        registry.register_collector(Box::new(JobHealth(jobs)));
         Self {
             registry,
             requests,

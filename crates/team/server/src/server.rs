@@ -9,7 +9,6 @@ use axum::extract::State;
 use axum::routing::get;
 use futures::future::BoxFuture;
 use http::{HeaderValue, header};
-use ledger::Hub;
 use ledger::store::OrgStore;
 use rustls::ServerConfig;
 use rustls_pki_types::pem::PemObject;
@@ -25,7 +24,7 @@ use crate::keys::{self, KeyError, Keys};
 use crate::router::{self, Row};
 use crate::serve::{Bounds, Listener};
 use crate::start::{self, FolderLock};
-use crate::{entrusted, factor, guests, housekeeping, mail, media, organisations, witness};
+use crate::{entrusted, factor, guests, media, organisations};
 
 /// Why a server does not start.
 #[derive(Debug, thiserror::Error)]
@@ -128,19 +127,7 @@ impl Server {
     async fn run(self, stop: BoxFuture<'static, ()>) {
         let (ended, mut end) = tokio::sync::watch::channel(());
         // dropping the set ends them, so they also end if this future is cancelled
-        let mut jobs = tokio::task::JoinSet::new();
-        jobs.spawn(mail::deliver(self.app.clone()));
-        jobs.spawn(housekeeping::run(self.app.clone()));
-        jobs.spawn(witness::deliver(self.app.clone()));
-        jobs.spawn(guests::ask(self.app.clone()));
-        jobs.spawn(crate::webhooks::run(self.app.clone()));
-        jobs.spawn(crate::alerts::run(self.app.clone()));
-        jobs.spawn(crate::at_rest::jobs::run(self.app.clone()));
-        jobs.spawn(keys::rotate::watch(self.app.clone()));
-        let listening = self.app.clone();
-        // other servers on the same database commit too
-        jobs.spawn(async move { listening.ledger.hub().poll(listening.ledger.store(), Hub::POLL).await });
-        jobs.spawn(organisations::presence::run(self.app.clone()));
+        let jobs = crate::jobs::start(&self.app);
         let metrics = self.metrics.map(|listener| {
             let app = self.app.clone();
             let ended = async move {

@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use domain::id::OrganisationId;
+use futures::FutureExt as _;
 use tokio::task::{AbortHandle, JoinSet};
 use uuid::Uuid;
 
@@ -61,7 +62,9 @@ async fn follow_all(app: &App) {
                 followed.extract_if(.., |org, _| !wanted.contains(org)).for_each(|(_, task)| task.abort());
                 while tasks.try_join_next().is_some() {}
                 for org in wanted {
-                    followed.entry(org).or_insert_with(|| tasks.spawn(follow(app.clone(), org)));
+                    let shared = app.clone();
+                    let start = move || follow(shared.clone(), org).boxed();
+                    followed.entry(org).or_insert_with(|| tasks.spawn(app.jobs.supervise("webhooks", start)));
                 }
                 idle(&app.database)
             }
