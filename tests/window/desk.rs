@@ -33,8 +33,10 @@ impl Desk {
         static NOTIFICATIONS: OnceLock<Process> = OnceLock::new();
         let program = program()?;
         let turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
-        unlock_keyring();
-        NOTIFICATIONS.get_or_init(watch_notifications);
+        NOTIFICATIONS.get_or_init(|| {
+            unlock_keyring();
+            watch_notifications()
+        });
         let folder = tempfile::Builder::new().prefix("sendoff-desk-").tempdir().unwrap();
         // the system's way of opening links depends on the desktop; this is the commonest
         let environment = vec![("XDG_CURRENT_DESKTOP".to_owned(), "GNOME".to_owned())];
@@ -133,9 +135,8 @@ impl Desk {
 
     /// What the system does with a link to the program that was followed: starts it with the link.
     pub fn follows(&self, profile: &Path, link: &str) {
-        let mut command = Command::new(&self.program);
-        command.arg("--profile").arg(profile).arg(link).stdout(Stdio::null()).stderr(Stdio::null());
-        assert!(command.status().unwrap().success(), "{link}");
+        let output = Command::new(&self.program).arg("--profile").arg(profile).arg(link).output().unwrap();
+        assert!(output.status.success(), "{link}: {}\n{}", output.status, String::from_utf8_lossy(&output.stderr));
     }
 
     /// What the browser wrote down.
@@ -186,12 +187,26 @@ impl Desk {
         let faked = format!(
             "LD_PRELOAD='/usr/$LIB/faketime/libfaketimeMT.so.1' FAKETIME={by:+} FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1"
         );
-        executable(&script, &format!("#!/bin/sh\n{faked} exec '{}' \"$@\"\n", self.program.display()));
+        executable(
+            &script,
+            &format!("#!/bin/sh\necho $$ >> \"$0.pids\"\n{faked} exec '{}' \"$@\"\n", self.program.display()),
+        );
         Window::open(&script, &self.profile(), &self.environment)
     }
 
     pub fn open(&self) -> Window {
         Window::open(&self.program, &self.profile(), &self.environment)
+    }
+}
+
+/// libfaketime removes its shared memory only when its process exits normally.
+impl Drop for Desk {
+    fn drop(&mut self) {
+        for id in fs::read_to_string(self.folder.path().join("then.pids")).unwrap_or_default().lines() {
+            for name in ["sem.faketime_sem", "faketime_shm"] {
+                let _ = fs::remove_file(format!("/dev/shm/{name}_{id}"));
+            }
+        }
     }
 }
 

@@ -1,6 +1,5 @@
 //! A second start of the same profile hands over to the first, and goes. A page that ended is started again.
 
-use std::process::Stdio;
 use std::time::Duration;
 
 use serde_json::json;
@@ -16,9 +15,14 @@ fn a_second_start_hands_over_to_the_first() {
     window.see("Welcome to Sendoff");
     window.script("document.body.dataset.first = 'yes'", &[]);
 
-    let mut second = desk.command().stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+    // the dynamic linker logs each library's constructors and destructors
+    let log = tempfile::NamedTempFile::new().unwrap();
+    let mut second = desk.command().env("LD_DEBUG", "files").stderr(log.reopen().unwrap()).spawn().unwrap();
     let ended = until("the second start ends", Duration::from_secs(30), || second.try_wait().unwrap());
-    assert!(ended.success(), "{ended}");
+    let log = std::fs::read_to_string(log).unwrap();
+    assert!(ended.success(), "{ended}\n{log}");
+    let xlib_ran = |what: &str| log.lines().any(|line| line.contains(what) && line.contains("libX11.so"));
+    assert!(xlib_ran("calling init") && !xlib_ran("calling fini"), "Xlib's cleanup can crash it (ADR 146)");
     assert_eq!(window.script("return document.body.dataset.first", &[]), json!("yes"), "the page was left alone");
     assert_eq!(window.script("return document.visibilityState", &[]), json!("visible"));
     assert_eq!(window.call("get_program", &json!({}))["person"], json!(""));
