@@ -142,9 +142,6 @@ fn an_interrupted_move_loses_nothing_and_publishes_once() {
     assert_eq!(person.posts_with("Spelt today.").len(), 1);
     assert_eq!(on_laptop(), before);
 
-    if !suite::is_full() {
-        return;
-    }
     let second = computer();
     assert_eq!(ask(&second, "pair_machine", json!({ "code": machine.run(&["code"]) }))["can_move"], false);
     online(&second, "sync_now", &json!({}));
@@ -182,9 +179,6 @@ fn a_code_works_once_and_a_teammate_joins_without_email() {
     ask(&ben, "get_post", json!({ "post": post }));
     assert_eq!(problem(&ben, "move_to_machine", json!({})), "cannot_move");
 
-    if !suite::is_full() {
-        return;
-    }
     machine.address = other.address.clone();
     machine.restart();
     ask(&ben, "pair_machine", json!({ "code": machine.run(&["code", "--for", "ben@example.org"]) }));

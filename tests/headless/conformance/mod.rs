@@ -59,20 +59,14 @@ trait Subject {
     }
 }
 
-/// The networks that share one adapter run a case for each delivery class by default, and all cases in the full suite.
-fn is_due(network: Network, case: &str) -> bool {
-    let short = [
-        (Network::Threads, "lost_request"),
-        (Network::Facebook, "lost_answer"),
-        (Network::Telegram, "secrets_stay_in_the_vault"),
-    ];
-    let is_due = testkit::suite::is_full()
-        || !testkit::platforms::NETWORKS.contains(&network)
-        || short.contains(&(network, case));
-    if !is_due {
-        suite::skip("runs only with --full");
-    }
-    is_due
+/// Whether a case runs for a destination that shares its adapter with others. The default suite runs the lost answer for each.
+fn is_due(case: &str) -> bool {
+    case == "lost_answer" || !suite::skip_unless_full()
+}
+
+fn is_due_on(network: Network, case: &str) -> bool {
+    let also = [(Network::Threads, "lost_request"), (Network::Telegram, "secrets_stay_in_the_vault")];
+    !testkit::platforms::NETWORKS.contains(&network) || also.contains(&(network, case)) || is_due(case)
 }
 
 macro_rules! suite {
@@ -85,7 +79,7 @@ macro_rules! suite {
         mod $case {
             $(#[test]
             fn $module() {
-                if !super::is_due(super::$module::NETWORK, stringify!($case)) {
+                if !super::is_due_on(super::$module::NETWORK, stringify!($case)) {
                     return;
                 }
                 let Some(subject) = super::$module::start() else { return };
@@ -94,15 +88,14 @@ macro_rules! suite {
 
             #[test]
             fn plugin() {
-                if !testkit::suite::skip_unless_full() && let Some(mut scene) = super::plugin::scene() {
+                if super::is_due(stringify!($case)) && let Some(mut scene) = super::plugin::scene() {
                     super::cases::$case(&mut scene);
                 }
             }
 
             #[test]
             fn services() {
-                if !testkit::suite::is_full() && stringify!($case) != "lost_answer" {
-                    testkit::suite::skip("runs only with --full");
+                if !super::is_due(stringify!($case)) {
                     return;
                 }
                 for service in domain::service::Service::ALL {

@@ -47,7 +47,18 @@ fn workspace(messages: i64) -> Computer {
 
 #[test]
 fn a_page_takes_no_longer_with_ten_times_the_messages() {
-    let messages = size(10_000, 100_000);
+    time_pages(size(10_000, 100_000), |ratio, _| ratio < 2.0);
+}
+
+#[test]
+fn a_page_takes_under_50_ms_with_a_hundred_thousand_messages() {
+    if !suite::skip_unless_full() {
+        time_pages(100_000, |_, ms| ms < 50.0);
+    }
+}
+
+/// `is_fast` gets a page's time relative to a tenth of the messages, and its best time in milliseconds.
+fn time_pages(messages: i64, is_fast: fn(f64, f64) -> bool) {
     let both = [workspace(messages / 10), workspace(messages)];
     for (filter, rows) in [
         (json!({ "state": "open" }), 50),
@@ -69,7 +80,7 @@ fn a_page_takes_no_longer_with_ten_times_the_messages() {
         let [tenth, whole] = times.map(|times| times.into_iter().fold(f64::MAX, f64::min));
         println!("page of {filter}: {whole:.0} ms with {messages} messages, {tenth:.0} with a tenth; ratio {ratio:.2}");
         // a search that finds nothing reads everything, and is only printed
-        assert!(rows == 0 || (ratio < 2.0 && whole < size(f64::MAX, 50.0)), "{filter}");
+        assert!(rows == 0 || is_fast(ratio, whole), "{filter}");
     }
 }
 

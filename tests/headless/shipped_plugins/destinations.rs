@@ -46,6 +46,13 @@ fn ghost_gets_html_and_a_feature_image() {
 }
 
 #[test]
+fn wordpress_gets_html_and_a_featured_image() {
+    let Some(sent) = journey("wordpress", &[TEXT], &json!({ "title": "Rye" }), 1) else { return };
+    assert_eq!(sent[0]["content"], "<p><strong>Rye</strong> &amp; &lt;!channel&gt; 🥖</p>\n");
+    assert_eq!(sent[0]["featured_media"], 4);
+}
+
+#[test]
 fn devto_gets_markdown_and_tags_that_it_accepts() {
     let fields = json!({ "title": "Rye", "tags": "#Rust #web-dev, Open Source, c4, fifth" });
     let Some(sent) = journey("devto", &[TEXT], &fields, 0) else { return };
