@@ -163,7 +163,7 @@ fn build(args: &Args) -> Result<Vec<suite::Program>> {
     if args.installed.is_none() && ["window", "headless", "released"].iter().any(|program| args.runs(program)) {
         driven.extend(["--package", "sendoff-cli", "--bin", "sendoff"]);
     }
-    if ["released", "killed"].iter().any(|program| args.runs(program)) {
+    if ["window", "headless", "released", "killed"].iter().any(|program| args.runs(program)) {
         driven.extend(["--package", "server", "--bin", "sendoff-server"]);
     }
     step("test programs");

@@ -3,6 +3,8 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
+use std::sync::Mutex;
+use std::time::Duration;
 
 use contract::ApiError;
 use serde_json::{Value, json};
@@ -51,6 +53,9 @@ const NEED_THE_VAULT: &[&str] = &[
     "move_to_machine",
 ];
 
+/// Before a call that repeats the last two. That is a test polling, and each poll starts a process.
+const POLL_PAUSE: Duration = Duration::from_millis(300);
+
 /// A laptop. Its folder goes with it.
 #[derive(Debug)]
 pub struct Device {
@@ -58,12 +63,15 @@ pub struct Device {
     program: PathBuf,
     environment: Vec<(String, String)>,
     always_unlocks: bool,
+    /// The last call, and how often it was repeated.
+    last_call: Mutex<(String, u32)>,
 }
 
 impl Device {
     pub fn new() -> Self {
         let folder = tempfile::Builder::new().prefix("sendoff-device-").tempdir().expect("a folder");
-        Self { folder, program: programs::sendoff().to_owned(), environment: Vec::new(), always_unlocks: false }
+        let program = programs::sendoff().to_owned();
+        Self { folder, program, environment: Vec::new(), always_unlocks: false, last_call: Mutex::default() }
     }
 
     /// Sets a variable for everything that is started from now on.
@@ -115,6 +123,9 @@ impl Device {
     /// # Panics
     /// It answered something that is no JSON.
     pub fn call(&self, command: &str, body: Value) -> Result<Value, Failure> {
+        if self.count_repeats(format!("{command} {body}")) >= 2 {
+            std::thread::sleep(POLL_PAUSE);
+        }
         let mut call = self.command(&["call", command, "-"]);
         if !self.always_unlocks && !NEED_THE_VAULT.contains(&command) {
             // opening it takes a while on purpose
@@ -130,6 +141,13 @@ impl Device {
         let answer = answer.or_else(|| err.lines().find_map(|line| serde_json::from_str(line).ok()));
         // a call that was wrong in itself is told in plain words
         Err(Failure::read(answer.unwrap_or_else(|| json!({ "code": "", "message": err.trim() })), exit))
+    }
+
+    fn count_repeats(&self, call: String) -> u32 {
+        let mut last = self.last_call.lock().unwrap();
+        let repeats = if last.0 == call { last.1 + 1 } else { 0 };
+        *last = (call, repeats);
+        repeats
     }
 
     /// `sendoff serve`, until it is killed or ended.

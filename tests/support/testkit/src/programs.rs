@@ -26,7 +26,7 @@ pub fn server() -> &'static Path {
 }
 
 fn given(variable: &str) -> Option<PathBuf> {
-    std::env::var_os(variable).map(PathBuf::from).filter(|path| path.exists())
+    std::env::var_os(variable).map(PathBuf::from)
 }
 
 fn build(name: &str, package: &[&str]) -> PathBuf {
