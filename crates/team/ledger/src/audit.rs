@@ -50,6 +50,7 @@ pub enum Flaw {
 ///
 /// # Errors
 /// The first [`Flaw`].
+#[boxed::boxed]
 pub async fn audit(tx: &mut dyn OrgTx) -> Result<Audit, Flaw> {
     let head = tx.head().clone();
     let (mut seq, mut chain) = (0_u64, Digest::default());
@@ -132,6 +133,7 @@ async fn rows(tx: &mut dyn OrgTx, head: &Head) -> Result<BTreeMap<domain::Key, S
 ///
 /// # Errors
 /// The first [`Flaw`].
+#[boxed::boxed]
 pub async fn replay(organisation: OrganisationId, tx: &mut dyn OrgTx, rules: Rules) -> Result<Audit, Flaw> {
     let head = tx.head().clone();
     let erased_from = erased_from(tx).await?;

@@ -43,6 +43,7 @@ impl Ledger {
     ///
     /// # Errors
     /// No access; the store.
+    #[boxed::boxed]
     pub async fn bootstrap(
         &self,
         organisation: OrganisationId,
@@ -65,6 +66,7 @@ impl Bootstrap {
     ///
     /// # Errors
     /// The store. Then the stream is over, and what was read of it is nothing.
+    #[boxed::boxed]
     pub async fn next(&mut self) -> Result<Option<Vec<Line>>, Fault> {
         let head = self.tx.head().clone();
         match self.state {

@@ -91,6 +91,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that doesn't exist.
+    #[boxed::boxed]
     pub async fn rows_page(&self, organisation: OrganisationId, after: Option<Key>) -> Stored<Vec<StoredRow>> {
         let mut tx = self.store().read(organisation).await?;
         let scopes = scopes(tx.as_mut()).await?;
@@ -101,6 +102,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that doesn't exist.
+    #[boxed::boxed]
     pub async fn log_page(&self, organisation: OrganisationId, after: u64) -> Stored<Vec<LogRow>> {
         let mut tx = self.store().read(organisation).await?;
         tx.log(after, PAGE).await
@@ -146,6 +148,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store.
+    #[boxed::boxed]
     pub async fn destroy(&self, organisation: OrganisationId) -> Stored<()> {
         let mut tx = match self.store().write(organisation).await {
             Err(StoreError::Unknown) => return Ok(()),

@@ -43,6 +43,7 @@ impl Hub {
     }
 
     /// Looks every `every` for what other processes committed. Runs until it is dropped; an error is a look that did not happen.
+    #[boxed::boxed]
     pub async fn poll(&self, store: &dyn OrgStore, every: Duration) {
         let mut ticks = tokio::time::interval(every);
         ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);

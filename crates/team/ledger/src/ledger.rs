@@ -135,6 +135,7 @@ impl Ledger {
     ///
     /// # Errors
     /// There is one with this id that somebody else founded; the store.
+    #[boxed::boxed]
     pub async fn found(
         &self,
         organisation: OrganisationId,
@@ -160,6 +161,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`], with the inviter as the actor.
+    #[boxed::boxed]
     pub async fn admit(
         &self,
         organisation: OrganisationId,
@@ -182,6 +184,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`].
+    #[boxed::boxed]
     pub async fn witness(
         &self,
         organisation: OrganisationId,
@@ -203,6 +206,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Fault`]. After [`Fault::Unavailable`] nobody knows what was done: the same push again finds out.
+    #[boxed::boxed]
     pub async fn push(&self, organisation: OrganisationId, actor: PersonId, push: Push) -> Result<PushReply, Fault> {
         self.submit(organisation, actor, push, Origin::Member).await
     }
@@ -211,6 +215,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`].
+    #[boxed::boxed]
     pub async fn push_unproved(
         &self,
         organisation: OrganisationId,
@@ -225,6 +230,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`].
+    #[boxed::boxed]
     pub async fn push_guarded(
         &self,
         organisation: OrganisationId,
@@ -277,6 +283,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Fault::AccessRevoked`] for one that does not exist.
+    #[boxed::boxed]
     pub async fn organisation(&self, organisation: OrganisationId) -> Result<Organisation, Fault> {
         let mut tx = self.store().read(organisation).await?;
         for row in tx.rows(&[Key::Organisation(organisation)]).await? {
@@ -291,6 +298,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn document(
         &self,
         organisation: OrganisationId,
@@ -309,6 +317,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store.
+    #[boxed::boxed]
     pub async fn was_removed_since(
         &self,
         organisation: OrganisationId,
@@ -328,6 +337,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Fault::AccessRevoked`] for everybody else, and for an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn member(&self, organisation: OrganisationId, person: PersonId) -> Result<Member, Fault> {
         let mut tx = self.store().read(organisation).await?;
         active_member(tx.as_mut(), person).await
@@ -339,6 +349,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn members_of(
         &self,
         organisation: OrganisationId,
@@ -362,6 +373,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn seeing(
         &self,
         organisation: OrganisationId,

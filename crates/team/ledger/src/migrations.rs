@@ -32,6 +32,7 @@ pub const POSTGRES: [Step; 7] = [
 ///
 /// # Errors
 /// It cannot be written, or holds a step that this build does not know: then nothing is touched.
+#[boxed::boxed]
 pub async fn sqlite(pool: &SqlitePool) -> Result<(), StoreError> {
     let mut transaction = pool.begin_with("BEGIN IMMEDIATE").await?;
     sqlx::raw_sql("CREATE TABLE IF NOT EXISTS ledger_migration (name TEXT PRIMARY KEY NOT NULL) STRICT")
@@ -54,6 +55,7 @@ pub async fn sqlite(pool: &SqlitePool) -> Result<(), StoreError> {
 ///
 /// # Errors
 /// As [`sqlite`].
+#[boxed::boxed]
 pub async fn next_sqlite(pool: &SqlitePool) -> Result<Option<&'static Step>, StoreError> {
     let made = "SELECT count(*) FROM sqlite_schema WHERE name = 'ledger_migration'";
     if sqlx::query_scalar::<_, i64>(made).fetch_one(pool).await? == 0 {
@@ -69,6 +71,7 @@ pub async fn next_sqlite(pool: &SqlitePool) -> Result<Option<&'static Step>, Sto
 ///
 /// # Errors
 /// As [`sqlite`].
+#[boxed::boxed]
 pub async fn postgres(pool: &PgPool) -> Result<(), StoreError> {
     let mut transaction = pool.begin().await?;
     sqlx::raw_sql("SET LOCAL lock_timeout = '10s'; SELECT pg_advisory_xact_lock(6146713270131)")
@@ -94,6 +97,7 @@ pub async fn postgres(pool: &PgPool) -> Result<(), StoreError> {
 ///
 /// # Errors
 /// [`StoreError::Damaged`]: they are not.
+#[boxed::boxed]
 pub async fn check_postgres(pool: &PgPool) -> Result<(), StoreError> {
     let known = sqlx::query("SELECT name FROM ledger_migration ORDER BY name").fetch_all(pool).await?;
     let known: Vec<String> = known.iter().map(|row| row.try_get(0)).collect::<Result<_, _>>()?;
@@ -104,6 +108,7 @@ pub async fn check_postgres(pool: &PgPool) -> Result<(), StoreError> {
 ///
 /// # Errors
 /// The database refuses; `role` is no plain name of at most 63 small letters, digits and underscores.
+#[boxed::boxed]
 pub async fn grant_postgres(pool: &PgPool, role: &str) -> Result<(), StoreError> {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     if role.is_empty() || role.len() > 63 || !role.chars().all(plain) {

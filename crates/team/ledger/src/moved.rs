@@ -16,6 +16,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`].
+    #[boxed::boxed]
     pub async fn move_in(
         &self,
         organisation: OrganisationId,

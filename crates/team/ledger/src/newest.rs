@@ -36,6 +36,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Fault`]: no access; the store.
+    #[boxed::boxed]
     pub async fn newest(&self, organisation: OrganisationId, person: PersonId, few: u64) -> Result<Newest, Fault> {
         let mut tx = self.store().read(organisation).await?;
         let member = active_member(tx.as_mut(), person).await?;

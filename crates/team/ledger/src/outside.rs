@@ -43,6 +43,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn in_review(&self, organisation: OrganisationId, after: u64) -> Result<InReview, Fault> {
         let mut tx = self.store().read(organisation).await?;
         let seq = tx.head().seq;
@@ -58,6 +59,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store.
+    #[boxed::boxed]
     pub async fn asking(
         &self,
         organisation: OrganisationId,
@@ -90,6 +92,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn comments_for(
         &self,
         organisation: OrganisationId,
@@ -113,6 +116,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn records(&self, organisation: OrganisationId, keys: &[Key]) -> Result<Vec<Record>, Fault> {
         let mut tx = self.store().read(organisation).await?;
         Ok(tx.rows(keys).await?.iter().map(StoredRow::record).collect::<Stored<_>>()?)
@@ -122,6 +126,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn lines(
         &self,
         organisation: OrganisationId,

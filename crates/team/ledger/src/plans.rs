@@ -19,6 +19,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`].
+    #[boxed::boxed]
     pub async fn set_plan(
         &self,
         organisation: OrganisationId,
@@ -44,6 +45,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store; an organisation that does not exist.
+    #[boxed::boxed]
     pub async fn usage(&self, organisation: OrganisationId, now: Timestamp) -> Result<Usage, Fault> {
         match self.organisation(organisation).await?.subscription {
             Some(subscription) => Ok(subscription.usage),
@@ -55,6 +57,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::usage`].
+    #[boxed::boxed]
     pub async fn count(&self, organisation: OrganisationId, now: Timestamp) -> Result<Usage, Fault> {
         let mut tx = self.store().read(organisation).await?;
         let scopes: Vec<Scope> = tx.sums().await?.into_iter().map(|(scope, _)| scope).collect();

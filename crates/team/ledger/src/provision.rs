@@ -19,6 +19,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::push`].
+    #[boxed::boxed]
     pub async fn provision(
         &self,
         organisation: OrganisationId,

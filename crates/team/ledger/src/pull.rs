@@ -22,6 +22,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Fault`]: no access; a cursor that is malformed, of another history, or too old.
+    #[boxed::boxed]
     pub async fn pull(&self, organisation: OrganisationId, person: PersonId, pull: Pull) -> Result<PullReply, Fault> {
         self.pull_as(wire::MUTATION_VERSION, organisation, person, pull).await
     }
@@ -30,6 +31,7 @@ impl Ledger {
     ///
     /// # Errors
     /// As [`Ledger::pull`].
+    #[boxed::boxed]
     pub async fn pull_as(
         &self,
         version: u16,
@@ -45,6 +47,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store.
+    #[boxed::boxed]
     pub async fn sweep(&self, organisation: OrganisationId, before: jiff::Timestamp) -> Result<u64, StoreError> {
         let mut tx = self.store().write(organisation).await?;
         let swept = tx.sweep(before).await?;
@@ -56,6 +59,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The store.
+    #[boxed::boxed]
     pub async fn begin_epoch(&self, organisation: OrganisationId, epoch: uuid::Uuid) -> Result<(), StoreError> {
         let mut tx = self.store().write(organisation).await?;
         tx.set_epoch(epoch).await?;

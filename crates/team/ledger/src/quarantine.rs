@@ -21,6 +21,7 @@ impl Ledger {
     ///
     /// # Errors
     /// Somebody who never was a member; too large; too many of this person; the store.
+    #[boxed::boxed]
     pub async fn quarantine(
         &self,
         organisation: OrganisationId,
@@ -60,6 +61,7 @@ impl Ledger {
     ///
     /// # Errors
     /// Everybody else; the store.
+    #[boxed::boxed]
     pub async fn quarantined(
         &self,
         organisation: OrganisationId,

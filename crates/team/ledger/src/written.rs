@@ -18,6 +18,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Fault`]: no access; the store.
+    #[boxed::boxed]
     pub async fn written(
         &self,
         organisation: OrganisationId,

@@ -19,7 +19,6 @@ mod values;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use domain::id::OrganisationId;
 use encryption::Key;
 use uuid::Uuid;
@@ -62,6 +61,7 @@ impl EncryptedStore {
     ///
     /// # Errors
     /// The store; an organisation that doesn't exist; [`StoreError::Key`].
+    #[boxed::boxed]
     pub async fn keyring(&self, organisation: OrganisationId) -> Stored<Keyring> {
         let tx = self.batch_with_key(organisation).await?;
         self.keyring_of(organisation, tx.head())
@@ -71,6 +71,7 @@ impl EncryptedStore {
     ///
     /// # Errors
     /// As [`EncryptedStore::keyring`].
+    #[boxed::boxed]
     pub async fn generation(&self, organisation: OrganisationId) -> Stored<usize> {
         let tx = self.inner.batch(organisation).await?;
         Ok(self.keyring_of(organisation, tx.head())?.generation())
@@ -80,6 +81,7 @@ impl EncryptedStore {
     ///
     /// # Errors
     /// As [`EncryptedStore::keyring`]. Keys that can't be unwrapped are never replaced.
+    #[boxed::boxed]
     pub async fn save_keys(&self, organisation: OrganisationId, generation: usize) -> Stored<()> {
         let mut tx = self.inner.write(organisation).await?;
         let mut keys = self.keyring_of(organisation, tx.head())?.keys;
@@ -112,7 +114,7 @@ impl EncryptedStore {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgStore for EncryptedStore {
     async fn create(&self, organisation: OrganisationId, epoch: Uuid) -> Stored<bool> {
         self.inner.create(organisation, epoch).await

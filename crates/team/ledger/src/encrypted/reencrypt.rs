@@ -31,6 +31,7 @@ impl EncryptedStore {
     ///
     /// # Errors
     /// The store; an organisation that doesn't exist or has no key yet.
+    #[boxed::boxed]
     pub async fn reencrypt(&self, organisation: OrganisationId, position: Position) -> Stored<Position> {
         let mut tx = self.inner.write(organisation).await?;
         let keyring = self.keyring_of(organisation, tx.head())?;

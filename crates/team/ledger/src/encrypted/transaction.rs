@@ -2,7 +2,6 @@
 
 use std::mem::take;
 
-use async_trait::async_trait;
 use domain::id::{PersonId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
@@ -67,7 +66,7 @@ impl EncryptedTx {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgTx for EncryptedTx {
     fn head(&self) -> &Head {
         self.inner.head()

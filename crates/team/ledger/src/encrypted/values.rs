@@ -17,7 +17,7 @@ use crate::store::{Stored, answer_json};
 const ENCRYPTED: &str = "encrypted";
 
 pub(super) fn row_place(key: Key) -> String {
-    format!("ledger_row/{}/{}", kind_of(key), hex(&key_bytes(key)))
+    format!("ledger_row/{}/{}", kind_of(key), hex(key_bytes(key)))
 }
 
 pub(super) fn log_place(seq: u64) -> String {

@@ -80,6 +80,7 @@ pub(super) async fn destroy_in_postgres(connection: &mut PgConnection) -> Stored
 ///
 /// # Errors
 /// The database can't be written.
+#[boxed::boxed]
 pub async fn compact_sqlite(writer: &SqlitePool) -> Result<(), sqlx::Error> {
     let size = "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size";
     if sqlx::query_scalar::<_, i64>(size).fetch_one(writer).await? <= VACUUM_MAX {

@@ -1,16 +1,12 @@
 //! Lists on their way to SQLite: one JSON text each, bytes as hexadecimal digits.
 
 use domain::Scope;
+pub(crate) use hex::encode as hex;
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{After, Stored, column};
 use crate::error::StoreError;
-
-pub(crate) fn hex(bytes: &[u8]) -> String {
-    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xf]);
-    digits.map(|digit| char::from(if digit < 10 { b'0' + digit } else { b'a' + digit - 10 })).collect()
-}
 
 /// # Errors
 /// One of them has no JSON form; none of today's does that.

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicI64, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use async_trait::async_trait;
 use domain::id::{OrganisationId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
@@ -123,7 +122,7 @@ impl MemoryStore {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgStore for MemoryStore {
     async fn create(&self, organisation: OrganisationId, epoch: Uuid) -> Stored<bool> {
         let mut all = locked(&self.organisations);
@@ -206,7 +205,7 @@ fn behind(after: After, q: u64, key: Key) -> bool {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgTx for MemoryTx {
     fn head(&self) -> &Head {
         &self.head

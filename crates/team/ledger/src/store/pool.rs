@@ -15,6 +15,7 @@ const ACQUIRE: Duration = Duration::from_secs(5);
 ///
 /// # Errors
 /// The database cannot be reached.
+#[boxed::boxed]
 pub async fn postgres_pool(options: PgConnectOptions, connections: u32) -> Result<PgPool, sqlx::Error> {
     // as defaults of the session: a `SET` in each transaction would be one more trip
     let options = options.options([

@@ -12,7 +12,6 @@ mod trips;
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
@@ -47,6 +46,7 @@ impl PgStore {
     ///
     /// # Errors
     /// The database cannot be reached; [`StoreError::UnsafeRole`].
+    #[boxed::boxed]
     pub async fn connect(options: PgConnectOptions, connections: u32) -> Stored<Self> {
         Self::over(postgres_pool(options, connections).await?).await
     }
@@ -55,6 +55,7 @@ impl PgStore {
     ///
     /// # Errors
     /// As [`PgStore::connect`].
+    #[boxed::boxed]
     pub async fn over(pool: PgPool) -> Stored<Self> {
         guarded::check(&pool).await?;
         // a trip has one process of the database, and so one of its processors. Half of the connections are left to those who pull
@@ -70,6 +71,7 @@ impl PgStore {
         Ok(Self { pool, heads, look_ups, writes })
     }
 
+    #[boxed::boxed]
     pub async fn close(&self) {
         self.pool.close().await;
     }
@@ -102,7 +104,7 @@ const LOCKED_HEAD: &str = "\
 const HEAD: &str = "\
     SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, keys FROM ledger_org WHERE org_id = $1";
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgStore for PgStore {
     async fn create(&self, organisation: OrganisationId, epoch: Uuid) -> Stored<bool> {
         let mut transaction = self.transaction("BEGIN", organisation.uuid()).await?;
@@ -122,20 +124,20 @@ impl OrgStore for PgStore {
     async fn write(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let org = organisation.uuid();
         let (transaction, head) = self.begin("BEGIN", LOCKED_HEAD, org).await?;
-        Ok(Box::new(PgTx { org, head, within: Within::Writing(transaction) }))
+        Ok(Box::new(PgTx { org, head, within: Within::Writing(transaction) }) as _)
     }
 
     async fn batch(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let org = organisation.uuid();
         let (head, version) = self.heads.ask(org, 1, ()).await?.ok_or(StoreError::Unknown)?;
         let within = Within::Judging { store: self.clone(), version, reader: None, write: None };
-        Ok(Box::new(PgTx { org, head, within }))
+        Ok(Box::new(PgTx { org, head, within }) as _)
     }
 
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let org = organisation.uuid();
         let (transaction, head) = self.begin("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", HEAD, org).await?;
-        Ok(Box::new(PgTx { org, head, within: Within::Reading(transaction) }))
+        Ok(Box::new(PgTx { org, head, within: Within::Reading(transaction) }) as _)
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {
@@ -229,7 +231,7 @@ fn log_row(row: &PgRow) -> Stored<LogRow> {
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgTx for PgTx {
     fn head(&self) -> &Head {
         &self.head

@@ -9,7 +9,6 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
@@ -111,6 +110,7 @@ impl SqliteStore {
     ///
     /// # Errors
     /// It cannot be opened, or a newer build has written it.
+    #[boxed::boxed]
     pub async fn open(file: &Path) -> Stored<Self> {
         Self::begin_with(Self::connect(file).await?, file).await
     }
@@ -119,6 +119,7 @@ impl SqliteStore {
     ///
     /// # Errors
     /// It cannot be opened.
+    #[boxed::boxed]
     pub async fn connect(file: &Path) -> Stored<SqlitePool> {
         Ok(pool(1).connect_with(options(file)).await?)
     }
@@ -127,6 +128,7 @@ impl SqliteStore {
     ///
     /// # Errors
     /// As [`SqliteStore::open`].
+    #[boxed::boxed]
     pub async fn begin_with(writer: SqlitePool, file: &Path) -> Stored<Self> {
         crate::migrations::sqlite(&writer).await?;
         let readers = pool(READERS).connect_with(options(file).pragma("query_only", "1")).await?;
@@ -160,7 +162,7 @@ impl SqliteStore {
     }
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgStore for SqliteStore {
     async fn close(&self) {
         self.readers.close().await;
@@ -266,7 +268,7 @@ fn log_row(row: &SqliteRow) -> Stored<LogRow> {
     })
 }
 
-#[async_trait]
+#[boxed::async_impl]
 impl OrgTx for SqliteTx {
     fn head(&self) -> &Head {
         &self.head

@@ -44,7 +44,7 @@ pub(super) async fn look_up(
     all: &[(Uuid, Wanted)],
 ) -> Stored<BTreeMap<Uuid, Stored<Found>>> {
     let all: Vec<(String, &Wanted)> = all.iter().map(|(org, wanted)| (hex(org.as_bytes()), wanted)).collect();
-    let keys = list(each(&all, |wanted| &wanted.keys).map(|(org, key)| (org, kind_of(*key), hex(&key_bytes(*key)))))?;
+    let keys = list(each(&all, |wanted| &wanted.keys).map(|(org, key)| (org, kind_of(*key), hex(key_bytes(*key)))))?;
     let clients = list(each(&all, |wanted| &wanted.clients).map(|(org, id)| (org, hex(id.as_bytes()))))?;
     let mids = list(each(&all, |wanted| &wanted.mids).map(|(org, id)| (org, hex(id.as_bytes()))))?;
     found::read(&sqlx::query(LOOK_UP).bind(keys).bind(clients).bind(mids).fetch_all(database).await?, stored_row)
@@ -94,10 +94,10 @@ pub(super) async fn write(connection: &mut SqliteConnection, parts: &[(Uuid, Par
     }
     let rows = each(&parts, |write| &write.rows).map(|(org, row)| {
         let post = row.post.map(|post| hex(post.uuid().as_bytes()));
-        (org, kind_of(row.key), hex(&key_bytes(row.key)), row.scope.to_string(), row.q, row.hash, post, &row.data)
+        (org, kind_of(row.key), hex(key_bytes(row.key)), row.scope.to_string(), row.q, row.hash, post, &row.data)
     });
     let exits = each(&parts, |write| &write.exits)
-        .map(|(org, exit)| (org, exit.scope.to_string(), kind_of(exit.key), hex(&key_bytes(exit.key)), exit.q));
+        .map(|(org, exit)| (org, exit.scope.to_string(), kind_of(exit.key), hex(key_bytes(exit.key)), exit.q));
     let sums = each(&parts, |write| &write.sums)
         .map(|(org, (scope, sum))| (org, scope.to_string(), Digest16(sum.sum.to_le_bytes()), sum.rows));
     let lines = each(&parts, |write| &write.log).map(|(org, line)| {
