@@ -54,7 +54,8 @@ const RULES: &[Rule] = &[
         never: &["reqwest", "hyper"],
         never_below: &["tauri", "sea-orm"],
     },
-    Rule { package: "imaging", ours: &["subprocess"], never: &[], never_below: PURE },
+    Rule { package: "resizer", ours: &[], never: &[], never_below: PURE },
+    Rule { package: "imaging", ours: &["resizer", "subprocess"], never: &[], never_below: PURE },
     Rule { package: "encoder", ours: &[], never: &[], never_below: PURE },
     Rule { package: "encryption", ours: &[], never: STORAGE, never_below: &["tokio"] },
     Rule { package: "tabular", ours: &[], never: &[], never_below: PURE },
@@ -116,6 +117,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "server",
         ours: &[
+            "boxed",
             "background",
             "charts",
             "domain",

@@ -18,7 +18,19 @@ use crate::people::hashing::Hashing;
 
 /// Cheap to clone.
 #[derive(Debug, Clone)]
-pub struct App(Arc<Shared>);
+pub struct App(Arc<dyn Opaque>);
+
+/// Hides the fields from the compiler, which would otherwise prove all of them `Send` and `Sync` again for every handler and
+/// extractor (ADR 150).
+trait Opaque: Send + Sync + std::fmt::Debug {
+    fn shared(&self) -> &Shared;
+}
+
+impl Opaque for Shared {
+    fn shared(&self) -> &Shared {
+        self
+    }
+}
 
 /// See [`App`].
 #[derive(Debug)]
@@ -59,7 +71,7 @@ impl Deref for App {
     type Target = Shared;
 
     fn deref(&self) -> &Shared {
-        &self.0
+        self.0.shared()
     }
 }
 

@@ -1,6 +1,6 @@
 //! The OpenAPI document, made of the handlers, and a page to read it with that loads nothing from elsewhere.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
@@ -18,6 +18,8 @@ pub(crate) struct Document {
     json: Bytes,
     page: Arc<str>,
 }
+
+pub(crate) type LazyDocument = Arc<LazyLock<Document, Box<dyn FnOnce() -> Document + Send>>>;
 
 pub(crate) fn empty(app: &App) -> OpenApi {
     let info = InfoBuilder::new().title("Sendoff server").version(env!("CARGO_PKG_VERSION")).description(Some(
@@ -38,13 +40,13 @@ impl Document {
 
 /// This document.
 #[utoipa::path(get, path = "/openapi.json", tag = "server", responses((status = 200, content_type = "application/json")))]
-pub(crate) async fn openapi(Extension(document): Extension<Document>) -> Response {
-    ([(header::CONTENT_TYPE, HeaderValue::from_static("application/json"))], document.json).into_response()
+pub(crate) async fn openapi(Extension(document): Extension<LazyDocument>) -> Response {
+    ([(header::CONTENT_TYPE, HeaderValue::from_static("application/json"))], document.json.clone()).into_response()
 }
 
 /// The same to be read by people.
 #[utoipa::path(get, path = "/docs", tag = "server", responses((status = 200, content_type = "text/html")))]
-pub(crate) async fn docs(Extension(document): Extension<Document>) -> Response {
+pub(crate) async fn docs(Extension(document): Extension<LazyDocument>) -> Response {
     let policy = "default-src 'none'; style-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
     (
         [

@@ -123,9 +123,7 @@ pub(crate) async fn remove(
     Path3(org, publisher, account): Path3<OrganisationId, PublisherId, AccountId>,
 ) -> Result<StatusCode, Error> {
     own(&app, org, &signed, publisher).await?;
-    let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 AND account_id = $3";
-    tx.execute(sql, &[&org.uuid(), &publisher.uuid(), &account.uuid()]).await?;
-    tx.commit().await?;
+    app.database.execute_in(org, sql, &[&org.uuid(), &publisher.uuid(), &account.uuid()]).await?;
     Ok(StatusCode::NO_CONTENT)
 }

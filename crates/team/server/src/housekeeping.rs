@@ -41,6 +41,7 @@ pub async fn run(app: App) {
 ///
 /// # Errors
 /// The database does not answer; some of it may be done.
+#[boxed::boxed]
 pub async fn clean(app: &App) -> Result<(), sqlx::Error> {
     let now = app.clock.millis();
     for (statement, before) in [

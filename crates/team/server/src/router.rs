@@ -4,6 +4,7 @@
 //! the test that tries every route cannot differ. Other parts of the server hand over rows of their own.
 
 use std::collections::btree_map::Entry;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use axum::Router;
@@ -20,6 +21,7 @@ use utoipa::openapi::{Content, OpenApi, Ref, RefOr, ResponseBuilder, SecurityReq
 use utoipa_axum::router::UtoipaMethodRouter;
 
 use crate::app::App;
+use crate::description::{Document, LazyDocument};
 use crate::error::{Code, Error};
 use crate::handler::routes;
 use crate::policy::{self, Policy};
@@ -113,6 +115,18 @@ pub fn rows() -> Vec<Row> {
 
 /// Puts rows together: each behind its policy, its bounds and the log; and what they say of themselves.
 pub fn assemble(app: &App, rows: Vec<Row>) -> (Router, OpenApi) {
+    let (router, document) = mount(app, rows);
+    let rendered = Document::new(&document);
+    (finish(app, router, Box::new(|| rendered)), document)
+}
+
+/// As [`assemble`], but renders the OpenAPI document on its first request. That is half the work, and few servers get one.
+pub(crate) fn assemble_lazily(app: &App, rows: fn(&App) -> Vec<Row>) -> Router {
+    let shared = app.clone();
+    finish(app, mount(app, rows(app)).0, Box::new(move || Document::new(&mount(&shared, rows(&shared)).1)))
+}
+
+fn mount(app: &App, rows: Vec<Row>) -> (Router<App>, OpenApi) {
     let mut router = Router::new();
     let mut document = description::empty(app);
     for row in rows {
@@ -134,16 +148,19 @@ pub fn assemble(app: &App, rows: Vec<Row>) -> (Router, OpenApi) {
     }
     let scheme = SecurityScheme::Http(HttpBuilder::new().scheme(HttpAuthScheme::Bearer).bearer_format("JWT").build());
     document.components.get_or_insert_default().security_schemes.insert(SCHEME.into(), scheme.into());
-    let router = router
+    (router, document)
+}
+
+fn finish(app: &App, router: Router<App>, render: Box<dyn FnOnce() -> Document + Send>) -> Router {
+    router
         .fallback(|| async { Error::from(Code::NotFound) })
         .method_not_allowed_fallback(|| async { Error::from(Code::MethodNotAllowed) })
         .layer((
             middleware::from_fn_with_state(app.clone(), observed_within_limits),
-            axum::Extension(description::Document::new(&document)),
+            axum::Extension::<LazyDocument>(Arc::new(LazyLock::new(render))),
             CatchPanicLayer::custom(panicked),
         ))
-        .with_state(app.clone());
-    (router, document)
+        .with_state(app.clone())
 }
 
 /// Adds what follows from the row and the layers around it, and not from the handler: who is let in, and what is refused before it.

@@ -31,9 +31,8 @@ pub(crate) async fn queue(app: &App, org: OrganisationId, generation: usize, med
                ON CONFLICT (organisation_id) DO UPDATE SET due_at = $4, media = encryption_job.media | $3, \
                generation = CASE WHEN encryption_job.generation > $2 THEN encryption_job.generation ELSE $2 END";
     let (generation, due_at) = (i64::try_from(generation)?, app.clock.millis().saturating_add(CLAIM_MS));
-    let mut tx = app.database.write_in(org).await?;
-    tx.execute(sql, &[&org.uuid(), &generation, &i64::from(media), &due_at]).await?;
-    Ok(tx.commit().await?)
+    app.database.execute_in(org, sql, &[&org.uuid(), &generation, &i64::from(media), &due_at]).await?;
+    Ok(())
 }
 
 /// The organisations that have a job.
@@ -60,10 +59,9 @@ pub(crate) fn finish(app: &App, org: OrganisationId) -> BoxFuture<'_, anyhow::Re
             }
             done => done.with_context(|| format!("organisation {org}"))?,
         }
-        let mut tx = app.database.write_in(org).await?;
         let sql = "DELETE FROM encryption_job WHERE organisation_id = $1 AND generation = $2 AND media = $3";
-        tx.execute(sql, &[&org.uuid(), &generation, &media]).await?;
-        Ok(tx.commit().await?)
+        app.database.execute_in(org, sql, &[&org.uuid(), &generation, &media]).await?;
+        Ok(())
     })
 }
 
@@ -121,11 +119,10 @@ fn log_failure(done: anyhow::Result<()>) {
 
 async fn round(app: &App, ignore_claims: bool) -> anyhow::Result<()> {
     for org in pending(app).await? {
-        let (mut tx, now) = (app.database.write_in(org).await?, app.clock.millis());
+        let now = app.clock.millis();
         let sql = "UPDATE encryption_job SET due_at = $1 WHERE organisation_id = $2 AND (due_at <= $3 OR $4)";
-        let claimed = tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &org.uuid(), &now, &ignore_claims]).await? == 1;
-        tx.commit().await?;
-        if claimed {
+        let until = now.saturating_add(CLAIM_MS);
+        if app.database.execute_in(org, sql, &[&until, &org.uuid(), &now, &ignore_claims]).await? == 1 {
             log_failure(finish(app, org).await);
         }
     }

@@ -102,12 +102,10 @@ pub(crate) async fn create(
     crate::machine::require_public_url(&app)?;
     let token = Token::random(Kind::Hook)?;
     let hash = token.hash();
-    let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO automation_hook (organisation_id, rule_id, hash, person_id) \
                VALUES ($1, $2, $3, $4) ON CONFLICT (organisation_id, rule_id) \
                DO UPDATE SET hash = excluded.hash, person_id = excluded.person_id";
-    tx.execute(sql, &[&org.uuid(), &id.uuid(), &hash.as_slice(), &signed.person.uuid()]).await?;
-    tx.commit().await?;
+    app.database.execute_in(org, sql, &[&org.uuid(), &id.uuid(), &hash.as_slice(), &signed.person.uuid()]).await?;
     Ok(axum::Json(HookUrl { url: format!("{}/v1/hooks/{}", app.origin(), token.text()) }))
 }
 

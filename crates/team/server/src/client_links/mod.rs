@@ -107,9 +107,7 @@ impl Link {
         let mut settings = Settings::decrypt(&app.store.keyring(org).await?, id, &settings).ok_or_else(gone)?;
         settings.report &= decide(subscription.as_deref(), app.clock.now(), Need::Feature(Feature::Reports)).is_ok();
         if now.saturating_sub(opened_at) > VISIT_MS {
-            let mut tx = app.database.write_in(org).await?;
-            tx.execute("UPDATE client_link SET opened_at = $1 WHERE id = $2", &[&now, &id]).await?;
-            tx.commit().await?;
+            app.database.execute_in(org, "UPDATE client_link SET opened_at = $1 WHERE id = $2", &[&now, &id]).await?;
         }
         let zone = TimeZone::get(&settings.time_zone).unwrap_or(TimeZone::UTC);
         let expires_at = Timestamp::from_millisecond(expires_at).unwrap_or_default();

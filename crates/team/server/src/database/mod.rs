@@ -168,6 +168,7 @@ pub(crate) use migration;
 impl Tx {
     /// # Errors
     /// Nothing is certain then: the commit may have happened.
+    #[boxed::boxed]
     pub async fn commit(self) -> Result<(), sqlx::Error> {
         match self {
             Self::Sqlite(tx) => tx.commit().await,
@@ -250,6 +251,7 @@ impl Database {
     ///
     /// # Errors
     /// The database does not answer, or no connection became free in time.
+    #[boxed::boxed]
     pub async fn write(&self) -> Result<Tx, sqlx::Error> {
         match self {
             Self::Sqlite { writer, .. } => writer.begin_with("BEGIN IMMEDIATE").await.map(Tx::Sqlite),
@@ -262,6 +264,7 @@ impl Database {
     ///
     /// # Errors
     /// As [`Database::write`].
+    #[boxed::boxed]
     pub async fn read(&self) -> Result<Tx, sqlx::Error> {
         match self {
             Self::Sqlite { readers, .. } => readers.begin().await.map(Tx::Sqlite),

@@ -3,6 +3,7 @@
 
 use domain::id::OrganisationId;
 
+use super::statement::Param;
 use super::{Database, Migration, Tx, migration};
 
 pub const MIGRATIONS: &[Migration] = &[migration!(7_001, "tenants")];
@@ -34,6 +35,7 @@ impl Tx {
         }
     }
 
+    #[boxed::boxed]
     async fn name(&mut self, name: String) -> Result<(), sqlx::Error> {
         let Self::Postgres(tx) = self else { return Ok(()) };
         sqlx::query("SELECT set_config('sendoff.tenant', $1, true)").bind(name).execute(&mut **tx).await.map(drop)
@@ -66,6 +68,20 @@ impl Database {
         let mut tx = self.write().await?;
         tx.enter(tenant.into()).await?;
         Ok(tx)
+    }
+
+    /// Runs one statement in a transaction of its own, and returns the number of rows that changed.
+    #[boxed::boxed]
+    pub(crate) async fn execute_in(
+        &self,
+        org: OrganisationId,
+        sql: &'static str,
+        params: &[&dyn Param],
+    ) -> Result<u64, sqlx::Error> {
+        let mut tx = self.write_in(org).await?;
+        let changed = tx.execute(sql, params).await?;
+        tx.commit().await?;
+        Ok(changed)
     }
 
     /// As [`Database::read`], with the rows of a tenant.

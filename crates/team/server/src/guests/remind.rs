@@ -70,9 +70,8 @@ async fn wanted(
 
 /// The word is there, or is not needed any more.
 async fn forget(app: &App, organisation: OrganisationId, link: Uuid) -> Result<(), Error> {
-    let mut tx = app.database.write_in(organisation).await?;
-    tx.execute("UPDATE guest_link SET remind_at = NULL WHERE id = $1", &[&link]).await?;
-    Ok(tx.commit().await?)
+    app.database.execute_in(organisation, "UPDATE guest_link SET remind_at = NULL WHERE id = $1", &[&link]).await?;
+    Ok(())
 }
 
 #[cfg(test)]

@@ -42,10 +42,9 @@ pub(crate) async fn uploaded_by(app: &App, org: OrganisationId, person: PersonId
 /// The bytes go first: if this is interrupted, the row that is left leads here again.
 pub(crate) async fn delete(app: &App, org: OrganisationId, file: MediaId) -> Result<(), Error> {
     app.files.delete(&files::file(org, &Digest(*file.bytes()))).await.map_err(|error| failed(&error))?;
-    let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM media WHERE organisation_id = $1 AND sha256 = $2";
-    tx.execute(sql, &[&org.uuid(), &file.bytes().as_slice()]).await?;
-    Ok(tx.commit().await?)
+    app.database.execute_in(org, sql, &[&org.uuid(), &file.bytes().as_slice()]).await?;
+    Ok(())
 }
 
 /// Has the sweep look at a file again.
@@ -92,10 +91,8 @@ pub(crate) async fn unmentioned(app: &App) -> Result<(), Error> {
             Err(error) => Err(error),
         };
         if known.map_err(|error| refused(&error.into()))? {
-            let mut tx = app.database.write_in(org).await?;
             let sql = "UPDATE media SET checked_at = $1 WHERE organisation_id = $2 AND sha256 = $3";
-            tx.execute(sql, &[&now, &org.uuid(), &sha256.as_slice()]).await?;
-            tx.commit().await?;
+            app.database.execute_in(org, sql, &[&now, &org.uuid(), &sha256.as_slice()]).await?;
         } else {
             delete(app, org, file).await?;
         }

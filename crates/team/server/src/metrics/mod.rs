@@ -56,14 +56,14 @@ pub(crate) async fn claim_collection(
         return Err(Code::NotFound.into());
     }
     let now = app.clock.millis();
-    let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO metric_collector (organisation_id, account_id, device_id, until) \
                VALUES ($1, $2, $3, $4) ON CONFLICT (organisation_id, account_id) \
                DO UPDATE SET device_id = excluded.device_id, until = excluded.until \
                WHERE metric_collector.device_id = excluded.device_id OR metric_collector.until <= $5";
-    let claimed =
-        tx.execute(sql, &[&org.uuid(), &account.uuid(), &signed.device.uuid(), &(now + LEASE_MS), &now]).await?;
-    tx.commit().await?;
+    let claimed = app
+        .database
+        .execute_in(org, sql, &[&org.uuid(), &account.uuid(), &signed.device.uuid(), &(now + LEASE_MS), &now])
+        .await?;
     if claimed == 0 { Err(Code::Conflict.into()) } else { Ok(StatusCode::NO_CONTENT) }
 }
 

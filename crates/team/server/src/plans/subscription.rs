@@ -235,15 +235,13 @@ pub(crate) async fn publish(app: &App, org: OrganisationId) -> Result<(), Error>
         let set = app.ledger.set_plan(org, by, id::fresh(&*app.clock)?, grant, app.clock.now()).await;
         set.map_err(|fault| refused(&fault))?;
     }
-    let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE subscription SET published = $1, changed_by = NULL WHERE organisation_id = $2 AND revision = $1";
-    tx.execute(sql, &[&account.revision, &org.uuid()]).await?;
-    Ok(tx.commit().await?)
+    app.database.execute_in(org, sql, &[&account.revision, &org.uuid()]).await?;
+    Ok(())
 }
 
 pub(super) async fn delete(app: &App, org: OrganisationId) -> Result<(), Error> {
-    let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM subscription WHERE organisation_id = $1";
-    tx.execute(sql, &[&org.uuid()]).await?;
-    Ok(tx.commit().await?)
+    app.database.execute_in(org, sql, &[&org.uuid()]).await?;
+    Ok(())
 }

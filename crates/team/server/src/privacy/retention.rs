@@ -85,10 +85,8 @@ pub(super) async fn preview(app: &App, org: OrganisationId, retention: Retention
 
 /// Moves the next run of an organisation from `due` to `next`. `false` if another replica or an owner came first.
 async fn postpone(app: &App, org: OrganisationId, due: i64, next: i64) -> Result<bool, Error> {
-    let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE organisation_privacy SET retention_at = $1 WHERE organisation_id = $2 AND retention_at = $3";
-    let moved = tx.execute(sql, &[&next, &org.uuid(), &due]).await?;
-    tx.commit().await?;
+    let moved = app.database.execute_in(org, sql, &[&next, &org.uuid(), &due]).await?;
     Ok(moved == 1)
 }
 

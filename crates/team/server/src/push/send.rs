@@ -61,12 +61,10 @@ pub(crate) async fn deliver(app: &App) -> Result<(), Error> {
 
 async fn attempt(app: &App, message: Message) -> Result<(), Error> {
     let (id, org, now) = (message.id, OrganisationId::new(message.organisation_id), app.clock.millis());
-    let mut tx = app.database.write_in(org).await?;
     let sql = "UPDATE push_message SET next_at = $1, attempts = attempts + 1 WHERE id = $2 AND attempts = $3";
-    if tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &id, &message.attempts]).await? == 0 {
+    if app.database.execute_in(org, sql, &[&now.saturating_add(CLAIM_MS), &id, &message.attempts]).await? == 0 {
         return Ok(());
     }
-    tx.commit().await?;
 
     let is_wanted = message.expires_at > now && may_receive(app, org, message.session_id).await?;
     let outcome = if is_wanted { post(app, org, &message).await? } else { Outcome::Done };

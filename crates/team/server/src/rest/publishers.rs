@@ -76,12 +76,13 @@ pub(crate) async fn note_offers(
 /// `subject` is a publisher or an account.
 pub(crate) async fn note(app: &App, org: OrganisationId, signed: &Signed, subject: Uuid) -> Result<(), Error> {
     let now = app.clock.millis();
-    let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO publisher_seen (organisation_id, subject_id, device_id, seen_at, online_until) \
                VALUES ($1, $2, $3, $4, $5) ON CONFLICT (organisation_id, subject_id) DO UPDATE \
                SET device_id = excluded.device_id, seen_at = excluded.seen_at, online_until = excluded.online_until";
-    tx.execute(sql, &[&org.uuid(), &subject, &signed.device.uuid(), &now, &now.saturating_add(ONLINE_MS)]).await?;
-    Ok(tx.commit().await?)
+    app.database
+        .execute_in(org, sql, &[&org.uuid(), &subject, &signed.device.uuid(), &now, &now.saturating_add(ONLINE_MS)])
+        .await?;
+    Ok(())
 }
 
 /// A device pulled, or its event stream is alive.

@@ -304,10 +304,8 @@ pub(crate) async fn revoke_api_token(
     Path2(id, token): Path2<OrganisationId, Uuid>,
 ) -> Result<StatusCode, Error> {
     let only = own_only(&caller.member_of(&app, id).await?);
-    let mut tx = app.database.write_in(id).await?;
     let sql = "DELETE FROM api_token WHERE id = $1 AND organisation_id = $2 AND person_id = coalesce($3, person_id) \
                AND client_id IS NULL";
-    let gone = tx.execute(sql, &[&token, &id.uuid(), &only]).await?;
-    tx.commit().await?;
+    let gone = app.database.execute_in(id, sql, &[&token, &id.uuid(), &only]).await?;
     if gone > 0 { Ok(StatusCode::NO_CONTENT) } else { Err(Code::NotFound.into()) }
 }

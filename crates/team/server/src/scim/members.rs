@@ -136,10 +136,8 @@ async fn pass(app: &App, org: OrganisationId, only: Option<Uuid>) -> Result<bool
             changed = true;
         }
         if (Some(link), mapped) != (user.link, user.role_mapped) {
-            let mut tx = app.database.write_in(org).await?;
             let sql = "UPDATE scim_resource SET person_id = $1, proven = $2, role_mapped = $3 WHERE id = $4";
-            tx.execute(sql, &[&link.person.uuid(), &link.proven, &mapped, &user.id]).await?;
-            tx.commit().await?;
+            app.database.execute_in(org, sql, &[&link.person.uuid(), &link.proven, &mapped, &user.id]).await?;
             changed = true;
         }
     }

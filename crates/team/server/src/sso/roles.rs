@@ -86,8 +86,13 @@ pub(super) async fn follow(app: &App, provider: &Provider, identity: &Identity, 
 /// Remembers whether a mapping matched.
 pub(super) async fn note(app: &App, provider: &Provider, identity: &Identity) -> Result<(), Error> {
     let mapped = identity.groups.as_ref().is_ok_and(|groups| provider.settings.mapped_role(groups).is_some());
-    let mut tx = app.database.write_in(provider.org).await?;
     let sql = "UPDATE sso_identity SET role_mapped = $1 WHERE organisation_id = $2 AND issuer = $3 AND subject = $4";
-    tx.execute(sql, &[&mapped, &provider.org.uuid(), &identity.issuer.as_str(), &identity.subject.as_str()]).await?;
-    Ok(tx.commit().await?)
+    app.database
+        .execute_in(
+            provider.org,
+            sql,
+            &[&mapped, &provider.org.uuid(), &identity.issuer.as_str(), &identity.subject.as_str()],
+        )
+        .await?;
+    Ok(())
 }

@@ -159,16 +159,16 @@ pub(crate) async fn create_webhook(
     let (secret, now) = (zeroize::Zeroizing::new(random::bytes::<32>()?), app.clock.millis());
     let url = WEBHOOK_URL.encrypt(&app.store.keyring(id).await?, new_id.0, &url)?;
     let sealed = app.keys.seal(&secret_place(new_id.0), secret.as_slice())?;
-    let mut tx = app.database.write_in(id).await?;
     let sql = "INSERT INTO webhook (id, organisation_id, url, events, sealed_secret, enabled, created_at, created_by) \
                VALUES ($1, $2, $3, $4, $5, 1, $6, $7) \
                ON CONFLICT (id) DO UPDATE SET sealed_secret = excluded.sealed_secret";
-    tx.execute(
-        sql,
-        &[&new_id.0, &id.uuid(), &url, &WebhookEvent::join(&events), &sealed, &now, &caller.person().uuid()],
-    )
-    .await?;
-    tx.commit().await?;
+    app.database
+        .execute_in(
+            id,
+            sql,
+            &[&new_id.0, &id.uuid(), &url, &WebhookEvent::join(&events), &sealed, &now, &caller.person().uuid()],
+        )
+        .await?;
     app.rest.webhooks_changed.notify_one();
     let secret = Some(Shown(format!("whsec_{}", STANDARD.encode(secret.as_slice())).into()));
     let webhook = Webhook { secret, ..one(&app, &caller, id, new_id.0).await? };
@@ -231,9 +231,7 @@ pub(crate) async fn delete_webhook(
     Path2(id, webhook): Path2<OrganisationId, Uuid>,
 ) -> Result<StatusCode, Error> {
     one(&app, &caller, id, webhook).await?;
-    let mut tx = app.database.write_in(id).await?;
-    tx.execute("DELETE FROM webhook WHERE id = $1", &[&webhook]).await?;
-    tx.commit().await?;
+    app.database.execute_in(id, "DELETE FROM webhook WHERE id = $1", &[&webhook]).await?;
     app.rest.webhooks_changed.notify_one();
     Ok(StatusCode::NO_CONTENT)
 }

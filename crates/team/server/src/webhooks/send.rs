@@ -96,11 +96,9 @@ async fn claim(app: &App, mut busy: Vec<Uuid>) -> Result<(Vec<Due>, Option<Durat
         if busy.len() >= AT_ONCE || i64::try_from(of_webhook).is_ok_and(|count| count >= OF_WEBHOOK) {
             continue;
         }
-        let mut tx = app.database.write_in(OrganisationId::new(one.organisation_id)).await?;
         let sql = "UPDATE webhook_delivery SET next_at = $1 WHERE id = $2 AND next_at <= $3 AND attempts = $4";
-        let taken = tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &one.id, &now, &one.attempts]).await?;
-        tx.commit().await?;
-        if taken > 0 {
+        let (org, until) = (OrganisationId::new(one.organisation_id), now.saturating_add(CLAIM_MS));
+        if app.database.execute_in(org, sql, &[&until, &one.id, &now, &one.attempts]).await? > 0 {
             busy.push(one.webhook_id);
             claimed.push(one);
         }

@@ -200,10 +200,9 @@ pub(super) async fn hand_over(
 
 /// Deletes a login that the publisher hasn't fetched.
 pub(super) async fn withdraw(app: &App, org: OrganisationId, account: AccountId) -> Result<(), Error> {
-    let mut tx = app.database.write_in(org).await?;
     let sql = "DELETE FROM entrusted WHERE organisation_id = $1 AND account_id = $2";
-    tx.execute(sql, &[&org.uuid(), &account.uuid()]).await?;
-    Ok(tx.commit().await?)
+    app.database.execute_in(org, sql, &[&org.uuid(), &account.uuid()]).await?;
+    Ok(())
 }
 
 /// HPKE (RFC 9180), bound to the account.

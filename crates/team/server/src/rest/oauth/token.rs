@@ -137,12 +137,13 @@ impl Consent {
         let now = app.clock.millis();
         let expires_at = now.saturating_add(IDLE_MS).min(self.created_at.saturating_add(LIFETIME_MS));
         self.access_until = now.saturating_add(ACCESS_MS);
-        let mut tx = app.database.write_in(self.org()).await?;
         let sql = "UPDATE api_token SET previous_hash = hash, previous_until = access_until, \
                    hash = $1, access_until = $2, refresh_hash = $3, family_hash = $4, expires_at = $5 \
                    WHERE id = $6 AND coalesce(refresh_hash, code_hash) = $7";
-        let changed = tx
-            .execute(
+        let changed = app
+            .database
+            .execute_in(
+                self.org(),
                 sql,
                 &[
                     &next.access.hash().as_slice(),
@@ -155,7 +156,6 @@ impl Consent {
                 ],
             )
             .await?;
-        tx.commit().await?;
         Ok(changed > 0)
     }
 
