@@ -110,7 +110,13 @@ impl Cluster {
     /// The cluster that the tests of this program share. `None`, and the test is skipped, if PostgreSQL isn't installed.
     pub fn shared() -> Option<&'static Self> {
         static CLUSTER: OnceLock<Option<Cluster>> = OnceLock::new();
-        let cluster = CLUSTER.get_or_init(|| Self::start(Syncs::Never));
+        let cluster = CLUSTER.get_or_init(|| {
+            let cluster = Self::start(Syncs::Never)?;
+            // autovacuum visits the database of every finished test; only the long forms have enough rows to need it
+            cluster.asks("postgres", &format!("ALTER SYSTEM SET autovacuum = {}", suite::is_full()));
+            cluster.asks("postgres", "DO $$BEGIN PERFORM pg_reload_conf(); END$$");
+            Some(cluster)
+        });
         if cluster.is_none() {
             suite::missing("PostgreSQL is not installed");
         }

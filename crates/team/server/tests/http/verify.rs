@@ -55,9 +55,9 @@ fn wrong(stage: &Stage, words: &[&str]) -> Option<String> {
 /// As somebody whom nothing binds.
 pub async fn tampers(stage: &Stage, sql: &str) {
     let sql = sqlx::AssertSqlSafe(sql.to_owned());
-    match &stage.app.config.database_owner_url {
+    match &stage.owner_url() {
         Some(owner) => {
-            let mut database = PgConnection::connect(owner.expose_secret()).await.unwrap();
+            let mut database = PgConnection::connect(owner).await.unwrap();
             database.execute(sqlx::raw_sql(sql)).await.unwrap();
         }
         None => {

@@ -70,8 +70,8 @@ fn files_with(folder: &Path, text: &str) -> String {
 /// Where the data folder or a dump of the database holds `text`.
 fn places_with(stage: &Stage, text: &str) -> String {
     let mut places = files_with(&stage.app.config.data, text);
-    if let Some(owner) = &stage.app.config.database_owner_url {
-        let dump = postgres_program("pg_dump").arg(owner.expose_secret()).output().unwrap();
+    if let Some(owner) = &stage.owner_url() {
+        let dump = postgres_program("pg_dump").arg(owner).output().unwrap();
         assert!(dump.status.success(), "{}", String::from_utf8_lossy(&dump.stderr));
         let hex = hex::encode(text);
         let dump = String::from_utf8(dump.stdout).unwrap();

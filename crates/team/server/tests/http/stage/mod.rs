@@ -2,6 +2,7 @@
 
 mod desktop;
 mod postgres;
+mod sqlite;
 
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -11,6 +12,7 @@ use std::time::Duration;
 use fakes::s3::S3;
 use jiff::{SignedDuration, Timestamp};
 use reqwest::Method;
+use secrecy::ExposeSecret as _;
 use serde_json::Value;
 use server::app::App;
 use server::clock::{Clock, SystemClock};
@@ -54,19 +56,23 @@ macro_rules! both {
                 $story
             }
 
-            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn sqlite() {
-                Box::pin(story($crate::stage::Store::Sqlite)).await;
+            #[test]
+            fn sqlite() {
+                $crate::stage::run(Box::pin(story($crate::stage::Store::Sqlite)));
             }
 
-            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn postgres() {
+            #[test]
+            fn postgres() {
                 if $crate::stage::has_postgres() {
-                    Box::pin(story($crate::stage::Store::Postgres)).await;
+                    $crate::stage::run(Box::pin(story($crate::stage::Store::Postgres)));
                 }
             }
         }
     };
+}
+
+pub fn run(test: futures::future::LocalBoxFuture<'_, ()>) {
+    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap().block_on(test);
 }
 
 /// The machine's clock, moved by tests.
@@ -116,6 +122,13 @@ impl Stage {
     }
 
     pub async fn with(store: Store, change: impl FnOnce(&mut Config)) -> Self {
+        Self::configured(store, Box::new(change)).await
+    }
+
+    /// Not generic, so that it is compiled once.
+    async fn configured(store: Store, change: Box<dyn FnOnce(&mut Config) + '_>) -> Self {
+        // the first one wins, and all are the same
+        let _ = rustls::crypto::ring::default_provider().install_default();
         let folder = Arc::new(TempDir::new().unwrap());
         let mut config = Config::local(folder.path().join("data")).unwrap();
         config.hashing = Cost::TESTS_ONLY;
@@ -131,9 +144,9 @@ impl Stage {
             from: "Sendoff <sendoff@example.com>".parse().unwrap(),
         });
         if store == Store::Postgres {
-            let (serving, owner) = postgres::migrated_database().await;
-            config.database_url = Some(serving.into());
-            config.database_owner_url = Some(owner.into());
+            config.database_url = Some(postgres::migrated_database().await.into());
+        } else {
+            Box::pin(sqlite::write_migrated(&config.data)).await;
         }
         change(&mut config);
         if config.listen.port() == 0 {
@@ -148,8 +161,6 @@ impl Stage {
     }
 
     async fn start(store: Store, config: Config, clock: Arc<MovedClock>, folder: Arc<TempDir>, bounds: Bounds) -> Self {
-        // the first one wins, and all are the same
-        let _ = rustls::crypto::ring::default_provider().install_default();
         let server = Server::start(config.clone(), clock.clone()).await.unwrap().with_bounds(bounds);
         let app = server.app().clone();
         let (address, metrics) = server.addresses();
@@ -180,8 +191,6 @@ impl Stage {
         config.key_file = Some(config.data.join(server::keys::FILE));
         config.data = folder.path().join("data");
         config.public_url = self.origin.parse().unwrap();
-        // the tables are made already
-        config.database_owner_url = None;
         config.listen.set_port(0);
         let mut other = Self::start(self.store, config, self.clock.clone(), folder, Bounds::default()).await;
         other.origin = format!("http://{}", other.address);
@@ -212,6 +221,11 @@ impl Stage {
             served.await.unwrap();
         }
         began.elapsed()
+    }
+
+    /// On PostgreSQL, the database's URL for its owner.
+    pub fn owner_url(&self) -> Option<String> {
+        Some(self.config.database_url.as_ref()?.expose_secret().replace("//serving@", "//sendoff@"))
     }
 
     pub fn browser(&self) -> Browser {

@@ -27,8 +27,8 @@ pub async fn database() -> (String, String) {
     (serving, owner)
 }
 
-/// As [`database`], with the server's tables: a copy of one that was migrated once.
-pub async fn migrated_database() -> (String, String) {
+/// The serving role's URL of a database with the server's tables: a copy of one that was migrated once.
+pub async fn migrated_database() -> String {
     static TEMPLATE: OnceCell<Addresses> = OnceCell::const_new();
     let migrate = async || {
         let ((serving, owner), folder) = (database().await, tempfile::tempdir().unwrap());
@@ -40,6 +40,5 @@ pub async fn migrated_database() -> (String, String) {
     };
     let template = TEMPLATE.get_or_init(migrate).await;
     let made = tokio::task::spawn_blocking(|| cluster().database_from(template));
-    let Addresses { serving, owner } = made.await.unwrap();
-    (serving, owner)
+    made.await.unwrap().serving
 }
