@@ -62,7 +62,11 @@ impl Documents<'_> {
                 // each is held against its closest match
                 let closest = |old: &Value| new.iter().map(|new| self.lost(old, new, at)).min_by_key(Vec::len);
                 let gone = |old: &Value| vec![here(format!("{:.100} is gone", old.to_string()))];
-                old.iter().flat_map(|old| closest(old).unwrap_or_else(|| gone(old))).collect()
+                let is_kept = |old: &Value| new.contains(old) && self.lost(old, old, at).is_empty();
+                old.iter()
+                    .filter(|old| !is_kept(old))
+                    .flat_map(|old| closest(old).unwrap_or_else(|| gone(old)))
+                    .collect()
             }
             _ if old == new => Vec::new(),
             _ => vec![here(format!("was {:.100}, is {:.100}", old.to_string(), new.to_string()))],
@@ -77,14 +81,16 @@ fn every_route_still_takes_its_requests_and_gives_its_replies() {
         let _server = release.serve(port);
         let new = http::json(http::client().get(format!("http://127.0.0.1:{port}/openapi.json")));
         let mut old = release.json("openapi.json");
-        // both releases take only `flow` here, but document another form of the same name
-        let form = json!({ "required": ["flow"], "properties": { "flow": { "type": "string" } } });
-        let content = &mut old["paths"]["/authorize/provider"]["post"]["requestBody"]["content"];
-        content["application/x-www-form-urlencoded"]["schema"] = form;
-        // likewise, a guest's form never took a passkey
-        let form = json!({ "required": ["code"], "properties": { "code": { "type": "string" } } });
-        let content = &mut old["paths"]["/review/{link}/prove"]["post"]["requestBody"]["content"];
-        content["application/x-www-form-urlencoded"]["schema"] = form;
+        if release.name == "77d8672b" || release.name == "3f03c9ee" {
+            // both releases take only `flow` here, but document another form of the same name
+            let form = json!({ "required": ["flow"], "properties": { "flow": { "type": "string" } } });
+            let content = &mut old["paths"]["/authorize/provider"]["post"]["requestBody"]["content"];
+            content["application/x-www-form-urlencoded"]["schema"] = form;
+            // likewise, a guest's form never took a passkey
+            let form = json!({ "required": ["code"], "properties": { "code": { "type": "string" } } });
+            let content = &mut old["paths"]["/review/{link}/prove"]["post"]["requestBody"]["content"];
+            content["application/x-www-form-urlencoded"]["schema"] = form;
+        }
         assert!(old["paths"].as_object().is_some_and(|paths| !paths.is_empty()));
         let breaks = Documents { old: &old, new: &new }.breaks();
         assert!(breaks.is_empty(), "since {}:\n{}", release.name, breaks.join("\n"));

@@ -8,6 +8,9 @@ use crate::release;
 #[test]
 fn the_profile_opens_and_gives_the_recorded_replies() {
     for release in release::all() {
+        if release.path("profile/encryption.json").exists() {
+            release.set_cheap_passphrase("profile", "protect_vault", release.fact("/passphrase"));
+        }
         let wrong = differences(&release, "profile", "profile-answers.json");
         assert!(wrong.is_empty(), "since {}:\n{}", release.name, wrong.join("\n"));
     }
@@ -30,9 +33,7 @@ fn the_vault_opens_by_passphrase_and_by_recovery_key() {
 
 /// Encrypts a profile under a passphrase that is quick to check.
 fn encrypt(release: &release::Release, profile: &str, passphrase: &str) {
-    let request = json!({ "protection": { "protection": "passphrase", "passphrase": passphrase } }).to_string();
-    let mut protect = release.sendoff(profile, Some(passphrase));
-    release::output(protect.env("SENDOFF_TEST_CHEAP_VAULT", "1").args(["call", "protect_vault", &request])).unwrap();
+    release.set_cheap_passphrase(profile, "protect_vault", passphrase);
     assert_eq!(release.call(profile, Some(passphrase), "encrypt_workspace", &json!({}))["state"], "encrypted");
     assert_no_plain_database(release, profile);
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::Process;
 use testkit::teams::copy_folder;
@@ -110,6 +110,13 @@ impl Release {
     pub fn call(&self, profile: &str, passphrase: Option<&str>, name: &str, request: &Value) -> Value {
         self.try_call(profile, passphrase, name, request)
             .unwrap_or_else(|error| panic!("{}: {name}: {error}", self.name))
+    }
+
+    /// Runs `create_vault` or `protect_vault` so that later calls don't each pay for Argon2.
+    pub fn set_cheap_passphrase(&self, profile: &str, command: &str, passphrase: &str) {
+        let request = json!({ "protection": { "protection": "passphrase", "passphrase": passphrase } }).to_string();
+        let mut sendoff = self.sendoff(profile, (command != "create_vault").then_some(passphrase));
+        output(sendoff.env("SENDOFF_TEST_CHEAP_VAULT", "1").args(["call", command, &request])).unwrap();
     }
 
     /// Today's server on the release's data. Waits if another process has the port.

@@ -82,7 +82,7 @@ fn member_sends_the_unsent_change(release: &Release, port: u16) {
 fn owner_finds_everything_on_a_new_computer(release: &Release, port: u16) {
     let owner = Person { release, role: "owner", profile: "new", server: format!("http://127.0.0.1:{port}") };
     let passphrase = owner.fact("passphrase");
-    owner.call("create_vault", &json!({ "protection": { "protection": "passphrase", "passphrase": passphrase } }));
+    release.set_cheap_passphrase("new", "create_vault", passphrase);
     owner.call("change_settings", &json!({ "settings": { "private_servers": [format!("127.0.0.1/32:{port}")] } }));
     owner.sign_in();
     release.call("new", Some(passphrase), "open_team", &json!({ "organisation": release.fact("/organisation") }));
