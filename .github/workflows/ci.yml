@@ -50,10 +50,19 @@ jobs:
       # Git for Windows brings pdftotext
       - if: runner.os == 'Windows'
         run: choco install ffmpeg --yes --no-progress
+      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+        with:
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+      - run: cargo xtask data
       - name: Build the app
         run: |
           cargo xtask ui --quick
           cargo build --locked --package features --package sendoff --bin sendoff-desktop
-      # With CI set, a test fails instead of skipping when its data or server is missing. The run's summary counts the skips.
+      # With CI set, a test fails instead of skipping when its server is missing. The run's summary counts the skips.
       - name: Headless tests
         run: env -u CI cargo xtask test -p testkit --test headless
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-times-${{ runner.os }}
+          path: target/test-times.tsv

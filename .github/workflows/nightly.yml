@@ -14,6 +14,33 @@ jobs:
     with:
       full: true
 
+  # The suite's builds share their cargo features, so its server has SQLCipher. The shipped one has plain SQLite.
+  server-image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: docker build --file deploy/Dockerfile --tag sendoff-server .
+      - run: .github/scripts/check-server docker run --rm --network host sendoff-server
+
+  cargo-install:
+    runs-on: ubuntu-24.04
+    container: rust:1.95-bookworm
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+          # cargo can't clone a shallow repository
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - name: Install as the README says, outside the checkout
+        run: cd / && cargo install --locked --git "file://$GITHUB_WORKSPACE" server sendoff-cli
+      - run: sendoff --profile "$RUNNER_TEMP/profile" call count_posts '{}'
+      - run: .github/scripts/check-server sendoff-server --data "$RUNNER_TEMP/data"
+
   deny:
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm

@@ -43,8 +43,19 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      # With CI set, a test fails instead of skipping when the conformance data is missing. The run's summary counts the skips.
+      - name: Build inside the checkout, where the cache looks
+        run: echo "CARGO_TARGET_DIR=$PWD/target" >>"$GITHUB_ENV"
+      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+        with:
+          key: ${{ inputs.full && 'full' || 'default' }}
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+      - run: cargo xtask data
       - if: ${{ !inputs.full }}
-        run: env -u CI .ci/run
+        run: .ci/run
       - if: inputs.full
-        run: env -u CI cargo xtask test --full
+        run: cargo xtask test --full
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-times-${{ runner.os }}
+          path: target/test-times.tsv

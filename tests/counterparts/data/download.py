@@ -31,7 +31,8 @@ def check_out(repository: str, commit: str, copies: list[list[str]], data: Path)
         git("remote", "add", "origin", f"https://github.com/{repository}")
         git("fetch", "--quiet", "--depth=1", "--filter=blob:none", "origin", commit)
         for ours, theirs, *names in copies:
-            git("sparse-checkout", "set", "--no-cone", *(Path("/", theirs, name).as_posix() for name in names))
+            patterns = [re.sub(r"^!?", rf"\g<0>/{theirs}/", name).replace("/./", "/") for name in names]
+            git("sparse-checkout", "set", "--no-cone", *patterns)
             git("checkout", "--quiet", commit)
             shutil.copytree(Path(clone, theirs), data / ours, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".git"))
 
