@@ -2,13 +2,11 @@
 
 use std::io::Cursor;
 
-use fast_image_resize::pixels::{U8x3, U8x4};
-use fast_image_resize::{IntoImageViewMut, PixelTrait, ResizeOptions, Resizer};
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
-use image::imageops::FilterType;
-use image::{ColorType, DynamicImage, ImageEncoder, ImageError};
+use image::{DynamicImage, ImageEncoder, ImageError};
 use moxcms::{ColorProfile, DataColorSpace, Layout, TransformOptions};
+use resizer::resized;
 
 use crate::{Error, Format, OPAQUE_BYTES, Problem, TRANSPARENT_BYTES, explain};
 
@@ -59,25 +57,6 @@ pub(crate) fn shrunk(image: DynamicImage, side: u32) -> DynamicImage {
         u32::try_from(scaled).unwrap_or(side).max(1)
     };
     resized(image, scaled(width), scaled(height))
-}
-
-/// By Lanczos's way. That of `image` takes 16 bytes for a pixel and seconds for a photograph; it serves for what the quick one
-/// does not know.
-pub(crate) fn resized(mut image: DynamicImage, width: u32, height: u32) -> DynamicImage {
-    let mut target = DynamicImage::new(width, height, image.color());
-    let done = match image.color() {
-        ColorType::Rgb8 => resize::<U8x3>(&mut image, &mut target),
-        ColorType::Rgba8 => resize::<U8x4>(&mut image, &mut target),
-        _ => false,
-    };
-    if done { target } else { image.resize_exact(width, height, FilterType::Lanczos3) }
-}
-
-/// For the two kinds of pixels that [`in_eight_bits`] leaves: compiling a resizer that knows all kinds takes minutes.
-/// The source is `mut` so that its view has the type of the resizer's own buffers, which halves the generated code.
-fn resize<P: PixelTrait>(image: &mut DynamicImage, target: &mut DynamicImage) -> bool {
-    let (Some(from), Some(mut to)) = (image.image_view_mut::<P>(), target.image_view_mut::<P>()) else { return false };
-    Resizer::new().resize_typed(&from, &mut to, &ResizeOptions::new()).is_ok()
 }
 
 /// As red, green and blue with 8 bits each: networks and most programs take nothing else.

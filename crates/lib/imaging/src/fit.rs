@@ -59,7 +59,7 @@ pub fn fit(bytes: &[u8], edit: &Edit) -> Result<Taken, Error> {
         return Err(Problem::Damaged.into());
     }
     if size != whole {
-        image = encode::resized(image, size.0, size.1);
+        image = resizer::resized(image, size.0, size.1);
     }
     let written = written.and_then(|mut chunk| {
         let _ = Orientation::remove_from_exif_chunk(&mut chunk);
@@ -104,7 +104,7 @@ fn lightened(
         if less == size {
             break;
         }
-        image = encode::resized(image, less.0, less.1);
+        image = resizer::resized(image, less.0, less.1);
     }
     Err(Problem::Incompressible.into())
 }

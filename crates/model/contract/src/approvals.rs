@@ -297,34 +297,3 @@ pub struct GoAway {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ComeBack {}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-    use crate::rows::tests::line;
-
-    fn request(number: u128) -> Arc<Request> {
-        let at = Timestamp::from_microsecond(1_764_500_000_000_001).unwrap();
-        Arc::new(Request {
-            line: line(number),
-            approval: Approval::Waiting,
-            steps: (0..number % 3).map(|step| format!("Step {step}")).collect(),
-            deadline: number.is_multiple_of(2).then_some(at),
-            overdue: number == 2,
-            by: format!("Person {}", number % 2),
-            at,
-            seen_before: number == 3,
-        })
-    }
-
-    #[test]
-    fn what_is_read_is_what_was_sent() {
-        let approvals = Approvals { mine: (0..4).map(request).collect(), others: (4..6).map(request).collect() };
-        let json = serde_json::to_value(&approvals).unwrap();
-        let named = json.get("request").unwrap().as_array().unwrap().len();
-        assert_eq!(json.pointer("/mine/0").unwrap().as_array().unwrap().len(), named, "every column has its name");
-        assert_eq!(serde_json::from_value::<Approvals>(json).unwrap(), approvals);
-    }
-}

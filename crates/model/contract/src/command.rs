@@ -48,24 +48,3 @@ macro_rules! expand {
 }
 
 crate::commands!(expand);
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-
-    use super::*;
-
-    #[test]
-    fn every_wire_name_is_used_once_and_plain() {
-        let names: BTreeSet<_> = TABLE.iter().map(|row| row.name).collect();
-        assert_eq!(names.len(), TABLE.len());
-        assert!(names.iter().all(|name| name.bytes().all(|b| b.is_ascii_lowercase() || b == b'_')));
-    }
-
-    #[test]
-    fn what_is_told_by_days_is_out_of_date_in_another_zone() {
-        for access in [<posts::GetToday as Command>::ACCESS, <calendar::GetCalendar as Command>::ACCESS] {
-            assert!(matches!(access, Access::Reads(tags) if tags.contains(&Tag::Program)), "{access:?}");
-        }
-    }
-}

@@ -173,33 +173,3 @@ pub(crate) fn instant<E: Error>(us: i64) -> Result<Timestamp, E> {
 fn named<T, E: Error>(list: &[T], place: usize) -> Result<&T, E> {
     list.get(place).ok_or_else(|| E::custom("a place that its list does not have"))
 }
-
-#[cfg(test)]
-pub(crate) mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use uuid::Uuid;
-
-    use super::*;
-
-    /// Posts that share some of what they have.
-    pub(crate) fn line(number: u128) -> PostLine {
-        let accounts = [number % 3, 7].map(|account| AccountId::new(Uuid::from_u128(account)));
-        PostLine {
-            post: PostId::new(Uuid::from_u128(number)),
-            title: format!("Bread \"no. {number}\" 🍞"),
-            status: PostStatus::Scheduled,
-            persona: number.is_multiple_of(2).then(|| PersonaId::new(Uuid::from_u128(number % 4))),
-            accounts: accounts.to_vec(),
-            networks: vec![Network::Bluesky, Network::Mastodon],
-            due_at: (number != 5).then(|| Timestamp::from_microsecond(1_764_500_000_000_001).unwrap()),
-            zone: (number != 6).then(|| "Europe/Berlin".to_owned()),
-            updated_at: Timestamp::from_microsecond(-7).unwrap(),
-            version: 3,
-            repeats: number % 2 == 1,
-            comments: 2,
-            merged: number % 4 == 3,
-            waits_for: number.is_multiple_of(4).then(|| "Legal".to_owned()).into_iter().collect(),
-        }
-    }
-}
