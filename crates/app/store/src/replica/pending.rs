@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::{signed, statement, unsigned};
 use crate::error::StoreError;
 use crate::store::Store;
-use crate::table::{from_json, parsed, to_json};
+use crate::table::{parsed, to_json};
 use crate::time::{instant, micros};
 
 const TABLE: &str = "pending";
@@ -53,7 +53,7 @@ impl Pending {
     /// # Errors
     /// It was written by a version that this one does not understand.
     pub fn mutation(&self) -> Result<Mutation, StoreError> {
-        from_json(TABLE, &self.mid.to_string(), &self.body)
+        Mutation::from_json(&self.body).map_err(|_| StoreError::Unreadable { table: TABLE, id: self.mid.to_string() })
     }
 }
 

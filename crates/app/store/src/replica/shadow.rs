@@ -53,7 +53,9 @@ pub(super) async fn lift(db: &impl ConnectionTrait, coming: &BTreeSet<Key>) -> R
         let key: Key = from_json(TABLE, &name, &name)?;
         match image {
             _ if coming.contains(&key) => {}
-            Some(image) => images.push(from_json(TABLE, &name, &image)?),
+            Some(image) => {
+                images.push(Record::from_json(&image).map_err(|_| StoreError::Unreadable { table: TABLE, id: name })?);
+            }
             None => table::delete(db, key).await?,
         }
         lifted.push(key);
