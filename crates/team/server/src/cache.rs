@@ -90,6 +90,13 @@ impl<K: Key + Clone, V: Any + Send + Sync + Clone> Cache<K, V> {
 mod tests {
     use super::*;
 
+    impl<K, V> Cache<K, V> {
+        pub(crate) fn entry_count(&self) -> u64 {
+            self.0.run_pending_tasks();
+            self.0.entry_count()
+        }
+    }
+
     #[test]
     fn each_key_has_its_own_value() {
         let cache = Cache::new(capacity(10));

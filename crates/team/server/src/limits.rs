@@ -287,7 +287,6 @@ mod tests {
             }
         }
         let store = limiter.limiter.into_state_store().0;
-        store.run_pending_tasks();
         assert!(store.entry_count() <= KEYS_MAX, "{}", store.entry_count());
         assert!(let_in <= 11, "{let_in} of 1000 tries were let in");
     }

@@ -537,7 +537,7 @@ impl OrgTx for PgTx {
         super::erase::destroy_in_postgres(self.connection().await?).await
     }
 
-    async fn sql(&mut self) -> Stored<Sql<'_>> {
+    async fn sql<'a>(&'a mut self) -> Stored<Sql<'a>> {
         self.connection().await.map(Sql::Postgres)
     }
 

@@ -571,7 +571,7 @@ impl OrgTx for SqliteTx {
         super::erase::destroy_in_sqlite(self.within.connection().await?, self.org).await
     }
 
-    async fn sql(&mut self) -> Stored<Sql<'_>> {
+    async fn sql<'a>(&'a mut self) -> Stored<Sql<'a>> {
         self.within.connection().await.map(Sql::Sqlite)
     }
 
