@@ -11,8 +11,7 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_core::lines::line;
 
-use crate::ai::text_models::embed;
-use crate::ai::text_models::embedding_model;
+use crate::ai::text_models::{embed, embedding_model};
 
 /// Posts that are indexed together. So few are left to the next search, and writing a post never loads the model.
 const BATCH: u32 = 8;

@@ -27,8 +27,7 @@ use store::Store;
 use tokio::sync::{Notify, Semaphore, broadcast};
 use tokio::task::{AbortHandle, JoinHandle};
 
-use crate::blocking::blocking;
-use crate::blocking::spawn;
+use crate::blocking::{blocking, spawn};
 use crate::deep_link::{self, DeepLink, Invited, Return};
 use crate::dispatch::Call;
 use crate::engine::{Engine, Shared};
@@ -103,9 +102,6 @@ struct Inner {
 }
 
 /// The running program. Cheap to clone.
-///
-/// What others await of it is on the heap: whoever awaits an `async fn` of another crate compiles all that it awaits in turn, which here
-/// is every command.
 #[derive(Debug, Clone)]
 pub struct Host(Arc<Inner>);
 

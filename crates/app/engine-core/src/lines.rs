@@ -3,23 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contract::ApiError;
-use contract::posts::PostLine;
-use contract::posts::Written;
+use contract::posts::{PostLine, Written};
 use contract::program::Saved;
-use domain::Key;
-use domain::Mutation;
-use domain::Record;
-use domain::Scope;
 use domain::account::Account;
 use domain::id::{AccountId, PostId};
 use domain::network::Network;
 use domain::post::Post;
 use domain::text::heading::heading;
+use domain::{Key, Mutation, Record, Scope};
 use store::PostRow;
 
 use crate::dispatch::Call;
-use crate::engine::Engine;
-use crate::engine::written;
+use crate::engine::{Engine, written};
 use crate::errors::storage;
 
 /// All accounts by id, removed ones too: old posts name them.

@@ -7,18 +7,16 @@ use contract::guests::{
     AddGuest, AskGuest, AuditLine, AuditPage, AuditRange, ExportAudit, ExportedAudit, Guest, GuestLink, GuestLinks,
     ListAudit, ListGuestLinks, ListGuests, RevokeGuestLink,
 };
-use domain::Key;
 use domain::id::{PersonId, PostId};
 use domain::team::Right;
 use domain::witness::Topic;
-use domain::{Record, team};
+use domain::{Key, Record, team};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
-use engine_core::teams::failure;
-use engine_core::teams::history;
 use engine_core::teams::link::signed;
 use engine_core::teams::members::instant;
+use engine_core::teams::{failure, history};
 use remote::AuditQuery;
 
 use crate::export::audit::AuditFile;

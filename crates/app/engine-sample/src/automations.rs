@@ -1,8 +1,9 @@
 //! The sample's rules and their log. Their runs are recorded without posts, so the sample keeps its number of posts.
 
 use domain::Mutation;
-use domain::automation::{Automate, Condition, DAY_S, Effect, Item, Level, Operation, Outcome, Run, Step, Why};
-use domain::automation::{Timing, Trigger};
+use domain::automation::{
+    Automate, Condition, DAY_S, Effect, Item, Level, Operation, Outcome, Run, Step, Timing, Trigger, Why,
+};
 use domain::document::Write;
 use domain::document::automation::Automation;
 use domain::document::automation_level::AutomationLevel;

@@ -17,10 +17,9 @@ use domain::post::Draft;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 
-use super::State;
 use super::config::{self, Choice};
 use super::model::Model;
-use super::{bad_request, brief, failure, install, usage};
+use super::{State, bad_request, brief, failure, install, usage};
 
 const KEY_MAX: usize = 1_024;
 const PORTS_MAX: usize = 10;

@@ -15,8 +15,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-use super::State;
-use super::failure;
+use super::{State, failure};
 
 const SETTING: &str = "assistant";
 

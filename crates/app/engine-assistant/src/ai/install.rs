@@ -14,11 +14,10 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage_io;
 use engine_core::locks::FileLock;
 
-use super::State;
 use super::config::{self, Choice};
 use super::jobs::Job;
 use super::text_models::{EMBEDDING, ENTAILMENT};
-use super::{bad_request, choose, failure};
+use super::{State, bad_request, choose, failure};
 
 pub(super) fn catalogue(engine: &Engine) -> Vec<CatalogueModel> {
     let folder = config::models_folder(engine);

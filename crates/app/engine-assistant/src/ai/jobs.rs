@@ -13,8 +13,7 @@ use contract::models::ModelFault;
 use engine_core::dispatch::{Call, handler};
 use tokio::sync::watch;
 
-use super::State;
-use super::bad_request;
+use super::{State, bad_request};
 
 #[derive(Debug, Default)]
 pub(super) struct Jobs {

@@ -13,10 +13,9 @@ use domain::document::model_policy::ModelPolicy;
 use domain::id::PersonaId;
 use engine_core::engine::Engine;
 
-use super::State;
 use super::config::{self, Choice, Config};
 use super::jobs::Job;
-use super::{failure, usage};
+use super::{State, failure, usage};
 
 /// Further tokens for a model that thinks although it was asked not to, or for longer than usual.
 const ROOM_TO_THINK: u32 = 8_000;

@@ -7,11 +7,10 @@ use contract::assistant::{PreviewPrompt, Source, SuggestText, Suggestion, Sugges
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 
-use super::State;
 use super::brief::{self, Prepared};
 use super::jobs::Job;
 use super::model::{Model, allowed_choice};
-use super::{topics, warnings};
+use super::{State, topics, warnings};
 
 const ATTEMPTS_MAX: u8 = 3;
 

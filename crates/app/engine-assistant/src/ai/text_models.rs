@@ -10,8 +10,7 @@ use engine_core::engine::Engine;
 use tokio::sync::Mutex;
 use tokio::task::AbortHandle;
 
-use super::State;
-use super::config;
+use super::{State, config};
 
 pub(super) const ENTAILMENT: &str = "entailment";
 pub(super) const EMBEDDING: &str = "embedding";

@@ -17,8 +17,7 @@ use store::StoreError;
 use store::bulk::{Cell, Table};
 
 use super::{Indexed, indexed};
-use crate::ai::text_models::embed;
-use crate::ai::text_models::embedding_model;
+use crate::ai::text_models::{embed, embedding_model};
 
 const TABLE: Table<3> = Table { name: "fact_embedding", columns: ["persona", "passage", "vector"] };
 const BATCH: usize = 8;

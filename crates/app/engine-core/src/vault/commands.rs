@@ -10,9 +10,8 @@ use zeroize::Zeroizing;
 
 use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
-use crate::errors;
-use crate::sessions;
 use crate::vault::{Protect, Vault, VaultError};
+use crate::{errors, sessions};
 
 pub fn protect(protection: Protection) -> Protect {
     match protection {

@@ -9,8 +9,7 @@ use domain::id::AccountId;
 use domain::job::{Job, plus};
 use domain::post::Content;
 use engine_core::dispatch::Call;
-use engine_planning::posts::repeats::NEAR_S;
-use engine_planning::posts::repeats::going_out;
+use engine_planning::posts::repeats::{NEAR_S, going_out};
 use jiff::Timestamp;
 
 use super::Planned;

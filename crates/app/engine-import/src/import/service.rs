@@ -26,8 +26,7 @@ use url::Url;
 use super::files::Source;
 use super::planned::TEXT_SHOWN;
 use super::{Files, Planned, StagingFolder, count, shortened};
-use crate::import::commands::fetch;
-use crate::import::commands::keep_import;
+use crate::import::commands::{fetch, keep_import};
 
 /// How often a post can be imported while its earlier drafts are in the trash.
 const ROUNDS: u32 = 16;

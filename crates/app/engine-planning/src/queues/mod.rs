@@ -20,8 +20,7 @@ use engine_core::errors::storage;
 use jiff::Timestamp;
 use store::{PostFilter, PostRow};
 
-use crate::posts::many::change;
-use crate::posts::many::refusal;
+use crate::posts::many::{change, refusal};
 use crate::posts::reading::PLANNED;
 
 /// A time that is so near is not offered: the post could not be made ready, and nobody would look at it once more.
