@@ -11,6 +11,7 @@ mod at_rest;
 mod attachments;
 mod audiences;
 mod automations;
+mod background;
 mod best_times;
 mod blocked;
 mod bring;
