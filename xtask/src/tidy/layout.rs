@@ -27,7 +27,18 @@ pub fn check(tracked: &Tracked) -> Vec<String> {
             wrong.push(format!("{path}: a command belongs in its feature's folder"));
         }
     }
+    for file in tracked.with_extension(&["rs"]).filter(|file| has_unbuilt_tests(file, tracked)) {
+        wrong.push(format!("{}: its tests never run, because the crate has `test = false`", file.path));
+    }
     wrong
+}
+
+fn has_unbuilt_tests(file: &File, tracked: &Tracked) -> bool {
+    let Some((package, _)) = file.path.split_once("/src/") else { return false };
+    let target = if package == "ui" { "[[bin]]" } else { "[lib]" };
+    let is_off = |section: &str| section.contains(target) && section.contains("\ntest = false");
+    ["#[test]", "#[tokio::test"].iter().any(|attribute| file.text.contains(attribute))
+        && tracked.get(&format!("{package}/Cargo.toml")).is_some_and(|manifest| manifest.text.split("\n\n").any(is_off))
 }
 
 /// The screens after `screens::`, alone or in braces. A glob import counts too.
@@ -66,6 +77,13 @@ mod tests {
             assert_eq!(violations("ui/src/later.rs", code), 0);
             assert_eq!(violations("ui/src/screens/today/mod.rs", code), 0);
         }
+    }
+
+    #[test]
+    fn a_unit_test_that_is_never_built_is_found() {
+        let found = |manifest| check(&Tracked::planted(&[("a/Cargo.toml", manifest), ("a/src/b.rs", "#[test]")])).len();
+        assert_eq!(found("[lib]\ntest = false"), 1);
+        assert_eq!(found("[lib]\ndoctest = false\n\n[[bin]]\ntest = false"), 0);
     }
 
     #[test]
