@@ -1,10 +1,12 @@
 //! Ada, her accounts and her laptop: what most stories begin with.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use testkit::inside::{Ground, Inside};
 use testkit::servers::{exceptions, servers};
-use testkit::{BlueskyPerson, Device, Failure, Pds, until};
+use testkit::{BlueskyPerson, Device, Failure, HandClock, Pds, until};
 
 pub const PASSPHRASE: &str = "correct horse battery";
 /// A delivery claimed by a process that was killed is taken over a minute later.
@@ -21,9 +23,9 @@ impl Program for Device {
     }
 }
 
-impl Program for testkit::inside::Inside {
+impl Program for Inside {
     fn call(&self, command: &str, body: Value) -> Result<Value, Failure> {
-        testkit::inside::Inside::call(self, command, body)
+        Inside::call(self, command, body)
     }
 }
 
@@ -36,6 +38,13 @@ macro_rules! servers_or_skip {
             None => return,
         }
     };
+}
+
+/// Starts the program inside the test, on a new profile. Keep the folder for as long as it runs.
+pub fn start() -> (tempfile::TempDir, Ground, Arc<HandClock>, Inside) {
+    let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
+    let program = Inside::start(folder.path(), &ground, &clock).unwrap();
+    (folder, ground, clock, program)
 }
 
 /// A laptop on which Ada has made her vault, and which may talk to the servers of the test.
@@ -184,4 +193,33 @@ pub fn connect_from_the_command_line(device: &Device, request: &Value) -> String
     let log = || std::fs::read_to_string(device.folder().join("browser.log")).unwrap_or_default();
     let done = device.call("start_connect", request.clone()).unwrap_or_else(|failure| panic!("{failure:?} {}", log()));
     done["account"].as_str().unwrap_or_else(|| panic!("{done} {}", log())).to_owned()
+}
+
+pub fn change_settings(program: &impl Program, change: impl FnOnce(&mut Value)) {
+    let mut settings = ask(program, "get_program", json!({}))["settings"].take();
+    change(&mut settings);
+    ask(program, "change_settings", json!({ "settings": settings }));
+}
+
+/// Adds a manual account and returns its id.
+pub fn add_manual(program: &impl Program, network: &str, handle: &str) -> Value {
+    let request = json!({ "network": network, "handle": handle, "url": "", "premium": false, "account": null });
+    ask(program, "add_by_hand", request)["account"].take()
+}
+
+/// Undoes the newest change and returns it.
+pub fn undo(program: &impl Program) -> Value {
+    let newest = ask(program, "list_changes", json!({}))["undo"][0].take();
+    ask(program, "undo", json!({ "undo": newest["undo"] }));
+    newest
+}
+
+pub fn ask(program: &impl Program, command: &str, body: Value) -> Value {
+    program.call(command, body).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
+}
+
+/// Adds what else Ada's own servers need.
+pub fn also_allow(program: &impl Program, url: &str) {
+    let added = exceptions(url).into_iter().map(Value::from);
+    change_settings(program, |settings| settings["private_servers"].as_array_mut().unwrap().extend(added));
 }

@@ -280,8 +280,7 @@ fn is_taken_back_from_dan(team: &Team, account: &str) {
 }
 
 fn by_hand(laptop: &Laptop) -> String {
-    let body = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    laptop.ask("add_by_hand", body)["account"].as_str().unwrap().to_owned()
+    ada::add_manual(laptop, "x", "@bakery").as_str().unwrap().to_owned()
 }
 
 #[test]
@@ -347,8 +346,7 @@ fn who_has_not_answered_is_reminded_an_hour_before() {
 fn a_deadline_passes_while_bea_sleeps_and_cara_is_asked_in_one_notice() {
     let Some(server) = TeamServer::start() else { return };
     let team = Team::gather(&server);
-    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = team.ada.ask("add_by_hand", by_hand)["account"].as_str().unwrap().to_owned();
+    let account = ada::add_manual(&team.ada, "linkedin", "Bakery").as_str().unwrap().to_owned();
     let [bea, cara] = [&team.bea, &team.cara].map(|laptop| laptop.team()["me"].take());
     let step = json!({ "id": NO_ID, "name": "Marketing", "people": [bea], "within_h": 2, "then": [cara] });
     let text = json!({ "name": "Everything", "covers": {}, "steps": [step] });
@@ -428,11 +426,8 @@ fn what_went_out_since_the_backup_is_not_offered_as_missed_by_the_restored_serve
 fn a_notification_approves_what_it_told_of_and_not_what_stands_there_by_then() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
-    let mut settings = ada.ask("get_program", json!({}))["settings"].take();
-    settings["notify_words"] = json!(true);
-    ada.ask("change_settings", json!({ "settings": settings }));
-    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = ada.ask("add_by_hand", by_hand)["account"].take();
+    ada::change_settings(&ada, |settings| settings["notify_words"] = json!(true));
+    let account = ada::add_manual(&ada, "linkedin", "Bakery");
     covers_everything(&ada, &[&ada], &json!("any"));
     knows_chain(&ben);
     let post = ada::write(&ben, &ada::content(&["Rye is back"]), &[account.as_str().unwrap()]);

@@ -1,14 +1,13 @@
 //! Documents, captions and covers: added, shared with a team, exported and imported.
 
 use std::path::Path;
-use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::teams::copy_folder;
-use testkit::{Failure, HandClock, TeamServer, picture, until};
+use testkit::{Failure, TeamServer, picture, until};
 
 use crate::ada::{self, Program};
 use crate::teams::{PATIENCE, bakery};
@@ -19,8 +18,7 @@ const VTT: &[u8] = b"WEBVTT\n\n00:00.000 --> 00:01.000\nRye\n";
 const SRT: &[u8] = b"1\n00:00:00,000 --> 00:00:01,000\nRye\n\n";
 
 fn start() -> (tempfile::TempDir, Inside) {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (folder, _, _, laptop) = ada::start();
     laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
     (folder, laptop)
 }

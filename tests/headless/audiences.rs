@@ -1,10 +1,7 @@
 //! Audiences and voices: alone, and in a team.
 
-use std::sync::Arc;
-
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
-use testkit::{HandClock, TeamServer, until_is};
+use testkit::{TeamServer, until_is};
 
 use crate::ada::{self, Program};
 use crate::teams::{PATIENCE, bakery};
@@ -16,8 +13,7 @@ fn names(program: &impl Program) -> Vec<String> {
 
 /// Undoes the newest change, and returns its kind and subject.
 fn undo(program: &impl Program) -> Value {
-    let newest = program.call("list_changes", json!({})).unwrap()["undo"][0].take();
-    program.call("undo", json!({ "undo": newest["undo"] })).unwrap();
+    let newest = ada::undo(program);
     json!([newest["kind"], newest["subject"]])
 }
 
@@ -60,8 +56,7 @@ fn an_audience_made_offline_reaches_the_team_and_can_be_undone_and_exported() {
 
 #[test]
 fn posts_are_filtered_by_audience_and_a_voice_outlives_save_persona() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let ask = |command: &str, body: Value| laptop.call(command, body).unwrap();
     let mut persona_text =
         json!({ "name": "Bakery", "color": "fern", "voice": "Warm", "audience": "All", "accounts": [] });

@@ -1,10 +1,9 @@
 //! `get_best_times` and `get_audience`: without figures, on the sample and on imports.
 
-use std::sync::Arc;
-
 use serde_json::{Value, json};
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
+
+use crate::ada;
 
 fn list(value: &Value) -> &[Value] {
     value.as_array().unwrap()
@@ -12,8 +11,7 @@ fn list(value: &Value) -> &[Value] {
 
 #[test]
 fn without_figures_nothing_is_claimed() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let times = laptop.call("get_best_times", json!({})).unwrap();
     assert_eq!(json!([times["posts"], times["finding"], times["best"]]), json!([0, "too_few_posts", []]));
     assert!(times["summary"].as_str().unwrap().starts_with("No clear difference yet"), "{times}");
@@ -30,9 +28,7 @@ fn without_figures_nothing_is_claimed() {
 
 #[test]
 fn the_samples_best_time_and_audience_agree_with_its_figures() {
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let ask = |command: &str, body: Value| laptop.call(command, body).unwrap();
     ask("open_sample", json!({ "kind": "stress" }));
     let now: jiff::Timestamp = ask("get_program", json!({}))["now"].as_str().unwrap().parse().unwrap();
@@ -61,8 +57,7 @@ fn the_samples_best_time_and_audience_agree_with_its_figures() {
 
 /// Imports X's export into a new account. A row has the days before today, the hour in UTC, the text and the likes.
 fn import(laptop: &Inside, handle: &str, rows: impl Iterator<Item = (i64, i64, String, i64)>) {
-    let manual = json!({ "network": "x", "handle": handle, "url": "", "premium": false, "account": null });
-    let account = laptop.call("add_by_hand", manual).unwrap()["account"].take();
+    let account = ada::add_manual(laptop, "x", handle);
     let today = testkit::scripted::now().as_second() / 86_400;
     let lines = rows.map(|(days_ago, hour, text, likes)| {
         let at = jiff::Timestamp::from_second((today - days_ago) * 86_400 + hour * 3_600).unwrap();
@@ -74,8 +69,7 @@ fn import(laptop: &Inside, handle: &str, rows: impl Iterator<Item = (i64, i64, S
 
 #[test]
 fn imported_copies_add_no_evidence() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let mut widths = Vec::new();
     // the original, an adapted text at the same moment, and the same text two hours later
     for (handle, words, delay) in [("ada", "Loaf", 0), ("ben", "Today we bake", 0), ("cleo", "Loaf", 2)] {
@@ -91,8 +85,7 @@ fn imported_copies_add_no_evidence() {
 
 #[test]
 fn a_new_hour_gets_no_credit_for_a_new_audience() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let row = |n: i64| {
         let (hour, audience) = if n < 40 { (18, 5) } else { (9, 1) };
         (n + 5, hour, format!("Loaf {n}"), audience * (60 + n * n * 37 % 31))

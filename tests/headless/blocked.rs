@@ -1,11 +1,9 @@
 //! A scheduled post that can't go out says so: on Today, an hour before its time, and at its time.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
-use testkit::{HandClock, until};
+use testkit::until;
 
 use crate::ada;
 
@@ -13,9 +11,7 @@ const DUE: &str = "A post is due and can’t go out";
 
 #[test]
 fn a_post_that_a_command_edited_paused_or_orphaned_is_listed_and_warned_of() {
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (_folder, ground, clock, laptop) = ada::start();
     let call = |command: &str, body: Value| laptop.call(command, body).unwrap();
     let manual = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
     let account = call("add_by_hand", manual)["account"].as_str().unwrap().to_owned();

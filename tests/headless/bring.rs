@@ -27,8 +27,7 @@ fn ada_brings_what_she_began_alone_into_the_bakery() {
     let open = |team: &Value| ada.ask("open_team", json!({ "organisation": team }));
     open(&Value::Null);
     let media = ada.ask("import_image", picture::upload("oven.png", 7))["id"].clone();
-    let by_hand = json!({ "network": "linkedin", "handle": "Ada bakes", "url": "", "premium": false, "account": null });
-    let account = ada.ask("add_by_hand", by_hand)["account"].as_str().unwrap().to_owned();
+    let account = ada::add_manual(&ada, "linkedin", "Ada bakes").as_str().unwrap().to_owned();
     let text = json!({ "name": "The oven", "color": "fern", "voice": "Warm", "audience": "", "accounts": [account] });
     ada.ask("save_persona", json!({ "persona": null, "text": text }));
     let persona = ada.ask("list_personas", json!({}))[0]["persona"]["id"].clone();

@@ -18,9 +18,7 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-        let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let (folder, ground, clock, laptop) = ada::start();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
         Self { laptop, ground, clock, folder }
     }

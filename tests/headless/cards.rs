@@ -1,12 +1,9 @@
 //! The card of a link: read from a real page, and published with the post.
 
-use std::sync::Arc;
-
 use serde_json::json;
-use testkit::inside::{Ground, Inside};
 use testkit::people::unique;
-use testkit::servers::{self, exceptions};
-use testkit::{BlueskyPerson, HandClock, picture};
+use testkit::servers::{self};
+use testkit::{BlueskyPerson, picture};
 
 use crate::ada;
 use crate::servers_or_skip;
@@ -25,8 +22,7 @@ fn a_link_brings_its_card_along() {
     std::fs::write(site.path().join("loaf.png"), picture::png(1_600, 900, 7)).unwrap();
     let Some((_server, web)) = servers::site(site.path()) else { return };
 
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     ada::set_up(&laptop, &mastodon.url);
     let person = BlueskyPerson::new(pds, "ada");
     let account = ada::connect_bluesky(&laptop, &person);
@@ -34,9 +30,7 @@ fn a_link_brings_its_card_along() {
     // a server in a private network is nobody's business until somebody says so
     let refused = laptop.call("read_card", json!({ "url": link })).unwrap_err();
     assert!(refused.message.starts_with("The page could not be loaded."), "{}", refused.message);
-    let mut settings = laptop.call("get_program", json!({})).unwrap()["settings"].clone();
-    settings["private_servers"].as_array_mut().unwrap().extend(exceptions(&web).into_iter().map(|one| json!(one)));
-    laptop.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::also_allow(&laptop, &web);
 
     let card = laptop.call("read_card", json!({ "url": link })).unwrap();
     assert_eq!((&card["title"], &card["description"]), (&json!("Rye & salt"), &json!("Every morning")));

@@ -8,8 +8,7 @@ use testkit::catalogue::{Catalogue, built_in_files, from_file, oven, oven_manife
 use testkit::machine::Machine;
 use testkit::{Device, TeamServer, until, wat_plugins};
 
-use crate::ada::{self, Program};
-use crate::metrics::ask;
+use crate::ada::{self, Program, ask};
 use crate::teams::{PATIENCE, bakery};
 
 /// No test plug-in here makes a request.

@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
+use crate::ada;
+
 struct Scene {
     laptop: Inside,
     ground: Ground,
@@ -18,9 +20,7 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-        let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let (folder, ground, clock, laptop) = ada::start();
         Self { laptop, ground, clock, folder }
     }
 

@@ -22,11 +22,6 @@ fn file(device: &Device, name: &str, bytes: &[u8]) -> String {
     path.display().to_string()
 }
 
-fn add_manual(device: &Device, network: &str, handle: &str) -> Value {
-    let account = json!({ "network": network, "handle": handle, "url": "", "premium": false, "account": null });
-    device.call("add_by_hand", account).unwrap()["account"].take()
-}
-
 #[test]
 fn a_post_goes_out_without_serve_and_leaves_other_posts_alone() {
     let (pds, mastodon) = servers_or_skip!();
@@ -100,7 +95,7 @@ fn post_never_guesses_an_account_and_leaves_nothing_behind_when_it_fails() {
     device.call("change_settings", json!({ "settings": { "zone": "Europe/Berlin" } })).unwrap();
     let post = |words: &[&str], exit| json_of(&device.run(&[&["post"], words].concat()), exit);
     assert_eq!(post(&["Rye"], 1)["code"], "not_found");
-    let (x, linkedin) = (add_manual(&device, "x", "@bakery"), add_manual(&device, "linkedin", "Bakery"));
+    let (x, linkedin) = (ada::add_manual(&device, "x", "@bakery"), ada::add_manual(&device, "linkedin", "Bakery"));
     let long = "Rye. ".repeat(100);
     for (words, says) in [
         (&["Rye"][..], "x:@bakery"),

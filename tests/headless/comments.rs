@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
+use crate::ada;
+
 const TEXT: &str = "Rye is back on Friday. Come early, it is gone by noon.";
 
 struct Scene {
@@ -44,10 +46,7 @@ impl Scene {
     }
 
     fn undo_last(&self) -> Value {
-        let changes = self.call("list_changes", json!({}));
-        let last = changes["undo"][0].clone();
-        self.call("undo", json!({ "undo": last["undo"] }));
-        last["kind"].clone()
+        ada::undo(&self.laptop)["kind"].take()
     }
 }
 

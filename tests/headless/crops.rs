@@ -1,17 +1,13 @@
 //! Images made of others: cropped, converted, kept with what they were made from, taken back.
 
-use std::sync::Arc;
-
-use base64::Engine as _;
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
-use testkit::{HandClock, picture};
+use testkit::picture;
 
 use crate::ada;
 
 fn import(laptop: &Inside, name: &str, file: &[u8]) -> Value {
-    let data = base64::engine::general_purpose::STANDARD.encode(file);
-    laptop.call("import_image", json!({ "name": name, "data": data })).unwrap()["id"].take()
+    ada::import(laptop, name, file).unwrap()["id"].take()
 }
 
 fn fit(laptop: &Inside, media: &Value, fit: Value) -> Value {
@@ -25,9 +21,7 @@ fn names(laptop: &Inside, filter: Value) -> Vec<String> {
 
 #[test]
 fn ada_crops_an_image_and_it_knows_what_it_was_made_from() {
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (folder, _, clock, laptop) = ada::start();
     laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
     let loaf = import(&laptop, "loaf.png", &picture::png(600, 1_000, 1));
     let text = json!({ "name": "loaf.png", "alt": "A loaf.", "folder": "Bakery", "tags": ["rye"] });
@@ -88,8 +82,7 @@ fn ada_crops_an_image_and_it_knows_what_it_was_made_from() {
 
 #[test]
 fn what_cannot_be_made_says_why() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
     let loaf = import(&laptop, "loaf.png", &picture::png(60, 40, 1));
     let outside = json!({ "left": 900_000, "top": 0, "width": 200_000, "height": 1_000_000 });

@@ -1,12 +1,11 @@
 //! What stands in the calendar beside the posts: written, moved, deleted, taken back and exported.
 
-use std::sync::Arc;
-
 use calcard::icalendar::{ICalendarComponentType, ICalendarProperty, ICalendarValue};
 use calcard::{Entry, Parser};
 use serde_json::{Value, json};
-use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
+
+use crate::ada;
 
 fn text(title: &str, from: &str, to: &str) -> Value {
     json!({ "kind": "holiday", "title": title, "from": from, "to": to, "color": "fern", "note": "Closed, at last" })
@@ -18,17 +17,9 @@ fn titles(laptop: &Inside, from: &str, to: &str) -> Vec<Value> {
     entries.into_iter().map(|mut entry| entry["text"]["title"].take()).collect()
 }
 
-fn undo(laptop: &Inside) -> Value {
-    let newest = laptop.call("list_changes", json!({})).unwrap()["undo"][0].take();
-    laptop.call("undo", json!({ "undo": newest["undo"] })).unwrap();
-    newest
-}
-
 #[test]
 fn holidays_launches_and_notes_stand_in_the_calendar() {
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (folder, _, clock, laptop) = ada::start();
     laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
     let save = |entry: &Value, text: &Value| laptop.call("save_entry", json!({ "entry": entry, "text": text }));
     let saved = save(&Value::Null, &text(" Christmas ", "2026-12-24", "2026-12-26")).unwrap();
@@ -59,10 +50,10 @@ fn holidays_launches_and_notes_stand_in_the_calendar() {
     assert_eq!(titles(&laptop, "2026-12-20", "2026-12-31"), [""; 0]);
     laptop.end();
     let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
-    let undone = undo(&laptop);
+    let undone = ada::undo(&laptop);
     assert_eq!((&undone["kind"], &undone["subject"]), (&json!("delete_entry"), &json!("Christmas")));
     assert_eq!(titles(&laptop, "2026-12-23", "2026-12-23"), ["Christmas"]);
-    undo(&laptop);
+    ada::undo(&laptop);
     assert_eq!(titles(&laptop, "2026-12-23", "2026-12-23"), [""; 0]);
     assert_eq!(titles(&laptop, "2026-12-26", "2026-12-26"), ["Christmas"]);
 

@@ -8,7 +8,7 @@ use calcard::{Entry, Parser};
 use engine::ports::Clock as _;
 use jiff::ToSpan;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::{HandClock, picture};
 
 use crate::ada;
@@ -22,13 +22,9 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let clock = Arc::new(HandClock::real());
-        let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, laptop) = ada::start();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-        let by_hand =
-            json!({ "network": "linkedin", "handle": "Harbour Bakery", "url": "", "premium": false, "account": null });
-        let account = laptop.call("add_by_hand", by_hand).unwrap()["account"].take();
+        let account = ada::add_manual(&laptop, "linkedin", "Harbour Bakery");
         Self { laptop, clock, account, folder }
     }
 

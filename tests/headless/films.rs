@@ -1,13 +1,11 @@
 //! Ada posts a film to both networks: it is made ready long before its minute, and stands there with its words.
 
-use std::sync::Arc;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::people::unique;
-use testkit::{BlueskyPerson, HandClock, film, until};
+use testkit::{BlueskyPerson, film, until};
 
 use crate::ada::{self, LONG};
 use crate::servers_or_skip;
@@ -31,9 +29,7 @@ fn with_film(words: &str, media: &Value) -> Value {
 #[test]
 fn a_film_goes_out_on_both_networks() {
     let (pds, mastodon) = servers_or_skip!();
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     ada::set_up(&laptop, &mastodon.url);
     let person = BlueskyPerson::new(pds, "ada");
     let bluesky = ada::connect_bluesky(&laptop, &person);
@@ -70,9 +66,7 @@ fn a_film_goes_out_on_both_networks() {
 
 #[test]
 fn a_film_that_a_network_does_not_take_is_not_signed_off() {
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let hand = json!({ "network": "x", "handle": "harbourbakery", "url": "https://x.com/harbourbakery", "premium": false, "account": null });
     let account = laptop.call("add_by_hand", hand).unwrap()["account"].as_str().unwrap().to_owned();
     let media = brought(&laptop, "bread.webm", film::WEB);

@@ -1,13 +1,12 @@
 //! Ada connects her accounts, writes one post for both, goes away, and finds it on both networks, byte for byte.
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
-use testkit::{BlueskyPerson, Device, HandClock, Mastodon, PASSWORD, Pds, picture, until_is};
+use testkit::inside::Inside;
+use testkit::{BlueskyPerson, Device, Mastodon, PASSWORD, Pds, picture, until_is};
 
 use crate::ada::{self, LONG, PASSPHRASE, Program};
 use crate::servers_or_skip;
@@ -156,9 +155,7 @@ fn ada_signs_in_through_the_browser_and_posts_to_three_accounts() {
     let (pds, mastodon) = servers_or_skip!();
     let (ada, words) = people(pds);
     let other = BlueskyPerson::new(pds, "other");
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (folder, ground, clock, laptop) = ada::start();
     ada::set_up(&laptop, &mastodon.url);
 
     let by_password = ada::connect_bluesky(&laptop, &ada);

@@ -1,11 +1,9 @@
 //! Posts on hold, and what is done to many at once.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::people::unique;
 
 use crate::ada;
@@ -23,18 +21,10 @@ fn resume(laptop: &Inside, posts: &[&str]) {
     change(laptop, posts, json!({ "change": "resume" }));
 }
 
-fn undo(laptop: &Inside) -> Value {
-    let newest = laptop.call("list_changes", json!({})).unwrap()["undo"][0].take();
-    laptop.call("undo", json!({ "undo": newest["undo"] })).unwrap();
-    newest
-}
-
 #[test]
 fn what_ada_holds_back_goes_out_when_she_resumes_it_and_never_late_by_itself() {
     let (_, mastodon) = servers_or_skip!();
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (folder, ground, clock, laptop) = ada::start();
     let url = &mastodon.url;
     ada::set_up(&laptop, url);
     let account = ada::connect_in_browser(&laptop, ada::mastodon_request(url, None), "ada", "").unwrap();
@@ -47,7 +37,7 @@ fn what_ada_holds_back_goes_out_when_she_resumes_it_and_never_late_by_itself() {
     hold(&laptop, &[&in_time, &too_late]);
     let changes = laptop.call("list_changes", json!({})).unwrap();
     assert_eq!((&changes["undo"][0]["kind"], &changes["undo"][0]["count"]), (&json!("hold_posts"), &json!(2)));
-    undo(&laptop);
+    ada::undo(&laptop);
     for post in [&in_time, &too_late] {
         ada::until_status(&laptop, post, "scheduled");
     }
@@ -87,8 +77,7 @@ fn what_ada_holds_back_goes_out_when_she_resumes_it_and_never_late_by_itself() {
 /// Each persona takes its accounts and its signature along, and all of it is taken back.
 fn other_personas_speak(laptop: &Inside, posts: &[&str], account: &str) {
     let personas = ["Bakery", "Careers"].map(|name| {
-        let by_hand = json!({ "network": "linkedin", "handle": name, "url": "", "premium": false, "account": null });
-        let own = laptop.call("add_by_hand", by_hand).unwrap()["account"].take();
+        let own = ada::add_manual(laptop, "linkedin", name);
         let text = json!({ "name": name, "color": "fern", "voice": "", "audience": "", "accounts": [own] });
         laptop.call("save_persona", json!({ "persona": null, "text": text })).unwrap();
         let known = laptop.call("list_personas", json!({})).unwrap();
@@ -114,20 +103,17 @@ fn other_personas_speak(laptop: &Inside, posts: &[&str], account: &str) {
     change(laptop, &posts, json!({ "change": "persona", "persona": careers }));
     assert!(posts.iter().all(|post| goes_to(post) == [json!(account), desks.clone()]), "and not to the ovens any more");
     assert_eq!(draft(&signed)["base"]["parts"][0]["text"], "Rolls\n\n— Careers");
-    undo(laptop);
+    ada::undo(laptop);
     assert!(posts.iter().all(|post| goes_to(post) == [json!(account), ovens.clone()]));
-    undo(laptop);
+    ada::undo(laptop);
     assert_eq!(posts.iter().map(|post| draft(post)).collect::<Vec<_>>(), before);
 }
 
 #[test]
 fn many_are_changed_at_once_with_one_step_back_and_what_cannot_is_named() {
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    let account = laptop.call("add_by_hand", x).unwrap()["account"].as_str().unwrap().to_owned();
+    let account = ada::add_manual(&laptop, "x", "@bakery").as_str().unwrap().to_owned();
     let posts: Vec<String> =
         ["Rye", "Wheat", "Oats"].map(|text| ada::write(&laptop, &ada::content(&[text]), &[&account])).to_vec();
     let all: Vec<&str> = posts.iter().map(String::as_str).collect();
@@ -145,7 +131,7 @@ fn many_are_changed_at_once_with_one_step_back_and_what_cannot_is_named() {
     assert_eq!(moved["left"][0]["title"], "Oats");
     assert_eq!(moved["left"][0]["why"]["message"], "The post is not scheduled.");
     assert_ne!(stands(all[0]).1, before[0].1);
-    let undone = undo(&laptop);
+    let undone = ada::undo(&laptop);
     assert_eq!((&undone["kind"], &undone["count"]), (&json!("move_posts"), &json!(2)), "as many as were moved");
     assert_eq!(all.iter().map(|post| stands(post)).collect::<Vec<_>>(), before);
 
@@ -155,17 +141,17 @@ fn many_are_changed_at_once_with_one_step_back_and_what_cannot_is_named() {
     let when = json!({ "local": local, "zone": "Asia/Kathmandu", "fold": "first" });
     change(&laptop, &all, json!({ "change": "move_to", "when": when }));
     assert!(all.iter().all(|post| stands(post) == (json!("scheduled"), json!(local))));
-    undo(&laptop);
+    ada::undo(&laptop);
     assert_eq!(all.iter().map(|post| stands(post)).collect::<Vec<_>>(), before);
 
     change(&laptop, &all, json!({ "change": "unschedule" }));
     assert!(all.iter().all(|post| stands(post).0 == "draft"));
-    undo(&laptop);
+    ada::undo(&laptop);
     change(&laptop, &all, json!({ "change": "delete" }));
     let listed =
         || laptop.call("list_posts", json!({ "filter": {}, "after": null, "limit": 9 })).unwrap()["total"].clone();
     assert_eq!(listed(), 0);
-    undo(&laptop);
+    ada::undo(&laptop);
     assert_eq!(listed(), 3);
     assert_eq!(all.iter().map(|post| stands(post)).collect::<Vec<_>>(), before);
 
@@ -174,7 +160,7 @@ fn many_are_changed_at_once_with_one_step_back_and_what_cannot_is_named() {
     change(&laptop, &all[..2], json!({ "change": "label", "label": "Campaign", "on": true }));
     assert_eq!(labels(&all), json!([{ "name": "Campaign", "posts": 2 }]));
     assert_eq!(labels(&all[2..]), json!([]));
-    assert_eq!(undo(&laptop)["kind"], "label_posts");
+    assert_eq!(ada::undo(&laptop)["kind"], "label_posts");
     assert_eq!(all.iter().map(|post| stands(post)).collect::<Vec<_>>(), before);
     let too_many: Vec<&str> = std::iter::repeat_n(all[0], 1_001).collect();
     let refused =

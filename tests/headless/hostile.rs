@@ -6,13 +6,11 @@ mod requests;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
 use contract::program::OpenSample;
 use serde_json::{Map, Value, json};
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 
 use crate::ada;
 
@@ -28,13 +26,12 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, _, laptop) = ada::start();
         // nothing that a command believes leads out of this machine
-        let mut settings = laptop.call("get_program", json!({})).unwrap()["settings"].take();
-        settings["plc_directory"] = json!("http://127.0.0.1:9");
-        settings["bluesky_server"] = json!("http://127.0.0.1:9");
-        laptop.call("change_settings", json!({ "settings": settings })).unwrap();
+        ada::change_settings(&laptop, |settings| {
+            settings["plc_directory"] = json!("http://127.0.0.1:9");
+            settings["bluesky_server"] = json!("http://127.0.0.1:9");
+        });
         laptop.call("change_assistant", json!({ "ports": [] })).unwrap();
         ada::make_vault(&laptop);
         let post = ada::write(&laptop, &ada::content(&["Mine"]), &[]);

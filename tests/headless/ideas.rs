@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
+use crate::ada;
+
 struct Scene {
     laptop: Inside,
     clock: Arc<HandClock>,
@@ -14,9 +16,7 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let clock = Arc::new(HandClock::real());
-        let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, laptop) = ada::start();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
         Self { laptop, clock, folder }
     }
@@ -54,8 +54,7 @@ impl Scene {
     }
 
     fn undo(&self) {
-        let changes = self.call("list_changes", json!({}));
-        self.call("undo", json!({ "undo": changes["undo"][0]["undo"] }));
+        ada::undo(&self.laptop);
     }
 
     fn redo(&self) {

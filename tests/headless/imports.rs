@@ -34,8 +34,7 @@ impl Scene {
         let clock = Arc::new(HandClock::real());
         let laptop = Inside::start(folder.path(), ground, &clock).unwrap();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-        let by_hand = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-        let account = laptop.call("add_by_hand", by_hand).unwrap()["account"].as_str().unwrap().to_owned();
+        let account = ada::add_manual(&laptop, "x", "@bakery").as_str().unwrap().to_owned();
         Self { laptop, clock, account, folder }
     }
 
@@ -199,9 +198,7 @@ fn images_without_words_come_in_once_and_no_file_stays_of_what_does_not() {
 #[test]
 fn a_table_reaches_into_no_private_network_and_the_other_rows_come_in() {
     let scene = Scene::new();
-    let mut settings = scene.laptop.call("get_program", json!({})).unwrap()["settings"].take();
-    settings["private_servers"] = json!(["127.0.0.1/32:9"]);
-    scene.laptop.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::change_settings(&scene.laptop, |settings| settings["private_servers"] = json!(["127.0.0.1/32:9"]));
     let table = "Text,Image URL\nRye,https://127.0.0.1:9/rye.png\nOats,\n";
     let preview = scene.preview(table);
     assert_eq!((&preview["good"], &preview["files"]), (&json!(2), &json!(1)), "{preview}");
@@ -281,9 +278,9 @@ fn a_link_card_is_never_fetched_from_a_private_network() {
     let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     server.set_nonblocking(true).unwrap();
     let port = server.local_addr().unwrap().port();
-    let mut settings = scene.laptop.call("get_program", json!({})).unwrap()["settings"].take();
-    settings["private_servers"] = json!([format!("127.0.0.1/32:{port}")]);
-    scene.laptop.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::change_settings(&scene.laptop, |settings| {
+        settings["private_servers"] = json!([format!("127.0.0.1/32:{port}")])
+    });
     let table = format!("Text,Link\nRye,http://127.0.0.1:{port}/rye\nOats,\n");
     assert_eq!(scene.preview(&table)["links"], 1);
     let request = json!({ "table": table, "accounts": [], "zone": "UTC", "cards": true });

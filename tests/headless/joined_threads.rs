@@ -1,16 +1,14 @@
 //! A thread becomes one post for the networks that have no threads.
 
-use std::sync::Arc;
-
 use base64::Engine as _;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
-use testkit::{HandClock, picture};
+use testkit::picture;
+
+use crate::ada;
 
 #[test]
 fn a_thread_is_joined_for_linkedin_only_and_undo_brings_it_back() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let call = |command: &str, body: Value| laptop.call(command, body).unwrap();
     call("name_person", json!({ "name": "Ada" }));
     let [x, linkedin] = ["x", "linkedin"].map(|network| {

@@ -1,11 +1,8 @@
 //! Ada speaks German: so does everything that the program tells her outside of its window.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::json;
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
 
 use crate::ada;
 use crate::servers_or_skip;
@@ -13,14 +10,13 @@ use crate::servers_or_skip;
 #[test]
 fn what_is_told_outside_of_the_window_is_told_in_the_persons_language() {
     let (_, mastodon) = servers_or_skip!();
-    let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (_folder, ground, clock, laptop) = ada::start();
     ada::set_up(&laptop, &mastodon.url);
     let account = ada::connect_in_browser(&laptop, ada::mastodon_request(&mastodon.url, None), "ada", "").unwrap();
-    let mut settings = laptop.call("get_program", json!({})).unwrap()["settings"].take();
-    settings["language"] = json!("german");
-    settings["theme"] = json!("dark");
-    laptop.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::change_settings(&laptop, |settings| {
+        settings["language"] = json!("german");
+        settings["theme"] = json!("dark");
+    });
 
     let post = ada::write(&laptop, &ada::content(&["Zu spät"]), &[&account]);
     ada::schedule(&laptop, &post, 600).unwrap();

@@ -18,10 +18,7 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let clock = Arc::new(HandClock::real());
-        let ground = Ground::default();
-        let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let (folder, ground, clock, laptop) = ada::start();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
         Self { laptop, ground, clock, folder }
     }

@@ -1,13 +1,11 @@
 //! Links, languages and media as the real servers get them.
 
-use std::sync::Arc;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::people::unique;
-use testkit::{BlueskyPerson, HandClock, Mastodon, Pds, picture};
+use testkit::{BlueskyPerson, Mastodon, Pds, picture};
 
 use crate::ada;
 use crate::servers_or_skip;
@@ -23,8 +21,7 @@ struct Scene {
 
 impl Scene {
     fn new(pds: &Pds, mastodon: &Mastodon) -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+        let (folder, _, _, laptop) = ada::start();
         ada::set_up(&laptop, &mastodon.url);
         let person = BlueskyPerson::new(pds, "ada");
         let bluesky = ada::connect_bluesky(&laptop, &person);

@@ -8,6 +8,7 @@ use testkit::process::Process;
 use testkit::{BlueskyPerson, Device, picture, until};
 use wire::machine::{PairingCode, Secret};
 
+use crate::ada::ask;
 use crate::{ada, servers_or_skip};
 
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -17,10 +18,6 @@ fn computer() -> Device {
     device.set("SENDOFF_PASSPHRASE", ada::PASSPHRASE);
     ada::make_vault(&device);
     device
-}
-
-fn ask(device: &Device, command: &str, request: Value) -> Value {
-    device.call(command, request).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
 }
 
 /// As [`ask`], with the vault open.

@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 use testkit::Device;
 use testkit::servers::counterparts;
 
+use crate::ada;
+
 /// Runs one request through the MCP Inspector's command line. `None` if it isn't installed.
 fn inspect(device: &Device, arguments: &[&str]) -> Option<Result<Value, String>> {
     let (root, server) = (counterparts()?, device.command(&["mcp"]));
@@ -30,8 +32,7 @@ fn an_agent_checks_a_text_and_makes_a_draft_but_cannot_send() {
     let writing = tools.as_array().unwrap().iter().filter(|tool| tool["annotations"]["readOnlyHint"] != true);
     assert_eq!(writing.map(|tool| &tool["name"]).collect::<Vec<_>>(), ["create_idea", "create_draft"]);
 
-    let manual = json!({ "network": "x", "handle": "ada", "url": "", "premium": false, "account": null });
-    let account = device.call("add_by_hand", manual).unwrap()["account"].take();
+    let account = ada::add_manual(&device, "x", "ada");
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "Warm", "audience": "", "accounts": [account] });
     device.call("save_persona", json!({ "persona": null, "text": text })).unwrap();
 

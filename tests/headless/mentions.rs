@@ -1,11 +1,9 @@
 //! People to mention: from posts that were written here, and from the networks.
 
-use std::sync::Arc;
-
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::BlueskyPerson;
+use testkit::inside::Inside;
 use testkit::people::unique;
-use testkit::{BlueskyPerson, HandClock};
 
 use crate::ada;
 use crate::servers_or_skip;
@@ -22,9 +20,7 @@ fn found(laptop: &Inside, text: &str, accounts: &[&str], ask: bool) -> Vec<(Stri
 #[test]
 fn people_are_offered_for_the_networks_that_a_post_goes_to() {
     let (pds, mastodon) = servers_or_skip!();
-    let folder = tempfile::tempdir().unwrap();
-    let clock = Arc::new(HandClock::real());
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let url = &mastodon.url;
     ada::set_up(&laptop, url);
     let bluesky = ada::connect_bluesky(&laptop, &BlueskyPerson::new(pds, "ada"));

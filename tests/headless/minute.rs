@@ -24,9 +24,7 @@ struct Scene {
 
 impl Scene {
     fn new(mastodon: &Mastodon) -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let clock = Arc::new(HandClock::real());
-        let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, laptop) = ada::start();
         ada::set_up(&laptop, &mastodon.url);
         let request = ada::mastodon_request(&mastodon.url, None);
         let account = ada::connect_in_browser(&laptop, request, "ada", "").unwrap();

@@ -12,9 +12,7 @@ use crate::teams::{Laptop, PATIENCE, bakery};
 const SECRETS: [&str; 3] = ["first-app-secret", "second-app-secret", "third-app-secret"];
 
 fn point_at(laptop: &Laptop, x: &X) {
-    let mut settings = laptop.ask("get_program", json!({}))["settings"].take();
-    x.point_at(&mut settings);
-    laptop.ask("change_settings", json!({ "settings": settings }));
+    ada::change_settings(laptop, |settings| x.point_at(settings));
 }
 
 fn connect(laptop: &Laptop, organisation_app: Option<bool>) -> Result<String, Value> {

@@ -191,8 +191,7 @@ fn a_photo_becomes_a_manual_post_and_a_message_is_answered() {
     let idea = until("the photo reaches the laptop", PATIENCE, || {
         ada.ask("get_ideas", json!({})).pointer("/columns/0/ideas/0").filter(|idea| idea["photo"].is_string()).cloned()
     });
-    let manual = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = ada.ask("add_by_hand", manual)["account"].as_str().unwrap().to_owned();
+    let account = ada::add_manual(&ada, "linkedin", "Bakery").as_str().unwrap().to_owned();
     let drafted = ada.ask("draft_idea", json!({ "idea": idea["idea"]["id"] }))["post"].take();
     let content = ada.ask("get_post", json!({ "post": drafted }))["post"]["draft"]["base"].take();
     assert_eq!(content["parts"][0]["images"][0]["media"], idea["photo"]);

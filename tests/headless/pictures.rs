@@ -31,8 +31,7 @@ fn is_due(program: &impl Program) -> bool {
 #[test]
 fn profile_pictures_are_downloaded_rarely_and_kept_offline() {
     let (pds, mastodon) = servers_or_skip!();
-    let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (folder, ground, clock, laptop) = ada::start();
     let proxy = mastodon.behind_a_proxy();
     ada::set_up(&laptop, &proxy.url());
     let person = BlueskyPerson::new(pds, "ada");
@@ -83,8 +82,7 @@ fn a_picture_is_due_again_after_two_weeks() {
 
 #[test]
 fn a_manual_account_gets_a_picture_from_a_file_and_posts_get_thumbnails() {
-    let folder = tempfile::tempdir().unwrap();
-    let laptop = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, laptop) = ada::start();
     let manual = json!({ "network": "instagram", "handle": "@bakery", "url": "", "premium": false });
     let account = laptop.call("add_by_hand", manual).unwrap()["account"].as_str().unwrap().to_owned();
     let set = |file: Option<Vec<u8>>| {

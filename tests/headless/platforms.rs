@@ -21,7 +21,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use domain::network::Network;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::platforms::{self, NETWORKS, Platform, judges};
 use testkit::{Fault, HandClock, picture, until};
 
@@ -70,9 +70,7 @@ pub fn jpeg(seed: u8) -> Vec<u8> {
 
 /// Points the program at the server, and saves what connecting needs.
 pub fn set_up(program: &impl Program, platform: &Platform) {
-    let mut settings = program.call("get_program", json!({})).unwrap()["settings"].take();
-    platform.point_at(&mut settings);
-    program.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::change_settings(program, |settings| platform.point_at(settings));
     if platform.token().is_none() {
         program.call("save_app_keys", platform.keys()).unwrap();
     }
@@ -86,8 +84,7 @@ struct Studio {
 
 impl Studio {
     fn new() -> Self {
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let app = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, app) = ada::start();
         ada::make_vault(&app);
         Self { app, clock, _folder: folder }
     }

@@ -1,15 +1,12 @@
 //! What the sample business says about posts that went out.
 
-use std::sync::Arc;
-
 use serde_json::json;
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
+
+use crate::ada;
 
 #[test]
 fn a_published_post_takes_no_decisions_and_a_partly_published_one_counts() {
-    let folder = tempfile::tempdir().unwrap();
-    let app = Inside::start(folder.path(), &Ground::default(), &Arc::new(HandClock::real())).unwrap();
+    let (_folder, _, _, app) = ada::start();
     let call = |command, body| app.call(command, body).unwrap();
     call("open_sample", json!({}));
     let post = json!({ "post": call("find_posts", json!({ "text": "On pricing", "limit": 1 }))[0]["line"]["post"] });

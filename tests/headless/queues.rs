@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
+use crate::ada;
+
 struct Scene {
     laptop: Inside,
     linkedin: Value,
@@ -22,11 +24,7 @@ impl Scene {
         let clock = Arc::new(HandClock::at(NOW.parse().unwrap()));
         let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-        let add = |network: &str| {
-            let account =
-                json!({ "network": network, "handle": network, "url": "", "premium": false, "account": null });
-            laptop.call("add_by_hand", account).unwrap()["account"].take()
-        };
+        let add = |network: &str| ada::add_manual(&laptop, network, network);
         let (linkedin, x) = (add("linkedin"), add("x"));
         Self { laptop, linkedin, x, folder }
     }

@@ -10,16 +10,12 @@ use testkit::inside::{Ground, Inside};
 use testkit::proxy::Asked;
 use testkit::{Device, Fault, HandClock, Proxy, TeamServer, until};
 
-use crate::ada::{self, Program};
+use crate::ada::{self, Program, ask};
 use crate::teams::{PATIENCE, bakery};
 
 const AHEAD_S: u64 = 1_800;
 const RYE: &str = "Rye is back.";
 const EDITED: &str = "Rye is gone.";
-
-fn ask(program: &impl Program, command: &str, body: Value) -> Value {
-    program.call(command, body).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
-}
 
 fn connect(program: &impl Program, server: &GoToSocial) -> String {
     let account = server.connect(|command, body| ask(program, command, body));

@@ -1,17 +1,15 @@
 //! A sign-in is renewed once, by one, and survives whatever happens meanwhile.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64URL;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
 use testkit::process::Process;
 use testkit::proxy::Asked;
 use testkit::servers::counterparts;
-use testkit::{BlueskyPerson, Device, Fault, HandClock, PASSWORD, Pds, until};
+use testkit::{BlueskyPerson, Device, Fault, PASSWORD, Pds, until};
 
 use crate::ada::{self, LONG};
 use crate::servers_or_skip;
@@ -36,8 +34,7 @@ fn fifty_who_find_it_ended_renew_it_once_and_a_server_that_is_down_ends_nothing(
     // one of its own: the others renew their sign-ins too
     let pds = &Pds::start(&root, "renewals");
     let person = BlueskyPerson::new(pds, "ada");
-    let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (_folder, ground, clock, laptop) = ada::start();
     ada::make_vault(&laptop);
     ada::allow(&laptop, pds, &pds.url);
     let request = json!({

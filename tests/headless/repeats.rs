@@ -1,13 +1,10 @@
 //! The same text to the same account within a day is noticed before it goes out.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use engine::ports::Clock as _;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
 use testkit::people::unique;
 
 use crate::ada;
@@ -16,9 +13,7 @@ use crate::servers_or_skip;
 #[test]
 fn ada_is_told_that_an_account_gets_the_same_text_twice() {
     let (_, mastodon) = servers_or_skip!();
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (_folder, _, clock, laptop) = ada::start();
     ada::set_up(&laptop, &mastodon.url);
     let request = ada::mastodon_request(&mastodon.url, None);
     let account = ada::connect_in_browser(&laptop, request, "ada", "").unwrap();

@@ -1,21 +1,19 @@
 //! Retention in a personal workspace.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
-use testkit::{HandClock, picture, until};
+use testkit::{picture, until};
 
-use crate::ada;
-use crate::metrics::{Computer, ask};
+use crate::ada::{self, ask};
+use crate::metrics::Computer;
 use crate::privacy::holding;
 
 #[test]
 fn old_published_and_deleted_posts_go_without_a_trace_and_the_rest_stays() {
-    let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (folder, _, clock, laptop) = ada::start();
     let call = |command: &str, body: Value| laptop.call(command, body).unwrap();
     let manual = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
     let account = call("add_by_hand", manual)["account"].take();

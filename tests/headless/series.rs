@@ -12,6 +12,8 @@ use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
 use testkit::{HandClock, until};
 
+use crate::ada;
+
 const PATIENCE: Duration = Duration::from_secs(20);
 const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 
@@ -32,9 +34,7 @@ impl Scene {
         let clock = Arc::new(clock);
         let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-        let by_hand =
-            json!({ "network": "linkedin", "handle": "Harbour Bakery", "url": "", "premium": false, "account": null });
-        let account = laptop.call("add_by_hand", by_hand).unwrap()["account"].take();
+        let account = ada::add_manual(&laptop, "linkedin", "Harbour Bakery");
         Self { laptop, clock, account, _folder: folder }
     }
 

@@ -6,19 +6,11 @@ use std::time::Duration;
 use engine::ports::KeyringError;
 use serde_json::json;
 use testkit::inside::{Ground, Inside};
-use testkit::servers::{exceptions, free_port};
+use testkit::servers::free_port;
 use testkit::{BlueskyPerson, Device, Fault, HandClock, PASSWORD, Pds, until};
 
-use crate::ada::{self, LONG, Program};
+use crate::ada::{self, LONG};
 use crate::servers_or_skip;
-
-/// Adds what else Ada's own servers need.
-fn also_allow(program: &impl Program, url: &str) {
-    let mut settings = program.call("get_program", json!({})).unwrap()["settings"].clone();
-    let allowed = settings["private_servers"].as_array_mut().unwrap();
-    allowed.extend(exceptions(url).into_iter().map(|entry| json!(entry)));
-    program.call("change_settings", json!({ "settings": settings })).unwrap();
-}
 
 #[test]
 fn a_private_address_is_not_contacted_unless_ada_says_so() {
@@ -48,12 +40,12 @@ fn servers_that_are_not_there_or_lie_are_named_and_nothing_is_kept() {
     let laptop = ada::laptop(Device::new(), &mastodon.url);
     let ada = BlueskyPerson::new(pds, "ada");
     let nobody = format!("http://127.0.0.1:{}", free_port());
-    also_allow(&laptop, &nobody);
+    ada::also_allow(&laptop, &nobody);
     let failed = laptop.call("start_connect", ada::mastodon_request(&nobody, None)).unwrap_err();
     assert_eq!((failed.code.as_str(), &failed.answer["retry"]), ("unreachable", &json!(true)), "{failed:?}");
 
     let proxy = mastodon.behind_a_proxy();
-    also_allow(&laptop, &proxy.url());
+    ada::also_allow(&laptop, &proxy.url());
     let lies = [
         Fault::Instead { status: 200, kind: "text/html", body: "<h1>Welcome to your router</h1>".to_owned() },
         Fault::Instead { status: 200, kind: "application/json", body: "{\"client_id\":7}".to_owned() },
@@ -79,9 +71,7 @@ fn servers_that_are_not_there_or_lie_are_named_and_nothing_is_kept() {
 
 /// Ada with Bluesky on a laptop whose clock and keyring are the test's.
 fn with_keyring(pds: &Pds, mastodon_url: &str) -> (tempfile::TempDir, Ground, Arc<HandClock>, BlueskyPerson, String) {
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (folder, ground, clock, laptop) = ada::start();
     let made = laptop.call("create_vault", json!({ "protection": { "protection": "keyring" } })).unwrap();
     laptop.call("confirm_recovery_key", json!({ "key": made["key"] })).unwrap();
     ada::allow(&laptop, pds, mastodon_url);

@@ -36,8 +36,7 @@ fn who_joins_works_with_what_is_newest_while_the_rest_comes() {
         assert_eq!(ada.ask("import_posts", body)["posts"], AT_ONCE);
     }
     // it has a delivery already, without which nobody could change it
-    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = ada.ask("add_by_hand", by_hand)["account"].take();
+    let account = ada::add_manual(&ada, "linkedin", "Bakery");
     let planned = ada::write(&ada, &ada::content(&["Loaf 3000"]), &[account.as_str().unwrap()]);
     let when = json!({ "local": "2099-01-02T09:00:00", "zone": "UTC" });
     ada.ask("schedule_post", json!({ "post": planned, "read": 1, "when": when }));

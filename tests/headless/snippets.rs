@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
+use crate::ada;
+
 struct Scene {
     laptop: Inside,
     account: Value,
@@ -17,8 +19,7 @@ impl Scene {
         let clock = Arc::new(HandClock::at("2027-03-26T07:58:00Z".parse().unwrap()));
         let laptop = Inside::start(folder, &Ground::default(), &clock).unwrap();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-        let x = json!({ "network": "x", "handle": "bakery", "url": "", "premium": false, "account": null });
-        let account = laptop.call("add_by_hand", x).unwrap()["account"].take();
+        let account = ada::add_manual(&laptop, "x", "bakery");
         let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
         laptop.call("save_persona", json!({ "persona": null, "text": text })).unwrap();
         let persona = laptop.call("list_personas", json!({})).unwrap()[0]["persona"]["id"].take();
@@ -45,8 +46,7 @@ impl Scene {
     }
 
     fn undo_last(&self) {
-        let changes = self.call("list_changes", json!({}));
-        self.call("undo", json!({ "undo": changes["undo"][0]["undo"] }));
+        ada::undo(&self.laptop);
     }
 }
 

@@ -35,9 +35,7 @@ impl Laptop {
         let laptop = Self { name, email: TeamServer::address(name), running, ground, clock, folder };
         ada::make_vault(&laptop);
         laptop.ask("name_person", json!({ "name": name }));
-        let mut settings = laptop.ask("get_program", json!({}))["settings"].take();
-        settings["private_servers"] = json!([server.exception()]);
-        laptop.ask("change_settings", json!({ "settings": settings }));
+        ada::change_settings(&laptop, |settings| settings["private_servers"] = json!([server.exception()]));
         laptop
     }
 
@@ -583,9 +581,7 @@ fn the_server_writes_emails_in_the_language_that_is_set_in_the_app() {
     let (ada, invited) = (Laptop::new("Ada", &server), TeamServer::address("Ben"));
     ada.registers(&server);
     ada.ask("found_team", json!({ "server": server.origin, "name": "Bakery" }));
-    let mut settings = ada.ask("get_program", json!({}))["settings"].take();
-    settings["language"] = json!("german");
-    ada.ask("change_settings", json!({ "settings": settings }));
+    ada::change_settings(&ada, |settings| settings["language"] = json!("german"));
     ada.ask("invite", json!({ "email": invited, "role": "creator", "personas": null }));
     server.email_with(&invited, "Subject: Einladung zu einer Organisation in Sendoff");
 }

@@ -1,12 +1,11 @@
 //! Threads whose parts wait for each other, first comments, and links that tell where a reader came from.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::people::unique;
-use testkit::{BlueskyPerson, HandClock, until};
+use testkit::{BlueskyPerson, until};
 
 use crate::ada;
 use crate::servers_or_skip;
@@ -24,9 +23,7 @@ fn texts(posts: &[Value], text: impl Fn(&Value) -> String) -> Vec<String> {
 #[test]
 fn the_second_part_waits_and_the_first_comment_comes_last_with_tagged_links() {
     let (pds, mastodon) = servers_or_skip!();
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (folder, ground, clock, laptop) = ada::start();
     let url = &mastodon.url;
     ada::set_up(&laptop, url);
     let person = BlueskyPerson::new(pds, "ada");
@@ -112,9 +109,7 @@ fn the_second_part_waits_and_the_first_comment_comes_last_with_tagged_links() {
 #[test]
 fn the_rest_of_a_thread_that_waits_can_be_left_out() {
     let (_, mastodon) = servers_or_skip!();
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (_folder, _, clock, laptop) = ada::start();
     let url = &mastodon.url;
     ada::set_up(&laptop, url);
     let account = ada::connect_in_browser(&laptop, ada::mastodon_request(url, None), "ada", "").unwrap();

@@ -46,8 +46,7 @@ fn a_thread_is_taken_down_from_both_networks_also_from_the_trash() {
 #[test]
 fn a_scheduled_post_comes_back_from_the_trash_as_a_draft() {
     let laptop = Device::new();
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    let account = laptop.call("add_by_hand", x).unwrap()["account"].as_str().unwrap().to_owned();
+    let account = ada::add_manual(&laptop, "x", "@bakery").as_str().unwrap().to_owned();
     let post = ada::write(&laptop, &ada::content(&["Rye is back"]), &[&account]);
     ada::schedule(&laptop, &post, 3600).unwrap();
     assert_eq!(laptop.call("take_down_post", json!({ "post": post })).unwrap_err().code, "bad_request");

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::{HandClock, TeamServer, until};
 
 use crate::ada;
@@ -19,9 +19,7 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-        let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let (folder, _, clock, laptop) = ada::start();
         laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
         let post = ada::write(&laptop, &ada::content(&["Version 1"]), &[]);
         Self { laptop, clock, post, _folder: folder }
@@ -104,8 +102,7 @@ fn ada_brings_version_three_of_nine_back() {
 #[test]
 fn a_version_says_what_became_of_it() {
     let scene = Scene::new();
-    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = scene.laptop.call("add_by_hand", by_hand).unwrap()["account"].clone();
+    let account = ada::add_manual(&scene.laptop, "linkedin", "Bakery");
     scene.a_minute_later();
     let targets = json!([{ "account": account, "variant": null }]);
     let draft = json!({ "title": "", "persona": null, "base": ada::content(&["Rye"]), "targets": targets });

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use testkit::browser::{Visitor, walk};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::{BlueskyPerson, HandClock, PASSWORD, Proxy, block_on, until};
 use url::Url;
 
@@ -24,8 +24,7 @@ struct Waiting {
 
 impl Waiting {
     fn laptop(mastodon_url: &str) -> (Inside, Arc<HandClock>, tempfile::TempDir) {
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, laptop) = ada::start();
         ada::set_up(&laptop, mastodon_url);
         (laptop, clock, folder)
     }

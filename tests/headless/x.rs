@@ -18,9 +18,7 @@ use crate::teams::{Laptop, bakery, joins};
 
 /// Points the program at the scripted server and saves the app's keys.
 pub fn set_up(program: &impl Program, x: &X) {
-    let mut settings = program.call("get_program", json!({})).unwrap()["settings"].clone();
-    x.point_at(&mut settings);
-    program.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::change_settings(program, |settings| x.point_at(settings));
     program.call("save_app_keys", x.keys()).unwrap();
 }
 
@@ -374,9 +372,7 @@ fn a_teams_publisher_sends_a_poll_without_its_own_copy_of_the_keys() {
     let office = Laptop::new("Office", &server);
     office.registers(&server);
     joins(&owner, &office, &server, "administrator");
-    let mut settings = office.ask("get_program", json!({}))["settings"].take();
-    x.point_at(&mut settings);
-    office.ask("change_settings", json!({ "settings": settings }));
+    ada::change_settings(&office, |settings| x.point_at(settings));
     office.ask("offer_publishing", json!({ "name": "Office computer" }));
     office.settles();
     owner.settles();

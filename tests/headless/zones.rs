@@ -1,23 +1,17 @@
 //! A country changes its clocks after posts were scheduled: the program of today knows it, what is stored does not.
 
-use std::sync::Arc;
-
 use engine::ports::Clock;
 use serde_json::json;
-use testkit::HandClock;
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::older::an_older_program_wrote;
 
 use crate::ada;
 
 #[test]
 fn changed_clocks_are_shown_as_a_difference_and_ada_says_what_stays() {
-    let folder = tempfile::tempdir().unwrap();
-    let (ground, clock) = (Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (folder, ground, clock, laptop) = ada::start();
     laptop.call("name_person", json!({ "name": "Ada" })).unwrap();
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    let account = laptop.call("add_by_hand", x).unwrap()["account"].as_str().unwrap().to_owned();
+    let account = ada::add_manual(&laptop, "x", "@bakery").as_str().unwrap().to_owned();
     let plan = |text: &str| {
         let post = ada::write(&laptop, &ada::content(&[text]), &[&account]);
         let when = json!({ "local": "2031-01-07T09:00:00", "zone": "Africa/Casablanca", "fold": "first" });

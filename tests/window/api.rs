@@ -21,9 +21,7 @@ fn an_owner_creates_a_token_and_a_webhook() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     window.resize(1280, 800);
     crate::teams::founds_the_bakery(&ada, &server, &judge);
 

@@ -9,7 +9,7 @@ use testkit::inside::{Ground, Inside};
 use testkit::window::{answer_the_notification, key, notifications};
 use testkit::{BlueskyPerson, HandClock, TeamServer, until};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual, change_settings};
 use crate::teams::{Judge, Person, founds_the_bakery};
 
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -106,15 +106,12 @@ fn ada_makes_a_chain_and_decides_about_what_ben_wrote() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     founds_the_bakery(&ada, &server, &judge);
     let ben = Ben::new(&server);
     ada.call("invite", json!({ "email": ben.email, "role": "creator", "personas": null }));
     ben.joins(&server);
-    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = ada.call("add_by_hand", by_hand)["account"].clone();
+    let account = add_manual(ada.window, "linkedin", "Bakery");
     assert!(window.look_for("//nav//a[contains(., 'Approvals')]").is_none(), "nobody has to approve anything");
 
     makes_a_role(&ada, &judge);
@@ -139,14 +136,12 @@ fn ada_lets_the_computer_in_the_office_publish() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     founds_the_bakery(&ada, &server, &judge);
-    let mut settings = ada.call("get_program", json!({}))["settings"].take();
-    settings["private_servers"] = json!([pds.exceptions(), server.exceptions().to_vec()].concat());
-    settings["plc_directory"] = json!(pds.plc);
-    ada.call("change_settings", json!({ "settings": settings }));
+    change_settings(ada.window, |settings| {
+        settings["private_servers"] = json!([pds.exceptions(), server.exceptions().to_vec()].concat());
+        settings["plc_directory"] = json!(pds.plc);
+    });
     let bakery = BlueskyPerson::new(pds, "bakery");
     let (handle, password) = (&bakery.handle, bakery.app_password("sendoff"));
     let sign_in =

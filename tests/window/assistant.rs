@@ -8,19 +8,16 @@ use testkit::model::{Reply, ScriptedModel};
 use testkit::window::{Axe, Window, key};
 use testkit::{suite, until, until_is};
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, add_manual};
 
 const POST: &str = "We are very happy to tell you that our bakery is open again, with fresh bread for everyone.";
 const SLOW_MODEL: Duration = Duration::from_secs(180);
 
 pub fn open_bakery(desk: &Desk, model: &ScriptedModel) -> (Window, Value) {
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 900);
     window.call("change_assistant", &json!({ "ports": [model.port] }));
-    let manual = json!({ "network": "linkedin", "handle": "Ada bakes", "url": "", "premium": false, "account": null });
-    let account = window.call("add_by_hand", &manual)["account"].take();
+    let account = add_manual(&window, "linkedin", "Ada bakes");
     let text =
         json!({ "name": "Bakery", "color": "fern", "voice": "Warm and plain", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));

@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::until;
 use testkit::window::key;
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, add_manual};
 
 #[test]
 fn compose_warns_about_wording_and_shows_the_audiences_time() {
@@ -12,12 +12,9 @@ fn compose_warns_about_wording_and_shows_the_audiences_time() {
         return;
     }
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
-    let manual = json!({ "network": "linkedin", "handle": "Ada bakes", "url": "", "premium": false, "account": null });
-    let account = window.call("add_by_hand", &manual)["account"].take();
+    let account = add_manual(&window, "linkedin", "Ada bakes");
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
     window.find("//nav//*[.='Bakery']");

@@ -7,7 +7,7 @@ use testkit::servers::servers;
 use testkit::window::{Axe, Window, key};
 use testkit::{BlueskyPerson, until};
 
-use crate::desk::{Desk, PATIENCE, choose, go, signed_up};
+use crate::desk::{Desk, PATIENCE, change_settings, choose, go, signed_up};
 
 /// Runs axe, and saves a picture in both themes if `SENDOFF_SHOTS` names a folder.
 fn inspect(window: &Window, name: &str) {
@@ -27,13 +27,12 @@ fn a_blog_article_becomes_a_post_after_its_approval() {
     let (ada, model) = (BlueskyPerson::new(pds, "ada"), ScriptedModel::start());
     blog.add("starter", "How to feed a starter", "Flour, water and patience.", 200);
     blog.add("buns", "Cardamom buns, step by step", "They take two days.", 50);
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1280, 800);
     let account = signed_up(&window, pds, &ada);
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"].as_array_mut().unwrap().push(json!(blog.exception()));
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| {
+        settings["private_servers"].as_array_mut().unwrap().push(json!(blog.exception()))
+    });
     window.call("change_assistant", &json!({ "ports": [model.port] }));
     window.call("choose_model", &json!({ "url": model.url(), "model": "tiny" }));
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
@@ -110,13 +109,9 @@ fn a_new_user_gets_from_a_home_page_to_a_post() {
     let (Some(desk), Some(mut blog), Some(mut home)) = (Desk::new(), Blog::start(), Blog::start()) else { return };
     blog.add("buns", "Cardamom buns", "They take two days.", 50);
     home.serve(&format!("<html><head><link rel=alternate type='application/rss+xml' href='{}'>", blog.url()));
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!([blog.exception(), home.exception()]);
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| settings["private_servers"] = json!([blog.exception(), home.exception()]));
     window.call(
         "add_by_hand",
         &json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null }),

@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::gotosocial::GoToSocial;
 use testkit::window::key;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, create_post};
 
 #[test]
 fn ada_backs_up_and_restores_on_a_new_computer() {
@@ -19,10 +19,7 @@ fn ada_backs_up_and_restores_on_a_new_computer() {
     old.call("finish_welcome", &json!({}));
     let account = server.connect(|command, body| old.call(command, &body));
     let [rye, _] = ["Rye is back", "Closed on Monday"].map(|text| {
-        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
-        let draft =
-            json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-        let post = old.call("create_post", &json!({ "draft": draft }))["post"].take();
+        let post = create_post(&old, text, &[json!(account)])["post"].take();
         let now: jiff::Timestamp = old.call("get_program", &json!({}))["now"].as_str().unwrap().parse().unwrap();
         let local = (now + jiff::SignedDuration::from_hours(2)).strftime("%Y-%m-%dT%H:%M:00").to_string();
         old.call(

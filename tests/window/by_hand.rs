@@ -13,8 +13,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 #[test]
 fn ada_is_told_when_it_is_time_and_posts_to_linkedin_herself() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("name_person", &json!({ "name": "Ada" }));
     window.call("finish_welcome", &json!({}));
     go(&window, "Accounts");

@@ -6,13 +6,12 @@ use serde_json::json;
 use testkit::until;
 use testkit::window::{Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, create_post};
 
 #[test]
 fn the_first_start_needs_no_pointer() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     let hands = Hands { window: &window };
     hands.are_at("BUTTON#welcome-write");
 
@@ -70,8 +69,7 @@ fn the_first_start_needs_no_pointer() {
 #[test]
 fn what_is_done_leaves_the_focus_in_the_page() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("open_sample", &json!({ "kind": "stress" }));
     window.see("Sample workspace");
     let hands = Hands { window: &window };
@@ -99,12 +97,8 @@ fn what_is_done_leaves_the_focus_in_the_page() {
 #[test]
 fn a_key_counts_from_the_moment_its_screen_is_there() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let base = json!({ "parts": [{ "text": "Rye", "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft = json!({ "title": "", "persona": null, "base": base, "targets": [] });
-    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    let window = desk.open_past_welcome();
+    let post = create_post(&window, "Rye", &[])["post"].take();
     // every look at the clock finds it later, as on a slow machine: Yew then shows what it has drawn before it runs the effects
     let quick = "const now = Date.now; let looks = 0; Date.now = () => now() + 20 * looks++
         new MutationObserver((_, observer) => {

@@ -10,8 +10,7 @@ use crate::desk::{Desk, PATIENCE};
 #[test]
 fn a_campaign_the_grid_and_a_video_in_the_sample() {
     let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1280, 800);
     window.call("open_sample", &json!({}));
     window.see("Sample workspace");

@@ -5,7 +5,7 @@ use testkit::catalogue::{Catalogue, from_file, oven, oven_manifest};
 use testkit::wat_plugins;
 use testkit::window::{Axe, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, change_settings};
 
 const CHOOSE_FILE: &str = "const field = document.getElementById('plugin-file'), files = new DataTransfer();
     files.items.add(new File([Uint8Array.from(atob(arguments[0]), c => c.charCodeAt(0))], 'oven.sendoff-plugin'));
@@ -19,13 +19,9 @@ fn a_plugin_is_installed_updated_used_and_removed() {
     }
     let (Some(desk), Some(catalogue), Some(axe)) = (Desk::new(), Catalogue::start(), Axe::installed()) else { return };
     catalogue.add(&oven("1.0.0", ""));
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!([catalogue.exception()]);
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| settings["private_servers"] = json!([catalogue.exception()]));
     let by_id = |id: &str| window.find(&format!("//*[@id='{id}']"));
     let in_row = |label: &str| window.find(&format!("//li[@data-plugin='oven']//button[contains(., '{label}')]"));
 

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::until;
 use testkit::window::{Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, create_post};
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -19,13 +19,8 @@ fn persona_names(window: &Window) -> Vec<String> {
 #[test]
 fn ada_steps_back_and_forth() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let base =
-        json!({ "parts": [{ "text": "Rye week", "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft = json!({ "title": "", "persona": null, "base": base, "targets": [] });
-    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    let window = desk.open_past_welcome();
+    let post = create_post(&window, "Rye week", &[])["post"].take();
     let text = json!({ "name": "Rye house", "voice": "", "audience": "", "color": "clay", "accounts": [] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
     window.call("delete_post", &json!({ "post": post }));
@@ -54,9 +49,7 @@ fn ada_steps_back_and_forth() {
 #[test]
 fn what_was_typed_is_taken_back_by_the_keys_of_every_text() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.show("#/compose", "textarea");
     let text = || window.script("return document.querySelector('textarea').value", &[]);
     window.field("Text of part 1").click();

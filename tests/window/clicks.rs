@@ -7,8 +7,7 @@ use crate::desk::Desk;
 #[test]
 fn a_click_follows_an_element_that_moves_and_hits_nothing_else() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     // the button leaves its place once, when the pointer arrives
     let page = "window.clicked = []; \
         const add = (tag, id, css) => { \

@@ -27,9 +27,7 @@ fn select(window: &Window, quote: &str) {
 #[test]
 fn ada_comments_on_a_passage_answers_and_settles_it_by_keys() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.call("name_person", &json!({ "name": "Ada" }));
     window.resize(1280, 800);
     window.show("#/compose", ".bar h1");

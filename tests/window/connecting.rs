@@ -6,14 +6,10 @@ use serde_json::{Value, json};
 use testkit::platforms::{self, Platform};
 use testkit::services::{KEY, ServiceServer};
 use testkit::until;
-use testkit::window::{Axe, Element, Window, key};
+use testkit::window::{Axe, Window, key};
 
-use crate::desk::{Desk, PATIENCE, choose, go};
+use crate::desk::{Desk, PATIENCE, by_id, change_settings, choose, go};
 use crate::onboarding::count_actions;
-
-fn by_id<'a>(window: &'a Window, id: &str) -> Element<'a> {
-    window.find(&format!("//*[@id='{id}']"))
-}
 
 fn has_focus(window: &Window, element: &str) {
     until(&format!("{element} has the focus"), PATIENCE, || window.focus().starts_with(element).then_some(()));
@@ -31,10 +27,10 @@ fn a_key_three_channels_and_a_scheduled_post_with_an_image_take_at_most_twelve_a
     window.resize(1280, 900);
     window.see("Welcome to Sendoff");
     // only servers on this computer need this
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    postiz.allow_in(&mut settings);
-    linkedin.point_at(&mut settings);
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| {
+        postiz.allow_in(settings);
+        linkedin.point_at(settings);
+    });
 
     count_actions(&window);
     window.button("Start writing").click();

@@ -7,18 +7,13 @@ use serde_json::{Value, json};
 use testkit::window::{Axe, Window, key};
 use testkit::{picture, until, until_is};
 
-use crate::desk::{Desk, zoom};
+use crate::desk::{Desk, add_manual, zoom};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
 fn import(window: &Window, name: &str, file: &[u8]) -> Value {
     let data = base64::engine::general_purpose::STANDARD.encode(file);
     window.call("import_image", &json!({ "name": name, "data": data }))["id"].take()
-}
-
-fn account(window: &Window, network: &str, handle: &str) -> Value {
-    let body = json!({ "network": network, "handle": handle, "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &body)["account"].take()
 }
 
 /// The image that the base shows, and the text and the image that an account has of its own.
@@ -86,13 +81,12 @@ fn ada_makes_an_image_fit_and_crops_it_as_she_likes() {
         return;
     }
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("name_person", &json!({ "name": "Ada" }));
     window.call("finish_welcome", &json!({}));
     window.resize(1280, 900);
-    let instagram = account(&window, "instagram", "harbour.bakery");
-    let linkedin = account(&window, "linkedin", "Harbour Bakery");
+    let instagram = add_manual(&window, "instagram", "harbour.bakery");
+    let linkedin = add_manual(&window, "linkedin", "Harbour Bakery");
     let loaf = import(&window, "loaf.png", &picture::png(600, 1_000, 1));
     let image = json!({ "media": loaf, "alt": "A loaf." });
     let base = json!({ "parts": [{ "text": "Rye is back", "images": [image] }], "content_warning": "", "visibility": "public" });

@@ -2,21 +2,16 @@
 
 use std::fs;
 
-use serde_json::json;
 use testkit::until;
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, create_post};
 
 #[test]
 fn ada_restores_the_backup_and_nothing_goes_out_until_she_has_looked() {
     let Some(desk) = Desk::new() else { return };
     let (database, backups) = (desk.profile().join("sendoff.db"), desk.profile().join("backups"));
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let base =
-        json!({ "parts": [{ "text": "Rye is back", "images": [] }], "content_warning": "", "visibility": "public" });
-    window.call("create_post", &json!({ "draft": { "title": "", "persona": null, "base": base, "targets": [] } }));
+    let window = desk.open_past_welcome();
+    create_post(&window, "Rye is back", &[]);
     window.kill();
 
     // on a slow machine the day's backup came before the draft

@@ -7,11 +7,11 @@ use std::process::{Command, Stdio};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
-use serde_json::json;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::Process;
 use testkit::servers::exceptions;
-use testkit::window::{Notification, Window, key, notifications, unlock_keyring, watch_notifications};
+use testkit::window::{Axe, Element, Notification, Window, key, notifications, unlock_keyring, watch_notifications};
 use testkit::{BlueskyPerson, Mastodon, PASSWORD, Pds, until};
 
 pub const PATIENCE: Duration = Duration::from_secs(20);
@@ -197,6 +197,20 @@ impl Desk {
     pub fn open(&self) -> Window {
         Window::open(&self.program, &self.profile(), &self.environment)
     }
+
+    /// Opens the window of a new profile and waits for the welcome screen.
+    pub fn open_welcome(&self) -> Window {
+        let window = self.open();
+        window.see("Welcome to Sendoff");
+        window
+    }
+
+    /// Opens the window of a new profile and skips the welcome screen.
+    pub fn open_past_welcome(&self) -> Window {
+        let window = self.open_welcome();
+        window.call("finish_welcome", &json!({}));
+        window
+    }
 }
 
 /// libfaketime removes its shared memory only when its process exits normally.
@@ -277,12 +291,11 @@ pub fn choose(window: &Window, name: &str) {
 /// Vault and account of a person; how they are made in the window is told on Ada's first day. Answers the account.
 pub fn signed_up(window: &Window, pds: &Pds, person: &BlueskyPerson) -> String {
     window.call("name_person", &json!({ "name": "Ben" }));
-    let made = window.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
-    window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!(pds.exceptions());
-    settings["plc_directory"] = json!(pds.plc);
-    window.call("change_settings", &json!({ "settings": settings }));
+    make_vault(window);
+    change_settings(window, |settings| {
+        settings["private_servers"] = json!(pds.exceptions());
+        settings["plc_directory"] = json!(pds.plc);
+    });
     let connected = window.call(
         "connect_with_password",
         &json!({
@@ -293,4 +306,39 @@ pub fn signed_up(window: &Window, pds: &Pds, person: &BlueskyPerson) -> String {
     window.call("finish_welcome", &json!({}));
     window.find("//nav//a[@aria-current='page'][contains(., 'Today')]");
     connected["account"].as_str().unwrap().to_owned()
+}
+
+/// Creates a vault that the keyring unlocks.
+pub fn make_vault(window: &Window) {
+    let made = window.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
+    window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
+}
+
+pub fn change_settings(window: &Window, change: impl FnOnce(&mut Value)) {
+    let mut settings = window.call("get_program", &json!({}))["settings"].take();
+    change(&mut settings);
+    window.call("change_settings", &json!({ "settings": settings }));
+}
+
+/// Adds a manual account and returns its id.
+pub fn add_manual(window: &Window, network: &str, handle: &str) -> Value {
+    let request = json!({ "network": network, "handle": handle, "url": "", "premium": false, "account": null });
+    window.call("add_by_hand", &request)["account"].take()
+}
+
+/// Creates a plain text draft and returns the command's reply.
+pub fn create_post(window: &Window, text: &str, accounts: &[Value]) -> Value {
+    let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
+    let targets: Vec<_> = accounts.iter().map(|account| json!({ "account": account, "variant": null })).collect();
+    window.call("create_post", &json!({ "draft": { "title": "", "persona": null, "base": base, "targets": targets } }))
+}
+
+pub fn inspect(window: &Window, name: &str) {
+    if let Some(axe) = Axe::installed() {
+        axe.inspect(window, name);
+    }
+}
+
+pub fn by_id<'a>(window: &'a Window, id: &str) -> Element<'a> {
+    window.find(&format!("//*[@id='{id}']"))
 }

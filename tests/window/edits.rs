@@ -5,13 +5,16 @@ use testkit::window::key;
 use testkit::{Fault, TeamServer, servers, until};
 
 use crate::approvals::Ben;
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, change_settings};
 use crate::teams::{Judge, Person, founds_the_bakery};
 
 fn connect(ada: &Person<'_>, url: &str) -> Value {
-    let mut settings = ada.call("get_program", json!({}))["settings"].take();
-    settings["private_servers"].as_array_mut().unwrap().extend(servers::exceptions(url).into_iter().map(Value::from));
-    ada.call("change_settings", json!({ "settings": settings }));
+    change_settings(ada.window, |settings| {
+        settings["private_servers"]
+            .as_array_mut()
+            .unwrap()
+            .extend(servers::exceptions(url).into_iter().map(Value::from))
+    });
     let flow = ada.call("start_connect", json!({ "network": "mastodon", "server": url, "come_back": "loopback" }));
     let visitor = testkit::browser::Visitor { name: "ada".to_owned(), password: String::new(), declines: false };
     testkit::block_on(async {
@@ -34,9 +37,7 @@ fn a_typo_is_fixed_once_and_a_members_edit_waits_for_approval() {
     };
     desk.patient_browser();
     let (window, profile, judge, proxy) = (desk.open(), desk.profile(), Judge::new(), mastodon.behind_a_proxy());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     founds_the_bakery(&ada, &server, &judge);
     let manual = json!({ "network": "threads", "handle": "bakery", "url": "", "premium": false, "account": null });
     let accounts = [connect(&ada, &proxy.url()), ada.call("add_by_hand", manual)["account"].take()];

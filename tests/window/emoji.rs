@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use serde_json::json;
 use testkit::window::{Window, key};
 use testkit::{until, until_is};
 
@@ -25,9 +24,7 @@ fn best(window: &Window, wanted: &str) {
 #[test]
 fn ada_finds_emoji_by_their_names_without_the_mouse() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
     window.show("#/compose", ".bar h1");
     window.field("Text of part 1").click();

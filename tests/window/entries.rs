@@ -13,9 +13,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 #[test]
 fn ada_writes_into_the_calendar_what_is_no_post() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
     window.show("#/calendar", ".month");
     let strips = |title: &str, wanted: usize| {

@@ -16,8 +16,7 @@ fn holds(window: &Window, condition: &str) {
 }
 
 fn sample(desk: &Desk) -> Window {
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1440, 900);
     window.call("finish_welcome", &json!({}));
     window.call("open_sample", &json!({}));

@@ -22,9 +22,7 @@ fn ada_turns_on_second_factors_in_her_browser_and_is_asked_for_them() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     founds_the_bakery(&ada, &server, &judge);
     opens(&window, "Personal workspace");
     window.button("Second factor…").click();

@@ -4,17 +4,14 @@ use serde_json::json;
 use testkit::until_is;
 use testkit::window::key;
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, add_manual};
 
 #[test]
 fn a_changed_price_finds_exactly_the_two_scheduled_posts_that_name_the_old_one() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
-    let manual = json!({ "network": "linkedin", "handle": "Ada bakes", "url": "", "premium": false, "account": null });
-    let account = window.call("add_by_hand", &manual)["account"].take();
+    let account = add_manual(&window, "linkedin", "Ada bakes");
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
     let persona = window.call("list_personas", &json!({}))[0]["persona"]["id"].take();
@@ -77,8 +74,7 @@ fn a_changed_price_finds_exactly_the_two_scheduled_posts_that_name_the_old_one()
 #[test]
 fn an_approver_sees_the_contradiction_in_the_sample() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("open_sample", &json!({}));
     window.resize(1280, 800);
     window.see("Your facts say £49, not £45.");

@@ -9,7 +9,7 @@ use serde_json::json;
 use testkit::window::{Window, key};
 use testkit::{picture, until};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -53,14 +53,9 @@ impl Counted<'_> {
 #[test]
 fn ada_schedules_a_thread_with_images_for_four_networks_in_under_forty_keys() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 900);
-    let account = |network: &str| {
-        let by_hand = json!({ "network": network, "handle": "@bakery", "url": "", "premium": false, "account": null });
-        window.call("add_by_hand", &by_hand)["account"].take()
-    };
+    let account = |network: &str| add_manual(&window, network, "@bakery");
     let of = ["x", "linkedin", "threads", "facebook"].map(account);
     let read = |name: &str, seed: u8| {
         let data = BASE64.encode(picture::png(640, 480, seed));

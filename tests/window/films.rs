@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use testkit::window::Window;
 use testkit::{film, until};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, create_post};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -29,8 +29,7 @@ fn films(window: &Window) -> Vec<String> {
 #[test]
 fn ada_shows_her_oven_in_a_film() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("name_person", &json!({ "name": "Ada" }));
     window.call("finish_welcome", &json!({}));
     window.resize(1280, 800);
@@ -61,11 +60,7 @@ fn ada_shows_her_oven_in_a_film() {
     // in a post: what the network does not take is said, and one key mends it
     let account = json!({ "network": "x", "handle": "harbourbakery", "url": "https://x.com/harbourbakery", "premium": false, "account": null });
     let account = window.call("add_by_hand", &account)["account"].clone();
-    let base =
-        json!({ "parts": [{ "text": "Fresh rye", "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft =
-        json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-    let post = window.call("create_post", &json!({ "draft": draft }))["post"].as_str().unwrap().to_owned();
+    let post = create_post(&window, "Fresh rye", &[json!(account)])["post"].as_str().unwrap().to_owned();
     window.show(&format!("#/compose/{post}"), "textarea");
     choose(&window, "input[type=file][data-part=\"0\"]", "bread.webm", film::WEB);
     window.see("does not accept this type of video: re-encode it as MP4");

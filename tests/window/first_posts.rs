@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use testkit::window::{Axe, Window, key};
 use testkit::{until, until_is};
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, add_manual};
 
 const PHOTO: &[u8] = include_bytes!("../../crates/lib/imaging/src/heif/samples/grid-turned.heic");
 const OPTIONS: &str = "//button[@aria-label='Publishing options']";
@@ -57,8 +57,7 @@ fn ada_writes_before_she_has_an_account_or_a_queue() {
     window.field("Account name").write("Harbour Bakery");
     window.find("//dialog[@open]//button[normalize-space(.)='Add']").click();
     window.find(&chip("Harbour Bakery", true));
-    let x = json!({ "network": "x", "handle": "@harbourx", "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &x);
+    add_manual(&window, "x", "@harbourx");
     window.find(&chip("harbourx", false)).click();
 
     window.field("Text of part 1").click();

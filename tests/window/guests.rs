@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::window::{Window, key};
 use testkit::{TeamServer, until};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual, create_post};
 use crate::teams::{Judge, Person, founds_the_bakery};
 
 #[test]
@@ -17,9 +17,7 @@ fn clara_has_no_account_and_nothing_goes_out_without_her() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     founds_the_bakery(&ada, &server, &judge);
 
     let clara = TeamServer::address("clara");
@@ -125,13 +123,8 @@ fn plans_a_post(ada: &Person<'_>, client: &Value) -> Value {
     let steps = [json!({ "id": nil, "name": "Client", "people": [client] })];
     let text = json!({ "name": "Client sign-off", "covers": covers, "steps": steps });
     ada.call("save_chain", json!({ "chain": null, "read": 0, "text": text }));
-    let by_hand = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = ada.call("add_by_hand", by_hand)["account"].clone();
-    let base =
-        json!({ "parts": [{ "text": "Rye is back.", "images": [] }], "content_warning": "", "visibility": "public" });
-    let targets = [json!({ "account": account, "variant": null })];
-    let draft = json!({ "title": "", "persona": null, "base": base, "targets": targets });
-    let post = ada.call("create_post", json!({ "draft": draft }))["post"].clone();
+    let account = add_manual(ada.window, "linkedin", "Bakery");
+    let post = create_post(ada.window, "Rye is back.", &[json!(account)])["post"].clone();
     let now: jiff::Timestamp = ada.call("get_program", json!({}))["now"].as_str().unwrap().parse().unwrap();
     let day = now.to_zoned(jiff::tz::TimeZone::UTC).tomorrow().unwrap();
     let when = json!({ "local": day.date().at(9, 30, 0, 0).to_string(), "zone": "UTC" });

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::until;
 use testkit::window::key;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -17,8 +17,7 @@ fn ada_holds_a_post_back_and_resumes_it() {
     let window = desk.open_at("2026-10-21T10:00:00Z");
     window.see("Welcome to Sendoff");
     window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    let account = window.call("add_by_hand", &x)["account"].take();
+    let account = add_manual(&window, "x", "@bakery");
     window.resize(1280, 800);
     let part = json!({ "text": "Rye is back", "images": [] });
     let base = json!({ "parts": [part], "content_warning": "", "visibility": "public" });

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::until_is;
 use testkit::window::{Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -24,11 +24,8 @@ fn stand(window: &Window, wanted: &[&[&str]]) {
 #[test]
 fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    let account = window.call("add_by_hand", &x)["account"].take();
+    let window = desk.open_past_welcome();
+    let account = add_manual(&window, "x", "@bakery");
     let persona = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": persona }));
     window.resize(1280, 800);

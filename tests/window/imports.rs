@@ -7,7 +7,7 @@ use serde_json::json;
 use testkit::until;
 use testkit::window::{Axe, Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -33,11 +33,8 @@ fn posts(window: &Window) -> u64 {
 #[test]
 fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &x);
+    let window = desk.open_past_welcome();
+    add_manual(&window, "x", "@bakery");
     window.show("#/", ".bar h1");
 
     window.command("excel");
@@ -103,9 +100,7 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
 #[test]
 fn guesses_about_figures_are_shown_and_an_import_is_cancelled_or_undone() {
     let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
     for network in ["instagram", "tiktok"] {
         window.call(

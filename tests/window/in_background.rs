@@ -8,7 +8,7 @@ use testkit::servers::servers;
 use testkit::window::{Screen, Window, click_the_notification, notifications};
 use testkit::{BlueskyPerson, until};
 
-use crate::desk::{Desk, signed_up};
+use crate::desk::{Desk, create_post, signed_up};
 
 const A_WHILE: Duration = Duration::from_secs(90);
 const KEPT: &str = "Sendoff keeps running";
@@ -17,8 +17,7 @@ const KEPT: &str = "Sendoff keeps running";
 fn a_closed_window_keeps_publishing_and_its_notification_leads_back() {
     let (Some((pds, _)), Some(desk)) = (servers(), Desk::new()) else { return };
     let ben = BlueskyPerson::new(pds, "ben");
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     let account = signed_up(&window, pds, &ben);
     let words = format!("Back after lunch {}", testkit::people::unique());
     let post = schedule(&window, &account, &words);
@@ -57,10 +56,7 @@ fn times_said(desk: &Desk) -> usize {
 
 /// For 25 seconds ahead: time enough to close the window on a busy machine.
 fn schedule(window: &Window, account: &str, words: &str) -> String {
-    let base = json!({ "parts": [{ "text": words, "images": [] }], "content_warning": "", "visibility": "public" });
-    let targets = json!([{ "account": account, "variant": null }]);
-    let draft = json!({ "title": "", "persona": null, "base": base, "targets": targets });
-    let written = window.call("create_post", &json!({ "draft": draft }));
+    let written = create_post(window, words, &[json!(account)]);
     let now: jiff::Timestamp = window.call("get_program", &json!({}))["now"].as_str().unwrap().parse().unwrap();
     let due = now.checked_add(jiff::SignedDuration::from_secs(25)).unwrap().to_zoned(jiff::tz::TimeZone::UTC);
     let local = due.datetime().round(jiff::Unit::Second).unwrap();

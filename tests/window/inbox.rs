@@ -7,7 +7,7 @@ use testkit::window::{Window, key};
 use testkit::{BlueskyPerson, Mastodon, TeamServer, picture, servers, suite, until, until_is};
 
 use crate::assistant::inspect;
-use crate::desk::{Desk, PATIENCE, signed_up};
+use crate::desk::{Desk, PATIENCE, change_settings, make_vault, signed_up};
 use crate::teams::{Judge, Person, follows_the_link, founds_the_bakery, invites};
 
 const POST: &str = "app.bsky.feed.post";
@@ -79,14 +79,11 @@ fn answers_written_offline_land_once_in_the_right_threads() {
     let [ada, ben] = ["ada", "ben"].map(|name| BlueskyPerson::new(pds, name));
     pds.app_view.indexes(&[&ada, &ben]);
     desk.browser(&ada, "ada");
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1280, 800);
     signed_up(&window, pds, &ada);
     let allowed = [pds.exceptions(), servers::exceptions(&proxy.url())].concat();
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!(allowed);
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| settings["private_servers"] = json!(allowed));
     window.call("start_connect", &json!({ "network": "mastodon", "server": proxy.url(), "come_back": "loopback" }));
     until("Mastodon is connected", PATIENCE, || window.call("list_accounts", &json!({})).get(1).map(drop));
     window.type_keys("ge");
@@ -170,10 +167,8 @@ fn fill(window: &Window, texts: &[&str]) -> GoToSocial {
 }
 
 fn alone(desk: &Desk) -> Window {
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    let made = window.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
-    window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
+    let window = desk.open_welcome();
+    make_vault(&window);
     window.call("finish_welcome", &json!({}));
     window.find("//nav//a[@aria-current='page'][contains(., 'Today')]");
     window

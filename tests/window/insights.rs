@@ -5,7 +5,7 @@ use testkit::http::{client, json as answer};
 use testkit::window::{Axe, Window, key};
 use testkit::{BlueskyPerson, Mastodon, servers, until};
 
-use crate::desk::{Desk, PATIENCE, choose, signed_up};
+use crate::desk::{Desk, PATIENCE, change_settings, choose, create_post, signed_up};
 
 const TEXT: &str = "Rye is back on Saturday 🍞";
 const REPLY: &str = "Two loaves, please & thank you";
@@ -23,8 +23,7 @@ fn likes_and_replies_reach_the_screen_and_best_times_can_be_scheduled() {
     let mastodon = Mastodon::start(&root, "mastodon-insights");
     let ada = BlueskyPerson::new(pds, "ada");
     desk.browser(&ada, "ada");
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1280, 800);
     let bluesky = signed_up(&window, pds, &ada);
     window.call("remove_account", &json!({ "account": bluesky }));
@@ -51,9 +50,7 @@ fn likes_and_replies_reach_the_screen_and_best_times_can_be_scheduled() {
 
 /// Connects Ada's account and publishes a post there. Returns the post's id.
 fn publish(window: &Window, mastodon: &Mastodon) -> String {
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!(servers::exceptions(&mastodon.url));
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(window, |settings| settings["private_servers"] = json!(servers::exceptions(&mastodon.url)));
     window.show("#/accounts", ".bar h1");
     window.button("Connect an account").click();
     window.find("//*[@id='choose-mastodon']").click();
@@ -65,10 +62,7 @@ fn publish(window: &Window, mastodon: &Mastodon) -> String {
         Some(found["account"]["id"].clone())
     });
     window.find("//body[not(.//dialog[@open])]");
-    let base = json!({ "parts": [{ "text": TEXT, "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft =
-        json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    let post = create_post(window, TEXT, &[json!(account)])["post"].take();
     let stored = || window.call("get_post", &json!({ "post": post }))["post"].take();
     window.call("publish_now", &json!({ "post": post, "read": stored()["version"] }));
     until("the post is published", PATIENCE, || (stored()["status"] == "published").then_some(()));

@@ -13,8 +13,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 #[test]
 fn what_is_typed_is_kept_or_still_stands_there() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("open_sample", &json!({ "kind": "stress" }));
     window.see("Sample workspace");
     a_persona(&window);
@@ -107,9 +106,7 @@ fn longest_write(window: &Window) -> Duration {
 #[test]
 fn a_program_that_is_killed_while_ada_types_has_lost_a_quarter_of_a_second_at_most() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     drop(window);
     let text = "Rye is back on Saturday, come early and bring a bag of your own";
     for (round, keys) in [12, 31, 63].into_iter().enumerate() {

@@ -41,9 +41,7 @@ fn bring(window: &Window, how: &str, files: &[(&str, Vec<u8>)]) {
 #[test]
 fn ada_fills_her_library_and_posts_from_it() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
 
     window.show("#/", ".bar h1");

@@ -5,13 +5,7 @@ use testkit::servers::servers;
 use testkit::window::{Axe, Window, key};
 use testkit::{BlueskyPerson, text_models};
 
-use crate::desk::{Desk, signed_up};
-
-fn inspect(window: &Window, axe: &Axe, name: &str) {
-    window.settle();
-    window.shot(name);
-    assert_eq!(axe.violations(window), [""; 0], "{name}");
-}
+use crate::desk::{Desk, create_post, signed_up};
 
 fn enter(window: &Window, id: &str, text: &str) {
     let field = window.find(&format!("//*[@id='{id}']"));
@@ -25,8 +19,7 @@ fn a_search_and_a_competitor_show_other_peoples_posts() {
     let [own, rival] = ["ada", "mill"].map(|name| BlueskyPerson::new(pds, name));
     pds.app_view.indexes(&[&own, &rival]);
     rival.creates("app.bsky.feed.post", json!({ "text": "<b>Better</b> than Ryeworks" }));
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     signed_up(&window, pds, &own);
     window.resize(1280, 800);
 
@@ -35,7 +28,7 @@ fn a_search_and_a_competitor_show_other_peoples_posts() {
     window.shot("listening-empty");
     enter(&window, "new-search", "ryeworks");
     window.see("<b>Better</b> than Ryeworks");
-    inspect(&window, &axe, "listening");
+    axe.inspect(&window, "listening");
 
     window.show("#/insights", ".insights");
     window.press(&["7"]);
@@ -45,30 +38,27 @@ fn a_search_and_a_competitor_show_other_peoples_posts() {
     window.shot("competitors-empty");
     enter(&window, "new-competitor", &format!(".{domain}"));
     window.see("<b>Better</b> than Ryeworks");
-    inspect(&window, &axe, "competitors");
+    axe.inspect(&window, "competitors");
 
     if suite::is_full() {
         window.call("open_sample", &json!({}));
         window.see("Sample workspace");
         window.show("#/listening", ".public-post");
-        inspect(&window, &axe, "listening-sample");
+        axe.inspect(&window, "listening-sample");
         window.show("#/insights", ".insights");
         window.press(&["7"]);
         window.see("Your account");
-        inspect(&window, &axe, "competitors-sample");
+        axe.inspect(&window, "competitors-sample");
     }
 }
 
 #[test]
 fn the_palette_finds_a_post_by_meaning() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     text_models::install_toy_embedding(&desk.profile(), &[&["hiring", "vacancy"]]);
     window.call("finish_welcome", &json!({}));
-    let base =
-        json!({ "parts": [{ "text": "We are hiring", "images": [] }], "content_warning": "", "visibility": "public" });
-    window.call("create_post", &json!({ "draft": { "title": "", "persona": null, "base": base, "targets": [] } }));
+    create_post(&window, "We are hiring", &[]);
     window.show("#/settings", "#install-embedding");
     window.script("document.getElementById('install-embedding').scrollIntoView({ block: 'center' })", &[]);
     window.shot("text-models");

@@ -7,9 +7,9 @@ use domain::service::Service;
 use serde_json::json;
 use testkit::services::{Existing, KEY, ServiceServer};
 use testkit::until;
-use testkit::window::{Axe, Window, key};
+use testkit::window::{Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, change_settings, inspect};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -17,12 +17,6 @@ fn has_focus(window: &Window, id: &str) {
     until(&format!("{id} has the focus"), PATIENCE, || {
         (window.script("return document.activeElement.id", &[]) == id).then_some(())
     });
-}
-
-fn inspect(window: &Window, name: &str) {
-    if let Some(axe) = Axe::installed() {
-        axe.inspect(window, name);
-    }
 }
 
 #[test]
@@ -103,9 +97,7 @@ fn posts_are_imported_from_postiz() {
     let window = desk.open();
     window.resize(1280, 900);
     window.see("Welcome to Sendoff");
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    postiz.allow_in(&mut settings);
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| postiz.allow_in(settings));
     window.call("finish_welcome", &json!({}));
     window.see("Today");
     window.command("Import posts");

@@ -1,10 +1,10 @@
 //! A new user, with and without a keyring: the first draft, login and scheduled post, the checklist and help.
 
 use serde_json::{Value, json};
-use testkit::window::{Axe, Window, key};
+use testkit::window::{Window, key};
 use testkit::{BlueskyPerson, Pds, servers, until};
 
-use crate::desk::{Desk, PATIENCE, choose, go};
+use crate::desk::{Desk, PATIENCE, choose, go, inspect};
 
 const DRAFT: &str = "Rye is back";
 
@@ -46,8 +46,7 @@ fn a_new_user_writes_first_and_sets_up_the_rest_when_it_is_needed() {
 fn a_post_is_scheduled_on_a_direct_account_in_at_most_twelve_actions() {
     let (Some((pds, _)), Some(desk)) = (servers::servers(), Desk::new()) else { return };
     let ada = BlueskyPerson::new(pds, "ada");
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     use_local_server(&window, pds);
 
     writes_a_draft(&window);
@@ -76,12 +75,6 @@ fn a_post_is_scheduled_on_a_direct_account_in_at_most_twelve_actions() {
 fn use_local_server(window: &Window, pds: &Pds) {
     let settings = json!({ "private_servers": pds.exceptions(), "plc_directory": pds.plc, "bluesky_server": pds.url });
     window.call("change_settings", &json!({ "settings": settings }));
-}
-
-fn inspect(window: &Window, name: &str) {
-    if let Some(axe) = Axe::installed() {
-        axe.inspect(window, name);
-    }
 }
 
 fn program(window: &Window) -> Value {

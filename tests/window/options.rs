@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use testkit::window::{Axe, Window, key};
+use testkit::window::{Window, key};
 use testkit::{film, picture, until_is};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, inspect};
 use crate::films::choose;
 
 const PDF: &[u8] = include_bytes!("../../crates/lib/facts/tests/files/reportlab.pdf");
@@ -36,8 +36,7 @@ fn is_saved(window: &Window, post: &Value, pointer: &str, expected: &Value) {
 #[test]
 fn ada_adds_a_poll_a_document_people_and_covers() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("name_person", &json!({ "name": "Ada" }));
     window.call("finish_welcome", &json!({}));
     window.resize(1280, 1000);
@@ -102,7 +101,5 @@ fn ada_adds_a_poll_a_document_people_and_covers() {
     choose(&window, "#option-instagram-cover-file", "cover.png", &picture::png(90, 160, 3));
     previews("Cover image");
     assert!(!window.text().contains("(JPEG)"));
-    if let Some(axe) = Axe::installed() {
-        axe.inspect(&window, "options");
-    }
+    inspect(&window, "options");
 }

@@ -6,7 +6,7 @@ use testkit::browser::{Visitor, go_back, walk};
 use testkit::window::key;
 use testkit::x::{CLIENT_ID, USERNAME, X};
 
-use crate::desk::{Desk, go};
+use crate::desk::{Desk, change_settings, go};
 use crate::sso_and_privacy::{click, look};
 use crate::teams::{Judge, Person};
 
@@ -18,12 +18,8 @@ fn an_owner_adds_an_app_and_signs_in_with_it() {
     let (Some(server), Some(mut desk)) = (TeamServer::start(), Desk::new()) else { return };
     desk.patient_browser();
     let (judge, x, window, profile) = (Judge::new(), X::start(), desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
-    let mut settings = ada.call("get_program", json!({}))["settings"].take();
-    x.point_at(&mut settings);
-    ada.call("change_settings", json!({ "settings": settings }));
+    let ada = Person::ada(&window, &desk, &profile, &server);
+    change_settings(ada.window, |settings| x.point_at(settings));
     window.resize(1280, 900);
     crate::teams::founds_the_bakery(&ada, &server, &judge);
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use testkit::window::{Window, key};
 use testkit::{until, until_is};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -24,8 +24,7 @@ impl<'a> Plan<'a> {
     fn new(window: &'a Window) -> Self {
         window.see("Welcome to Sendoff");
         window.call("finish_welcome", &json!({}));
-        let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-        let account = window.call("add_by_hand", &x)["account"].take();
+        let account = add_manual(window, "x", "@bakery");
         let program = window.call("get_program", &json!({}));
         let zone = program["zone"].as_str().unwrap().to_owned();
         let now: jiff::Timestamp = program["now"].as_str().unwrap().parse().unwrap();

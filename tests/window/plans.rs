@@ -5,7 +5,7 @@ use testkit::stripe::{GOOD_CARD, Stripe};
 use testkit::window::Window;
 use testkit::{TeamServer, block_on, http};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual, create_post};
 use crate::teams::{Judge, Person};
 
 /// Checks the page with axe, and keeps a picture in each theme if `SENDOFF_SHOTS` names a folder.
@@ -22,9 +22,7 @@ fn a_limit_is_explained_an_upgrade_lifts_it_and_a_downgrade_keeps_everything() {
     server.sells_plans(&stripe);
     desk.patient_browser();
     let (window, profile, judge) = (desk.open(), desk.profile(), Judge::new());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     window.resize(1280, 900);
     let begun = ada.call("start_team_sign_in", json!({ "server": server.origin, "come_back": null }));
     desk.follows(&profile, &server.registers(&desk.opened(), ada.name, &ada.email));
@@ -32,13 +30,9 @@ fn a_limit_is_explained_an_upgrade_lifts_it_and_a_downgrade_keeps_everything() {
         (ada.call("team_sign_in_progress", json!({ "flow": begun["flow"] }))["state"] == "done").then_some(())
     });
     ada.call("found_team", json!({ "server": server.origin, "name": "Bakery" }));
-    let manual = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    let account = ada.call("add_by_hand", manual)["account"].take();
+    let account = add_manual(ada.window, "linkedin", "Bakery");
     let scheduled = |text: &str| {
-        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
-        let draft =
-            json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-        let post = ada.call("create_post", json!({ "draft": draft }));
+        let post = create_post(ada.window, text, &[json!(account)]);
         let when = json!({ "local": "2036-05-16T09:00:00", "zone": "UTC", "fold": "first" });
         ada.call("schedule_post", json!({ "post": post["post"], "read": post["version"], "when": when }));
     };

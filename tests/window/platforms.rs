@@ -9,16 +9,14 @@ use testkit::platforms::{self, CLIENT_SECRET, Platform, TOKEN};
 use testkit::window::{Axe, Window, key};
 use testkit::{picture, until};
 
-use crate::desk::{Desk, PATIENCE, choose, go};
+use crate::desk::{Desk, PATIENCE, add_manual, change_settings, choose, go};
 
 pub fn set_up(window: &Window, servers: &[Platform]) {
     let protection =
         json!({ "protection": { "protection": "passphrase", "passphrase": "correct horse battery staple" } });
     window.call("confirm_recovery_key", &json!({ "key": window.call("create_vault", &protection)["key"] }));
     window.call("finish_welcome", &json!({}));
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    servers.iter().for_each(|platform| platform.point_at(&mut settings));
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(window, |settings| servers.iter().for_each(|platform| platform.point_at(settings)));
 }
 
 pub fn sign_in(window: &Window, platform: &Platform) {
@@ -157,8 +155,7 @@ fn the_connect_dialog_says_what_it_takes_and_compose_follows_the_placement() {
     set_up(&window, &threads);
     sign_in(&window, &threads[0]);
     let connected = window.call("list_accounts", &json!({}))[0]["account"]["id"].take();
-    let manual = json!({ "network": "instagram", "handle": "ada", "url": "", "premium": false, "account": null });
-    let manual = window.call("add_by_hand", &manual)["account"].take();
+    let manual = add_manual(&window, "instagram", "ada");
     let targets = [manual, connected].map(|account| json!({ "account": account, "variant": null }));
     let data = base64::engine::general_purpose::STANDARD.encode(picture::png(360, 640, 7));
     let image = window.call("import_image", &json!({ "name": "tall.png", "data": data }));
@@ -184,8 +181,7 @@ fn a_delivery_says_what_the_post_went_out_without() {
     let refusal = testkit::scripted::Response::new(400, servers[0].error("The image is too small"));
     servers[0].state().refusals.push(("/thumbnails", refusal));
     desk.patient_browser();
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     set_up(&window, &servers);
     sign_in(&window, &servers[0]);
     let video = testkit::film::BREAD;

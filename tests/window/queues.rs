@@ -6,18 +6,15 @@ use serde_json::json;
 use testkit::until;
 use testkit::window::key;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
 #[test]
 fn ada_keeps_times_free_and_fills_them_with_one_key() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &x);
+    let window = desk.open_past_welcome();
+    add_manual(&window, "x", "@bakery");
     window.resize(1280, 800);
 
     // from nothing: the dialog says what it is for, and what is missing

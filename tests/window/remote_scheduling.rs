@@ -5,7 +5,7 @@ use testkit::Fault;
 use testkit::gotosocial::GoToSocial;
 use testkit::window::key;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, create_post, make_vault};
 
 const HANDED_OVER: &str = "Mastodon sends it, even if this computer is off.";
 
@@ -19,15 +19,10 @@ fn a_post_shows_who_sends_it_and_warns_until_it_is_taken_back() {
     let (window, (server, proxy)) = (desk.open(), GoToSocial::behind_proxy());
     window.see("Welcome to Sendoff");
     window.call("name_person", &json!({ "name": "Ada" }));
-    let made = window.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
-    window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
+    make_vault(&window);
     let account = server.connect(|command, body| window.call(command, &body));
     window.call("finish_welcome", &json!({}));
-    let base =
-        json!({ "parts": [{ "text": "Rye is back.", "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft =
-        json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    let post = create_post(&window, "Rye is back.", &[json!(account)])["post"].take();
     let route = format!("#/compose/{}", post.as_str().unwrap());
     // Today caches the draft, and later swaps it for the held post in one render: the case for `yew-anchored`
     window.show("#/", ".today .post-row");

@@ -8,9 +8,7 @@ use crate::desk::{Desk, PATIENCE};
 #[test]
 fn an_export_is_mapped_imported_and_reported() {
     let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
     window
         .call("add_by_hand", &json!({ "network": "x", "handle": "ada", "url": "", "premium": false, "account": null }));
@@ -47,8 +45,7 @@ fn an_export_is_mapped_imported_and_reported() {
 fn save_as_copies_a_report_through_the_systems_dialog() {
     let Some(mut desk) = Desk::new() else { return };
     let home = desk.own_home();
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1280, 800);
     window.call("open_sample", &json!({}));
     window.see("Sample workspace");

@@ -8,16 +8,13 @@ use crate::desk::{Desk, PATIENCE};
 
 /// Runs axe, and saves a picture if `SENDOFF_SHOTS` names a folder.
 fn inspect(window: &Window, axe: &Axe, name: &str) {
-    window.settle();
-    window.shot(&format!("readme-{name}"));
-    assert_eq!(axe.violations(window), [""; 0], "{name}");
+    axe.inspect(window, &format!("readme-{name}"));
 }
 
 #[test]
 fn the_sample_business_is_toured_and_a_post_is_approved() {
     let (Some(axe), Some(desk)) = (Axe::installed(), Desk::new()) else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.resize(1280, 800);
     window.call("finish_welcome", &json!({}));
     window.call("open_sample", &json!({}));

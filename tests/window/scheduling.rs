@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use testkit::until;
 use testkit::window::{Axe, Screen, Window, choose_in_the_tray, key};
 
-use crate::desk::{Desk, PATIENCE, choose};
+use crate::desk::{Desk, PATIENCE, add_manual, choose};
 
 const TEXT: &str = "Winter sale: 20% off, tomorow";
 
@@ -12,10 +12,8 @@ const TEXT: &str = "Winter sale: 20% off, tomorow";
 fn an_edited_post_stays_scheduled_and_quitting_warns_of_it() {
     let Some(mut desk) = Desk::new() else { return };
     let home = desk.own_home();
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    let manual = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &manual);
+    let window = desk.open_welcome();
+    add_manual(&window, "linkedin", "Bakery");
     window.call("finish_welcome", &json!({}));
     window.find("//*[contains(@class, 'today-main')]");
 

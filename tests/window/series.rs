@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::until;
 use testkit::window::{Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -22,11 +22,8 @@ fn are_planned(window: &Window, count: usize) {
 #[test]
 fn ada_plans_ten_tuesdays_and_changes_her_mind() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &x);
+    let window = desk.open_past_welcome();
+    add_manual(&window, "x", "@bakery");
     window.call("change_settings", &{
         let mut settings = window.call("get_program", &json!({}))["settings"].take();
         settings["zone"] = json!("Europe/Berlin");

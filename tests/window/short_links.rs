@@ -6,7 +6,7 @@ use testkit::servers::exceptions;
 use testkit::until_is;
 use testkit::window::Axe;
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, change_settings};
 
 #[test]
 fn a_link_is_shortened_in_compose_and_restored() {
@@ -22,9 +22,7 @@ fn a_link_is_shortened_in_compose_and_restored() {
     let vault = window.call("create_vault", &json!({ "protection": protection }));
     window.call("confirm_recovery_key", &json!({ "key": vault["key"] }));
     window.call("finish_welcome", &json!({}));
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!(exceptions(&shlink.url));
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| settings["private_servers"] = json!(exceptions(&shlink.url)));
     window.call("install_plugin", &json!({ "plugin": "shlink" }));
     window.call("configure_plugin", &json!({ "plugin": "shlink", "values": shlink.fields() }));
     window.call(

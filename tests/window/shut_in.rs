@@ -61,8 +61,7 @@ fn is_the_first_page(window: &Window, after: &str) {
 #[test]
 fn nothing_comes_in_and_nothing_gets_out() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     let outside = Outside::new();
     watch(&window);
     loads_nothing(&window, &outside);
@@ -196,8 +195,7 @@ fn what_others_wrote_is_only_ever_text() {
     let (Some((pds, _)), Some(desk)) = (servers(), Desk::new()) else { return };
     let mallory = BlueskyPerson::new(pds, "mallory");
     mallory.is_called(NAMES[0]);
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     watch(&window);
     let account = signed_up(&window, pds, &mallory);
     let before = window.script("return document.querySelectorAll('script, iframe, object').length", &[]);

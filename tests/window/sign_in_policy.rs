@@ -32,9 +32,7 @@ fn an_owner_sets_up_provisioning_and_a_sign_in_policy() {
     };
     desk.patient_browser();
     let (judge, window, profile) = (Judge::new(), desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     window.resize(1280, 1000);
     founds_the_bakery(&ada, &server, &judge);
     click(&window, "single-sign-on");

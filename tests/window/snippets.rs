@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::window::{Window, key};
 use testkit::{until, until_is};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -29,11 +29,8 @@ fn ada_writes_snippets_once_and_puts_them_into_posts_by_keys() {
         return;
     }
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    let account = window.call("add_by_hand", &x)["account"].take();
+    let window = desk.open_past_welcome();
+    let account = add_manual(&window, "x", "@bakery");
     let persona = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": persona }));
     window.resize(1280, 800);

@@ -5,7 +5,7 @@ use testkit::gotosocial::GoToSocial;
 use testkit::model::ScriptedModel;
 
 use crate::assistant::{inspect, open_bakery};
-use crate::desk::Desk;
+use crate::desk::{Desk, create_post};
 
 #[test]
 fn a_burst_holds_the_queue_and_a_rule_for_complaints_is_tried() {
@@ -17,11 +17,7 @@ fn a_burst_holds_the_queue_and_a_rule_for_complaints_is_tried() {
     );
     window.call("confirm_recovery_key", &json!({ "key": vault["key"] }));
     let account = network.connect(|command, body| window.call(command, &body));
-    let base =
-        json!({ "parts": [{ "text": "Party time!", "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft =
-        json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-    let next = window.call("create_post", &json!({ "draft": draft }));
+    let next = create_post(&window, "Party time!", &[json!(account)]);
     let later = testkit::scripted::now() + jiff::SignedDuration::from_hours(3);
     let when = json!({ "local": later.strftime("%Y-%m-%dT%H:%M:00").to_string(), "zone": "UTC", "fold": "first" });
     window.call("schedule_post", &json!({ "post": next["post"], "read": next["version"], "when": when }));

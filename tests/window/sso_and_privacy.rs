@@ -24,9 +24,7 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     window.resize(1280, 900);
     // The personal workspace has the same form as the organisation below.
     window.show("#/settings", "#keep-posts");

@@ -11,8 +11,7 @@ use crate::desk::Desk;
 #[test]
 fn a_second_start_hands_over_to_the_first() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.script("document.body.dataset.first = 'yes'", &[]);
 
     // the dynamic linker logs each library's constructors and destructors
@@ -36,9 +35,7 @@ fn a_second_start_hands_over_to_the_first() {
 #[test]
 fn a_link_that_starts_the_program_is_followed() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     drop(window);
 
     let window = desk.open_for("sendoff://join?server=https%3A%2F%2Fteam.example.org&code=0123456789abcdef");
@@ -74,9 +71,7 @@ fn the_standard_profile_gets_its_links_through_the_plugin_and_the_page_hears_non
 #[test]
 fn a_page_whose_process_ended_comes_back_where_it_was() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.show("#/settings", ".segmented");
     let middle = "const at = [...document.querySelectorAll('.segmented label')].find(one => one.innerText.trim() === arguments[0]) \
         .getBoundingClientRect(); return [at.x + at.width / 2, at.y + at.height / 2].map(Math.round)";

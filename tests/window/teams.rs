@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use testkit::window::{Axe, Window, key};
 use testkit::{TeamServer, until};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, change_settings, make_vault};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -21,16 +21,20 @@ pub struct Person<'a> {
     pub email: String,
 }
 
-impl Person<'_> {
+impl<'a> Person<'a> {
+    /// Ada, after [`Person::settles_in`].
+    pub fn ada(window: &'a Window, desk: &'a Desk, profile: &'a Path, server: &TeamServer) -> Self {
+        let ada = Self { window, desk, profile, name: "Ada", email: TeamServer::address("Ada") };
+        ada.settles_in(server);
+        ada
+    }
+
     /// A vault, and the right to reach the server; how that is made in the window is told on Ada's first day.
     pub fn settles_in(&self, server: &TeamServer) {
         self.window.see("Welcome to Sendoff");
         self.call("name_person", json!({ "name": self.name }));
-        let made = self.call("create_vault", json!({ "protection": { "protection": "keyring" } }));
-        self.call("confirm_recovery_key", json!({ "key": made["key"] }));
-        let mut settings = self.call("get_program", json!({}))["settings"].take();
-        settings["private_servers"] = json!(server.exceptions());
-        self.call("change_settings", json!({ "settings": settings }));
+        make_vault(self.window);
+        change_settings(self.window, |settings| settings["private_servers"] = json!(server.exceptions()));
         self.call("finish_welcome", json!({}));
         self.window.find("//nav//a[@aria-current='page'][contains(., 'Today')]");
     }

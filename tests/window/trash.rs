@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::json;
 use testkit::{BlueskyPerson, servers, until};
 
-use crate::desk::{Desk, signed_up};
+use crate::desk::{Desk, create_post, signed_up};
 
 #[test]
 fn ben_deletes_a_published_post_restores_it_and_takes_it_down() {
@@ -13,11 +13,7 @@ fn ben_deletes_a_published_post_restores_it_and_takes_it_down() {
     let (window, ben) = (desk.open(), BlueskyPerson::new(pds, "ben"));
     window.see("Welcome to Sendoff");
     let account = signed_up(&window, pds, &ben);
-    let base =
-        json!({ "parts": [{ "text": "Rye is back", "images": [] }], "content_warning": "", "visibility": "public" });
-    let draft =
-        json!({ "title": "", "persona": null, "base": base, "targets": [{ "account": account, "variant": null }] });
-    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    let post = create_post(&window, "Rye is back", &[json!(account)])["post"].take();
     window.call("publish_now", &json!({ "post": post, "read": 1 }));
     until("it is published", Duration::from_secs(60), || {
         (window.call("get_post", &json!({ "post": post }))["post"]["status"] == "published").then_some(())

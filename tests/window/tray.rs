@@ -9,9 +9,7 @@ use crate::desk::{Desk, PATIENCE};
 #[test]
 fn the_tray_pauses_opens_and_quits_and_the_window_comes_back_where_it_was() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     let screen = Screen::with_the_window_of("sendoff-desktop");
     let publishing = |state: &str| {
         until(state, PATIENCE, || {

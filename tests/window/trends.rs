@@ -33,9 +33,7 @@ fn a_rising_hashtag_becomes_an_idea_and_a_draft_by_keyboard() {
         }
     });
     let url = format!("http://127.0.0.1:{port}");
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.resize(1280, 800);
     window.call("change_settings", &json!({ "settings": { "private_servers": exceptions(&url) } }));
     window.find("//nav//*[.='Trends']");

@@ -5,7 +5,7 @@ use testkit::gotosocial::GoToSocial;
 use testkit::until;
 use testkit::window::{Window, key};
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, make_vault};
 
 const THREADS: [&str; 4] = ["Rye", "Spelt", "Barley", "Millet"];
 
@@ -26,8 +26,7 @@ fn a_late_part_goes_out_once_whichever_button_is_pressed_and_is_taken_down() {
     let (window, server) = (desk.open(), GoToSocial::start());
     window.see("Welcome to Sendoff");
     window.call("name_person", &json!({ "name": "Ada" }));
-    let made = window.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
-    window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
+    make_vault(&window);
     let account = server.connect(|command, body| window.call(command, &body));
     window.call("set_collection", &json!({ "account": account, "automatic": false }));
     window.call("finish_welcome", &json!({}));

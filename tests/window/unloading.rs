@@ -14,9 +14,7 @@ fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
         return;
     }
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.show("#/settings", ".segmented");
     let dark = "const at = [...document.querySelectorAll('.segmented label')].find(one => one.innerText.trim() === 'Dark') \
         .getBoundingClientRect(); return [at.x + at.width / 2, at.y + at.height / 2].map(Math.round)";
@@ -42,9 +40,7 @@ fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
 #[test]
 fn only_text_that_is_not_saved_keeps_the_page() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     window.show("#/compose", ".paper textarea");
     let route = || window.script("return routeIfIdle()", &[]);
     let enter = |field: &str| {

@@ -10,9 +10,9 @@ use std::sync::{Arc, Mutex};
 
 use serde_json::{Value, json};
 use testkit::until;
-use testkit::window::{Axe, Window};
+use testkit::window::Window;
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, create_post};
 
 const OLD: &[u8] = b"The installed version";
 const NEW: &[u8] = b"\x7fELF, as far as the updater looks. This stands in for a new version of Sendoff.\n";
@@ -72,9 +72,7 @@ impl Releases {
 
 fn inspect(window: &Window, name: &str) {
     window.script("document.getElementById('settings-updates').scrollIntoView()", &[]);
-    if let Some(axe) = Axe::installed() {
-        axe.inspect(window, name);
-    }
+    crate::desk::inspect(window, name);
 }
 
 /// By its id: other sections of Settings have buttons with the same labels.
@@ -92,10 +90,7 @@ fn download(window: &Window) {
 fn schedule_soon(window: &Window) -> Value {
     let manual = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false });
     let account = window.call("add_by_hand", &manual)["account"].take();
-    let base = json!({ "parts": [{ "text": "Soon", "images": [] }], "content_warning": "", "visibility": "public" });
-    let targets = json!([{ "account": account, "variant": null }]);
-    let draft = json!({ "title": "", "persona": null, "base": base, "targets": targets });
-    let mut written = window.call("create_post", &json!({ "draft": draft }));
+    let mut written = create_post(window, "Soon", &[json!(account)]);
     let now: jiff::Timestamp = window.call("get_program", &json!({}))["now"].as_str().unwrap().parse().unwrap();
     let due = (now + jiff::SignedDuration::from_secs(110)).to_zoned(jiff::tz::TimeZone::UTC);
     let local = due.datetime().round(jiff::Unit::Second).unwrap().to_string();
@@ -119,8 +114,7 @@ fn only_a_newer_version_with_a_valid_signature_is_installed_and_not_near_a_deliv
     desk.set("SENDOFF_UPDATE_URL", &format!("{}/latest.json", releases.url));
     desk.set("SENDOFF_UPDATE_KEY", &fixture("public_key"));
     desk.set("NO_PROXY", "127.0.0.1");
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     window.call("name_person", &json!({ "name": "Ada" }));
     window.call("finish_welcome", &json!({}));
     window.find("//nav//a[@aria-current='page']");

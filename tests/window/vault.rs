@@ -14,8 +14,7 @@ const PASSPHRASE: &str = "nine loaves and a lamp";
 #[test]
 fn an_open_vault_takes_a_passphrase_and_another_recovery_key() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
+    let window = desk.open_welcome();
     let made = window.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
     window.call("confirm_recovery_key", &json!({ "key": made["key"] }));
     window.call("finish_welcome", &json!({}));

@@ -13,9 +13,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 #[test]
 fn ada_looks_back_and_restores_version_three_of_nine() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     let content = |number: u32| {
         let text = format!("Rye is ready at {number} in the morning");
         json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" })

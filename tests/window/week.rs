@@ -2,10 +2,10 @@
 
 use domain::network::Network;
 use serde_json::{Value, json};
-use testkit::window::{Axe, Window, key};
+use testkit::window::{Window, key};
 use testkit::{picture, until};
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, change_settings, inspect};
 
 /// The cell of a day (0 is Monday) and a row.
 const CELL: &str = "const cell = (day, row) => document.querySelectorAll('.week-column')[day].children[row]; \
@@ -34,12 +34,6 @@ fn drag(window: &Window, post: &str, (day, row): (u8, u8), share: f64) {
     window.script(&format!("{CELL} {code}"), &[json!(post), json!(day), json!(row), json!(share)]);
 }
 
-fn inspect(window: &Window, name: &str) {
-    if let Some(axe) = Axe::installed() {
-        axe.inspect(window, name);
-    }
-}
-
 #[test]
 fn posts_are_shown_moved_and_begun_at_their_times() {
     let Some(desk) = Desk::new() else { return };
@@ -47,9 +41,7 @@ fn posts_are_shown_moved_and_begun_at_their_times() {
     let window = desk.open_at("2026-10-22T10:20:00Z");
     window.find("//h1");
     window.call("finish_welcome", &json!({}));
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["zone"] = json!("Europe/Berlin");
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| settings["zone"] = json!("Europe/Berlin"));
     window.resize(1280, 800);
     let accounts = [Network::X, Network::LinkedIn, Network::Threads].map(|network| {
         let manual = json!({ "network": network, "handle": "Harbour Bakery", "url": "", "premium": false });

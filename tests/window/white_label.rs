@@ -26,9 +26,7 @@ fn an_owner_shares_a_client_link_and_adds_her_domain() {
     desk.patient_browser();
     let judge = Judge::new();
     let (window, profile) = (desk.open(), desk.profile());
-    let ada =
-        Person { window: &window, desk: &desk, profile: &profile, name: "Ada", email: TeamServer::address("Ada") };
-    ada.settles_in(&server);
+    let ada = Person::ada(&window, &desk, &profile, &server);
     window.resize(1280, 800);
     crate::teams::founds_the_bakery(&ada, &server, &judge);
     ada.call("add_by_hand", json!({ "network": "linkedin", "handle": "Harbour", "url": "", "premium": false }));

@@ -4,15 +4,11 @@ use std::time::Duration;
 
 use serde_json::json;
 use testkit::catalogue::{Catalogue, built_in};
-use testkit::window::{Axe, Element, Window, key};
+use testkit::window::{Axe, Window, key};
 use testkit::wordpress::{USER, WordPress};
 use testkit::{Fault, picture, servers, until};
 
-use crate::desk::{Desk, PATIENCE, go};
-
-fn by_id<'a>(window: &'a Window, id: &str) -> Element<'a> {
-    window.find(&format!("//*[@id='{id}']"))
-}
+use crate::desk::{Desk, PATIENCE, by_id, change_settings, go};
 
 fn until_closed(window: &Window) {
     until("the dialog closes", PATIENCE, || window.look_for("//dialog[@open]").is_none().then_some(()));
@@ -68,9 +64,9 @@ fn an_article_with_an_image_goes_to_a_real_wordpress_once_and_is_taken_down() {
     window.resize(1280, 900);
     window.see("Welcome to Sendoff");
     crate::platforms::set_up(&window, &[]);
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!([servers::exceptions(&site.url), vec![catalogue.exception()]].concat());
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| {
+        settings["private_servers"] = json!([servers::exceptions(&site.url), vec![catalogue.exception()]].concat())
+    });
     install(&window, &catalogue);
 
     by_id(&window, "connect-account").click();

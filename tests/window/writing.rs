@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::window::{Window, key};
 use testkit::{BlueskyPerson, servers, until, until_is};
 
-use crate::desk::{Desk, signed_up};
+use crate::desk::{Desk, change_settings, signed_up};
 use crate::teams::Judge;
 
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -267,9 +267,9 @@ fn arabic_is_written_from_the_right_a_link_brings_its_card_and_a_comment_is_mend
     let (window, judge) = (desk.open(), Judge::new());
     window.see("Welcome to Sendoff");
     let bluesky = signed_up(&window, pds, &BlueskyPerson::new(pds, "ada"));
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] = json!([pds.exceptions(), servers::exceptions(&web)].concat());
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| {
+        settings["private_servers"] = json!([pds.exceptions(), servers::exceptions(&web)].concat())
+    });
     let by_hand = json!({ "network": "instagram", "handle": "@rye", "url": "", "premium": false, "account": null });
     let accounts = [json!(bluesky), window.call("add_by_hand", &by_hand)["account"].take()];
     let base = json!({ "parts": [{ "text": "", "images": [] }], "content_warning": "", "visibility": "public" });

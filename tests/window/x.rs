@@ -9,11 +9,7 @@ use testkit::window::{Window, key};
 use testkit::x::{CLIENT_ID, USERNAME, X};
 use testkit::{BlueskyPerson, picture, servers, until};
 
-use crate::desk::{Desk, PATIENCE, choose, go, signed_up};
-
-fn by_id<'a>(window: &'a Window, id: &str) -> testkit::window::Element<'a> {
-    window.find(&format!("//*[@id='{id}']"))
-}
+use crate::desk::{Desk, PATIENCE, by_id, change_settings, choose, go, signed_up};
 
 /// Waits until the card of this account says these words.
 fn account_says(window: &Window, handle: &str, words: &str) {
@@ -31,10 +27,10 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     let window = desk.open();
     window.resize(1280, 900);
     signed_up(&window, pds, &ada);
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["private_servers"] =
-        json!([pds.exceptions(), servers::exceptions(&mastodon.url), servers::exceptions(&x.proxy.url())].concat());
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(&window, |settings| {
+        settings["private_servers"] =
+            json!([pds.exceptions(), servers::exceptions(&mastodon.url), servers::exceptions(&x.proxy.url())].concat())
+    });
     window.call("start_connect", &json!({ "network": "mastodon", "server": mastodon.url, "come_back": "loopback" }));
 
     go(&window, "Settings");

@@ -4,13 +4,11 @@ use serde_json::json;
 use testkit::older::planned_by_old_zone_data;
 use testkit::window::{Window, key};
 
-use crate::desk::Desk;
+use crate::desk::{Desk, add_manual, change_settings};
 use crate::teams::Judge;
 
 fn looks_from(window: &Window, zone: &str) {
-    let mut settings = window.call("get_program", &json!({}))["settings"].take();
-    settings["zone"] = json!(zone);
-    window.call("change_settings", &json!({ "settings": settings }));
+    change_settings(window, |settings| settings["zone"] = json!(zone));
     window.show("#/calendar", ".month");
     window.find(&format!("//*[@id='calendar-zone'][contains(@title, '{zone}')]"));
 }
@@ -31,8 +29,7 @@ fn sundays_at_nine_stay_at_nine_across_both_changes_in_berlin_on_lord_howe_and_i
     let window = desk.open_at("2025-02-03T12:00:00Z");
     window.see("Welcome to Sendoff");
     window.call("finish_welcome", &json!({}));
-    let x = json!({ "network": "x", "handle": "@bakery", "url": "", "premium": false, "account": null });
-    window.call("add_by_hand", &x);
+    add_manual(&window, "x", "@bakery");
     for (title, zone) in [("Berlin", "Europe/Berlin"), ("Howe", "Australia/Lord_Howe"), ("Casa", "Africa/Casablanca")] {
         looks_from(&window, zone);
         window.press(&["c"]);
@@ -67,9 +64,7 @@ fn sundays_at_nine_stay_at_nine_across_both_changes_in_berlin_on_lord_howe_and_i
 #[test]
 fn a_country_changes_its_clocks_and_ada_says_what_stays() {
     let Some(desk) = Desk::new() else { return };
-    let window = desk.open();
-    window.see("Welcome to Sendoff");
-    window.call("finish_welcome", &json!({}));
+    let window = desk.open_past_welcome();
     planned_by_old_zone_data(window, &desk.profile(), &["Rye", "Wheat"]);
 
     let (window, judge) = (desk.open(), Judge::new());

@@ -11,8 +11,7 @@ use testkit::process::Process;
 use testkit::{HandClock, until};
 
 use super::{MARK, Marked, PATIENCE, add_copies, laptop, search, serve, state};
-use crate::ada;
-use crate::metrics::ask;
+use crate::ada::{self, ask};
 
 #[test]
 fn a_kill_at_any_moment_loses_nothing() {
@@ -63,8 +62,7 @@ fn nothing_is_converted_while_another_process_has_the_workspace_open() {
 
 #[test]
 fn what_is_written_during_a_conversion_is_kept() {
-    let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (folder, _, _, laptop) = ada::start();
     ada::make_vault(&laptop);
     let mut written = Vec::new();
     std::thread::scope(|scope| {

@@ -9,8 +9,7 @@ use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
 use super::{MARK, laptop, search, state};
-use crate::ada;
-use crate::metrics::ask;
+use crate::ada::{self, ask};
 
 #[test]
 fn the_command_line_says_that_it_is_locked_and_the_recovery_key_opens_it() {
@@ -75,8 +74,7 @@ fn each_state_of_the_keyring_is_reported() {
 
 #[test]
 fn a_workspace_stays_plain_if_it_has_posts_or_its_key_would_be_lost() {
-    let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
-    let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
+    let (_folder, ground, _, laptop) = ada::start();
     ada::write(&laptop, &ada::content(&["From a script"]), &[]);
     ask(&laptop, "finish_welcome", json!({ "encrypt": true }));
     assert_eq!(laptop.call("encrypt_workspace", json!({})).unwrap_err().code, "vault_missing");

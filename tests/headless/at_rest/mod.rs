@@ -16,9 +16,8 @@ use testkit::model::ScriptedModel;
 use testkit::process::Process;
 use testkit::{Device, picture, until};
 
-use crate::ada::{self, Program};
+use crate::ada::{self, Program, ask};
 use crate::inbox;
-use crate::metrics::ask;
 
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(60);
 /// In lower case, as the search index stores it.

@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
 use testkit::{Failure, HandClock, until};
 
-use crate::ada::Program;
+use crate::ada::{self, Program};
 
 const PATIENCE: Duration = Duration::from_secs(30);
 const HOUR: Duration = Duration::from_secs(60 * 60);
@@ -64,20 +64,19 @@ impl Program for Solo {
 }
 
 /// What the tests do with any program.
-trait Rules: Program {
+trait Rules: Program + Sized {
     fn does(&self, command: &str, body: Value) -> Value {
         self.call(command, body).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
     }
 
     fn allows(&self, exception: &str) {
-        let mut settings = self.does("get_program", json!({}))["settings"].take();
-        settings["private_servers"].as_array_mut().unwrap().push(json!(exception));
-        self.does("change_settings", json!({ "settings": settings }));
+        ada::change_settings(self, |settings| {
+            settings["private_servers"].as_array_mut().unwrap().push(json!(exception))
+        });
     }
 
     fn manual_account(&self) -> Value {
-        let manual = json!({ "network": "linkedin", "handle": "Bakery", "url": "", "premium": false, "account": null });
-        self.does("add_by_hand", manual)["account"].take()
+        ada::add_manual(self, "linkedin", "Bakery")
     }
 
     /// The workspace's only persona.

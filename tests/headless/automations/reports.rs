@@ -14,8 +14,7 @@ use crate::teams::{bakery, passes};
 fn a_post_starts_a_rule_once_when_its_engagements_pass_the_number() {
     const LINK: &str = "https://x.com/ada/status/1897000000000000101";
     let ada = Solo::new();
-    let manual = json!({ "network": "x", "handle": "ada", "url": "", "premium": false, "account": null });
-    let account = ada.does("add_by_hand", manual)["account"].take();
+    let account = ada::add_manual(&ada, "x", "ada");
     let post = write(&ada, &Value::Null, &account, "Rye is back.");
     publishes(&ada, &post, "your_turn");
     let job = ada::jobs(&ada, post.as_str().unwrap())[0]["id"].clone();

@@ -11,7 +11,7 @@ use domain::network::Network;
 use domain::network::inbox::{Abilities, Action, Length, MessageKind};
 use serde_json::{Value, json};
 use testkit::inboxes::{Entry, Mailbox};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::platforms::{self, Platform, judges};
 use testkit::x::X;
 use testkit::{HandClock, Proxy, until};
@@ -40,8 +40,7 @@ impl Scene {
 
     /// `inbox` is the field of `start_connect`.
     fn prepared(network: Network, inbox: Value, prepare: fn(&mut platforms::State)) -> Self {
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let app = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, app) = ada::start();
         let ask = |command: &str, body: Value| app.call(command, body).unwrap();
         let vault = ask("create_vault", json!({ "protection": { "protection": "keyring" } }));
         ask("confirm_recovery_key", json!({ "key": vault["key"] }));

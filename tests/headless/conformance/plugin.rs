@@ -8,7 +8,8 @@ use testkit::proxy::Asked;
 use testkit::{Device, Proxy};
 
 use super::Subject;
-use crate::plugin_accounts::{allow, article};
+use crate::ada;
+use crate::plugin_accounts::article;
 
 pub(super) fn scene() -> Option<super::cases::Scene> {
     testkit::catalogue::built_in_files("devto")?;
@@ -29,7 +30,7 @@ impl Subject for Service {
     }
 
     fn connect(&self, device: &mut Device) -> String {
-        allow(device, &self.url);
+        ada::also_allow(device, &self.url);
         device.call("install_plugin", json!({ "plugin": "devto" })).unwrap();
         let connected = device.call("connect_plugin", json!({ "plugin": "devto", "fields": self.fields() })).unwrap();
         connected["account"].as_str().unwrap().to_owned()

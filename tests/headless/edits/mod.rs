@@ -8,21 +8,16 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use testkit::gotosocial::GoToSocial;
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::{BlueskyPerson, Device, Fault, HandClock, until};
 
-use crate::ada::{self, LONG, Program};
+use crate::ada::{self, LONG, Program, ask};
 use crate::servers_or_skip;
 
 fn computer() -> (tempfile::TempDir, Arc<HandClock>, Inside) {
-    let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-    let app = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+    let (folder, _, clock, app) = ada::start();
     ada::make_vault(&app);
     (folder, clock, app)
-}
-
-fn ask(app: &impl Program, command: &str, body: Value) -> Value {
-    app.call(command, body).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
 }
 
 fn publish(app: &impl Program, content: &Value, accounts: &[&str]) -> String {

@@ -7,8 +7,8 @@ use testkit::x::X;
 use testkit::{scripted, until};
 
 use super::{collect, connect, find, listed, says};
-use crate::ada::LONG;
-use crate::metrics::{Computer, ask, publish, texts};
+use crate::ada::{LONG, ask};
+use crate::metrics::{Computer, publish, texts};
 
 #[test]
 fn messages_are_grouped_by_thread_and_person_and_follow_edits_and_deletions() {

@@ -5,7 +5,8 @@ use serde_json::{Value, json};
 use testkit::scripted;
 
 use super::{collect, connect, find, says};
-use crate::metrics::{Computer, ask};
+use crate::ada::ask;
+use crate::metrics::Computer;
 use crate::reports::pdf_text;
 
 #[test]

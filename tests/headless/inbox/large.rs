@@ -9,7 +9,8 @@ use sqlx::{Connection as _, SqliteConnection};
 use testkit::suite::{paired_ratio, size};
 
 use super::{collect, connect, says};
-use crate::metrics::{Computer, ask};
+use crate::ada::ask;
+use crate::metrics::Computer;
 
 /// Copies the only conversation until there are `$1`, each with one message. One in five is open.
 const COPY: [&str; 3] = [
@@ -27,7 +28,7 @@ const COPY: [&str; 3] = [
 ];
 const TEXT: &str = "Are rye, spelt and emmer back on Friday, and can I reserve two loaves for the afternoon?";
 
-pub(super) fn execute(profile: &Path, statements: &[&'static str], value: i64) {
+pub fn execute(profile: &Path, statements: &[&'static str], value: i64) {
     testkit::block_on(async {
         let options = SqliteConnectOptions::new().filename(profile.join("sendoff.db"));
         let mut database = SqliteConnection::connect_with(&options).await.unwrap();

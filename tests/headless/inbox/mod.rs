@@ -2,7 +2,7 @@
 
 mod collect;
 mod insights;
-mod large;
+pub mod large;
 mod sorting;
 mod team;
 mod work;
@@ -10,8 +10,8 @@ mod work;
 use serde_json::{Value, json};
 use testkit::gotosocial::GoToSocial;
 
-use crate::ada::Program;
-use crate::metrics::{ask, texts};
+use crate::ada::{Program, ask};
+use crate::metrics::texts;
 
 /// An account that is read only on request.
 pub fn connect(program: &impl Program) -> (GoToSocial, String) {

@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use super::{collect, connect, find, listed, says, update};
-use crate::ada;
-use crate::metrics::{Computer, ask};
+use crate::ada::{self, ask};
+use crate::metrics::Computer;
 
 #[test]
 fn sorting_says_why_learns_from_a_correction_and_hides_nothing() {

@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 use testkit::scripted;
 
 use super::{collect, connect, find, listed, says, update};
-use crate::metrics::{Computer, ask, texts};
+use crate::ada::ask;
+use crate::metrics::{Computer, texts};
 use crate::privacy::holding;
 
 #[test]

@@ -4,8 +4,6 @@ use std::path::Path;
 use std::time::Instant;
 
 use serde_json::json;
-use sqlx::sqlite::SqliteConnectOptions;
-use sqlx::{Connection as _, SqliteConnection};
 use testkit::suite::{paired_ratio, size};
 
 use super::{Computer, ask};
@@ -34,14 +32,7 @@ const FILL: [&str; 3] = [
 
 /// Adds so many posts with ten samples each to the accounts of a workspace.
 pub fn fill(profile: &Path, posts: i64) {
-    testkit::block_on(async {
-        let options = SqliteConnectOptions::new().filename(profile.join("sendoff.db"));
-        let mut database = SqliteConnection::connect_with(&options).await.unwrap();
-        for sql in FILL {
-            sqlx::query(sql).bind(posts).execute(&mut database).await.unwrap();
-        }
-        database.close().await.unwrap();
-    });
+    crate::inbox::large::execute(profile, &FILL, posts);
 }
 
 fn workspace(posts: i64) -> Computer {

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use testkit::HandClock;
 use testkit::inside::{Ground, Inside};
 
-use crate::ada::{self, Program};
+use crate::ada::{self, Program, ask};
 
 /// One person's computer, with a vault that opens by itself.
 pub struct Computer {
@@ -29,8 +29,7 @@ pub struct Computer {
 
 impl Computer {
     pub fn new() -> Self {
-        let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
-        let program = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let (folder, ground, clock, program) = ada::start();
         let made = ask(&program, "create_vault", json!({ "protection": { "protection": "keyring" } }));
         ask(&program, "confirm_recovery_key", json!({ "key": made["key"] }));
         Self { program, clock, ground, folder }
@@ -42,10 +41,6 @@ impl Computer {
         meanwhile(&self.clock, self.folder.path());
         Self { program: Inside::start(self.folder.path(), &self.ground, &self.clock).unwrap(), ..self }
     }
-}
-
-pub fn ask(program: &impl Program, command: &str, body: Value) -> Value {
-    program.call(command, body).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
 }
 
 /// Returns the post's id, and its first part on the network.

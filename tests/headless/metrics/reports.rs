@@ -17,9 +17,9 @@ fn a_second_member_reports_the_exact_counts() {
     // a server of its own, so that the account has no posts from other tests
     let mastodon = Mastodon::start(&root, "mastodon-metrics");
     let (ada, ben) = bakery(&server);
-    let mut settings = ada.ask("get_program", json!({}))["settings"].take();
-    settings["private_servers"] = json!([exceptions(&mastodon.url), vec![server.exception()]].concat());
-    ada.ask("change_settings", json!({ "settings": settings }));
+    ada::change_settings(&ada, |settings| {
+        settings["private_servers"] = json!([exceptions(&mastodon.url), vec![server.exception()]].concat())
+    });
     let account = ada::connect_in_browser(&ada, ada::mastodon_request(&mastodon.url, None), "ada", "").unwrap();
     let (_, remote) = publish(&ada, &account, "Rye is back.");
     let id = remote["id"].as_str().unwrap();

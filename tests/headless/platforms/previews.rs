@@ -20,8 +20,7 @@ fn column(program: &impl Program, field: &str) -> Vec<Value> {
 }
 
 fn manual_account(program: &impl Program) -> String {
-    let request = json!({ "network": "instagram", "handle": "bakery", "url": "", "premium": false, "account": null });
-    program.call("add_by_hand", request).unwrap()["account"].as_str().unwrap().to_owned()
+    ada::add_manual(program, "instagram", "bakery").as_str().unwrap().to_owned()
 }
 
 fn plan(program: &impl Program, account: &str, text: &str, hours: i64) -> String {

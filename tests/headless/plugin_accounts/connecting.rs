@@ -1,7 +1,7 @@
 use serde_json::json;
 use testkit::plugin_services::Service;
 
-use super::{Fixture, allow};
+use super::Fixture;
 use crate::ada;
 
 #[test]
@@ -26,7 +26,7 @@ fn a_key_connects_one_account_and_each_mistake_is_explained() {
     f.fails("switch_to_manual", json!({ "account": account }), "only through the plug-in");
     // the same user number on another site is somebody else
     let other = Service::start("devto");
-    allow(&f.app, &other.url);
+    ada::also_allow(&f.app, &other.url);
     let elsewhere = json!({ "plugin": "devto", "fields": other.fields(), "reconnect": account });
     f.fails("connect_plugin", elsewhere, "account");
 

@@ -10,15 +10,9 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
 use testkit::plugin_services::Service;
-use testkit::{HandClock, servers, until};
+use testkit::{HandClock, until};
 
-use crate::ada::{self, LONG, Program};
-
-pub fn allow(program: &impl Program, url: &str) {
-    let mut settings = program.call("get_program", json!({})).unwrap()["settings"].take();
-    settings["private_servers"].as_array_mut().unwrap().extend(servers::exceptions(url).into_iter().map(Value::from));
-    program.call("change_settings", json!({ "settings": settings })).unwrap();
-}
+use crate::ada::{self, LONG};
 
 /// For dev.to, with the text as its title.
 pub fn article(text: &str) -> Value {
@@ -42,7 +36,7 @@ impl Fixture {
         let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
         let (app, server) = (Inside::start(folder.path(), &Ground::default(), &clock).unwrap(), Service::start(plugin));
         ada::make_vault(&app);
-        allow(&app, &server.url);
+        ada::also_allow(&app, &server.url);
         app.call("install_plugin", json!({ "plugin": plugin })).unwrap();
         Some(Self {
             request: json!({ "plugin": plugin, "fields": server.fields() }),

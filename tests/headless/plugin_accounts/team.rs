@@ -2,7 +2,7 @@ use serde_json::{Value, json};
 use testkit::plugin_services::Service;
 use testkit::{Fault, TeamServer, until};
 
-use super::{allow, article};
+use super::article;
 use crate::ada::{self, LONG};
 use crate::approvals::covers_everything;
 use crate::entrusted::until_published_by;
@@ -14,8 +14,8 @@ fn a_member_without_the_plugin_writes_and_the_publisher_sends_once_after_approva
     let ((owner, ben), office, devto) = (bakery(&server), Laptop::new("Office", &server), Service::start("devto"));
     office.registers(&server);
     joins(&owner, &office, &server, "administrator");
-    allow(&owner, &devto.url);
-    allow(&office, &devto.url);
+    ada::also_allow(&owner, &devto.url);
+    ada::also_allow(&office, &devto.url);
     office.ask("offer_publishing", json!({ "name": "Office" }));
     office.settles();
 

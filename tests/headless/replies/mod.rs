@@ -12,7 +12,7 @@ use testkit::gotosocial::GoToSocial;
 use testkit::inside::{Ground, Inside};
 use testkit::{HandClock, until, until_is};
 
-use crate::ada::{self, Program};
+use crate::ada::{self, Program, ask};
 use crate::teams::PATIENCE;
 
 struct Computer {
@@ -24,8 +24,7 @@ struct Computer {
 
 impl Computer {
     fn new() -> Self {
-        let (folder, ground, clock) = (tempfile::tempdir().unwrap(), Ground::default(), Arc::new(HandClock::real()));
-        let app = Inside::start(folder.path(), &ground, &clock).unwrap();
+        let (folder, ground, clock, app) = ada::start();
         ada::make_vault(&app);
         Self { app, clock, ground, folder }
     }
@@ -36,10 +35,6 @@ impl Computer {
         ask(&app, "unlock_vault", json!({ "passphrase": ada::PASSPHRASE }));
         Self { app, ..self }
     }
-}
-
-fn ask(app: &impl Program, command: &str, body: Value) -> Value {
-    app.call(command, body).unwrap_or_else(|failure| panic!("{command}: {failure:?}"))
 }
 
 /// Collects until a conversation ends with these words, and returns its id.

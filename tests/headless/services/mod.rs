@@ -12,16 +12,14 @@ use std::time::Duration;
 use domain::network::Network;
 use domain::service::Service;
 use serde_json::{Value, json};
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::services::{KEY, ServiceServer};
 use testkit::{Fault, HandClock, until};
 
 use crate::ada::{self, LONG, Program};
 
 pub fn allow(program: &impl Program, server: &ServiceServer) {
-    let mut settings = program.call("get_program", json!({})).unwrap()["settings"].take();
-    server.allow_in(&mut settings);
-    program.call("change_settings", json!({ "settings": settings })).unwrap();
+    ada::change_settings(program, |settings| server.allow_in(settings));
 }
 
 struct Fixture {
@@ -33,8 +31,7 @@ struct Fixture {
 
 impl Fixture {
     fn new(service: Service) -> Self {
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let app = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, app) = ada::start();
         let server = ServiceServer::start(service);
         ada::make_vault(&app);
         allow(&app, &server);

@@ -13,7 +13,7 @@ use plugin_host::{Plugin, conformance};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::catalogue::built_in_files;
-use testkit::inside::{Ground, Inside};
+use testkit::inside::Inside;
 use testkit::servers::exceptions;
 use testkit::{HandClock, block_on, browser, picture, until};
 
@@ -31,8 +31,7 @@ impl Laptop {
     /// It may reach these servers.
     fn new(plugin: &'static str, servers: &[&str]) -> Option<Self> {
         built_in_files(plugin)?;
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let program = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, program) = ada::start();
         ada::make_vault(&program);
         let laptop = Self { program, clock, plugin, _folder: folder };
         let mut settings = laptop.call("get_program", json!({}))["settings"].take();

@@ -24,8 +24,7 @@ struct Laptop {
 
 impl Laptop {
     fn new() -> Self {
-        let (folder, clock) = (tempfile::tempdir().unwrap(), Arc::new(HandClock::real()));
-        let app = Inside::start(folder.path(), &Ground::default(), &clock).unwrap();
+        let (folder, _, clock, app) = ada::start();
         ada::make_vault(&app);
         Self { app, clock, folder }
     }

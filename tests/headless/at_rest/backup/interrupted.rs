@@ -10,8 +10,7 @@ use testkit::{Device, suite, until};
 
 use super::super::{MARK, Marked, PATIENCE, laptop, search};
 use super::{Computer, Drive, new_key, refused, size};
-use crate::ada;
-use crate::metrics::ask;
+use crate::ada::{self, ask};
 
 fn new_laptop() -> Device {
     let mut device = Device::new();

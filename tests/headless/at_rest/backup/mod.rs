@@ -14,8 +14,7 @@ use testkit::s3::S3;
 use testkit::{Failure, HandClock, TeamServer, until};
 
 use super::{Marked, PATIENCE, files, search, state};
-use crate::ada::Program;
-use crate::metrics::ask;
+use crate::ada::{Program, ask};
 
 const DAY: Duration = Duration::from_secs(86_400);
 

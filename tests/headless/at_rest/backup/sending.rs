@@ -8,8 +8,7 @@ use testkit::gotosocial::GoToSocial;
 use testkit::{BlueskyPerson, until};
 
 use super::{Computer, Drive, PATIENCE, refused};
-use crate::ada::{self, Program};
-use crate::metrics::ask;
+use crate::ada::{self, Program, ask};
 use crate::servers_or_skip;
 
 fn scheduled(program: &impl Program, account: &str, texts: &[&str], ahead_s: i64) -> String {

@@ -1,6 +1,6 @@
 //! Whatever text a client puts into a mutation has a bound.
 
-use domain::account::{Account, Health, Limits, Profile, SignIn};
+use domain::account::{Account, Limits, Profile, SignIn};
 use domain::id::{AccountId, JobId, MediaId, OrganisationId, PersonId, PostId};
 use domain::job::{Decision, Job, Lookup, Outcome, Reason, Remote};
 use domain::media::{Media, MediaType};
@@ -54,21 +54,8 @@ fn profile(text: &str) -> Profile {
 }
 
 fn account(profile: Profile, server: &str) -> Account {
-    Account {
-        id: AccountId::new(Uuid::from_u128(3)),
-        network: Network::Mastodon,
-        server: server.to_owned(),
-        sign_in: SignIn::OAuth,
-        profile,
-        health: Health::Healthy,
-        ends_at: None,
-        checked_at: Timestamp::UNIX_EPOCH,
-        grace_s: 60,
-        remote_scheduling: false,
-        removed: false,
-        sample: false,
-        created_at: Timestamp::UNIX_EPOCH,
-    }
+    let usual = crate::office::account(3, Network::Mastodon);
+    Account { server: server.to_owned(), sign_in: SignIn::OAuth, profile, grace_s: 60, ..usual }
 }
 
 fn media(change: impl FnOnce(&mut Media)) -> Media {

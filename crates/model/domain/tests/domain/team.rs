@@ -1,8 +1,8 @@
 //! Who may do what in an organisation, for every mutation and every role; and that nobody reaches beyond their personas.
 
-use domain::account::{Account, Health, Limits, Profile, SignIn};
+use domain::account::{Account, Health, SignIn};
 use domain::comment::Comment;
-use domain::id::{AccountId, CommentId, OrganisationId, PersonId, PersonaId, PostId, PublisherId, RoleId, SnippetId};
+use domain::id::{AccountId, CommentId, OrganisationId, PersonaId, PostId, PublisherId, RoleId, SnippetId};
 use domain::mutation::{PartKeys, PostsChange, When};
 use domain::network::Network;
 use domain::people::PersonaText;
@@ -12,6 +12,8 @@ use domain::team::{Member, Membership, OwnRole, Permission, Personas, Right, Rol
 use domain::{Context, Home, Key, Mutation, Record, Reject, Scope, Step, WorkingSet};
 use jiff::Timestamp;
 use uuid::Uuid;
+
+use crate::office::person;
 
 const ADA: u128 = 1;
 const BEN: u128 = 2;
@@ -28,10 +30,6 @@ fn id(number: u128) -> Uuid {
     Uuid::from_u128(number)
 }
 
-fn person(number: u128) -> PersonId {
-    PersonId::new(id(number))
-}
-
 fn persona(number: u128) -> PersonaId {
     PersonaId::new(id(number))
 }
@@ -45,28 +43,7 @@ fn organisation() -> OrganisationId {
 }
 
 fn account(number: u128) -> Account {
-    let now = Timestamp::UNIX_EPOCH;
-    Account {
-        id: AccountId::new(id(number)),
-        network: Network::Bluesky,
-        server: "https://bsky.social".to_owned(),
-        sign_in: SignIn::ByHand,
-        profile: Profile {
-            remote_id: number.to_string(),
-            handle: String::new(),
-            display_name: String::new(),
-            url: String::new(),
-            limits: Limits::Bluesky,
-        },
-        health: Health::Healthy,
-        ends_at: None,
-        checked_at: now,
-        grace_s: 60,
-        remote_scheduling: false,
-        removed: false,
-        sample: false,
-        created_at: now,
-    }
+    Account { sign_in: SignIn::ByHand, grace_s: 60, ..crate::office::account(number, Network::Bluesky) }
 }
 
 fn draft(speaker: Option<u128>, through: Option<u128>) -> Draft {

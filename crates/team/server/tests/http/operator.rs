@@ -3,7 +3,6 @@
 use std::process::Command;
 
 use reqwest::Method;
-use secrecy::ExposeSecret as _;
 use serde_json::Value;
 
 use crate::both;
@@ -12,17 +11,7 @@ use crate::stage::{Device, Stage, address, until};
 
 /// What the program prints, or why it does nothing.
 fn person(stage: &Stage, words: &[&str]) -> Result<Vec<Value>, String> {
-    let config = &stage.app.config;
-    let mut program = Command::new(env!("CARGO_BIN_EXE_sendoff-server"));
-    program.arg("--data").arg(&config.data);
-    if let Some(serving) = &config.database_url {
-        program.env("SENDOFF_DATABASE_URL", serving.expose_secret());
-    }
-    let output = program.arg("person").args(words).output().unwrap();
-    if !output.status.success() {
-        return Err(String::from_utf8(output.stderr).unwrap());
-    }
-    let text = String::from_utf8(output.stdout).unwrap();
+    let text = crate::plans::operator(stage, &[&["person"], words].concat())?;
     Ok(text.lines().map(|line| serde_json::from_str(line).unwrap()).collect())
 }
 

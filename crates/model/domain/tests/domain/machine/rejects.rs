@@ -16,6 +16,7 @@ use domain::team::{Member, Membership, Organisation, OwnRole, Personas, Role};
 use domain::{Context, Key, Mutation, Record, Reject, Step, WorkingSet};
 
 use super::desk::{BLUESKY, Desk, MASTODON, desk, draft, never_sent};
+use crate::office::person;
 
 macro_rules! rejects {
     ($($story:ident: $variant:ident <- $tell:expr;)+) => {
@@ -460,10 +461,6 @@ fn each_step_starts_only_where_it_may() {
         }
     }
     assert!(!Cancelled.is_open());
-}
-
-fn person(number: u128) -> PersonId {
-    PersonId::new(uuid::Uuid::from_u128(number))
 }
 
 /// What an organisation answers: its owner is 1, an administrator 2, a creator 3, and nobody knows 4.

@@ -8,22 +8,20 @@ mod words;
 mod writers;
 
 use domain::hash::ContentHash;
-use domain::id::{OrganisationId, PersonId, PostId};
+use domain::id::{OrganisationId, PostId};
 use domain::mutation::{PartKeys, Since, When};
 use domain::post::{Content, Draft, Post, PostStatus};
 use domain::team::{Personas, Role};
 use domain::{Context, Key, Mutation, Record, Reject, Step, WorkingSet};
 use uuid::Uuid;
 
+use crate::office::person;
+
 const ORGANISATION: OrganisationId = OrganisationId::new(Uuid::from_u128(9));
 const NOW: jiff::Timestamp = jiff::Timestamp::constant(1_796_000_000, 0);
 const ADA: u128 = 1;
 const BEN: u128 = 2;
 const KEYS: PartKeys = PartKeys { micros: 1, clock_id: 1 };
-
-fn person(number: u128) -> PersonId {
-    PersonId::new(Uuid::from_u128(number))
-}
 
 fn post() -> PostId {
     PostId::new(Uuid::from_u128(7))
