@@ -12,26 +12,16 @@ use domain::network::Network;
 
 const TABLE: &str = "account";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "account")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub id: String,
-        pub network: String,
-        pub server: String,
-        pub remote_id: String,
-        pub removed: bool,
-        pub created_at: i64,
-        pub data: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "account",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: String,
+    pub network: String,
+    pub server: String,
+    pub remote_id: String,
+    pub removed: bool,
+    pub created_at: i64,
+    pub data: String,
 }
 
 impl row::Model {

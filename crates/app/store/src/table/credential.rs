@@ -13,23 +13,13 @@ use crate::time::{instant, micros};
 
 const TABLE: &str = "credential";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "credential")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub account: String,
-        pub sealed: Vec<u8>,
-        pub key_version: i64,
-        pub updated_at: i64,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "credential",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub account: String,
+    pub sealed: Vec<u8>,
+    pub key_version: i64,
+    pub updated_at: i64,
 }
 
 /// What lets this device speak for an account, sealed before it comes here: the store never sees it open.

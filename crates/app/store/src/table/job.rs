@@ -14,31 +14,21 @@ use crate::time::micros;
 
 const TABLE: &str = "job";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "job")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub id: String,
-        pub post: String,
-        pub account: String,
-        pub state: String,
-        pub due_at: i64,
-        pub not_before: Option<i64>,
-        pub deadline: Option<i64>,
-        pub lease_until: Option<i64>,
-        pub wake_at: Option<i64>,
-        pub finished_at: Option<i64>,
-        pub hash: String,
-        pub data: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "job",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: String,
+    pub post: String,
+    pub account: String,
+    pub state: String,
+    pub due_at: i64,
+    pub not_before: Option<i64>,
+    pub deadline: Option<i64>,
+    pub lease_until: Option<i64>,
+    pub wake_at: Option<i64>,
+    pub finished_at: Option<i64>,
+    pub hash: String,
+    pub data: String,
 }
 
 impl row::Model {

@@ -7,24 +7,14 @@ use crate::mutate::JobLogEntry;
 use crate::store::Store;
 use crate::time::{instant, micros};
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "job_log")]
-    pub struct Model {
-        #[sea_orm(primary_key)]
-        pub n: i64,
-        pub job: String,
-        pub at: i64,
-        pub step: String,
-        pub detail: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "job_log",
+    #[sea_orm(primary_key)]
+    pub n: i64,
+    pub job: String,
+    pub at: i64,
+    pub step: String,
+    pub detail: String,
 }
 
 /// Rows of one statement: far below the 32,766 values that SQLite binds.

@@ -15,27 +15,17 @@ use crate::time::{instant, micros};
 
 const TABLE: &str = "media";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "media")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub id: String,
-        pub kind: String,
-        pub width: i64,
-        pub height: i64,
-        pub bytes: i64,
-        pub created_at: i64,
-        pub deleted: bool,
-        pub data: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "media",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: String,
+    pub kind: String,
+    pub width: i64,
+    pub height: i64,
+    pub bytes: i64,
+    pub created_at: i64,
+    pub deleted: bool,
+    pub data: String,
 }
 
 impl row::Model {

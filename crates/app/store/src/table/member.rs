@@ -13,24 +13,14 @@ use crate::time::micros;
 
 const TABLE: &str = "member";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "member")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub person: String,
-        pub active: bool,
-        pub joined_at: i64,
-        pub updated_at: i64,
-        pub data: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "member",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub person: String,
+    pub active: bool,
+    pub joined_at: i64,
+    pub updated_at: i64,
+    pub data: String,
 }
 
 impl row::Model {

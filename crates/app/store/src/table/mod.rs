@@ -1,5 +1,23 @@
 //! One file per table: its private row, what is written to it, what is asked of it.
 
+/// Declares the module `row`: the SeaORM entity of a table without relations.
+macro_rules! entity {
+    ($table:literal, $($columns:tt)+) => {
+        mod row {
+            use sea_orm::entity::prelude::*;
+
+            #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+            #[sea_orm(table_name = $table)]
+            pub struct Model { $($columns)+ }
+
+            #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+            pub enum Relation {}
+
+            impl ActiveModelBehavior for ActiveModel {}
+        }
+    };
+}
+
 pub(crate) mod account;
 pub(crate) mod credential;
 mod document;

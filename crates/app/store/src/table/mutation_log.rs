@@ -25,28 +25,18 @@ const WORD: usize = 8;
 /// would leave those letters.
 const MAKES: &str = "create_post";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "mutation_log")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub seq: i64,
-        pub began_at: i64,
-        pub at: i64,
-        pub actor: String,
-        pub name: String,
-        pub subject: Option<String>,
-        pub data: String,
-        pub inverse: Option<String>,
-        pub undoes: Option<i64>,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "mutation_log",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub seq: i64,
+    pub began_at: i64,
+    pub at: i64,
+    pub actor: String,
+    pub name: String,
+    pub subject: Option<String>,
+    pub data: String,
+    pub inverse: Option<String>,
+    pub undoes: Option<i64>,
 }
 
 /// A mutation that was done, as the log remembers it.

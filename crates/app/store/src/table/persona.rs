@@ -11,25 +11,15 @@ use crate::time::micros;
 
 const TABLE: &str = "persona";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "persona")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub id: String,
-        pub name: String,
-        pub deleted: bool,
-        pub created_at: i64,
-        pub updated_at: i64,
-        pub data: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "persona",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: String,
+    pub name: String,
+    pub deleted: bool,
+    pub created_at: i64,
+    pub updated_at: i64,
+    pub data: String,
 }
 
 impl row::Model {

@@ -25,24 +25,14 @@ macro_rules! plain {
             use crate::table::{from_json, to_json};
             use crate::time::micros;
 
-            mod row {
-                use sea_orm::entity::prelude::*;
-
-                #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-                #[sea_orm(table_name = $table)]
-                pub struct Model {
-                    #[sea_orm(primary_key, auto_increment = false)]
-                    pub id: String,
-                    pub deleted: bool,
-                    pub created_at: i64,
-                    pub updated_at: i64,
-                    pub data: String,
-                }
-
-                #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-                pub enum Relation {}
-
-                impl ActiveModelBehavior for ActiveModel {}
+            entity! {
+                $table,
+                #[sea_orm(primary_key, auto_increment = false)]
+                pub id: String,
+                pub deleted: bool,
+                pub created_at: i64,
+                pub updated_at: i64,
+                pub data: String,
             }
 
             impl row::Model {
@@ -80,6 +70,7 @@ macro_rules! plain {
                 ///
                 /// # Errors
                 /// The database cannot be read.
+                #[boxed::boxed]
                 pub async fn $all(&self) -> Result<Vec<$record>, StoreError> {
                     let rows = row::Entity::find()
                         .filter(row::Column::Deleted.eq(false))

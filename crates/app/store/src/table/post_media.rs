@@ -7,22 +7,12 @@ use sea_orm::{QuerySelect, Set};
 use crate::error::StoreError;
 use crate::table::post::AT_ONCE;
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "post_media")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub post: String,
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub media: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "post_media",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub post: String,
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub media: String,
 }
 
 /// Keeps which files posts use. Typing does not change them, so mostly nothing is written.

@@ -7,23 +7,13 @@ use sea_orm::{QuerySelect, Set};
 use crate::error::StoreError;
 use crate::table::post::AT_ONCE;
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "post_target")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub post: String,
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub account: String,
-        pub position: i64,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "post_target",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub post: String,
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub account: String,
+    pub position: i64,
 }
 
 /// Keeps the accounts of posts. Typing does not change them, so mostly nothing is written.

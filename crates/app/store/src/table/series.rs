@@ -11,24 +11,14 @@ use crate::time::micros;
 
 const TABLE: &str = "series";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "series")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub id: String,
-        pub ended: bool,
-        pub created_at: i64,
-        pub updated_at: i64,
-        pub data: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "series",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: String,
+    pub ended: bool,
+    pub created_at: i64,
+    pub updated_at: i64,
+    pub data: String,
 }
 
 impl row::Model {

@@ -9,21 +9,11 @@ use crate::table::{from_json, to_json};
 
 const TABLE: &str = "setting";
 
-mod row {
-    use sea_orm::entity::prelude::*;
-
-    #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
-    #[sea_orm(table_name = "setting")]
-    pub struct Model {
-        #[sea_orm(primary_key, auto_increment = false)]
-        pub name: String,
-        pub value: String,
-    }
-
-    #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
-    pub enum Relation {}
-
-    impl ActiveModelBehavior for ActiveModel {}
+entity! {
+    "setting",
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub name: String,
+    pub value: String,
 }
 
 impl Store {
