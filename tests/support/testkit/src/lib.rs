@@ -22,6 +22,7 @@ pub mod plugin_services;
 pub mod prism;
 pub mod programs;
 pub mod services;
+pub mod stripe;
 pub mod teams;
 pub mod text_models;
 pub mod wat_plugins;
@@ -32,7 +33,7 @@ pub mod x;
 
 pub use clock::HandClock;
 pub use device::{Device, Failure};
-pub use fakes::{app_view, browser, http, people, postgres, process, proxy, s3, scripted, servers, stripe, wait};
+pub use fakes::{app_view, browser, http, people, postgres, process, proxy, s3, scripted, servers, wait};
 pub use http::block_on;
 pub use people::{BlueskyPerson, PASSWORD};
 pub use proxy::{Asked, Fault, Proxy};

@@ -54,7 +54,8 @@ pub(super) fn ghost(state: &mut State, request: &Request) -> Response {
 /// It doesn't check the password. The full suite also runs a real WordPress.
 pub(super) fn wordpress(state: &mut State, request: &Request) -> Response {
     let raw = |key: &str| json!({ "raw": request.json()[key] });
-    let post = |id| json!({ "id": id, "link": "https://site.example/rye", "title": raw("title"), "content": raw("content") });
+    let post =
+        |id| json!({ "id": id, "link": "https://site.example/rye", "title": raw("title"), "content": raw("content") });
     match (request.method.as_str(), request.parameter("rest_route").trim_start_matches("/wp/v2/")) {
         ("GET", "users/me") => ok(json!({ "id": 2, "username": "ada", "capabilities": { "publish_posts": true } })),
         ("POST", "media") => state.upload(request.part("file"), json!({ "id": 4 })),

@@ -27,7 +27,6 @@ use crate::http::runtime;
 use crate::postgres::{Addresses, Cluster};
 use crate::proxy::Proxy;
 use crate::servers::free_port;
-use crate::stripe::{KEY, WEBHOOK_SECRET};
 pub use pages::allow_app;
 pub use provider::IdentityProvider;
 
@@ -186,9 +185,7 @@ impl TeamServer {
     /// It does not start again.
     pub fn sells_plans(&mut self, stripe: &crate::stripe::Stripe) {
         self.stop();
-        let settings =
-            server::config::Stripe::new(Some(&stripe.url.parse().unwrap()), KEY.into(), WEBHOOK_SECRET.into()).unwrap();
-        self.config.stripe = Some(settings);
+        self.config.stripe = Some(stripe.settings());
         let file = self.folder.path().join("plans.toml");
         std::fs::write(&file, crate::stripe::PLANS).expect("a file");
         let apply = server::plans::operator::PlanCommand::Apply { file };
