@@ -40,8 +40,8 @@ fn prepare(release: bool) -> Result<PathBuf> {
 }
 
 fn announce_first_build() {
-    // docs/performance.md has the measurement. A slow or busy processor takes twice as long
-    const CPU_MINUTES: usize = 24;
+    // docs/performance.md has the measurement. A slow or busy processor can take twice as long
+    const CPU_MINUTES: usize = 33;
     // our largest crates wait for one another, so more cores than this gain little
     const USEFUL_CORES: usize = 6;
     let cores = std::thread::available_parallelism().map_or(2, usize::from);
