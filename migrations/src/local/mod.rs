@@ -35,13 +35,15 @@ mod m0028_fact_embeddings;
 mod m0029_listening_and_embeddings;
 mod m0030_plugins;
 mod m0031_inbox_search;
+mod m0032_owners;
+mod m0033_posts_by_owner;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 31] = [
+pub const STEPS: [Sql; 33] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -73,6 +75,8 @@ pub const STEPS: [Sql; 31] = [
     m0029_listening_and_embeddings::MIGRATION,
     m0030_plugins::MIGRATION,
     m0031_inbox_search::MIGRATION,
+    m0032_owners::MIGRATION,
+    m0033_posts_by_owner::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -48,7 +48,8 @@ macro_rules! commands {
             remote_scheduling::ListRemoteWarnings => Vec<remote_scheduling::Sender>, "list_remote_warnings", Reads[Program, Accounts, Posts, Jobs, Team];
             remote_scheduling::SyncRemoteSchedule => Vec<remote_scheduling::Sender>, "sync_remote_schedule", Writes[Posts, Jobs];
             remote_scheduling::AbandonRemoteCopy => (), "abandon_remote_copy", Writes[Posts, Jobs];
-            accounts::RemoveAccount => accounts::AccountRemoved, "remove_account", Writes[Accounts, Personas, Jobs];
+            accounts::PreviewAccountRemoval => accounts::AccountRemoval, "preview_account_removal", Reads[Accounts];
+            accounts::RemoveAccount => program::Saved, "remove_account", Writes[Accounts, Personas, Jobs];
             // networks
             network::ListNetworks => Vec<network::NetworkView>, "list_networks", Reads[Program, Vault, Accounts];
             network::SaveAppKeys => (), "save_app_keys", Writes[Accounts];
@@ -82,8 +83,15 @@ macro_rules! commands {
             insights::GetBestTimes => insights::BestTimes, "get_best_times", Reads[Program, Metrics, Accounts, Personas, Documents];
             // personas
             personas::ListPersonas => Vec<personas::PersonaView>, "list_personas", Reads[Personas, Accounts, Posts];
-            personas::SavePersona => program::Saved, "save_persona", Writes[Personas];
-            personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas];
+            personas::SavePersona => program::Saved, "save_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
+            personas::ChoosePersona => (), "choose_persona", Writes[];
+            personas::ListPersonaSummaries => Vec<personas::PersonaSummary>, "list_persona_summaries", Reads[Program, Personas, Accounts, Posts, Jobs, Inbox];
+            personas::GetPersonaBrand => domain::document::persona_brand::PersonaBrand, "get_persona_brand", Reads[Documents];
+            personas::SavePersonaBrand => program::Saved, "save_persona_brand", Writes[Documents, Media];
+            personas::ListFonts => Vec<String>, "list_fonts", Reads[];
+            owners::AssignPersona => program::Saved, "assign_persona", Writes[Media, Ideas, Entries, Documents, Trends, Listening];
+            owners::ListShared => owners::SharedData, "list_shared", Reads[Personas, Accounts, Posts, Queues, Snippets, Media, Ideas, Entries, Documents];
+            personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
             // facts
             facts::ListFacts => Vec<facts::FactView>, "list_facts", Reads[Documents];
             facts::GetFact => facts::FactView, "get_fact", Reads[Documents];
@@ -246,6 +254,7 @@ macro_rules! commands {
             replies::ListReplies => replies::ReplyList, "list_replies", Reads[Inbox, Posts, Jobs];
             replies::GetReplyForm => replies::ReplyForm, "get_reply_form", Reads[Inbox, Accounts, Snippets];
             replies::SaveReplyDraft => (), "save_reply_draft", Writes[];
+            replies::ImportReplyImage => posts::ImageTaken, "import_reply_image", Writes[Media];
             replies::CheckReply => replies::ReplyCount, "check_reply", Reads[];
             replies::DraftReply => assistant::Suggestions, "draft_reply", Writes[];
             replies::ActOnMessage => (), "act_on_message", Writes[Inbox];

@@ -7,6 +7,7 @@ use crate::id::AccountId;
 use crate::network::Network;
 use crate::network::descriptor::MediaTransport;
 use crate::network::plugin::{Destination, PluginName};
+use crate::owners::Owners;
 use crate::server::PdsLimits;
 use crate::service::Service;
 use crate::text::NetworkRules;
@@ -132,6 +133,8 @@ pub struct Account {
     pub removed: bool,
     /// An example account of the sample profile: it is shown, and it never publishes.
     pub sample: bool,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
 }
 

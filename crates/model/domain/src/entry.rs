@@ -5,6 +5,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::id::EntryId;
+use crate::owners::Owners;
 use crate::people::PersonaColor;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -49,6 +50,8 @@ pub struct Entry {
     pub id: EntryId,
     pub text: EntryText,
     pub deleted: bool,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::id::{BoardId, ColumnId, IdeaId, PersonId, PostId};
+use crate::owners::Owners;
 
 /// Everything that a person writes of an idea.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -27,6 +28,8 @@ pub struct Idea {
     /// What became of it.
     pub post: Option<PostId>,
     pub deleted: bool,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }

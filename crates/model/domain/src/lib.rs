@@ -40,6 +40,7 @@ pub mod merge;
 pub mod metrics;
 pub mod mutation;
 pub mod network;
+pub mod owners;
 pub mod people;
 pub mod plan;
 #[cfg(feature = "planted")]
@@ -68,6 +69,7 @@ pub mod witness;
 
 pub use apply::{Authority, Context, Edition, Step, apply, asked_guests, content_violations, draft_bounds, inverse};
 pub use mutation::Mutation;
+pub use owners::Owners;
 pub use record::{Key, Record, WorkingSet, WriteSet};
 pub use reject::Reject;
 pub use scope::{Home, Scope};

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::id::MediaId;
+use crate::owners::Owners;
 use crate::video::Video;
 
 pub use fit::{Crop, Fit, MadeFrom, Rect, Size};
@@ -133,6 +134,8 @@ pub struct Media {
     /// What it was made of, if it was made of another file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub made_from: Option<MadeFrom>,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
 }
 

@@ -14,6 +14,7 @@ use crate::id::{AccountId, DocumentId, MediaId, PersonId, PersonaId, PostId};
 use crate::language::LanguageCode;
 use crate::link_tags::LinkTags;
 use crate::network::options::Options;
+use crate::owners::Owners;
 use crate::schedule::Schedule;
 use crate::series::Place;
 use crate::short_links::ShortLinks;
@@ -488,6 +489,8 @@ pub struct Post {
     pub deliveries: Vec<AccountId>,
     /// A deleted post can be brought back; its jobs are cancelled.
     pub deleted: bool,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }

@@ -8,6 +8,7 @@ use jiff::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::id::{AccountId, PersonaId, QueueId};
+use crate::owners::Owners;
 use crate::schedule::{Fold, Schedule};
 
 /// A day of the week, spelled as RFC 5545 does.
@@ -70,6 +71,8 @@ pub struct Queue {
     pub id: QueueId,
     pub text: QueueText,
     pub deleted: bool,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }
@@ -129,7 +132,14 @@ mod tests {
             ..QueueText::default()
         };
         let (created_at, updated_at) = (Timestamp::UNIX_EPOCH, Timestamp::UNIX_EPOCH);
-        Queue { id: QueueId::new(uuid::Uuid::nil()), text, deleted: false, created_at, updated_at }
+        Queue {
+            id: QueueId::new(uuid::Uuid::nil()),
+            text,
+            deleted: false,
+            created_at,
+            updated_at,
+            owners: Default::default(),
+        }
     }
 
     #[test]

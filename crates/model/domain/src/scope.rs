@@ -5,15 +5,22 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::account::Account;
+use crate::document::Document;
+use crate::entry::Entry;
 use crate::id::{BadId, PersonId, PersonaId, PostId};
-use crate::post::Post;
+use crate::idea::Idea;
+use crate::media::Media;
+use crate::post::{Draft, Post};
 use crate::record::Record;
 use crate::reply::Privacy;
+use crate::series::Series;
 
 /// A part of an organisation's records. As text `org`, `persona:<id>`, `person:<id>` or `replies:<privacy>[:<persona>]`.
+/// A joint scope has several personas, joined by `+`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Scope {
-    /// What every member sees: members, personas, accounts, files, ideas, the calendar, and content without a persona.
+    /// What every member sees: the organisation, its members, and whatever belongs to no persona.
     Organisation,
     /// The content of a persona.
     Persona(PersonaId),
@@ -21,6 +28,29 @@ pub enum Scope {
     Person(PersonId),
     /// Replies to messages in the inbox, and edits of published posts. Clients before version 0.3 don't get these.
     Replies(Option<PersonaId>, Privacy),
+    /// What belongs to several personas. A member holds it with any one of them. The sync API doesn't name it (ADR 163).
+    Joint(Joint),
+}
+
+/// Two or more personas, in order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Joint {
+    personas: [PersonaId; Self::PERSONAS_MAX],
+    count: u8,
+    replies: Option<Privacy>,
+}
+
+impl Joint {
+    pub const PERSONAS_MAX: usize = 8;
+
+    fn personas(&self) -> &[PersonaId] {
+        self.personas.get(..usize::from(self.count)).unwrap_or_default()
+    }
+
+    /// The same scope for each persona alone.
+    pub fn parts(&self) -> impl Iterator<Item = Scope> {
+        self.personas().iter().map(|persona| Scope::of_all(&[*persona], self.replies))
+    }
 }
 
 impl fmt::Display for Scope {
@@ -31,6 +61,10 @@ impl fmt::Display for Scope {
             Self::Person(id) => write!(f, "person:{id}"),
             Self::Replies(None, privacy) => write!(f, "replies:{}", privacy.wire()),
             Self::Replies(Some(id), privacy) => write!(f, "replies:{}:{id}", privacy.wire()),
+            Self::Joint(joint) => {
+                joint.parts().take(1).try_for_each(|first| write!(f, "{first}"))?;
+                joint.personas().iter().skip(1).try_for_each(|id| write!(f, "+{id}"))
+            }
         }
     }
 }
@@ -39,6 +73,14 @@ impl FromStr for Scope {
     type Err = BadId;
 
     fn from_str(text: &str) -> Result<Self, BadId> {
+        if let Some((first, rest)) = text.split_once('+') {
+            let first: Self = first.parse()?;
+            let mut personas = vec![*first.personas().first().ok_or(BadId)?];
+            for id in rest.splitn(Joint::PERSONAS_MAX - 1, '+') {
+                personas.push(id.parse()?);
+            }
+            return personas.is_sorted_by(|a, b| a < b).then(|| Self::of_all(&personas, first.privacy())).ok_or(BadId);
+        }
         match text.split_once(':') {
             None if text == "org" => Ok(Self::Organisation),
             Some(("persona", id)) => id.parse().map(Self::Persona),
@@ -77,7 +119,44 @@ pub enum Home {
 
 impl Scope {
     pub const fn is_of_replies(self) -> bool {
-        matches!(self, Self::Replies(..))
+        self.privacy().is_some()
+    }
+
+    /// `None` unless it is a scope of replies.
+    pub const fn privacy(self) -> Option<Privacy> {
+        match self {
+            Self::Replies(_, privacy) => Some(privacy),
+            Self::Joint(joint) => joint.replies,
+            Self::Organisation | Self::Persona(_) | Self::Person(_) => None,
+        }
+    }
+
+    /// The scope of the same personas' ordinary content.
+    #[must_use]
+    pub fn without_privacy(self) -> Self {
+        if self.is_of_replies() { Self::of_all(self.personas(), None) } else { self }
+    }
+
+    pub fn personas(&self) -> &[PersonaId] {
+        match self {
+            Self::Persona(persona) | Self::Replies(Some(persona), _) => std::slice::from_ref(persona),
+            Self::Joint(joint) => joint.personas(),
+            Self::Organisation | Self::Person(_) | Self::Replies(None, _) => &[],
+        }
+    }
+
+    /// The scope of these sorted personas. Those past [`Joint::PERSONAS_MAX`] are left out.
+    pub const fn of_all(sorted: &[PersonaId], replies: Option<Privacy>) -> Self {
+        match (sorted, replies) {
+            ([] | [_], None) => Self::of(sorted.first().copied()),
+            ([] | [_], Some(privacy)) => Self::Replies(sorted.first().copied(), privacy),
+            _ => {
+                let count = if sorted.len() < Joint::PERSONAS_MAX { sorted.len() } else { Joint::PERSONAS_MAX };
+                let mut personas = [PersonaId::new(uuid::Uuid::nil()); Joint::PERSONAS_MAX];
+                personas.split_at_mut(count).0.copy_from_slice(sorted.split_at(count).0);
+                Self::Joint(Joint { personas, count: count as u8, replies })
+            }
+        }
     }
 
     /// What speaks as a persona lies with it; what speaks as none is everybody's.
@@ -89,36 +168,83 @@ impl Scope {
     }
 }
 
+impl Draft {
+    /// `None` for an ordinary post. An edit counts as a public reply.
+    pub(crate) const fn privacy(&self) -> Option<Privacy> {
+        match &self.reply_to {
+            Some(to) => Some(to.privacy()),
+            None if self.edit_of.is_some() => Some(Privacy::Public),
+            None => None,
+        }
+    }
+}
+
 impl Post {
     pub const fn scope(&self) -> Scope {
-        match &self.draft.reply_to {
-            Some(to) => Scope::Replies(self.draft.persona, to.privacy()),
-            None if self.draft.edit_of.is_some() => Scope::Replies(self.draft.persona, Privacy::Public),
-            None => Scope::of(self.draft.persona),
+        self.owners.scope(self.draft.persona, self.draft.privacy())
+    }
+}
+
+impl Series {
+    pub const fn scope(&self) -> Scope {
+        self.owners.scope(self.draft.persona, None)
+    }
+}
+
+impl Account {
+    pub const fn scope(&self) -> Scope {
+        self.owners.inclusive_scope()
+    }
+}
+
+impl Media {
+    pub const fn scope(&self) -> Scope {
+        self.owners.inclusive_scope()
+    }
+}
+
+impl Idea {
+    pub const fn scope(&self) -> Scope {
+        self.owners.scope(None, None)
+    }
+}
+
+impl Entry {
+    pub const fn scope(&self) -> Scope {
+        self.owners.scope(None, None)
+    }
+}
+
+impl Document {
+    pub const fn home(&self) -> Scope {
+        match (self.scope, self.kind.as_bytes()) {
+            (Scope::Organisation, b"audience") => self.owners.inclusive_scope(),
+            (Scope::Organisation, _) => self.owners.scope(None, None),
+            (named, _) => named,
         }
     }
 }
 
 impl Record {
+    /// There is no catch-all: a new kind of record must say whose it is.
     pub const fn home(&self) -> Home {
-        match self {
-            Self::Organisation(_)
-            | Self::Member(_)
-            | Self::Persona(_)
-            | Self::Account(_)
-            | Self::Media(_)
-            | Self::Idea(_)
-            | Self::Board(_)
-            | Self::Entry(_) => Home::Scope(Scope::Organisation),
-            Self::Person(person) => Home::Scope(Scope::Person(person.id)),
-            Self::Post(post) => Home::Scope(post.scope()),
-            Self::Series(series) => Home::Scope(Scope::of(series.draft.persona)),
-            Self::Queue(queue) => Home::Scope(Scope::of(queue.text.persona)),
-            Self::Snippet(snippet) => Home::Scope(Scope::of(snippet.text.persona)),
-            Self::Document(document) => Home::Scope(document.scope),
-            Self::Job(job) => Home::Post(job.post),
-            Self::Comment(comment) => Home::Post(comment.post),
-        }
+        Home::Scope(match self {
+            // shared on purpose; the board holds its columns' names and only the ids of ideas
+            Self::Organisation(_) | Self::Member(_) | Self::Board(_) => Scope::Organisation,
+            Self::Person(person) => Scope::Person(person.id),
+            Self::Persona(persona) => Scope::Persona(persona.id),
+            Self::Account(account) => account.scope(),
+            Self::Media(media) => media.scope(),
+            Self::Idea(idea) => idea.scope(),
+            Self::Entry(entry) => entry.scope(),
+            Self::Post(post) => post.scope(),
+            Self::Series(series) => series.scope(),
+            Self::Queue(queue) => queue.owners.scope(queue.text.persona, None),
+            Self::Snippet(snippet) => Scope::of(snippet.text.persona),
+            Self::Document(document) => document.home(),
+            Self::Job(job) => return Home::Post(job.post),
+            Self::Comment(comment) => return Home::Post(comment.post),
+        })
     }
 }
 

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::hash::ContentHash;
 use crate::id::{PersonId, PostId, SeriesId};
+use crate::owners::Owners;
 use crate::post::{Draft, Post};
 use crate::reject::Reject;
 use crate::schedule::{Fold, Schedule, ScheduleError};
@@ -75,6 +76,8 @@ pub struct Series {
     pub ended: bool,
     /// Why no more could be made at the last try.
     pub halted: Option<Box<Reject>>,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }

@@ -153,6 +153,7 @@ impl Member {
                 Scope::Organisation => true,
                 Scope::Persona(persona) => self.speaks_as(persona),
                 Scope::Person(person) => person == self.person,
+                Scope::Joint(joint) => joint.parts().any(|part| self.holds_with(part, own)),
                 Scope::Replies(persona, privacy) => {
                     self.holds(Scope::of(persona)) && privacy.permission().is_none_or(|one| self.role.permits(one, own))
                 }
@@ -161,8 +162,9 @@ impl Member {
 
     /// Sees what lies in this scope and does not change it, whatever the role lets them do elsewhere.
     pub fn only_sees(&self, scope: Scope) -> bool {
-        let (Scope::Persona(persona) | Scope::Replies(Some(persona), _)) = scope else { return false };
-        !self.holds_all() && self.view_only.contains(&persona)
+        let only_views = |persona: &PersonaId| self.view_only.contains(persona);
+        let mut held = scope.personas().iter().filter(|persona| self.speaks_as(**persona));
+        !self.holds_all() && scope.personas().iter().any(only_views) && held.all(only_views)
     }
 
     fn speaks_as(&self, persona: PersonaId) -> bool {
@@ -247,7 +249,7 @@ impl Mutation {
             Self::AddMember { .. } => Right::Admit,
             Self::Witness { what } if what.is_told() => Right::Leave,
             Self::Witness { .. } | Self::MoveWorkspace { .. } | Self::ProvisionMember { .. } => Right::Witness,
-            Self::Plan(crate::plan::Change::Set { .. }) => Right::Witness,
+            Self::Plan(crate::plan::Change::Set { .. }) | Self::UpdateOwners(_) => Right::Witness,
             Self::Plan(crate::plan::Change::CountAiRequest) => Right::Leave,
             Self::ChangeRole { .. } | Self::GrantPersonas { .. } | Self::RemoveMember { .. } => Right::Members,
             Self::PutRole { .. } | Self::DeleteRole { .. } => Right::Members,
@@ -324,6 +326,7 @@ impl Mutation {
             | Self::StartSeries { .. }
             | Self::DropSeries { .. }
             | Self::ExtendSeries { .. }
+            | Self::AssignOwners(_)
             | Self::Automate(_)
             | Self::EditSeries { .. }
             | Self::StopSeries { .. }

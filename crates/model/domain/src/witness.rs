@@ -192,6 +192,7 @@ impl Topic {
                 return Some(Self::Publishing);
             }
             Mutation::Recount { .. }
+            | Mutation::UpdateOwners(_)
             | Mutation::Plan(crate::plan::Change::CountAiRequest)
             | Mutation::RecordHealth { .. }
             | Mutation::RecordProfile { .. }

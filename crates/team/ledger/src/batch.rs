@@ -7,7 +7,7 @@ use domain::id::{OrganisationId, PostId};
 use domain::privacy::Erasure;
 use domain::reject::Field;
 use domain::witness::Witnessed;
-use domain::{Authority, Context, Home, Key, Mutation, Record, Reject, Scope, Step, WorkingSet, WriteSet};
+use domain::{Authority, Context, Edition, Home, Key, Mutation, Record, Reject, Scope, Step, WorkingSet, WriteSet};
 use uuid::Uuid;
 use wire::Fault;
 use wire::hash::{Digest, Link, result_hash, row_sum};
@@ -202,7 +202,7 @@ impl Batch {
             }
         };
         let seq = self.head.seq.saturating_add(1);
-        let result = match self.put(tx, seq, &writes).await? {
+        let result = match self.put(tx, context.edition, seq, &writes).await? {
             Ok(result) => result,
             Err(Some(reject)) => return Ok(Ok(Answer::rejected(&reject))),
             Err(None) => {
@@ -316,7 +316,13 @@ impl Batch {
 
     /// Writes records under a number; with a post that changes its scope goes what belongs to it. Gives the hash of the result. `Err`:
     /// nothing is written, because it is too much, or, with no reason, because the scope of a record cannot be told.
-    async fn put(&mut self, tx: &mut dyn OrgTx, seq: u64, writes: &[Record]) -> Stored<Result<Digest, Option<Reject>>> {
+    async fn put(
+        &mut self,
+        tx: &mut dyn OrgTx,
+        edition: Edition,
+        seq: u64,
+        writes: &[Record],
+    ) -> Stored<Result<Digest, Option<Reject>>> {
         // a rule may write a record twice: the last word counts
         let records: BTreeMap<Key, &Record> = writes.iter().map(|record| (record.key(), record)).collect();
         let posts = records.values().filter_map(|record| match record.home() {
@@ -326,7 +332,7 @@ impl Batch {
         self.load(tx, records.keys().copied().chain(posts)).await?;
         let (mut rows, mut bytes) = (BTreeMap::new(), 0_usize);
         for (key, record) in &records {
-            let Some(scope) = self.scope_of(record, &records) else { return Ok(Err(None)) };
+            let Some(scope) = self.scope_of(edition.home(record), &records) else { return Ok(Err(None)) };
             let row = StoredRow::new(record, scope, seq)?;
             bytes = bytes.saturating_add(row.data.len());
             if bytes > WRITES_MAX {
@@ -362,8 +368,8 @@ impl Batch {
         Ok(Ok(result))
     }
 
-    fn scope_of(&self, record: &Record, written: &BTreeMap<Key, &Record>) -> Option<Scope> {
-        let post = match record.home() {
+    fn scope_of(&self, home: Home, written: &BTreeMap<Key, &Record>) -> Option<Scope> {
+        let post = match home {
             Home::Scope(scope) => return Some(scope),
             Home::Post(post) => Key::Post(post),
         };

@@ -9,6 +9,7 @@ use wire::bootstrap::Line;
 
 use crate::cursor::{Cursor, Place};
 use crate::ledger::{Ledger, active_member};
+use crate::names::Names;
 use crate::pull::{held, row, sums};
 use crate::store::{OrgTx, Page, ScopeSum};
 
@@ -19,6 +20,7 @@ const CHUNK: Page = Page { rows: 1_000, bytes: 1_000_000 };
 pub struct Bootstrap {
     tx: Box<dyn OrgTx>,
     held: BTreeMap<Scope, ScopeSum>,
+    names: Names,
     scopes: Vec<Scope>,
     after: Option<Key>,
     count: u64,
@@ -53,11 +55,12 @@ impl Ledger {
         let mut tx = self.store().read(organisation).await?;
         let member = active_member(tx.as_mut(), person).await?;
         let mut held = held(&member, tx.sums().await?);
+        let names = Names::of(&member);
         if !scopes.is_empty() {
-            held.retain(|scope, _| scopes.contains(scope));
+            held.retain(|scope, _| scopes.contains(&names.name(*scope)));
         }
         let scopes = held.keys().copied().collect();
-        Ok(Bootstrap { tx, held, scopes, after: None, count: 0, state: State::Begin })
+        Ok(Bootstrap { tx, held, names, scopes, after: None, count: 0, state: State::Begin })
     }
 }
 
@@ -81,7 +84,7 @@ impl Bootstrap {
                 if let Some(last) = rows.last() {
                     self.after = Some(last.key);
                     self.count = self.count.saturating_add(rows.len() as u64);
-                    let lines = rows.into_iter().map(|stored| Ok(Line::Row(row(stored)?)));
+                    let lines = rows.into_iter().map(|stored| Ok(Line::Row(row(self.names, stored)?)));
                     return Ok(Some(lines.collect::<Result<_, Fault>>()?));
                 }
                 self.state = State::Over;
@@ -90,11 +93,11 @@ impl Bootstrap {
                     seq: head.seq,
                     chain: head.chain,
                     base: Place::whole(head.seq),
-                    scopes: self.scopes.iter().copied().collect(),
+                    scopes: self.scopes.iter().map(|scope| self.names.name(*scope)).collect(),
                     extra: BTreeMap::new(),
                     began: BTreeMap::new(),
                 };
-                let end = Line::End { count: self.count, cursor: cursor.encode(), sums: sums(&self.held) };
+                let end = Line::End { count: self.count, cursor: cursor.encode(), sums: sums(self.names, &self.held) };
                 Ok(Some(vec![end]))
             }
         }

@@ -73,6 +73,8 @@ pub(crate) enum Origin {
     Provider,
     /// The server itself, because an identity provider changed the actor's membership.
     Directory,
+    /// The server moves records to their personas.
+    Survey,
     /// The server itself, of what it saw the actor do.
     Witness,
     /// The server itself sets the plan: for an owner, or in nobody's name for Stripe or the operator.
@@ -127,7 +129,9 @@ pub(crate) async fn run(
         Origin::Member | Origin::Founding => Context::team(organisation, turn.actor, now),
         Origin::Unproved => Context::unproved(organisation, turn.actor, now),
         Origin::Invitation | Origin::Provider => Context::invitation(organisation, turn.actor, now),
-        Origin::Witness | Origin::Billing | Origin::Directory => Context::witness(organisation, turn.actor, now),
+        Origin::Witness | Origin::Billing | Origin::Directory | Origin::Survey => {
+            Context::witness(organisation, turn.actor, now)
+        }
     };
     let due = || turns.iter().flat_map(|turn| turn.rest.iter().take(turn.take).map(move |sealed| (turn, sealed)));
     let clients: Vec<Uuid> = turns.iter().map(|turn| turn.client).collect();
@@ -230,7 +234,12 @@ pub(crate) async fn run(
 async fn look(tx: &mut dyn OrgTx, batch: &Batch, turn: &Turn<'_>, last_n: u64) -> Stored<Result<Vec<Answer>, Fault>> {
     let is_member =
         matches!(batch.set.get(Key::Member(turn.actor)), Some(Some(Record::Member(member))) if member.is_active());
-    if !is_member && !matches!(turn.origin, Origin::Founding | Origin::Billing | Origin::Provider | Origin::Directory) {
+    if !is_member
+        && !matches!(
+            turn.origin,
+            Origin::Founding | Origin::Billing | Origin::Provider | Origin::Directory | Origin::Survey
+        )
+    {
         return Ok(Err(Fault::AccessRevoked));
     }
     if let Some(claims) = &turn.claims {

@@ -60,7 +60,7 @@ fn vouching(cause: Cause, records: usize, lines: &[(u64, String)]) -> Erasure {
     erasure
 }
 
-async fn scopes(tx: &mut dyn OrgTx) -> Stored<Vec<Scope>> {
+pub(crate) async fn scopes(tx: &mut dyn OrgTx) -> Stored<Vec<Scope>> {
     Ok(tx.sums().await?.into_iter().map(|(scope, _)| scope).collect())
 }
 

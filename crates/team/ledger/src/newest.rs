@@ -9,6 +9,7 @@ use wire::hash::Kind;
 use wire::newest::Newest;
 
 use crate::ledger::{Ledger, active_member};
+use crate::names::Names;
 use crate::pull::{held, row};
 use crate::store::{OrgTx, Stored, StoredRow};
 
@@ -46,6 +47,7 @@ impl Ledger {
         if count <= few {
             return Ok(Newest { count, rows });
         }
+        let names = Names::of(&member);
         let scopes: Vec<Scope> = held.into_keys().collect();
         for number in Kind::ALL.iter().copied().filter_map(group).collect::<BTreeSet<u8>>() {
             let kinds = Kind::ALL.iter().filter(|kind| group(**kind) == Some(number));
@@ -56,7 +58,7 @@ impl Ledger {
                 found.extend(beside(tx.as_mut(), &found).await?);
                 for stored in found.into_iter().filter(|row| scopes.contains(&row.scope) && told.insert(row.key)) {
                     bytes = bytes.saturating_add(stored.data.len());
-                    rows.push(row(stored)?);
+                    rows.push(row(names, stored)?);
                 }
                 if bytes >= BYTES {
                     break;

@@ -15,6 +15,7 @@ use crate::commit::on_chain;
 use crate::cursor::{Cursor, Place, Within};
 use crate::error::StoreError;
 use crate::ledger::{Ledger, active_member};
+use crate::names::Names;
 use crate::store::{ExitRow, OrgTx, Page, ScopeSum, Stored, StoredRow};
 
 impl Ledger {
@@ -97,13 +98,18 @@ async fn own_roles(tx: &mut dyn OrgTx, organisation: OrganisationId, member: &Me
     Ok(Vec::new())
 }
 
-pub(crate) fn sums(held: &BTreeMap<Scope, ScopeSum>) -> BTreeMap<Scope, Digest16> {
-    held.iter().map(|(scope, sum)| (*scope, Digest16(sum.sum.to_le_bytes()))).collect()
+pub(crate) fn sums(names: Names, held: &BTreeMap<Scope, ScopeSum>) -> BTreeMap<Scope, Digest16> {
+    let mut sums = BTreeMap::<Scope, u128>::new();
+    for (scope, part) in held {
+        let sum = sums.entry(names.name(*scope)).or_default();
+        *sum = sum.wrapping_add(part.sum);
+    }
+    sums.into_iter().map(|(scope, sum)| (scope, Digest16(sum.to_le_bytes()))).collect()
 }
 
-pub(crate) fn row(stored: StoredRow) -> Stored<Row> {
+pub(crate) fn row(names: Names, stored: StoredRow) -> Stored<Row> {
     let d = RawValue::from_string(stored.data).map_err(|_| StoreError::Damaged)?;
-    Ok(Row { key: stored.key, scope: stored.scope, q: stored.q, d })
+    Ok(Row { key: stored.key, scope: names.name(stored.scope), q: stored.q, d })
 }
 
 enum Item {
@@ -159,13 +165,16 @@ async fn page(
     if !on_chain(tx, Base { seq: cursor.seq, chain: cursor.chain }).await? {
         return Err(Fault::HistoryDiverged);
     }
-    let places: BTreeMap<Scope, Place> = held.keys().map(|scope| (*scope, cursor.place(*scope))).collect();
-    if held.keys().any(|scope| cursor.is_behind(*scope, head.floor)) {
+    let names = Names::of(&member);
+    let scopes: BTreeSet<Scope> = held.keys().map(|scope| names.name(*scope)).collect();
+    let places: BTreeMap<Scope, Place> = scopes.iter().map(|scope| (*scope, cursor.place(*scope))).collect();
+    if scopes.iter().any(|scope| cursor.is_behind(*scope, head.floor)) {
         return Err(Fault::CursorExpired);
     }
 
     let limit = pull.limit.clamp(1, PAGE_MAX);
-    let (items, more) = items(tx, &places, limit).await?;
+    let stored = held.keys().map(|scope| (*scope, cursor.place(names.name(*scope)))).collect();
+    let (items, more) = items(tx, &stored, limit).await?;
     let end = match items.last() {
         Some(last) if more => last.place(),
         _ => Place::whole(head.seq),
@@ -178,16 +187,8 @@ async fn page(
     let began = if complete { BTreeMap::new() } else { places.iter().filter_map(began).collect() };
     let mut extra: BTreeMap<Scope, Place> = places.into_iter().map(|(scope, place)| (scope, place.max(end))).collect();
     extra.retain(|_, place| *place != end);
-    let next = Cursor {
-        epoch: head.epoch,
-        seq: head.seq,
-        chain: head.chain,
-        base: end,
-        scopes: held.keys().copied().collect(),
-        extra,
-        began,
-    };
-    let scope_drop = cursor.scopes.iter().filter(|scope| !held.contains_key(scope)).copied().collect();
+    let next = Cursor { epoch: head.epoch, seq: head.seq, chain: head.chain, base: end, scopes, extra, began };
+    let scope_drop = cursor.scopes.difference(&next.scopes).copied().collect();
     let results = match pull.seen_n < last_n {
         true => tx.known(pull.client, pull.seen_n.saturating_add(1), last_n, RESULTS_MAX).await?,
         false => Vec::new(),
@@ -195,8 +196,12 @@ async fn page(
     let (mut rows, mut exits) = (Vec::new(), Vec::new());
     for item in items {
         match item {
+            // the row may have moved to a scope of the same name under this number, and the exit must not remove it there
+            Item::Exit(ExitRow { scope: scope @ Scope::Joint(_), key, q }) => {
+                exits.push(Exit { key, scope: names.name(scope), q: q.saturating_sub(1) })
+            }
             Item::Exit(ExitRow { scope, key, q }) => exits.push(Exit { key, scope, q }),
-            Item::Row(stored) => rows.push(row(stored)?),
+            Item::Row(stored) => rows.push(row(names, stored)?),
         }
     }
     Ok(PullReply {
@@ -209,7 +214,7 @@ async fn page(
         rows,
         exits,
         scope_drop,
-        sums: if complete { sums(&held) } else { BTreeMap::new() },
+        sums: if complete { sums(names, &held) } else { BTreeMap::new() },
     })
 }
 

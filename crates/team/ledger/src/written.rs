@@ -1,9 +1,13 @@
 //! Who wrote what into a post.
 
+use std::collections::BTreeMap;
+
 use domain::id::{OrganisationId, PersonId, PostId};
-use domain::{Key, Mutation, Scope};
+use domain::post::Draft;
+use domain::{Key, Mutation, Record, Scope};
 use serde_json::value::RawValue;
 use wire::Fault;
+use wire::hash::Kind;
 use wire::written::{LINES_MAX, Line};
 
 use crate::error::StoreError;
@@ -30,26 +34,39 @@ impl Ledger {
         if !tx.rows(&[Key::Post(post)]).await?.iter().any(|row| member.holds(row.scope)) {
             return Ok(Vec::new());
         }
+        let log = tx.log_of(post, LINES_MAX).await?;
+        drop(tx);
+        let mut owners = BTreeMap::new();
+        if !member.holds_all() {
+            for record in self.records_of_kind(organisation, Kind::Account).await? {
+                if let Record::Account(account) = record {
+                    owners.insert(account.id, account.owners.personas);
+                }
+            }
+        }
+        let sees = |draft: &Draft| {
+            let of_accounts = draft.targets.iter().filter_map(|target| owners.get(&target.account)).flatten().copied();
+            let personas: Vec<_> = draft.persona.map_or_else(|| of_accounts.collect(), |persona| vec![persona]);
+            personas.is_empty() || personas.into_iter().any(|persona| member.holds(Scope::Persona(persona)))
+        };
         let (mut lines, mut bytes) = (Vec::new(), 0_usize);
-        for logged in tx.log_of(post, LINES_MAX).await? {
+        for logged in log {
             if bytes >= BYTES {
                 break;
             }
             // of a newer server: whose it was cannot be told
             let Ok(mut did) = serde_json::from_str::<Mutation>(&logged.body) else { continue };
-            let scope = match &did {
-                Mutation::CreatePost { draft, .. }
-                | Mutation::EditDraft { draft, .. }
-                | Mutation::RestoreVersion { draft, .. } => Scope::of(draft.persona),
-                _ => Scope::Organisation,
-            };
-            if !member.holds(scope) {
+            if let Mutation::CreatePost { draft, .. }
+            | Mutation::EditDraft { draft, .. }
+            | Mutation::RestoreVersion { draft, .. } = &did
+                && !sees(draft)
+            {
                 continue;
             }
             let mut body = logged.body;
             // an edit says what it was made of, too
             if let Mutation::EditDraft { since, .. } = &mut did
-                && since.as_ref().is_some_and(|since| !member.holds(Scope::of(since.base.persona)))
+                && since.as_ref().is_some_and(|since| !sees(&since.base))
             {
                 *since = None;
                 body = serde_json::to_string(&did).map_err(|_| StoreError::Damaged)?;

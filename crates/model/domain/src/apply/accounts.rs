@@ -17,7 +17,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             bounded(Field::Profile, &account.server, Profile::TEXT_MAX)?;
             bounds(&account.profile)?;
             grace(account.grace_s)?;
-            Account { created_at: context.now, ..(**account).clone() }
+            Account { owners: crate::Owners::default(), created_at: context.now, ..(**account).clone() }
         }
         Mutation::RecordProfile { account, profile, ends_at } => {
             let old = set.account(*account)?;
@@ -63,6 +63,9 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::RestoreAccount { account } => Account { removed: false, ..set.account(*account)?.clone() },
         _ => return Err(Reject::NotFound.into()),
     };
+    if let Mutation::SetGrace { .. } | Mutation::RemoveAccount { .. } | Mutation::RestoreAccount { .. } = mutation {
+        set.writes_for(&changed.owners.personas)?;
+    }
     // without its plug-in's rules, nothing would be checked at sign-off
     let is_plugin = changed.network.is_plugin();
     if is_plugin != changed.destination().is_some() || (is_plugin && changed.is_by_hand()) {

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::draft_limits::label_bounds;
 use super::posts::{as_read, finish, job_ids};
 use super::view::View;
-use super::{Context, Decided, Halt, Step, bounded, bounded_count};
+use super::{Context, Decided, Edition, Halt, Step, bounded, bounded_count};
 use crate::approval::{
-    Approval, AskedGuests, Case, Chain, ChainStep, ChainText, Condition, Quorum, Reach, Review, Verdict, Vote,
+    Approval, AskedGuests, Case, Chain, ChainStep, ChainText, Condition, Covers, Quorum, Reach, Review, Verdict, Vote,
 };
 use crate::id::{ChainId, PersonId, PostId};
 use crate::job::JobState;
@@ -32,6 +32,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
                 return Err(Reject::Exists.into());
             }
             let mut chains = organisation.chains.clone();
+            within_own_personas(set, &text.covers)?;
             let (created_at, updated_at) = (context.now, context.now);
             chains.push(Chain { id: *chain, version: 1, text: checked(text)?, created_at, updated_at });
             bounded_count(Field::Chains, chains.len(), Chain::CHAINS_MAX)?;
@@ -41,6 +42,8 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             let organisation = organisation(set)?.ok_or(Reject::NotInOrganisation)?;
             let mut chains = organisation.chains.clone();
             let old = as_known(&mut chains, *chain, *read)?;
+            within_own_personas(set, &old.text.covers)?;
+            within_own_personas(set, &text.covers)?;
             let version = old.version.saturating_add(1);
             *old = Chain { version, text: checked(text)?, updated_at: context.now, ..old.clone() };
             written(context, organisation, chains)
@@ -48,7 +51,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::DeleteChain { chain, read } => {
             let organisation = organisation(set)?.ok_or(Reject::NotInOrganisation)?;
             let mut chains = organisation.chains.clone();
-            as_known(&mut chains, *chain, *read)?;
+            within_own_personas(set, &as_known(&mut chains, *chain, *read)?.text.covers)?;
             chains.retain(|known| known.id != *chain);
             written(context, organisation, chains)
         }
@@ -97,6 +100,25 @@ fn written(context: &Context, organisation: &Organisation, chains: Vec<Chain>) -
         return Err(Reject::Exists.into());
     }
     Ok(vec![Record::Organisation(Organisation { chains, updated_at: context.now, ..organisation.clone() })])
+}
+
+/// A limited member manages only chains that can't apply to another persona's posts.
+fn within_own_personas(set: View<'_>, covers: &Covers) -> Decided<()> {
+    if set.context().edition != Edition::Current || set.actor().is_none_or(Member::holds_all) {
+        return Ok(());
+    }
+    if covers.is_everything() || !covers.networks.is_empty() || !covers.labels.is_empty() {
+        return Err(Reject::NotPermitted.into());
+    }
+    bounded_count(Field::Accounts, covers.accounts.len(), Chain::NAMED_MAX)?;
+    set.need(covers.accounts.iter().copied().map(Key::Account))?;
+    for account in &covers.accounts {
+        match set.account(*account)?.owners.personas.as_slice() {
+            [] => return Err(Reject::NotPermitted.into()),
+            personas => set.writes_for(personas)?,
+        }
+    }
+    set.writes_for(&Vec::from_iter(covers.personas.iter().copied()))
 }
 
 /// The chain, in the version that somebody read.
@@ -343,7 +365,12 @@ fn reach(set: View<'_>, chains: &[Chain], post: &Post) -> Decided<Reach> {
     let mut reach = Reach::default();
     for key in accounts().chain(personas()) {
         match set.find(key)? {
-            Some(Record::Account(account)) => drop(reach.networks.insert(account.network)),
+            Some(Record::Account(account)) => {
+                reach.networks.insert(account.network);
+                // a limited member's computer doesn't have the account's other personas
+                let is_hidden = |persona: &&_| set.get(Key::Persona(**persona)) == Some(None);
+                reach.personas.extend(account.owners.personas.iter().chain(&post.owners.personas).filter(is_hidden));
+            }
             Some(Record::Persona(persona)) => reach.speaks(persona, &post.draft),
             _ => {}
         }
@@ -391,7 +418,7 @@ pub(super) fn note_writer(set: View<'_>, post: &mut Post) -> Result<(), Halt> {
     }
     let same = match set.whole().find(Key::Post(post.id))? {
         Some(Record::Post(old)) => {
-            if let (true, Some(review)) = (old.scope() != post.scope(), &mut post.review) {
+            if let (true, Some(review)) = (old.scope() != post.scope() && old.draft != post.draft, &mut post.review) {
                 // who may see it now was not there when it was said
                 review.forget();
             }

@@ -3,6 +3,7 @@
 use crate::job::{Decision, Job, JobState};
 use crate::mutation::Mutation;
 use crate::record::{Record, WorkingSet};
+use crate::scope::{Home, Scope};
 
 /// Whose rules apply. New mutations are always judged by the current ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -17,6 +18,14 @@ pub enum Edition {
 impl Edition {
     /// Newest first.
     pub const ALL: [Self; 3] = [Self::Current, Self::V0_3, Self::V0_2];
+
+    /// [`Record::home`], except that every member had every persona's record until 0.3.
+    pub const fn home(self, record: &Record) -> Home {
+        match (self, record) {
+            (Self::V0_2 | Self::V0_3, Record::Persona(_)) => Home::Scope(Scope::Organisation),
+            _ => record.home(),
+        }
+    }
 
     /// In 0.2, a late report restarted a thread that the user had stopped.
     pub(super) fn before_report(self, job: Job) -> Job {

@@ -9,10 +9,10 @@ use crate::reject::{Field, Reject};
 
 pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
     let entry = match mutation {
-        Mutation::AddEntry { entry, text } => {
+        Mutation::AddEntry { entry, text, persona } => {
             set.absent(Key::Entry(*entry))?;
-            let (id, created_at) = (*entry, context.now);
-            Entry { id, text: checked(text)?, deleted: false, created_at, updated_at: context.now }
+            let (id, owners, created_at) = (*entry, crate::Owners::of(*persona), context.now);
+            Entry { id, text: checked(text)?, deleted: false, owners, created_at, updated_at: context.now }
         }
         Mutation::EditEntry { entry, text, base } => {
             let old = set.entry(*entry)?;

@@ -16,7 +16,7 @@ use crate::reject::{Field, Reject};
 
 pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
     match mutation {
-        Mutation::AddIdea { idea, text, column } => {
+        Mutation::AddIdea { idea, text, column, persona } => {
             set.absent(Key::Idea(*idea))?;
             let mut board = board(set)?;
             let count = board.columns.iter().map(|column| column.ideas.len()).sum::<usize>();
@@ -27,6 +27,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
                 author: context.actor,
                 text: checked(text)?,
                 post: None,
+                owners: crate::Owners::of(*persona),
                 deleted: false,
                 created_at: context.now,
                 updated_at: context.now,

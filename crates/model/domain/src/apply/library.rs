@@ -1,10 +1,12 @@
 //! The media library.
 
+use super::owners::of_added_file;
 use super::{Context, Decided, View, bounded, bounded_count};
 use crate::id::MediaId;
 use crate::media::{Media, MediaEdit, MediaText, named_for, tidy_tags};
 use crate::merge;
 use crate::mutation::Mutation;
+use crate::owners::Owners;
 use crate::post::Content;
 use crate::record::{Key, Record};
 use crate::reject::{Field, Reject};
@@ -13,19 +15,21 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
     match mutation {
         Mutation::AddMedia { media } => {
             bounds(&media.text())?;
-            let added = taken_in(set, media)?.unwrap_or_else(|| media.clone());
-            Ok(vec![Record::Media(added)])
+            Ok(vec![Record::Media(taken_in(set, media.clone())?)])
         }
         Mutation::ImportMedia { media } => {
             several(set, media.iter().map(|media| media.id))?;
             let mut writes = Vec::new();
             for new in media {
                 bounds(&new.text())?;
-                match taken_in(set, new)? {
+                let added = taken_in(set, Media { created_at: context.now, ..new.clone() })?;
+                match known(set, new.id)? {
+                    Some(known) if known.deleted => {
+                        writes.push(Record::Media(Media { folder: new.folder.clone(), ..added }))
+                    }
                     // what is there stays as somebody has described it
-                    Some(_) if !was_deleted(set, new.id)? => {}
-                    Some(known) => writes.push(Record::Media(Media { folder: new.folder.clone(), ..known })),
-                    None => writes.push(Record::Media(Media { created_at: context.now, ..new.clone() })),
+                    Some(known) if known.owners == added.owners => {}
+                    _ => writes.push(Record::Media(added)),
                 }
             }
             if writes.is_empty() { Err(Reject::Exists.into()) } else { Ok(writes) }
@@ -40,11 +44,14 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             if made.media != source.id && Some(made.media) != source.made_from.map(|earlier| earlier.media) {
                 return Err(Reject::MediaMissing.into());
             }
-            let described = || {
-                let text = MediaText { name: named_for(&source.name, media.kind), ..source.text() };
-                Media { created_at: context.now, deleted: false, ..media.clone().with(text) }
-            };
-            Ok(vec![Record::Media(taken_in(set, media)?.unwrap_or_else(described))])
+            let text = MediaText { name: named_for(&source.name, media.kind), ..source.text() };
+            let owners = Owners { privacy: source.owners.privacy, ..Owners::default() };
+            let mut copy =
+                taken_in(set, Media { owners, created_at: context.now, deleted: false, ..media.clone().with(text) })?;
+            if known(set, media.id)?.is_none() && !source.owners.personas.is_empty() {
+                copy.owners.personas.clone_from(&source.owners.personas);
+            }
+            Ok(vec![Record::Media(copy)])
         }
         Mutation::EditMedia { edits, base } => {
             several(set, edits.iter().map(|edit| edit.media))?;
@@ -98,20 +105,27 @@ fn several(set: View<'_>, media: impl ExactSizeIterator<Item = MediaId>) -> Deci
     set.need(media.map(Key::Media))
 }
 
-/// A file that is known, back in the library; its words stay.
-fn taken_in(set: View<'_>, new: &Media) -> Decided<Option<Media>> {
-    match set.find(Key::Media(new.id))? {
-        Some(Record::Media(known)) => Ok(Some(Media { deleted: false, ..known.clone() })),
-        _ => Ok(None),
-    }
+/// The new file, or the known one with the same bytes, back in the library and with its words.
+fn taken_in(set: View<'_>, new: Media) -> Decided<Media> {
+    let known = known(set, new.id)?;
+    let owners = of_added_file(set, known.map(|known| &known.owners), &new.owners)?;
+    Ok(match known {
+        Some(known) => Media { owners, deleted: false, ..known.clone() },
+        None => Media { owners, ..new },
+    })
 }
 
-fn was_deleted(set: View<'_>, id: MediaId) -> Decided<bool> {
-    Ok(set.media(id)?.deleted)
+/// The stored file, in reach or not.
+fn known(set: View<'_>, id: MediaId) -> Decided<Option<&Media>> {
+    Ok(match set.whole().find(Key::Media(id))? {
+        Some(Record::Media(known)) => Some(known),
+        _ => None,
+    })
 }
 
 fn living(set: View<'_>, id: MediaId) -> Decided<&Media> {
     let media = set.media(id)?;
+    set.writes_for(&media.owners.personas)?;
     if media.deleted { Err(Reject::NotFound.into()) } else { Ok(media) }
 }
 
@@ -180,6 +194,7 @@ mod tests {
             deleted: false,
             made_from: None,
             created_at: Timestamp::UNIX_EPOCH,
+            owners: Default::default(),
         }
     }
 

@@ -15,6 +15,7 @@ mod ideas;
 mod library;
 mod many;
 mod moved;
+mod owners;
 mod people;
 mod plan;
 mod posts;
@@ -118,8 +119,10 @@ pub fn apply(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<R
         context.edition.adjust(set, mutation, &mut writes);
         replies::keep_apart(mutation, &writes)?;
         edits::follow(view, mutation, &mut writes)?;
+        owners::stamp(view, mutation, &mut writes)?;
         view.within_reach(&writes)?;
         plan::meter(context, view, mutation, &mut writes)?;
+        writes.extend(owners::consequences(view, mutation, &writes)?);
         Ok(writes)
     });
     match decided {
@@ -150,6 +153,8 @@ fn rules(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         | Mutation::EndPublishing { .. }
         | Mutation::Entrust { .. } => team::apply(context, set, mutation),
         Mutation::MoveWorkspace(part) => moved::apply(set, &part.records),
+        Mutation::AssignOwners(change) => owners::assign(set, &change.items),
+        Mutation::UpdateOwners(change) => owners::update(set, &change.items),
         Mutation::Plan(change) => plan::apply(context, set, change),
         Mutation::AddChain { .. }
         | Mutation::EditChain { .. }

@@ -164,6 +164,7 @@ pub(super) fn new(context: &Context, set: View<'_>, post: PostId, draft: &Draft)
         deleted: false,
         created_at: context.now,
         updated_at: context.now,
+        owners: Default::default(),
     })
 }
 
@@ -470,6 +471,7 @@ fn cancel_if_open(job: &Job, now: Timestamp) -> Result<Option<Job>, Reject> {
 
 /// Writes jobs and post together, the post with the word that follows from all its jobs.
 pub(super) fn finish(set: View<'_>, mut post: Post, mut jobs: Vec<Job>) -> Decided {
+    super::owners::of_post(set, &mut post)?;
     keeps_labels(set, &mut post)?;
     note_writer(set, &mut post)?;
     take_back_handed(set, &post, &mut jobs)?;

@@ -16,7 +16,14 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::AddQueue { queue, text } => {
             set.absent(Key::Queue(*queue))?;
             let (id, created_at) = (*queue, context.now);
-            Queue { id, text: checked(text)?, deleted: false, created_at, updated_at: context.now }
+            Queue {
+                id,
+                text: checked(text)?,
+                deleted: false,
+                created_at,
+                updated_at: context.now,
+                owners: Default::default(),
+            }
         }
         Mutation::EditQueue { queue, text, base } => {
             let old = set.queue(*queue)?;

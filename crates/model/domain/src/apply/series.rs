@@ -15,7 +15,6 @@ use crate::mutation::{Mutation, PartKeys, PostsChange};
 use crate::post::{Draft, Post};
 use crate::record::{Key, Record, WriteSet};
 use crate::reject::{Field, Reject};
-use crate::scope::Scope;
 use crate::series::{Ahead, Made, Place, Series};
 use crate::team::Right;
 
@@ -168,6 +167,7 @@ fn start(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         halted: None,
         created_at,
         updated_at: context.now,
+        owners: Default::default(),
     };
     writes.extend(make(context, set, &mut series, ahead, keys.skip(keys_of(&old.draft)), true)?);
     writes.push(Record::Series(series));
@@ -251,7 +251,7 @@ fn signs(set: View<'_>, author: &Context, series: &Series) -> Decided<()> {
     }
     match set.find(Key::Member(author.actor))? {
         Some(Record::Member(member)) => {
-            let scope = Scope::of(series.draft.persona);
+            let scope = series.scope();
             let may = member.may(Right::Content, set.whole().own_roles(member)?);
             if may && member.holds(scope) && !member.only_sees(scope) {
                 Ok(())

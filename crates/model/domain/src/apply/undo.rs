@@ -37,6 +37,7 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
             }
             _ => None,
         },
+        Mutation::AssignOwners(change) => super::owners::unassign(before, &change.items),
         Mutation::DeletePersona { persona } => Some(Mutation::RestorePersona { persona: *persona }),
         Mutation::AddQueue { queue, .. } | Mutation::RestoreQueue { queue } => {
             Some(Mutation::DeleteQueue { queue: *queue })
@@ -152,7 +153,8 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
         Mutation::RemoveAccount { account } => Some(Mutation::RestoreAccount { account: *account }),
         Mutation::ImportMedia { media } => {
             let new = |media: &&Media| media_of(before, media.id).is_none_or(|known| known.deleted);
-            Some(Mutation::DeleteMedia { media: media.iter().filter(new).map(|media| media.id).collect() })
+            let media: Vec<MediaId> = media.iter().filter(new).map(|media| media.id).collect();
+            (!media.is_empty()).then_some(Mutation::DeleteMedia { media })
         }
         Mutation::FitMedia { media, .. } => {
             let new = media_of(before, media.id).is_none_or(|known| known.deleted);
@@ -306,6 +308,7 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
         | Mutation::Entrust { .. }
         | Mutation::Witness { .. }
         | Mutation::WithdrawReview { .. }
+        | Mutation::UpdateOwners(_)
         | Mutation::Recount { .. }
         | Mutation::ConnectAccount { .. }
         | Mutation::RecordProfile { .. }

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::{Context, Decided, Halt};
-use crate::id::AccountId;
+use crate::id::{AccountId, PersonaId};
 use crate::mutation::Mutation;
+use crate::owners::Links;
 use crate::record::{Key, ReadSet, Record, WorkingSet};
 use crate::reject::Reject;
-use crate::scope::{Home, Scope};
+use crate::scope::{Home, Joint, Scope};
 use crate::team::{Member, OwnRole, Personas, Right, Role};
 
 /// Who decides whether the actor may do this.
@@ -69,6 +70,7 @@ impl<'a> View<'a> {
         let all = Self::all(context, set);
         let right = super::replies::right(all, mutation)?;
         match context.authority {
+            Authority::Solo if matches!(mutation, Mutation::UpdateOwners(_)) => Ok(all),
             Authority::Solo if right.is_of_teams() => Err(Reject::NotInOrganisation.into()),
             Authority::Solo => Ok(all),
             Authority::Team { .. } if right == Right::Found => Ok(all),
@@ -118,6 +120,43 @@ impl<'a> View<'a> {
 
     pub(super) const fn context(self) -> &'a Context {
         self.context
+    }
+
+    /// The member who acts; `None` for a person alone, and for the server.
+    pub(super) const fn actor(self) -> Option<&'a Member> {
+        self.limited
+    }
+
+    /// The personas that a limited member writes for, as many as fit in one scope; none for anybody else.
+    pub(super) fn own_personas(self) -> Vec<PersonaId> {
+        match self.limited.filter(|member| !member.holds_all()) {
+            Some(Member { personas: Personas::Only(personas), view_only, .. }) => {
+                personas.difference(view_only).take(Joint::PERSONAS_MAX).copied().collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Refuses unless the actor writes for every one of these personas.
+    pub(super) fn writes_for(self, personas: &[PersonaId]) -> Decided<()> {
+        let Some(member) = self.limited else { return Ok(()) };
+        let writes = |scope| member.holds(scope) && !member.only_sees(scope);
+        if personas.iter().copied().map(Scope::Persona).all(writes) { Ok(()) } else { Err(Reject::NotPermitted.into()) }
+    }
+
+    /// What goes to the accounts of several personas is changed only by a member who has all of those accounts.
+    fn has_all_accounts(self, member: &Member, record: &Record) -> Decided<()> {
+        if !matches!(record.home(), Home::Scope(Scope::Joint(_))) {
+            return Ok(());
+        }
+        for source in Links::of(record).into_iter().flat_map(|links| links.sources) {
+            if let Key::Account(account) = source
+                && !self.speaks_through(member, account)?
+            {
+                return Err(Reject::AccountOutOfReach { account }.into());
+            }
+        }
+        Ok(())
     }
 
     /// The roles that the organisation made for itself, where what this member may do depends on them.
@@ -182,7 +221,7 @@ impl<'a> View<'a> {
 
     /// Of what goes with a post the post decides, as it is among `writes` or else as it was loaded.
     fn scope(self, record: &Record, writes: &[Record]) -> Decided<Option<Scope>> {
-        Ok(match record.home() {
+        Ok(match self.context.edition.home(record) {
             Home::Scope(scope) => Some(scope),
             Home::Post(id) => {
                 let written = writes.iter().find(|written| written.key() == Key::Post(id));
@@ -200,14 +239,16 @@ impl<'a> View<'a> {
 
     /// Content is changed and put only where the actor does more than see it.
     pub(super) fn writable(self, writes: &[Record]) -> Decided<()> {
-        let limited = self.limited.filter(|member| self.by_persona && !member.view_only.is_empty());
-        let Some(member) = limited else { return Ok(()) };
+        let Some(member) = self.limited.filter(|_| self.by_persona) else { return Ok(()) };
         self.need(writes.iter().map(Record::key))?;
         for record in writes {
             let old = self.loaded(record.key())?.map_or(Ok(None), |old| self.scope(old, &[]))?;
             let scopes = [old, self.scope(record, writes)?];
             if scopes.into_iter().flatten().any(|scope| member.only_sees(scope)) {
                 return Err(Reject::NotPermitted.into());
+            }
+            for version in self.loaded(record.key())?.into_iter().chain([record]) {
+                self.has_all_accounts(member, version)?;
             }
         }
         Ok(())
@@ -223,7 +264,8 @@ impl<'a> View<'a> {
         let Some(member) = self.limited else { return Ok(()) };
         self.need(writes.iter().map(Record::key))?;
         for record in writes {
-            let old = self.loaded(record.key())?;
+            // anybody may add the same bytes as another persona; the library's other rules only find files in reach
+            let old = self.loaded(record.key())?.filter(|old| !matches!(old, Record::Media(_)));
             let was_held = old.map_or(Ok(true), |old| self.holds(member, old, &[]))?;
             if !was_held || !self.holds(member, record, writes)? {
                 return Err(Reject::NotFound.into());

@@ -304,7 +304,7 @@ impl<'a> Case<'a> {
         let there = self.members.get(&person).copied();
         // whether a custom role may see a private reply is checked when its holder decides
         let scope = |member: &Member| match member.role {
-            crate::team::Role::Own(_) => crate::Scope::of(self.post.draft.persona),
+            crate::team::Role::Own(_) => self.post.scope().without_privacy(),
             _ => self.post.scope(),
         };
         there.filter(|member| planted!(ApprovalOutlivesMember) || member.holds(scope(member)))

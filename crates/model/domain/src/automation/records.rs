@@ -33,7 +33,17 @@ pub trait Managed: Serialize + DeserializeOwned {
 
     fn record(&self, id: DocumentId, scope: Scope, created_at: Timestamp, updated_at: Timestamp) -> Record {
         let (kind, body) = (Self::TYPE.to_owned(), self.body());
-        Record::Document(Document { id, kind, version: 1, scope, deleted: false, body, created_at, updated_at })
+        Record::Document(Document {
+            id,
+            kind,
+            version: 1,
+            scope,
+            deleted: false,
+            body,
+            created_at,
+            updated_at,
+            owners: Default::default(),
+        })
     }
 }
 

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::id::DocumentId;
+use crate::owners::{Owners, Ownership};
 use crate::plan::{Feature, Limit};
 use crate::scope::Scope;
 use crate::team::Right;
@@ -23,9 +24,9 @@ use typed::Rules;
 pub use typed::Typed;
 pub use write::{Change, Verb, Write};
 
-/// Declares the types: module, body, and the name on the wire, which never changes.
+/// Declares the types: module, body, the name on the wire, which never changes, and whose they are.
 macro_rules! types {
-    ($($module:ident :: $body:ident, $wire:literal;)+) => {
+    ($($module:ident :: $body:ident, $wire:literal, $ownership:ident;)+) => {
         $(pub mod $module;)+
 
         /// The types of document that this build knows.
@@ -59,6 +60,12 @@ macro_rules! types {
                 }
             }
 
+            pub const fn ownership(self) -> Ownership {
+                match self {
+                    $(Self::$body => Ownership::$ownership),+
+                }
+            }
+
             const fn rules(self) -> Rules {
                 match self {
                     $(Self::$body => Rules::of::<$module::$body>()),+
@@ -69,24 +76,25 @@ macro_rules! types {
 }
 
 types! {
-    audience::Audience, "audience";
-    model_policy::ModelPolicy, "model_policy";
-    brand::Brand, "brand";
-    automation::Automation, "automation";
-    automation_level::AutomationLevel, "automation_level";
-    automation_pause::AutomationPause, "automation_pause";
-    automation_policy::AutomationPolicy, "automation_policy";
-    trend_source::TrendSource, "trend_source";
-    report_preset::ReportPreset, "report_preset";
-    voice::Voice, "voice";
-    saved_search::SavedSearch, "saved_search";
-    competitor::Competitor, "competitor";
-    fact::Fact, "fact";
-    campaign::Campaign, "campaign";
-    contact::Contact, "contact";
-    idea_photo::IdeaPhoto, "idea_photo";
-    allowed_plugin::AllowedPlugin, "allowed_plugin";
-    plugin_part::PluginPart, "plugin_part";
+    audience::Audience, "audience", Listed;
+    model_policy::ModelPolicy, "model_policy", Named;
+    brand::Brand, "brand", Shared;
+    automation::Automation, "automation", Named;
+    automation_level::AutomationLevel, "automation_level", Named;
+    automation_pause::AutomationPause, "automation_pause", Shared;
+    automation_policy::AutomationPolicy, "automation_policy", Shared;
+    trend_source::TrendSource, "trend_source", Assigned;
+    report_preset::ReportPreset, "report_preset", Named;
+    voice::Voice, "voice", Named;
+    saved_search::SavedSearch, "saved_search", Assigned;
+    competitor::Competitor, "competitor", Assigned;
+    fact::Fact, "fact", Named;
+    campaign::Campaign, "campaign", Named;
+    contact::Contact, "contact", Assigned;
+    idea_photo::IdeaPhoto, "idea_photo", OfIdea;
+    allowed_plugin::AllowedPlugin, "allowed_plugin", Shared;
+    plugin_part::PluginPart, "plugin_part", Shared;
+    persona_brand::PersonaBrand, "persona_brand", Named;
 }
 
 /// Implemented by the table of types.
@@ -118,7 +126,7 @@ pub trait Body: Registered + Default + Clone + Serialize + DeserializeOwned {
     /// What lists and logs call it. If it is empty, they use the name of the persona in whose scope it is.
     fn title(&self) -> String;
 
-    /// Who sees it.
+    /// The scope of the persona that it names, for [`Ownership::Named`].
     fn scope(&self) -> Scope {
         Scope::Organisation
     }
@@ -168,9 +176,12 @@ pub struct Document {
     pub kind: String,
     /// The highest [`Body::VERSION`] that has written it.
     pub version: u16,
+    /// [`Body::scope`]. [`Document::home`] decides who sees it.
     pub scope: Scope,
     pub deleted: bool,
     pub body: Value,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }
@@ -187,6 +198,12 @@ impl Document {
             return None;
         }
         let text = serde_json::from_value(B::KIND.rules().known(&self.body)).ok()?;
-        Some(Typed { id: self.id, text, created_at: self.created_at, updated_at: self.updated_at })
+        Some(Typed {
+            id: self.id,
+            text,
+            owners: self.owners.clone(),
+            created_at: self.created_at,
+            updated_at: self.updated_at,
+        })
     }
 }

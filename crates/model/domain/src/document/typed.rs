@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::{Body, FieldError, Problem};
 use crate::id::DocumentId;
+use crate::owners::Owners;
 use crate::plan::{Feature, Limit};
 use crate::scope::Scope;
 use crate::team::Right;
@@ -15,6 +16,8 @@ use crate::team::Right;
 pub struct Typed<B> {
     pub id: DocumentId,
     pub text: B,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
 }

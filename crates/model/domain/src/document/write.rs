@@ -6,7 +6,8 @@ use serde_json::Value;
 
 use super::typed::{Checked, json};
 use super::{Body, Document, Kind, merge};
-use crate::id::DocumentId;
+use crate::id::{DocumentId, PersonaId};
+use crate::owners::Owners;
 use crate::reject::Reject;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +18,9 @@ pub struct Write {
     /// The writer's [`Body::VERSION`].
     pub version: u16,
     pub change: Change,
+    /// Whose a new document is, if its type is [`Assigned`](crate::owners::Ownership::Assigned).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub persona: Option<PersonaId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +66,12 @@ impl Write {
     }
 
     const fn of<B: Body>(document: DocumentId, change: Change) -> Self {
-        Self { document, kind: B::KIND, version: B::VERSION, change }
+        Self { document, kind: B::KIND, version: B::VERSION, change, persona: None }
+    }
+
+    #[must_use]
+    pub fn for_persona(self, persona: Option<PersonaId>) -> Self {
+        Self { persona, ..self }
     }
 
     /// The name in the logs.
@@ -139,6 +148,7 @@ impl Write {
             scope,
             deleted: false,
             body,
+            owners: Owners::of(self.persona),
             created_at: old.map_or(now, |old| old.created_at),
             updated_at: now,
         })

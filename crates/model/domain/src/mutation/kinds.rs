@@ -103,6 +103,8 @@ pub enum Mutation {
         publisher: PublisherId,
     },
     MoveWorkspace(Moved),
+    AssignOwners(crate::owners::Assignments),
+    UpdateOwners(crate::owners::Updates),
     /// What the actor was seen to do that changes no record. It stands in the log beside the changes, and in its chain.
     Witness {
         what: Witnessed,
@@ -233,6 +235,8 @@ pub enum Mutation {
         idea: IdeaId,
         text: IdeaText,
         column: ColumnId,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        persona: Option<PersonaId>,
     },
     EditIdea {
         idea: IdeaId,
@@ -289,6 +293,8 @@ pub enum Mutation {
     AddEntry {
         entry: EntryId,
         text: EntryText,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        persona: Option<PersonaId>,
     },
     EditEntry {
         entry: EntryId,

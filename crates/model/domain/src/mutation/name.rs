@@ -37,6 +37,8 @@ impl Mutation {
                 Verdict::Override => "override",
             },
             Self::WithdrawReview { .. } => "withdraw_review",
+            Self::AssignOwners(_) => "assign_owners",
+            Self::UpdateOwners(_) => "update_owners",
             Self::Recount { .. } => "recount",
             Self::NamePerson { .. } => "name_person",
             Self::AddPersona { .. } => "add_persona",

@@ -16,6 +16,7 @@ impl Mutation {
                 Self::RecordProfile { .. }
                     | Self::RecordHealth { .. }
                     | Self::ExtendSeries { .. }
+                    | Self::UpdateOwners(_)
                     | Self::Recount { .. }
                     | Self::Reply(crate::reply::ReplyChange::Forget { .. })
                     | Self::Witness { .. }

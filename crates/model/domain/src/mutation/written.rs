@@ -92,6 +92,8 @@ impl Mutation {
             | Self::EditChain { .. }
             | Self::DeleteChain { .. }
             | Self::WithdrawReview { .. }
+            | Self::AssignOwners(_)
+            | Self::UpdateOwners(_)
             | Self::Recount { .. }
             | Self::NamePerson { .. }
             | Self::DeletePersona { .. }

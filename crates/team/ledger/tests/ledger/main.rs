@@ -13,6 +13,7 @@ mod desk;
 mod feed;
 mod holders;
 mod kill;
+mod owners;
 mod postgres;
 mod replica;
 mod rows;

@@ -28,7 +28,7 @@ pub async fn does(desk: &mut Desk, job: JobId, mutation: Mutation) -> Job {
     job
 }
 
-fn bluesky(id: AccountId) -> Box<Account> {
+pub fn bluesky(id: AccountId) -> Box<Account> {
     let profile = Profile {
         remote_id: "1".to_owned(),
         handle: "bakery.example".to_owned(),
@@ -50,6 +50,7 @@ fn bluesky(id: AccountId) -> Box<Account> {
         removed: false,
         sample: false,
         created_at: noon(),
+        owners: Default::default(),
     })
 }
 

@@ -152,7 +152,7 @@ impl<'a> Work<'a> {
             _ => Board::FIRST.first().copied(),
         };
         let idea = IdeaId::new(DocumentId::of(&format!("idea/{}", self.run.step), self.id.uuid()).uuid());
-        let add = Mutation::AddIdea { idea, text: text.clone(), column: first.ok_or(Reject::NotFound)? };
+        let add = Mutation::AddIdea { idea, text: text.clone(), column: first.ok_or(Reject::NotFound)?, persona: None };
         let writes = ideas::apply(self.set.context(), self.set, &add)?;
         self.run.idea = Some(idea);
         if self.step.makes_post() {

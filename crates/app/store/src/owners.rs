@@ -1,0 +1,67 @@
+//! Reads a whole workspace to find out whose each record is.
+
+use domain::Record;
+use domain::owners::Survey;
+use sea_orm::{ConnectionTrait, DbBackend, Statement};
+
+use crate::error::StoreError;
+use crate::store::Store;
+use crate::table::from_json;
+
+const TABLES: [&str; 9] = ["persona", "account", "post", "media", "series", "queue", "idea", "entry", "document"];
+
+impl Store {
+    /// A survey of all records, deleted ones too.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn survey_owners(&self) -> Result<Survey, StoreError> {
+        let mut survey = Survey::default();
+        for table in TABLES {
+            self.each_record(table, "true", &mut |record| survey.add(record)).await?;
+        }
+        Ok(survey)
+    }
+
+    /// Visits the records that may belong to no persona, without deleted ones. [`Record::home`] decides.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn each_unowned(&self, visit: &mut (dyn FnMut(Record) + Send)) -> Result<(), StoreError> {
+        for table in TABLES.into_iter().chain(["snippet"]) {
+            let condition = match table {
+                "persona" => continue,
+                "account" => "removed = 0",
+                "series" => "ended = 0",
+                "post" => "deleted = 0 AND persona IS NULL AND data -> '$.owners' IS NULL",
+                _ => "deleted = 0",
+            };
+            self.each_record(table, condition, visit).await?;
+        }
+        Ok(())
+    }
+
+    async fn each_record(
+        &self,
+        table: &'static str,
+        condition: &str,
+        visit: &mut (dyn FnMut(Record) + Send),
+    ) -> Result<(), StoreError> {
+        let sql = format!("SELECT id, data FROM {table} WHERE id > ? AND ({condition}) IS TRUE ORDER BY id LIMIT 1000");
+        let mut id = String::new();
+        loop {
+            let page = Statement::from_sql_and_values(DbBackend::Sqlite, sql.as_str(), [id.as_str().into()]);
+            let rows = self.readers.query_all_raw(page).await?;
+            if rows.is_empty() {
+                return Ok(());
+            }
+            for row in rows {
+                id = row.try_get_by_index(0)?;
+                let data: String = row.try_get_by_index(1)?;
+                visit(from_json(table, &id, &format!(r#"{{"kind":"{table}","value":{data}}}"#))?);
+            }
+        }
+    }
+}

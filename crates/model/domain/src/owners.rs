@@ -1,0 +1,196 @@
+//! Whose a record is when it doesn't name a persona itself (ADR 163).
+
+mod links;
+mod survey;
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::id::PersonaId;
+use crate::record::{Key, Record};
+use crate::reply::Privacy;
+use crate::scope::{Joint, Scope};
+pub(crate) use links::{Links, account_personas};
+pub use survey::{Survey, fingerprint};
+
+/// The personas that a record belongs to. [`apply`](crate::apply) keeps it up to date.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Owners {
+    /// Sorted. Empty if the record is shared, or names its persona itself.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub personas: Vec<PersonaId>,
+    /// Shared on purpose: it stays shared wherever it is used.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shared: bool,
+    /// Set for a file that only private replies use.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub privacy: Option<Privacy>,
+    /// Only files have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<Box<FileClaims>>,
+}
+
+/// What a file's owners follow from.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct FileClaims {
+    /// The personas that it was added for or assigned to.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub assigned: Vec<PersonaId>,
+    /// How many records of each scope use it.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub uses: BTreeMap<Scope, u32>,
+}
+
+impl Owners {
+    pub fn of(persona: Option<PersonaId>) -> Self {
+        Self { personas: Vec::from_iter(persona), ..Self::default() }
+    }
+
+    /// For a file that is added for a reply.
+    #[must_use]
+    pub fn with_privacy(self, privacy: Privacy) -> Self {
+        Self { privacy: (privacy != Privacy::Public).then_some(privacy), ..self }
+    }
+
+    pub fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// Whether the record is listed while `persona` is chosen; `None` stands for all.
+    pub fn shows_for(&self, persona: Option<PersonaId>) -> bool {
+        persona.is_none_or(|persona| self.personas.is_empty() || self.personas.contains(&persona))
+    }
+
+    /// A `named` persona comes before the owners.
+    pub(crate) const fn scope(&self, named: Option<PersonaId>, replies: Option<Privacy>) -> Scope {
+        match named {
+            Some(persona) => Scope::of_all(&[persona], replies),
+            None => Scope::of_all(self.personas.as_slice(), replies),
+        }
+    }
+
+    /// For what posts depend on. No owner may be left out, so it is shared if a scope can't name them all.
+    pub(crate) const fn inclusive_scope(&self) -> Scope {
+        let personas = if self.personas.len() > Joint::PERSONAS_MAX { &[] } else { self.personas.as_slice() };
+        Scope::of_all(personas, self.privacy)
+    }
+
+    /// Changes a file's claims, and its owners with them. A file that nothing claims any more keeps its owners.
+    pub(crate) fn claim(&mut self, change: impl FnOnce(&mut FileClaims)) {
+        let mut claims = self.file.take().unwrap_or_default();
+        change(&mut claims);
+        claims.uses.retain(|_, count| *count > 0);
+        claims.assigned = sorted(claims.assigned.iter().copied());
+        self.file = (*claims != FileClaims::default()).then_some(claims);
+        if self.shared {
+            (self.personas, self.privacy) = (Vec::new(), None);
+            return;
+        }
+        let Some(claims) = &self.file else { return };
+        let scopes = || claims.uses.keys();
+        self.personas = match scopes().any(|scope| scope.personas().is_empty()) {
+            true => Vec::new(),
+            false => sorted(scopes().flat_map(Scope::personas).chain(&claims.assigned).copied()),
+        };
+        if let Some(widest) = scopes().map(|scope| scope.privacy().unwrap_or(Privacy::Public)).min() {
+            self.privacy = (widest != Privacy::Public).then_some(widest);
+        }
+    }
+
+    /// The personas that don't follow from a file's uses.
+    pub(crate) fn assigned(&self) -> &[PersonaId] {
+        self.file.as_ref().map_or(&self.personas, |claims| &claims.assigned)
+    }
+}
+
+pub(crate) fn sorted(personas: impl IntoIterator<Item = PersonaId>) -> Vec<PersonaId> {
+    std::collections::BTreeSet::from_iter(personas).into_iter().collect()
+}
+
+/// Whose a type of document is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Ownership {
+    /// Every member's, on purpose.
+    Shared,
+    /// The `persona` that it names; without one, the personas of its `accounts`.
+    Named,
+    /// The `personas` that it lists.
+    Listed,
+    /// The owners of its `idea`.
+    OfIdea,
+    /// The persona that it was added for or assigned to, and those of its `audiences`.
+    Assigned,
+}
+
+/// The most records that one mutation assigns or updates.
+pub const TOGETHER_MAX: usize = 200;
+
+/// A person's choice of owners.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assignments {
+    pub items: Vec<Assignment>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assignment {
+    pub key: Key,
+    pub personas: Vec<PersonaId>,
+    /// [`Owners::shared`]; ignored if there are personas.
+    pub shared: bool,
+}
+
+/// Corrections that a [`Survey`] found.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Updates {
+    pub items: Vec<Update>,
+}
+
+/// Skipped if the record's owners are no longer `from`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Update {
+    pub key: Key,
+    pub from: Owners,
+    pub to: Owners,
+}
+
+/// `$borrow` is `&` or `&mut`.
+macro_rules! owners_of {
+    ($record:expr, $($borrow:tt)+) => {
+        match $record {
+            Record::Account(account) => Some($($borrow)+ account.owners),
+            Record::Post(post) => Some($($borrow)+ post.owners),
+            Record::Media(media) => Some($($borrow)+ media.owners),
+            Record::Series(series) => Some($($borrow)+ series.owners),
+            Record::Queue(queue) => Some($($borrow)+ queue.owners),
+            Record::Idea(idea) => Some($($borrow)+ idea.owners),
+            Record::Entry(entry) => Some($($borrow)+ entry.owners),
+            Record::Document(document) => Some($($borrow)+ document.owners),
+            Record::Organisation(_)
+            | Record::Member(_)
+            | Record::Person(_)
+            | Record::Persona(_)
+            | Record::Snippet(_)
+            | Record::Board(_)
+            | Record::Job(_)
+            | Record::Comment(_) => None,
+        }
+    };
+}
+
+impl Record {
+    pub const fn owners(&self) -> Option<&Owners> {
+        owners_of!(self, &)
+    }
+
+    pub(crate) const fn owners_mut(&mut self) -> Option<&mut Owners> {
+        owners_of!(self, &mut)
+    }
+
+    /// Whether a person chooses its owners, instead of naming a persona or accounts in it.
+    pub fn is_assignable(&self) -> bool {
+        matches!(self, Self::Media(_)) || Links::of(self).is_some_and(|links| links.ownership == Ownership::Assigned)
+    }
+}
