@@ -37,6 +37,7 @@ link = Link
 source = Quelle
 no-summary = Der Bericht hat keine Zusammenfassung. { $reason }
 unchecked-summary = Der Text des Modells hat die Prüfung nicht bestanden.
+no-brand-font = Die Schrift { $font } ist auf diesem Computer nicht installiert oder lässt sich nicht einbetten. Der Bericht verwendet die Standardschrift.
 no-logo = Das Logo ist nicht auf diesem Computer oder lässt sich nicht lesen. Der Bericht hat deshalb keines.
 no-font = Keine Schrift auf diesem Computer hat diese Zeichen. Sie erscheinen als Kästchen: { $characters }
 too-many = Nur die neuesten { $limit } Beiträge sind aufgeführt. Wählen Sie für die übrigen einen kürzeren Zeitraum.

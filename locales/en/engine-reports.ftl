@@ -47,6 +47,8 @@ source = Source
 # $reason (String)
 no-summary = The report has no summary. { $reason }
 unchecked-summary = The model’s text didn’t pass the checks.
+# $font (String)
+no-brand-font = The font { $font } isn’t installed on this computer or can’t be embedded, so the report uses the default font.
 no-logo = The logo isn’t on this computer or can’t be read, so the report has none.
 # $characters (String)
 no-font = No font on this computer has these characters, so they show as boxes: { $characters }

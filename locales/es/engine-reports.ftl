@@ -37,6 +37,7 @@ link = Enlace
 source = Fuente
 no-summary = El informe no tiene resumen. { $reason }
 unchecked-summary = El texto del modelo no pasó las comprobaciones.
+no-brand-font = La fuente { $font } no está instalada en este dispositivo o no se puede incrustar, así que el informe usa la fuente predeterminada.
 no-logo = El logo no está en este dispositivo o no se puede leer, así que el informe no lo incluye.
 no-font = Ninguna fuente de este dispositivo tiene estos caracteres, así que aparecen como recuadros: { $characters }
 too-many = Solo se incluyen las { $limit } publicaciones más recientes. Elige un periodo más corto para ver las demás.

@@ -37,6 +37,7 @@ link = Lien
 source = Source
 no-summary = Le rapport n’a pas de synthèse. { $reason }
 unchecked-summary = Le texte du modèle a échoué aux vérifications.
+no-brand-font = La police { $font } n’est pas installée sur cet ordinateur ou ne peut pas être intégrée. Le rapport utilise la police par défaut.
 no-logo = Le logo, illisible ou absent de cet ordinateur, ne figure pas dans le rapport.
 no-font = Ces caractères, absents des polices de cet ordinateur, s’affichent comme des carrés : { $characters }
 too-many = Seuls les { $limit } derniers posts sont listés. Choisissez une période plus courte pour voir les autres.

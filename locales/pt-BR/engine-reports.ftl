@@ -37,6 +37,7 @@ link = Link
 source = Fonte
 no-summary = O relatório ficou sem resumo. { $reason }
 unchecked-summary = O texto do modelo não passou nas verificações.
+no-brand-font = A fonte { $font } não está instalada neste computador ou não pode ser incorporada, então o relatório usa a fonte padrão.
 no-logo = O logo não está neste computador ou não pôde ser lido, então ficou fora do relatório.
 no-font = Nenhuma fonte deste computador tem estes caracteres, por isso eles aparecem como quadrados: { $characters }
 too-many = Só os { $limit } posts mais recentes são listados. Escolha um período menor para ver os outros.

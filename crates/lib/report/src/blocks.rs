@@ -5,7 +5,7 @@ use charts::{Anchor, Baseline, Canvas, Shape};
 use crate::fonts::{BOLD, Fonts};
 use crate::pages::{Area, BAD, BODY, GOOD, Item, MARGIN, MUTED, Page, Pages, SMALL, STRONG, TINT, height};
 use crate::text::{self, Style, wrap};
-use crate::{Block, Chart, ChartKind, KeyFigure, Report, table};
+use crate::{Block, Chart, ChartKind, KeyFigure, Report, Rgb, table};
 
 const TITLE: Style = Style { font: BOLD, size: 24.0, ..BODY };
 const SUBTITLE: Style = Style { size: 11.0, color: MUTED, ..BODY };
@@ -16,12 +16,13 @@ const GAP: f32 = 10.0;
 const LOGO: (f32, f32) = (130.0, 52.0);
 const PLOT_HEIGHT: f32 = 124.0;
 const CHART_HEIGHT: f32 = PLOT_HEIGHT + 20.0;
+const ACCENT_WIDTH: f32 = 64.0;
 const FIGURES_PER_ROW: usize = 4;
 /// As a share of the font size.
 const PARAGRAPH_GAP: f32 = 0.6;
 const PARAGRAPH_LINES_MAX: usize = 200;
 
-pub fn lay_out(report: &Report, fonts: &mut Fonts) -> Vec<Page> {
+pub fn lay_out(report: &Report, accents: &[Rgb], fonts: &mut Fonts) -> Vec<Page> {
     let mut pages = Pages::new(report.paper);
     title(&mut pages, fonts, report);
     for (at, block) in report.blocks.iter().enumerate() {
@@ -39,7 +40,7 @@ pub fn lay_out(report: &Report, fonts: &mut Fonts) -> Vec<Page> {
     let mut pages = pages.finish();
     let count = pages.len();
     for (number, page) in (1..).zip(&mut pages) {
-        frame(page, fonts, report, &format!("{number} / {count}"));
+        frame(page, fonts, report, accents, &format!("{number} / {count}"));
     }
     pages
 }
@@ -60,9 +61,13 @@ fn title(pages: &mut Pages, fonts: &mut Fonts, report: &Report) {
     pages.y = y.max(below) + 2.0 * GAP;
 }
 
-fn frame(page: &mut Page, fonts: &mut Fonts, report: &Report, number: &str) {
+fn frame(page: &mut Page, fonts: &mut Fonts, report: &Report, accents: &[Rgb], number: &str) {
     let (width, height) = report.paper.size();
     page.push(Item::Fill { area: Area { x: 0.0, y: 0.0, width, height: 8.0 }, color: report.color });
+    for (place, color) in (1_u16..).zip(accents.iter().rev()) {
+        let area = Area { x: width - f32::from(place) * ACCENT_WIDTH, y: 0.0, width: ACCENT_WIDTH, height: 8.0 };
+        page.push(Item::Fill { area, color: *color });
+    }
     let (y, number) = (height - 32.0, text::line(fonts, number, SMALL));
     let footer = wrap(fonts, &report.footer, SMALL, width - 2.0 * MARGIN - number.width - GAP, 1);
     page.extend(footer.into_iter().map(|line| Item::Text { x: MARGIN, y, line }));

@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use krilla::text::Font;
-use rustybuzz::ttf_parser::{Face, Tag};
+use rustybuzz::ttf_parser::{Face, Permissions, Tag};
 
 use crate::Error;
 
 /// Static instances of the interface's font, at weights 400 and 600.
 const BUNDLED: [&[u8]; 2] =
     [include_bytes!("../fonts/Inter-Regular.ttf"), include_bytes!("../fonts/Inter-SemiBold.ttf")];
+
+const BUNDLED_FAMILY: &str = "Inter";
 
 /// An index into [`Fonts`].
 pub type FontId = usize;
@@ -28,6 +30,8 @@ struct Fallback {
 pub struct Fonts {
     bundled: Vec<(Font, rustybuzz::Face<'static>)>,
     fallbacks: Vec<Fallback>,
+    /// How many of the first fallbacks replace the bundled fonts, in their order.
+    preferred: usize,
     /// Read on first use, since most reports need none of them.
     system: Option<fontdb::Database>,
     /// Graphemes for which the system's fonts were searched.
@@ -40,7 +44,40 @@ impl Fonts {
         let load = |data: &'static [u8]| Font::new(data.into(), 0).zip(rustybuzz::Face::from_slice(data, 0));
         let bundled = BUNDLED.into_iter().map(load).collect::<Option<_>>();
         let bundled = bundled.ok_or_else(|| Error::Pdf("the bundled font is damaged".to_owned()))?;
-        Ok(Self { bundled, fallbacks: Vec::new(), system: None, searched: BTreeSet::new(), missing: BTreeSet::new() })
+        Ok(Self {
+            bundled,
+            fallbacks: Vec::new(),
+            preferred: 0,
+            system: None,
+            searched: BTreeSet::new(),
+            missing: BTreeSet::new(),
+        })
+    }
+
+    /// Uses an installed family wherever it has the characters. `false` if it is missing or may not be embedded.
+    pub fn prefer(&mut self, family: &str) -> bool {
+        if family.is_empty() || family.eq_ignore_ascii_case(BUNDLED_FAMILY) {
+            return true;
+        }
+        let system = &*self.system.get_or_insert_with(system_fonts);
+        let load = |weight: u16| {
+            let faces =
+                system.faces().filter(|face| face.families.iter().any(|(name, _)| name.eq_ignore_ascii_case(family)));
+            let info = faces.min_by_key(|face| {
+                (
+                    face.style != fontdb::Style::Normal,
+                    face.stretch != fontdb::Stretch::Normal,
+                    face.weight.0.abs_diff(weight),
+                )
+            })?;
+            let (data, index) = system.with_face_data(info.id, |data, index| (Arc::new(data.to_vec()), index))?;
+            let is_usable = |face: Face<'_>| is_drawable(&face) && face.permissions() != Some(Permissions::Restricted);
+            Face::parse(&data, index).is_ok_and(is_usable).then_some(())?;
+            Some(Fallback { font: Font::new(Arc::clone(&data).into(), index)?, data, index, is_emoji: false })
+        };
+        self.fallbacks = [400, 650].into_iter().map(load).collect::<Option<_>>().unwrap_or_default();
+        self.preferred = self.fallbacks.len();
+        self.preferred > 0
     }
 
     pub fn font(&self, id: FontId) -> Option<Font> {
@@ -67,6 +104,10 @@ impl Fonts {
     /// The font that draws this grapheme: `wanted` if it can.
     pub fn pick(&mut self, grapheme: &str, wanted: FontId) -> FontId {
         let is_emoji = is_emoji(grapheme);
+        let preferred = self.fallbacks.get(wanted).filter(|_| wanted < self.preferred && !is_emoji);
+        if preferred.is_some_and(|own| Face::parse(&own.data, own.index).is_ok_and(|face| covers(&face, grapheme))) {
+            return BUNDLED.len() + wanted;
+        }
         if grapheme.is_ascii() || (!is_emoji && self.with_face(wanted, |face| covers(face, grapheme)) == Some(true)) {
             return wanted;
         }
@@ -93,11 +134,7 @@ impl Fonts {
 
     /// Loads the system font that suits the grapheme best: an emoji font for emoji, else a regular sans-serif.
     fn search(&mut self, grapheme: &str, wants_emoji: bool) {
-        let system = self.system.get_or_insert_with(|| {
-            let mut system = fontdb::Database::new();
-            system.load_system_fonts();
-            system
-        });
+        let system = self.system.get_or_insert_with(system_fonts);
         let named = |face: &fontdb::FaceInfo, word: &str| face.families.iter().any(|(name, _)| name.contains(word));
         // LastResort has a placeholder for every character
         let mut faces: Vec<_> = system.faces().filter(|face| !named(face, "LastResort")).collect();
@@ -118,6 +155,21 @@ impl Fonts {
         let found = found.filter(is_new);
         self.fallbacks.extend(found);
     }
+}
+
+fn system_fonts() -> fontdb::Database {
+    let mut system = fontdb::Database::new();
+    system.load_system_fonts();
+    system
+}
+
+/// The bundled family and the installed ones, by name. Blocks.
+pub fn font_families() -> Vec<String> {
+    let system = system_fonts();
+    let names = system.faces().filter_map(|face| face.families.first()).map(|(name, _)| name.as_str());
+    // macOS hides the families that begin with a dot
+    let names = names.filter(|name| !name.starts_with('.') && !name.contains("Emoji"));
+    BTreeSet::from_iter(names.chain([BUNDLED_FAMILY])).into_iter().map(str::to_owned).collect()
 }
 
 fn covers(face: &Face<'_>, grapheme: &str) -> bool {

@@ -11,6 +11,7 @@ mod table;
 mod text;
 mod workbook;
 
+pub use self::fonts::font_families;
 pub use self::slides::slides;
 pub use self::workbook::{Sheet, Value, xlsx};
 
@@ -130,8 +131,26 @@ pub enum Error {
 /// # Errors
 /// A font or the logo can't be embedded.
 pub fn pdf(report: &Report) -> Result<Pdf, Error> {
+    themed_pdf(report, &Theme::default()).map(|(pdf, _)| pdf)
+}
+
+/// What a brand adds to a report's colour and logo.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Theme {
+    /// One of [`font_families`]; empty for the bundled font.
+    pub font: String,
+    /// They end the band at the top of each page.
+    pub accents: Vec<Rgb>,
+}
+
+/// Also returns whether the theme's font could be used.
+///
+/// # Errors
+/// A font or the logo can't be embedded.
+pub fn themed_pdf(report: &Report, theme: &Theme) -> Result<(Pdf, bool), Error> {
     let mut fonts = fonts::Fonts::new()?;
-    let pages = blocks::lay_out(report, &mut fonts);
+    let has_font = fonts.prefer(&theme.font);
+    let pages = blocks::lay_out(report, &theme.accents, &mut fonts);
     let bytes = paint::document(report, &pages, &fonts)?;
-    Ok(Pdf { bytes, pages: pages.len(), missing: fonts.missing() })
+    Ok((Pdf { bytes, pages: pages.len(), missing: fonts.missing() }, has_font))
 }

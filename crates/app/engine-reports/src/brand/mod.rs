@@ -1,5 +1,6 @@
 //! The workspace's branding: its commands, and what reports show of it.
 
+pub(crate) mod persona;
 mod white_label;
 
 use contract::plans::{GetBrand, SaveBrand};
@@ -7,6 +8,7 @@ use contract::posts::ImageSize;
 use contract::program::Saved;
 use contract::{ApiError, Code};
 use domain::document::brand::Brand;
+use domain::id::MediaId;
 use domain::plan::Feature;
 use domain::{Key, Record};
 use engine_core::blocking::blocking;
@@ -53,12 +55,17 @@ async fn save_brand(call: &Call, SaveBrand { brand }: SaveBrand) -> Result<Saved
     if !brand.is_blank() {
         engine.require_feature(Feature::Branding).await?;
     }
-    if let Some(logo) = brand.logo
+    check_logo(engine, brand.logo).await?;
+    let base = stored_brand(engine).await?;
+    let (_, undo) = engine.save_document(Some(Brand::id()), &brand, Some(&base)).await?;
+    Ok(Saved { undo })
+}
+
+async fn check_logo(engine: &Engine, logo: Option<MediaId>) -> Result<(), ApiError> {
+    if let Some(logo) = logo
         && !matches!(engine.record(Key::Media(logo)).await?, Record::Media(media) if Brand::fits(&media))
     {
         return Err(ApiError::new(Code::BadRequest, "Choose an image of at most 2 MB as the logo."));
     }
-    let base = stored_brand(engine).await?;
-    let (_, undo) = engine.save_document(Some(Brand::id()), &brand, Some(&base)).await?;
-    Ok(Saved { undo })
+    Ok(())
 }

@@ -24,6 +24,7 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage_io;
 
 use self::render::{DEFAULT_COLOR, render};
+use crate::brand::persona::persona_brand;
 
 /// How the folder of each report begins.
 const FOLDER: &str = "sendoff-report";
@@ -58,7 +59,7 @@ async fn export_report(call: &Call, command: ExportReport) -> Result<ExportedRep
             settings.unwrap_or_default().checked_for_export().map_err(|error| Reject::Field { error })?
         }
     };
-    settings.persona = persona.or(settings.persona);
+    settings.persona = persona.or(settings.persona).or(call.persona());
     let rendered = render(&call.engine, &settings, (from, to), format).await?;
     let documents = call.host.documents();
     let path =
@@ -105,8 +106,10 @@ async fn save_report_as(call: &Call, command: SaveReportAs) -> Result<Option<Str
 #[handler]
 async fn get_report_defaults(call: &Call, _: GetReportDefaults) -> Result<ReportDefaults, ApiError> {
     let brand = crate::brand::brand(&call.engine).await?;
-    let [red, green, blue] = brand.as_ref().and_then(|brand| brand.colour).unwrap_or(DEFAULT_COLOR);
-    let logo = brand.and_then(|brand| brand.logo).map(|bytes| MediaId::of(&bytes));
+    let own = persona_brand(&call.engine, call.persona()).await?;
+    let colour = own.rgb().first().copied().or(brand.as_ref().and_then(|brand| brand.colour));
+    let [red, green, blue] = colour.unwrap_or(DEFAULT_COLOR);
+    let logo = own.logo.or_else(|| brand?.logo.map(|bytes| MediaId::of(&bytes)));
     Ok(ReportDefaults { color: format!("#{red:02x}{green:02x}{blue:02x}"), logo })
 }
 
@@ -119,7 +122,7 @@ async fn open_report(call: &Call, command: OpenReport) -> Result<(), ApiError> {
 
 #[handler]
 async fn list_report_presets(call: &Call, _: ListReportPresets) -> Result<ReportPresets, ApiError> {
-    let mut presets = call.engine.documents::<ReportPreset>().await?;
+    let mut presets = call.documents::<ReportPreset>().await?;
     presets.sort_by_cached_key(|preset| preset.text.name.to_lowercase());
     Ok(presets)
 }

@@ -22,10 +22,11 @@ use engine_core::thumbnails::first_media;
 use engine_planning::campaigns::results::reported_campaigns;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use report::{Logo, Picture, Report, Rgb};
+use report::{Logo, Picture, Report, Rgb, Theme};
 
 use super::content::Content;
 use super::{campaigns, inbox, sheets};
+use crate::brand::persona::persona_brand;
 
 pub(super) const DEFAULT_COLOR: Rgb = [43, 85, 217];
 const BEST_POSTS: u32 = 10;
@@ -144,7 +145,12 @@ impl Renderer<'_> {
     async fn pdf(&mut self, title: &str) -> Result<(Vec<u8>, u32), ApiError> {
         let (t, settings, engine) = (self.t, self.settings, self.engine);
         let mut demographics = Vec::new();
+        let accounts = engine.metric_accounts(&self.filter).await?;
         for account in &self.insights.by_account {
+            // a persona may have posted on another's account, whose audience isn't its own
+            if accounts.iter().all(|own| own.id != account.key) {
+                continue;
+            }
             let groups = engine.demographics(account.key).await?.map(|found| found.groups);
             demographics.extend(groups.map(|groups| (format!("{} {}", account.network.name(), account.name), groups)));
         }
@@ -168,6 +174,10 @@ impl Renderer<'_> {
             }
         }
         let brand = crate::brand::brand(engine).await?;
+        let own = persona_brand(engine, settings.persona).await?;
+        let mut colours = own.rgb().into_iter();
+        let colour = settings.rgb().or(colours.next()).or(brand.as_ref().and_then(|brand| brand.colour));
+        let theme = Theme { font: own.font.clone(), accents: colours.collect() };
         let [period, before] =
             [self.insights.period, self.insights.previous_period].map(|days| t.period(days.from, days.to));
         let client = self.client.clone().unwrap_or_else(|| match self.insights.by_account.as_slice() {
@@ -182,20 +192,21 @@ impl Renderer<'_> {
             subtitles: [client, t.compared_with(&period, &before)].into_iter().chain(sample).collect(),
             footer: footer.into_iter().flatten().collect::<Vec<_>>().join(" · "),
             language: t.root().language.code().to_owned(),
-            color: settings.rgb().or(brand.as_ref().and_then(|brand| brand.colour)).unwrap_or(DEFAULT_COLOR),
+            color: colour.unwrap_or(DEFAULT_COLOR),
             logo: None,
             paper: if settings.paper == Paper::Letter { report::Paper::Letter } else { report::Paper::A4 },
             blocks: content.blocks(summary),
         };
         let (folder, own_logo, brand_logo) =
-            (engine.content_folder(), settings.logo, brand.and_then(|brand| brand.logo));
+            (engine.content_folder(), settings.logo.or(own.logo), brand.and_then(|brand| brand.logo));
         let writing = blocking(move || {
             let wants_logo = own_logo.is_some() || brand_logo.is_some();
             let bytes = own_logo.map_or(brand_logo, |id| images::load(&folder, id, ImageSize::Full).ok().flatten());
             report.logo = bytes.and_then(|bytes| logo(&bytes));
-            report::pdf(&report).map(|pdf| (pdf, wants_logo && report.logo.is_none()))
+            report::themed_pdf(&report, &theme).map(|pdf| (pdf, wants_logo && report.logo.is_none()))
         });
-        let (pdf, lacks_logo) = writing.await?.map_err(|error| internal(&error))?;
+        let ((pdf, has_font), lacks_logo) = writing.await?.map_err(|error| internal(&error))?;
+        self.warnings.extend((!has_font).then(|| t.no_brand_font(&own.font)));
         self.warnings.extend(lacks_logo.then(|| t.no_logo().to_owned()));
         self.warnings
             .extend((!pdf.missing.is_empty()).then(|| t.no_font(&pdf.missing.iter().take(20).collect::<String>())));

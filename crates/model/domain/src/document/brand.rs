@@ -38,10 +38,7 @@ impl Brand {
     }
 
     pub fn rgb(&self) -> Option<[u8; 3]> {
-        let digits = self.colour.strip_prefix('#')?;
-        let valid = digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
-        let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok().filter(|_| valid)?.to_be_bytes();
-        Some([red, green, blue])
+        rgb(&self.colour)
     }
 
     /// Black or white, whichever has more contrast on the colour. That is always at least 4.5:1 (WCAG 2.2).
@@ -58,6 +55,14 @@ impl Brand {
         let [red, green, blue] = rgb.map(linear);
         0.2126 * red + 0.7152 * green + 0.0722 * blue
     }
+}
+
+/// Reads `#rrggbb`.
+pub(super) fn rgb(colour: &str) -> Option<[u8; 3]> {
+    let digits = colour.strip_prefix('#')?;
+    let valid = digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
+    let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok().filter(|_| valid)?.to_be_bytes();
+    Some([red, green, blue])
 }
 
 impl Body for Brand {
