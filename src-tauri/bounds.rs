@@ -22,7 +22,7 @@ pub fn check(command: &str, body: &Value) -> Result<(), ApiError> {
         [contract::posts::ImportImage::NAME, contract::library::ReadMedia::NAME, contract::pictures::SetAvatar::NAME];
     let largest = match command {
         image if images.contains(&image) => LARGEST_IMAGE,
-        contract::attachments::ImportAttachment::NAME => LARGEST_IMAGE,
+        contract::attachments::ImportAttachment::NAME | contract::replies::ImportReplyImage::NAME => LARGEST_IMAGE,
         contract::videos::AppendVideo::NAME => LARGEST_PIECE,
         contract::import::PreviewImport::NAME | contract::import::ImportPosts::NAME => LARGEST_TABLE,
         contract::metrics_import::ImportMetrics::NAME | contract::facts::ImportFact::NAME => LARGEST_TABLE,

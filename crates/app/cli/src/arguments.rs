@@ -61,6 +61,9 @@ pub enum Task {
         command: String,
         /// The request as JSON, or `-` to read it from standard input (use this for secrets) [default: {}]
         request: Option<String>,
+        /// List only this persona's data, and make new data for it: its name or id
+        #[arg(long, value_name = "NAME")]
+        persona: Option<String>,
     },
     /// Publish scheduled posts and sync organisations until stopped
     ///

@@ -7,6 +7,7 @@ use base64::Engine as _;
 use clap::{Args, ValueEnum};
 use contract::accounts::{AccountView, ListAccounts};
 use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, PreviewImport, Question};
+use contract::personas::ForPersona;
 use contract::program::GetProgram;
 use contract::{ApiError, BadInput, Code, Command};
 use engine::Host;
@@ -39,6 +40,9 @@ pub struct Import {
     /// A default account, for rows that name none: its handle, name, network or id. Can be repeated
     #[arg(long, value_name = "ACCOUNT")]
     to: Vec<String>,
+    /// The persona of rows that name none, unless they go to another persona's account
+    #[arg(long, value_name = "NAME")]
+    persona: Option<String>,
     /// The time zone of the file's times, such as Europe/Berlin [default: the one in your settings]
     #[arg(long)]
     zone: Option<String>,
@@ -120,6 +124,7 @@ fn refused(sentence: String) -> ApiError {
 
 impl Import {
     async fn run(self, host: &Host, bytes: Vec<u8>) -> Result<String, ApiError> {
+        let for_persona = session::persona(host, self.persona.as_deref()).await?;
         let known = call(host, &ListAccounts {}).await?;
         let accounts = self.to.iter().map(|name| account(name, &known).map(|view| view.account.id));
         let mut accounts = accounts.collect::<Result<Vec<_>, _>>()?;
@@ -139,11 +144,11 @@ impl Import {
             },
             repeats: self.duplicates,
         };
-        let mut preview = call(host, &request).await?;
+        let mut preview = call(host, &ForPersona { for_persona, command: request.clone() }).await?;
         let columns = self.columns(&preview)?;
         if columns != preview.columns {
             request.columns = Some(columns);
-            preview = call(host, &request).await?;
+            preview = call(host, &ForPersona { for_persona, command: request.clone() }).await?;
         }
         if self.dry_run {
             return Ok(json!(preview).to_string());
@@ -160,7 +165,7 @@ impl Import {
         let PreviewImport { table, name, data, sheet, encoding, columns, accounts, zone, repeats } = request;
         let cards = self.cards;
         let import = ImportPosts { table, name, data, sheet, encoding, columns, accounts, zone, repeats, cards };
-        let imported = call(host, &import).await?;
+        let imported = call(host, &ForPersona { for_persona, command: import }).await?;
         skipped.extend(imported.failed.iter().cloned());
         skipped.sort_by_key(|row| row.line);
         if let Some(first) = skipped.first() {

@@ -63,7 +63,9 @@ async fn run(arguments: Arguments) -> Outcome {
         Task::Commands => call::list(),
         Task::Describe { command } => describe::run(&command),
         Task::Completions { shell } => completions::run(shell),
-        Task::Call { command, request } => call::run(place, ask_passphrase, &command, request.as_deref()).await,
+        Task::Call { command, request, persona } => {
+            call::run(place, ask_passphrase, &command, request.as_deref(), persona.as_deref()).await
+        }
         Task::Import(import) => import::run(place, ask_passphrase, import).await,
         Task::Serve => serve::run(place, ask_passphrase).await,
         Task::Mcp => mcp::run(place).await,

@@ -8,8 +8,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use clap::Subcommand;
 use contract::library::{AddMedia, EditMedia, GetMedia, MediaRead, ReadMedia};
+use contract::personas::ForPersona;
 use contract::videos::{AppendVideo, BeginVideo, FinishVideo};
 use contract::{ApiError, BadFile, Code};
+use domain::id::PersonaId;
 use domain::media::{Media, MediaText};
 use engine::Host;
 use engine::ports::Place;
@@ -38,6 +40,9 @@ pub enum Task {
         /// Put new files into this library folder
         #[arg(long, value_name = "NAME")]
         folder: Option<String>,
+        /// Add the files for this persona instead of sharing them
+        #[arg(long, value_name = "NAME")]
+        persona: Option<String>,
         /// Keep location and camera data, which are removed by default
         #[arg(long)]
         keep_metadata: bool,
@@ -45,7 +50,7 @@ pub enum Task {
 }
 
 pub async fn run(place: Place, ask: bool, task: Task) -> Outcome {
-    let Task::Add { files, alt, folder, keep_metadata } = task;
+    let Task::Add { files, alt, folder, persona, keep_metadata } = task;
     if alt.len() > files.len() {
         return Outcome::Usage("There are more --alt texts than files.".to_owned());
     }
@@ -53,15 +58,23 @@ pub async fn run(place: Place, ask: bool, task: Task) -> Outcome {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };
-    let added =
-        async { describe(&host, add(&host, &files, folder.unwrap_or_default(), keep_metadata).await?, alt).await };
+    let added = async {
+        let persona = session::persona(&host, persona.as_deref()).await?;
+        describe(&host, add(&host, persona, &files, folder.unwrap_or_default(), keep_metadata).await?, alt).await
+    };
     let added = added.await;
     host.shutdown().await;
     added.map_or_else(Outcome::Refused, |media| Outcome::Reply(json!({ "media": media }).to_string()))
 }
 
 /// Adds the files to the library and returns them in their order. A file that is already there stays as it is.
-pub async fn add(host: &Host, files: &[PathBuf], folder: String, keep_metadata: bool) -> Result<Vec<Media>, ApiError> {
+pub async fn add(
+    host: &Host,
+    for_persona: Option<PersonaId>,
+    files: &[PathBuf],
+    folder: String,
+    keep_metadata: bool,
+) -> Result<Vec<Media>, ApiError> {
     let (mut all, mut new) = (Vec::new(), Vec::new());
     for file in files {
         let named = |error: ApiError| ApiError { message: format!("{}: {}", file.display(), error.message), ..error };
@@ -69,13 +82,14 @@ pub async fn add(host: &Host, files: &[PathBuf], folder: String, keep_metadata: 
         if read.first_only {
             warn(&format!("{}: Only the first frame of this animation is kept.", file.display()));
         }
-        if read.known.is_none() && !new.contains(&read.media.id) {
+        // a known file may be only another persona's
+        if (read.known.is_none() || for_persona.is_some()) && !new.contains(&read.media.id) {
             new.push(read.media.id);
         }
         all.push(read.media.id);
     }
     if !new.is_empty() {
-        match host.run(AddMedia { media: new, folder }).await {
+        match host.run(ForPersona { for_persona, command: AddMedia { media: new, folder } }).await {
             // another process added the same files a moment ago
             Err(error) if error.reject.as_deref() == Some(&domain::Reject::Exists) => {}
             added => drop(added?),

@@ -98,7 +98,8 @@ async fn post(host: &Host, ask: bool, arguments: Arguments) -> Result<Outcome, A
     let doubt = targets.find_map(|account| rules.warning(account, &arguments.text));
     doubt.as_deref().into_iter().for_each(warn);
     let mut alts = arguments.alt.into_iter();
-    let media = media::add(host, &arguments.media, String::new(), false).await?;
+    let media =
+        media::add(host, persona.as_ref().map(|persona| persona.id), &arguments.media, String::new(), false).await?;
     let images = media.into_iter().map(|media| Image { media: media.id, alt: alts.next().unwrap_or(media.alt) });
     let part = Part { text: arguments.text, images: images.collect(), ..Part::default() };
     let draft = Draft {

@@ -1,5 +1,7 @@
 use adapters::SystemNotifier;
+use contract::personas::ListPersonas;
 use contract::{ApiError, Code};
+use domain::id::PersonaId;
 use engine::ports::{Place, Ports};
 use engine::{Host, Launcher, Options};
 
@@ -56,4 +58,14 @@ pub fn prepare(place: Place) -> Result<(Launcher, Options), ApiError> {
     })?;
     let (version, computer) = (env!("CARGO_PKG_VERSION"), adapters::computer_name());
     Ok((launcher, Options { place, publish: false, version, computer }))
+}
+
+/// The persona that `--persona` names.
+///
+/// # Errors
+/// The workspace has no such persona.
+pub async fn persona(host: &Host, name: Option<&str>) -> Result<Option<PersonaId>, ApiError> {
+    let Some(name) = name else { return Ok(None) };
+    let personas = host.run(ListPersonas {}).await?.into_iter().map(|view| view.persona);
+    Ok(Some(engine::tools::find_persona(personas, name)?.id))
 }

@@ -35,6 +35,7 @@ async fn find_posts_by_meaning(call: &Call, command: FindPostsByMeaning) -> Resu
     }
     let query = embed(engine, vec![command.text]).await.and_then(|mut all| all.pop()).ok_or_else(|| failed(engine))?;
     let vectors = engine.store.post_vectors(model).await.map_err(|error| storage(&error))?;
+    let vectors = call.with_own_posts(vectors, |(post, _)| *post).await?;
     let best = closest(&query, &vectors, command.limit.unwrap_or(10).clamp(1, 50) as usize);
     let ids: Vec<PostId> = best.iter().map(|(id, _)| *id).collect();
     let rows = engine.store.posts_with_ids(&ids).await.map_err(|error| storage(&error))?;

@@ -27,11 +27,18 @@ const INBOX_STOPPED: usize = 5;
 #[handler]
 async fn list_automation_runs(call: &Call, command: ListAutomationRuns) -> Result<Vec<RunView>, ApiError> {
     let limit = command.limit.unwrap_or(100).clamp(1, 1_000);
-    let runs = storage::newest_runs(&call.engine, command.automation, limit).await?;
-    let mut skipped = storage::skipped(&call.engine, command.automation, limit).await?;
+    let rules = views::shown_rules(call).await?;
+    let wanted = match (command.automation, call.persona()) {
+        (None, Some(_)) => rules.iter().map(|rule| Some(rule.id)).collect(),
+        (one_or_all, _) => vec![one_or_all],
+    };
+    let (mut runs, mut skipped) = (Vec::new(), Vec::new());
+    for rule in wanted {
+        runs.extend(storage::newest_runs(&call.engine, rule, limit).await?);
+        skipped.extend(storage::skipped(&call.engine, rule, limit).await?);
+    }
     let ran: BTreeSet<DocumentId> = runs.iter().map(|stored| stored.id).collect();
     skipped.retain(|(key, skipped)| !ran.contains(&Run::id_of(skipped.line.automation, key)));
-    let rules = Rule::all(&call.engine).await?;
     let mut lines = lines(&call.engine, &rules, runs).await?;
     for (key, storage::Skipped { line, item }) in skipped {
         let rule = rules.iter().find(|rule| rule.id == line.automation && rule.text.enabled);
@@ -126,7 +133,7 @@ pub(super) fn is_on_autopilot(run: &Run, post: &Post) -> bool {
 #[handler]
 async fn get_automation_inbox(call: &Call, _: GetAutomationInbox) -> Result<Inbox, ApiError> {
     let engine = &*call.engine;
-    let rules = Rule::all(engine).await?;
+    let rules = views::shown_rules(call).await?;
     let accounts = engine.accounts().await?;
     let mut inbox = Inbox::default();
     for (run, post) in open_posts(engine).await? {
@@ -134,7 +141,7 @@ async fn get_automation_inbox(call: &Call, _: GetAutomationInbox) -> Result<Inbo
         // a draft whose run is still writing it, or that a person stopped, isn't listed
         let waits =
             post.sign_off.is_none() && run.outcome != Outcome::Scheduled && (!run.open || post.schedule.is_some());
-        if !(autopilot || waits) || inbox.posts.len() >= INBOX_POSTS {
+        if !(autopilot || waits) || !call.owns(post.draft.persona, &post.owners) || inbox.posts.len() >= INBOX_POSTS {
             continue;
         }
         let rule = rules.iter().find(|rule| rule.id == run.rule).map(|rule| &rule.text);

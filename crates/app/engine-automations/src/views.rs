@@ -7,6 +7,7 @@ use contract::ApiError;
 use contract::automations::{AutomationView, Automations, ListAutomations, PersonaLevel, SignOffView, Trouble};
 use domain::Reject;
 use domain::automation::{Level, Outcome, Run, Why};
+use domain::document::automation::Automation;
 use domain::document::automation_level::AutomationLevel;
 use domain::id::DocumentId;
 use domain::job::plus;
@@ -26,8 +27,19 @@ async fn list_automations(call: &Call, _: ListAutomations) -> Result<Automations
         let (is_default, level) = (chosen.is_none(), chosen.map(|chosen| chosen.text.level).unwrap_or_default());
         levels.push(PersonaLevel { persona: persona.id, level, effective: level.min(policy.cap), is_default });
     }
-    let automations = views(engine, Rule::all(engine).await?).await?;
+    levels.retain(|level| call.persona().is_none_or(|chosen| chosen == level.persona));
+    let automations = views(engine, shown_rules(call).await?).await?;
     Ok(Automations { automations, paused: is_paused(engine).await?, policy, levels })
+}
+
+/// The rules of the call's persona, and the shared ones.
+pub(super) async fn shown_rules(call: &Call) -> Result<Vec<Rule>, ApiError> {
+    let mut rules = Rule::all(&call.engine).await?;
+    if call.persona().is_some() {
+        let shown = call.documents::<Automation>().await?;
+        rules.retain(|rule| shown.iter().any(|document| document.id == rule.id));
+    }
+    Ok(rules)
 }
 
 pub(super) async fn view(engine: &Engine, id: DocumentId) -> Result<AutomationView, ApiError> {

@@ -4,6 +4,7 @@ use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
 use contract::{Access, ApiError, Changed, Code, Command, Event, Origin};
+use domain::people::Persona;
 pub use engine_macros::handler;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -18,6 +19,8 @@ pub struct Call {
     pub host: Host,
     pub engine: Arc<Engine>,
     pub caller: u64,
+    /// The persona that the call is limited to (ADR 169).
+    pub chosen: Option<Arc<Persona>>,
 }
 
 pub type Answer<'a, T> = BoxFuture<'a, Result<T, ApiError>>;

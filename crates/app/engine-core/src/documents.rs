@@ -4,7 +4,7 @@ use contract::ApiError;
 use contract::program::Saved;
 use domain::automation::Managed;
 use domain::document::{Body, FieldError, Problem, Typed, Write};
-use domain::id::DocumentId;
+use domain::id::{DocumentId, PersonaId};
 use domain::{Key, Mutation, Record, Reject};
 
 use crate::engine::Engine;
@@ -32,13 +32,24 @@ impl Engine {
         body: &B,
         base: Option<&B>,
     ) -> Result<(Typed<B>, Option<u64>), ApiError> {
+        self.save_document_for(None, id, body, base).await
+    }
+
+    /// As [`Engine::save_document`]. A new document is assigned to `persona`.
+    pub async fn save_document_for<B: Body>(
+        &self,
+        persona: Option<PersonaId>,
+        id: Option<DocumentId>,
+        body: &B,
+        base: Option<&B>,
+    ) -> Result<(Typed<B>, Option<u64>), ApiError> {
         let write = match id {
             Some(id) => Write::edit(id, body, base),
             None if self.documents::<B>().await?.len() >= B::COUNT_MAX => {
                 let error = FieldError::new(B::KIND.wire(), Problem::TooMany { limit: B::COUNT_MAX });
                 return Err(Reject::Field { error }.into());
             }
-            None => Write::add(DocumentId::new(self.fresh_id()?), body),
+            None => Write::add(DocumentId::new(self.fresh_id()?), body).for_persona(persona),
         };
         let id = write.document;
         let undo = self.mutate(Mutation::WriteDocument(write)).await?.undo();

@@ -31,6 +31,8 @@ mod machine;
 pub mod metrics;
 mod model_access;
 pub mod network;
+mod owners;
+mod personas;
 mod plans;
 pub mod plugins;
 pub mod ports;

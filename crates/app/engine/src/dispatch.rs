@@ -1,6 +1,7 @@
 //! From a wire name and JSON to a handler and back. The table in [`contract`] is expanded here: a command without a
 //! handler does not compile.
 
+use contract::personas::{FOR_PERSONA, follows_persona};
 use contract::program::ChangeSettings;
 use contract::{ApiError, Code, Command};
 use engine_core::dispatch::{Answer, Call, Handle, read};
@@ -15,6 +16,12 @@ pub(crate) async fn by_name(call: &Call, name: &str, mut body: Value) -> Result<
     if depth(&body) > DEPTH_MAX {
         return Err(ApiError::new(Code::BadRequest, "The request is nested too deeply."));
     }
+    let persona = body.as_object_mut().and_then(|fields| fields.remove(FOR_PERSONA)).unwrap_or_default();
+    let persona: Option<_> = serde_json::from_value(persona).map_err(|_| ApiError {
+        path: Some(FOR_PERSONA.to_owned()),
+        ..ApiError::new(Code::BadRequest, "`for_persona` must be a persona's id or null.")
+    })?;
+    let call = &call.for_persona(persona.filter(|_| follows_persona(name))).await?;
     // only the JSON still shows which fields were left out
     let _settings_lock = if name == ChangeSettings::NAME {
         let lock = settings::lock(call.engine.keeper()).await?;

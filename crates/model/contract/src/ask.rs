@@ -29,6 +29,9 @@ pub struct AskAssistant {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ChatTurn {
+    /// The persona that the question was limited to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub persona: Option<PersonaId>,
     pub at: Timestamp,
     pub question: String,
     pub answer: String,

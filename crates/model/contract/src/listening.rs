@@ -2,6 +2,7 @@
 
 use domain::id::{AccountId, DocumentId};
 use domain::network::Network;
+use domain::owners::Owners;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -16,6 +17,8 @@ pub struct ListSearches {}
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchView {
     pub id: DocumentId,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub query: String,
     pub networks: Vec<Network>,
     /// When a network last answered.
@@ -141,6 +144,8 @@ pub struct OwnAccount {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct CompetitorView {
     pub id: DocumentId,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub network: Network,
     pub handle: String,
     pub name: String,

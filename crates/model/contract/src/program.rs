@@ -160,6 +160,9 @@ pub struct Program {
     /// Background jobs that keep failing, by name, such as `publisher` or `inbox`. They are restarted automatically.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub failing_jobs: Vec<String>,
+    /// What `choose_persona` last chose in this workspace, if that persona still exists.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub persona: Option<domain::id::PersonaId>,
 }
 
 /// Why a folder is no safe place for a database.

@@ -201,3 +201,13 @@ pub struct ActOnMessage {
     #[serde(default)]
     pub undo: bool,
 }
+
+/// As `import_image`, for a reply. The file belongs to the reply's persona, and is as private as the reply.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ImportReplyImage {
+    pub conversation: ConversationId,
+    pub name: String,
+    /// Base64, at most 30 MB decoded.
+    pub data: String,
+}

@@ -2,6 +2,7 @@
 
 use domain::document::trend_source::TrendSource;
 use domain::id::{DocumentId, PersonaId};
+use domain::owners::Owners;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -92,6 +93,8 @@ impl Fit {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SourceView {
     pub id: DocumentId,
+    #[serde(default, skip_serializing_if = "Owners::is_default")]
+    pub owners: Owners,
     pub text: TrendSource,
     pub name: String,
     /// The last successful check on this computer.

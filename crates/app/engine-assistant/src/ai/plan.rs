@@ -26,7 +26,7 @@ const SLOTS_MAX: u32 = 20;
 #[handler]
 async fn plan_week(call: &Call, command: PlanWeek) -> Result<WeekPlan, ApiError> {
     let engine = &*call.engine;
-    let persona = match command.persona {
+    let persona = match command.persona.or(call.persona()) {
         Some(persona) => persona,
         None => only_persona(call).await?,
     };
@@ -61,7 +61,7 @@ async fn only_persona(call: &Call) -> Result<PersonaId, ApiError> {
 async fn topics(call: &Call, persona: PersonaId) -> Result<Vec<(Option<IdeaId>, Source)>, ApiError> {
     let mut trends = topics::rising(&call.engine, persona).await?.into_iter().map(|source| (None, source));
     let mut all: Vec<(Option<IdeaId>, Source)> = trends.by_ref().take(2).collect();
-    let board = call.handle(GetIdeas {}).await?;
+    let board = call.for_persona(Some(persona)).await?.handle(GetIdeas {}).await?;
     let unused = board.columns.into_iter().rev().flat_map(|column| column.ideas).filter(|view| view.status.is_none());
     all.extend(unused.map(|view| {
         let text = view.idea.text;

@@ -93,6 +93,7 @@ async fn save_fact(call: &Call, command: SaveFact) -> Result<FactSaved, ApiError
 
 #[handler]
 async fn list_facts(call: &Call, ListFacts { persona }: ListFacts) -> Result<Vec<FactView>, ApiError> {
+    let persona = persona.or(call.persona());
     let facts = match persona {
         Some(persona) => stored(&call.engine, persona).await?,
         None => call.engine.documents().await?,

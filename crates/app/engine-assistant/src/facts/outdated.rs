@@ -16,6 +16,9 @@ use super::{Indexed, blocking, indexed};
 async fn list_outdated_posts(call: &Call, _: ListOutdatedPosts) -> Result<Vec<OutdatedPost>, ApiError> {
     let (store, mut outdated) = (&call.engine.store, Vec::new());
     for persona in store.personas().await.map_err(|error| storage(&error))? {
+        if call.persona().is_some_and(|chosen| chosen != persona.id) {
+            continue;
+        }
         let indexed = indexed(&call.engine, persona.id).await?;
         if persona.deleted || indexed.facts.is_empty() {
             continue;

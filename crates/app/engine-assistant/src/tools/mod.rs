@@ -15,6 +15,7 @@ use contract::ideas::SaveIdea;
 use contract::personas::ListPersonas;
 use contract::posts::CreatePost;
 use domain::id::{AccountId, PersonaId};
+use domain::owners::Owners;
 use engine_core::dispatch::Call;
 use engine_core::host::Host;
 use futures::future::BoxFuture;
@@ -38,13 +39,18 @@ impl<'a> Tools<'a> {
     /// A hidden persona's accounts are hidden too, and so is every post that goes to one of them.
     pub(crate) async fn open(call: &'a Call, hidden_personas: Vec<PersonaId>) -> Result<Self, ApiError> {
         let all = call.run(ListPersonas {}).await?.into_iter().map(|view| view.persona);
-        let (hidden, personas): (Vec<_>, Vec<_>) = all.partition(|persona| hidden_personas.contains(&persona.id));
+        let (hidden, mut personas): (Vec<_>, Vec<_>) = all.partition(|persona| hidden_personas.contains(&persona.id));
+        personas.retain(|persona| call.persona().is_none_or(|chosen| chosen == persona.id));
         let hidden_accounts: BTreeSet<_> = hidden.into_iter().flat_map(|persona| persona.text.accounts).collect();
         let accounts = call.run(ListAccounts {}).await?.into_iter().map(|view| view.account);
         let accounts = accounts.filter(|account| !hidden_accounts.contains(&account.id)).collect();
-        let (voices, audiences) = (call.engine.documents().await?, call.run(ListAudiences {}).await?);
+        let (voices, audiences) = (call.documents().await?, call.run(ListAudiences {}).await?);
         let workspace = Workspace { personas, accounts, voices, audiences };
         Ok(Self { call, workspace, hidden_personas, hidden_accounts })
+    }
+
+    fn hides(&self, owners: &Owners) -> bool {
+        owners.personas.iter().any(|persona| self.hidden_personas.contains(persona))
     }
 
     fn shows(&self, persona: Option<PersonaId>, accounts: &[AccountId]) -> bool {

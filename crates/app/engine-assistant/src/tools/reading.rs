@@ -33,7 +33,13 @@ impl Tools<'_> {
                 json!({ "posts": lines.collect::<Vec<_>>() })
             }
             Tool::GetPost => describe_post(&self.post(read_request::<GetPost>(arguments)?.post).await?),
-            Tool::ListIdeas => json!(self.call.run(GetIdeas {}).await?),
+            Tool::ListIdeas => {
+                let mut board = self.call.run(GetIdeas {}).await?;
+                for column in &mut board.columns {
+                    column.ideas.retain(|view| !self.hides(&view.idea.owners));
+                }
+                json!(board)
+            }
             Tool::ListTrends => self.trends(read_request(arguments)?).await?,
             Tool::GetInsights => self.insights(read_request(arguments)?).await?,
             Tool::GetBestTimes => {
@@ -56,7 +62,9 @@ impl Tools<'_> {
         let post = self.call.run(GetPost { post }).await?.post;
         let accounts: Vec<AccountId> = post.draft.targets.iter().map(|target| target.account).collect();
         // a reply belongs to the inbox, and may be private
-        let is_shown = post.id.is_listed() && self.shows(post.draft.persona, &accounts);
+        let is_shown = post.id.is_listed()
+            && self.call.owns(post.draft.persona, &post.owners)
+            && self.shows(post.draft.persona, &accounts);
         if is_shown { Ok(post) } else { Err(Reject::NotFound.into()) }
     }
 
@@ -64,6 +72,7 @@ impl Tools<'_> {
         let engine = &self.call.engine;
         let (from, to) = days.range(engine.metric_zone().to_datetime(engine.now()).date());
         let mut calendar = self.call.run(GetCalendar { from, to, filter: Filter::default() }).await?;
+        calendar.entries.retain(|entry| !self.hides(&entry.owners));
         for day in &mut calendar.days {
             day.lines.retain(|line| self.shows(line.persona, &line.accounts));
             day.free.retain(|slot| self.shows(slot.persona, &slot.accounts));
@@ -74,7 +83,8 @@ impl Tools<'_> {
         Ok(json!({ "zone": calendar.zone, "from": from, "to": to, "days": days, "notes": calendar.entries }))
     }
 
-    async fn trends(&self, request: ListTrends) -> Result<Value, ApiError> {
+    async fn trends(&self, mut request: ListTrends) -> Result<Value, ApiError> {
+        request.persona = self.call.persona().or(request.persona);
         let mut trends = self.call.run(request).await?;
         if !self.hidden_personas.is_empty() {
             let mut hidden = self.call.run(ListAudiences {}).await?;
@@ -102,6 +112,7 @@ impl Tools<'_> {
 
     /// Limits figures to the accounts that aren't hidden.
     fn narrow(&self, filter: &mut analytics::Filter) -> Result<(), ApiError> {
+        filter.persona = self.call.persona().or(filter.persona);
         let hides_accounts = !self.hidden_accounts.is_empty();
         if !self.shows(filter.persona, &filter.accounts) || (hides_accounts && self.workspace.accounts.is_empty()) {
             return Err(Reject::NotFound.into());

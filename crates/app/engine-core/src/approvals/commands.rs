@@ -86,7 +86,8 @@ async fn get_approval(call: &Call, command: GetApproval) -> Result<Option<Approv
 async fn list_approvals(call: &Call, _: ListApprovals) -> Result<Approvals, ApiError> {
     let asked = call.engine.asked().await?;
     let mut approvals = Approvals::default();
-    for one in asked.iter().flat_map(|all| all.iter()) {
+    for one in asked.iter().flat_map(|all| all.iter()).filter(|one| call.owns(one.post.draft.persona, &one.post.owners))
+    {
         let requests = if one.mine { &mut approvals.mine } else { &mut approvals.others };
         requests.push(Arc::clone(&one.request));
     }
@@ -96,7 +97,12 @@ async fn list_approvals(call: &Call, _: ListApprovals) -> Result<Approvals, ApiE
 #[handler]
 async fn get_to_approve(call: &Call, _: GetToApprove) -> Result<ToApprove, ApiError> {
     let asked = call.engine.asked().await?;
-    let mine = || asked.iter().flat_map(|all| all.iter()).filter(|one| one.mine);
+    let mine = || {
+        asked
+            .iter()
+            .flat_map(|all| all.iter())
+            .filter(|one| one.mine && call.owns(one.post.draft.persona, &one.post.owners))
+    };
     let first = mine().take(ToApprove::FIRST).map(|one| one.request.line.clone());
     Ok(ToApprove { count: u32::try_from(mine().count()).unwrap_or(u32::MAX), first: first.collect() })
 }

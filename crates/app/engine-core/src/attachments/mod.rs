@@ -62,6 +62,7 @@ pub fn take(name: &str, bytes: &[u8], now: Timestamp) -> Result<Taken, ApiError>
         deleted: false,
         made_from: None,
         created_at: now,
+        owners: Default::default(),
     };
     Ok(Taken { media, bytes, preview: Vec::new(), first_only: false })
 }
@@ -137,7 +138,7 @@ impl Call {
 
     async fn add_to_library(&self, media: Media) -> Result<FileAdded, ApiError> {
         let id = media.id;
-        self.engine.mutate(Mutation::AddMedia { media }).await?;
+        self.engine.mutate(Mutation::AddMedia { media: self.own_file(media) }).await?;
         Ok(FileAdded { media: self.shelved(id).await?.ok_or(Reject::NotFound)? })
     }
 }

@@ -156,7 +156,9 @@ async fn collect_inbox(call: &Call, request: CollectInbox) -> Result<InboxCollec
     if !request.accounts.iter().all(|account| access.accounts.contains(account)) {
         return Err(Reject::NotFound.into());
     }
-    let is_asked = |account: AccountId| request.accounts.is_empty() || request.accounts.contains(&account);
+    let is_asked = |account: AccountId| {
+        (request.accounts.is_empty() && call.has_account(account)) || request.accounts.contains(&account)
+    };
     let mut here = engine.inboxes_here().await?;
     here.retain(|account| is_asked(account.id));
     let mut messages = 0;
@@ -177,7 +179,7 @@ async fn collect_inbox(call: &Call, request: CollectInbox) -> Result<InboxCollec
 
 #[handler]
 async fn list_inbox_accounts(call: &Call, _: ListInboxAccounts) -> Result<Vec<InboxAccount>, ApiError> {
-    call.engine.inbox_accounts().await
+    Ok(call.engine.inbox_accounts().await?.into_iter().filter(|one| call.has_account(one.account)).collect())
 }
 
 #[handler]

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::inbox::{Conversation, Conversations, GetInboxSummary, InboxBadge, InboxSummary, ListConversations};
-use domain::id::ConversationId;
+use domain::id::{AccountId, ConversationId};
 use domain::inbox::{MarkValue, MessageKind, State};
 use domain::sorting::Category;
 use domain::{Key, Record};
@@ -104,6 +104,20 @@ async fn count(engine: &Engine, access: &Access, state: State, filter: &ListConv
     Ok(rows.await?.pop().and_then(|count| u32::try_from(count).ok()).unwrap_or(0))
 }
 
+impl Engine {
+    /// How many open conversations the user may read, by account.
+    pub(crate) async fn open_conversations(&self) -> Result<Vec<(AccountId, u64)>, ApiError> {
+        let access = self.inbox_access().await?;
+        self.wake_snoozed().await?;
+        let sql = "SELECT account, count(*) FROM bulk_inbox_conversation INDEXED BY bulk_inbox_conversation_list \
+            WHERE state = ?1 AND (?2 OR kind <> 'direct') GROUP BY account";
+        let values = vec![text(State::Open.wire()), access.direct.into()];
+        let mut counts = self.metric_rows(sql, values, |row| Ok((row.parsed::<AccountId>()?, row.total()?))).await?;
+        counts.retain(|(account, _)| access.accounts.contains(account));
+        Ok(counts)
+    }
+}
+
 #[handler]
 async fn list_conversations(call: &Call, request: ListConversations) -> Result<Conversations, ApiError> {
     let (engine, mut access) = (&call.engine, call.engine.inbox_access().await?);
@@ -114,7 +128,7 @@ async fn list_conversations(call: &Call, request: ListConversations) -> Result<C
         let accounts = engine.accounts().await?;
         access.accounts.retain(|id| accounts.get(id).map(|account| account.network) == request.network);
     }
-    if let Some(persona) = request.persona
+    if let Some(persona) = request.persona.or(call.persona())
         && let Record::Persona(persona) = engine.record(Key::Persona(persona)).await?
     {
         access.accounts.retain(|id| persona.text.accounts.contains(id));
@@ -140,7 +154,8 @@ async fn list_conversations(call: &Call, request: ListConversations) -> Result<C
 
 #[handler]
 async fn get_inbox_summary(call: &Call, _: GetInboxSummary) -> Result<InboxSummary, ApiError> {
-    let (engine, access) = (&call.engine, call.engine.inbox_access().await?);
+    let (engine, mut access) = (&call.engine, call.engine.inbox_access().await?);
+    access.accounts.retain(|id| call.has_account(*id));
     engine.wake_snoozed().await?;
     let (settings, all) = (engine.inbox_settings().await?, ListConversations::default());
     let badged = ListConversations {

@@ -11,9 +11,11 @@ use contract::library::{
 };
 use contract::posts::{FilmFace, GetImage, ImageData, ImageSize, ImageTaken, ImportImage};
 use contract::program::Saved;
+use contract::replies::{GetReplyForm, ImportReplyImage};
 use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
 use domain::media::{Fit, MadeFrom, Media, MediaEdit};
+use domain::owners::Owners;
 use domain::{Key, Mutation, Record, Reject};
 
 use crate::blocking::blocking;
@@ -79,9 +81,9 @@ impl Call {
         self.media_of(id).await?.ok_or_else(gone)
     }
 
-    /// What stands in the library under this hash.
+    /// The file with this hash in the library, as far as the call shows it.
     pub(crate) async fn shelved(&self, id: MediaId) -> Result<Option<Media>, ApiError> {
-        Ok(self.media_of(id).await?.filter(|media| !media.deleted))
+        Ok(self.media_of(id).await?.filter(|media| !media.deleted && self.shows(None, &media.owners)))
     }
 }
 
@@ -91,9 +93,21 @@ fn gone() -> ApiError {
 
 #[handler]
 async fn import_image(call: &Call, command: ImportImage) -> Result<ImageTaken, ApiError> {
-    let Taken { media, first_only, .. } = call.take_in(command.name, command.data, false).await?;
+    import(call, command, Owners::of(call.persona())).await
+}
+
+#[handler]
+async fn import_reply_image(call: &Call, command: ImportReplyImage) -> Result<ImageTaken, ApiError> {
+    let ImportReplyImage { conversation, name, data } = command;
+    call.engine.conversation_to_change(conversation).await?;
+    let form = call.run(GetReplyForm { conversation }).await?;
+    import(call, ImportImage { name, data }, Owners::of(form.persona).with_privacy(form.privacy)).await
+}
+
+async fn import(call: &Call, image: ImportImage, owners: Owners) -> Result<ImageTaken, ApiError> {
+    let Taken { media, first_only, .. } = call.take_in(image.name, image.data, false).await?;
     let id = media.id;
-    call.engine.mutate(Mutation::AddMedia { media }).await?;
+    call.engine.mutate(Mutation::AddMedia { media: Media { owners, ..media } }).await?;
     // one that was there before is described already
     match call.engine.record(Key::Media(id)).await? {
         Record::Media(media) => Ok(ImageTaken { media, first_only }),
@@ -149,7 +163,8 @@ async fn add_media(call: &Call, command: AddMedia) -> Result<Saved, ApiError> {
     let AddMedia { media, folder } = command;
     let read: Option<Vec<Media>> = {
         let reading = call.engine.reading.lock().unwrap_or_else(PoisonError::into_inner);
-        let filed = |id: &MediaId| Some(Media { folder: folder.trim().to_owned(), ..reading.find(*id)? });
+        let filed =
+            |id: &MediaId| Some(Media { folder: folder.trim().to_owned(), ..call.own_file(reading.find(*id)?) });
         media.iter().take(Media::TOGETHER_MAX.saturating_add(1)).map(filed).collect()
     };
     let media = read.ok_or(Reject::MediaMissing)?;
@@ -258,6 +273,7 @@ async fn share_media(call: &Call, command: ShareMedia) -> Result<PublicAddress, 
 async fn list_media(call: &Call, command: ListMedia) -> Result<MediaList, ApiError> {
     let store = &call.engine.store;
     let mut all = store.library().await.map_err(|error| storage(&error))?;
+    all.retain(|media| call.shows(None, &media.owners));
     // what was made of an image that is there stands with it; one whose image is gone stands for itself
     let there: BTreeSet<MediaId> = all.iter().map(|media| media.id).collect();
     all.retain(|media| match media.made_from {

@@ -19,9 +19,9 @@ use super::write::Tally;
 use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 
-pub(super) const IMPORTS: Table<3> = Table { name: "metric_import", columns: ["id", "account", "data"] };
-pub(super) const EDITS: Table<5> = Table { name: "metric_edit", columns: ["import", "kind", "key", "at", "data"] };
-pub(super) const UNDONE: Table<4> = Table { name: "metric_undone", columns: ["account", "kind", "key", "data"] };
+pub(super) const IMPORTS: Table<3> = Table::new("metric_import", ["id", "account", "data"]);
+pub(super) const EDITS: Table<5> = Table::new("metric_edit", ["import", "kind", "key", "at", "data"]);
+pub(super) const UNDONE: Table<4> = Table::new("metric_undone", ["account", "kind", "key", "data"]);
 /// The edits of imports that are no longer listed.
 pub(super) const ORPHANED: &str = "import NOT IN (SELECT id FROM bulk_metric_import)";
 
@@ -96,7 +96,8 @@ impl Engine {
 #[handler]
 async fn list_metrics_imports(call: &Call, _: ListMetricsImports) -> Result<Vec<MetricsImport>, ApiError> {
     let sql = "SELECT data FROM bulk_metric_import ORDER BY n DESC";
-    call.engine.metric_rows(sql, Vec::new(), |row| row.json()).await
+    let imports = call.engine.metric_rows(sql, Vec::new(), |row| row.json::<MetricsImport>()).await?;
+    Ok(imports.into_iter().filter(|one| call.has_account(one.account)).collect())
 }
 
 #[handler]

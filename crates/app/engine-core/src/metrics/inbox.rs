@@ -59,7 +59,8 @@ fn figures<'a>(entries: impl IntoIterator<Item = &'a Entry>) -> InboxFigures {
 }
 
 #[handler]
-async fn get_inbox_insights(call: &Call, request: GetInboxInsights) -> Result<InboxInsights, ApiError> {
+async fn get_inbox_insights(call: &Call, mut request: GetInboxInsights) -> Result<InboxInsights, ApiError> {
+    call.narrow(&mut request.filter);
     call.engine.inbox_insights(&request).await
 }
 

@@ -26,7 +26,8 @@ const RANKED: u32 = 5;
 const LIMIT_DEFAULT: u32 = 50;
 
 #[handler]
-async fn get_insights(call: &Call, request: GetInsights) -> Result<Insights, ApiError> {
+async fn get_insights(call: &Call, mut request: GetInsights) -> Result<Insights, ApiError> {
+    call.narrow(&mut request.filter);
     call.engine.insights(&request).await
 }
 

@@ -73,7 +73,7 @@ async fn find_external_posts(
     call: &Call,
     FindExternalPosts { text, limit }: FindExternalPosts,
 ) -> Result<Vec<ExternalPost>, ApiError> {
-    let filter = Filter { text, ..Filter::default() };
+    let filter = Filter { text, personas: Vec::from_iter(call.persona()), ..Filter::default() };
     call.engine.external_posts(&filter, ANY_TIME, limit.unwrap_or(20).clamp(1, 200)).await
 }
 

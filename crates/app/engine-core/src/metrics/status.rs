@@ -231,7 +231,7 @@ async fn collect_metrics(call: &Call, request: CollectMetrics) -> Result<Collect
 
 #[handler]
 async fn get_collection(call: &Call, _: GetCollection) -> Result<Vec<Collection>, ApiError> {
-    call.engine.collections().await
+    Ok(call.engine.collections().await?.into_iter().filter(|one| call.has_account(one.account)).collect())
 }
 
 #[handler]

@@ -36,7 +36,8 @@ async fn list_costs(call: &Call, command: ListCosts) -> Result<Vec<MonthCost>, A
     let month = command.month.unwrap_or_else(|| engine.now().to_zoned(zone.clone()).strftime("%Y-%m").to_string());
     let range = range(&month, &zone).ok_or_else(|| ApiError::new(Code::BadRequest, "Write the month like 2026-12."))?;
     let mut costs = Vec::new();
-    for account in engine.accounts().await?.values().filter(|account| !account.removed) {
+    for account in engine.accounts().await?.values().filter(|account| !account.removed && call.has_account(account.id))
+    {
         let Some(prices) = Prices::of(account) else { continue };
         let (published, scheduled) = of_month(engine, account, &prices, range).await?;
         let prices_as_of = prices.as_of.to_owned();

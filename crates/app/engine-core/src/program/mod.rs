@@ -35,6 +35,7 @@ async fn get_program(call: &Call, _: GetProgram) -> Result<Program, ApiError> {
         now: engine.now(),
         misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
         failing_jobs: call.host.failing_jobs(),
+        persona: crate::personas::remembered(engine).await?,
     })
 }
 

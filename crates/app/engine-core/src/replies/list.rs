@@ -26,7 +26,9 @@ async fn list_replies(call: &Call, command: ListReplies) -> Result<ReplyList, Ap
     let mut unsent = engine.store.unsent_replies().await.map_err(|error| storage(&error))?;
     // the user has chosen to skip these
     unsent.retain(|reply| reply.status != PostStatus::Draft);
-    Ok(ReplyList { replies: [views(engine, &unsent).await?, refused(engine).await?].concat() })
+    let mut replies = [views(engine, &unsent).await?, refused(engine).await?].concat();
+    replies.retain(|reply| call.has_account(reply.account));
+    Ok(ReplyList { replies })
 }
 
 impl Engine {

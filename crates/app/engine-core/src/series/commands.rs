@@ -118,7 +118,7 @@ async fn stop_series(call: &Call, command: StopSeries) -> Result<SeriesStopped, 
 async fn list_series(call: &Call, _: ListSeries) -> Result<Vec<SeriesView>, ApiError> {
     let all = call.engine.store.all_series().await.map_err(|error| storage(&error))?;
     let mut views = Vec::new();
-    for series in &all {
+    for series in all.iter().filter(|series| call.owns(series.draft.persona, &series.owners)) {
         let view = call.engine.series_view(series).await?;
         if !view.ended || view.next.is_some() {
             views.push(view);
@@ -142,7 +142,8 @@ impl Call {
     pub async fn halted_series(&self) -> Result<Vec<SeriesView>, ApiError> {
         let all = self.engine.store.all_series().await.map_err(|error| storage(&error))?;
         let mut halted = Vec::new();
-        for series in all.iter().filter(|series| series.halted.is_some() && !series.ended) {
+        let own = all.iter().filter(|series| self.owns(series.draft.persona, &series.owners));
+        for series in own.filter(|series| series.halted.is_some() && !series.ended) {
             halted.push(self.engine.series_view(series).await?);
         }
         Ok(halted)

@@ -57,7 +57,7 @@ async fn queue(engine: &Engine, account: AccountId) -> Result<Vec<PostId>, ApiEr
     Ok(rows.map(|row| row.id).collect())
 }
 
-async fn find(engine: &Engine) -> Result<Vec<ReplyBurst>, ApiError> {
+async fn find(engine: &Engine, wanted: &(dyn Fn(AccountId) -> bool + Sync)) -> Result<Vec<ReplyBurst>, ApiError> {
     let sql = "SELECT m.account, max(m.data -> '$.about'), json_group_array(json_array(m.at, c.category = 'complaint')) \
         FROM bulk_inbox_message m INDEXED BY bulk_inbox_message_account CROSS JOIN bulk_inbox_conversation c ON c.id = m.conversation \
         WHERE m.account IN (SELECT value FROM json_each(?1)) AND m.at >= ?2 AND m.about <> '' AND NOT m.own AND NOT m.deleted \
@@ -68,6 +68,9 @@ async fn find(engine: &Engine) -> Result<Vec<ReplyBurst>, ApiError> {
         engine.metric_rows(sql, values, |row| Ok((row.parsed()?, row.json()?, row.json()?))).await?;
     let mut bursts = Vec::new();
     for (account, about, mut all) in posts {
+        if !wanted(account) {
+            continue;
+        }
         all.sort_unstable();
         let hour = busiest_hour(&all);
         let (replies, end) =
@@ -105,7 +108,7 @@ async fn known(engine: &Engine, setting: &'static str, bursts: &[ReplyBurst]) ->
 }
 
 async fn notify(engine: &Engine) -> Result<(), ApiError> {
-    let mut bursts = find(engine).await?;
+    let mut bursts = find(engine, &|_| true).await?;
     let mut notified = known(engine, NOTIFIED, &bursts).await?;
     bursts.retain(|burst| !notified.contains_key(&burst.key));
     let Some(largest) = bursts.first() else { return Ok(()) };
@@ -133,7 +136,7 @@ impl Engine {
 
 #[handler]
 async fn list_reply_bursts(call: &Call, _: ListReplyBursts) -> Result<Vec<ReplyBurst>, ApiError> {
-    let mut bursts = find(&call.engine).await?;
+    let mut bursts = find(&call.engine, &|account| call.has_account(account)).await?;
     let dismissed = known(&call.engine, DISMISSED, &bursts).await?;
     bursts.retain(|burst| !dismissed.contains_key(&burst.key));
     Ok(bursts)
@@ -141,7 +144,7 @@ async fn list_reply_bursts(call: &Call, _: ListReplyBursts) -> Result<Vec<ReplyB
 
 #[handler]
 async fn dismiss_reply_burst(call: &Call, command: DismissReplyBurst) -> Result<(), ApiError> {
-    let bursts = find(&call.engine).await?;
+    let bursts = find(&call.engine, &|_| true).await?;
     let burst = bursts.iter().find(|burst| burst.key == command.key).ok_or(Reject::NotFound)?;
     let mut dismissed = known(&call.engine, DISMISSED, &bursts).await?;
     dismissed.insert(command.key, burst.replies);

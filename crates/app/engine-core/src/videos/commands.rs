@@ -108,7 +108,7 @@ async fn encode_video(call: &Call, command: EncodeVideo) -> Result<Encoded, ApiE
     if media.video.is_none() && media.kind != domain::media::MediaType::Gif {
         return Err(Reject::NotFound.into());
     }
-    let made = call.encode(&media, &command).await?;
+    let made = call.own_file(call.encode(&media, &command).await?);
     if let Some(known) = call.shelved(made.id).await? {
         return Ok(Encoded { media: known });
     }

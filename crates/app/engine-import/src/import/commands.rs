@@ -67,6 +67,7 @@ async fn judged(call: &Call, asked: Asked) -> Result<Judged, ApiError> {
         media.into_iter().filter(|media| is_here(media.id)).map(|media| (media.id, media)).collect();
     plan.files.retain(|id, _| !media.contains_key(id));
     for row in &mut plan.rows {
+        call.adopt(&mut row.draft, &accounts);
         tag_for_campaign(engine, None, &mut row.draft).await?;
     }
     plan.rows.iter_mut().for_each(|row| row.judge(&accounts, &media, &plan.files));
@@ -156,7 +157,10 @@ pub(super) async fn keep_import(
     let (profile, files) = (engine.folder.clone(), shown.iter().map(|media| media.id).collect::<Vec<_>>());
     let handing = blocking(move || staging.hand_over(&profile, &files));
     handing.await??;
+    let own = coming.iter().filter(|planned| planned.draft.persona == call.persona());
+    let own: BTreeSet<MediaId> = own.flat_map(|planned| planned.draft.images()).collect();
     for media in shown {
+        let media = if own.contains(&media.id) { call.own_file(media) } else { media };
         engine.mutate(Mutation::AddMedia { media }).await?;
     }
     transfer.expect(0);

@@ -206,6 +206,7 @@ async fn import_from_service(call: &Call, command: ImportFromService) -> Result<
         }
         let account = accounts.get(&view.channel).copied().flatten();
         draft.targets.extend(account.map(|account| Target { account, variant: None }));
+        call.adopt(&mut draft, &known);
         let mut row = Planned { id, ..Planned::new(0, draft, None, Vec::new(), engine.now()) };
         row.settle(&came);
         rows.push(row);

@@ -23,7 +23,8 @@ const WATCHED_MAX: usize = 300;
 const TOPICS_MAX: usize = 200;
 
 #[handler]
-async fn get_audience(call: &Call, request: GetAudience) -> Result<AudienceInsights, ApiError> {
+async fn get_audience(call: &Call, mut request: GetAudience) -> Result<AudienceInsights, ApiError> {
+    call.narrow(&mut request.filter);
     let (engine, GetAudience { from, to, days, filter }) = (&call.engine, request);
     let (period, since, until) = engine.metric_period(from, to, days)?;
     let (zone_name, zone) = audience_zone(engine, &filter, None).await?;

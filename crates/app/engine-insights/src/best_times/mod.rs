@@ -19,7 +19,8 @@ use jiff::civil::Time;
 use jiff::tz::TimeZone;
 
 #[handler]
-async fn get_best_times(call: &Call, request: GetBestTimes) -> Result<BestTimes, ApiError> {
+async fn get_best_times(call: &Call, mut request: GetBestTimes) -> Result<BestTimes, ApiError> {
+    call.narrow(&mut request.filter);
     find_best_times(&call.engine, &request, call.engine.now()).await
 }
 

@@ -27,10 +27,10 @@ const TOP_POSTS: usize = 3;
 async fn add_competitor(call: &Call, command: AddCompetitor) -> Result<CompetitorAdded, ApiError> {
     let mut text = Competitor::parse(&command.handle).map_err(|error| Reject::Field { error })?;
     text.network = command.network.unwrap_or(text.network);
-    let same = call.engine.documents::<Competitor>().await?.into_iter().find(|saved| saved.text == text);
+    let same = call.documents::<Competitor>().await?.into_iter().find(|saved| saved.text == text);
     let (saved, undo) = match same {
         Some(same) => (same, None),
-        None => call.engine.save_document(None, &text, None).await?,
+        None => call.engine.save_document_for(call.persona(), None, &text, None).await?,
     };
     Ok(CompetitorAdded { competitor: saved.id, undo })
 }
@@ -44,25 +44,28 @@ async fn delete_competitor(call: &Call, command: DeleteCompetitor) -> Result<Sav
 async fn collect_competitors(call: &Call, command: CollectCompetitors) -> Result<Comparison, ApiError> {
     let competitors = match command.competitor {
         Some(id) => vec![call.engine.document::<Competitor>(id).await?.ok_or(Reject::NotFound)?],
-        None => call.engine.documents().await?,
+        None => call.documents().await?,
     };
     for competitor in &competitors {
         collect(&call.engine, competitor).await?;
     }
-    compare(&call.engine, CompareCompetitors::default()).await
+    compare(call, CompareCompetitors::default()).await
 }
 
 #[handler]
 async fn compare_competitors(call: &Call, command: CompareCompetitors) -> Result<Comparison, ApiError> {
-    compare(&call.engine, command).await
+    compare(call, command).await
 }
 
-async fn compare(engine: &Engine, request: CompareCompetitors) -> Result<Comparison, ApiError> {
+async fn compare(call: &Call, mut request: CompareCompetitors) -> Result<Comparison, ApiError> {
+    let engine = &call.engine;
+    call.narrow(&mut request.filter);
     let CompareCompetitors { from, to, days, filter } = request;
     let period = engine.metric_period(from, to, days)?;
     let mut competitors = Vec::new();
     for competitor in engine.documents::<Competitor>().await? {
-        if filter.networks.is_empty() || filter.networks.contains(&competitor.text.network) {
+        let is_on_network = filter.networks.is_empty() || filter.networks.contains(&competitor.text.network);
+        if is_on_network && competitor.owners.shows_for(filter.persona) {
             competitors.push(view(engine, competitor, period).await?);
         }
     }
@@ -99,6 +102,7 @@ async fn view(
     posts.truncate(TOP_POSTS);
     Ok(CompetitorView {
         id: competitor.id,
+        owners: competitor.owners,
         network,
         handle,
         name: history.name,

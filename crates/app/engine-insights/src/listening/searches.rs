@@ -27,10 +27,10 @@ type Results = State<Vec<SearchResult>>;
 async fn save_search(call: &Call, command: SaveSearch) -> Result<SearchSaved, ApiError> {
     let SaveSearch { query, networks } = command;
     let text = SavedSearch { query, networks }.checked().map_err(|error| Reject::Field { error })?;
-    let same = call.engine.documents::<SavedSearch>().await?.into_iter().find(|saved| saved.text == text);
+    let same = call.documents::<SavedSearch>().await?.into_iter().find(|saved| saved.text == text);
     let (saved, undo) = match same {
         Some(same) => (same, None),
-        None => call.engine.save_document(None, &text, None).await?,
+        None => call.engine.save_document_for(call.persona(), None, &text, None).await?,
     };
     Ok(SearchSaved { search: saved.id, undo })
 }
@@ -43,7 +43,7 @@ async fn delete_search(call: &Call, command: DeleteSearch) -> Result<Saved, ApiE
 #[handler]
 async fn list_searches(call: &Call, _: ListSearches) -> Result<Vec<SearchView>, ApiError> {
     let mut views = Vec::new();
-    for search in call.engine.documents::<SavedSearch>().await? {
+    for search in call.documents::<SavedSearch>().await? {
         views.push(view(&call.engine, search).await?);
     }
     Ok(views)
@@ -54,7 +54,7 @@ async fn run_searches(call: &Call, command: RunSearches) -> Result<Vec<SearchVie
     let engine = &call.engine;
     let searches = match command.search {
         Some(id) => vec![engine.document::<SavedSearch>(id).await?.ok_or(Reject::NotFound)?],
-        None => engine.documents().await?,
+        None => call.documents().await?,
     };
     let mut views = Vec::new();
     for search in searches {
@@ -90,7 +90,15 @@ async fn view(engine: &Engine, search: Typed<SavedSearch>) -> Result<SearchView,
         results.extend(state.value);
     }
     results.sort_by_key(|result| Reverse(result.post.published_at));
-    Ok(SearchView { id: search.id, query: search.text.query, networks, checked_at, problems, results })
+    Ok(SearchView {
+        id: search.id,
+        owners: search.owners,
+        query: search.text.query,
+        networks,
+        checked_at,
+        problems,
+        results,
+    })
 }
 
 /// The new results replace the old ones, so edits and deletions are followed.

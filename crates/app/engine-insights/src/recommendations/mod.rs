@@ -22,14 +22,14 @@ use engine_planning::ideas::draft_of;
 use store::bulk::Table;
 use trends::DAY_S;
 
-const DISMISSALS: Table<2> = Table { name: "dismissal", columns: ["key", "until"] };
+const DISMISSALS: Table<2> = Table::new("dismissal", ["key", "until"]);
 const SHOWN_MAX: usize = 5;
 /// A queue has an empty slot again next week, and a topic may rise again.
 const RECURRING_S: i64 = 7 * DAY_S;
 
 #[handler]
 async fn list_recommendations(call: &Call, _: ListRecommendations) -> Result<Recommendations, ApiError> {
-    let mut recommendations = candidates(&call.engine).await?;
+    let mut recommendations = candidates(call).await?;
     recommendations.truncate(SHOWN_MAX);
     Ok(Recommendations { recommendations, sample: call.engine.sample })
 }
@@ -44,13 +44,13 @@ async fn dismiss_recommendation(call: &Call, command: DismissRecommendation) -> 
     if dismissed(&call.engine).await?.contains(&key) {
         return Ok(());
     }
-    let subject = find(&call.engine, &key).await?.subject;
+    let subject = find(call, &key).await?.subject;
     dismiss(&call.engine, key, matches!(subject, Subject::EmptySlot { .. } | Subject::RisingTopic { .. })).await
 }
 
 #[handler]
 async fn follow_recommendation(call: &Call, command: FollowRecommendation) -> Result<Written, ApiError> {
-    let Recommendation { key, title, subject, .. } = find(&call.engine, &command.key).await?;
+    let Recommendation { key, title, subject, .. } = find(call, &command.key).await?;
     // the others go away when the post is scheduled
     let settles = matches!(subject, Subject::PostAgain { .. } | Subject::MoreLikeThis { .. });
     let draft = match subject {
@@ -90,7 +90,7 @@ async fn follow_recommendation(call: &Call, command: FollowRecommendation) -> Re
 async fn draft_for(call: &Call, persona: Option<PersonaId>, accounts: &[AccountId]) -> Result<Draft, ApiError> {
     let mut personas = call.engine.store.personas().await.map_err(|error| storage(&error))?;
     personas.retain(|persona| !persona.deleted);
-    let named = personas.iter().find(|known| Some(known.id) == persona);
+    let named = personas.iter().find(|known| Some(known.id) == persona.or(call.persona()));
     let owner = personas.iter().find(|known| known.text.accounts.iter().any(|id| accounts.contains(id)));
     let mut draft = draft_of(call, named.or(owner).map(|persona| persona.id)).await?;
     if !accounts.is_empty() {
@@ -101,15 +101,15 @@ async fn draft_for(call: &Call, persona: Option<PersonaId>, accounts: &[AccountI
 
 /// Everything that isn't dismissed: the best of each kind first, then the second best, and so on.
 #[boxed::boxed]
-async fn candidates(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
-    let dismissed = dismissed(engine).await?;
-    let (post_again, more_like_this) = Box::pin(results::good_posts(engine)).await?;
+async fn candidates(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
+    let dismissed = dismissed(&call.engine).await?;
+    let (post_again, more_like_this) = Box::pin(results::good_posts(call)).await?;
     let kinds = [
-        Box::pin(rules::rising_topics(engine)).await?,
-        Box::pin(rules::empty_slots(engine)).await?,
-        Box::pin(rules::silent_accounts(engine)).await?,
+        Box::pin(rules::rising_topics(call)).await?,
+        Box::pin(rules::empty_slots(call)).await?,
+        Box::pin(rules::silent_accounts(call)).await?,
         post_again,
-        Box::pin(rules::unused_ideas(engine)).await?,
+        Box::pin(rules::unused_ideas(call)).await?,
         more_like_this,
     ];
     let open = |kind: Vec<Recommendation>| kind.into_iter().filter(|one| !dismissed.contains(&one.key)).enumerate();
@@ -118,8 +118,8 @@ async fn candidates(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
     Ok(all.into_iter().map(|(_, one)| one).collect())
 }
 
-async fn find(engine: &Engine, key: &str) -> Result<Recommendation, ApiError> {
-    let found = candidates(engine).await?.into_iter().find(|one| one.key == key);
+async fn find(call: &Call, key: &str) -> Result<Recommendation, ApiError> {
+    let found = candidates(call).await?.into_iter().find(|one| one.key == key);
     found.ok_or_else(|| ApiError::new(Code::NotFound, "This recommendation no longer applies."))
 }
 

@@ -8,7 +8,7 @@ use contract::analytics::{Filter, PostResult};
 use contract::recommendations::{Recommendation, Subject};
 use domain::id::AccountId;
 use domain::job::plus;
-use engine_core::engine::Engine;
+use engine_core::dispatch::Call;
 use trends::{DAY_S, words};
 
 use super::rules::ago;
@@ -41,9 +41,11 @@ impl Hit<'_> {
 }
 
 /// Old posts to post again, and recent ones to follow up; the best first.
-pub(super) async fn good_posts(engine: &Engine) -> Result<(Vec<Recommendation>, Vec<Recommendation>), ApiError> {
+pub(super) async fn good_posts(call: &Call) -> Result<(Vec<Recommendation>, Vec<Recommendation>), ApiError> {
+    let engine = &call.engine;
     let (t, now, accounts) = (engine.texts().recommendations, engine.now(), engine.accounts().await?);
-    let mut results = engine.post_results(&Filter::default(), Some(plus(now, -LOOK_BACK_S)), None, POSTS_MAX).await?;
+    let filter = Filter { persona: call.persona(), ..Filter::default() };
+    let mut results = engine.post_results(&filter, Some(plus(now, -LOOK_BACK_S)), None, POSTS_MAX).await?;
     results.retain(|result| !is_imported_reply(&result.measured, result.network));
     let mut by_account: BTreeMap<AccountId, Vec<&PostResult>> = BTreeMap::new();
     for result in results.iter().filter(|it| accounts.get(&it.measured.account).is_some_and(|account| !account.removed))

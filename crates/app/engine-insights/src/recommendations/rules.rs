@@ -4,7 +4,7 @@ use contract::ApiError;
 use contract::analytics::Filter;
 use contract::recommendations::{Recommendation, Subject};
 use domain::job::plus;
-use engine_core::engine::Engine;
+use engine_core::dispatch::Call;
 use engine_core::errors::storage;
 use engine_core::texts::RecommendationsTexts;
 use engine_planning::queues::free_until;
@@ -23,9 +23,10 @@ pub(super) fn trend_key(trend: &str) -> String {
     format!("trend:{trend}")
 }
 
-pub(super) async fn rising_topics(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
+pub(super) async fn rising_topics(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
+    let engine = &call.engine;
     let t = engine.texts().recommendations;
-    let found = rising_trends(engine, None, None).await?.into_iter().filter_map(|trend| {
+    let found = rising_trends(engine, call.persona(), None).await?.into_iter().filter_map(|trend| {
         let fit = trend.audiences.iter().find(|fit| fit.fits())?;
         let (topic, name, topics) = (&trend.title, &fit.name, fit.topics.join(", "));
         let fits = t.fits(name, &topics);
@@ -41,10 +42,11 @@ pub(super) async fn rising_topics(engine: &Engine) -> Result<Vec<Recommendation>
 }
 
 /// The next empty slot of each queue.
-pub(super) async fn empty_slots(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
+pub(super) async fn empty_slots(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
+    let engine = &call.engine;
     let (settings, now) = (engine.settings(), engine.now());
     let (t, zone) = (engine.texts().recommendations, TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC));
-    let queues = engine.store.queues().await.map_err(|error| storage(&error))?;
+    let queues = call.queues().await?;
     let free = free_until(engine, &queues, plus(now, AHEAD_S)).await?;
     let mut found: Vec<Recommendation> = Vec::new();
     for slot in &free {
@@ -74,13 +76,16 @@ pub(super) async fn empty_slots(engine: &Engine) -> Result<Vec<Recommendation>, 
 }
 
 /// Accounts with nothing planned, whose last post is a week old and twice as old as their usual gap.
-pub(super) async fn silent_accounts(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
+pub(super) async fn silent_accounts(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
+    let engine = &call.engine;
     const LATEST: &str = "SELECT due_at / 1000000 FROM job WHERE account = ? AND due_at < ? \
         AND (SELECT deleted FROM post WHERE post.id = job.post) IN (0, 1) \
         AND state NOT IN ('refused', 'missed', 'cancelled', 'skipped', 'held') ORDER BY due_at DESC LIMIT 11";
     let (t, now) = (engine.texts().recommendations, engine.now());
     let mut found = Vec::new();
-    for account in engine.accounts().await?.into_values().filter(|account| !account.removed) {
+    for account in
+        engine.accounts().await?.into_values().filter(|account| !account.removed && call.has_account(account.id))
+    {
         let values = vec![account.id.to_string().into(), plus(now, AHEAD_S).as_microsecond().into()];
         let rows = engine.store.bulk_query(LATEST, values).await.map_err(|error| storage(&error))?;
         let times: Vec<i64> = rows.iter().filter_map(|row| row.get(0).ok()).collect();
@@ -124,10 +129,11 @@ fn silence(days: i64, usual_s: Option<i64>, never: bool, t: RecommendationsTexts
 }
 
 /// Ideas that haven't become a post, the oldest first.
-pub(super) async fn unused_ideas(engine: &Engine) -> Result<Vec<Recommendation>, ApiError> {
+pub(super) async fn unused_ideas(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
+    let engine = &call.engine;
     let (t, now) = (engine.texts().recommendations, engine.now());
     let mut ideas = engine.store.ideas().await.map_err(|error| storage(&error))?;
-    ideas.retain(|idea| !idea.deleted && idea.post.is_none());
+    ideas.retain(|idea| !idea.deleted && idea.post.is_none() && call.shows(None, &idea.owners));
     ideas.sort_by_key(|idea| idea.created_at);
     let found = ideas.into_iter().map(|idea| Recommendation {
         key: format!("idea:{}", idea.id),

@@ -30,7 +30,7 @@ const COUNT_MAX: f64 = 1e12;
 
 #[handler]
 async fn list_trends(call: &Call, command: ListTrends) -> Result<Trends, ApiError> {
-    let lens = Lens::of(&call.engine, command.persona, command.audience).await?;
+    let lens = Lens::of(&call.engine, command.persona.or(call.persona()), command.audience).await?;
     // first, so that a source that counts as checked always comes with its trends
     let sources = lens.source_views(&call.engine).await?;
     Ok(Trends {
@@ -54,7 +54,7 @@ async fn save_trend_source(call: &Call, command: SaveTrendSource) -> Result<Tren
     for audience in added.take(TrendSource::AUDIENCES_MAX).copied().collect::<Vec<_>>() {
         call.engine.document::<Audience>(audience).await?.ok_or(Reject::NotFound)?;
     }
-    let (saved, undo) = call.engine.save_document(source, &text, base.as_ref()).await?;
+    let (saved, undo) = call.engine.save_document_for(call.persona(), source, &text, base.as_ref()).await?;
     Ok(TrendSourceSaved { source: saved.id, undo })
 }
 
@@ -73,7 +73,7 @@ async fn check_trends(call: &Call, command: CheckTrends) -> Result<Vec<SourceVie
         call.engine.document::<TrendSource>(source).await?.ok_or(Reject::NotFound)?;
     }
     Box::pin(poll::round(&call.engine, Which::Asked(command.source))).await?;
-    Lens::of(&call.engine, None, None).await?.source_views(&call.engine).await
+    Lens::of(&call.engine, call.persona(), None).await?.source_views(&call.engine).await
 }
 
 #[handler]
@@ -105,7 +105,7 @@ async fn set_trend_retention(call: &Call, command: SetTrendRetention) -> Result<
 
 #[handler]
 async fn save_trend_as_idea(call: &Call, command: SaveTrendAsIdea) -> Result<IdeaSaved, ApiError> {
-    let trend = crate::trends::list::trend(&call.engine, &command.trend).await?;
+    let trend = crate::trends::list::trend(&call.engine, call.persona(), &command.trend).await?;
     let mut lines = vec![format!("{} ({})", trend.evidence, trend.sources.join(", ")), trend.about.clone()];
     lines.extend(trend.examples.iter().map(|example| format!("{}\n{}", example.title, example.url)));
     lines.retain(|line| !line.is_empty());
@@ -120,10 +120,10 @@ async fn save_trend_as_idea(call: &Call, command: SaveTrendAsIdea) -> Result<Ide
 
 #[handler]
 async fn draft_trend(call: &Call, command: DraftTrend) -> Result<Written, ApiError> {
-    let trend = crate::trends::list::trend(&call.engine, &command.trend).await?;
+    let trend = crate::trends::list::trend(&call.engine, call.persona(), &command.trend).await?;
     let best = trend.audiences.iter().find(|fit| fit.fits() || trend.audiences.len() == 1);
     let audience = command.audience.or(best.map(|fit| fit.audience));
-    let persona = match (command.persona, audience) {
+    let persona = match (command.persona.or(call.persona()), audience) {
         (None, Some(audience)) => persona_for(call, audience).await?,
         (chosen, _) => chosen,
     };

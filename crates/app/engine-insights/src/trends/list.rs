@@ -56,6 +56,7 @@ impl Lens {
         audiences.retain(|one| audience.is_none_or(|id| id == one.id));
         audiences.retain(|one| persona.is_none_or(|id| one.text.personas.contains(&id)));
         let mut sources = engine.documents::<TrendSource>().await?;
+        sources.retain(|source| source.owners.shows_for(persona));
         if persona.is_some() || audience.is_some() {
             let is_theirs = |source: &TrendSource| audiences.iter().any(|audience| source.is_for(audience.id));
             sources.retain(|source| source.text.audiences.is_empty() || is_theirs(&source.text));
@@ -156,11 +157,12 @@ impl Lens {
 
     pub(super) async fn source_views(&self, engine: &Engine) -> Result<Vec<SourceView>, ApiError> {
         let (mut states, language) = (stored::states(engine).await?, engine.settings().language);
-        let view = |Typed { id, text, .. }: &Typed<TrendSource>| {
+        let view = |Typed { id, text, owners, .. }: &Typed<TrendSource>| {
             let state = states.remove(id).filter(|state| state.identity == stored::identity(text)).unwrap_or_default();
             let time = |seconds| Timestamp::from_second(seconds).ok();
             SourceView {
                 id: *id,
+                owners: owners.clone(),
                 text: text.clone(),
                 name: text.title(),
                 checked_at: state.read_at.and_then(time),
@@ -184,8 +186,8 @@ pub async fn rising_trends(
     Ok(trends)
 }
 
-pub(crate) async fn trend(engine: &Engine, key: &str) -> Result<Trend, ApiError> {
-    let trends = Lens::of(engine, None, None).await?.trends(engine).await?;
+pub(crate) async fn trend(engine: &Engine, persona: Option<PersonaId>, key: &str) -> Result<Trend, ApiError> {
+    let trends = Lens::of(engine, persona, None).await?.trends(engine).await?;
     let found = trends.into_iter().find(|trend| trend.key == key);
     found.ok_or_else(|| ApiError::new(Code::NotFound, "This trend is no longer listed."))
 }

@@ -13,7 +13,7 @@ use engine_core::engine::Engine;
 
 #[handler]
 async fn list_audiences(call: &Call, _: ListAudiences) -> Result<Audiences, ApiError> {
-    let mut audiences = call.engine.documents::<Audience>().await?;
+    let mut audiences = call.documents::<Audience>().await?;
     audiences.sort_by_cached_key(|audience| audience.text.name.to_lowercase());
     Ok(audiences)
 }

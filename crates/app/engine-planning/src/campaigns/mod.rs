@@ -20,7 +20,7 @@ use jiff::civil::Date;
 
 #[handler]
 async fn list_campaigns(call: &Call, _: ListCampaigns) -> Result<Campaigns, ApiError> {
-    campaigns(&call.engine).await
+    Ok(campaigns(&call.engine).await?.into_iter().filter(|campaign| call.shows_document(campaign)).collect())
 }
 
 #[handler]
@@ -56,12 +56,12 @@ async fn campaigns(engine: &Engine) -> Result<Campaigns, ApiError> {
 
 /// The bars of a calendar, the earliest first.
 pub(crate) async fn campaigns_between(
-    engine: &Engine,
+    call: &Call,
     from: Date,
     to: Date,
     filter: &Filter,
 ) -> Result<Campaigns, ApiError> {
-    let (mut campaigns, words) = (campaigns(engine).await?, filter.text.to_lowercase());
+    let (mut campaigns, words) = (call.run(ListCampaigns {}).await?, filter.text.to_lowercase());
     campaigns.retain(|Typed { text, .. }| {
         text.overlaps(from, to)
             && (filter.personas.is_empty() || text.persona.is_none_or(|own| filter.personas.contains(&own)))

@@ -18,7 +18,7 @@ use crate::campaigns::campaigns;
 #[handler]
 async fn get_campaign_results(call: &Call, command: GetCampaignResults) -> Result<CampaignResults, ApiError> {
     let campaign = call.engine.document(command.campaign).await?.ok_or(Reject::NotFound)?;
-    campaign_results(&call.engine, campaign, &Filter::default(), Date::MAX).await
+    campaign_results(&call.engine, campaign, &Filter { persona: call.persona(), ..Filter::default() }, Date::MAX).await
 }
 
 /// The campaigns of a report, each from its start to the end of the period. One without posts on the report's accounts is
@@ -83,8 +83,7 @@ async fn campaign_results(
 async fn campaign_posts(engine: &Engine, request: &GetInsights) -> Result<(Vec<Date>, u64), ApiError> {
     let (_, since, until) = engine.metric_period(request.from, request.to, None)?;
     let Filter { accounts, persona, label, .. } = request.filter.clone();
-    let (personas, labels) = (Vec::from_iter(persona), Vec::from_iter(label));
-    let filter = PostFilter { accounts, personas, labels, ..PostFilter::default() };
+    let filter = PostFilter { accounts, owner: persona, labels: Vec::from_iter(label), ..PostFilter::default() };
     let rows = engine.store.posts_between(since, until, &filter).await.map_err(|error| storage(&error))?;
     let (zone, mut published, mut planned) = (engine.metric_zone(), Vec::new(), 0);
     for rows in rows.chunks(1_000) {

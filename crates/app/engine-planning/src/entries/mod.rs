@@ -21,7 +21,7 @@ async fn save_entry(call: &Call, command: SaveEntry) -> Result<EntrySaved, ApiEr
                 return Err(Reject::TooLong { field: Field::Entries, measured, limit }.into());
             }
             let entry = EntryId::new(call.engine.fresh_id()?);
-            (entry, Mutation::AddEntry { entry, text })
+            (entry, Mutation::AddEntry { entry, text, persona: call.persona() })
         }
     };
     let done = call.engine.mutate(mutation).await?;
@@ -40,7 +40,7 @@ async fn delete_entry(call: &Call, command: DeleteEntry) -> Result<Saved, ApiErr
 /// The entries that stand on any of these days, by their first day.
 pub(crate) async fn entries_between(call: &Call, from: Date, to: Date) -> Result<Vec<Entry>, ApiError> {
     let mut entries = call.engine.store.entries().await.map_err(|error| storage(&error))?;
-    entries.retain(|entry| entry.text.from <= to && entry.text.to >= from);
+    entries.retain(|entry| entry.text.from <= to && entry.text.to >= from && call.shows(None, &entry.owners));
     entries.sort_by_key(|entry| (entry.text.from, entry.id));
     Ok(entries)
 }

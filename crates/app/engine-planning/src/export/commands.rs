@@ -23,7 +23,7 @@ async fn export_posts(call: &Call, command: ExportPosts) -> Result<ExportedPosts
     let ExportPosts { filter: wanted, format } = command;
     let running = call.engine.transfers.begin(call.caller);
     let exported =
-        export::posts(&call.engine, call.host.documents(), &filter(wanted), format, &running.transfer).await?;
+        export::posts(&call.engine, call.host.documents(), &filter(call, wanted), format, &running.transfer).await?;
     tell_exported(call, exported.posts.into()).await?;
     Ok(exported)
 }

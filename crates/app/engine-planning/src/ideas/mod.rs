@@ -19,7 +19,8 @@ use engine_core::errors::storage;
 async fn get_ideas(call: &Call, _: GetIdeas) -> Result<IdeaBoard, ApiError> {
     let store = &call.engine.store;
     let board = board(call).await?;
-    let ideas = store.ideas().await.map_err(|error| storage(&error))?;
+    let mut ideas = store.ideas().await.map_err(|error| storage(&error))?;
+    ideas.retain(|idea| call.shows(None, &idea.owners));
     let posts: Vec<PostId> = ideas.iter().filter_map(|idea| idea.post).collect();
     let statuses = store.statuses(&posts).await.map_err(|error| storage(&error))?;
     let mut ideas: BTreeMap<IdeaId, Idea> = ideas.into_iter().map(|idea| (idea.id, idea)).collect();
@@ -49,7 +50,7 @@ async fn save_idea(call: &Call, command: SaveIdea) -> Result<IdeaSaved, ApiError
                 Some(column) => column,
                 None => board(call).await?.columns.first().map(|column| column.id).ok_or(Reject::NotFound)?,
             };
-            (idea, Mutation::AddIdea { idea, text, column })
+            (idea, Mutation::AddIdea { idea, text, column, persona: call.persona() })
         }
     };
     Ok(IdeaSaved { idea, undo: call.engine.mutate(mutation).await?.undo() })
@@ -80,11 +81,15 @@ async fn draft_idea(call: &Call, command: DraftIdea) -> Result<Written, ApiError
     {
         part.images.push(Image { media: photo, alt: media.alt });
     }
+    let personas = engine.store.personas().await.map_err(|error| storage(&error))?;
+    let owner = personas.iter().find(|persona| !persona.deleted && idea.owners.personas.contains(&persona.id));
+    let chosen = call.persona().filter(|_| call.shows(None, &idea.owners));
+    let persona = command.persona.or(chosen).or(owner.map(|persona| persona.id));
     let draft = Draft {
         title: idea.text.title.clone(),
         base,
         labels: idea.text.tags.iter().take(Draft::LABELS_MAX).cloned().collect(),
-        ..draft_of(call, command.persona).await?
+        ..draft_of(call, persona).await?
     };
     let post = PostId::new(engine.fresh_id()?);
     call.write(post, Mutation::DraftIdea { idea: idea.id, post, draft }).await

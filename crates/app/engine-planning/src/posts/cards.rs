@@ -66,7 +66,7 @@ async fn picture(call: &Call, bytes: Vec<u8>) -> Result<Option<MediaId>, ApiErro
     let id = media.id;
     let known = call.engine.store.record(Key::Media(id)).await.map_err(|error| storage(&error))?;
     if !matches!(known, Some(Record::Media(_))) {
-        call.engine.mutate(Mutation::AddMedia { media }).await?;
+        call.engine.mutate(Mutation::AddMedia { media: call.own_file(media) }).await?;
     }
     Ok(Some(id))
 }

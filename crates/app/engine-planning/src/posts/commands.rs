@@ -11,6 +11,9 @@ use crate::campaigns::tag_for_campaign;
 
 #[handler]
 async fn create_post(call: &Call, mut command: CreatePost) -> Result<Written, ApiError> {
+    if call.persona().is_some() {
+        call.adopt(&mut command.draft, &call.engine.accounts().await?);
+    }
     tag_for_campaign(&call.engine, None, &mut command.draft).await?;
     let post = PostId::new(call.engine.fresh_id()?);
     call.write(post, Mutation::CreatePost { post, draft: command.draft }).await

@@ -27,8 +27,7 @@ async fn find_people(call: &Call, command: FindPeople) -> Result<PeopleFound, Ap
     let chosen = command.accounts.iter().take(FindPeople::ACCOUNTS_MAX);
     let accounts: Vec<&Account> = chosen.filter_map(|id| all.get(id)).filter(|account| !account.removed).collect();
     let networks: BTreeSet<Network> = accounts.iter().map(|account| account.network).collect();
-    let mut contacts: Vec<Contact> =
-        call.engine.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
+    let mut contacts: Vec<Contact> = call.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
     let people = if typed.contains(' ') { Vec::new() } else { named(call, &typed, &networks, &contacts).await? };
     contacts.retain(|contact| contact.matches(&typed));
     contacts.sort_by_cached_key(|contact| contact.name.to_lowercase());
@@ -58,7 +57,11 @@ async fn named(
     networks: &BTreeSet<Network>,
     contacts: &[Contact],
 ) -> Result<Vec<PersonFound>, ApiError> {
-    let texts = call.engine.store.texts_with_mentions(TEXTS_MAX).await.map_err(|error| storage(&error))?;
+    let texts = match call.persona() {
+        Some(persona) => call.engine.store.owned_texts_with_mentions(persona, TEXTS_MAX).await,
+        None => call.engine.store.texts_with_mentions(TEXTS_MAX).await,
+    };
+    let texts = texts.map_err(|error| storage(&error))?;
     let mut counted = BTreeMap::<(Network, String), usize>::new();
     // `@Old Mill` names a contact, not the handle `old`
     let written: Vec<String> = contacts.iter().map(|contact| format!("@{}", contact.name)).collect();

@@ -48,7 +48,7 @@ pub(crate) const PLANNED: [PostStatus; 11] = [
     PostStatus::Failed,
 ];
 
-pub(crate) fn filter(filter: Filter) -> PostFilter {
+pub(crate) fn filter(call: &Call, filter: Filter) -> PostFilter {
     let text = Some(filter.text).filter(|text| !text.trim().is_empty());
     PostFilter {
         text,
@@ -57,7 +57,7 @@ pub(crate) fn filter(filter: Filter) -> PostFilter {
         accounts: filter.accounts,
         labels: filter.labels,
         audiences: filter.audiences,
-        ..PostFilter::default()
+        ..call.post_filter()
     }
 }
 
@@ -76,12 +76,18 @@ async fn first(call: &Call, filter: &PostFilter, order: Order, limit: u32) -> Re
 async fn published(call: &Call, today: Date, tz: &TimeZone) -> Result<Vec<DayCount>, ApiError> {
     let day = |back: i64| today.checked_sub(Span::new().days(back)).map_err(|error| internal(&error));
     let (start, end) = (midnight(day(6)?, tz)?, midnight(next_day(today)?, tz)?);
-    let times = call.engine.store.due_times(PostStatus::Published, start, end).await;
+    let times = if call.persona().is_some() {
+        let filter = PostFilter { statuses: vec![PostStatus::Published], ..call.post_filter() };
+        let rows = call.engine.store.posts_between(start, end, &filter).await;
+        rows.map(|rows| rows.iter().filter_map(|row| row.due_at).collect())
+    } else {
+        call.engine.store.due_times(PostStatus::Published, start, end).await
+    };
     let mut times = times.map_err(|error| storage(&error))?;
     // a post also went out if it reached only some of its accounts, or was deleted afterwards
     let partly = PLANNED.into_iter().filter(|status| *status != PostStatus::Published).collect();
     for (statuses, deleted) in [(partly, false), (PLANNED.to_vec(), true)] {
-        let (store, filter) = (&call.engine.store, PostFilter { statuses, deleted, ..PostFilter::default() });
+        let (store, filter) = (&call.engine.store, PostFilter { statuses, deleted, ..call.post_filter() });
         for rows in store.posts_between(start, end, &filter).await.map_err(|error| storage(&error))?.chunks(1_000) {
             let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
             let mut jobs = store.jobs_of_posts(&ids).await.map_err(|error| storage(&error))?;
@@ -103,6 +109,7 @@ async fn trouble(call: &Call, accounts: &Accounts) -> Result<Vec<Trouble>, ApiEr
     let words = call.engine.texts().publisher;
     for state in [JobState::Unsure, JobState::Handed, JobState::Refused, JobState::Missed] {
         let jobs = call.engine.store.jobs_in_state(state).await.map_err(|error| storage(&error))?;
+        let jobs = call.with_own_posts(jobs, |job| job.post).await?;
         for job in jobs.into_iter().rev().take(TROUBLE_SHOWN) {
             let Some(account) = accounts.get(&job.account) else { continue };
             let Record::Post(post) = call.engine.record(Key::Post(job.post)).await? else { continue };
@@ -141,24 +148,24 @@ async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
     let today = tz.to_datetime(now).date();
     let (start, end) = (midnight(today, &tz)?, midnight(next_day(today)?, &tz)?);
     let accounts = call.engine.accounts().await?;
-    let of_day = PostFilter { statuses: PLANNED.to_vec(), ..PostFilter::default() };
+    let of_day = PostFilter { statuses: PLANNED.to_vec(), ..call.post_filter() };
     let going_out = store.posts_between(start, end, &of_day).await.map_err(|error| storage(&error))?;
     let later = PostFilter {
         statuses: vec![PostStatus::Scheduled, PostStatus::InReview, PostStatus::ChangesRequested],
         from: Some(end.max(now)),
-        ..PostFilter::default()
+        ..call.post_filter()
     };
     let next = first(call, &later, Order::DueFirst, 1).await?.pop();
     let in_review = vec![PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
-    let waiting = PostFilter { statuses: in_review, ..PostFilter::default() };
+    let waiting = PostFilter { statuses: in_review, ..call.post_filter() };
     let waiting = first(call, &waiting, Order::DueFirst, WAITING_SHOWN).await?;
-    let held = PostFilter { statuses: vec![PostStatus::Held], ..PostFilter::default() };
+    let held = PostFilter { statuses: vec![PostStatus::Held], ..call.post_filter() };
     let held_count = store.posts_count(&held).await.map_err(|error| storage(&error))?;
     let held = match held_count {
         0 => Vec::new(),
         _ => first(call, &held, Order::DueFirst, HELD_SHOWN).await?,
     };
-    let drafts = PostFilter { statuses: vec![PostStatus::Draft], ..PostFilter::default() };
+    let drafts = PostFilter { statuses: vec![PostStatus::Draft], ..call.post_filter() };
     let draft_count = store.posts_count(&drafts).await.map_err(|error| storage(&error))?;
     let drafts = first(call, &drafts, Order::Changed, DRAFTS_SHOWN).await?;
     let published = published(call, today, &tz).await?;
@@ -166,7 +173,7 @@ async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
     let lines = |rows: Vec<store::PostRow>| rows.into_iter().map(|row| line(row, &beside)).collect();
     Ok(Today {
         trouble: trouble(call, &accounts).await?,
-        late: call.late(&accounts).await?,
+        late: call.with_own_posts(call.late(&accounts).await?, |late| late.job.post).await?,
         next: next.map(|row| line(row, &beside)),
         blocked: blocked(call, &accounts).await?,
         going_out: lines(going_out),
@@ -177,7 +184,7 @@ async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
         draft_count: u32::try_from(draft_count).unwrap_or(u32::MAX),
         accounts: accounts
             .values()
-            .filter(|account| !account.removed && account.health != Health::Healthy)
+            .filter(|account| !account.removed && account.health != Health::Healthy && call.has_account(account.id))
             .cloned()
             .collect(),
         halted: call.halted_series().await?,
@@ -187,7 +194,11 @@ async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
 
 #[handler]
 async fn list_labels(call: &Call, command: ListLabels) -> Result<Vec<Label>, ApiError> {
-    let known = call.engine.store.labels(&command.posts).await.map_err(|error| storage(&error))?;
+    let known = match call.persona().filter(|_| command.posts.is_empty()) {
+        Some(persona) => call.engine.store.owned_labels(persona).await,
+        None => call.engine.store.labels(&command.posts).await,
+    };
+    let known = known.map_err(|error| storage(&error))?;
     let mut labels: Vec<Label> = known.into_iter().map(|(name, posts)| Label { name, posts }).collect();
     labels.sort_by_key(|label| std::cmp::Reverse(label.posts));
     Ok(labels)
@@ -195,14 +206,18 @@ async fn list_labels(call: &Call, command: ListLabels) -> Result<Vec<Label>, Api
 
 #[handler]
 async fn count_posts(call: &Call, _: CountPosts) -> Result<BTreeMap<PostStatus, u64>, ApiError> {
-    call.engine.store.counts_by_status().await.map_err(|error| storage(&error))
+    let counts = match call.persona() {
+        Some(persona) => call.engine.store.owned_by_status(persona).await,
+        None => call.engine.store.counts_by_status().await,
+    };
+    counts.map_err(|error| storage(&error))
 }
 
 #[handler]
 async fn list_posts(call: &Call, command: ListPosts) -> Result<Page, ApiError> {
     let bad = || ApiError::new(Code::BadRequest, "This page cursor is not valid for this list.");
     let after: Option<Cursor> = command.after.map(|text| text.parse()).transpose().map_err(|_| bad())?;
-    let filter = filter(command.filter);
+    let filter = filter(call, command.filter);
     let store = &call.engine.store;
     let limit = command.limit.clamp(1, 200);
     let page = store.posts_page(&filter, Order::Changed, after, limit).await.map_err(|error| storage(&error))?;
@@ -216,7 +231,8 @@ async fn list_posts(call: &Call, command: ListPosts) -> Result<Page, ApiError> {
 #[handler]
 async fn find_posts(call: &Call, command: FindPosts) -> Result<Vec<Hit>, ApiError> {
     let limit = command.limit.clamp(1, 50);
-    let found = call.engine.store.posts_found(&command.text, limit).await.map_err(|error| storage(&error))?;
+    let found = call.engine.store.posts_found_for(call.persona(), &command.text, limit).await;
+    let found = found.map_err(|error| storage(&error))?;
     let accounts = call.engine.accounts().await?;
     let beside = call.engine.beside(&accounts).await?;
     let hits = found.into_iter().map(|FoundPost { mut row, in_title }| {
@@ -237,16 +253,18 @@ async fn get_calendar(call: &Call, command: GetCalendar) -> Result<Calendar, Api
     let (zone, tz) = time_zone(call)?;
     let accounts = call.engine.accounts().await?;
     let (start, end) = (midnight(from, &tz)?, midnight(next_day(to)?, &tz)?);
-    let rows = call.engine.store.posts_between(start, end, &filter(wanted.clone())).await.map_err(|e| storage(&e))?;
+    let rows =
+        call.engine.store.posts_between(start, end, &filter(call, wanted.clone())).await.map_err(|e| storage(&e))?;
     let free = if days < SLOT_DAYS_MAX {
-        let everything = (wanted == Filter::default()).then_some(rows.as_slice());
+        let everything = (wanted == Filter::default() && call.persona().is_none()).then_some(rows.as_slice());
         free_in_calendar(call, &wanted, everything, start, end).await?
     } else {
         Vec::new()
     };
     let beside = call.engine.beside(&accounts).await?;
     let (mut rows, mut free) = (rows.into_iter().peekable(), free.into_iter().peekable());
-    let external = call.engine.external_posts(&wanted, (start, end), u32::MAX).await?;
+    let mut external = call.engine.external_posts(&wanted, (start, end), u32::MAX).await?;
+    external.retain(|post| call.has_account(post.account));
     let mut external = external.into_iter().rev().peekable();
     let mut calendar = Vec::new();
     let mut day = from;
@@ -271,7 +289,7 @@ async fn get_calendar(call: &Call, command: GetCalendar) -> Result<Calendar, Api
         let said = format!("{} {}", text.title, text.note).to_lowercase();
         words.split_whitespace().all(|word| said.contains(word))
     });
-    let campaigns = campaigns_between(&call.engine, from, to, &wanted).await?;
+    let campaigns = campaigns_between(call, from, to, &wanted).await?;
     Ok(Calendar { zone, days: calendar, entries, campaigns })
 }
 

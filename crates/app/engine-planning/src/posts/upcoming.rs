@@ -20,13 +20,19 @@ pub(crate) async fn blocked(call: &Call, accounts: &Accounts) -> Result<Vec<Bloc
         by: one.by,
         sentence: t.blocked(one.by).to_owned(),
     };
-    Ok(blocked::listed(&call.engine).await?.into_iter().map(view).collect())
+    Ok(blocked::listed(&call.engine)
+        .await?
+        .into_iter()
+        .filter(|one| call.owns(one.post.draft.persona, &one.post.owners))
+        .map(view)
+        .collect())
 }
 
 #[handler]
 async fn get_upcoming(call: &Call, _: GetUpcoming) -> Result<Upcoming, ApiError> {
     let mut engines = call.host.teams().engines();
     engines.push(Arc::clone(call.host.teams().own()));
+    engines.retain(|engine| call.persona().is_none() || Arc::ptr_eq(engine, &call.engine));
     let mut upcoming = Upcoming::default();
     for engine in engines.iter().filter(|engine| engine.publishing() != Publishing::Elsewhere) {
         let accounts = match team::accounts(engine).await {
@@ -34,11 +40,11 @@ async fn get_upcoming(call: &Call, _: GetUpcoming) -> Result<Upcoming, ApiError>
             here => here.into_iter().flatten().collect(),
         };
         let survey = Survey::take(engine).await?;
-        let copies = survey.copies().await?;
+        let copies = call.with_own_posts(survey.copies().await?, |copy| copy.job.post).await?;
         let mut warnings = copies.iter().filter(|one| survey.is_here(one.account.id)).map(|one| survey.warning(one));
         upcoming.withdrawing |= warnings.any(|warning| warning.is_some_and(|one| one != RemoteWarning::Overdue));
         let handed_over = survey.posts_handed_over(&copies).await?;
-        let filter = PostFilter { statuses: UPCOMING.to_vec(), accounts, ..PostFilter::default() };
+        let filter = PostFilter { statuses: UPCOMING.to_vec(), accounts, ..call.post_filter() };
         let posts = engine.store.posts_count(&filter).await.map_err(|error| storage(&error))?;
         upcoming.posts += posts.saturating_sub(handed_over.len() as u64);
         let limit = u32::try_from(handed_over.len() + 1).unwrap_or(u32::MAX);

@@ -17,5 +17,6 @@ async fn list_zone_changes(call: &Call, _: ListZoneChanges) -> Result<Vec<ZoneCh
         let shown = Schedule::at_instant(at, &zone).ok()?.local;
         Some(ZoneChange { post: planned.post, title: planned.title, zone, local, at, shown, moved: moved.at })
     });
-    Ok(changed.collect())
+    let changed: Vec<ZoneChange> = changed.collect();
+    call.with_own_posts(changed, |change| change.post).await
 }

@@ -31,7 +31,7 @@ const DAY_S: i64 = 24 * 60 * 60;
 
 #[handler]
 async fn list_queues(call: &Call, _: ListQueues) -> Result<Vec<Queue>, ApiError> {
-    queues(call).await
+    call.queues().await
 }
 
 #[handler]
@@ -86,7 +86,7 @@ async fn queue_posts(call: &Call, command: QueuePosts) -> Result<PostsChanged, A
         return Err(Reject::TooLong { field: Field::Posts, measured, limit }.into());
     }
     let _alone = call.engine.queueing.lock().await;
-    let (queues, now) = (queues(call).await?, call.engine.now());
+    let (queues, now) = (call.queues().await?, call.engine.now());
     let [.., days] = LOOK_DAYS;
     let mut free = free_between(&call.engine, &queues, plus(now, LEAD_S), plus(now, days * DAY_S)).await?;
     let (mut times, mut left) = (BTreeMap::new(), Vec::new());
@@ -126,10 +126,6 @@ fn accounts(post: &Post) -> Vec<AccountId> {
     post.draft.targets.iter().map(|target| target.account).collect()
 }
 
-async fn queues(call: &Call) -> Result<Vec<Queue>, ApiError> {
-    call.engine.store.queues().await.map_err(|error| storage(&error))
-}
-
 async fn next_slots(
     call: &Call,
     only: Option<QueueId>,
@@ -137,7 +133,7 @@ async fn next_slots(
     accounts: &[AccountId],
     limit: usize,
 ) -> Result<Vec<FreeSlot>, ApiError> {
-    let mut queues = queues(call).await?;
+    let mut queues = call.queues().await?;
     queues.retain(|queue| only.is_none_or(|only| queue.id == only) && queue.takes(persona, accounts));
     if queues.is_empty() {
         return Ok(Vec::new());
@@ -170,7 +166,7 @@ pub(crate) async fn free_in_calendar(
     if from >= to || !filter.text.trim().is_empty() || !filter.statuses.is_empty() {
         return Ok(Vec::new());
     }
-    let mut queues = queues(call).await?;
+    let mut queues = call.queues().await?;
     queues.retain(|Queue { text, .. }| {
         (filter.personas.is_empty() || text.persona.is_some_and(|persona| filter.personas.contains(&persona)))
             && (filter.accounts.is_empty() || text.accounts.iter().any(|account| filter.accounts.contains(account)))

@@ -4,6 +4,7 @@ use contract::posts::Written;
 use contract::program::Saved;
 use contract::snippets::{DeleteSnippet, DraftTemplate, ListSnippets, SaveSnippet, SnippetSaved};
 use domain::id::{PostId, SnippetId};
+use domain::owners::Owners;
 use domain::post::{Content, Draft, Part};
 use domain::reject::Field;
 use domain::snippet::{Snippet, SnippetKind, signed};
@@ -13,7 +14,9 @@ use engine_core::errors::storage;
 
 #[handler]
 async fn list_snippets(call: &Call, _: ListSnippets) -> Result<Vec<Snippet>, ApiError> {
-    snippets(call).await
+    let mut snippets = snippets(call).await?;
+    snippets.retain(|snippet| call.shows(snippet.text.persona, &Owners::default()));
+    Ok(snippets)
 }
 
 #[handler]
@@ -51,7 +54,7 @@ async fn draft_template(call: &Call, command: DraftTemplate) -> Result<Written, 
         Record::Snippet(found) if found.text.kind == SnippetKind::Template && !found.deleted => found.text,
         _ => return Err(Reject::NotFound.into()),
     };
-    let persona = command.persona.or(template.persona);
+    let persona = command.persona.or(template.persona).or(call.persona());
     let mut parts: Vec<Part> = template.parts.into_iter().map(|text| Part { text, ..Part::default() }).collect();
     if let Some(signature) = Snippet::signature_of(&snippets(call).await?, persona)
         && let Some(last) = parts.last_mut()

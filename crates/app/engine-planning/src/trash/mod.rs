@@ -46,7 +46,7 @@ async fn list_trash(call: &Call, command: ListTrash) -> Result<Trash, ApiError> 
     let bad = |_| ApiError::new(Code::BadRequest, "This is not a page of the trash.");
     let after: Option<Cursor> = command.after.map(|text| text.parse()).transpose().map_err(bad)?;
     let text = Some(command.text).filter(|text| !text.trim().is_empty());
-    let filter = PostFilter { text, deleted: true, ..PostFilter::default() };
+    let filter = PostFilter { text, deleted: true, ..call.post_filter() };
     let (store, limit) = (&call.engine.store, command.limit.unwrap_or(PAGE).clamp(1, 200));
     let page = store.posts_page(&filter, Order::Changed, after, limit).await.map_err(|error| storage(&error))?;
     let total = store.posts_count(&filter).await.map_err(|error| storage(&error))?;

@@ -113,7 +113,7 @@ fn insert(posts: &[&Post]) -> Result<Statement, StoreError> {
     Ok(upsert(TABLE, COLUMNS, rows))
 }
 
-const COLUMNS: [&str; 19] = [
+const COLUMNS: [&str; 20] = [
     "id",
     "author",
     "persona",
@@ -132,6 +132,7 @@ const COLUMNS: [&str; 19] = [
     "labels",
     "audience",
     "merged",
+    "owners",
     "data",
 ];
 
@@ -158,6 +159,7 @@ fn row(post: &Post) -> Result<[Value; COLUMNS.len()], StoreError> {
         lined(&draft.labels).into(),
         draft.audience.map(|audience| audience.to_string()).into(),
         post.merge.is_some().into(),
+        post.owners.personas.iter().map(PersonaId::to_string).reduce(|all, one| format!("{all} {one}")).into(),
         data.into(),
     ])
 }

@@ -24,6 +24,8 @@ pub struct PostFilter {
     pub text: Option<String>,
     pub statuses: Vec<PostStatus>,
     pub personas: Vec<PersonaId>,
+    /// Only posts that name this persona, or name none and belong to it through their accounts.
+    pub owner: Option<PersonaId>,
     pub accounts: Vec<AccountId>,
     /// As they are written.
     pub labels: Vec<String>,
@@ -256,6 +258,9 @@ impl Query {
         query.and_in("p.status", filter.statuses.iter().map(|status| status.wire().to_owned()));
         query.and_in("p.persona", filter.personas.iter().map(PersonaId::to_string));
         let time = if index == Order::Changed.index() { "p.due_at" } else { "p.due_sort" };
+        if let Some(owner) = filter.owner {
+            query.of_owner(owner);
+        }
         if let Some(from) = filter.from {
             query.and(&format!("{time} >= ? AND p.due_at IS NOT NULL"), [micros(from).into()]);
         }
@@ -377,5 +382,6 @@ impl LineRow {
 
 mod embeddings;
 pub(crate) mod found;
+mod owned;
 #[cfg(test)]
 mod tests;

@@ -30,7 +30,7 @@ async fn lock(engine: &Engine) -> Result<FileLock, ApiError> {
 }
 
 #[boxed::boxed]
-pub(super) async fn load(engine: &Engine) -> Result<Vec<ChatTurn>, ApiError> {
+async fn load(engine: &Engine) -> Result<Vec<ChatTurn>, ApiError> {
     let stored = engine.store.setting(SETTING).await.map_err(|error| storage(&error))?;
     let mut chat: Vec<ChatTurn> = stored.and_then(|value| serde_json::from_value(value).ok()).unwrap_or_default();
     for turn in &mut chat {
@@ -39,6 +39,15 @@ pub(super) async fn load(engine: &Engine) -> Result<Vec<ChatTurn>, ApiError> {
         }
     }
     Ok(chat)
+}
+
+fn shows(call: &Call, turn: &ChatTurn) -> bool {
+    call.persona().is_none() || call.persona() == turn.persona
+}
+
+/// The turns of the call's persona, or all.
+pub(super) async fn shown(call: &Call) -> Result<Vec<ChatTurn>, ApiError> {
+    Ok(load(&call.engine).await?.into_iter().filter(|turn| shows(call, turn)).collect())
 }
 
 async fn save(engine: &Engine, chat: &[ChatTurn]) -> Result<(), ApiError> {
@@ -95,7 +104,7 @@ pub(super) fn when(schedule: &Schedule) -> When {
 
 #[handler]
 async fn get_assistant_chat(call: &Call, _: GetAssistantChat) -> Result<Vec<ChatTurn>, ApiError> {
-    let mut chat = load(&call.engine).await?;
+    let mut chat = shown(call).await?;
     if chat.iter().flat_map(|turn| &turn.proposals).any(|proposal| proposal.undo.is_some()) {
         let changes = call.handle(ListChanges {}).await?.undo;
         for proposal in chat.iter_mut().flat_map(|turn| &mut turn.proposals) {
@@ -108,7 +117,9 @@ async fn get_assistant_chat(call: &Call, _: GetAssistantChat) -> Result<Vec<Chat
 #[handler]
 async fn clear_assistant_chat(call: &Call, _: ClearAssistantChat) -> Result<(), ApiError> {
     let _lock = lock(&call.engine).await?;
-    save(&call.engine, &[]).await
+    let mut chat = load(&call.engine).await?;
+    chat.retain(|turn| !shows(call, turn));
+    save(&call.engine, &chat).await
 }
 
 #[handler]
@@ -123,6 +134,8 @@ async fn dismiss_proposal(call: &Call, command: DismissProposal) -> Result<(), A
 async fn accept_proposal(call: &Call, command: AcceptProposal) -> Result<ProposalAccepted, ApiError> {
     let _lock = lock(&call.engine).await?;
     let mut chat = load(&call.engine).await?;
+    let turn = chat.iter().find(|turn| turn.proposals.iter().any(|proposal| proposal.id == command.proposal));
+    let call = &call.for_persona(turn.and_then(|turn| turn.persona)).await?;
     let proposal = not_yet_accepted(&mut chat, &command.proposal)?;
     let time = proposal.change.schedulable_at().filter(|_| command.schedule).map(when);
     if command.schedule && time.is_none() {

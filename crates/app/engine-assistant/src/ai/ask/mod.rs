@@ -56,7 +56,9 @@ async fn ask_assistant(call: &Call, command: AskAssistant) -> Result<ChatTurn, A
     if let Some(persona) = command.persona {
         brief::persona(engine, persona).await?;
     }
-    let (model, hidden) = job.run(Box::pin(open_model(engine, command.persona))).await?;
+    let persona = command.persona.or(call.persona());
+    let call = &call.for_persona(call.persona().and(persona)).await?;
+    let (model, hidden) = job.run(Box::pin(open_model(engine, persona))).await?;
     let tools = Tools::open(call, hidden.clone()).await?;
     // the question can then only be about a persona that must stay here
     if tools.workspace.personas.is_empty() && tools.workspace.accounts.is_empty() && !hidden.is_empty() {
@@ -67,11 +69,12 @@ async fn ask_assistant(call: &Call, command: AskAssistant) -> Result<ChatTurn, A
     let mut session = Session {
         call,
         tools,
-        persona: command.persona.or(only_persona),
+        persona: persona.or(only_persona),
         evidence: Evidence::default(),
         budget: if model.endpoint.is_self_hosted() { LOCAL_BUDGET } else { HOSTED_BUDGET },
         rewrites: 0,
         turn: ChatTurn {
+            persona: call.persona(),
             at: engine.now(),
             question: question.to_owned(),
             model: model.name.clone(),
@@ -110,7 +113,7 @@ async fn open_model(engine: &Engine, persona: Option<PersonaId>) -> Result<(Mode
 impl Session<'_> {
     async fn converse(&mut self, model: &Model, job: &Job<'_>) -> Result<(), ApiError> {
         let engine = &*self.call.engine;
-        let mut messages = self.opening(&chat::load(engine).await?);
+        let mut messages = self.opening(&chat::shown(self.call).await?);
         let (mut calls, mut was_corrected) = (0, false);
         for request in 1..=REQUESTS_MAX {
             job.report(|progress| (progress.attempt, progress.done) = (request, calls as u64));

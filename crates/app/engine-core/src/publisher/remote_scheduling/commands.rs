@@ -51,7 +51,7 @@ async fn list_senders(call: &Call, command: ListSenders) -> Result<Vec<Sender>, 
 
 #[handler]
 async fn list_remote_warnings(call: &Call, _: ListRemoteWarnings) -> Result<Vec<Sender>, ApiError> {
-    Survey::warnings(&call.engine).await
+    call.with_own_posts(Survey::warnings(&call.engine).await?, |warning| warning.post).await
 }
 
 #[handler]

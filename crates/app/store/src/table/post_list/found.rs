@@ -1,5 +1,6 @@
 //! What a person looks for by its name: posts that have the words in their title come first.
 
+use domain::id::PersonaId;
 use sea_orm::{DbBackend, FromQueryResult, Statement, Value};
 
 use super::{LineRow, PostFilter, PostRow, Query};
@@ -22,17 +23,31 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn posts_found(&self, text: &str, limit: u32) -> Result<Vec<FoundPost>, StoreError> {
-        match self.found(text, limit).await {
+        self.posts_found_for(None, text, limit).await
+    }
+
+    /// As [`Store::posts_found`], with [`PostFilter::owner`].
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn posts_found_for(
+        &self,
+        owner: Option<PersonaId>,
+        text: &str,
+        limit: u32,
+    ) -> Result<Vec<FoundPost>, StoreError> {
+        match self.found(owner, text, limit).await {
             Err(StoreError::SearchIndex) => {
                 self.rebuild_search().await?;
-                self.found(text, limit).await
+                self.found(owner, text, limit).await
             }
             found => found,
         }
     }
 
-    async fn found(&self, text: &str, limit: u32) -> Result<Vec<FoundPost>, StoreError> {
-        let filter = PostFilter { text: Some(text.to_owned()), ..PostFilter::default() };
+    async fn found(&self, owner: Option<PersonaId>, text: &str, limit: u32) -> Result<Vec<FoundPost>, StoreError> {
+        let filter = PostFilter { text: Some(text.to_owned()), owner, ..PostFilter::default() };
         let query = Query::new(&filter, TITLES);
         if query.search.is_none() {
             return Ok(Vec::new());

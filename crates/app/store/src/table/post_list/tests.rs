@@ -267,6 +267,7 @@ async fn every_list_walks_an_index_in_order() {
         text: Some("rye 🥖".to_owned()),
         statuses: vec![PostStatus::Draft],
         personas: vec![persona_id(1)],
+        owner: None,
         accounts: vec![account_id(1)],
         labels: vec!["Sale".to_owned()],
         audiences: vec![domain::id::DocumentId::new(uuid::Uuid::nil())],
