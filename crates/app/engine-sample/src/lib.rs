@@ -278,11 +278,11 @@ impl Story {
         let today = Schedule::at_instant(self.now, zone).map_err(|error| Reject::Schedule { error })?.local.date();
         for (number, text) in (0..).zip(entries::all(today)) {
             let entry = EntryId::new(fixed(b'e', number));
-            self.history.step(plus(then, 120), Mutation::AddEntry { entry, text })?;
+            self.history.step(plus(then, 120), Mutation::AddEntry { entry, text, persona: None })?;
         }
         for (number, (idea, column, text)) in ideas::all().into_iter().enumerate() {
             let at = plus(self.now, -HOUR_S * (40 - i64::try_from(number).unwrap_or(0)));
-            self.history.step(at, Mutation::AddIdea { idea, text, column })?;
+            self.history.step(at, Mutation::AddIdea { idea, text, column, persona: None })?;
         }
         // so that the trash is not empty
         let (post, at) = (PostId::new(fixed(b't', 0)), plus(self.now, -3 * DAY_S));
@@ -425,9 +425,7 @@ impl Story {
 
     /// Writes what was told since the last time, in one transaction.
     async fn write(&mut self, engine: &Engine, done: usize) -> Result<(), ApiError> {
-        let (records, job_log): (Vec<Record>, Vec<JobLogEntry>) = self.history.take();
-        let mut writes = std::mem::take(&mut self.first);
-        writes.extend(records);
+        let (writes, job_log) = self.history.take(std::mem::take(&mut self.first));
         commit(engine, writes, job_log, self.now, done).await
     }
 }

@@ -7,6 +7,7 @@ use domain::network::Network;
 use domain::{Mutation, Reject};
 use jiff::Timestamp;
 
+use super::personas::Persona;
 use super::{Builder, fixed};
 
 impl Builder {
@@ -21,7 +22,7 @@ impl Builder {
     }
 
     pub(super) fn add_contacts(&mut self, at: Timestamp) -> Result<(), Reject> {
-        let write = Write::add(DocumentId::new(fixed(b'@', 0)), &self.bakery());
+        let write = Write::add(DocumentId::new(fixed(b'@', 0)), &self.bakery()).for_persona(Some(Persona::Shop.id()));
         self.history.step(at, Mutation::WriteDocument(write))
     }
 }

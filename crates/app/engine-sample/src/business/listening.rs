@@ -14,6 +14,7 @@ use engine_core::engine::Engine;
 use engine_insights::listening::{History, State, put};
 use jiff::Timestamp;
 
+use super::personas::Persona;
 use super::{Both, Builder, DAY_S, fixed, pick};
 use crate::random::Random;
 
@@ -74,7 +75,10 @@ impl Builder {
         self.history.step(at, Mutation::WriteDocument(Write::add(id(0), &search)))?;
         for (rival, number) in RIVALS.iter().zip(1..) {
             let competitor = Competitor { network: NETWORK, handle: self.text(rival.handle) };
-            self.history.step(at, Mutation::WriteDocument(Write::add(id(number), &competitor)))?;
+            self.history.step(
+                at,
+                Mutation::WriteDocument(Write::add(id(number), &competitor).for_persona(Some(Persona::Shop.id()))),
+            )?;
         }
         Ok(())
     }

@@ -57,10 +57,9 @@ pub(crate) async fn fill(engine: &Engine) -> Result<usize, ApiError> {
     let (folder, language, now) = (engine.content_folder(), engine.settings().language, engine.now());
     let storing = blocking(move || photos::store(&folder, language, plus(now, -200 * DAY_S)));
     let library = storing.await??;
-    let (mut records, mut sample) = Builder::new(engine, library)?;
+    let (records, mut sample) = Builder::new(engine, library)?;
     sample.build()?;
-    let (written, job_log) = sample.history.take();
-    records.extend(written);
+    let (records, job_log) = sample.history.take(records);
     let posts = records.iter().filter(|record| matches!(record, Record::Post(post) if post.id.is_listed())).count();
     super::commit(engine, records, job_log, now, posts).await?;
     engine.find_sample_team().await?;

@@ -3,6 +3,7 @@
 use domain::document::Write;
 use domain::document::audience::Audience;
 use domain::document::brand::Brand;
+use domain::document::persona_brand::PersonaBrand;
 use domain::document::report_preset::{ReportPeriod, ReportPreset};
 use domain::document::voice::Voice;
 use domain::id::{DocumentId, PersonaId, QueueId};
@@ -14,6 +15,7 @@ use jiff::Timestamp;
 use jiff::civil::Time;
 
 use super::accounts::Channel;
+use super::photos::Photo;
 use super::team::{BUSINESS, Person};
 use super::{Both, Builder, fixed};
 
@@ -40,6 +42,8 @@ struct Profile {
     persona: Persona,
     name: Both,
     color: PersonaColor,
+    logo: Photo,
+    colours: [&'static str; 2],
     channels: &'static [Channel],
     voice: Both,
     dos: Both,
@@ -59,6 +63,8 @@ const PROFILES: [Profile; 3] = [
         persona: Persona::Shop,
         name: BUSINESS,
         color: PersonaColor::Clay,
+        logo: Photo::Logo,
+        colours: ["#b84a31", "#e9b44c"],
         channels: &[Channel::Instagram, Channel::X, Channel::LinkedIn],
         voice: ["Friendly and specific, like a good barista. We explain without showing off.", "Freundlich und konkret, wie an der Theke. Wir erklären, ohne zu belehren, und duzen unsere Gäste."],
         dos: ["Say “we”|Give grams, times and prices", "„Wir“ sagen|Gramm, Zeiten und Preise nennen"],
@@ -75,6 +81,8 @@ const PROFILES: [Profile; 3] = [
         persona: Persona::Wholesale,
         name: ["Wholesale", "Geschäftskunden"],
         color: PersonaColor::Sea,
+        logo: Photo::Logo,
+        colours: ["#1f5f7a", "#b84a31"],
         channels: &[Channel::LinkedIn],
         voice: ["Practical and direct. Lead with what it saves or earns a business.", "Sachlich und direkt. Zuerst steht, was ein Betrieb davon hat. Wir siezen."],
         dos: ["Use real numbers|End with one clear next step", "Echte Zahlen nennen|Mit einem klaren nächsten Schritt enden"],
@@ -91,6 +99,8 @@ const PROFILES: [Profile; 3] = [
         persona: Persona::Founder,
         name: Person::Founder.name(),
         color: PersonaColor::Fern,
+        logo: Photo::Portrait,
+        colours: ["#3d6b45", "#d9c7a3"],
         channels: &[Channel::FounderLinkedIn, Channel::FounderBluesky],
         voice: ["First person, honest, one lesson per post. No hashtags.", "Ich-Form, ehrlich, eine Erkenntnis pro Beitrag. Keine Hashtags."],
         dos: ["Admit mistakes|Credit the team by name", "Fehler zugeben|Das Team beim Namen nennen"],
@@ -119,13 +129,12 @@ impl Builder {
         let report = ReportPreset {
             name: self.text(["Monthly report", "Monatsbericht"]),
             period: ReportPeriod::LastMonth,
-            color: brand.colour,
             ..ReportPreset::default()
         };
         self.history.step(began, Mutation::WriteDocument(Write::add(DocumentId::new(fixed(b'U', 200)), &report)))
     }
 
-    fn persona(&self, profile: &Profile) -> [Mutation; 4] {
+    fn persona(&self, profile: &Profile) -> [Mutation; 5] {
         let persona = profile.persona.id();
         let text = PersonaText {
             name: self.text(profile.name),
@@ -164,8 +173,15 @@ impl Builder {
             zone: self.zone.clone(),
             slots: profile.slots.iter().map(slot).collect(),
         };
+        let no_brand = PersonaBrand::blank(persona);
+        let brand = PersonaBrand {
+            logo: self.library.get(&profile.logo).map(|logo| logo.id),
+            colours: profile.colours.map(str::to_owned).into(),
+            ..no_brand.clone()
+        };
         [
             Mutation::AddPersona { persona, text },
+            Mutation::WriteDocument(Write::edit(PersonaBrand::id_of(persona), &brand, Some(&no_brand))),
             Mutation::WriteDocument(Write::edit(Voice::id_of(persona), &voice, Some(&blank))),
             Mutation::WriteDocument(Write::add(profile.persona.audience(), &audience)),
             Mutation::AddQueue { queue: QueueId::new(fixed(b'Q', profile.persona as u8)), text: queue },

@@ -22,6 +22,8 @@ pub(super) enum Photo {
     Farm,
     Iced,
     Latte,
+    Logo,
+    Portrait,
     PourOver,
     Roaster,
     Shop,
@@ -34,11 +36,12 @@ const PORTRAIT: &[u8] = include_bytes!("images/founder.jpg");
 
 const CAFE: Both = ["Café", "Café"];
 const ROASTERY: Both = ["Roastery", "Rösterei"];
+const LOGOS: Both = ["Logos", "Logos"];
 const ORIGIN: Both = ["Origin", "Ursprung"];
 
 /// The file, its name, its folder and its alt text.
 #[rustfmt::skip]
-const FILES: [(Photo, &[u8], Both, Both, Both); 11] = [
+const FILES: [(Photo, &[u8], Both, Both, Both); 13] = [
     (Photo::Bags, include_bytes!("images/bags.jpg"), ["coffee-bags", "kaffeebeutel"], ROASTERY, ["Three coffee bags in green, brown and yellow, each with a kestrel logo.", "Drei Kaffeebeutel in Grün, Braun und Gelb, jeder mit einem Falken als Logo."]),
     (Photo::Beans, include_bytes!("images/beans.jpg"), ["roast-levels", "roestgrade"], ROASTERY, ["Coffee beans in five columns, from green to dark brown.", "Kaffeebohnen in fünf Spalten, von Grün bis Dunkelbraun."]),
     (Photo::Cherries, include_bytes!("images/cherries.jpg"), ["coffee-cherries", "kaffeekirschen"], ORIGIN, ["A branch with ripe red coffee cherries.", "Ein Zweig mit reifen roten Kaffeekirschen."]),
@@ -47,6 +50,8 @@ const FILES: [(Photo, &[u8], Both, Both, Both); 11] = [
     (Photo::Farm, include_bytes!("images/farm.jpg"), ["huila-farm", "finca-in-huila"], ORIGIN, ["Rows of coffee bushes below mountains and a red sun.", "Reihen von Kaffeesträuchern vor Bergen und einer roten Sonne."]),
     (Photo::Iced, include_bytes!("images/iced.jpg"), ["cold-brew", "cold-brew"], CAFE, ["Two glasses of iced coffee and a slice of orange.", "Zwei Gläser Kaffee auf Eis und eine Orangenscheibe."]),
     (Photo::Latte, include_bytes!("images/latte.jpg"), ["flat-white", "flat-white"], CAFE, ["A flat white with a tulip in the foam, on a pink saucer.", "Ein Flat White mit Tulpenmuster auf einer rosa Untertasse."]),
+    (Photo::Logo, LOGO, ["logo", "logo"], LOGOS, ["The roastery’s kestrel logo.", "Das Falkenlogo der Rösterei."]),
+    (Photo::Portrait, PORTRAIT, ["portrait", "portraet"], LOGOS, ["A drawn portrait.", "Ein gezeichnetes Porträt."]),
     (Photo::PourOver, include_bytes!("images/pourover.jpg"), ["pour-over", "handfilter"], CAFE, ["A kettle pours water into a red filter on a glass jug.", "Aus einem Kessel fließt Wasser in einen roten Filter auf einer Glaskanne."]),
     (Photo::Roaster, include_bytes!("images/roaster.jpg"), ["drum-roaster", "trommelroester"], ROASTERY, ["A drum roaster with fresh beans in its cooling tray.", "Ein Trommelröster mit frischen Bohnen im Kühlsieb."]),
     (Photo::Shop, include_bytes!("images/shop.jpg"), ["shopfront", "laden"], CAFE, ["The shopfront, with a striped awning and a green door.", "Der Laden mit gestreifter Markise und grüner Tür."]),

@@ -12,16 +12,16 @@ use jiff::Timestamp;
 use super::personas::Persona;
 use super::{Both, Builder, DAY_S, fixed};
 
-/// The column, title, note and tags.
+/// The column, persona, title, note and tags.
 #[rustfmt::skip]
-const IDEAS: [(usize, Both, Both, Both); 7] = [
-    (0, ["Five uses for old coffee grounds", "Fünf Ideen für Kaffeesatz"], ["Ask the community garden which ones really work.", "Beim Gemeinschaftsgarten fragen, was wirklich funktioniert."], ["tips", "Tipps"]),
-    (0, ["Show us your coffee corner", "Zeigt uns eure Kaffeeecke"], ["Share the best three, with permission. Each gets a bag.", "Die drei schönsten teilen wir, mit Erlaubnis. Als Dank gibt es einen Beutel."], ["community", "Community"]),
-    (0, ["Cheap grinder against expensive grinder", "Günstige gegen teure Mühle"], ["A blind tasting with three regulars.", "Blindverkostung mit drei Stammgästen."], ["video|tips", "Video|Tipps"]),
-    (1, ["A roast in 30 seconds", "Eine Röstung in 30 Sekunden"], ["Time-lapse through the sight glass, with the sound of first crack.", "Zeitraffer durchs Schauglas, mit dem Knacken der Bohnen."], ["video", "Video"]),
-    (1, ["Interview with Luz about the harvest", "Interview mit Luz zur Ernte"], ["Three questions by voice message. Ask for photos of the drying beds.", "Drei Fragen per Sprachnachricht. Um Fotos der Trockenbeete bitten."], ["origin", "Ursprung"]),
-    (2, ["Brew guide cards", "Rezeptkarten"], ["One carousel per method. French press and moka pot are done.", "Ein Karussell pro Methode. Stempelkanne und Herdkanne sind fertig."], ["tips", "Tipps"]),
-    (2, ["Customer story: the library café", "Kundenporträt: das Bibliothekscafé"], ["The quotes are approved. We still need a photo.", "Die Zitate sind abgestimmt. Es fehlt noch ein Foto."], ["wholesale", "Geschäftskunden"]),
+const IDEAS: [(usize, Option<Persona>, Both, Both, Both); 7] = [
+    (0, Some(Persona::Shop), ["Five uses for old coffee grounds", "Fünf Ideen für Kaffeesatz"], ["Ask the community garden which ones really work.", "Beim Gemeinschaftsgarten fragen, was wirklich funktioniert."], ["tips", "Tipps"]),
+    (0, Some(Persona::Shop), ["Show us your coffee corner", "Zeigt uns eure Kaffeeecke"], ["Share the best three, with permission. Each gets a bag.", "Die drei schönsten teilen wir, mit Erlaubnis. Als Dank gibt es einen Beutel."], ["community", "Community"]),
+    (0, Some(Persona::Shop), ["Cheap grinder against expensive grinder", "Günstige gegen teure Mühle"], ["A blind tasting with three regulars.", "Blindverkostung mit drei Stammgästen."], ["video|tips", "Video|Tipps"]),
+    (1, None, ["A roast in 30 seconds", "Eine Röstung in 30 Sekunden"], ["Time-lapse through the sight glass, with the sound of first crack.", "Zeitraffer durchs Schauglas, mit dem Knacken der Bohnen."], ["video", "Video"]),
+    (1, Some(Persona::Founder), ["Interview with Luz about the harvest", "Interview mit Luz zur Ernte"], ["Three questions by voice message. Ask for photos of the drying beds.", "Drei Fragen per Sprachnachricht. Um Fotos der Trockenbeete bitten."], ["origin", "Ursprung"]),
+    (2, Some(Persona::Shop), ["Brew guide cards", "Rezeptkarten"], ["One carousel per method. French press and moka pot are done.", "Ein Karussell pro Methode. Stempelkanne und Herdkanne sind fertig."], ["tips", "Tipps"]),
+    (2, Some(Persona::Wholesale), ["Customer story: the library café", "Kundenporträt: das Bibliothekscafé"], ["The quotes are approved. We still need a photo.", "Die Zitate sind abgestimmt. Es fehlt noch ein Foto."], ["wholesale", "Geschäftskunden"]),
 ];
 
 /// The kind, name and text.
@@ -34,22 +34,30 @@ const SNIPPETS: [(SnippetKind, Both, Both); 5] = [
     (SnippetKind::Reply, ["Problem with an order", "Problem mit einer Bestellung"], ["Sorry about that, {name}. Send us your order number in a direct message and we’ll sort it out.", "Das tut uns leid, {name}. Schick uns deine Bestellnummer als Direktnachricht, dann kümmern wir uns darum."]),
 ];
 
-/// Days from today, the kind, colour and title.
+/// Days from today, the persona, kind, colour and title.
 #[rustfmt::skip]
-const ENTRIES: [(i64, EntryKind, PersonaColor, Both); 3] = [
-    (-12, EntryKind::Note, PersonaColor::Sea, ["Photo shoot", "Fototermin"]),
-    (3, EntryKind::Launch, PersonaColor::Plum, ["Guji launch", "Start für Guji"]),
-    (17, EntryKind::Note, PersonaColor::Sun, ["Coffee festival", "Kaffeefestival"]),
+const ENTRIES: [(i64, Option<Persona>, EntryKind, PersonaColor, Both); 3] = [
+    (-12, Some(Persona::Founder), EntryKind::Note, PersonaColor::Sea, ["Photo shoot", "Fototermin"]),
+    (3, Some(Persona::Shop), EntryKind::Launch, PersonaColor::Plum, ["Guji launch", "Start für Guji"]),
+    (17, None, EntryKind::Note, PersonaColor::Sun, ["Coffee festival", "Kaffeefestival"]),
 ];
 
 impl Builder {
     pub(super) fn add_planning(&mut self, began: Timestamp) -> Result<(), Reject> {
-        for (number, (column, title, note, tags)) in (0..).zip(IDEAS) {
+        for (number, (column, persona, title, note, tags)) in (0..).zip(IDEAS) {
             let (title, note, tags) = (self.text(title), self.text(note), self.list(tags));
             let text = IdeaText { title, note, link: String::new(), tags };
             let column = *Board::FIRST.get(column).ok_or(Reject::NotFound)?;
             let at = plus(self.now, (i64::from(number) - 9) * DAY_S);
-            self.history.step(at, Mutation::AddIdea { idea: IdeaId::new(fixed(b'I', number)), text, column })?;
+            self.history.step(
+                at,
+                Mutation::AddIdea {
+                    idea: IdeaId::new(fixed(b'I', number)),
+                    text,
+                    column,
+                    persona: persona.map(Persona::id),
+                },
+            )?;
         }
         for (number, (kind, name, text)) in (0..).zip(SNIPPETS) {
             let (name, parts) = (self.text(name), vec![self.text(text)]);
@@ -57,10 +65,17 @@ impl Builder {
                 SnippetText { kind, name, parts, persona: (kind != SnippetKind::Reply).then(|| Persona::Shop.id()) };
             self.history.step(began, Mutation::AddSnippet { snippet: SnippetId::new(fixed(b'N', number)), text })?;
         }
-        for (number, (day, kind, color, title)) in (0..).zip(ENTRIES) {
+        for (number, (day, persona, kind, color, title)) in (0..).zip(ENTRIES) {
             let day = self.day(day);
             let text = EntryText { kind, title: self.text(title), from: day, to: day, color, note: String::new() };
-            self.history.step(began, Mutation::AddEntry { entry: EntryId::new(fixed(b'E', number)), text })?;
+            self.history.step(
+                began,
+                Mutation::AddEntry {
+                    entry: EntryId::new(fixed(b'E', number)),
+                    text,
+                    persona: persona.map(Persona::id),
+                },
+            )?;
         }
         Ok(())
     }
