@@ -8,7 +8,11 @@ use super::*;
 
 impl Studio {
     fn remove(&self, account: impl serde::Serialize) -> Value {
-        self.ask("remove_account", json!({ "account": account }))
+        let request = json!({ "account": account });
+        let removal = self.ask("preview_account_removal", request.clone());
+        let mut removed = self.ask("remove_account", request);
+        removed.as_object_mut().unwrap().extend(removal.as_object().unwrap().clone());
+        removed
     }
 
     fn lets_time_pass_until(&self, what: &str, is_done: impl Fn() -> bool) {
@@ -109,7 +113,8 @@ fn the_computer_with_the_login_revokes_what_a_colleague_removed() {
     let account = ada.ask("connect_progress", json!({ "flow": flow["flow"] }))["account"].take();
     ada.settles();
     cleo.settles();
-    assert_eq!(cleo.ask("remove_account", json!({ "account": account }))["revocation"], "elsewhere");
+    assert_eq!(cleo.ask("preview_account_removal", json!({ "account": account }))["revocation"], "elsewhere");
+    cleo.ask("remove_account", json!({ "account": account }));
     cleo.settles();
     ada.settles();
     until("Ada's computer revokes it", LONG, || {

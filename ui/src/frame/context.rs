@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use contract::ApiError;
-use contract::accounts::AccountRemoved;
 use contract::approvals::ChainSaved;
 use contract::changes::Undo;
 use contract::comments::CommentAdded;
@@ -44,12 +43,6 @@ pub trait Undoable {
 }
 
 impl Undoable for Saved {
-    fn undo(&self) -> Option<u64> {
-        self.undo
-    }
-}
-
-impl Undoable for AccountRemoved {
     fn undo(&self) -> Option<u64> {
         self.undo
     }

@@ -1,6 +1,7 @@
-use contract::accounts::StartConnect;
+use contract::accounts::{PreviewAccountRemoval, RemoveAccount, StartConnect};
 use contract::edits::{EditPublishedPost, RepublishPost};
 use contract::library::ReadMedia;
+use contract::personas::{FOR_PERSONA, follows_persona};
 use contract::plugin_accounts::ConnectPlugin;
 use contract::posts::PublishNow;
 use contract::program::OpenSample;
@@ -24,12 +25,18 @@ const REQUEST_MAX_MB: u64 = 64;
 pub const CALLER: u64 = 0;
 
 /// Runs one command.
-pub async fn run(place: Place, ask: bool, command: &str, request: Option<&str>) -> Outcome {
+pub async fn run(place: Place, ask: bool, command: &str, request: Option<&str>, persona: Option<&str>) -> Outcome {
     let Some(row) = TABLE.iter().find(|row| row.name == command) else { return no_such_command(command) };
-    let body = match read(request) {
+    if persona.is_some() && !follows_persona(command) {
+        return Outcome::Usage(format!("--persona has no effect on {command}. Leave it out."));
+    }
+    let mut body = match read(request) {
         Ok(body) => body,
         Err(sentence) => return Outcome::Usage(sentence),
     };
+    if let Some(fields) = body.as_object_mut().filter(|_| !follows_persona(command)) {
+        fields.remove(FOR_PERSONA);
+    }
     // these are the way out of a workspace that does not open
     let opened = match row.name {
         GetTeams::NAME | OpenTeam::NAME => session::open_any(place, ask).await,
@@ -40,7 +47,7 @@ pub async fn run(place: Place, ask: bool, command: &str, request: Option<&str>) 
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };
-    let answer = answer(&host, ask, row.name, body).await;
+    let answer = answer(&host, ask, row.name, body, persona).await;
     // a sync brings the changes of teammates
     let has_changes = row.name == SyncNow::NAME || may_change_schedule(row.access);
     if answer.is_ok() && has_changes && row.name != SyncRemoteSchedule::NAME {
@@ -58,9 +65,18 @@ fn may_change_schedule(access: Access) -> bool {
     matches!(access, Access::Writes(tags) if tags.iter().any(concerns))
 }
 
-async fn answer(host: &Host, ask: bool, name: &str, body: Value) -> Result<String, ApiError> {
+async fn answer(
+    host: &Host,
+    ask: bool,
+    name: &str,
+    mut body: Value,
+    persona: Option<&str>,
+) -> Result<String, ApiError> {
     if name != CreateVault::NAME {
         unlock::vault(host, ask).await?;
+    }
+    if let Some((persona, fields)) = session::persona(host, persona).await?.zip(body.as_object_mut()) {
+        fields.insert(FOR_PERSONA.to_owned(), json!(persona));
     }
     match name {
         StartConnect::NAME => sign_in::run(host, read_request(body)?).await,
@@ -73,8 +89,16 @@ async fn answer(host: &Host, ask: bool, name: &str, body: Value) -> Result<Strin
         RepublishPost::NAME => crate::edit::call_republish(host, read_request(body)?).await,
         DecideReply::NAME => crate::reply::call_decide(host, read_request(body)?).await,
         SyncRemoteSchedule::NAME => publish::call_sync_remote_schedule(host, read_request(body)?).await,
+        RemoveAccount::NAME => remove_account(host, read_request(body)?).await,
         _ => host.call(name, body, CALLER).await,
     }
+}
+
+/// Also says what becomes of the login, because the user may have to revoke it.
+async fn remove_account(host: &Host, request: RemoveAccount) -> Result<String, ApiError> {
+    let mut reply = serde_json::json!(host.run(PreviewAccountRemoval { account: request.account }).await?);
+    publish::extend(&mut reply, serde_json::json!(host.run(request).await?));
+    Ok(reply.to_string())
 }
 
 /// Some commands only change the memory of their process, which is of no use when the process exits right away.

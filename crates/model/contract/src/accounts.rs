@@ -187,9 +187,15 @@ pub struct RemoveAccount {
     pub account: AccountId,
 }
 
+/// What removing this account would do to its login.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PreviewAccountRemoval {
+    pub account: AccountId,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AccountRemoved {
-    pub undo: Option<u64>,
+pub struct AccountRemoval {
     #[serde(default)]
     pub revocation: Revocation,
     /// The same as a sentence, with what the user has to do. Empty without a login.

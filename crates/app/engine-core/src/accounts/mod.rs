@@ -1,8 +1,9 @@
 use std::collections::BTreeSet;
 
 use contract::accounts::{
-    AccountRemoved, AccountView, AddByHand, CancelConnect, CheckAccount, ConnectFlow, ConnectProgress, ConnectState,
-    ConnectWithPassword, Connected, ListAccounts, PublishedBy, RemoveAccount, Revocation, SetGrace, StartConnect,
+    AccountRemoval, AccountView, AddByHand, CancelConnect, CheckAccount, ConnectFlow, ConnectProgress, ConnectState,
+    ConnectWithPassword, Connected, ListAccounts, PreviewAccountRemoval, PublishedBy, RemoveAccount, Revocation,
+    SetGrace, StartConnect,
 };
 use contract::program::Saved;
 use contract::{ApiError, Code};
@@ -108,7 +109,8 @@ async fn list_accounts(call: &Call, _: ListAccounts) -> Result<Vec<AccountView>,
         scheduler: scheduler_of(&call.engine, &account).map(str::to_owned),
         account,
     };
-    let mut views: Vec<AccountView> = accounts.into_iter().filter(|account| !account.removed).map(view).collect();
+    let mut views: Vec<AccountView> =
+        accounts.into_iter().filter(|account| !account.removed && call.has_account(account.id)).map(view).collect();
     for view in &mut views {
         view.plugin_problem = call.plugin_problem(&view.account, &view.published_by).await;
     }
@@ -190,6 +192,7 @@ async fn add_by_hand(call: &Call, command: AddByHand) -> Result<Connected, ApiEr
                 removed: false,
                 sample: false,
                 created_at: engine.now(),
+                owners: Default::default(),
             }),
         },
     };
@@ -284,13 +287,19 @@ async fn set_grace(call: &Call, command: SetGrace) -> Result<Saved, ApiError> {
 }
 
 #[handler]
-async fn remove_account(call: &Call, command: RemoveAccount) -> Result<AccountRemoved, ApiError> {
+async fn remove_account(call: &Call, command: RemoveAccount) -> Result<Saved, ApiError> {
     withdraw_all(&call.engine, command.account).await?;
     let account = call.account(command.account).await?;
-    let revocation = call.host.revocation(&call.engine, &account, false).await?;
     let done = call.engine.mutate(Mutation::RemoveAccount { account: account.id }).await?;
     // the credential stays until it can no longer be undone
     call.host.forget_later(&call.engine, account.id).await?;
+    Ok(Saved { undo: done.undo() })
+}
+
+#[handler]
+async fn preview_account_removal(call: &Call, command: PreviewAccountRemoval) -> Result<AccountRemoval, ApiError> {
+    let account = call.account(command.account).await?;
+    let revocation = call.host.revocation(&call.engine, &account, false).await?;
     let t = call.engine.texts().connect;
     let place = account.service().map_or(account.network.name(), |service| service.name());
     let notice = match revocation {
@@ -300,5 +309,5 @@ async fn remove_account(call: &Call, command: RemoveAccount) -> Result<AccountRe
         Revocation::Manual => t.revoke_manually(place),
         Revocation::NoLogin => String::new(),
     };
-    Ok(AccountRemoved { undo: done.undo(), revocation, notice })
+    Ok(AccountRemoval { revocation, notice })
 }
