@@ -61,6 +61,7 @@ const WATCH_LOG: Job = ("other_processes", |_, engine| Box::pin(watch_log(Arc::c
 const COPY_DATABASE: Job = ("database_copy", |_, engine| Box::pin(back_up(Arc::clone(engine))));
 const WATCH_ZONE: Job =
     ("time_zone", |_, own| Box::pin(zone::watch(&*own.ports.clock, || own.announce(&[Tag::Program], Origin::Shell))));
+const REVOKE_LOGINS: Job = ("removed_logins", |host, _| Box::pin(host.clone().keep_forgetting_removed()));
 const SYNC: Job = ("sync", |host, engine| Box::pin(teams::keep(host, engine)));
 /// These run once for all workspaces, in a process that keeps running.
 const PROGRAM_JOBS: &[Job] = &[
@@ -144,7 +145,6 @@ impl Host {
             return Ok(host);
         }
         host.sweep_sample().await;
-        host.spawn(host.clone().keep_forgetting_removed());
         // asking the keyring may take seconds, and a locked one asks a person: the window does not wait for it
         let vault = Arc::clone(&own);
         host.spawn(async move {
@@ -158,7 +158,7 @@ impl Host {
             vault.wake.notify_one();
         });
         host.spawn(host.clone().report_failing(health_changed));
-        host.start_jobs(&own, &[WATCH_LOG, COPY_DATABASE, WATCH_ZONE]).detach();
+        host.start_jobs(&own, &[WATCH_LOG, COPY_DATABASE, WATCH_ZONE, REVOKE_LOGINS]).detach();
         if host.keeps_running() {
             host.start_publishing(&own).detach();
         }
@@ -314,7 +314,7 @@ impl Host {
         let host = self.current();
         let sample = host.0.sample.read().unwrap_or_else(PoisonError::into_inner).clone();
         let engine = sample.or_else(|| host.0.teams.shown()).unwrap_or_else(|| Arc::clone(&host.0.own));
-        Call { host: host.clone(), engine, caller }
+        Call { host: host.clone(), engine, caller, chosen: None }
     }
 
     /// Work that ends with the program.
@@ -442,6 +442,7 @@ async fn open_with(
         engine.store.put_setting(PERSON, &value).await.map_err(|error| storage(&error))?;
         engine.mutate(Mutation::NamePerson { person: engine.person, name: String::new() }).await?;
     }
+    engine.update_owners().await;
     crate::videos::clear(folder, ports.clock.now());
     Ok(Arc::new(engine))
 }

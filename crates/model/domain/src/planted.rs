@@ -78,6 +78,8 @@ faults! {
     AnyTicketIsGivenBack: "a computer gives back a ticket that another one holds, and the server believes it",
     LostCopyForgotten: "a copy that is no longer tracked is never looked for again",
     UnscheduledThreadGoesOn: "an unconfirmed thread continues after it was unscheduled",
+    EscapedPollIsAbsent: "a poll whose choices the server has escaped counts as another post",
+    SimilarIsAbsent: "a post that only resembles the request counts as another post",
 }
 
 /// 0 is none.

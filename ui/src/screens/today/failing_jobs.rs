@@ -25,7 +25,7 @@ fn describe(job: &str, t: &Texts) -> (&'static str, Posts) {
         "sync" | "organisations" | "other_processes" | "machine_move" => (t.today.job_sync(), Posts::AtRisk),
         "time_zone" => (t.today.job_time_zone(), Posts::Fine),
         "blocked_posts" | "vault_reminder" => (t.today.job_reminders(), Posts::Fine),
-        "account_checks" => (t.today.job_account_checks(), Posts::Fine),
+        "account_checks" | "removed_logins" => (t.today.job_account_checks(), Posts::Fine),
         "metrics" => (t.insights.title(), Posts::Fine),
         "inbox" => (t.inbox.title(), Posts::Fine),
         "trends" => (t.trends.title(), Posts::Fine),

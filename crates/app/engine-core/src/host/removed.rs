@@ -120,9 +120,14 @@ impl Host {
     }
 
     async fn try_forget_removed(&self, engine: &Shared) -> Result<bool, ApiError> {
-        let (noted, held) = (read(engine).await?, held(engine).await?);
+        let (noted, accounts) = (read(engine).await?, engine.store.accounts().await.map_err(|error| storage(&error))?);
+        // every command comes here before it exits
+        if noted.is_empty() && !accounts.iter().any(|account| account.removed) {
+            return Ok(true);
+        }
+        let held = held(engine).await?;
         let mut due = Vec::new();
-        for account in engine.store.accounts().await.map_err(|error| storage(&error))? {
+        for account in accounts {
             match (account.removed, noted.get(&account.id)) {
                 (true, Some(attempts)) if attempts.next <= engine.now() => due.push((*attempts, account.id)),
                 (true, None) if held.contains(&account.id) => {

@@ -166,9 +166,8 @@ pub(super) async fn carries_video(engine: &Engine, job: &Job) -> bool {
         return true;
     }
     let Some((content, next)) = content.zip(job.next_part()) else { return false };
-    // a service gets all parts at once
-    let count = if account.service().is_some() { usize::MAX } else { 1 };
-    let images: Vec<_> = content.outgoing().skip(next).take(count).flat_map(|part| part.images).collect();
+    let images: Vec<_> =
+        files::parts_of_request(content, &account, next).into_iter().flat_map(|part| part.images).collect();
     for image in images {
         if let Ok(Record::Media(media)) = engine.record(Key::Media(image.media)).await
             && media.kind.is_video()
@@ -209,9 +208,8 @@ async fn session(engine: &Engine, job: &Job, account: &Account) -> Option<Creden
             None
         }
         Err(NoSession::Later(error)) => {
-            let wait = back_off_s(job.failures.saturating_add(1)).min(60);
             let reason = Reason::NeverSent { detail: error.message };
-            release(engine, job, wait, reason, error.detail.unwrap_or_default()).await;
+            retry_later(engine, job, reason, error.detail.unwrap_or_default()).await;
             None
         }
     }
@@ -241,6 +239,11 @@ async fn wait_for_sign_off(engine: &Engine, job: &Job) {
     let not_before = if now < job.due_at { again.min(job.due_at) } else { again };
     let (job, fence) = (job.id, job.fence);
     step(engine, Mutation::Release { job, fence, not_before, reason: Reason::ChangedAfterSignOff }).await;
+}
+
+/// Backs off for a minute at most, so that the grace period still has room for many attempts.
+async fn retry_later(engine: &Engine, job: &Job, reason: Reason, detail: String) {
+    release(engine, job, back_off_s(job.failures.saturating_add(1)).min(60), reason, detail).await;
 }
 
 async fn release(engine: &Engine, job: &Job, wait_s: i64, reason: Reason, detail: String) {
@@ -306,8 +309,7 @@ async fn prepare(engine: &Shared, job: &Job, post: &Post, account: &Account, cre
 /// Whether a reply's conversation is as its writer saw it. If not, the job has been told why.
 async fn reply_still_fits(engine: &Shared, job: &Job, account: &Account, to: &domain::reply::ReplyTo) -> bool {
     if let Some(detail) = crate::replies::delivery::catch_up(engine, job, account, to).await {
-        let wait = back_off_s(job.failures.saturating_add(1)).min(60);
-        release(engine, job, wait, Reason::NeverSent { detail: detail.clone() }, detail).await;
+        retry_later(engine, job, Reason::NeverSent { detail: detail.clone() }, detail).await;
         return false;
     }
     match crate::replies::delivery::obstacle(engine, job, account, to).await {
@@ -365,8 +367,7 @@ async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Cred
             step_noting(engine, Mutation::Release { job, fence, not_before: until, reason }, detail).await;
         }
         PrepareError::Call(CallError::Refused { .. }) if temporary::is_retried(job, account.network, &detail) => {
-            let wait = back_off_s(job.failures.saturating_add(1)).min(60);
-            release(engine, job, wait, Reason::NeverSent { detail: detail.clone() }, detail).await;
+            retry_later(engine, job, Reason::NeverSent { detail: detail.clone() }, detail).await;
         }
         PrepareError::Call(CallError::Refused { status, .. }) => {
             stop(engine, job, Reason::RefusedByNetwork { status, detail: detail.clone() }, detail).await;
@@ -379,8 +380,7 @@ async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Cred
             stop(engine, job, Reason::Plugin { detail: sentence }, detail).await;
         }
         other => {
-            let wait = back_off_s(job.failures.saturating_add(1)).min(60);
-            release(engine, job, wait, Reason::NeverSent { detail: other.to_string() }, detail).await;
+            retry_later(engine, job, Reason::NeverSent { detail: other.to_string() }, detail).await;
         }
     }
 }

@@ -13,7 +13,7 @@ use domain::job::{Job, JobState, plus};
 use domain::media::{Media, MediaType};
 use domain::network::descriptor::MediaTransport;
 use domain::network::options::Options;
-use domain::post::Image;
+use domain::post::{Content, Image, Outgoing};
 use domain::service::Service;
 use domain::{Key, Record};
 use networks::bucket::{Action, Bucket};
@@ -95,9 +95,7 @@ pub(super) async fn prepare(
     let report = |sent, total| progress.report(sent, total);
     let retries = super::temporary::retries(job, account.network);
     let mut help = MediaHelp { retries, progress: &report, ..extra_files(engine, account, &input, images).await? };
-    if account.service().is_some() {
-        Box::pin(add_for_service(engine, (job, account), &input, images, &mut help)).await?;
-    }
+    Box::pin(add_for_service(engine, (job, account), &input, images, &mut help)).await?;
     if account.service().is_some() || account.media_transport() != MediaTransport::Fetched || images.is_empty() {
         return adapter.prepare_with(credential, input, &help).await;
     }
@@ -140,10 +138,13 @@ pub(super) async fn prepare_scheduled(
     let progress = Progress { engine, job, account };
     let report = |sent, total| progress.report(sent, total);
     let mut help = MediaHelp { progress: &report, ..extra_files(engine, account, &input, images).await? };
-    if account.service().is_some() {
-        Box::pin(add_for_service(engine, (job, account), &input, images, &mut help)).await?;
-    }
+    Box::pin(add_for_service(engine, (job, account), &input, images, &mut help)).await?;
     scheduler.prepare_scheduled(credential, input, &help).await
+}
+
+/// The parts that go out with the request for part `next`. A service gets the whole thread at once.
+pub(super) fn parts_of_request<'a>(content: &'a Content, account: &Account, next: usize) -> Vec<Outgoing<'a>> {
+    content.outgoing().skip(next).take(if account.service().is_some() { usize::MAX } else { 1 }).collect()
 }
 
 /// Adds the rest of the thread and, for a service that downloads files, the URLs of all of them.
@@ -154,12 +155,12 @@ async fn add_for_service(
     images: &[Image],
     help: &mut MediaHelp<'_>,
 ) -> Result<(), PrepareError> {
+    let Some(service) = account.service() else { return Ok(()) };
     // if the post has changed since its first part was read, the ticket is refused
     let (post, _) = load(engine, job).await.ok_or(PrepareError::StillProcessing)?;
     let content = post.draft.sent_to(account).ok_or(PrepareError::StillProcessing)?;
-    let later: Vec<_> = content.outgoing().skip(1).collect();
     let (mut records, mut files) = (images.to_vec(), input.images.to_vec());
-    for part in later {
+    for part in parts_of_request(&content, account, 0).into_iter().skip(1) {
         let images = load_images(engine, account, part.images).await.map_err(|_| match engine.team {
             // the computer that added the file may still be uploading it
             Some(_) => PrepareError::StillProcessing,
@@ -169,10 +170,9 @@ async fn add_for_service(
         files.extend_from_slice(&images);
         help.later_parts.push(LaterPart { text: part.text.to_owned(), images, public_urls: Vec::new() });
     }
-    let Some(service) = account.service().filter(|service| service.descriptor().fetches_media && !files.is_empty())
-    else {
+    if !service.descriptor().fetches_media || files.is_empty() {
         return Ok(());
-    };
+    }
     // a team server's URLs don't last until a post that is handed over goes out
     let is_sent_from_here = job.state != JobState::Scheduled;
     let urls = match bucket::read(engine).await.map_err(|_| PrepareError::StillProcessing)? {

@@ -4,7 +4,6 @@ use contract::{ApiError, Code};
 use domain::Mutation;
 use domain::account::Account;
 use domain::job::{Job, Reason, WAIT_FOR_ACCOUNT_S, plus};
-use jiff::Timestamp;
 
 use super::take_down::take_down;
 use super::{notices, step_noting, would_be_allowed};
@@ -37,10 +36,10 @@ pub(super) async fn make_way(engine: &Engine, job: &Job, account: &Account) -> b
 }
 
 async fn take_down_replaced(engine: &Engine, copy: &Job, account: &Account) -> Result<(), ApiError> {
-    let sent =
-        engine.store.jobs_sent_since(account.id, Timestamp::UNIX_EPOCH).await.map_err(|error| storage(&error))?;
-    match sent.iter().find(|job| copy.post.replaces(job.id)) {
-        Some(replaced) => take_down(engine, replaced.id, account).await.map(drop),
+    // the copy's id holds a hash of the job's, so the database can't look it up
+    let jobs = engine.store.job_ids_of(account.id).await.map_err(|error| storage(&error))?;
+    match jobs.into_iter().find(|job| copy.post.replaces(*job)) {
+        Some(replaced) => take_down(engine, replaced, account).await.map(drop),
         None => Ok(()),
     }
 }

@@ -208,6 +208,16 @@ impl Store {
         self.jobs(rows).await
     }
 
+    /// The ids of all of an account's deliveries.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn job_ids_of(&self, account: AccountId) -> Result<Vec<JobId>, StoreError> {
+        let rows = row::Entity::find().filter(row::Column::Account.eq(account.to_string()));
+        let ids: Vec<String> = rows.select_only().column(row::Column::Id).into_tuple().all(&self.readers).await?;
+        Ok(ids.iter().filter_map(|id| id.parse().ok()).collect())
+    }
+
     /// Deliveries that the publisher has work with, now or later, by due time.
     ///
     /// # Errors

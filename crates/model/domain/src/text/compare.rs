@@ -30,6 +30,9 @@ impl Likeness {
     /// that a post with this text is another one.
     #[must_use]
     pub fn with_details(self, are_same: bool) -> Self {
+        if !are_same && planted!(EscapedPollIsAbsent) {
+            return Self::Different;
+        }
         if are_same { self } else { self.min(Self::Unsure) }
     }
 }
@@ -92,6 +95,8 @@ impl Comparable {
     pub fn compare(&self, shown: &Self) -> Likeness {
         if self.is_same(shown) {
             Likeness::Same
+        } else if planted!(SimilarIsAbsent) {
+            Likeness::Different
         // without words, nothing shows that another text isn't an edit of it
         } else if self.letters.is_empty() || self.shares_most_terms(shown) || self.has_close_letters(shown) {
             Likeness::Unsure
@@ -155,9 +160,14 @@ pub fn unescape(text: &str) -> String {
 
 /// Where the reference at the end of `text` starts, and its character.
 fn last_reference(text: &str) -> Option<(usize, char)> {
-    let text = text.strip_suffix(';')?;
+    let text = text.strip_suffix(';').filter(|_| !planted!(EscapedPollIsAbsent))?;
     let (start, _) = text.bytes().enumerate().rev().take(REFERENCE_MAX).find(|(_, byte)| *byte == b'&')?;
-    let decoded = match text.get(start + 1..)? {
+    Some((start, decode_reference(text.get(start + 1..)?)?))
+}
+
+/// The character that a reference stands for. `name` is what is between its `&` and `;`.
+pub fn decode_reference(name: &str) -> Option<char> {
+    Some(match name {
         "amp" => '&',
         "lt" => '<',
         "gt" => '>',
@@ -169,8 +179,7 @@ fn last_reference(text: &str) -> Option<(usize, char)> {
             let (digits, radix) = number.strip_prefix(['x', 'X']).map_or((number, 10), |digits| (digits, 16));
             char::from_u32(u32::from_str_radix(digits, radix).ok()?)?
         }
-    };
-    Some((start, decoded))
+    })
 }
 
 /// Soft hyphens, zero-width characters, direction marks and variation selectors.

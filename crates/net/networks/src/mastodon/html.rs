@@ -50,23 +50,7 @@ fn break_of(tag: &str) -> &'static str {
 /// The character of a reference (without its `&`), and what follows it. The names are those that servers write.
 fn decoded(reference: &str) -> Option<(char, &str)> {
     let (name, after) = reference.split_once(';')?;
-    let c = match name {
-        "amp" => '&',
-        "lt" => '<',
-        "gt" => '>',
-        "quot" => '"',
-        "apos" => '\'',
-        "nbsp" => '\u{a0}',
-        _ => {
-            let number = name.strip_prefix('#')?;
-            let code = match number.strip_prefix(['x', 'X']) {
-                Some(hexadecimal) => u32::from_str_radix(hexadecimal, 16).ok()?,
-                None => number.parse().ok()?,
-            };
-            char::from_u32(code)?
-        }
-    };
-    Some((c, after))
+    Some((domain::text::compare::decode_reference(name)?, after))
 }
 
 #[cfg(test)]
