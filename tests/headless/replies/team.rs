@@ -1,10 +1,12 @@
 //! Ada owns the bakery and has the login. Ben is a creator.
 
+use std::time::{Duration, Instant};
+
 use serde_json::{Value, json};
 use testkit::gotosocial::GoToSocial;
 use testkit::{Fault, TeamServer};
 
-use super::{arrives, becomes, cleo_reads, cleo_writes, decide, form, reply, view};
+use super::{arrives, becomes, cleo_reads, cleo_writes, decide, form, last_reply, reply, view};
 use crate::ada::Program as _;
 use crate::teams::{Laptop, bakery};
 
@@ -24,18 +26,26 @@ fn of_two_members_one_answers_and_the_other_keeps_their_text() {
     let [conversation, _] = [&ada, &ben].map(|member| arrives(member, "Any rye?"));
     let revision = view(&ada, &conversation)["revision"].take();
     let request = json!({ "conversation": conversation, "text": "Yes", "revision": revision });
+    let began = Instant::now();
     let results = std::thread::scope(|scope| {
         let (request, members) = (&request, [&ada, &ben]);
         members
             .map(|one| scope.spawn(move || one.call("reply_to_conversation", request.clone())))
             .map(|call| call.join().unwrap())
     });
-    let loser = match &results {
-        [Ok(_), Err(_)] => &ben,
-        [Err(_), Ok(_)] => &ada,
+    match &results {
+        [Ok(_), Err(_)] => assert_eq!(form(&ben, &conversation)["draft"]["text"], "Yes"),
+        [Err(_), Ok(_)] => assert_eq!(form(&ada, &conversation)["draft"]["text"], "Yes"),
+        // a command waits three seconds for the server, and a later refusal is shown in the conversation
+        [Ok(_), Ok(_)] if began.elapsed() >= Duration::from_secs(3) => {
+            ada.settles();
+            ben.settles();
+            let loser = if last_reply(&ada, &conversation)["state"] == "failed" { &ada } else { &ben };
+            decide(loser, &becomes(loser, &conversation, "failed"), "cancel");
+            assert_eq!(form(loser, &conversation)["draft"]["text"], "@cleo Yes");
+        }
         both => panic!("{both:?}"),
-    };
-    assert_eq!(form(loser, &conversation)["draft"]["text"], "Yes");
+    }
     becomes(&ben, &conversation, "sent");
     assert_eq!(cleo_reads(&server), ["@cleo Yes"]);
 

@@ -44,11 +44,13 @@ async fn reply_to_conversation(call: &Call, command: ReplyToConversation) -> Res
         may_repeat: true,
     };
     let repeated = history.repeated(&answer).map(|reply| reply.id);
-    if repeated.is_none() {
-        queue(engine, &account, &history, &answer, command.model.as_deref()).await?;
-    }
-    // the server may have given it a later turn
-    let is_own = |one: &ReplyView| repeated.map_or(one.author == engine.person && one.job.is_some(), |id| id == one.id);
+    let mid = match repeated {
+        None => queue(engine, &account, &history, &answer, command.model.as_deref()).await?,
+        Some(_) => None,
+    };
+    // the server may have given it a later turn, or refused it just after the wait
+    let is_new = |one: &ReplyView| Some(one.id.uuid()) == mid || (one.author == engine.person && one.job.is_some());
+    let is_own = |one: &ReplyView| repeated.map_or(is_new(one), |id| id == one.id);
     let reply = engine.replies_in(id).await?.into_iter().rfind(is_own).ok_or(Reject::NotFound)?;
     if repeated.is_none()
         && matches!(reply.state, ReplyState::Queued | ReplyState::Sending | ReplyState::Sent)
@@ -61,14 +63,14 @@ async fn reply_to_conversation(call: &Call, command: ReplyToConversation) -> Res
     Ok(Replied { reply, job: JobId::of(reply, account.id), state, revision, readers, reason })
 }
 
-/// If the reply is refused, its text stays as the conversation's draft.
+/// If the reply is refused, its text stays as the conversation's draft. In a team, it returns the change's id.
 async fn queue(
     engine: &Shared,
     account: &Account,
     history: &History,
     answer: &Answer<'_>,
     model: Option<&str>,
-) -> Result<(), ApiError> {
+) -> Result<Option<Uuid>, ApiError> {
     let draft = ReplyDraft { text: answer.text.to_owned(), images: answer.images.to_vec() };
     let typed = Saved { draft, readers: history.meant_for(answer) };
     save_draft(engine, history.id, &typed).await?;
@@ -92,7 +94,7 @@ async fn queue(
         settle(engine, mid).await?;
         return Err(reject.into());
     }
-    Ok(())
+    Ok(mid)
 }
 
 fn not_queued(engine: &Engine, account: &Account, refusal: Refusal) -> ApiError {
