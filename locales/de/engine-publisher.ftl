@@ -116,3 +116,8 @@ blocked-by-approval = Der Beitrag ist nicht genehmigt. Er erscheint erst nach de
 blocked-by-account = Eines seiner Konten ist getrennt. Dort erscheint er erst, wenn Sie es neu verbinden.
 blocked-by-vault = Der Tresor ist gesperrt. Der Beitrag erscheint erst, wenn Sie ihn entsperren.
 blocked-by-pause = Die Veröffentlichung ist pausiert. Der Beitrag erscheint erst, wenn Sie sie fortsetzen.
+
+similar-found = Ein ähnlicher Beitrag könnte dieser sein.
+similar-ruled-out = Sie haben angegeben, dass der ähnliche Beitrag ein anderer ist.
+similar-not-sent = Nichts wurde gesendet: { $network } zeigt einen ähnlichen Beitrag. Prüfen Sie, ob es dieser ist.
+similar-not-shown = Nichts wurde gesendet. Sie können nur ähnliche Beiträge ausschließen, die bei dieser Zustellung aufgeführt sind.

@@ -12,3 +12,10 @@ browser-sign-in-ends = Bluesky ends this kind of login after 14 days, and you'll
 sign-in-ends-first = The login for { $handle } ends on { $when }, before this post is due. Reconnect in time, or it won't go out.
 # $handle (String)
 email-unverified = Bluesky won't take a video from { $handle } until its email address is verified in the Bluesky app.
+
+similar-one = Sendoff found a similar post. Is it this one?
+similar-several = Sendoff found similar posts. Is one of them this one?
+similar-is-it = This is it
+similar-send-anyway = This isn't it, send anyway
+similar-send-despite-all = None of these, send anyway
+similar-no-text = (No text)

@@ -153,3 +153,9 @@ blocked-by-approval = This post isn’t approved. It won’t go out until it is.
 blocked-by-account = One of its accounts is disconnected. It won’t go out there until you reconnect it.
 blocked-by-vault = The vault is locked. This post won’t go out until you unlock it.
 blocked-by-pause = Publishing is paused. This post won’t go out until you resume.
+
+similar-found = A similar post may be this one.
+similar-ruled-out = You said that the similar post isn't this one.
+# $network (String)
+similar-not-sent = Nothing was sent: { $network } shows a similar post. Check whether it's this one.
+similar-not-shown = Nothing was sent. You can only rule out the similar posts that this delivery lists.

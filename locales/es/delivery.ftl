@@ -8,3 +8,10 @@ account-refused = { $host } rechaza esta cuenta: «{ $words }». No se publicar�
 browser-sign-in-ends = Bluesky cierra este tipo de sesión a los 14 días y tendrás que reconectar la cuenta. Para programar a más largo plazo, usa una contraseña de aplicación.
 sign-in-ends-first = La sesión de { $handle } termina el { $when }, antes de esta publicación. Reconecta la cuenta a tiempo o no saldrá.
 email-unverified = Bluesky no aceptará videos de { $handle } hasta que se verifique su correo en la app de Bluesky.
+
+similar-one = Sendoff encontró una publicación parecida. ¿Es esta?
+similar-several = Sendoff encontró publicaciones parecidas. ¿Es alguna de ellas?
+similar-is-it = Es esta
+similar-send-anyway = No es esta, enviar igualmente
+similar-send-despite-all = Ninguna, enviar igualmente
+similar-no-text = (Sin texto)

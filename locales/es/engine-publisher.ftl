@@ -106,3 +106,8 @@ blocked-by-approval = Esta publicación no está aprobada. No saldrá hasta que 
 blocked-by-account = Una de sus cuentas está desconectada. No saldrá allí hasta que la reconectes.
 blocked-by-vault = La bóveda está bloqueada. Desbloquéala para que salga esta publicación.
 blocked-by-pause = Los envíos están en pausa. Esta publicación no saldrá hasta que los reanudes.
+
+similar-found = Una publicación parecida podría ser esta.
+similar-ruled-out = Indicaste que la publicación parecida no es esta.
+similar-not-sent = No se envió nada: { $network } muestra una publicación parecida. Comprueba si es esta.
+similar-not-shown = No se envió nada. Solo puedes descartar las publicaciones parecidas que aparecen en este envío.

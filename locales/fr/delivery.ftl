@@ -8,3 +8,10 @@ account-refused = { $host } refuse ce compte : « { $words } ». Rien n’est
 browser-sign-in-ends = Bluesky met fin à ce type de connexion après 14 jours : il faudra alors vous reconnecter. Pour programmer au-delà, utilisez un mot de passe d’application.
 sign-in-ends-first = La connexion du compte { $handle } expire le { $when }, avant ce post. Reconnectez-le à temps, sinon le post ne partira pas.
 email-unverified = Bluesky refuse les vidéos du compte { $handle } tant que son adresse e-mail n’est pas confirmée dans l’application Bluesky.
+
+similar-one = Sendoff a trouvé un post similaire. Est-ce le bon ?
+similar-several = Sendoff a trouvé des posts similaires. L’un d’eux est-il le bon ?
+similar-is-it = C’est le bon
+similar-send-anyway = Non, envoyer quand même
+similar-send-despite-all = Aucun, envoyer quand même
+similar-no-text = (Aucun texte)

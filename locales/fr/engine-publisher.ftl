@@ -102,3 +102,8 @@ blocked-by-approval = Ce post ne partira qu’une fois approuvé.
 blocked-by-account = Un de ses comptes est déconnecté. Le post n’y sera publié qu’après reconnexion.
 blocked-by-vault = Le coffre est verrouillé. Déverrouillez-le pour que ce post parte.
 blocked-by-pause = La publication est en pause. Reprenez-la pour que ce post parte.
+
+similar-found = Un post similaire pourrait être celui-ci.
+similar-ruled-out = Vous avez indiqué que le post similaire n’est pas celui-ci.
+similar-not-sent = Rien n’a été envoyé : { $network } affiche un post similaire. Vérifiez s’il s’agit de celui-ci.
+similar-not-shown = Rien n’a été envoyé. Vous ne pouvez écarter que les posts similaires indiqués pour cet envoi.

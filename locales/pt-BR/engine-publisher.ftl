@@ -102,3 +102,8 @@ blocked-by-approval = Este post só será publicado depois de aprovado.
 blocked-by-account = Uma das contas está desconectada. O post só sairá nela quando você a reconectar.
 blocked-by-vault = O cofre está bloqueado. Desbloqueie-o para que este post seja publicado.
 blocked-by-pause = A publicação está pausada. Este post só sairá quando você a retomar.
+
+similar-found = Um post parecido pode ser este.
+similar-ruled-out = Você informou que o post parecido não é este.
+similar-not-sent = Nada foi enviado: o { $network } mostra um post parecido. Confira se é este.
+similar-not-shown = Nada foi enviado. Você só pode descartar os posts parecidos listados neste envio.

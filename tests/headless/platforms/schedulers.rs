@@ -208,7 +208,10 @@ fn a_post_is_found_on_a_later_page_and_never_taken_from_another_delivery() {
         }
         client.due_at = plus(client.due_at, HOUR);
         let later = client.prepare("Loaf 3").unwrap();
-        assert!(matches!(client.status(&later, None), Status::Absent | Status::Unsure { .. }), "another time");
+        assert!(
+            matches!(client.status(&later, None), Status::Absent | Status::Unsure { .. } | Status::Similar { .. }),
+            "another time"
+        );
         client.claims.taken.insert(all[3].1.clone());
         assert_eq!(client.status(&later, None), Status::Absent, "another time and another delivery");
     }
@@ -232,7 +235,7 @@ fn equal_posts_on_different_days_are_told_apart() {
         });
         // the first may have been moved, unless the other two are known to belong to other deliveries
         let [
-            Status::Absent | Status::Unsure { .. },
+            Status::Absent | Status::Unsure { .. } | Status::Similar { .. },
             Status::Published { remote: second },
             Status::Published { remote: third },
         ] = &found

@@ -3,6 +3,7 @@
 mod every_network;
 mod gotosocial;
 mod refused_ticket;
+mod similar;
 mod team;
 mod unschedule;
 

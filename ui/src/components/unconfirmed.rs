@@ -19,19 +19,24 @@ impl Undoable for JobDecided {
 }
 
 /// Runs a decision and says `said`, or that the post has turned up.
-pub fn decide_job(toaster: &Toaster, t: &Texts, job: JobId, decision: Decision, said: &'static str) {
-    let found = if decision == Decision::Skip { t.today.found_and_stopped() } else { t.today.found() };
-    let toaster = toaster.clone();
-    spawn_local(async move {
-        match call(DecideJob { job, decision }).await {
-            Ok(done) => toaster.done(if done.found { found } else { said }, &done),
-            // the look-up gave no clear answer, which the engine says in the user's language
-            Err(error) if error.code == Code::Unreachable => {
-                toaster.complain_of(error.message, error.detail.unwrap_or_default())
-            }
-            Err(error) => toaster.fail(&error),
+pub fn decide_job(toaster: &Toaster, t: &'static Texts, job: JobId, decision: Decision, said: &'static str) {
+    spawn_local(decide(toaster.clone(), t, job, decision, said));
+}
+
+pub(super) async fn decide(toaster: Toaster, t: &'static Texts, job: JobId, decision: Decision, said: &'static str) {
+    let found = match decision {
+        Decision::Skip => t.today.found_and_stopped(),
+        Decision::ItIsThere { .. } => said,
+        _ => t.today.found(),
+    };
+    match call(DecideJob { job, decision }).await {
+        Ok(done) => toaster.done(if done.found { found } else { said }, &done),
+        // the look-up gave no clear answer or the post is another one, which the engine says in the user's language
+        Err(error) if matches!(error.code, Code::Unreachable | Code::BadRequest) => {
+            toaster.complain_of(error.message, error.detail.unwrap_or_default())
         }
-    });
+        Err(error) => toaster.fail(&error),
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -41,7 +41,7 @@ pub async fn call_publish_now(host: &Host, request: PublishNow) -> Result<String
 
 /// `sendoff call decide_job`, which can decide to publish now.
 pub async fn call_decide_job(host: &Host, request: DecideJob) -> Result<String, ApiError> {
-    if !matches!(request.decision, Decision::PublishNow) {
+    if !matches!(request.decision, Decision::PublishNow | Decision::SendAnyway { .. }) {
         let job = request.job;
         let reply = json!(host.run(request).await?);
         // a thread goes on once its unconfirmed part is marked as posted

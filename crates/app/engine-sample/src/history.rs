@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use contract::program::Language;
 use domain::account::Account;
 use domain::id::{JobId, OrganisationId, PersonId, PostId};
-use domain::job::{Decision, Job, Lookup, Outcome, Reason, Remote, plus};
+use domain::job::{Decision, Job, Lookup, Outcome, Reason, Remote, SimilarPost, plus};
 use domain::media::Media;
 use domain::mutation::{PartKeys, PostsChange, When};
 use domain::network::Network;
@@ -70,12 +70,22 @@ impl History {
     }
 
     /// Everything that was written since the last call, each record as it stands now.
-    pub(super) fn take(&mut self) -> (Vec<Record>, Vec<JobLogEntry>) {
+    /// They follow `initial`, the accounts and files as they are to be stored.
+    pub(super) fn take(&mut self, mut initial: Vec<Record>) -> (Vec<Record>, Vec<JobLogEntry>) {
         let mut keys = std::mem::take(&mut self.written);
         keys.sort_unstable();
         keys.dedup();
-        let records = keys.iter().filter_map(|key| self.set.get(*key).flatten().cloned()).collect();
-        for key in keys {
+        // the accounts here can publish and the stored ones must not, so only their owners are taken over
+        keys.retain(|key| !matches!(key, Key::Account(_)));
+        initial.retain(|record| !keys.contains(&record.key()));
+        for record in &mut initial {
+            if let (Some(Some(Record::Account(own))), Record::Account(stored)) = (self.set.get(record.key()), record) {
+                stored.owners.clone_from(&own.owners);
+            }
+        }
+        let written = keys.iter().filter_map(|key| self.set.get(*key).flatten().cloned());
+        let records = initial.into_iter().chain(written).collect();
+        for key in keys.into_iter().filter(|key| !matches!(key, Key::Media(_) | Key::Persona(_))) {
             // a sample of many thousand posts need not be held at once
             self.set.load(key, None);
         }
@@ -243,7 +253,7 @@ impl History {
         Ok(now)
     }
 
-    /// No answer, and no answer to the questions after it either.
+    /// No answer, and no answer to the questions after it either. Later, a shorter post turns up.
     fn lose(&mut self, id: JobId, attempt: u32, sent: Timestamp) -> Result<(), Reject> {
         let mut now = plus(sent, 24);
         let detail = "the connection was closed before the answer was complete";
@@ -255,7 +265,10 @@ impl History {
             let found = Lookup::Unknown { detail: detail.to_owned() };
             self.noting(now, Mutation::LookedUp { job: id, found }, detail)?;
         }
-        Ok(())
+        let text = self.post(self.job(id)?.post).ok_or(Reject::NotFound)?.draft.base.words();
+        let remote = Remote { id: sent.as_millisecond().to_string(), url: String::new(), cid: String::new() };
+        let posts = vec![SimilarPost::new(remote, text.split_inclusive(". ").next().unwrap_or_default())];
+        self.step(plus(now, 30), Mutation::LookedUp { job: id, found: Lookup::Similar { posts } })
     }
 
     fn miss(&mut self, id: JobId, end: End) -> Result<(), Reject> {

@@ -95,6 +95,7 @@ const fn what(mutation: &Mutation) -> &'static str {
             Decision::PublishNow => "publish_now",
             Decision::Skip => "skip",
             Decision::TakenDown => "taken_down",
+            Decision::SendAnyway { .. } => "send_anyway",
         },
         Mutation::ProvisionMember { change } => change.name(),
         other => other.name(),
@@ -184,6 +185,8 @@ fn details(mutation: &Mutation) -> (Option<Key>, Option<Role>, &str) {
         | M::MoveWorkspace { .. }
         | M::EndPublishing { .. }
         | M::DeleteChain { .. }
+        | M::AssignOwners(_)
+        | M::UpdateOwners(_)
         | M::Recount { .. }
         | M::NamePerson { .. }
         | M::AddQueue { .. }

@@ -24,6 +24,9 @@ pub const REMOTE_SCHEDULING_VERSION: u16 = 5;
 /// The first version with replies to messages in the inbox.
 pub const REPLIES_VERSION: u16 = 5;
 
+/// The first version that records similar posts.
+pub const SIMILAR_POSTS_VERSION: u16 = 6;
+
 /// A point in the history of an organisation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
@@ -116,6 +119,8 @@ pub fn version_of(mutation: &Mutation) -> u16 {
         Mutation::RemoteScheduling(_) | Mutation::LookedUp { found: Lookup::Failed { .. }, .. } => {
             REMOTE_SCHEDULING_VERSION
         }
+        Mutation::LookedUp { found: Lookup::Similar { .. }, .. }
+        | Mutation::Decide { decision: Decision::SendAnyway { .. }, .. } => SIMILAR_POSTS_VERSION,
         Mutation::PutRole { role } if role.permissions.iter().any(|one| *one >= domain::team::Permission::Inbox) => 5,
         Mutation::AddMedia { media } if media.kind.is_attachment() => 5,
         Mutation::ImportMedia { media } if media.iter().any(|media| media.kind.is_attachment()) => 5,

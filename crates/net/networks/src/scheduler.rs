@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use domain::account::Account;
-use domain::job::{Claims, Outcome, Remote};
+use domain::job::{Claims, Outcome, Remote, SimilarPost};
 use domain::media::MediaType;
 use domain::post::Content;
 use jiff::Timestamp;
@@ -118,6 +118,8 @@ pub enum ScheduledStatus {
     Failed { detail: String },
     /// A post there may be this one, so the user is asked.
     Unsure { detail: String },
+    /// These published posts may be this one, until the user rules them out.
+    Similar { posts: Vec<SimilarPost> },
     /// It is neither scheduled nor published.
     Absent,
 }

@@ -1,13 +1,17 @@
 //! Replies on their way, and the decisions that they need.
 
+use contract::Code;
+use contract::publishing::GetJobLog;
 use contract::replies::{DecideReply, ListReplies, ReplyDecision, ReplyState, ReplyView};
 use domain::id::{ConversationId, JobId};
 use domain::network::Network;
 use yew::prelude::*;
 
 use super::setter;
-use crate::backend::{call, use_action, use_query};
-use crate::components::{Button, Confirm, Glyph, Icon, JobLogDialog, Look, Notice, NoticeTone, Picture, To};
+use crate::backend::{call, use_action, use_query, use_query_if};
+use crate::components::{
+    Button, Confirm, Glyph, Icon, JobLogDialog, Look, Notice, NoticeTone, Picture, SimilarPosts, To,
+};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
 use crate::route::Route;
@@ -29,6 +33,7 @@ pub fn Delivery(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let (t, reply) = (&texts.inbox_reply, &props.reply);
     let (action, confirming, log) = (use_action(), use_state_eq(|| false), use_state_eq(|| None::<JobId>));
+    let undecided = use_query_if(reply.job.filter(|_| needs_decision(reply)).map(|job| GetJobLog { job })).data;
     let decide = {
         let (reply, action, confirming, oncancelled) =
             (reply.id, action.clone(), confirming.setter(), props.oncancelled.clone());
@@ -39,6 +44,9 @@ pub fn Delivery(props: &Props) -> Html {
                 match call(DecideReply { reply, decision }).await {
                     Ok(()) if decision == ReplyDecision::Cancel => oncancelled.emit(()),
                     Ok(()) => {}
+                    Err(error) if error.code == Code::Unreachable => {
+                        toaster.complain_of(error.message, error.detail.unwrap_or_default());
+                    }
                     Err(error) => toaster.fail(&error),
                 }
             });
@@ -79,6 +87,7 @@ pub fn Delivery(props: &Props) -> Html {
             <div class="row wrap">{ for images }</div>
             if reply.readers.is_group() { <p class="sm muted">{ t.readers(&reply.readers) }</p> }
             if let Some(reason) = &reply.reason { <p class="sm muted">{ reason }</p> }
+            if let Some(log) = undecided.filter(|_| needs_decision(reply)) { <SimilarPosts job={log.job.clone()} /> }
             <div class="row wrap">
                 { for buttons }
                 if reply.state == ReplyState::AwaitingApproval { <To route={Route::Approvals} class="btn quiet">{ texts.commands.go_to_approvals() }</To> }

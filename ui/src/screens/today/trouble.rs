@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::blocked::BlockedCard;
 use crate::components::{
-    Button, Icon, JobLogDialog, JobStatus, Look, MarkAsPosted, Section, SendAgain, To, decide_job,
+    Button, Icon, JobLogDialog, JobStatus, Look, MarkAsPosted, Section, SendAgain, SimilarPosts, To, decide_job,
 };
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
@@ -247,6 +247,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
                 </span>
             </header>
             <p class="attn-said sm">{ sentence.clone() }</p>
+            <SimilarPosts job={job.clone()} />
             <div class="attn-actions">
                 if let Some(name) = mark { <Button icon={Icon::Check} onclick={ask(Asking::WhereIsIt)}>{ name }</Button> }
                 { actions }

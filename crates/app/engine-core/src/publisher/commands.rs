@@ -3,6 +3,7 @@ use contract::publishing::{
 };
 use contract::{ApiError, Code, Origin};
 use domain::id::MediaId;
+use domain::job::Decision;
 use domain::{Key, Record, Reject};
 
 use crate::blocking::blocking;
@@ -25,7 +26,12 @@ async fn get_job_log(call: &Call, command: GetJobLog) -> Result<JobLog, ApiError
 
 #[handler]
 async fn decide_job(call: &Call, command: DecideJob) -> Result<JobDecided, ApiError> {
-    crate::publisher::decide::decide(&call.engine, command.job, command.decision).await
+    let answers = !matches!(command.decision, Decision::Skip | Decision::TakenDown);
+    let decided = crate::publisher::decide::decide(&call.engine, command.job, command.decision).await?;
+    if answers {
+        crate::replies::delivery::decided(&call.engine, command.job).await;
+    }
+    Ok(decided)
 }
 
 #[handler]

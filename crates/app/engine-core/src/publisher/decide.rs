@@ -11,12 +11,20 @@ use networks::link::LinkError;
 
 use super::remote_scheduling::{self, Purpose};
 use super::unconfirmed::{current, linked, look_for, read_link, record, would_be_allowed};
-use super::{ask, team};
+use super::{ask, look_up, similar, team};
 use crate::engine::Engine;
 
 #[boxed::boxed]
 pub(crate) async fn decide(engine: &Engine, id: JobId, decision: Decision) -> Result<JobDecided, ApiError> {
+    let (decision, despite) = match decision {
+        Decision::SendAnyway { despite } => (Decision::PublishNow, despite),
+        other => (other, Vec::new()),
+    };
     let mutation = Mutation::Decide { job: id, decision: decision.clone(), seen: None, keys: engine.fresh_keys(1)? };
+    if !despite.is_empty() {
+        would_be_allowed(engine, &mutation).await?;
+        similar::rule_out(engine, &current(engine, id).await?, despite).await?;
+    }
     let job = current(engine, id).await?;
     let account = match engine.record(Key::Account(job.account)).await {
         Ok(Record::Account(account)) if job.attempt > 0 && !account.is_by_hand() && !account.sample => account,
@@ -35,7 +43,12 @@ pub(crate) async fn decide(engine: &Engine, id: JobId, decision: Decision) -> Re
             let after = current(engine, id).await?;
             let found = after.next_part() != job.next_part();
             if let (Some(Lookup::Unknown { detail }), false) = (lookup, found) {
-                let sentence = engine.texts().publisher.not_sent_again(account.network.name());
+                let (t, network) = (engine.texts().publisher, account.network.name());
+                let sentence = if after.similar_to_decide().is_empty() {
+                    t.not_sent_again(network)
+                } else {
+                    t.similar_not_sent(network)
+                };
                 return Err(ApiError::new(Code::Unreachable, sentence).with_detail(detail));
             }
             // the rest of a thread still needs the decision if it was edited or skipped
@@ -88,10 +101,18 @@ async fn mark_as_posted(
     if is_here && !job.strays.is_empty() {
         remote_scheduling::look(engine, job.id, Purpose::Know).await;
     }
+    // a service can't be asked for a post by its link
+    let mut shown =
+        job.similar.iter().map(|post| &post.remote).find(|post| !url.is_empty() && post.url == url).cloned();
+    if let Some(post) = &shown
+        && look_up::claims(engine, job, job.due_at).await?.taken.contains(&post.id)
+    {
+        shown = None;
+    }
     let remote = match part {
         Some(part) => match look_for(engine, job, account, part).await {
             Lookup::Found { remote } => Some(remote),
-            _ => by_link.ok(),
+            _ => by_link.ok().or(shown),
         },
         None => None,
     };

@@ -6,10 +6,11 @@ use contract::ApiError;
 use domain::Mutation;
 use domain::account::Account;
 use domain::job::{Claims, Job, JobState, Lookup};
+use domain::network::Network;
 use fail::fail_point;
 use jiff::Timestamp;
 
-use super::{deliver, notices, remote_scheduling, step_noting};
+use super::{deliver, notices, remote_scheduling, similar, step_noting};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -19,7 +20,16 @@ pub(super) async fn look_up(engine: &Engine, job: Job, steady_for: impl Fn(Durat
     let Some((_, account)) = deliver::load(engine, &job).await else { return };
     let Some(part) = job.next_part().and_then(|next| job.parts.get(next)) else { return };
     let (Some(request), Some(ticket)) = (&part.request, part.first_ticket_at) else { return };
-    let found = ask(engine, &job, &account, (request, &part.key), ticket).await;
+    let found = match ask(engine, &job, &account, (request, &part.key), ticket).await {
+        Ok(Lookup::Similar { posts }) => {
+            let detail = similar::record(engine, &job, posts).await;
+            // if it is ours, Mastodon answers the repeat with it. The job's rules allow a repeat only while the key is known
+            let key_decides =
+                account.network == Network::Mastodon && account.service().is_none() && account.honours_keys();
+            Ok(if key_decides { Lookup::Absent } else { Lookup::Unknown { detail } })
+        }
+        found => found,
+    };
     let wait = Duration::from_secs((Job::TICKET_S + account.network.repeat_after_s()).unsigned_abs());
     let found = match found {
         Ok(Lookup::Absent) if !steady_for(wait) => {

@@ -27,6 +27,7 @@ pub mod remote_scheduling;
 mod replace;
 pub mod restored;
 mod sentences;
+mod similar;
 mod skew;
 pub mod take_down;
 pub mod team;

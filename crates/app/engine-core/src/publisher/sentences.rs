@@ -52,6 +52,7 @@ impl PublisherTexts {
                 Decision::ItIsThere { .. } => self.marked_as_posted(),
                 Decision::PublishNow => self.chose_to_publish(),
                 Decision::TakenDown => self.taken_down(),
+                Decision::SendAnyway { .. } => self.similar_ruled_out(),
                 Decision::Skip => self.chose_to_skip(),
             },
             other => return ended(&other.name().replace('_', " ")),
@@ -85,6 +86,7 @@ impl PublisherTexts {
         match (found, state) {
             (Lookup::Found { .. }, _) => self.found(),
             (Lookup::Failed { .. }, _) => self.root().remote_scheduling.log_failed(),
+            (Lookup::Similar { .. }, _) => self.similar_found(),
             (Lookup::MaybeDeleted, _) => self.maybe_deleted(),
             (Lookup::Absent, JobState::Prepared) => self.resending(),
             (Lookup::Absent, JobState::Unsure) => self.not_found(),

@@ -8,7 +8,7 @@ use domain::{Key, Mutation, Record, Reject, Step, WorkingSet};
 use networks::link::{LinkError, PostLink};
 use networks::{CallError, Detail};
 
-use super::{look_up, notices, step_with};
+use super::{look_up, notices, similar, step_with};
 use crate::engine::{Engine, Note};
 use crate::errors::storage;
 
@@ -40,8 +40,15 @@ pub(crate) async fn would_be_allowed(engine: &Engine, mutation: &Mutation) -> Re
 
 pub(super) async fn look_for(engine: &Engine, job: &Job, account: &Account, part: &JobPart) -> Lookup {
     let (Some(request), Some(ticket)) = (&part.request, part.first_ticket_at) else { return Lookup::Absent };
-    let found = Box::pin(look_up::ask(engine, job, account, (request, &part.key), ticket)).await;
-    found.unwrap_or_else(|error| Lookup::Unknown { detail: error.message })
+    match Box::pin(look_up::ask(engine, job, account, (request, &part.key), ticket)).await {
+        // the user has already decided about a part that is marked as posted
+        Ok(Lookup::Similar { .. }) if part.remote.is_some() => {
+            Lookup::Unknown { detail: engine.texts().publisher.similar_found().to_owned() }
+        }
+        Ok(Lookup::Similar { posts }) => Lookup::Unknown { detail: similar::record(engine, job, posts).await },
+        Ok(found) => found,
+        Err(error) => Lookup::Unknown { detail: error.message },
+    }
 }
 
 /// Looks for the job's unconfirmed request, and records the post if it is there.

@@ -2,7 +2,7 @@
 
 use contract::ApiError;
 use domain::account::Account;
-use domain::id::MessageId;
+use domain::id::{JobId, MessageId};
 use domain::inbox::{Author, Change, Message, Mismatch, Readers, State, Target};
 use domain::job::{Job, JobState, Reason, plus};
 use domain::post::PostStatus;
@@ -130,6 +130,16 @@ pub(crate) async fn ended(engine: &Engine, job: &Job) -> Result<(), ApiError> {
         notify_wrong_readers(engine, job);
     }
     Ok(())
+}
+
+/// A reply that is sent again or marked as sent answers its conversation.
+pub(crate) async fn decided(engine: &Engine, job: JobId) {
+    if let Ok(Record::Job(job)) = engine.record(Key::Job(job)).await
+        && let Ok(Record::Post(reply)) = engine.record(Key::Post(job.post)).await
+        && let Some(to) = &reply.draft.reply_to
+    {
+        set_state(engine, to.conversation, State::Waiting).await;
+    }
 }
 
 fn notify_wrong_readers(engine: &Engine, job: &Job) {

@@ -88,6 +88,7 @@ fn discard(context: &Context, set: View<'_>, id: PostId, author: PersonId, even_
         for part in &mut job.parts {
             (part.request, part.earlier) = (None, None);
         }
+        job.similar.clear();
         jobs.push(job);
     }
     let target = Target { kind: to.target.kind, visibility: to.target.visibility, ..Target::default() };

@@ -1,6 +1,6 @@
 //! How much of what networks say is kept: whoever speaks for one must not fill the records of all.
 
-use super::{Decision, Job, Lookup, Outcome, Reason, Remote, RemoteChange, RemoteStep};
+use super::{Decision, Job, Lookup, Outcome, Reason, Remote, RemoteChange, RemoteStep, SimilarPost};
 use crate::mutation::Mutation;
 use crate::reject::{Field, Reject};
 
@@ -48,6 +48,10 @@ pub(crate) fn check(mutation: &Mutation) -> Result<(), Reject> {
         Mutation::Prepare { request, .. } => bounded(Field::Request, request, Job::REQUEST_MAX),
         Mutation::Decide { decision: Decision::ItIsThere { url }, .. } => bounded(Field::Detail, url, Job::ADDRESS_MAX),
         Mutation::Report { outcome, .. } => told(said(&mut outcome.clone())),
+        Mutation::LookedUp { found: Lookup::Similar { posts }, .. } => posts.iter().try_for_each(|post| {
+            bounded(Field::Detail, &post.excerpt, SimilarPost::EXCERPT_MAX)?;
+            told(Some(Told::There(&mut post.remote.clone())))
+        }),
         Mutation::LookedUp { found, .. } => told(looked(&mut found.clone())),
         Mutation::LoseAnswer { reason, .. }
         | Mutation::Release { reason, .. }
@@ -120,7 +124,7 @@ fn looked(found: &mut Lookup) -> Option<Told<'_>> {
         Lookup::Unknown { detail } | Lookup::Unknowable { detail } | Lookup::Failed { detail } => {
             Some(Told::Detail(detail))
         }
-        Lookup::Absent | Lookup::MaybeDeleted => None,
+        Lookup::Absent | Lookup::MaybeDeleted | Lookup::Similar { .. } => None,
     }
 }
 

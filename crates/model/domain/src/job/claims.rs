@@ -13,6 +13,8 @@ pub struct Claims {
     pub taken: BTreeSet<String>,
     /// Their frozen requests that may have become a post whose id is not known.
     pub pending: BTreeSet<String>,
+    /// Ids of the posts that a user has ruled out for this delivery. One that is the same as the request still counts.
+    pub ruled_out: BTreeSet<String>,
 }
 
 impl Claims {
@@ -23,7 +25,7 @@ impl Claims {
 
     /// The claims that a look-up for `job` must respect. `jobs` may hold any deliveries, `job` included.
     pub fn against<'a>(job: &Job, jobs: impl IntoIterator<Item = &'a Job>) -> Self {
-        let mut claims = Self::default();
+        let mut claims = Self { ruled_out: job.ruled_out.iter().cloned().collect(), ..Self::default() };
         for other in jobs.into_iter().filter(|other| other.account == job.account && other.id != job.id) {
             claims.pending.extend(other.replaced().and_then(|earlier| earlier.request.clone()));
             claims.taken.extend(other.strays.iter().filter_map(|stray| stray.remote_copy.id.clone()));

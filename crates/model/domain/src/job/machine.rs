@@ -94,6 +94,7 @@ impl Job {
         self.granted = by.map(|_| self.hash);
         self.state = JobState::Sending;
         self.cannot_confirm = None;
+        self.similar.clear();
         self.attempt = self.attempt.saturating_add(1);
         self.deadline = Some(plus(now, Self::TICKET_S));
         self.lease_until = None;
@@ -203,6 +204,9 @@ impl Job {
     /// # Errors
     /// The job is not being looked up, or what was found is another part of it.
     pub fn looked_up(mut self, found: Lookup, repeat: Repeat, now: Timestamp) -> Result<Self, Reject> {
+        if let Lookup::Similar { posts } = found {
+            return Ok(self.with_similar(posts));
+        }
         self.expect(&[JobState::Reconciling])?;
         let (settled, current) = (self.next().map_or(self.attempt, |part| part.after), self.attempt);
         self.lookups = self.lookups.saturating_add(1);
@@ -240,7 +244,7 @@ impl Job {
                 self.not_before = Some(plus(now, back_off_s(self.lookups)));
                 Ok(self)
             }
-            Lookup::Absent | Lookup::MaybeDeleted | Lookup::Unknown { .. } | Lookup::Unknowable { .. } => {
+            _ => {
                 let reason = self.reason.clone().unwrap_or(Reason::NotFoundAfterwards);
                 if let Lookup::Unknowable { detail } = found {
                     self.cannot_confirm = Some(detail);
@@ -351,6 +355,7 @@ impl Job {
             part.earlier = None;
         }
         self.cannot_confirm = None;
+        self.similar.clear();
         self.taken_down_at = None;
         self.settle();
         if self.state.before_send() {

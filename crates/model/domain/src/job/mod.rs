@@ -18,6 +18,7 @@ mod plan;
 mod refusal;
 mod remote_scheduling;
 mod sent_texts;
+mod similar;
 mod strays;
 mod unconfirmed;
 
@@ -25,6 +26,7 @@ pub(crate) use bounds::check;
 pub use claims::Claims;
 pub use refusal::Refusal;
 pub use remote_scheduling::{RemoteChange, RemoteCopy, RemoteNote, RemoteStep};
+pub use similar::SimilarPost;
 pub use strays::{Stray, StrayOrigin, StrayStanding};
 
 use std::collections::BTreeMap;
@@ -245,6 +247,12 @@ pub struct Job {
     /// What was sent under the key of a part or a copy, if the draft has changed since.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub sent_texts: BTreeMap<String, String>,
+    /// Posts that may be its unconfirmed request or one of its copies.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub similar: Vec<SimilarPost>,
+    /// Ids of the similar posts that a user has ruled out, latest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ruled_out: Vec<String>,
 }
 
 /// What came back from one send.
@@ -297,6 +305,10 @@ pub enum Lookup {
     Failed {
         detail: String,
     },
+    /// No post is the same, but these may be it. As a mutation, this only records them, in any state of the job.
+    Similar {
+        posts: Vec<SimilarPost>,
+    },
 }
 
 /// What a person decides about a job that cannot decide itself.
@@ -312,6 +324,11 @@ pub enum Decision {
     Skip,
     /// What was published is gone from the network. This only records it; `take_down_post` removes it there.
     TakenDown,
+    /// "This isn't it, send anyway": `despite` has ids from [`Job::similar`]. The mutation only rules them out; `decide_job` goes on
+    /// as for [`Decision::PublishNow`].
+    SendAnyway {
+        despite: Vec<String>,
+    },
 }
 
 impl JobPart {

@@ -38,6 +38,8 @@ impl Job {
             remote_note: None,
             strays: Vec::new(),
             sent_texts: BTreeMap::new(),
+            similar: Vec::new(),
+            ruled_out: Vec::new(),
         }
     }
 
@@ -57,7 +59,8 @@ impl Job {
         let mut planned = Self { fence, attempt, ..Self::new(self.post, self.account, plan) };
         planned.keep_looking_for(self.replaced().cloned());
         planned.settle();
-        Ok(Self { remote_copy: self.remote_copy, strays: self.strays, sent_texts: self.sent_texts, ..planned })
+        let Self { remote_copy, strays, sent_texts, ruled_out, .. } = self;
+        Ok(Self { remote_copy, strays, sent_texts, ruled_out, ..planned })
     }
 
     /// A delivery that was called off waits again, for what was signed off before.
@@ -232,6 +235,7 @@ impl Job {
                 self.taken_down_at = Some(now);
                 Ok(self)
             }
+            Decision::SendAnyway { despite } => self.rule_out(despite),
             Decision::PublishNow => {
                 if by_hand || !(self.is_late(now) || self.can_resume()) {
                     self.expect(&[JobState::Unsure, JobState::Missed, JobState::Refused])?;

@@ -175,6 +175,7 @@ impl Scheduler for Facebook {
             let seen = posts.iter().filter_map(meta::seen).filter(|seen| seen.at <= until);
             match Evidence::Latest(seen.collect()).decide(frozen, post.claims, since) {
                 Lookup::Found { remote } => return Ok(ScheduledStatus::Published { remote }),
+                Lookup::Similar { posts } => return Ok(ScheduledStatus::Similar { posts }),
                 Lookup::Unknown { detail } => return Ok(ScheduledStatus::Unsure { detail }),
                 _ => {}
             }

@@ -1,9 +1,9 @@
 //! Finds out whether a status that may have been sent is there.
 //!
 //! "Absent" is only said when every listed status of the time in question was looked at and none can be ours. It proves nothing,
-//! because a list may hide statuses: only the server's own key makes a repeat safe. What only resembles ours is told as not known.
+//! because a list may hide statuses: only the server's own key makes a repeat safe. What only resembles ours is left to the user.
 
-use domain::job::{Claims, Lookup, Remote, plus};
+use domain::job::{Claims, Lookup, Remote, SimilarPost, plus};
 use domain::text::compare::{Likeness, compare};
 use egress::{Request, Response};
 use jiff::Timestamp;
@@ -113,7 +113,7 @@ impl Mastodon {
         claims: &Claims,
         (since, until): (Timestamp, Option<Timestamp>),
         now: Timestamp,
-    ) -> Result<Vec<(Remote, Likeness)>, CallError> {
+    ) -> Result<Vec<(SimilarPost, Likeness)>, CallError> {
         let mut candidates = self.candidates(stored, sent, since, until, now).await?;
         candidates.retain(|candidate| !claims.taken.contains(&candidate.status.id));
         let mut judged = Vec::new();
@@ -129,7 +129,8 @@ impl Mastodon {
                 likeness = likeness.max(judge(&status, sent, source.as_ref()));
             }
             let likeness = likeness.with_details(!early || !sent.media_ids.is_empty());
-            judged.push((status.remote(stored), dated(likeness, status.created_at(), since)));
+            let post = SimilarPost::new(status.remote(stored), &html::text(&status.content));
+            judged.push((post, dated(likeness, status.created_at(), since)));
         }
         Ok(judged)
     }
@@ -204,7 +205,7 @@ impl Mastodon {
     }
 }
 
-pub(super) fn recognise(sent: &NewStatus, claims: &Claims, statuses: Vec<(Remote, Likeness)>) -> Lookup {
+pub(super) fn recognise(sent: &NewStatus, claims: &Claims, statuses: Vec<(SimilarPost, Likeness)>) -> Lookup {
     choose(claims, statuses, |_, other| serde_json::from_str(other).is_ok_and(|other| look_alike(sent, &other)))
 }
 

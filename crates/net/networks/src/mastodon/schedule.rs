@@ -174,6 +174,7 @@ impl RemoteScheduler for Mastodon {
             let statuses = self.published(&stored, &sent, post.claims, (since, Some(until)), now).await?;
             match recognise(&sent, post.claims, statuses) {
                 Lookup::Found { remote } => return Ok(ScheduledStatus::Published { remote }),
+                Lookup::Similar { posts } => return Ok(ScheduledStatus::Similar { posts }),
                 Lookup::Unknown { detail } => return Ok(ScheduledStatus::Unsure { detail }),
                 _ => {}
             }
@@ -190,7 +191,7 @@ impl RemoteScheduler for Mastodon {
         let ever = (post.sent_at, Some(plus(now, RemoteCopy::SKEW_S)));
         let statuses = self.published(&stored, &sent, post.claims, ever, now).await?;
         match statuses.iter().find(|(_, likeness)| *likeness == Likeness::Same) {
-            Some((moved, _)) => Ok(ScheduledStatus::Unsure { detail: may_be_ours(moved) }),
+            Some((moved, _)) => Ok(ScheduledStatus::Unsure { detail: may_be_ours(&moved.remote) }),
             None => Ok(ScheduledStatus::Absent),
         }
     }

@@ -1,6 +1,6 @@
 //! Decides from what a network shows whether a request whose answer was lost became a post.
 
-use domain::job::{Claims, Lookup, Remote, plus};
+use domain::job::{Claims, Lookup, Remote, SimilarPost, plus};
 use domain::text::compare::{Likeness, compare_shortened};
 use jiff::Timestamp;
 
@@ -11,16 +11,24 @@ const BEFORE_S: i64 = 60;
 /// A request has made its post within this time, or never. That includes its repeats and the processing of a video.
 const ARRIVAL_S: i64 = 2 * 60 * 60;
 
-/// The result of a look-up by content. A post that only resembles the request is never claimed, and rules out [`Lookup::Absent`].
-/// `fits` is as for [`Claims::choose`].
-pub(crate) fn choose(claims: &Claims, posts: Vec<(Remote, Likeness)>, fits: impl Fn(&Remote, &str) -> bool) -> Lookup {
-    let free = posts
-        .into_iter()
-        .filter(|(post, likeness)| *likeness != Likeness::Different && !claims.taken.contains(&post.id));
-    let (same, similar): (Vec<_>, Vec<_>) = free.partition(|(_, likeness)| *likeness == Likeness::Same);
-    match (claims.choose(same.into_iter().map(|(post, _)| post).collect(), fits), similar.first()) {
-        (Lookup::Absent, Some((post, _))) => Lookup::Unknown { detail: may_be_ours(post) },
-        (found, _) => found,
+/// The result of a look-up by content. A post that only resembles the request is never claimed, and prevents [`Lookup::Absent`]
+/// until a user rules it out. `fits` is as for [`Claims::choose`].
+pub(crate) fn choose(
+    claims: &Claims,
+    posts: Vec<(SimilarPost, Likeness)>,
+    fits: impl Fn(&Remote, &str) -> bool,
+) -> Lookup {
+    let (mut same, mut similar) = (Vec::new(), Vec::new());
+    for (post, likeness) in posts.into_iter().filter(|(post, _)| !claims.taken.contains(&post.remote.id)) {
+        match likeness {
+            Likeness::Same => same.push(post.remote),
+            Likeness::Unsure if !claims.ruled_out.contains(&post.remote.id) => similar.push(post),
+            Likeness::Unsure | Likeness::Different => {}
+        }
+    }
+    match claims.choose(same, fits) {
+        Lookup::Absent if !similar.is_empty() => Lookup::Similar { posts: similar },
+        found => found,
     }
 }
 
@@ -81,7 +89,9 @@ impl Evidence {
             Self::Latest(posts) => (posts, false),
             Self::PublishedAmong(posts) => (posts, true),
         };
-        let judged = posts.iter().map(|post| (post.remote.clone(), post.likeness(frozen, sent_at)));
+        let judged = posts
+            .iter()
+            .map(|post| (SimilarPost::new(post.remote.clone(), &post.text), post.likeness(frozen, sent_at)));
         let is_twin = |_: &Remote, other: &str| {
             serde_json::from_str::<Frozen>(other)
                 .is_ok_and(|other| other.parent == frozen.parent && frozen.likeness(&other.text) == Likeness::Same)
@@ -128,7 +138,11 @@ mod tests {
         assert_eq!(decide(vec![old, seen("3", "Spelt", 1_001)]), Lookup::MaybeDeleted);
         assert!(matches!(decide(vec![ours, seen("4", "Rye & salt", 1_002)]), Lookup::Unknown { .. }));
         let edited = |seconds| decide(vec![seen("5", "Rye & sea salt", seconds)]);
-        assert!(matches!(edited(1_001), Lookup::Unknown { .. }));
+        assert_eq!(edited(1_001), Lookup::Similar { posts: vec![SimilarPost::new(remote("5", ""), "Rye & sea salt")] });
+        let claims = Claims { ruled_out: ["5".to_owned()].into(), ..Claims::default() };
+        let ruled_out = |text| Evidence::Latest(vec![seen("5", text, 1_001)]).decide(&frozen, &claims, at(1_000));
+        assert_eq!(ruled_out("Rye & sea salt"), Lookup::MaybeDeleted);
+        assert_eq!(ruled_out("Rye & salt"), Lookup::Found { remote: remote("5", "") });
         assert_eq!(edited(90_000), Lookup::MaybeDeleted);
     }
 }

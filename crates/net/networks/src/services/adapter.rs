@@ -10,7 +10,7 @@ use domain::text::rulebook::first_line;
 use jiff::Timestamp;
 
 use super::follow::{self, Frozen};
-use super::{Channel, Client, LaterPart, Login, NewPost, ServicePost, Services, State};
+use super::{Channel, Client, LaterPart, Login, NewPost, Services, State};
 use crate::adapter::{
     Adapter, Callback, Checked, ImageFile, MediaHelp, OAuthPending, OAuthStart, PrepareInput, SignedIn,
 };
@@ -85,8 +85,12 @@ impl ServiceAdapter {
             .map_err(|_| refuse("The text cannot be sent."))
     }
 
-    fn status_of(&self, api: &Client<'_>, post: Option<ServicePost>) -> Result<ScheduledStatus, CallError> {
-        let Some(post) = post else { return Ok(ScheduledStatus::Absent) };
+    fn status_of(&self, api: &Client<'_>, found: follow::Match) -> Result<ScheduledStatus, CallError> {
+        let post = match found {
+            follow::Match::Post(post) => post,
+            follow::Match::Similar(posts) => return Ok(ScheduledStatus::Similar { posts }),
+            follow::Match::Nothing => return Ok(ScheduledStatus::Absent),
+        };
         let id = self.service.stored_id(&post.id);
         match post.state {
             State::Queued | State::Paused | State::Sending => Ok(ScheduledStatus::Waiting { id }),
@@ -221,6 +225,7 @@ impl Adapter for ServiceAdapter {
             Ok(ScheduledStatus::Failed { detail }) => Lookup::Failed { detail },
             Ok(ScheduledStatus::Waiting { .. }) => Lookup::Unknown { detail: self.service.accepted() },
             Ok(ScheduledStatus::Unsure { detail }) => Lookup::Unknown { detail },
+            Ok(ScheduledStatus::Similar { posts }) => Lookup::Similar { posts },
             // there is no idempotency key, so an absence must never allow a repeat
             Ok(ScheduledStatus::Absent) => Lookup::MaybeDeleted,
             Err(CallError::Refused { detail, .. }) => Lookup::Unknowable { detail: detail.into_string() },

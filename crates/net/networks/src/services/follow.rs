@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
 
-use domain::job::{Claims, plus};
+use domain::job::{Claims, SimilarPost, plus};
 use domain::text::compare::{Likeness, compare_shortened};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use super::{Client, ServicePost, State};
 use crate::error::CallError;
+use crate::platform::remote;
 
 /// Postiz rounds "now" down to the minute.
 const EARLY_S: i64 = 70;
@@ -55,6 +56,12 @@ impl Accepted {
     }
 }
 
+pub(super) enum Match {
+    Post(ServicePost),
+    Similar(Vec<SimilarPost>),
+    Nothing,
+}
+
 /// # Errors
 /// The service can't be asked, or the post can't be told from another one.
 pub(super) async fn find(
@@ -63,10 +70,10 @@ pub(super) async fn find(
     id: Option<&str>,
     sent_at: Timestamp,
     claims: &Claims,
-) -> Result<Option<ServicePost>, CallError> {
+) -> Result<Match, CallError> {
     let (since, frozen) = (plus(sent_at, -LIST_MARGIN_S), serde_json::from_str::<Frozen>(request).ok());
     let post = match (id, &frozen) {
-        (Some(id), _) => api.provider.post(api, id, since).await?,
+        (Some(id), _) => api.provider.post(api, id, since).await?.map_or(Match::Nothing, Match::Post),
         (None, Some(frozen)) => {
             let posts = api.provider.posts(api, since).await?;
             recognise(api, posts, frozen, api.service_time(sent_at), claims)?
@@ -75,14 +82,14 @@ pub(super) async fn find(
             return Err(CallError::Refused { status: 400, detail: api.detail("This post was sent another way.") });
         }
     };
-    let Some(post) = post else { return Ok(None) };
+    let Match::Post(post) = post else { return Ok(post) };
     let is_thread = frozen.is_some_and(|frozen| frozen.is_thread);
     let state = match api.provider.full_state(api, &post, is_thread).await? {
         // a single post that has a link is all there
         State::Published { url, has_error } => State::Published { url, has_error: has_error && is_thread },
         state => state,
     };
-    Ok(Some(ServicePost { state, ..post }))
+    Ok(Match::Post(ServicePost { state, ..post }))
 }
 
 /// Picks the request's post by its text and time. `sent_at` is on the service's clock.
@@ -92,10 +99,10 @@ fn recognise(
     frozen: &Frozen,
     sent_at: Timestamp,
     claims: &Claims,
-) -> Result<Option<ServicePost>, CallError> {
+) -> Result<Match, CallError> {
     let earliest = plus(sent_at, -EARLY_S);
     let times = frozen.due_at.map_or_else(|| earliest..plus(sent_at, LATE_S), |at| plus(at, -59)..plus(at, 1));
-    let (mut same, mut failed, mut is_unsure) = (Vec::new(), None, false);
+    let (mut same, mut similar, mut failed, mut is_unsure) = (Vec::new(), Vec::new(), None, false);
     for post in posts.into_iter().filter(|post| !claims.taken.contains(&api.login.service.stored_id(&post.id))) {
         match (compare_shortened(&frozen.text, &post.text), times.contains(&post.at), post.state.clone()) {
             // a failed post may be left from an earlier attempt, so it proves nothing about this one
@@ -105,6 +112,9 @@ fn recognise(
             (Likeness::Different, ..) | (.., State::Failed { .. }) => {}
             (Likeness::Same, true, _) => same.push(post),
             // someone may have edited it at the service, or moved it while it waited
+            (Likeness::Unsure, true, State::Published { url, .. }) => {
+                similar.push(SimilarPost::new(remote(&api.login.service.stored_id(&post.id), &url), &post.text));
+            }
             (Likeness::Unsure, is_in_time, _) => is_unsure |= is_in_time,
             (Likeness::Same, false, _) => is_unsure |= frozen.due_at.is_some() && post.at >= earliest,
         }
@@ -121,5 +131,9 @@ fn recognise(
     if same.is_empty() && is_unsure {
         return doubt("A similar post is there. It may be this one, edited or moved.");
     }
-    Ok(same.pop().or(failed))
+    similar.retain(|post| !claims.ruled_out.contains(&post.remote.id));
+    if same.is_empty() && !similar.is_empty() {
+        return Ok(Match::Similar(similar));
+    }
+    Ok(same.pop().or(failed).map_or(Match::Nothing, Match::Post))
 }

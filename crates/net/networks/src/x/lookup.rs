@@ -3,7 +3,7 @@
 //! X changes a text: it shortens links to t.co, appends a link for media, escapes `&`, `<` and `>`, and may put mentions in front
 //! of a reply. A post is only claimed if exactly one matches in spite of that.
 
-use domain::job::{Claims, Lookup, Remote, plus};
+use domain::job::{Claims, Lookup, Remote, SimilarPost, plus};
 use domain::text::compare::{self, Likeness};
 use domain::text::x::urls;
 use egress::Request;
@@ -106,7 +106,10 @@ impl X {
             Err(CallError::Refused { detail, .. }) => return Lookup::Unknowable { detail: detail.into_string() },
             Err(error) => return unknown(&error.detail().map_or_else(|| error.to_string(), Detail::to_string)),
         };
-        let judged = posts.iter().map(|post| (remote(&post.id), dated(compare(post, &sent), post.created_at, sent_at)));
+        let judged = posts.iter().map(|post| {
+            let shown = SimilarPost::new(remote(&post.id), &compare::unescape(&post.body.text));
+            (shown, dated(compare(post, &sent), post.created_at, sent_at))
+        });
         let fits = |found: &Remote, other: &str| {
             let post = posts.iter().find(|post| post.id.0 == found.id);
             let other = serde_json::from_str::<NewPost>(other).ok();

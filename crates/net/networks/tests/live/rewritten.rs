@@ -53,7 +53,7 @@ impl Server {
             Ok(ScheduledStatus::Waiting { .. }) => "waiting",
             Ok(ScheduledStatus::Published { .. }) => "published",
             Ok(ScheduledStatus::Absent) => "absent",
-            Ok(ScheduledStatus::Unsure { .. }) => "unsure",
+            Ok(ScheduledStatus::Unsure { .. } | ScheduledStatus::Similar { .. }) => "unsure",
             other => panic!("{other:?}"),
         }
     }

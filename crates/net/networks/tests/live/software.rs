@@ -79,7 +79,7 @@ async fn a_status_is_ours_only_if_all_that_was_sent_is_equal_and_nobody_else_cla
         json!({ "spoiler_text": "" }),
         json!({ "created_at": plus(now(), -24).to_string() }),
     ] {
-        assert!(matches!(look_for_rye(doubtful.clone(), &none).await, Lookup::Unknown { .. }), "{doubtful}");
+        assert!(matches!(look_for_rye(doubtful.clone(), &none).await, Lookup::Similar { .. }), "{doubtful}");
     }
     let taken = Claims { taken: ["1".to_owned()].into(), ..Claims::default() };
     assert_eq!(look_for_rye(json!({}), &taken).await, Lookup::Absent);

@@ -14,7 +14,7 @@ use super::watch::{Retries, notify};
 use super::{Retry, credential, record, renew_if_refused, scheduler_name, strays};
 use crate::engine::Engine;
 use crate::publisher::unconfirmed::current;
-use crate::publisher::{deliver, look_up, notices, step};
+use crate::publisher::{deliver, look_up, notices, similar, step};
 
 /// A confirmed copy isn't asked about before its time, which spares the services' quotas.
 #[boxed::boxed]
@@ -169,10 +169,15 @@ pub(super) async fn check(
         }
         Ok(ScheduledStatus::Published { remote }) => RemoteStep::Published { remote },
         Ok(ScheduledStatus::Failed { detail }) => RemoteStep::Failed { detail },
-        Ok(ScheduledStatus::Unsure { .. }) if asked_at <= plus(*due_at, RemoteCopy::SETTLE_S) => {
+        Ok(ScheduledStatus::Unsure { .. } | ScheduledStatus::Similar { .. })
+            if asked_at <= plus(*due_at, RemoteCopy::SETTLE_S) =>
+        {
             return Err(Retry::Post);
         }
         Ok(ScheduledStatus::Unsure { detail }) => RemoteStep::Unknowable { detail },
+        Ok(ScheduledStatus::Similar { posts }) => {
+            RemoteStep::Unknowable { detail: similar::record(engine, job, posts).await }
+        }
         // what absence means depends on the time
         Ok(ScheduledStatus::Absent) if matches!(engine.publishing(), Publishing::ClockJumped { .. }) => {
             return Err(Retry::Post);

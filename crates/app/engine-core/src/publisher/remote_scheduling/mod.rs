@@ -42,9 +42,13 @@ fn scheduler_name(account: &Account) -> &str {
 
 /// Whether the team server, if there is one, knows edits and the steps of schedulers. On an older one they would hold up every later change.
 pub(crate) async fn server_supports(engine: &Engine) -> Result<bool, ApiError> {
+    server_knows(engine, wire::push::REMOTE_SCHEDULING_VERSION).await
+}
+
+pub(super) async fn server_knows(engine: &Engine, mutation_version: u16) -> Result<bool, ApiError> {
     let Some(team) = &engine.team else { return Ok(true) };
     let version = team.link.server.mutation_version().await.map_err(|error| crate::teams::link::failure(&error))?;
-    Ok(version >= wire::push::REMOTE_SCHEDULING_VERSION)
+    Ok(version >= mutation_version)
 }
 
 /// Takes all of an account's posts back, before it loses its login. If there are any, this turns remote scheduling off.

@@ -12,8 +12,8 @@ use super::survey::Delivery;
 use super::watch::notify;
 use super::{Retry, follow, record, scheduler_name};
 use crate::engine::Engine;
-use crate::publisher::look_up;
 use crate::publisher::unconfirmed::current;
+use crate::publisher::{look_up, similar};
 
 /// Whether the background work asks about it.
 pub(super) fn is_watched(one: &Delivery, stray: &Stray, now: Timestamp) -> bool {
@@ -58,6 +58,9 @@ pub(super) async fn follow(
                 RemoteStep::Published { remote }
             }
             Ok(ScheduledStatus::Unsure { detail }) => return Ok(Lookup::Unknown { detail }),
+            Ok(ScheduledStatus::Similar { posts }) => {
+                return Ok(Lookup::Unknown { detail: similar::record(engine, &job, posts).await });
+            }
             Ok(ScheduledStatus::Failed { detail }) => RemoteStep::Failed { detail },
             Ok(ScheduledStatus::Absent) => {
                 let is_clock_in_doubt = matches!(engine.publishing(), Publishing::ClockJumped { .. });
