@@ -7,23 +7,24 @@ pub const PLAYED: &str = "
     restore_post schedule_post publish_now sign_off unschedule_post change_posts connect_service start_connect
     switch_to_manual repeat_post edit_series stop_series save_queue queue_post queue_posts reply_to_conversation
     decide_reply save_reply_draft act_on_message sync_now save_chain review_posts withdraw_review collect_inbox
-    erase_conversation decide_job set_publishing";
+    erase_conversation decide_job set_publishing connect_with_password check_account import_posts delete_queue
+    delete_media settle_merge settle_refused change_member delete_chain offer_publishing end_publishing entrust_account";
 
 /// They can lead to a delivery or prevent one, and scenarios don't run them yet. Don't add to this list.
 pub const NOT_PLAYED: &[&str] = &[
     // They schedule, move or rewrite drafts, which are then delivered like any other.
     "accept_planned_post accept_proposal join_thread shorten_link shorten_links reorder_instagram_grid
-    import_posts import_from_service follow_recommendation settle_merge settle_refused delete_queue save_persona
-    delete_persona save_campaign delete_campaign delete_media bring_to_team take_back_from_team",
+    import_from_service follow_recommendation save_persona
+    delete_persona save_campaign delete_campaign bring_to_team take_back_from_team",
     // Rules do the same in the user's name (`tests/headless/automations`).
     "retry_automation_run save_automation delete_automation sign_off_automation check_automation
     pause_automations set_automation_level set_automation_policy import_automation",
     // They change who may approve, which the sync scenarios vary.
-    "change_member remove_member leave_team save_role delete_role delete_chain go_away come_back",
+    "remove_member leave_team save_role delete_role go_away come_back",
     // They change which computer has a login or may use it (`tests/headless`: entrusted, machine, sign_ins).
-    "unlock_vault recover_vault replace_vault connect_with_password add_by_hand choose_accounts paste_callback
-    check_account forget_app_keys remove_organisation_app save_bucket forget_bucket offer_publishing
-    end_publishing entrust_account revoke_device sign_out_of_server move_to_machine cancel_move change_settings
+    "unlock_vault recover_vault replace_vault add_by_hand choose_accounts paste_callback
+    forget_app_keys remove_organisation_app save_bucket forget_bucket
+    revoke_device sign_out_of_server move_to_machine cancel_move change_settings
     change_plan",
     // They replace or erase a workspace (`tests/headless`: at_rest, privacy, retention, and the backup tests).
     "restore_workspace confirm_restore encrypt_workspace decrypt_workspace delete_my_account delete_organisation
@@ -49,6 +50,7 @@ pub const UNRELATED: &str = "
     refresh_catalogues save_trend_source delete_trend_source check_trends mute_topic set_trend_retention
     save_trend_as_idea draft_trend dismiss_recommendation read_media begin_video append_video finish_video
     abandon_video encode_video cancel_encode import_attachment save_video_frame add_media fit_image edit_media
+    assign_persona choose_persona save_persona_brand import_reply_image
     file_media share_media start_team_sign_in cancel_team_sign_in found_team join_team pair_machine open_team
     rename_team invite revoke_invitation rename_device attend save_identity_provider remove_identity_provider
     use_identity_provider require_single_sign_on add_email_domain verify_email_domain remove_email_domain

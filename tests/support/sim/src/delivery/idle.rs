@@ -15,7 +15,7 @@ use tokio::runtime::{Builder, Handle, Runtime};
 use tokio::sync::Notify;
 
 const OWN_THREAD: &str = "/proc/thread-self";
-const POLL: Duration = Duration::from_micros(10);
+const POLL: Duration = Duration::from_micros(20);
 
 thread_local! {
     /// The `stat` files of the other threads.
@@ -39,11 +39,12 @@ impl Tasks {
         let signal = Arc::clone(&idle);
         let before_parking = move || {
             let metrics = Handle::current().metrics();
-            while metrics.global_queue_depth() == 0 {
-                if others_sleep() && metrics.global_queue_depth() == 0 {
+            // most queries end within a pause or two, which costs less than asking about every thread
+            for turn in (0..).take_while(|_| metrics.global_queue_depth() == 0) {
+                if turn > 1 && others_sleep() && metrics.global_queue_depth() == 0 {
                     return signal.notify_waiters();
                 }
-                std::thread::sleep(POLL);
+                std::thread::sleep(POLL * (1 << u32::min(turn, 6)));
             }
         };
         let runtime = Builder::new_current_thread().enable_time().on_thread_park(before_parking).build()?;

@@ -69,6 +69,8 @@ pub struct Item {
     pub id: Value,
     pub parts: usize,
     pub visibility: &'static str,
+    /// Of its first part.
+    pub images: usize,
     /// When each version was written.
     pub written: Vec<i64>,
     /// When a user asked for it to go out.
@@ -94,6 +96,7 @@ impl Item {
             id: Value::Null,
             parts: 1,
             visibility: "public",
+            images: 0,
             written: vec![now],
             permits: Vec::new(),
             approvals: Vec::new(),

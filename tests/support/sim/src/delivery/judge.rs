@@ -46,6 +46,8 @@ impl World {
             }
             if let Some(mark) = Mark::find(&status.first().text) {
                 self.has_right_readers(mark, status)?;
+                let images = if mark.part == 0 { self.items[mark.item].images } else { 0 };
+                ensure!(status.content.files.len() == images, "{mark} doesn't have its {images} images");
             }
         }
         for (number, item) in self.items.iter().enumerate() {
@@ -65,7 +67,10 @@ impl World {
         let item = &self.items[mark.item];
         let is_in_time = |at: &i64| (item.written[mark.version]..=origin.sent_at).contains(at);
         ensure!(item.permits.iter().any(is_in_time), "{mark} went out without a sign-off");
-        ensure!(!self.needs_approval || item.approvals.iter().any(is_in_time), "{mark} went out without approval");
+        ensure!(
+            !self.needed_approval(origin.sent_at) || item.approvals.iter().any(is_in_time),
+            "{mark} went out without approval"
+        );
         for ban in item.bans.iter().filter(|ban| ban.before_version.is_none_or(|new| mark.version < new)) {
             let at = if origin.has_waited { version.at } else { origin.sent_at };
             let applies = ban.since < at && at < ban.until && (ban.is_final || !self.had_begun(mark.item, ban));
@@ -78,12 +83,12 @@ impl World {
 
     /// Sendoff had tried to publish some of it, rather than to schedule it.
     fn had_begun(&self, item: usize, ban: &Ban) -> bool {
-        self.writes.iter().filter(|write| write.sent_at <= ban.since).map(|write| write.json()).any(|body| {
-            let first = [&body["status"], &body["posts"][0]["value"][0]["content"]].map(text).concat();
-            body["scheduled_at"].is_null()
-                && body["type"] != "schedule"
-                && Mark::find(&first).is_some_and(|mark| mark.item == item)
-        })
+        let mut sent = self.writes.iter().filter(|write| write.sent_at <= ban.since && write.due_at().is_none());
+        sent.any(|write| Mark::find(&write.first_text()).is_some_and(|mark| mark.item == item))
+    }
+
+    fn needed_approval(&self, at: i64) -> bool {
+        self.needs_approval || self.approval_ended.is_some_and(|ended| at < ended)
     }
 
     /// It waited at a scheduler while Sendoff had the time and the means to cancel it.
@@ -93,7 +98,7 @@ impl World {
         origin.has_waited
             && version.at - needed >= self.calm_since.max(origin.arrived_at)
             && !is_untracked
-            && !(item.was_warned_of && self.site.kind == Kind::Postiz)
+            && !(item.was_warned_of && self.site.kind.is_service())
     }
 
     /// A second post needs the user's request, made when the first was gone or hadn't arrived yet.
@@ -157,8 +162,8 @@ impl World {
     fn has_replaced(&self, copy: usize, of: usize) -> Result<()> {
         let Some(old) = self.only_copy(of, 0).filter(|_| !self.items[of].take_down_asked) else { return Ok(()) };
         let copies = self.items.iter().filter(|item| item.role == Role::Copy { of });
-        let is_approved =
-            !self.needs_approval || copies.flat_map(|item| &item.approvals).any(|at| *at < old.deleted_at);
+        let is_approved = !self.needed_approval(old.deleted_at)
+            || copies.flat_map(|item| &item.approvals).any(|at| *at < old.deleted_at);
         ensure!(is_approved || !old.deleted_by_sendoff, "m{of} was taken down for a copy that wasn't approved");
         ensure!(!old.is_live() || !self.copies(copy, 0).any(Status::is_live), "m{of} is live beside its copy m{copy}");
         Ok(())
@@ -179,7 +184,8 @@ impl World {
             ensure!(!open.contains(&number), "m{number} is still {state}");
             if is_judged && !is_resent {
                 ensure!(state != "published" || was_out, "m{number} is shown as published, and never went out");
-                let is_denied = matches!(state, "scheduled" | "held" | "missed" | "refused");
+                let is_denied = matches!(state, "scheduled" | "held" | "missed" | "refused")
+                    && view["jobs"][0]["similar"].is_null();
                 ensure!(!is_live || !is_denied, "m{number} is live, and shown as {state}");
             }
         }
@@ -196,7 +202,10 @@ impl World {
                     Role::Reply { .. } => "published: reply",
                     Role::Edit => "published: edit",
                     Role::Copy { .. } => "published: copy",
-                    Role::Post if self.site.kind == Kind::Postiz => "published: through the service",
+                    Role::Post if !status.content.files.is_empty() => "published: image",
+                    Role::Post if self.site.kind == Kind::Postiz => "published: through Postiz",
+                    Role::Post if self.site.kind == Kind::Buffer => "published: through Buffer",
+                    Role::Post if self.site.kind == Kind::Bluesky => "published: on Bluesky",
                     Role::Post if origin.has_waited => "published: by the scheduler",
                     Role::Post if mark.part > 0 => "published: later part",
                     Role::Post if !status.content.choices.is_empty() => "published: poll",

@@ -26,6 +26,10 @@ pub fn link(status: &Status) -> String {
     format!("{ORIGIN}/@{}/{}", status.author, status.id)
 }
 
+fn attachments(content: &Content) -> Value {
+    content.files.iter().map(|id| json!({ "id": id, "type": "image" })).collect()
+}
+
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
@@ -83,6 +87,7 @@ impl Site {
                 return page(self.entries.iter().filter(|one| one.is_waiting()).map(show_entry).collect(), request);
             }
             (method, ["scheduled_statuses", id]) => return self.scheduled(method, id, origin.arrived_at),
+            ("POST", [.., "media"]) => json!({ "id": self.upload() }),
             ("POST", ["statuses"]) => return self.create(request, origin),
             (_, ["statuses", id, rest @ ..]) => return self.one_status(request, id, rest, origin),
             _ => return not_found(),
@@ -115,7 +120,7 @@ impl Site {
             "in_reply_to_account_id": content.parent.and_then(|id| self.status(id)).map(|parent| parent.author),
             "mentions": self.mentioned(&content.text).into_iter().map(account).collect::<Value>(),
             "poll": (!content.choices.is_empty()).then_some(poll),
-            "media_attachments": [],
+            "media_attachments": attachments(content),
             "application": { "name": if created.origin.is_some() { "Sendoff" } else { "Phone" } },
         })
     }
@@ -132,7 +137,12 @@ impl Site {
             return error(404, "The post you are trying to reply to does not appear to exist.");
         }
         let choice = |one| if self.kind == Kind::GoToSocial { escape(text(one)) } else { text(one).to_owned() };
-        let content = Content {
+        let files = list(&body["media_ids"]).to_vec();
+        if self.statuses.iter().flat_map(|status| &status.content.files).any(|file| files.contains(file)) {
+            return error(422, "The file is attached to another post");
+        }
+        let mut content = Content {
+            files,
             text: text(&body["status"]).trim().to_owned(),
             visibility: body["visibility"].as_str().unwrap_or("public").to_owned(),
             warning: text(&body["spoiler_text"]).to_owned(),
@@ -143,6 +153,9 @@ impl Site {
             Some(due) if due < now + SCHEDULE_LEAD => error(422, "The scheduled date must be in the future"),
             Some(due) => (200, show_entry(self.enqueue(vec![content], due, origin))),
             None => {
+                if self.adds_footer {
+                    content.text.push_str(" #bakery");
+                }
                 let id = self.post(SHOP, content, now, Some(origin));
                 self.keys.extend(key.map(|key| (key.clone(), id)));
                 self.status(id).map_or_else(not_found, |status| (200, self.show(status)))
@@ -188,6 +201,7 @@ impl Site {
                     "descendants": related(&|other| self.is_below(other, status.id)) })
             }
             ("PUT", []) if status.author == SHOP => {
+                status.content.files = list(&request.json()["media_ids"]).to_vec();
                 status.edit(text(&request.json()["status"]).to_owned(), origin.arrived_at, Some(origin));
                 self.show(&status)
             }
@@ -213,5 +227,5 @@ fn show_entry(entry: &Entry) -> Value {
     let content = &entry.parts[0];
     let poll = (!content.choices.is_empty()).then(|| json!({ "options": content.choices, "multiple": false }));
     let params = json!({ "text": content.text, "spoiler_text": content.warning, "visibility": content.visibility, "poll": poll });
-    json!({ "id": entry.id.to_string(), "scheduled_at": timestamp(entry.due), "params": params, "media_attachments": [] })
+    json!({ "id": entry.id.to_string(), "scheduled_at": timestamp(entry.due), "params": params, "media_attachments": attachments(content) })
 }

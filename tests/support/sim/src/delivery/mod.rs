@@ -7,6 +7,9 @@
     reason = "a missing JSON field is null, and indices come from the lists that they index"
 )]
 
+mod access;
+mod bluesky;
+mod buffer;
 pub mod commands;
 mod idle;
 mod item;
@@ -19,6 +22,7 @@ mod process;
 mod replies;
 mod scenario;
 mod setup;
+mod similar;
 mod site;
 mod surroundings;
 mod team_server;
@@ -43,6 +47,8 @@ const FAULTS: &[(Planted, Opening)] = &[
     (Planted::UnscheduledThreadGoesOn, Opening::Thread),
     (Planted::ReplyAudienceWidens, Opening::Reply),
     (Planted::RepeatedReplyIsNew, Opening::Reply),
+    (Planted::EscapedPollIsAbsent, Opening::HandOver),
+    (Planted::SimilarIsAbsent, Opening::Similar),
 ];
 
 pub fn faults() -> impl Iterator<Item = Planted> {

@@ -36,12 +36,12 @@ impl Site {
             ("GET", ["integrations"]) => {
                 (200, json!([{ "id": CHANNEL, "name": SHOP, "profile": SHOP, "identifier": "x", "disabled": false }]))
             }
+            ("POST", ["upload"]) => (201, json!({ "id": self.upload(), "path": format!("{ORIGIN}/loaf.png") })),
             ("POST", ["posts"]) => {
                 let body = request.json();
                 let part = |one: &Value| Content {
-                    text: text(&one["content"]).to_owned(),
-                    visibility: "public".to_owned(),
-                    ..Content::default()
+                    files: list(&one["image"]).iter().map(|file| file["id"].clone()).collect(),
+                    ..Content::public(text(&one["content"]))
                 };
                 let parts: Vec<Content> = list(&body["posts"][0]["value"]).iter().map(part).collect();
                 // it rounds "now" down to the minute

@@ -11,12 +11,15 @@ use super::{mastodon, postiz};
 
 /// The time of the queue's one slot.
 const SLOT: i64 = 45 * MINUTE + 40 * SECOND;
+/// A black PNG of 8 by 8 pixels.
+const IMAGE: &str = "iVBORw0KGgoAAAANSUhEUgAAAAgAAAAICAAAAADhZOFXAAAADElEQVR42mNgoA4AAABIAAEQRe/SAAAAAElFTkSuQmCC";
 pub const LEADS: &[i64] = &[20 * SECOND, 90 * SECOND, 12 * MINUTE, 40 * MINUTE];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shape {
     Text,
     Poll,
+    Image,
     Thread,
 }
 
@@ -27,23 +30,32 @@ fn when(at: i64) -> Value {
 impl World {
     /// Writes a draft, and returns its item.
     pub fn write(&mut self, who: usize, shape: Shape) -> Result<usize> {
-        let (item, is_service) = (self.items.len(), self.site.kind == Kind::Postiz);
+        let (item, is_plain) = (self.items.len(), !self.site.kind.has_mastodon_api());
         let parts = if shape == Shape::Thread { 2 + self.random.below(2) } else { 1 };
         let texts: Vec<String> = (0..parts).map(|part| self.words(Mark { item, part, version: 0 })).collect();
         let has_comment = parts > 1 && self.random.percent(25);
         let thread = texts.iter().take(parts - usize::from(has_comment));
-        let visibility = if is_service { "public" } else { self.choose(&["public", "public", "unlisted", "private"]) };
-        let warning = if is_service { "" } else { self.choose(&["", "", "", "Food & drink"]) };
+        let visibility = if is_plain { "public" } else { self.choose(&["public", "public", "unlisted", "private"]) };
+        let warning = if is_plain { "" } else { self.choose(&["", "", "", "Food & drink"]) };
         let mut base = json!({ "parts": thread.map(|text| json!({ "text": text, "images": [] })).collect::<Value>(),
             "content_warning": warning, "visibility": visibility });
         if has_comment {
             base["first_comment"] = json!(texts.last());
         }
-        if shape == Shape::Poll && !is_service {
+        if shape == Shape::Poll && !is_plain {
             base["options"] = json!({ "mastodon": { "poll": ["Live Q&A", "<5 loaves"] } });
         }
+        // the simulated team server stores no files, and Buffer needs a host for them
+        let has_image = shape == Shape::Image && !self.is_team() && self.site.kind != Kind::Buffer;
+        if has_image
+            && let Outcome::Done(image) =
+                self.command(who, "import_image", "", json!({ "name": "loaf.png", "data": IMAGE }))?
+        {
+            base["parts"][0]["images"] = json!([{ "media": image["id"], "alt": "A loaf" }]);
+        }
+        let images = list(&base["parts"][0]["images"]).len();
         let draft = json!({ "title": "", "base": base, "targets": [{ "account": self.account }] });
-        self.items.push(Item { parts, visibility, ..Item::new(Role::Post, self.time.now()) });
+        self.items.push(Item { parts, visibility, images, ..Item::new(Role::Post, self.time.now()) });
         let about = format!("m{item}: {shape:?} of {parts}, {visibility}");
         if let Outcome::Done(written) = self.command(who, "create_post", &about, json!({ "draft": draft }))? {
             self.items[item].id = written["post"].clone();
@@ -51,8 +63,35 @@ impl World {
         Ok(item)
     }
 
+    /// Schedules a post from a CSV file, which is sometimes imported twice.
+    pub fn import(&mut self, who: usize, _: usize) -> Result<()> {
+        let (item, lead) = (self.items.len(), self.choose(&LEADS[2..]));
+        let (mark, due) = (Mark { item, part: 0, version: 0 }, self.in_whole_seconds(lead));
+        let due = due - timestamp(due).as_millisecond() % MINUTE;
+        let table = format!("text,date\n{mark} Rye is back,{}", timestamp(due).strftime("%Y-%m-%d %H:%M"));
+        let body = json!({ "table": table, "accounts": [self.account], "zone": "UTC" });
+        self.items.push(Item::new(Role::Post, self.time.now()));
+        for _ in 0..=self.random.below(2) {
+            self.act(who, item, "import_posts", body.clone(), Effect::Send(due))?;
+        }
+        let found = self.read(who, "list_posts", json!({ "filter": { "text": mark.to_string() }, "limit": 1 }))?;
+        self.items[item].id = found["lines"][0]["post"].clone();
+        Ok(())
+    }
+
+    /// Deletes the queue and the library's image. Posts keep their times and files.
+    pub fn clean_up(&mut self, who: usize, item: usize) -> Result<()> {
+        for queue in list(&self.read(who, "list_queues", json!({}))?) {
+            self.command(who, "delete_queue", "", json!({ "queue": queue["id"] }))?;
+        }
+        for image in list(&self.view(who, item)?["post"]["draft"]["base"]["parts"][0]["images"]) {
+            self.command(who, "delete_media", "", json!({ "media": [image["media"]] }))?;
+        }
+        Ok(())
+    }
+
     /// The request of most commands on a post.
-    fn as_read(&mut self, who: usize, item: usize) -> Result<Value> {
+    pub fn as_read(&mut self, who: usize, item: usize) -> Result<Value> {
         let version = self.view(who, item)?["post"]["version"].as_u64().unwrap_or(0);
         Ok(json!({ "post": self.items[item].id, "read": version }))
     }
@@ -89,7 +128,8 @@ impl World {
             true => ("queue_post", self.as_read(who, item)?),
             false => ("queue_posts", json!({ "posts": [self.items[item].id] })),
         };
-        self.act(who, item, name, body, Effect::Send(SLOT)).map(drop)
+        self.act(who, item, name, body, Effect::Send(SLOT))?;
+        if self.random.percent(30) { self.clean_up(who, item) } else { Ok(()) }
     }
 
     /// Starts a recurring post, or changes the one that this is. Only its first post is due within a scenario.
@@ -215,7 +255,8 @@ impl World {
     pub fn decide(&mut self, who: usize, item: usize) -> Result<()> {
         let job = self.view(who, item)?["jobs"][0].clone();
         let link = |status: &Status| match self.site.kind {
-            Kind::Postiz => postiz::link(status.id),
+            Kind::Bluesky => self.site.bluesky_link(status.id),
+            Kind::Postiz | Kind::Buffer => postiz::link(status.id),
             Kind::Mastodon | Kind::GoToSocial => mastodon::link(status),
         };
         let (decision, effect) = match (self.random.below(10), self.unconfirmed_status(item, &job).map(link)) {
@@ -235,13 +276,18 @@ impl World {
 
     /// Waits until Sendoff has found the post or asks the user, who then decides.
     pub fn decide_when_asked(&mut self, who: usize, item: usize) -> Result<()> {
-        for _ in 0..6 {
+        self.wait_until_asked(who, item)?;
+        self.decide(who, item)
+    }
+
+    pub fn wait_until_asked(&mut self, who: usize, item: usize) -> Result<()> {
+        for turn in 0..14 {
             if self.view(who, item)?["jobs"][0]["state"] != "reconciling" {
                 break;
             }
-            self.step(2 * MINUTE)?;
+            self.step(if turn < 6 { 2 * MINUTE } else { 5 * MINUTE })?;
         }
-        self.decide(who, item)
+        Ok(())
     }
 
     pub fn stop_tracking(&mut self, who: usize, item: usize) -> Result<()> {
@@ -282,7 +328,12 @@ impl World {
         let text = self.words(Mark { item, part: 0, version: 0 });
         let body = json!({ "post": original.id, "text": text, "part": self.random.below(original.parts) });
         let command = Some((who, name, body));
-        self.items.push(Item { command, visibility: original.visibility, ..Item::new(role, self.time.now()) });
+        self.items.push(Item {
+            command,
+            visibility: original.visibility,
+            images: original.images,
+            ..Item::new(role, self.time.now())
+        });
         self.repeat(who, item)?;
         if self.random.percent(60) { self.approve(who, item) } else { Ok(()) }
     }

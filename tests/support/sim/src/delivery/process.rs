@@ -26,6 +26,7 @@ const SWITCHED_OFF: &[&str] = &[
     "organisations",
     "other_processes",
     "recurring_posts",
+    "removed_logins",
     "retention",
     "semantic_search",
     "time_zone",

@@ -25,6 +25,8 @@ pub enum Opening {
     Reply,
     /// The computer that has prepared a post loses the team's server, and the other one takes over.
     Takeover,
+    /// A request gets no answer, and the network has a similar post.
+    Similar,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -36,14 +38,16 @@ pub struct Plan {
 
 impl Plan {
     pub fn of(seed: u64) -> Self {
-        use Opening::{HandOver, Post, Published, Reply, Takeover, Thread};
-        const OPENINGS: [Opening; 11] =
-            [Post, Thread, HandOver, Reply, Published, HandOver, Takeover, Thread, Reply, HandOver, Post];
+        use Opening::{HandOver, Post, Published, Reply, Similar, Takeover, Thread};
+        const OPENINGS: [Opening; 12] =
+            [Post, Thread, HandOver, Reply, Published, HandOver, Takeover, Thread, Reply, HandOver, Post, Similar];
         // in turn, so that any few seeds have all of them
         let (opening, random) = (OPENINGS[(seed % OPENINGS.len() as u64) as usize], Random::new(!seed));
-        let kind = match random.below(10) {
-            0..2 if !matches!(opening, Reply | Published) => Kind::Postiz,
-            0..5 => Kind::Mastodon,
+        let kind = match random.below(16) {
+            0 | 1 if !matches!(opening, Reply | Published) => Kind::Postiz,
+            2 | 3 if !matches!(opening, Reply | Published) => Kind::Buffer,
+            4..8 if !matches!(opening, Reply | HandOver | Similar) => Kind::Bluesky,
+            other if other % 2 == 0 => Kind::Mastodon,
             _ => Kind::GoToSocial,
         };
         Self { opening, kind, is_team: opening == Takeover || random.percent(25) }
@@ -62,13 +66,16 @@ const ANY_TIME: &[(usize, Action)] = &[
     (1, World::toggle_pause),
     (1, World::change_account),
 ];
-const IN_TEAMS: &[(usize, Action)] = &[(3, World::sync_now)];
-const WITH_APPROVAL: &[(usize, Action)] = &[(8, World::approve), (4, World::object)];
+const IN_TEAMS: &[(usize, Action)] = &[(3, World::sync_now), (3, World::assign_publisher), (2, World::demote)];
+const WITH_APPROVAL: &[(usize, Action)] = &[(8, World::approve), (4, World::object), (3, World::delete_chain)];
 const ON_POSTS: &[(usize, Action)] = &[
     (2, World::undo),
     (2, World::delete),
     (2, World::publish_now),
     (2, World::another_post),
+    (1, World::import),
+    (1, World::clean_up),
+    (1, World::similar_post_appears),
     (3, World::use_other_app),
     (2, World::take_down),
 ];
@@ -88,6 +95,9 @@ const ON_HANDED_OVER: &[(usize, Action)] =
 const ON_RECONCILING: &[(usize, Action)] =
     &[(30, World::decide_when_asked), (8, World::unschedule), (3, World::decide)];
 const ON_UNCONFIRMED: &[(usize, Action)] = &[(30, World::decide), (12, World::unschedule), (3, World::take_down)];
+const ON_SIMILAR: &[(usize, Action)] =
+    &[(30, World::decide_on_similar), (20, World::rule_out_others), (10, World::similar_post_appears)];
+const ON_SHARED_DRAFTS: &[(usize, Action)] = &[(6, World::merge)];
 const ON_PUBLISHED: &[(usize, Action)] =
     &[(12, World::edit_published), (8, World::republish), (4, World::take_down), (1, World::decide)];
 const ON_EDITS: &[(usize, Action)] = &[(8, World::cancel_edit), (6, World::decide)];
@@ -96,6 +106,7 @@ const ON_REPLIES: &[(usize, Action)] = &[
     (5, World::change_message),
     (4, World::reply),
     (6, World::decide_reply),
+    (2, World::decide_on_similar),
     (2, World::moderate),
     (1, World::take_down),
     (1, World::use_other_app),
@@ -105,7 +116,7 @@ const ON_REPEATABLE: &[(usize, Action)] = &[(16, World::repeat)];
 impl World {
     pub fn play(&mut self, plan: Plan) -> Result<()> {
         self.note(format!("{plan:?}"));
-        self.hands_over = plan.opening == Opening::HandOver || plan.kind == Kind::Postiz || self.random.percent(15);
+        self.hands_over = plan.opening == Opening::HandOver || plan.kind.is_service() || self.random.percent(15);
         switch_job("remote_scheduling", self.hands_over)?;
         switch_job("inbox", plan.opening == Opening::Reply)?;
         self.connect(ADA)?;
@@ -132,15 +143,16 @@ impl World {
 
     fn open(&mut self, opening: Opening) -> Result<()> {
         let (who, is_spoilt) = (self.anybody(), self.random.percent(65));
-        if self.site.kind == Kind::Postiz && self.random.percent(40) {
+        if self.site.kind.is_service() && opening != Opening::Similar && self.random.percent(40) {
             self.note("the service's queue is stalled");
             self.site.stalled_until = NEVER;
         }
         let shape = match opening {
             Opening::Reply => return self.answer_a_message(who),
+            Opening::Similar => return self.meet_a_similar_post(who),
             Opening::Thread => Shape::Thread,
-            Opening::HandOver => self.choose(&[Shape::Text, Shape::Poll]),
-            _ => self.choose(&[Shape::Text, Shape::Text, Shape::Poll, Shape::Thread]),
+            Opening::HandOver => self.choose(&[Shape::Text, Shape::Poll, Shape::Poll, Shape::Image]),
+            _ => self.choose(&[Shape::Text, Shape::Image, Shape::Poll, Shape::Thread]),
         };
         let item = self.write(who, shape)?;
         if is_spoilt && !matches!(opening, Opening::Published | Opening::Takeover) {
@@ -245,6 +257,8 @@ impl World {
         let job = self.view(who, item)?["jobs"][0].clone();
         let mut groups = vec![ON_POSTS];
         groups.extend((!job["remote_copy"].is_null()).then_some(ON_HANDED_OVER));
+        groups.extend((!job["similar"].is_null()).then_some(ON_SIMILAR));
+        groups.extend((self.is_team() && job["state"] == "scheduled").then_some(ON_SHARED_DRAFTS));
         groups.extend(match text(&job["state"]) {
             "published" => vec![ON_PUBLISHED],
             "sending" | "reconciling" => vec![ON_RECONCILING, ON_WAITING],

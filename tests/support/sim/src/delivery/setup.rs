@@ -14,7 +14,7 @@ use super::site::{Kind, list, text};
 use super::team_server::{self, TeamServer};
 use super::time::{MINUTE, SECOND};
 use super::world::{ADA, BEN, World};
-use super::{mastodon, postiz};
+use super::{bluesky, buffer, mastodon, postiz};
 use crate::office::{self, organisation, person};
 
 #[derive(Debug)]
@@ -89,10 +89,17 @@ impl World {
 
     /// Gives this computer the account's login.
     pub fn connect(&mut self, who: usize) -> Result<()> {
-        if self.site.kind == Kind::Postiz {
+        if self.site.kind.is_service() {
+            let (service, server) =
+                if self.site.kind == Kind::Postiz { ("postiz", postiz::ORIGIN) } else { ("buffer", buffer::ORIGIN) };
             let channels = [postiz::CHANNEL];
-            let body = json!({ "service": "postiz", "key": "sim-key", "server": postiz::ORIGIN, "channels": channels });
+            let body = json!({ "service": service, "key": "sim-key", "server": server, "channels": channels });
             self.must(who, "connect_service", body)?;
+        } else if self.site.kind == Kind::Bluesky {
+            let (server, handle) = (bluesky::ORIGIN, bluesky::HANDLE);
+            let body =
+                json!({ "network": "bluesky", "server": server, "handle": handle, "password": "aaaa-bbbb-cccc-dddd" });
+            self.must(who, "connect_with_password", body)?;
         } else {
             let body = json!({ "network": "mastodon", "server": mastodon::ORIGIN, "come_back": "deep_link" });
             let flow = self.must(who, "start_connect", body)?;

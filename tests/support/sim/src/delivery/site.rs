@@ -12,6 +12,21 @@ pub enum Kind {
     GoToSocial,
     /// Queues every post for an account on X.
     Postiz,
+    /// The same, and can be asked for one post by its id.
+    Buffer,
+    /// Stores each post under a key that the sender chooses.
+    Bluesky,
+}
+
+impl Kind {
+    pub const fn is_service(self) -> bool {
+        matches!(self, Self::Postiz | Self::Buffer)
+    }
+
+    /// It has audiences, warnings, polls and edits.
+    pub const fn has_mastodon_api(self) -> bool {
+        matches!(self, Self::Mastodon | Self::GoToSocial)
+    }
 }
 
 /// The account that Sendoff publishes to.
@@ -49,6 +64,14 @@ pub struct Content {
     pub warning: String,
     pub parent: Option<usize>,
     pub choices: Vec<String>,
+    /// The ids of its uploads.
+    pub files: Vec<Value>,
+}
+
+impl Content {
+    pub fn public(text: &str) -> Self {
+        Self { text: text.to_owned(), visibility: "public".to_owned(), ..Self::default() }
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -108,13 +131,15 @@ pub struct Site {
     pub blocked: Vec<String>,
     /// Nothing leaves the queue before this time.
     pub stalled_until: i64,
+    /// The server adds words to what it publishes at once, so a post is only similar to its request.
+    pub adds_footer: bool,
     last_id: usize,
 }
 
 impl Site {
     pub fn new(kind: Kind) -> Self {
         let (statuses, entries, keys, blocked) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        Self { kind, statuses, entries, keys, blocked, stalled_until: 0, last_id: 100_000 }
+        Self { kind, statuses, entries, keys, blocked, stalled_until: 0, adds_footer: false, last_id: 100_000 }
     }
 
     pub fn post(&mut self, author: &'static str, content: Content, at: i64, origin: Option<Origin>) -> usize {
@@ -122,6 +147,12 @@ impl Site {
         let (id, versions) = (self.last_id, vec![Version { text: content.text.clone(), at, origin }]);
         self.statuses.push(Status { id, author, content, versions, deleted_at: NEVER, deleted_by_sendoff: false });
         id
+    }
+
+    /// Returns the new file's id.
+    pub fn upload(&mut self) -> String {
+        self.last_id += 1;
+        self.last_id.to_string()
     }
 
     pub fn enqueue(&mut self, parts: Vec<Content>, due: i64, origin: Origin) -> &Entry {

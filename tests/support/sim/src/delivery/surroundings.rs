@@ -4,7 +4,7 @@ use anyhow::Result;
 use serde_json::json;
 
 use super::item::{Ban, Item, Mark};
-use super::site::{Kind, PUBLISHING_TAKES};
+use super::site::PUBLISHING_TAKES;
 use super::time::{MINUTE, NEVER, SECOND};
 use super::traffic::UNCONFIRMED;
 use super::world::{Outcome, World};
@@ -74,7 +74,8 @@ impl World {
     }
 
     pub fn change_account(&mut self, who: usize, _: usize) -> Result<()> {
-        let name = match self.random.below(8) {
+        let name = match self.random.below(10) {
+            8 | 9 => return self.command(who, "check_account", "", json!({ "account": self.account })).map(drop),
             0 => "remove_account",
             1 => "switch_to_manual",
             2 | 3 => {
@@ -115,7 +116,7 @@ impl World {
         let (now, deletes) = (self.time.tick(), self.random.percent(35));
         self.site.catch_up(now);
         let is_ours = |text: &str| Mark::find(text).is_some_and(|mark| mark.item == item);
-        let is_service = self.site.kind == Kind::Postiz;
+        let can_edit = self.site.kind.has_mastodon_api();
         let waiting = self.site.entries.iter_mut().find(|one| one.is_waiting() && is_ours(&one.parts[0].text));
         let live = self.site.statuses.iter_mut().rfind(|one| one.is_live() && is_ours(&one.first().text));
         let what = match (waiting, live) {
@@ -131,7 +132,7 @@ impl World {
                 status.deleted_at = now;
                 "deleted"
             }
-            (_, Some(status)) if !is_service => {
+            (_, Some(status)) if can_edit => {
                 status.edit(format!("{} (sic)", status.content.text), now, None);
                 "edited"
             }

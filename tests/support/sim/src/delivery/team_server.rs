@@ -28,6 +28,8 @@ pub struct TeamServer {
     store: Arc<MemoryStore>,
     /// The shared inbox, in the order of its changes.
     inbox: Vec<(Item, Value)>,
+    /// The login that waits for the account's publisher.
+    entrusted: Option<Value>,
     /// How many mutations were refused.
     pub refusals: usize,
     runtime: Runtime,
@@ -51,7 +53,7 @@ impl TeamServer {
             ledger.admit(organisation(), person(ADA), Uuid::from_u128(2), ben, timestamp(0)).await?;
             Ok(())
         })?;
-        Ok(Self { ledger, store, inbox: Vec::new(), refusals: 0, runtime })
+        Ok(Self { ledger, store, inbox: Vec::new(), entrusted: None, refusals: 0, runtime })
     }
 
     pub fn backup(&self) -> Result<Backup> {
@@ -86,6 +88,15 @@ impl TeamServer {
                 return Ok((200, serde_json::to_string(&reply)?));
             }
             ["orgs", _, "newest"] => json!(runtime.block_on(ledger.newest(organisation(), me, u64::MAX))?),
+            ["orgs", _, "entrusted", account] => {
+                self.entrusted = Some(json!({ "account": account, "sealed": request.json()["sealed"] }));
+                json!({})
+            }
+            ["orgs", _, "publishers", _, "entrusted"] => json!({ "entrusted": self.entrusted.as_slice() }),
+            ["orgs", _, "publishers", _, "entrusted", _] => {
+                self.entrusted = None;
+                json!({})
+            }
             ["orgs", _, "inbox"] => self.push_inbox(&request.json())?,
             ["orgs", _, "inbox", "pull"] => self.pull_inbox(&request.json()),
             _ => return Ok((404, json!({ "code": "not_found", "title": "Not found." }).to_string())),

@@ -5,9 +5,9 @@ use egress::{Body, EgressError, HeaderMap, Outgoing, Response, Upload, Url};
 use serde_json::{Value, json};
 
 use super::ports::Caller;
-use super::site::{Kind, Origin};
+use super::site::{Kind, Origin, text};
 use super::team_server;
-use super::time::{MINUTE, SECOND, millis};
+use super::time::{MINUTE, SECOND, millis, parse};
 use super::world::World;
 
 #[derive(Debug, Clone)]
@@ -43,6 +43,34 @@ impl Request {
 
     pub fn json(&self) -> Value {
         serde_json::from_slice(&self.body).unwrap_or_default()
+    }
+
+    /// The text of the post that it creates or edits, on any network.
+    pub fn first_text(&self) -> String {
+        let body = self.json();
+        [
+            &body["status"],
+            &body["record"]["text"],
+            &body["posts"][0]["value"][0]["content"],
+            &body["variables"]["input"]["text"],
+        ]
+        .map(text)
+        .concat()
+    }
+
+    /// `None` unless it schedules a post.
+    pub fn due_at(&self) -> Option<i64> {
+        let body = self.json();
+        let times = [&body["scheduled_at"], &body["date"], &body["variables"]["input"]["dueAt"]];
+        parse(&times.map(text).concat()).filter(|_| body["type"] != "now")
+    }
+
+    /// Uploads, renewals and GraphQL queries change nothing that a reader sees.
+    fn is_write(&self) -> bool {
+        self.method != "GET"
+            && !self.is_for_team()
+            && !["/media", "/upload", "uploadBlob", "Session"].iter().any(|end| self.path.ends_with(end))
+            && !text(&self.json()["query"]).starts_with("query")
     }
 
     fn is_for_team(&self) -> bool {
@@ -114,7 +142,7 @@ impl World {
 
     fn carry(&mut self, who: usize, request: Request, caller: Caller, timeout: i64) -> Result<()> {
         let (fate, now) = (self.fate(who, &request), request.sent_at);
-        if !request.is_for_team() && request.method != "GET" {
+        if request.is_write() {
             self.note(format!("  {} sends {} {}: {fate:?}", self.computers[who].name, request.method, request.path));
             self.writes.extend((fate != Fate::Unreachable).then(|| request.clone()));
         }
@@ -154,7 +182,7 @@ impl World {
 
     /// Each computer has its own dice for each kind of request, so one more poll doesn't change the fate of a post.
     fn fate(&mut self, who: usize, request: &Request) -> Fate {
-        let (computer, is_write) = (&self.computers[who], request.method != "GET");
+        let (computer, is_write) = (&self.computers[who], request.is_write());
         let [for_syncs, for_writes, for_reads] = &computer.dice;
         let (is_cut_off, dice, percent, fates) = match (request.is_for_team(), is_write) {
             (true, _) => (computer.without_server, for_syncs, self.trouble / 8, SYNCS),
@@ -167,10 +195,7 @@ impl World {
         if is_cut_off {
             return Fate::Unreachable;
         }
-        if is_write
-            && !request.is_for_team()
-            && let Some(fate) = self.next_writes.pop_front()
-        {
+        if is_write && let Some(fate) = self.next_writes.pop_front() {
             return fate;
         }
         dice.pick(fates).copied().filter(|_| dice.percent(percent)).unwrap_or(Fate::Answered)
@@ -185,6 +210,8 @@ impl World {
             return Ok(request.response(status, body));
         }
         let (status, body) = match self.site.kind {
+            Kind::Buffer => self.site.answer_as_buffer(request, origin),
+            Kind::Bluesky => self.site.answer_as_bluesky(request, origin),
             Kind::Postiz => self.site.answer_as_postiz(request, origin),
             Kind::Mastodon | Kind::GoToSocial => self.site.answer_as_mastodon(request, origin),
         };

@@ -67,6 +67,8 @@ pub struct World {
     pub account: Value,
     pub account_removed: bool,
     pub needs_approval: bool,
+    /// When the approval chain was deleted.
+    pub approval_ended: Option<i64>,
     pub hands_over: bool,
     pub items: Vec<Item>,
     /// From then on nothing goes wrong, and every computer runs.
@@ -104,6 +106,7 @@ impl World {
             account: Value::Null,
             account_removed: false,
             needs_approval: false,
+            approval_ended: None,
             hands_over: false,
             items: Vec::new(),
             calm_since: NEVER,
