@@ -107,3 +107,61 @@ fn a_late_part_goes_out_once_whichever_button_is_pressed_and_is_taken_down() {
         assert_eq!(server.thread(name).len(), 0);
     }
 }
+
+#[test]
+fn a_similar_post_is_shown_and_the_user_says_whether_it_is_theirs() {
+    let Some(mut desk) = Desk::new() else { return };
+    desk.patient_browser();
+    let (window, server) = (desk.open(), GoToSocial::start());
+    window.see("Welcome to Sendoff");
+    window.call("name_person", &json!({ "name": "Ada" }));
+    make_vault(&window);
+    let account = server.connect(|command, body| window.call(command, &body));
+    window.call("finish_welcome", &json!({}));
+    let question = json!({ "author": "cleo", "status": "@ada Any spelt?", "visibility": "private" });
+    let question = server.state().publish(question)["id"].take();
+    let conversation = until("the question arrives", PATIENCE, || {
+        window.call("collect_inbox", &json!({}));
+        window.call("list_conversations", &json!({}))["conversations"].get(0).map(|one| one["id"].clone())
+    });
+    server.state().delays = Some("Friday");
+    let base = json!({ "parts": [{ "text": "Rye is back on Friday", "images": [] }], "content_warning": "", "visibility": "public" });
+    let draft = json!({ "title": "", "base": base, "targets": [{ "account": account }] });
+    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    window.call("publish_now", &json!({ "post": post, "read": 1 }));
+    until_state(&window, &post, "reconciling");
+    server.state().delays = Some("tomorrow");
+    let reply = json!({ "conversation": conversation, "text": "Yes, from tomorrow" });
+    let reply = window.call("reply_to_conversation", &reply)["reply"].take();
+    until_state(&window, &reply, "reconciling");
+    window.kill();
+    desk.set("SENDOFF_LATER_S", "240");
+    let window = desk.open();
+    until_state(&window, &post, "unsure");
+    until_state(&window, &reply, "unsure");
+    window.kill();
+
+    server.state().publish(json!({ "status": "Rye is back on Monday", "visibility": "public" }));
+    let edited =
+        json!({ "status": "@cleo Yes, from tomorrow at six", "visibility": "private", "in_reply_to_id": question });
+    server.state().publish(edited);
+    desk.set("SENDOFF_LATER_S", "600");
+    let window = desk.open();
+    window.see_within("Rye is back on Monday", 3 * PATIENCE);
+    window.shot("similar-today");
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), "#deliveries .similar-posts");
+    window.shot("similar-compose");
+    window.find("//button[contains(., 'send anyway')]").click();
+    until_state(&window, &post, "published");
+    assert_eq!(server.thread("Friday").len(), 1);
+
+    window.show("#/inbox", ".inbox-alerts .notice");
+    if let Some(show) = window.look_for("//*[contains(@class, 'inbox-alerts')]//button[contains(., 'Show')]") {
+        show.click();
+    }
+    window.see("Sendoff found a similar post");
+    window.shot("similar-inbox");
+    window.button("This is it").click();
+    until_state(&window, &reply, "published");
+    assert_eq!(server.state().statuses.len(), 4);
+}
