@@ -63,7 +63,6 @@ limit = Monatliches Token-Limit
 limit-hint = Bei dieser Zahl pausiert der Assistent bis zum nächsten Monat. 0 heißt: kein Limit.
 limit-invalid = Geben Sie eine ganze Zahl ein.
 used = { $tokens } in diesem Monat verbraucht
-save = Speichern
 saved = Gespeichert.
 local-only = Nur lokale Modelle
 local-only-hint = Kein Text dieses Profils geht an ein Modell außerhalb des Computers. In einer Organisation gilt das für alle Mitglieder.

@@ -8,29 +8,6 @@ earlier = Früher
 later = Später
 filter = Nach Text filtern
 all-personas = Alle Personas
-all-accounts = Alle Konten
-all-states = Alle Status
-all-labels = Alle Etiketten
-labels-n =
-    { $count ->
-        [one] { $count } Etikett
-       *[other] { $count } Etiketten
-    }
-personas-n =
-    { $count ->
-        [one] { $count } Persona
-       *[other] { $count } Personas
-    }
-accounts-n =
-    { $count ->
-        [one] { $count } Konto
-       *[other] { $count } Konten
-    }
-states-n =
-    { $count ->
-        [one] { $count } Status
-       *[other] { $count } Status
-    }
 clear = Zurücksetzen
 clear-filter = Filter zurücksetzen
 count =
@@ -127,12 +104,6 @@ days-later =
     { $count ->
         [one] { $count } Tag später
        *[other] { $count } Tage später
-    }
-all-audiences = Alle Zielgruppen
-audience-count =
-    { $count ->
-        [one] { $count } Zielgruppe
-       *[other] { $count } Zielgruppen
     }
 move-earlier = Ausgewählten Beitrag um 15 Minuten vorziehen
 move-later = Ausgewählten Beitrag um 15 Minuten verschieben

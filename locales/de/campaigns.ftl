@@ -41,3 +41,5 @@ post-counts =
         [one] { $published } Beitrag veröffentlicht, { $planned } geplant
        *[other] { $published } Beiträge veröffentlicht, { $planned } geplant
     }
+none-yet = Noch keine Kampagnen
+none-yet-text = Eine Kampagne bündelt Beiträge und summiert ihre Ergebnisse.

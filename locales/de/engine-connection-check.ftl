@@ -12,7 +12,7 @@ login-expires =
     }
 signed-out = { $name } akzeptiert die Anmeldung nicht mehr. Verbinden Sie das Konto neu. Ihre geplanten Beiträge bleiben erhalten.
 unreachable = { $name } war nicht erreichbar. Prüfen Sie Ihre Internetverbindung und testen Sie erneut.
-blocked = Sendoff verbindet sich nicht mit diesem Server. Ihren eigenen Server können Sie in den Einstellungen erlauben.
+blocked = Sendoff verbindet sich nicht mit diesem Server. Ihren eigenen Server können Sie unter Einstellungen > Erweitert erlauben.
 refused = { $name } hat die Anfrage abgelehnt. Beheben Sie das genannte Problem und testen Sie erneut.
 
 ## Permissions
@@ -37,7 +37,7 @@ cannot-delete = Sendoff kann Beiträge nicht offline nehmen.
 
 ## The developer app’s mode
 
-sandbox = Dieses Konto nutzt die Sandbox von { $name }, daher sehen nur Sie seine Beiträge. Sobald Ihre App Standardzugriff hat, setzen Sie die API-Adresse in den Einstellungen zurück und verbinden Sie es neu.
+sandbox = Dieses Konto nutzt die Sandbox von { $name }, daher sehen nur Sie seine Beiträge. Sobald Ihre App Standardzugriff hat, setzen Sie die API-Adresse unter Einstellungen > Erweitert zurück und verbinden Sie es neu.
 drafts-only = Videos landen als Entwürfe in Ihrem { $name }-Posteingang, und Sie veröffentlichen sie dort.
 needs-live = { $name } nennt den Modus Ihrer App nicht. Prüfen Sie in der Entwicklerkonsole, ob sie auf „Live“ steht. Sonst sehen nur Personen mit einer Rolle in der App Ihre Beiträge.
 needs-audit = { $name } meldet nicht, ob Ihre App das Audit bestanden hat. Bis dahin schlagen öffentliche Beiträge fehl. Senden Sie Videos so lange als Entwürfe in Ihren Posteingang.
@@ -60,7 +60,7 @@ takes-no-posts = { $name } nimmt für dieses Konto gerade keine Beiträge an. Pr
 
 takes-no-videos = { $name } nimmt von diesem Konto gerade keine Videos an. Bestätigen Sie seine E-Mail-Adresse, oder versuchen Sie es morgen erneut.
 bucket-works = Ihr Bucket hat eine Testdatei gespeichert und ausgeliefert. { $name } lädt Bilder und Videos von dort, er muss also aus dem Internet erreichbar sein.
-bucket-not-public = Ihr Bucket funktioniert von diesem Computer aus, aber { $name } braucht eine öffentliche https-Adresse. Ändern Sie den Endpunkt in den Einstellungen.
-bucket-failed = Ihr Bucket hat den Test nicht bestanden, daher werden Beiträge mit Bildern oder Videos fehlschlagen. Prüfen Sie ihn in den Einstellungen.
-team-server = { $name } lädt Bilder und Videos von { $server }. Stellen Sie sicher, dass der Server aus dem Internet erreichbar ist, oder fügen Sie in den Einstellungen einen S3-Bucket hinzu.
-no-media-host = Beiträge mit Bildern oder Videos werden fehlschlagen, weil { $name } sie von einer öffentlichen Adresse lädt. Fügen Sie in den Einstellungen einen S3-Bucket hinzu.
+bucket-not-public = Ihr Bucket funktioniert von diesem Computer aus, aber { $name } braucht eine öffentliche https-Adresse. Ändern Sie den Endpunkt unter Einstellungen > Erweitert.
+bucket-failed = Ihr Bucket hat den Test nicht bestanden, daher werden Beiträge mit Bildern oder Videos fehlschlagen. Prüfen Sie ihn unter Einstellungen > Erweitert.
+team-server = { $name } lädt Bilder und Videos von { $server }. Stellen Sie sicher, dass der Server aus dem Internet erreichbar ist, oder fügen Sie unter Einstellungen > Erweitert einen S3-Bucket hinzu.
+no-media-host = Beiträge mit Bildern oder Videos werden fehlschlagen, weil { $name } sie von einer öffentlichen Adresse lädt. Fügen Sie unter Einstellungen > Erweitert einen S3-Bucket hinzu.

@@ -4,6 +4,6 @@ login-refused = Verbinden Sie Ihr { $network }-Konto erneut, um Suchen zu erlaub
 hashtag-only = Auf { $network } wurde nur nach dem Hashtag gesucht. Verbinden Sie Ihr Konto erneut, um auch im Text zu suchen.
 not-public = Nur angemeldete Personen sehen dieses Konto. Verbinden Sie ein Konto auf seinem Server oder verbinden Sie es erneut.
 not-found = Dieses Konto wurde nicht gefunden. Entfernen Sie es und fügen Sie den Link zu seinem Profil ein.
-blocked = Sendoff verbindet sich nicht mit diesem Server. Wenn es Ihr eigener ist, erlauben Sie ihn in den Einstellungen.
+blocked = Sendoff verbindet sich nicht mit diesem Server. Wenn es Ihr eigener ist, erlauben Sie ihn unter Einstellungen > Erweitert.
 rate-limited = Pausiert, um das Anfragelimit von { $network } einzuhalten. Versuchen Sie es in einigen Minuten erneut.
 failed = { $network } konnte nicht gelesen werden. Frühere Ergebnisse bleiben erhalten.

@@ -3,7 +3,6 @@ message-deleted = Die Nachricht gibt es nicht mehr. Sie kann nicht beantwortet w
 window-closed = Die Antwortfrist von { $network } ist abgelaufen. Sie können hier antworten, sobald die Person wieder schreibt.
 view-only = Sie können diese Unterhaltung lesen, aber nicht beantworten.
 mentions-outsider = Durch die Erwähnung könnte @{ $name } diese private Antwort lesen. Entfernen Sie das @, um sie zu senden.
-images-shared = Bilder werden in der Mediathek gespeichert, wo alle Mitglieder sie sehen können.
 generated-needs-approval = { $network } muss Ihre App genehmigen, bevor sie von KI geschriebene Antworten veröffentlicht.
 answered-first = Jemand anderes hat zuerst geantwortet. Ihre Antwort wurde nicht gesendet.
 refused-by-server = Der Server Ihres Teams hat diese Antwort abgelehnt. Sie wurde nicht gesendet.

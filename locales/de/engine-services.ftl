@@ -1,7 +1,7 @@
 wrong-key = { $service } hat diesen API-Schlüssel nicht angenommen. Kopieren Sie ihn erneut und prüfen Sie, ob er noch gilt und Ihr Tarif aktiv ist.
 unreachable = { $service } antwortet nicht. Prüfen Sie Ihre Verbindung und gegebenenfalls die URL, und versuchen Sie es erneut.
 out-of-quota = Das Anfragekontingent dieses Schlüssels bei { $service } ist aufgebraucht. Versuchen Sie es später erneut.
-blocked = Das ist keine öffentliche https-URL. Wenn Sie { $service } selbst betreiben, erlauben Sie es in den Einstellungen als privaten Server.
+blocked = Das ist keine öffentliche https-URL. Wenn Sie { $service } selbst betreiben, erlauben Sie es unter Einstellungen > Erweitert als privaten Server.
 wrong-url = Unter dieser URL wurde { $service } nicht gefunden. Geben Sie die URL ein, die Sie im Browser öffnen.
 choose-one = Wählen Sie genau einen Kanal für dieses Konto.
 choose-listed = Wählen Sie aus den Kanälen, die { $service } für diesen Schlüssel anzeigt.
@@ -15,7 +15,7 @@ not-carried =
     }
 login-elsewhere = Die Anmeldung dieses Kontos liegt auf einem anderen Computer im Team. Stellen Sie es dort um.
 still-sending = Ein Beitrag wird gerade an dieses Konto gesendet. Warten Sie, bis er veröffentlicht ist, und stellen Sie dann um.
-no-media-host = { $service } lädt Dateien von einer öffentlichen URL. Fügen Sie in den Einstellungen einen S3-Bucket hinzu oder nutzen Sie einen Team-Server mit https-Adresse.
+no-media-host = { $service } lädt Dateien von einer öffentlichen URL. Fügen Sie unter Einstellungen > Erweitert einen S3-Bucket hinzu oder nutzen Sie einen Team-Server mit https-Adresse.
 cannot-delete = { $service } kann veröffentlichte Beiträge nicht löschen. Löschen Sie diesen bei { $network }.
 accepted = { $service } hat den Beitrag angenommen und noch nicht veröffentlicht.
 key-needed = Geben Sie Ihren API-Schlüssel für { $service } ein.

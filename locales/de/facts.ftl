@@ -1,7 +1,5 @@
 title = Fakten
 go-to = Zu den Fakten
-no-persona = Legen Sie zuerst eine Persona an
-no-persona-text = Fakten gehören zu einer Persona. Deren Beiträge werden mit ihnen abgeglichen.
 empty = Noch keine Fakten
 empty-text = Fügen Sie Preise, Öffnungszeiten und Termine hinzu. Sendoff warnt Sie, wenn ein Beitrag ihnen widerspricht, und der Assistent nutzt sie für Entwürfe.
 read-only = Mit Ihrer Rolle können Sie Fakten nicht ändern.

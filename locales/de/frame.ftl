@@ -9,11 +9,6 @@ calendar = Kalender
 accounts = Konten
 personas = Personas
 settings = Einstellungen
-open-posts =
-    { $count ->
-        [one] { $count } offener Beitrag
-       *[other] { $count } offene Beiträge
-    }
 collapse = Seitenleiste einklappen
 expand = Seitenleiste ausklappen
 
@@ -258,6 +253,7 @@ change-fit-media =
         [true] als Bild angepasst
        *[false] „{ $subject }“ als Bild angepasst
     }
+change-assign-persona = Zuordnung zu einer Persona geändert
 change-edit-media =
     { $count ->
         [one] { $count } Datei geordnet
@@ -433,8 +429,5 @@ key-delete = Entf
 you = Sie
 date-format = Format: { $example }
 save = Speichern
-group-content = Inhalte
-group-workspace = Arbeitsbereich
-by-persona = Beiträge nach Persona
 shortcuts-search = Nach Aktion oder Taste suchen
 shortcuts-nothing = Kein Tastenkürzel passt. Die Befehlspalette kennt auch Befehle ohne Kürzel.

@@ -1,6 +1,5 @@
-title = Dateien für Instagram und Threads
 section = Öffentliche Dateien
-what = Diese Netzwerke laden Bilder und Videos von einer öffentlichen URL. Sendoff kann dafür Ihren Teamserver oder Ihren eigenen S3-Bucket nutzen. Der Bucket bleibt privat, und jede Datei wird nach dem Abruf gelöscht.
+what = Instagram und Threads laden Dateien von einer öffentlichen URL. Sendoff kann Ihren S3-Bucket nutzen, der privat bleibt, und löscht jede Datei danach.
 uses-server = Dateien werden von { $server } bereitgestellt.
 uses-bucket = Dateien gehen in den Bucket { $name } bei { $endpoint }.
 add = Bucket hinzufügen

@@ -24,7 +24,7 @@ facebook-copy-keys = Kopieren Sie die beiden Schlüssel aus „App settings > Ba
 ## Instagram
 
 instagram-summary = Professionelle Konten. Über Buffer, Postiz oder Ihre eigene App.
-instagram-needs = Instagram holt jedes Bild aus dem Internet. Sie brauchen also zuerst Online-Speicher: einen S3-Bucket (Einstellungen > Öffentliche Dateien) oder einen Teamserver. Dazu ein Business- oder Creator-Konto und ein kostenloses Meta-Entwicklerkonto.
+instagram-needs = Instagram holt jedes Bild aus dem Internet. Sie brauchen also zuerst Online-Speicher: einen S3-Bucket (Einstellungen > Erweitert) oder einen Teamserver. Dazu ein Business- oder Creator-Konto und ein kostenloses Meta-Entwicklerkonto.
 instagram-create-app = Erstellen Sie eine App mit dem Anwendungsfall für Instagram.
 instagram-permissions = Fügen Sie unter „Permissions and features“ alle unten genannten Berechtigungen hinzu.
 instagram-tester = Fügen Sie Ihr Konto unter „App roles“ als Instagram Tester hinzu. Nehmen Sie die Einladung in den Einstellungen von Instagram unter „Apps and websites“ an.
@@ -75,7 +75,7 @@ telegram-limits = Bots können einen Kanal nicht lesen. Sendoff zeigt Abonnenten
 ## Threads
 
 threads-summary = Über Buffer, Postiz oder Ihre eigene App.
-threads-needs = Sie brauchen ein kostenloses Meta-Entwicklerkonto und einen Teamserver oder eine eigene Website. Bilder und Videos brauchen diesen Server oder einen S3-Bucket (Einstellungen > Öffentliche Dateien).
+threads-needs = Sie brauchen ein kostenloses Meta-Entwicklerkonto und einen Teamserver oder eine eigene Website. Bilder und Videos brauchen diesen Server oder einen S3-Bucket (Einstellungen > Erweitert).
 threads-create-app = Erstellen Sie eine App mit dem Anwendungsfall „Access the Threads API“.
 threads-permissions = Fügen Sie unter „Permissions and features“ alle unten genannten Berechtigungen hinzu.
 threads-tester = Fügen Sie Ihr Konto unter „App roles“ als Threads Tester hinzu. Nehmen Sie die Einladung in den Einstellungen von Threads unter „Website permissions“ an.

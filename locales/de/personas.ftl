@@ -1,12 +1,7 @@
-count =
-    { $count ->
-        [one] Eine Persona
-       *[other] { $count } Personas
-    }
 add = Neue Persona
 new-persona = Neue Persona
 empty-title = Legen Sie Ihre erste Persona an
-empty-text = Eine Persona ist eine Stimme mit Zielgruppe und Konten. Wählen Sie sie in einem Beitrag, sind ihre Konten ausgewählt, und ihre Stimme ist zur Hand.
+empty-text = Eine Persona ist ein Kunde, eine Marke oder eine Person, für die Sie posten, mit eigenen Konten, Stimme, Fakten und Logo.
 line =
     { $posts ->
         [0]
@@ -43,7 +38,7 @@ voice = Stimme
 voice-hint = Wie diese Persona spricht. Steht neben jedem Beitrag, den Sie für sie schreiben.
 voice-example = Warm und kurz. Sagt „wir“. Schreit nie, keine Ausrufezeichen, höchstens ein Emoji.
 audience = Zu wem sie spricht
-audience-hint = In Ihren Worten. Für Themen und Trends wählen Sie zusätzlich eine gespeicherte Zielgruppe.
+audience-hint = In Ihren Worten. Für Themen und Trends legen Sie zusätzlich eine unter Zielgruppen an.
 audience-example = Nachbarn und Wochenendgäste, die gutes Brot mögen.
 accounts = Konten
 accounts-hint = Wählen Sie die Persona in einem Beitrag, werden diese Konten ausgewählt.
@@ -60,3 +55,42 @@ delete-named = „{ $name }“ löschen
 fault-name = Geben Sie einen Namen ein. Ohne Namen kann die Persona nicht gespeichert werden.
 fault-long-name = Der Name ist zu lang: höchstens 80 Zeichen.
 fault-long = Das ist zu lang: höchstens 8.000 Zeichen.
+accounts-and-voice = Konten und Stimme
+no-accounts = Diese Persona hat noch keine Konten
+choose-accounts = Aus verbundenen Konten wählen
+not-joined = Das Konto ist verbunden, konnte dieser Persona aber nicht hinzugefügt werden.
+unassigned = Sie haben noch keine Persona
+unassigned-text = Bitten Sie einen Inhaber oder Administrator, Ihnen eine zuzuweisen. Bis dahin sehen Sie nur, was mit allen geteilt ist.
+go-to-queues = Persona: Warteschlangen
+go-to-brand = Persona: Marke (Logo, Farben, Schrift)
+go-to-shared = Mit allen Personas geteilt
+brand = Marke
+brand-hint = Die Berichte dieser Persona verwenden ihre Marke.
+brand-saved = Marke gespeichert
+workspace-brand = Ihr eigener Name, Ihr Logo und Ihre Farbe für Gesamtberichte.
+logo-hint = Verwenden Sie ein PNG, JPEG oder WebP bis 2 MB.
+colours = Farben
+colours-hint = Die erste ist die Hauptfarbe, die zweite der Akzent.
+colour-number = Farbe { $number }
+colour-wrong = Nicht gespeichert. Geben Sie einen Hex-Code wie #2b55d9 ein.
+add-colour = Farbe hinzufügen
+font = Schrift
+font-hint = Ein Computer ohne diese Schrift verwendet die Standardschrift.
+default-font = Standard (Inter)
+shared = Geteilt
+shared-alone = Was zu keiner Persona gehört, teilen sich alle.
+shared-in-team = Was zu keiner Persona gehört, sehen alle Mitglieder.
+always-shared-alone = Die Spalten des Boards und Plug-ins sind immer geteilt.
+always-shared-in-team = Mitglieder, Rollen, Genehmigungsketten, die Spalten des Boards und Plug-ins sind immer geteilt.
+nothing-shared = Keine geteilten Inhalte
+shared-files = Dateien
+shared-notes = Kalendernotizen
+shared-sources = Suchen, Wettbewerber und Trendquellen
+shared-other = Sonstiges
+untitled = Ohne Titel
+select-all = Alle auswählen
+assign = Zuweisen an
+assigned = { $name } zugewiesen
+assign-accounts = Zum Zuweisen wählen Sie ein Konto unter Konten und Stimme aus.
+assign-by-editing = Zum Zuweisen bearbeiten Sie den Eintrag und wählen eine Persona.
+first-shown = Die ersten { $count } werden angezeigt.

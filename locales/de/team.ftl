@@ -312,6 +312,7 @@ change-of-hold = Zurückstellung
 change-of-reject = Ablehnung
 change-of-override = Übergangene Kette
 change-of-withdraw-review = Zurückgezogene Entscheidung
+change-of-assign-persona = Zuordnung zu einer Persona
 change-of-recount = Zustimmungen neu gezählt
 change-of-sign-off-automation = Regel
 change-of-start-series = Serie
@@ -366,7 +367,6 @@ said-again = Noch einmal gesendet
 
 ## On other screens
 
-settings-shared = Diese Einstellungen gehören Ihnen und gelten in allen Ihren Profilen, auch in diesem.
 no-accounts-role = Inhaber und Administratoren verbinden und entfernen die Konten dieser Organisation.
 no-personas-role = Inhaber und Administratoren ändern die Personas dieser Organisation.
 own-profile-open = Eigenes Profil öffnen

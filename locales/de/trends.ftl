@@ -8,7 +8,6 @@ nothing-rising = Gerade liegt nichts weit über dem Üblichen.
 not-checked = Noch wurde keine Quelle gelesen.
 no-fit = Passt zu keinem Thema Ihrer Zielgruppen.
 audience = Zielgruppe
-all-audiences = Alle Zielgruppen
 drafted = Entwurf angelegt.
 sources = Quellen
 paused = Pausiert

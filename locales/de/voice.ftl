@@ -15,5 +15,3 @@ example-count =
         [one] { $count } Beitrag
        *[other] { $count } Beiträge
     }
-audiences = Gespeicherte Zielgruppen
-manage = Zielgruppen verwalten

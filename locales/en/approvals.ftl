@@ -131,7 +131,7 @@ waits-for-me =
 nothing = Nothing is waiting for you
 nothing-what = Posts that need your approval appear here, earliest deadline first.
 no-chains = No approvals required
-no-chains-what = With an approval chain, posts only go out once the right people have approved them. Set one up on the Team screen.
+no-chains-what = With an approval chain, posts only go out once the right people have approved them. Set one up under Settings > Team.
 # $name (String)
 signed-by = From { $name }
 # $name (String), $when (String)

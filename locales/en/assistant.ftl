@@ -69,7 +69,6 @@ limit-hint = The assistant stops at this number until the next month. 0 means no
 limit-invalid = Enter a whole number.
 # $tokens (Number)
 used = { $tokens } used this month
-save = Save
 saved = Saved.
 local-only = Local models only
 local-only-hint = No text of this workspace goes to a model outside the computer. In an organisation, this applies to every member.

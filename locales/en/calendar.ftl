@@ -8,33 +8,6 @@ earlier = Earlier
 later = Later
 filter = Filter by text
 all-personas = All personas
-all-accounts = All accounts
-all-states = All statuses
-all-labels = All labels
-# $count (Number)
-labels-n =
-    { $count ->
-        [one] { $count } label
-       *[other] { $count } labels
-    }
-# $count (Number)
-personas-n =
-    { $count ->
-        [one] { $count } persona
-       *[other] { $count } personas
-    }
-# $count (Number)
-accounts-n =
-    { $count ->
-        [one] { $count } account
-       *[other] { $count } accounts
-    }
-# $count (Number)
-states-n =
-    { $count ->
-        [one] { $count } status
-       *[other] { $count } statuses
-    }
 clear = Clear
 clear-filter = Clear filters
 # $count (Number)
@@ -150,13 +123,6 @@ days-later =
     { $count ->
         [one] { $count } day later
        *[other] { $count } days later
-    }
-all-audiences = All audiences
-# $count (Number)
-audience-count =
-    { $count ->
-        [one] { $count } audience
-       *[other] { $count } audiences
     }
 move-earlier = Move the selected post 15 minutes earlier
 move-later = Move the selected post 15 minutes later

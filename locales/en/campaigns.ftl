@@ -49,3 +49,5 @@ post-counts =
         [one] { $published } post published, { $planned } planned
        *[other] { $published } posts published, { $planned } planned
     }
+none-yet = No campaigns yet
+none-yet-text = A campaign groups posts and adds up their results.

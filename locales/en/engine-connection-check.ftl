@@ -18,7 +18,7 @@ login-expires =
 signed-out = { $name } no longer accepts the login. Reconnect the account. Your scheduled posts are kept.
 # $name (String)
 unreachable = { $name } couldn’t be reached. Check your internet connection, then test again.
-blocked = Sendoff doesn’t connect to this server. If it’s your own, allow it in Settings.
+blocked = Sendoff doesn’t connect to this server. If it’s your own, allow it in Settings > Advanced.
 # $name (String)
 refused = { $name } refused the request. Fix the problem that it names, then test again.
 
@@ -51,7 +51,7 @@ cannot-delete = Sendoff can’t take posts down.
 ## The developer app’s mode
 
 # $name (String)
-sandbox = This account uses { $name }’s sandbox, so only you see its posts. Once your app has standard access, reset the API address in Settings and reconnect.
+sandbox = This account uses { $name }’s sandbox, so only you see its posts. Once your app has standard access, reset the API address in Settings > Advanced and reconnect.
 # $name (String)
 drafts-only = Videos go to your { $name } inbox as drafts, and you publish them there.
 # $name (String)
@@ -91,9 +91,9 @@ takes-no-videos = { $name } isn’t accepting videos from this account right now
 # $name (String)
 bucket-works = Your bucket stored and served a test file. { $name } downloads images and videos from there, so it must be reachable from the internet.
 # $name (String)
-bucket-not-public = Your bucket works from this computer, but { $name } needs a public https address. Change the endpoint in Settings.
-bucket-failed = Your bucket didn’t pass the test, so posts with images or videos will fail. Check it in Settings.
+bucket-not-public = Your bucket works from this computer, but { $name } needs a public https address. Change the endpoint in Settings > Advanced.
+bucket-failed = Your bucket didn’t pass the test, so posts with images or videos will fail. Check it in Settings > Advanced.
 # $name (String), $server (String)
-team-server = { $name } downloads images and videos from { $server }. Make sure that it’s reachable from the internet, or add an S3 bucket in Settings.
+team-server = { $name } downloads images and videos from { $server }. Make sure that it’s reachable from the internet, or add an S3 bucket in Settings > Advanced.
 # $name (String)
-no-media-host = Posts with images or videos will fail, because { $name } downloads them from a public address. Add an S3 bucket in Settings.
+no-media-host = Posts with images or videos will fail, because { $name } downloads them from a public address. Add an S3 bucket in Settings > Advanced.

@@ -6,7 +6,6 @@ window-closed = { $network }’s time limit for answering has passed. You can re
 view-only = You can read this conversation, but not answer it.
 # $name (String)
 mentions-outsider = Mentioning @{ $name } would let them read this private reply. Remove the @ to send it.
-images-shared = Images are stored in the media library, where every member can see them.
 # $network (String)
 generated-needs-approval = { $network } must approve your app before it posts replies written by AI.
 answered-first = Someone else answered first, so your reply wasn’t sent.

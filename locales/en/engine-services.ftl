@@ -7,7 +7,7 @@ unreachable = { $service } isn't responding. Check your connection and, if you e
 # $service (String)
 out-of-quota = This key has used up its request quota at { $service }. Try again later.
 # $service (String)
-blocked = This isn't a public https URL. If you host { $service } yourself, allow it as a private server in Settings.
+blocked = This isn't a public https URL. If you host { $service } yourself, allow it as a private server in Settings > Advanced.
 # $service (String)
 wrong-url = { $service } wasn't found at this URL. Enter the one that you open in your browser.
 choose-one = Choose exactly one channel for this account.
@@ -28,7 +28,7 @@ not-carried =
 login-elsewhere = This account's login is on a colleague's computer. Switch it there.
 still-sending = A post is being sent to this account. Wait until it's out, then switch.
 # $service (String)
-no-media-host = { $service } downloads files from a public URL. Add an S3 bucket in Settings, or use a team server with an https address.
+no-media-host = { $service } downloads files from a public URL. Add an S3 bucket in Settings > Advanced, or use a team server with an https address.
 # $service (String), $network (String)
 cannot-delete = { $service } can't delete published posts. Delete this one on { $network }.
 # $service (String)

@@ -1,7 +1,5 @@
 title = Facts
 go-to = Go to Facts
-no-persona = Create a persona first
-no-persona-text = Facts belong to a persona, and its posts are checked against them.
 empty = No facts yet
 empty-text = Add your prices, opening hours and dates. Sendoff warns you when a post contradicts them, and the assistant uses them in drafts.
 read-only = Your role can’t change facts.

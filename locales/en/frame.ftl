@@ -9,12 +9,6 @@ calendar = Calendar
 accounts = Accounts
 personas = Personas
 settings = Settings
-# $count (Number)
-open-posts =
-    { $count ->
-        [one] { $count } open post
-       *[other] { $count } open posts
-    }
 collapse = Collapse sidebar
 expand = Expand sidebar
 
@@ -296,6 +290,7 @@ change-fit-media =
         [true] resized the image
        *[false] resized the image “{ $subject }”
     }
+change-assign-persona = changed which persona something belongs to
 # $count (Number)
 change-edit-media =
     { $count ->
@@ -504,8 +499,5 @@ you = You
 # $example (String)
 date-format = Use the format { $example }
 save = Save
-group-content = Content
-group-workspace = Workspace
-by-persona = Posts by persona
 shortcuts-search = Search by action or key
 shortcuts-nothing = No shortcut matches. The command palette also has commands without a shortcut.

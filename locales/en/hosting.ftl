@@ -1,6 +1,5 @@
-title = Files for Instagram and Threads
 section = Public files
-what = These networks download images and videos from a public URL. Sendoff can use your team server or your own S3 bucket. The bucket stays private, and each file is deleted once it was fetched.
+what = Instagram and Threads download files from a public URL. Sendoff can use your S3 bucket, which stays private, and deletes each file afterwards.
 # $server (String)
 uses-server = Files are served by { $server }.
 # $name (String), $endpoint (String)

@@ -27,7 +27,7 @@ cancelled = The move was cancelled. This computer publishes again.
 invite-hint = No email is sent. You get a code to pass on.
 # $email (String)
 invitation-title = Send this code to { $email }
-invitation = In Sendoff, they open Team, choose “Pair a machine” and paste it. It works once, for seven days, and is shown only now.
+invitation = In Sendoff, they open Settings > Team, choose “Pair a machine” and paste it. It works once, for seven days, and is shown only now.
 problem-mistyped = This pairing code is incomplete or has a typo. Copy the whole line, including the address.
 problem-unknown = The machine doesn’t know this code. Run “sendoff-server machine code” there, or ask for a new invitation.
 problem-used = This code has already been used. Run “sendoff-server machine code” on the machine, or ask for a new invitation.

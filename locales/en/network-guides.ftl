@@ -26,7 +26,7 @@ facebook-copy-keys = Copy the two keys from “App settings > Basic” into the 
 ## Instagram
 
 instagram-summary = Professional accounts. Through Buffer, Postiz or your own app.
-instagram-needs = Instagram fetches every picture from the internet, so you need online storage first: an S3 bucket (Settings > Public files) or a team server. You also need a business or creator account and a free Meta developer account.
+instagram-needs = Instagram fetches every picture from the internet, so you need online storage first: an S3 bucket (Settings > Advanced) or a team server. You also need a business or creator account and a free Meta developer account.
 instagram-create-app = Create an app with the Instagram use case.
 instagram-permissions = Under “Permissions and features”, add every permission listed below.
 instagram-tester = Under “App roles”, add your account as an Instagram Tester. Accept the invitation in the settings of Instagram, under “Apps and websites”.
@@ -77,7 +77,7 @@ telegram-limits = Bots can’t read a channel. Sendoff shows subscribers but no 
 ## Threads
 
 threads-summary = Through Buffer, Postiz or your own app.
-threads-needs = You need a free Meta developer account, and a team server or a website of your own. Pictures and videos need that server or an S3 bucket (Settings > Public files).
+threads-needs = You need a free Meta developer account, and a team server or a website of your own. Pictures and videos need that server or an S3 bucket (Settings > Advanced).
 threads-create-app = Create an app with the use case “Access the Threads API”.
 threads-permissions = Under “Permissions and features”, add every permission listed below.
 threads-tester = Under “App roles”, add your account as a Threads Tester. Accept the invitation in the settings of Threads, under “Website permissions”.

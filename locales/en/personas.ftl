@@ -1,13 +1,7 @@
-# $count (Digits)
-count =
-    { $count ->
-        [one] { $count } persona
-       *[other] { $count } personas
-    }
 add = New persona
 new-persona = New persona
 empty-title = Add your first persona
-empty-text = A persona is a voice with an audience and a set of accounts. Choose one for a post to select its accounts and see its voice guidelines.
+empty-text = A persona is a client, brand or person that you post for, with its own accounts, voice, facts and logo.
 # $accounts (Digits), $posts (Digits)
 line =
     { $posts ->
@@ -45,7 +39,7 @@ voice = Voice
 voice-hint = How this persona speaks. Shown next to every post written for it.
 voice-example = Warm and short. Says “we”. Never shouts, no exclamation marks, at most one emoji.
 audience = Who it speaks to
-audience-hint = In your own words. To follow topics and trends, also choose a saved audience.
+audience-hint = In your own words. To follow topics and trends, also add one under Audiences.
 audience-example = Neighbours and weekend visitors who like good bread.
 accounts = Accounts
 accounts-hint = Choosing the persona in a post selects these accounts.
@@ -64,3 +58,45 @@ delete-named = Delete “{ $name }”
 fault-name = Enter a name to save this persona.
 fault-long-name = Use 80 characters or fewer.
 fault-long = Use 8,000 characters or fewer.
+accounts-and-voice = Accounts and voice
+no-accounts = This persona has no accounts yet
+choose-accounts = Choose from connected accounts
+not-joined = The account is connected, but couldn’t be added to this persona.
+unassigned = You don’t have a persona yet
+unassigned-text = Ask an owner or administrator to give you one. Until then, you see only what is shared with everyone.
+go-to-queues = Persona: Queues
+go-to-brand = Persona: Brand (logo, colours, font)
+go-to-shared = Shared with every persona
+brand = Brand
+brand-hint = This persona’s reports use its brand.
+brand-saved = Brand saved
+workspace-brand = Your own name, logo and colour, for reports that cover everything.
+logo-hint = Use a PNG, JPEG or WebP of at most 2 MB.
+colours = Colours
+colours-hint = The first is the main colour, and the second the accent.
+# $number (Digits)
+colour-number = Colour { $number }
+colour-wrong = Not saved. Enter a hex code such as #2b55d9.
+add-colour = Add a colour
+font = Font
+font-hint = A computer without this font uses the default.
+default-font = Default (Inter)
+shared = Shared
+shared-alone = What belongs to no persona is shared by all of them.
+shared-in-team = Every member sees what belongs to no persona.
+always-shared-alone = Board columns and plug-ins are always shared.
+always-shared-in-team = Members, roles, approval chains, board columns and plug-ins are always shared.
+nothing-shared = No shared content
+shared-files = Files
+shared-notes = Calendar notes
+shared-sources = Searches, competitors and trend sources
+shared-other = Other
+untitled = Untitled
+select-all = Select all
+assign = Assign to
+# $name (String)
+assigned = Assigned to { $name }
+assign-accounts = To assign one, select it under Accounts and voice.
+assign-by-editing = To assign one, edit it and choose a persona.
+# $count (Number)
+first-shown = Showing the first { $count }.

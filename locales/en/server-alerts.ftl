@@ -29,11 +29,11 @@ reconnect-advice = Reconnect the account in the app, then assign it to the publi
 token-subject = Your API token expires soon
 # $name (String), $organisation (String), $time (String)
 token = Your API token "{ $name }" for { $organisation } expires on { $time }.
-token-advice = If you still need it, create a new one under Team, then API and webhooks.
+token-advice = If you still need it, create a new one under Settings > Team, then API and webhooks.
 webhook-subject = A webhook was turned off
 # $organisation (String)
 webhook = A webhook of { $organisation } was turned off because its creator may no longer manage webhooks.
-webhook-advice = Check its URL under Team, then API and webhooks. Turn it on again only if the receiver is yours.
+webhook-advice = Check its URL under Settings > Team, then API and webhooks. Turn it on again only if the receiver is yours.
 # $network (String)
 due-title = Time to post on { $network }
 # $account (String)

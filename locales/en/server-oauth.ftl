@@ -28,7 +28,7 @@ mcp-limits = It can’t schedule, approve, publish, edit or delete posts.
 goes-to = Access goes to { $host }.
 # $host (String)
 goes-to-device = Access goes to a program on this device ({ $host }).
-revoke-hint = It can never do more than your role allows. Revoke it at any time in the desktop app, under Team → API and webhooks.
+revoke-hint = It can never do more than your role allows. Revoke it at any time in the desktop app, under Settings → Team → API and webhooks.
 allow = Allow
 deny = Deny
 switch-account = Use another account

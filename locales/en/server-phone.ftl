@@ -157,3 +157,17 @@ reply-to-group = This reply goes to the whole group: { $names }.
 # $names (String)
 reply-to-unlisted = This reply goes to the whole group: { $names }, and any members that Sendoff can't list.
 wrong-readers = The network didn't give this reply the readers it was written for. Check it in the app.
+persona = Persona
+all-personas = All personas
+# $name (String)
+only-persona = Showing only { $name }.
+persona-gone = This persona was deleted, or you no longer have it. Nothing was changed.
+# $name (String)
+hold-persona-open = Hold all posts for { $name }…
+# $name (String)
+hold-persona = Hold posts for { $name }
+hold-persona-explained = This holds all of this persona's upcoming posts that you can edit, including those after this week and those that it shares with another persona.
+done-persona-held = This persona's upcoming posts are on hold.
+idea-persona = Save for
+other-account = Another persona's account
+account-out-of-reach = This post also goes to an account that you can't post to.

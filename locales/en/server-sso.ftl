@@ -5,7 +5,7 @@ address-or-link = Work email address, or your organisation's sign-in link
 use-password = Sign in with a password
 # $url (String)
 opens = Opens { $url }
-paste-link = Open the app, go to Team, choose "Sign in to a server" and paste this link as the server's URL:
+paste-link = Open the app, go to Settings → Team, choose "Sign in to a server" and paste this link as the server's URL:
 not-set-up = Single sign-on isn't set up for this address or link. Ask an owner for your organisation's sign-in link. If its provider was removed and you have no password, ask an owner to add it again, or the server's operator to give you a password.
 joins-as-administrator = A new member like you would join as an administrator.
 joins-as-approver = A new member like you would join as an approver.
@@ -46,8 +46,8 @@ no-role = You don't have a role in this organisation. Ask an owner to check the 
 name-unreadable = Your name couldn't be read. { $why }
 # $why (String)
 name-or-email-unreadable = Your name or email address couldn't be read. { $why }
-duplicate-with-password = A member of this organisation already has an account with your email address or ID. If that's you, sign in with your password, then link your account in Team, under Single sign-on.
-duplicate-without-password = A member of this organisation already has an account with your email address or ID. If that's you, the provider now knows you by a new ID. On a computer where you're still signed in, link your account in Team, under Single sign-on. Or ask an owner to remove the old member and invite you.
+duplicate-with-password = A member of this organisation already has an account with your email address or ID. If that's you, sign in with your password, then link your account in Settings → Team, under Single sign-on.
+duplicate-without-password = A member of this organisation already has an account with your email address or ID. If that's you, the provider now knows you by a new ID. On a computer where you're still signed in, link your account in Settings → Team, under Single sign-on. Or ask an owner to remove the old member and invite you.
 # $why (String)
 invitation-unchecked = Your email address couldn't be checked against your invitation. { $why }
 # $claim (String)

@@ -371,6 +371,7 @@ change-of-hold = Hold
 change-of-reject = Rejection
 change-of-override = Chain override
 change-of-withdraw-review = Withdrawn decision
+change-of-assign-persona = Persona assignment
 change-of-recount = Approvals recounted
 change-of-sign-off-automation = Rule
 change-of-start-series = Recurring post
@@ -426,7 +427,6 @@ said-again = Sent again
 
 ## On other screens
 
-settings-shared = These are your personal settings. They apply to all your workspaces, including this one.
 no-accounts-role = Only owners and administrators can connect and remove this organisation’s accounts.
 no-personas-role = Only owners and administrators can edit this organisation’s personas.
 own-profile-open = Open your personal workspace

@@ -8,7 +8,6 @@ nothing-rising = Nothing is far above its usual level right now.
 not-checked = No source has been read yet.
 no-fit = Matches none of your audiences’ topics.
 audience = Audience
-all-audiences = All audiences
 drafted = Draft created.
 sources = Sources
 paused = Paused

@@ -17,5 +17,3 @@ example-count =
         [one] { $count } post
        *[other] { $count } posts
     }
-audiences = Saved audiences
-manage = Manage audiences

@@ -61,7 +61,6 @@ limit = Límite mensual de tokens
 limit-hint = Al llegar a esta cifra, el asistente se detiene hasta el mes siguiente. 0 significa sin límite.
 limit-invalid = Escribe un número entero.
 used = Usados este mes: { $tokens }
-save = Guardar
 saved = Guardado.
 local-only = Solo modelos locales
 local-only-hint = Ningún texto de este espacio de trabajo va a un modelo fuera del dispositivo. En una organización, se aplica a todos los miembros.

@@ -8,29 +8,6 @@ earlier = Anterior
 later = Siguiente
 filter = Filtrar por texto
 all-personas = Todas las identidades
-all-accounts = Todas las cuentas
-all-states = Todos los estados
-all-labels = Todas las etiquetas
-labels-n =
-    { $count ->
-        [one] { $count } etiqueta
-       *[other] { $count } etiquetas
-    }
-personas-n =
-    { $count ->
-        [one] { $count } identidad
-       *[other] { $count } identidades
-    }
-accounts-n =
-    { $count ->
-        [one] { $count } cuenta
-       *[other] { $count } cuentas
-    }
-states-n =
-    { $count ->
-        [one] { $count } estado
-       *[other] { $count } estados
-    }
 clear = Borrar
 clear-filter = Borrar filtros
 count =
@@ -131,12 +108,6 @@ days-later =
     { $count ->
         [one] { $count } día después
        *[other] { $count } días después
-    }
-all-audiences = Todas las audiencias
-audience-count =
-    { $count ->
-        [one] { $count } audiencia
-       *[other] { $count } audiencias
     }
 move-earlier = Adelantar 15 minutos la publicación seleccionada
 move-later = Retrasar 15 minutos la publicación seleccionada

@@ -45,3 +45,5 @@ post-counts =
         [one] { $published } publicada, { $planned } por publicar
        *[other] { $published } publicadas, { $planned } por publicar
     }
+none-yet = Aún no hay campañas
+none-yet-text = Una campaña agrupa publicaciones y suma sus resultados.

@@ -10,7 +10,7 @@ login-expires =
     }
 signed-out = { $name } ya no acepta las credenciales. Reconecta la cuenta. Tus publicaciones programadas se conservan.
 unreachable = No se pudo conectar con { $name }. Revisa tu conexión a internet y repite la prueba.
-blocked = Sendoff no se conecta a este servidor. Si es tuyo, permítelo en Ajustes.
+blocked = Sendoff no se conecta a este servidor. Si es tuyo, permítelo en Ajustes > Avanzado.
 refused = { $name } rechazó la solicitud. Corrige el problema que indica y repite la prueba.
 
 not-inspected = { $name } no respondió a la consulta de permisos y cuota. Repite la prueba más tarde.
@@ -29,7 +29,7 @@ cannot-reply = Los hilos y los primeros comentarios pueden fallar.
 cannot-measure = Algunas métricas no se pueden recopilar.
 cannot-delete = Sendoff no puede retirar publicaciones.
 
-sandbox = Esta cuenta usa el entorno de pruebas de { $name }, así que solo tú ves sus publicaciones. Cuando tu app tenga acceso estándar, restablece la dirección de la API en Ajustes y reconecta la cuenta.
+sandbox = Esta cuenta usa el entorno de pruebas de { $name }, así que solo tú ves sus publicaciones. Cuando tu app tenga acceso estándar, restablece la dirección de la API en Ajustes > Avanzado y reconecta la cuenta.
 drafts-only = Los videos llegan como borradores a tu bandeja de { $name }, y los publicas allí.
 needs-live = { $name } no indica el modo de tu app. Comprueba en la consola de desarrolladores que sea «Live». Si no, solo verán tus publicaciones quienes tengan un rol en la app.
 needs-audit = { $name } no indica si tu app pasó la auditoría. Hasta entonces no se puede publicar en abierto, así que envía los videos a tu bandeja como borradores.
@@ -48,7 +48,7 @@ takes-no-posts = { $name } no acepta publicaciones de esta cuenta por ahora. Rev
 
 takes-no-videos = { $name } no acepta videos de esta cuenta por ahora. Verifica su correo o inténtalo mañana.
 bucket-works = Tu bucket guardó y sirvió un archivo de prueba. { $name } descarga de ahí las imágenes y los videos, así que debe ser accesible desde internet.
-bucket-not-public = Tu bucket funciona desde este dispositivo, pero { $name } necesita una dirección https pública. Cambia el endpoint en Ajustes.
-bucket-failed = Tu bucket no pasó la prueba, así que las publicaciones con imágenes o videos fallarán. Revísalo en Ajustes.
-team-server = { $name } descarga las imágenes y los videos de { $server }. Asegúrate de que sea accesible desde internet o añade un bucket S3 en Ajustes.
-no-media-host = Las publicaciones con imágenes o videos fallarán porque { $name } los descarga de una dirección pública. Añade un bucket S3 en Ajustes.
+bucket-not-public = Tu bucket funciona desde este dispositivo, pero { $name } necesita una dirección https pública. Cambia el endpoint en Ajustes > Avanzado.
+bucket-failed = Tu bucket no pasó la prueba, así que las publicaciones con imágenes o videos fallarán. Revísalo en Ajustes > Avanzado.
+team-server = { $name } descarga las imágenes y los videos de { $server }. Asegúrate de que sea accesible desde internet o añade un bucket S3 en Ajustes > Avanzado.
+no-media-host = Las publicaciones con imágenes o videos fallarán porque { $name } los descarga de una dirección pública. Añade un bucket S3 en Ajustes > Avanzado.

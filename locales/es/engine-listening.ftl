@@ -4,6 +4,6 @@ login-refused = Reconecta tu cuenta de { $network } para permitir las búsquedas
 hashtag-only = En { $network } solo se buscó el hashtag. Reconecta tu cuenta para buscar también texto.
 not-public = Esta cuenta solo se ve con la sesión iniciada. Conecta o reconecta una cuenta de su servidor.
 not-found = No se encontró esta cuenta. Quítala y pega el enlace a su perfil.
-blocked = Sendoff no se conecta a este servidor. Si es tuyo, permítelo en Ajustes.
+blocked = Sendoff no se conecta a este servidor. Si es tuyo, permítelo en Ajustes > Avanzado.
 rate-limited = En pausa para respetar el límite de solicitudes de { $network }. Inténtalo en unos minutos.
 failed = No se pudo consultar { $network }. Se conservan los resultados anteriores.

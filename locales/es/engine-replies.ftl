@@ -3,7 +3,6 @@ message-deleted = El mensaje ya no existe, así que no se puede responder.
 window-closed = Venció el plazo de { $network } para responder. Podrás hacerlo aquí cuando esta persona vuelva a escribir.
 view-only = Puedes leer esta conversación, pero no responder.
 mentions-outsider = Si mencionas a @{ $name }, podrá leer esta respuesta privada. Quita la @ para enviarla.
-images-shared = Las imágenes se guardan en la biblioteca, donde todos los miembros pueden verlas.
 generated-needs-approval = { $network } debe aprobar tu app para que publique respuestas escritas por IA.
 answered-first = Otra persona respondió antes, así que tu respuesta no se envió.
 refused-by-server = El servidor de tu equipo rechazó esta respuesta, así que no se envió.

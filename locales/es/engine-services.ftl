@@ -1,7 +1,7 @@
 wrong-key = { $service } no aceptó esta clave de API. Vuelve a copiarla y comprueba que no haya caducado y que tu plan esté activo.
 unreachable = { $service } no responde. Revisa tu conexión y la URL, si indicaste una, e inténtalo de nuevo.
 out-of-quota = Esta clave agotó su cuota de solicitudes en { $service }. Inténtalo más tarde.
-blocked = No es una URL https pública. Si alojas { $service } por tu cuenta, permítelo como servidor privado en Ajustes.
+blocked = No es una URL https pública. Si alojas { $service } por tu cuenta, permítelo como servidor privado en Ajustes > Avanzado.
 wrong-url = No se encontró { $service } en esta URL. Escribe la que abres en el navegador.
 choose-one = Elige un solo canal para esta cuenta.
 choose-listed = Elige entre los canales que { $service } muestra para esta clave.
@@ -15,7 +15,7 @@ not-carried =
     }
 login-elsewhere = Las credenciales de esta cuenta están en el dispositivo de otro miembro. Haz el cambio allí.
 still-sending = Se está enviando una publicación a esta cuenta. Espera a que salga antes de cambiar.
-no-media-host = { $service } descarga los archivos de una URL pública. Añade un bucket S3 en Ajustes o usa un servidor de equipo con dirección https.
+no-media-host = { $service } descarga los archivos de una URL pública. Añade un bucket S3 en Ajustes > Avanzado o usa un servidor de equipo con dirección https.
 cannot-delete = { $service } no puede eliminar lo ya publicado. Elimina esta publicación en { $network }.
 accepted = { $service } aceptó la publicación y aún no la ha enviado.
 key-needed = Introduce tu clave de API de { $service }.

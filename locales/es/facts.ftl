@@ -1,7 +1,5 @@
 title = Datos clave
 go-to = Ir a Datos clave
-no-persona = Crea primero una identidad
-no-persona-text = Los datos clave pertenecen a una identidad, y sus publicaciones se contrastan con ellos.
 empty = Aún no hay datos clave
 empty-text = Añade tus precios, horarios y fechas. Sendoff te avisa si una publicación los contradice, y el asistente los usa en los borradores.
 read-only = Tu rol no permite cambiar los datos clave.

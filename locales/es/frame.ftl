@@ -7,11 +7,6 @@ calendar = Calendario
 accounts = Cuentas
 personas = Identidades
 settings = Ajustes
-open-posts =
-    { $count ->
-        [one] { $count } publicación pendiente
-       *[other] { $count } publicaciones pendientes
-    }
 collapse = Contraer barra lateral
 expand = Expandir barra lateral
 
@@ -246,6 +241,7 @@ change-fit-media =
         [true] ajustar la imagen
        *[false] ajustar la imagen «{ $subject }»
     }
+change-assign-persona = cambiar la asignación
 change-edit-media =
     { $count ->
         [one] organizar { $count } archivo
@@ -421,8 +417,5 @@ key-delete = Supr
 you = Tú
 date-format = Usa el formato { $example }
 save = Guardar
-group-content = Contenido
-group-workspace = Espacio de trabajo
-by-persona = Por identidad
 shortcuts-search = Buscar por acción o tecla
 shortcuts-nothing = Ningún atajo coincide. La paleta de comandos incluye también los que no tienen atajo.

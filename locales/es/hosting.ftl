@@ -1,6 +1,5 @@
-title = Archivos para Instagram y Threads
 section = Archivos públicos
-what = Estas redes descargan las imágenes y los videos de una URL pública. Sendoff puede usar el servidor de tu equipo o tu propio bucket S3. El bucket sigue siendo privado y cada archivo se elimina una vez descargado.
+what = Instagram y Threads descargan los archivos de una URL pública. Sendoff puede usar tu bucket S3, que sigue siendo privado, y borra cada archivo después.
 uses-server = Los archivos se sirven desde { $server }.
 uses-bucket = Los archivos van al bucket { $name } en { $endpoint }.
 add = Añadir un bucket

@@ -16,7 +16,7 @@ facebook-go-live = Indica la URL de una política de privacidad en «App setting
 facebook-copy-keys = Copia las dos claves de «App settings > Basic» en los campos de abajo.
 
 instagram-summary = Cuentas profesionales. Con Buffer, Postiz o tu propia app.
-instagram-needs = Instagram descarga cada imagen de internet, así que primero necesitas almacenamiento en línea: un bucket S3 (Ajustes → Archivos públicos) o un servidor de equipo. También necesitas una cuenta de empresa o de creador y una cuenta gratuita de desarrollador de Meta.
+instagram-needs = Instagram descarga cada imagen de internet, así que primero necesitas almacenamiento en línea: un bucket S3 (Ajustes > Avanzado) o un servidor de equipo. También necesitas una cuenta de empresa o de creador y una cuenta gratuita de desarrollador de Meta.
 instagram-create-app = Crea una app con el caso de uso de Instagram.
 instagram-permissions = En «Permissions and features», añade todos los permisos de abajo.
 instagram-tester = En «App roles», añade tu cuenta como «Instagram Tester». Acepta la invitación en la configuración de Instagram, en «Apps y sitios web».
@@ -55,7 +55,7 @@ telegram-add-bot = Añade el bot a tu canal como administrador con permiso para 
 telegram-limits = Los bots no pueden leer un canal. Sendoff muestra los suscriptores, pero no las vistas, y te consulta si se pierde la respuesta de Telegram.
 
 threads-summary = Con Buffer, Postiz o tu propia app.
-threads-needs = Necesitas una cuenta gratuita de desarrollador de Meta y un servidor de equipo o un sitio web propio. Las imágenes y los videos requieren ese servidor o un bucket S3 (Ajustes → Archivos públicos).
+threads-needs = Necesitas una cuenta gratuita de desarrollador de Meta y un servidor de equipo o un sitio web propio. Las imágenes y los videos requieren ese servidor o un bucket S3 (Ajustes > Avanzado).
 threads-create-app = Crea una app con el caso de uso «Access the Threads API».
 threads-permissions = En «Permissions and features», añade todos los permisos de abajo.
 threads-tester = En «App roles», añade tu cuenta como «Threads Tester». Acepta la invitación en la configuración de Threads, en «Permisos de sitios web».

@@ -1,12 +1,7 @@
-count =
-    { $count ->
-        [one] { $count } identidad
-       *[other] { $count } identidades
-    }
 add = Nueva identidad
 new-persona = Nueva identidad
 empty-title = Añade tu primera identidad
-empty-text = Una identidad es una voz con una audiencia y un grupo de cuentas. Elígela en una publicación para seleccionar sus cuentas y ver su guía de voz.
+empty-text = Una identidad es un cliente, una marca o una persona para quien publicas, con sus cuentas, voz, datos y logo.
 line =
     { $accounts ->
         [0]
@@ -40,7 +35,7 @@ voice = Voz
 voice-hint = Cómo habla esta identidad. Aparece junto a cada una de sus publicaciones.
 voice-example = Cálida y breve. Dice «nosotros». Nunca grita, sin exclamaciones, un emoji como mucho.
 audience = A quién se dirige
-audience-hint = Con tus palabras. Para seguir temas y tendencias, elige además una audiencia guardada.
+audience-hint = Con tus palabras. Para seguir temas y tendencias, añade además una en Audiencias.
 audience-example = Vecinos y visitantes de fin de semana que aprecian el buen pan.
 accounts = Cuentas
 accounts-hint = Al elegir la identidad en una publicación se seleccionan estas cuentas.
@@ -57,3 +52,42 @@ delete-named = Eliminar «{ $name }»
 fault-name = Escribe un nombre para guardar esta identidad.
 fault-long-name = Usa 80 caracteres como máximo.
 fault-long = Usa 8000 caracteres como máximo.
+accounts-and-voice = Cuentas y voz
+no-accounts = Esta identidad aún no tiene cuentas
+choose-accounts = Elegir entre las cuentas conectadas
+not-joined = La cuenta está conectada, pero no se pudo añadir a esta identidad.
+unassigned = Aún no tienes una identidad
+unassigned-text = Pide a un propietario o administrador que te asigne una. Hasta entonces, solo ves lo compartido con todos.
+go-to-queues = Identidad: Colas
+go-to-brand = Identidad: Marca (logo, colores, fuente)
+go-to-shared = Compartido con todas las identidades
+brand = Marca
+brand-hint = Los informes de esta identidad usan su marca.
+brand-saved = Marca guardada
+workspace-brand = Tu nombre, logo y color, para los informes generales.
+logo-hint = Usa un PNG, JPEG o WebP de hasta 2 MB.
+colours = Colores
+colours-hint = El primero es el color principal y el segundo, el de acento.
+colour-number = Color { $number }
+colour-wrong = No se guardó. Escribe un código hexadecimal como #2b55d9.
+add-colour = Añadir un color
+font = Fuente
+font-hint = Un equipo sin esta fuente usa la predeterminada.
+default-font = Predeterminada (Inter)
+shared = Compartido
+shared-alone = Lo que no pertenece a ninguna identidad se comparte entre todas.
+shared-in-team = Todos los miembros ven lo que no pertenece a ninguna identidad.
+always-shared-alone = Las columnas del tablero y los plugins siempre se comparten.
+always-shared-in-team = Los miembros, los roles, las cadenas de aprobación, las columnas del tablero y los plugins siempre se comparten.
+nothing-shared = No hay contenido compartido
+shared-files = Archivos
+shared-notes = Notas del calendario
+shared-sources = Búsquedas, competidores y fuentes de tendencias
+shared-other = Otros
+untitled = Sin título
+select-all = Seleccionar todo
+assign = Asignar a
+assigned = Asignado a { $name }
+assign-accounts = Para asignar una, selecciónala en Cuentas y voz.
+assign-by-editing = Para asignar un elemento, edítalo y elige una identidad.
+first-shown = Se muestran los primeros { $count }.

@@ -287,6 +287,7 @@ change-of-hold = Retención
 change-of-reject = Rechazo
 change-of-override = Aprobación forzada
 change-of-withdraw-review = Decisión retirada
+change-of-assign-persona = Asignación
 change-of-recount = Recuento de aprobaciones
 change-of-sign-off-automation = Regla
 change-of-start-series = Publicación recurrente
@@ -337,7 +338,6 @@ unsent-what = Estos cambios no se habían sincronizado cuando dejaron de ser mie
 said-discarded = Descartado
 said-again = Reenviado
 
-settings-shared = Estos son tus ajustes personales. Se aplican a todos tus espacios de trabajo, incluido este.
 no-accounts-role = Solo los propietarios y administradores pueden conectar y quitar cuentas de esta organización.
 no-personas-role = Solo los propietarios y administradores pueden editar las identidades de esta organización.
 own-profile-open = Abrir tu espacio personal

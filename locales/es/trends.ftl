@@ -8,7 +8,6 @@ nothing-rising = Ahora nada está muy por encima de su nivel habitual.
 not-checked = Aún no se ha leído ninguna fuente.
 no-fit = No coincide con los temas de tus audiencias.
 audience = Audiencia
-all-audiences = Todas las audiencias
 drafted = Borrador creado.
 sources = Fuentes
 paused = En pausa

@@ -15,5 +15,3 @@ example-count =
         [one] { $count } publicación
        *[other] { $count } publicaciones
     }
-audiences = Audiencias guardadas
-manage = Gestionar audiencias

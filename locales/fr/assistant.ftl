@@ -61,7 +61,6 @@ limit = Limite mensuelle de tokens
 limit-hint = À ce seuil, l’assistant s’arrête jusqu’au mois suivant. 0 : aucune limite.
 limit-invalid = Saisissez un nombre entier.
 used = Consommation du mois : { $tokens }
-save = Enregistrer
 saved = Enregistré.
 local-only = Modèles locaux uniquement
 local-only-hint = Aucun texte de cet espace n’est envoyé à un modèle extérieur à l’ordinateur. Dans une organisation, cela vaut pour tous les membres.

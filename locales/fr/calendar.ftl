@@ -8,29 +8,6 @@ earlier = Précédent
 later = Suivant
 filter = Filtrer
 all-personas = Tout persona
-all-accounts = Tout compte
-all-states = Tout statut
-all-labels = Toute étiquette
-labels-n =
-    { $count ->
-        [one] { $count } étiquette
-       *[other] { $count } étiquettes
-    }
-personas-n =
-    { $count ->
-        [one] { $count } persona
-       *[other] { $count } personas
-    }
-accounts-n =
-    { $count ->
-        [one] { $count } compte
-       *[other] { $count } comptes
-    }
-states-n =
-    { $count ->
-        [one] { $count } statut
-       *[other] { $count } statuts
-    }
 clear = Effacer
 clear-filter = Effacer les filtres
 count =
@@ -131,12 +108,6 @@ days-later =
     { $count ->
         [one] { $count } jour plus tard
        *[other] { $count } jours plus tard
-    }
-all-audiences = Toute audience
-audience-count =
-    { $count ->
-        [one] { $count } audience
-       *[other] { $count } audiences
     }
 move-earlier = Avancer le post sélectionné de 15 minutes
 move-later = Reporter le post sélectionné de 15 minutes

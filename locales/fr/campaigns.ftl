@@ -41,3 +41,5 @@ post-counts =
         [one] { $published } post publié, { $planned } à venir
        *[other] { $published } posts publiés, { $planned } à venir
     }
+none-yet = Pas encore de campagne
+none-yet-text = Une campagne regroupe des posts et additionne leurs résultats.

@@ -4,6 +4,6 @@ login-refused = Reconnectez votre compte { $network } pour autoriser les recherc
 hashtag-only = Seul le hashtag a été recherché sur { $network }. Reconnectez votre compte pour rechercher aussi du texte.
 not-public = Seuls les utilisateurs connectés voient ce compte. Connectez ou reconnectez un compte de son serveur.
 not-found = Ce compte est introuvable. Retirez-le et collez le lien de son profil.
-blocked = Sendoff ne se connecte pas à ce serveur. Si c’est le vôtre, autorisez-le dans les paramètres.
+blocked = Sendoff ne se connecte pas à ce serveur. Si c’est le vôtre, autorisez-le dans Paramètres > Avancé.
 rate-limited = En pause pour respecter la limite de requêtes sur { $network }. Réessayez dans quelques minutes.
 failed = Impossible d’interroger { $network }. Les résultats précédents sont conservés.

@@ -3,7 +3,6 @@ message-deleted = Le message n’existe plus : impossible d’y répondre.
 window-closed = Le délai de réponse sur { $network } est écoulé. Vous pourrez répondre ici au prochain message de cette personne.
 view-only = Vous pouvez lire cette conversation, mais pas y répondre.
 mentions-outsider = Mentionner @{ $name } lui permettrait de lire cette réponse privée. Retirez le @ pour l’envoyer.
-images-shared = Les images sont stockées dans la médiathèque, visible par tous les membres.
 generated-needs-approval = { $network } doit approuver votre application avant qu’elle publie des réponses rédigées par IA.
 answered-first = Quelqu’un a répondu avant vous : votre réponse n’a pas été envoyée.
 refused-by-server = Le serveur d’équipe a refusé cette réponse : elle n’a pas été envoyée.

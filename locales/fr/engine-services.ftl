@@ -1,7 +1,7 @@
 wrong-key = { $service } a refusé cette clé API. Copiez-la de nouveau, et vérifiez qu’elle n’a pas expiré et que votre forfait est actif.
 unreachable = { $service } ne répond pas. Vérifiez votre connexion et, le cas échéant, l’URL saisie, puis réessayez.
 out-of-quota = Cette clé a épuisé son quota de requêtes chez { $service }. Réessayez plus tard.
-blocked = Ce n’est pas une URL https publique. Si vous hébergez { $service } vous-même, autorisez ce serveur privé dans les paramètres.
+blocked = Ce n’est pas une URL https publique. Si vous hébergez { $service } vous-même, autorisez ce serveur privé dans Paramètres > Avancé.
 wrong-url = { $service } est introuvable à cette URL. Saisissez celle que vous ouvrez dans votre navigateur.
 choose-one = Choisissez un seul canal pour ce compte.
 choose-listed = Choisissez parmi les canaux proposés par { $service } pour cette clé.
@@ -15,7 +15,7 @@ not-carried =
     }
 login-elsewhere = Les identifiants de ce compte sont sur l’ordinateur d’un collègue. Faites-y le changement.
 still-sending = Un post est en cours d’envoi sur ce compte. Attendez sa publication pour changer de mode.
-no-media-host = { $service } récupère les fichiers à une URL publique. Ajoutez un bucket S3 dans les paramètres ou utilisez un serveur d’équipe en https.
+no-media-host = { $service } récupère les fichiers à une URL publique. Ajoutez un bucket S3 dans Paramètres > Avancé ou utilisez un serveur d’équipe en https.
 cannot-delete = { $service } ne peut pas supprimer les posts publiés. Supprimez celui-ci sur { $network }.
 accepted = { $service } a accepté le post, mais ne l’a pas encore publié.
 key-needed = Saisissez votre clé API { $service }.

@@ -1,7 +1,5 @@
 title = Faits
 go-to = Aller aux faits
-no-persona = Créez d’abord un persona
-no-persona-text = Les faits sont liés à un persona et servent à vérifier ses posts.
 empty = Aucun fait
 empty-text = Ajoutez vos prix, horaires et dates. Sendoff vous prévient si un post les contredit, et l’assistant s’en sert pour rédiger.
 read-only = Votre rôle ne permet pas de modifier les faits.

@@ -7,11 +7,6 @@ calendar = Calendrier
 accounts = Comptes
 personas = Personas
 settings = Paramètres
-open-posts =
-    { $count ->
-        [one] { $count } post en cours
-       *[other] { $count } posts en cours
-    }
 collapse = Réduire la barre latérale
 expand = Déployer la barre latérale
 saved-here = Tout est enregistré sur cet ordinateur
@@ -241,6 +236,7 @@ change-fit-media =
         [true] redimensionnement de l’image
        *[false] redimensionnement de l’image « { $subject } »
     }
+change-assign-persona = changement de persona
 change-edit-media =
     { $count ->
         [one] classement de { $count } fichier
@@ -416,8 +412,5 @@ key-delete = Suppr
 you = Vous
 date-format = Utilisez le format { $example }
 save = Enregistrer
-group-content = Contenu
-group-workspace = Espace de travail
-by-persona = Posts par persona
 shortcuts-search = Rechercher une action ou une touche
 shortcuts-nothing = Aucun raccourci trouvé. La palette propose aussi des commandes sans raccourci.

@@ -1,6 +1,5 @@
-title = Fichiers pour Instagram et Threads
 section = Fichiers publics
-what = Ces réseaux récupèrent les images et vidéos à une URL publique. Sendoff peut utiliser votre serveur d’équipe ou votre bucket S3. Le bucket reste privé, et chaque fichier est supprimé une fois récupéré.
+what = Instagram et Threads téléchargent les fichiers depuis une URL publique. Sendoff peut utiliser votre bucket S3, qui reste privé, puis supprime chaque fichier.
 uses-server = Les fichiers sont hébergés par { $server }.
 uses-bucket = Les fichiers vont dans le bucket { $name } sur { $endpoint }.
 add = Ajouter un bucket

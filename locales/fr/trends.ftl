@@ -8,7 +8,6 @@ nothing-rising = Rien ne dépasse nettement son niveau habituel.
 not-checked = Aucune source n’a encore été lue.
 no-fit = Ne correspond à aucun sujet de vos audiences.
 audience = Audience
-all-audiences = Toutes les audiences
 drafted = Brouillon créé.
 sources = Sources
 paused = En pause

@@ -15,5 +15,3 @@ example-count =
         [one] { $count } post
        *[other] { $count } posts
     }
-audiences = Audiences enregistrées
-manage = Gérer les audiences

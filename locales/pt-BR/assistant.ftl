@@ -61,7 +61,6 @@ limit = Limite mensal de tokens
 limit-hint = Ao atingir este número, o assistente para até o mês seguinte. 0 significa sem limite.
 limit-invalid = Informe um número inteiro.
 used = { $tokens } usados neste mês
-save = Salvar
 saved = Salvo.
 local-only = Só modelos locais
 local-only-hint = Nenhum texto deste espaço de trabalho vai para modelos fora do computador. Em uma organização, vale para todos os membros.

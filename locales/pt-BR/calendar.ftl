@@ -8,25 +8,6 @@ earlier = Anterior
 later = Seguinte
 filter = Filtrar por texto
 all-personas = Todas as personas
-all-accounts = Todas as contas
-all-states = Todos os status
-all-labels = Todas as etiquetas
-labels-n =
-    { $count ->
-        [1] { $count } etiqueta
-       *[other] { $count } etiquetas
-    }
-personas-n =
-    { $count ->
-        [1] { $count } persona
-       *[other] { $count } personas
-    }
-accounts-n =
-    { $count ->
-        [1] { $count } conta
-       *[other] { $count } contas
-    }
-states-n = { $count } status
 clear = Limpar
 clear-filter = Limpar filtros
 count =
@@ -127,12 +108,6 @@ days-later =
     { $count ->
         [1] { $count } dia depois
        *[other] { $count } dias depois
-    }
-all-audiences = Todos os públicos
-audience-count =
-    { $count ->
-        [1] { $count } público
-       *[other] { $count } públicos
     }
 move-earlier = Antecipar o post selecionado em 15 minutos
 move-later = Adiar o post selecionado em 15 minutos

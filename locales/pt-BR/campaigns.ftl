@@ -45,3 +45,5 @@ post-counts =
         [1] { $published } post publicado, { $planned } a publicar
        *[other] { $published } posts publicados, { $planned } a publicar
     }
+none-yet = Ainda não há campanhas
+none-yet-text = Uma campanha agrupa posts e soma seus resultados.

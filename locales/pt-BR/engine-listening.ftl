@@ -4,6 +4,6 @@ login-refused = Reconecte sua conta do { $network } para permitir buscas.
 hashtag-only = Só a hashtag foi buscada no { $network }. Reconecte sua conta para buscar também por texto.
 not-public = Só quem fez login pode ver esta conta. Conecte ou reconecte uma conta no servidor dela.
 not-found = Conta não encontrada. Remova-a e cole o link do perfil.
-blocked = O Sendoff não se conecta a este servidor. Se ele for seu, permita-o em Configurações.
+blocked = O Sendoff não se conecta a este servidor. Se ele for seu, permita-o em Configurações > Avançado.
 rate-limited = Em pausa para respeitar o limite de solicitações do { $network }. Tente de novo em alguns minutos.
 failed = Não foi possível consultar o { $network }. Os resultados anteriores foram mantidos.

@@ -3,7 +3,6 @@ message-deleted = A mensagem não existe mais, então não pode ser respondida.
 window-closed = O prazo de resposta do { $network } acabou. Você poderá responder aqui quando a pessoa escrever de novo.
 view-only = Você pode ler esta conversa, mas não responder.
 mentions-outsider = Com a menção, @{ $name } poderia ler esta resposta privada. Remova o @ para enviar.
-images-shared = As imagens ficam na biblioteca, onde todos os membros podem vê-las.
 generated-needs-approval = O { $network } precisa aprovar seu app para que ele publique respostas escritas por IA.
 answered-first = Outra pessoa respondeu antes, então sua resposta não foi enviada.
 refused-by-server = O servidor da equipe recusou esta resposta, então ela não foi enviada.

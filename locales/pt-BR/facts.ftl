@@ -1,7 +1,5 @@
 title = Fatos
 go-to = Ir para Fatos
-no-persona = Crie uma persona primeiro
-no-persona-text = Os fatos pertencem a uma persona e servem para conferir os posts dela.
 empty = Nenhum fato ainda
 empty-text = Adicione preços, horários de funcionamento e datas. O Sendoff avisa quando um post os contradiz, e o assistente os usa nos rascunhos.
 read-only = Sua função não permite alterar fatos.

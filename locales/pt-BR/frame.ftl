@@ -7,11 +7,6 @@ calendar = Calendário
 accounts = Contas
 personas = Personas
 settings = Configurações
-open-posts =
-    { $count ->
-        [1] { $count } post em aberto
-       *[other] { $count } posts em aberto
-    }
 collapse = Recolher barra lateral
 expand = Expandir barra lateral
 saved-here = Tudo salvo neste computador
@@ -241,6 +236,7 @@ change-fit-media =
         [true] redimensionar a imagem
        *[false] redimensionar a imagem “{ $subject }”
     }
+change-assign-persona = alterar a atribuição de persona
 change-edit-media =
     { $count ->
         [1] organizar { $count } arquivo
@@ -416,8 +412,5 @@ key-delete = Del
 you = Você
 date-format = Use o formato { $example }
 save = Salvar
-group-content = Conteúdo
-group-workspace = Espaço de trabalho
-by-persona = Posts por persona
 shortcuts-search = Buscar por ação ou tecla
 shortcuts-nothing = Nenhum atalho encontrado. A paleta de comandos também tem comandos sem atalho.

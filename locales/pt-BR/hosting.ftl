@@ -1,6 +1,5 @@
-title = Arquivos para Instagram e Threads
 section = Arquivos públicos
-what = Estas redes baixam imagens e vídeos de uma URL pública. O Sendoff pode usar o servidor da equipe ou um bucket S3 seu. O bucket continua privado, e cada arquivo é excluído depois de baixado.
+what = O Instagram e o Threads baixam arquivos de uma URL pública. O Sendoff pode usar seu bucket S3, que continua privado, e exclui cada arquivo depois.
 uses-server = Os arquivos são fornecidos por { $server }.
 uses-bucket = Os arquivos vão para o bucket { $name } em { $endpoint }.
 add = Adicionar bucket

@@ -1,12 +1,7 @@
-count =
-    { $count ->
-        [1] { $count } persona
-       *[other] { $count } personas
-    }
 add = Nova persona
 new-persona = Nova persona
 empty-title = Adicione sua primeira persona
-empty-text = Uma persona reúne um tom de voz, um público e um conjunto de contas. Escolha uma no post para selecionar as contas e ver o guia de tom de voz.
+empty-text = Uma persona é um cliente, uma marca ou uma pessoa para quem você publica, com contas, tom de voz, fatos e logo próprios.
 line =
     { $posts ->
         [0]
@@ -40,7 +35,7 @@ voice = Tom de voz
 voice-hint = Como esta persona fala. Aparece ao lado de cada post dela.
 voice-example = Acolhedor e direto. Diz “a gente”. Nunca grita, sem exclamações, no máximo um emoji.
 audience = Com quem ela fala
-audience-hint = Com suas palavras. Para acompanhar assuntos e tendências, escolha também um público salvo.
+audience-hint = Com suas palavras. Para acompanhar assuntos e tendências, adicione também um em Públicos.
 audience-example = Vizinhos e visitantes de fim de semana que gostam de um bom pão.
 accounts = Contas
 accounts-hint = Ao escolher a persona em um post, estas contas são selecionadas.
@@ -57,3 +52,42 @@ delete-named = Excluir “{ $name }”
 fault-name = Informe um nome para salvar a persona.
 fault-long-name = Use até 80 caracteres.
 fault-long = Use até 8.000 caracteres.
+accounts-and-voice = Contas e tom de voz
+no-accounts = Esta persona ainda não tem contas
+choose-accounts = Escolher entre as contas conectadas
+not-joined = A conta foi conectada, mas não pôde ser adicionada a esta persona.
+unassigned = Você ainda não tem uma persona
+unassigned-text = Peça a um proprietário ou administrador que atribua uma a você. Até lá, você só vê o que é compartilhado com todos.
+go-to-queues = Persona: Filas
+go-to-brand = Persona: Marca (logo, cores, fonte)
+go-to-shared = Compartilhado com todas as personas
+brand = Marca
+brand-hint = Os relatórios desta persona usam a marca dela.
+brand-saved = Marca salva
+workspace-brand = Seu nome, logo e cor, para os relatórios gerais.
+logo-hint = Use um PNG, JPEG ou WebP de até 2 MB.
+colours = Cores
+colours-hint = A primeira é a cor principal, e a segunda, a de destaque.
+colour-number = Cor { $number }
+colour-wrong = Não foi salvo. Digite um código hexadecimal como #2b55d9.
+add-colour = Adicionar cor
+font = Fonte
+font-hint = Um computador sem esta fonte usa a padrão.
+default-font = Padrão (Inter)
+shared = Compartilhado
+shared-alone = O que não pertence a nenhuma persona é compartilhado por todas.
+shared-in-team = Todos os membros veem o que não pertence a nenhuma persona.
+always-shared-alone = As colunas do quadro e os plug-ins são sempre compartilhados.
+always-shared-in-team = Membros, funções, fluxos de aprovação, colunas do quadro e plug-ins são sempre compartilhados.
+nothing-shared = Nenhum conteúdo compartilhado
+shared-files = Arquivos
+shared-notes = Notas do calendário
+shared-sources = Buscas, concorrentes e fontes de tendências
+shared-other = Outros
+untitled = Sem título
+select-all = Selecionar tudo
+assign = Atribuir a
+assigned = Atribuído a { $name }
+assign-accounts = Para atribuir uma, selecione-a em Contas e tom de voz.
+assign-by-editing = Para atribuir um item, edite-o e escolha uma persona.
+first-shown = Mostrando os primeiros { $count }.

@@ -8,7 +8,6 @@ nothing-rising = Nada está muito acima do normal no momento.
 not-checked = Nenhuma fonte foi lida ainda.
 no-fit = Não combina com os assuntos dos seus públicos.
 audience = Público
-all-audiences = Todos os públicos
 drafted = Rascunho criado.
 sources = Fontes
 paused = Pausada

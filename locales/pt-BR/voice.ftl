@@ -15,5 +15,3 @@ example-count =
         [1] { $count } post
        *[other] { $count } posts
     }
-audiences = Públicos salvos
-manage = Gerenciar públicos

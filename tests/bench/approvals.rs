@@ -76,6 +76,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         deleted: false,
         created_at: Timestamp::UNIX_EPOCH,
         updated_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     };
     let people: Vec<Member> = (0..PEOPLE).map(|number| member(person(number))).collect();
     let members: BTreeMap<PersonId, &Member> = people.iter().map(|member| (member.person, member)).collect();

@@ -16,7 +16,7 @@ use crate::ada;
 
 /// A debug build under load takes its time; a command that waits for somebody takes longer.
 const SOON: Duration = Duration::from_secs(3);
-const NOBODY: &str = "01234567-89ab-7def-8123-456789abcdef";
+pub const NOBODY: &str = "01234567-89ab-7def-8123-456789abcdef";
 
 struct Scene {
     laptop: Inside,
@@ -68,6 +68,13 @@ impl Scene {
         }
         found
     }
+}
+
+/// A valid request for every command, in which every id is [`NOBODY`].
+pub fn valid_requests() -> Vec<(&'static str, Value)> {
+    let mut scene = Scene::new();
+    scene.post = NOBODY.to_owned();
+    scene.requests()
 }
 
 /// What no honest page sends in this place.

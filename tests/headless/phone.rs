@@ -227,6 +227,57 @@ fn a_photo_becomes_a_manual_post_and_a_message_is_answered() {
 }
 
 #[test]
+fn a_chosen_persona_is_remembered_held_and_gets_the_photo() {
+    if suite::skip_unless_full() {
+        return;
+    }
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, _ben) = bakery(&server);
+    for (name, handle, text) in
+        [("Harbour Café", "harbourcafe", "Rye is back"), ("Zenith Gym", "zenithgym", "Squats at six")]
+    {
+        let accounts = ["linkedin", "x"].map(|network| ada::add_manual(&ada, network, handle));
+        let persona = json!({ "name": name, "color": "fern", "voice": "", "audience": "", "accounts": accounts });
+        ada.ask("save_persona", json!({ "persona": null, "text": persona }));
+        let post = ada::write(&ada, &ada::content(&[text]), &accounts.each_ref().map(|id| id.as_str().unwrap()));
+        ada::schedule(&ada, &post, 86_400).unwrap();
+    }
+    ada.ask("sync_now", json!({}));
+    let Some(phone) = Phone::of(&ada) else { return };
+    let browser = &phone.browser;
+    phone.tap("Schedule");
+    phone.inspect("personas", "zenithgym");
+    phone.tap("All personas");
+    phone.inspect("persona-menu", "Harbour");
+    phone.tap("Zenith Gym");
+    phone.tap("Hold all posts for");
+    phone.inspect("persona-hold", "Squats");
+    phone.tap("Hold posts for");
+    phone.inspect("persona-held", "On hold");
+    assert!(!browser.text().contains("Rye is back"));
+    phone.tap("Inbox");
+    phone.inspect("persona-empty", "Showing only");
+
+    let folder = tempfile::tempdir().unwrap();
+    let photo = folder.path().join("terrace.png");
+    std::fs::write(&photo, testkit::picture::png(640, 480, 1)).unwrap();
+    phone.tap("Ideas");
+    browser.field("Idea").write("The terrace opens");
+    browser.find("//input[@id='photo'][not(@disabled)]").write(photo.to_str().unwrap());
+    phone.inspect("persona-idea", "Save for");
+    // the persona changes after the photo was picked
+    browser.field("Save for").write("Harbour");
+    let cafe = browser.script("return document.querySelectorAll('option')[1].value", &[]);
+    phone.tap("Save idea");
+    phone.inspect("persona-ideas", "Idea saved");
+    ada.ask("sync_now", json!({}));
+    assert_eq!(ada.ask("get_ideas", json!({}))["columns"][0]["ideas"][0]["idea"]["owners"]["personas"], json!([cafe]));
+    let library = ada.ask("list_media", json!({})).to_string();
+    assert!(library.contains(&format!("\"personas\":[{cafe}]")), "{library}");
+    phone.finish();
+}
+
+#[test]
 fn an_app_gets_its_code_from_the_consent_page() {
     if suite::skip_unless_full() {
         return;

@@ -114,10 +114,15 @@ fn the_audit_log_verifies_against_its_recorded_head() {
         verify.arg("--data").arg(release.path("server")).args(["audit", "verify"]);
         // the rules of 0.1.0 aren't kept
         verify.args((release.name != "77d8672b").then_some("--judge")).arg("--heads");
-        let heads = |lines: String| -> Vec<Value> {
-            let heads = lines.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
-            heads.map(|head| json!([head["organisation"], head["seq"], head["chain"]])).collect()
-        };
-        assert_eq!(heads(output(verify.arg(release.path("heads.jsonl"))).unwrap()), heads(release.text("heads.jsonl")));
+        let heads =
+            |lines: String| -> Vec<Value> { lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect() };
+        // it fails unless the recorded heads are in the logs; assigning records to their personas adds entries after them
+        let (now, then) =
+            (heads(output(verify.arg(release.path("heads.jsonl"))).unwrap()), heads(release.text("heads.jsonl")));
+        assert_eq!(now.len(), then.len());
+        for (now, then) in now.iter().zip(&then) {
+            assert_eq!(now["organisation"], then["organisation"]);
+            assert!(now["seq"].as_u64() > then["seq"].as_u64() || now["chain"] == then["chain"], "{now}");
+        }
     }
 }

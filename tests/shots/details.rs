@@ -10,9 +10,22 @@ const DIALOGS: [(&str, &str); 7] = [
     ("#/trends", "new-source"),
     ("#/insights", "open-report"),
     ("#/insights", "import-metrics"),
-    ("#/settings", "connect-provider"),
-    ("#/settings", "sent-prompts"),
-    ("#/settings", "backups"),
+    ("#/settings/ai", "connect-provider"),
+    ("#/settings/ai", "sent-prompts"),
+    ("#/settings/data", "backups"),
+];
+
+const PAGES: [&str; 10] = [
+    "personas/queues",
+    "personas/brand",
+    "personas/shared",
+    "settings/publishing",
+    "settings/notifications",
+    "settings/ai",
+    "settings/data",
+    "settings/security",
+    "settings/advanced",
+    "settings/about",
 ];
 
 /// Scrolls the screen to one of its pages, and returns whether it has that many.
@@ -28,7 +41,13 @@ impl Shots {
         window.command("deleted posts");
         take("trash");
         window.discard();
-        for (name, route) in [("today", "#/"), ("settings", "#/settings")] {
+        window.command("all campaigns");
+        take("campaigns");
+        window.discard();
+        for page in PAGES {
+            self.of_size(&page.replace('/', "-"), &SIZES[..1], || window.show(&format!("#/{page}"), READY));
+        }
+        for (name, route) in [("today", "#/"), ("settings-ai", "#/settings/ai")] {
             window.show(route, READY);
             for page in (1..).take_while(|page| window.script(SCROLL, &[json!(page)]) == true) {
                 take(&format!("{name}-page-{}", page + 1));

@@ -218,6 +218,7 @@ const WRITE_TOO_MUCH: &str = "document.querySelector('textarea').select(); docum
 
 fn show_the_legend(window: &Window) {
     if window.look_for("//dialog[@open]").is_none() {
+        click(window, "#calendar-more");
         window.button("Legend").click();
     }
 }
@@ -401,7 +402,7 @@ impl Shots {
         let window = &self.window;
         self.all("import", || {
             if window.look_for("//dialog[@open]").is_none() {
-                window.show("#/settings", ".bar h1");
+                window.show("#/settings/data", ".bar h1");
                 window.find("//*[@id='import']").click();
                 window.choose_file("import-file", "spring plan.csv", TABLE);
                 window.find("//dialog[@open]//button[contains(@class, 'chip')]").click();
@@ -461,7 +462,7 @@ impl Shots {
         self.all("series", || {
             if window.look_for("//dialog[@open]").is_none() {
                 window.show("#/calendar", ".bar h1");
-                window.button("Recurring posts").click();
+                window.command("all recurring");
             }
             window.see("more are added automatically");
         });

@@ -168,6 +168,8 @@ impl Look<'_> {
             "#/facts",
             "#/automations",
             "#/settings",
+            "#/settings/data",
+            "#/settings/advanced",
             "#/vault",
             "#/help",
         ] {
@@ -224,7 +226,7 @@ impl Look<'_> {
 
     fn importing(&mut self) {
         let window = self.window;
-        go(window, "Settings");
+        go(window, "Settings > Your data");
         window.find("//*[@id='import']").click();
         self.at("choosing a table");
         window.choose_file("import-file", "plan.csv", "Text,Posting Time,Tags\nRye,2099-05-04 08:00,\n,one day,\n");
@@ -260,6 +262,7 @@ impl Look<'_> {
         window.show(&format!("#/compose/{repeated}"), "textarea");
         self.at("a post of a series");
         window.show("#/calendar", ".bar h1");
+        window.find("//*[@id='calendar-more']").click();
         window.button("Recurring posts").click();
         window.see("more are added automatically");
         self.at("all recurring posts");

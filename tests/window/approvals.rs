@@ -221,7 +221,7 @@ fn makes_a_chain(ada: &Person<'_>, judge: &Judge) {
 
 /// Without a look at the window: she lets notifications say what a post says.
 fn approves_in_a_notification(ada: &Person<'_>, ben: &Ben, account: &Value) {
-    ada.window.show("#/settings", "#notify-words");
+    ada.window.show("#/settings/notifications", "#notify-words");
     ada.window.find("//*[@id='notify-words']").click();
     ada.window.press(&["g"]);
     ada.window.press(&["v"]);
@@ -305,9 +305,7 @@ fn finds_it_by_a_label(ada: &Person<'_>, ben: &Ben, post: &str) {
     window.show("#/calendar", "#calendar-filter");
     // the list, because tomorrow may be outside this month's grid
     window.press(&["3"]);
-    window.find("//button[contains(., 'All labels')]").click();
-    window.find("//*[@role='menuitemcheckbox'][contains(., 'Bread')]").click();
-    window.press(&[key::ESCAPE]);
+    window.filter(&["Label", "Bread"]);
     window.see("1 post");
     window.press(&[key::ESCAPE]);
 }

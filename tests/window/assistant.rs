@@ -8,7 +8,7 @@ use testkit::model::{Reply, ScriptedModel};
 use testkit::window::{Axe, Window, key};
 use testkit::{suite, until, until_is};
 
-use crate::desk::{Desk, PATIENCE, add_manual};
+use crate::desk::{Desk, PATIENCE, add_manual, lists_persona};
 
 const POST: &str = "We are very happy to tell you that our bakery is open again, with fresh bread for everyone.";
 const SLOW_MODEL: Duration = Duration::from_secs(180);
@@ -21,7 +21,7 @@ pub fn open_bakery(desk: &Desk, model: &ScriptedModel) -> (Window, Value) {
     let text =
         json!({ "name": "Bakery", "color": "fern", "voice": "Warm and plain", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
-    window.find("//nav//*[.='Bakery']");
+    lists_persona(&window, "Bakery");
     let persona = window.call("list_personas", &json!({}))[0]["persona"]["id"].take();
     (window, persona)
 }
@@ -64,7 +64,7 @@ fn the_assistant_can_be_tried_in_the_sample() {
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
     let (window, _) = open_bakery(&desk, &model);
     window.command("Open the sample workspace");
-    until("the sample opens", SLOW_MODEL, || window.look_for("//nav[not(.//*[.='Bakery'])]").map(drop));
+    until("the sample opens", SLOW_MODEL, || window.look_for("//*[@class='sample-banner']").map(drop));
     window.see("nothing here is real");
     window.show("#/compose", ".compose textarea");
     window.press(&[key::ALT, "j"]);
@@ -76,9 +76,9 @@ fn the_assistant_can_be_tried_in_the_sample() {
     assert_eq!(window.call("get_assistant", &json!({}))["ports"], json!([model.port]));
     window.find("//*[@id='find-models']").click();
     window.see("Now using tiny.");
+    window.find("//*[@id='ai-advanced']").click();
     window.find("//*[@id='model-ports']").write(", 70000");
     window.see("Enter up to 10 port numbers");
-    window.script("document.getElementById('settings-ai').scrollIntoView()", &[]);
     inspect(&window, "assistant-sample-settings");
 
     window.show("#/compose", ".compose textarea");
@@ -93,6 +93,7 @@ fn stream_cancel_accept_and_undo(window: &Window, program: &Path, file: &Path) {
     window.show("#/compose", ".compose textarea");
     window.press(&[key::ALT, "j"]);
     window.find("//*[@id='set-up-model']").click();
+    window.find("//*[@id='ai-advanced']").click();
     window.find("//*[@id='model-file']").write(file.to_str().unwrap());
     window.press(&[key::ENTER]);
     window.see("Now using SmolLM2-135M-Instruct.");
@@ -124,7 +125,7 @@ fn stream_cancel_accept_and_undo(window: &Window, program: &Path, file: &Path) {
 }
 
 fn choose_in_settings(window: &Window, model: &ScriptedModel) {
-    window.show("#/settings", "#find-models");
+    window.show("#/settings/ai", "#find-models");
     window.see("No model is set up");
     window.find("//*[@id='find-models']").click();
     window.see("Now using tiny.");
@@ -141,7 +142,6 @@ fn choose_in_settings(window: &Window, model: &ScriptedModel) {
     window.see("don’t rely on it for: Translate.");
     window.find("//*[@id='test-answers'][contains(., 'Passed 5 of 6')]").click();
     window.see("leaves out or changes part of the sample");
-    window.script("document.getElementById('settings-ai').scrollIntoView()", &[]);
     inspect(window, "assistant-settings");
 
     window.find("//*[@id='connect-provider']").click();

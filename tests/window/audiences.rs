@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::until;
 use testkit::window::key;
 
-use crate::desk::{Desk, PATIENCE, add_manual};
+use crate::desk::{Desk, PATIENCE, add_manual, lists_persona};
 
 #[test]
 fn compose_warns_about_wording_and_shows_the_audiences_time() {
@@ -17,7 +17,7 @@ fn compose_warns_about_wording_and_shows_the_audiences_time() {
     let account = add_manual(&window, "linkedin", "Ada bakes");
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
-    window.find("//nav//*[.='Bakery']");
+    lists_persona(&window, "Bakery");
 
     window.type_keys("gu");
     window.see("No audiences yet");
@@ -29,7 +29,7 @@ fn compose_warns_about_wording_and_shows_the_audiences_time() {
     window.find("//*[@id='audience-avoid']").write("foolproof");
     window.find("//*[@id='audience-zone']").write("Tokyo");
     window.find("//*[@role='option'][contains(., 'Tokyo')]").click();
-    window.find("//dialog//button[contains(., 'Bakery')]").click();
+    window.find("//dialog//button[@aria-pressed='true'][contains(., 'Bakery')]");
     window.find("//*[@id='save-audience']").click();
     window.find("//li[contains(@class, 'audience')][contains(., 'Home bakers')][contains(., 'in Tokyo')]");
     window.press(&[key::DELETE]);
@@ -38,7 +38,6 @@ fn compose_warns_about_wording_and_shows_the_audiences_time() {
     window.find("//li[contains(@class, 'audience')]");
 
     window.show("#/personas", "#edit-voice");
-    window.find("//button[@aria-pressed='true'][contains(., 'Home bakers')]");
     window.find("//*[@id='edit-voice']").click();
     window.find("//*[@id='voice-banned']").write("artisanal");
     window.find("//*[@id='save-voice']").click();
@@ -65,11 +64,10 @@ fn compose_warns_about_wording_and_shows_the_audiences_time() {
         let draft = json!({ "title": "", "persona": null, "base": base, "targets": [], "audience": audience });
         window.call("create_post", &json!({ "draft": draft }));
     }
-    window.show("#/calendar", ".by-audience");
+    window.show("#/calendar", "#filter");
     window.press(&["4"]);
     window.see("For everybody");
-    window.find("//*[contains(@class, 'by-audience')]").click();
-    window.find("//*[starts-with(@role, 'menuitem')][contains(., 'Home bakers')]").click();
+    window.filter(&["Audience", "Home bakers"]);
     until("only the audience’s draft is listed", PATIENCE, || {
         let shown = window.text();
         (shown.contains("For the bakers") && !shown.contains("For everybody")).then_some(())

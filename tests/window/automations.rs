@@ -7,7 +7,7 @@ use testkit::servers::servers;
 use testkit::window::{Axe, Window, key};
 use testkit::{BlueskyPerson, until};
 
-use crate::desk::{Desk, PATIENCE, change_settings, choose, go, signed_up};
+use crate::desk::{Desk, PATIENCE, change_settings, choose, go, lists_persona, signed_up};
 
 /// Runs axe, and saves a picture in both themes if `SENDOFF_SHOTS` names a folder.
 fn inspect(window: &Window, name: &str) {
@@ -37,7 +37,7 @@ fn a_blog_article_becomes_a_post_after_its_approval() {
     window.call("choose_model", &json!({ "url": model.url(), "model": "tiny" }));
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
-    window.find("//nav//*[.='Bakery']");
+    lists_persona(&window, "Bakery");
 
     window.type_keys("gb");
     window.find("//*[@id='recipe-blog_to_social']");

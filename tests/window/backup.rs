@@ -27,7 +27,7 @@ fn ada_backs_up_and_restores_on_a_new_computer() {
             &json!({ "post": post, "read": 1, "when": { "local": local, "zone": "UTC", "fold": "first" } }),
         )
     });
-    old.show("#/settings", "#backups");
+    old.show("#/settings/data", "#backups");
     old.button("Set up backups").click();
     old.find("//*[@id='backup-folder']").write(folder);
     old.shot("backup-set-up");

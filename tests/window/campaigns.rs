@@ -70,7 +70,7 @@ fn a_campaign_is_planned_chosen_and_measured(window: &Window, axe: &Axe) {
 }
 
 fn the_grid_is_reordered_and_a_video_plays(window: &Window, axe: &Axe) {
-    window.show("#/calendar", "#open-grid");
+    window.show("#/calendar", "#calendar-more");
     window.press(&["5"]);
     window.find("//*[contains(@class, 'ig-tile')]/img");
     axe.inspect(window, "grid");

@@ -25,8 +25,7 @@ fn a_plugin_is_installed_updated_used_and_removed() {
     let by_id = |id: &str| window.find(&format!("//*[@id='{id}']"));
     let in_row = |label: &str| window.find(&format!("//li[@data-plugin='oven']//button[contains(., '{label}')]"));
 
-    window.show("#/settings", "#open-plugins");
-    by_id("open-plugins").click();
+    crate::desk::go(&window, "Settings > Plug-ins");
     window.see("Automation recipes");
     axe.inspect(&window, "plugins");
     by_id("add-catalogue").click();

@@ -207,9 +207,9 @@ fn crop_in_the_library(window: &Window, loaf: &Value) {
     window.find("//p[contains(@class, 'media-origin')]//button").click();
     window.find("//ul[@class='media-versions']/li[3]");
     judged(window);
-    window.find("//button[@aria-pressed][normalize-space(.)='Crops']").click();
+    window.filter(&["Crops"]);
     until("the crops show", PATIENCE, || (tiles() == 4).then_some(()));
-    window.find("//button[@aria-pressed][normalize-space(.)='Crops']").click();
+    window.filter(&["Crops"]);
     until("the crops do not show", PATIENCE, || (tiles() == 1).then_some(()));
     window.script("document.activeElement.blur()", &[]);
     window.press(&["z"]);

@@ -243,7 +243,7 @@ fn program() -> Option<PathBuf> {
 
 /// Lets the program reach the servers of the test, which are none of the public internet's.
 pub fn allow(window: &Window, pds: &Pds, mastodon: &Mastodon) {
-    go(window, "Settings");
+    go(window, "Settings > Advanced");
     let stored = |name: &str| window.call("get_program", &json!({}))["settings"][name].take();
     let mut allowed = pds.exceptions();
     allowed.extend(exceptions(&mastodon.url));
@@ -271,16 +271,31 @@ pub fn zoom(window: &Window, by: u32) {
     until("the page is zoomed", PATIENCE, || (wide() == 1_280 / u64::from(by)).then_some(()));
 }
 
-/// Goes to a screen by the sidebar, under More if it is there.
+/// Goes to a screen by the sidebar, under More if it is there. `Ideas > Trends` goes on to a tab.
 pub fn go(window: &Window, screen: &str) {
+    if let Some((entry, tab)) = screen.split_once(" > ") {
+        go(window, entry);
+        let tab = format!("//nav[@class='screen-tabs']/a[.='{tab}']");
+        window.find(&tab).click();
+        window.find(&format!("{tab}[@aria-current='page']"));
+        return;
+    }
     let (link, more) =
-        (format!("//nav//a[contains(., '{screen}')]"), "//*[@id='more-screens'][@aria-expanded='false']");
+        (format!("//nav//li/a[contains(., '{screen}')]"), "//*[@id='more-screens'][@aria-expanded='false']");
     window.find(&format!("{link} | {more}"));
     if window.look_for(&link).is_none() {
         window.find(more).click();
     }
     window.find(&link).click();
-    window.find(&format!("//nav//a[@aria-current='page'][contains(., '{screen}')]"));
+    window.find(&format!("{link}[@aria-current='page']"));
+}
+
+/// Waits until the window has heard of a persona that a script added.
+pub fn lists_persona(window: &Window, name: &str) {
+    by_id(window, "persona-switcher");
+    window.press(&[key::CONTROL, "p"]);
+    window.find(&format!("//*[@id='finder-list']//bdi[.='{name}']"));
+    window.press(&[key::ESCAPE]);
 }
 
 /// One of a few choices that lie side by side.

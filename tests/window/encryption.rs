@@ -67,7 +67,7 @@ fn a_new_workspace_is_encrypted_and_survives_a_lost_keyring() {
     window.see(MARK);
 
     window.call("change_settings", &json!({ "settings": { "theme": "dark" } }));
-    go(&window, "Settings");
+    go(&window, "Settings > Security");
     for (button, result) in
         [("Turn off encryption", "Encryption turned off"), ("Encrypt workspace", "Workspace encrypted")]
     {

@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::until_is;
 use testkit::window::key;
 
-use crate::desk::{Desk, PATIENCE, add_manual};
+use crate::desk::{Desk, PATIENCE, add_manual, lists_persona};
 
 #[test]
 fn a_changed_price_finds_exactly_the_two_scheduled_posts_that_name_the_old_one() {
@@ -28,7 +28,7 @@ fn a_changed_price_finds_exactly_the_two_scheduled_posts_that_name_the_old_one()
         let when = json!({ "local": format!("2036-05-{day}T09:00:00"), "zone": "UTC", "fold": "first" });
         window.call("schedule_post", &json!({ "post": post["post"], "read": post["version"], "when": when }));
     }
-    window.find("//nav//*[.='Bakery']");
+    lists_persona(&window, "Bakery");
 
     window.type_keys("gf");
     window.see("No facts yet");

@@ -9,7 +9,7 @@ use serde_json::json;
 use testkit::window::{Window, key};
 use testkit::{picture, until};
 
-use crate::desk::{Desk, add_manual};
+use crate::desk::{Desk, add_manual, lists_persona};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -66,7 +66,7 @@ fn ada_schedules_a_thread_with_images_for_four_networks_in_under_forty_keys() {
     let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": of });
     window.call("save_persona", &json!({ "persona": null, "text": text }));
     window.show("#/", ".bar h1");
-    window.find("//nav//*[.='Bakery']");
+    lists_persona(&window, "Bakery");
 
     let hands = Counted { window: &window, keys: Cell::new(0) };
     hands.press(&["c"]);

@@ -54,8 +54,8 @@ fn ada_shows_her_oven_in_a_film() {
     window.find("//*[@id='add-begin']").click();
     window.see("This type of video is not supported.");
     window.find("//*[@id='add-close']").click();
-    window.find("//*[@id='library-videos']").click();
-    window.find("//*[@id='library-videos'][@aria-pressed='true']");
+    window.filter(&["Videos"]);
+    window.button("Remove the filter “Videos”");
 
     // in a post: what the network does not take is said, and one key mends it
     let account = json!({ "network": "x", "handle": "harbourbakery", "url": "https://x.com/harbourbakery", "premium": false, "account": null });

@@ -108,9 +108,7 @@ fn ada_writes_before_she_has_an_account_or_a_queue() {
 
     // a filter in the calendar comes first
     window.show("#/calendar", ".calendar");
-    window.find("//button[contains(@class, 'by-account')]").click();
-    window.find("//*[@role='menuitemcheckbox'][contains(., 'Harbour Bakery')]").click();
-    window.press(&[key::ESCAPE]);
+    window.filter(&["Account", "Harbour Bakery"]);
     window.press(&["c"]);
     window.find(&chip("Harbour Bakery", true));
     window.find(&chip("harbourx", false));

@@ -74,7 +74,7 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     until("the posts are gone", PATIENCE, || (posts(&window) == 0).then_some(()));
 
     // and from where it was brought in
-    window.show("#/settings", ".bar h1");
+    window.show("#/settings/data", ".bar h1");
     window.find("//*[@id='import']").click();
     window.choose_file(
         "import-file",

@@ -130,7 +130,7 @@ fn reads_the_overview(window: &Window) {
     window.find("//dialog[@open]//dd[contains(., 'Clicks aren’t included')]");
     window.press(&[key::ESCAPE]);
     window.set("insights-period", "90");
-    window.set("insights-network", "mastodon");
+    window.filter(&["Network", "Mastodon"]);
     window.find("//li[@data-figure='views'][contains(., 'Not reported')]");
     window.button("Clear filters").click();
     choose(window, "Audience");

@@ -71,6 +71,7 @@ fn a_time_zone(window: &Window) {
 
 /// Faster than any answer comes.
 fn servers_one_after_the_other(window: &Window) {
+    go(window, "Settings > Advanced");
     let servers = ["10.20.0.1/32:443", "10.20.0.2/32:443", "10.20.0.3/32:443"];
     let keys = servers.map(|server| format!("{server}{}", key::ENTER)).concat();
     let field = window.field("Private address");

@@ -59,7 +59,7 @@ fn the_palette_finds_a_post_by_meaning() {
     text_models::install_toy_embedding(&desk.profile(), &[&["hiring", "vacancy"]]);
     window.call("finish_welcome", &json!({}));
     create_post(&window, "We are hiring", &[]);
-    window.show("#/settings", "#install-embedding");
+    window.show("#/settings/ai", "#install-embedding");
     window.script("document.getElementById('install-embedding').scrollIntoView({ block: 'center' })", &[]);
     window.shot("text-models");
 
@@ -68,5 +68,5 @@ fn the_palette_finds_a_post_by_meaning() {
     let hit = window.find("//*[@aria-label='Related posts']/*[@role='option'][contains(., 'We are hiring')]");
     window.shot("related-posts");
     hit.click();
-    window.find("//nav//a[@aria-current='page'][contains(., 'Compose')]");
+    window.find("//main//*[contains(@class, 'paper')]//textarea");
 }

@@ -19,7 +19,7 @@ fn a_pasted_code_moves_the_workspace_to_the_machine() {
     let (machine, window) = (Machine::start(), desk.open());
     window.see("Welcome to Sendoff");
     signed_up(&window, pds, &BlueskyPerson::new(pds, "ada"));
-    go(&window, "Team");
+    go(&window, "Settings > Team");
     window.see("A Raspberry Pi");
     window.shot("machine-team");
     window.button("Pair a machine").click();
@@ -38,7 +38,7 @@ fn a_pasted_code_moves_the_workspace_to_the_machine() {
     window.see_within("Your workspace is now on the machine.", Duration::from_secs(60));
     assert_eq!(window.call("list_accounts", &json!({}))[0]["published_by"]["name"], "Always-on machine");
 
-    go(&window, "Team");
+    go(&window, "Settings > Team");
     window.see(&machine.address);
     window.shot("machine-organisation");
     window.find("//button[@id='invite']").click();

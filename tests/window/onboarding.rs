@@ -36,8 +36,9 @@ fn a_new_user_writes_first_and_sets_up_the_rest_when_it_is_needed() {
 
     window.call("open_sample", &json!({}));
     window.show("#/", ".sample-banner");
-    window.find("//nav//*[contains(@class, 'side-personas')]");
+    window.find("//nav//a[contains(., 'Approvals')]");
     inspect(&window, "sample-today");
+    window.resize(900, 600);
     let hidden = "const side = document.querySelector('.side-scroll'); return side.scrollHeight - side.clientHeight";
     assert_eq!(window.script(hidden, &[]), 0, "the sidebar fits without scrolling");
 }

@@ -50,7 +50,7 @@ fn an_owner_adds_an_app_and_signs_in_with_it() {
     window.see(USERNAME);
     window.press(&[key::ESCAPE]);
 
-    go(&window, "Team");
+    go(&window, "Settings > Team");
     window.find("//button[@aria-label='Remove the app for X']").click();
     window.button("Remove app").click();
     window.see("App removed");

@@ -209,8 +209,7 @@ fn several_posts_are_picked_and_changed_as_one() {
     window.press(&["f"]);
     window.find("//*[@role='menuitemcheckbox'][contains(., 'Scheduled')]//*[@class='muted sm num'][.='3']");
     window.find("//*[@role='menuitemcheckbox'][contains(., 'On hold')]").click();
-    window.press(&[key::ESCAPE]);
-    window.find("//button[@aria-label='All statuses'][contains(., 'On hold')]");
+    window.find("//button[contains(@class, 'filter-chip')][contains(., 'On hold')]");
     until("the filter is kept", PATIENCE, || {
         let kept = window.call("get_program", &json!({}))["settings"]["calendar_filter"]["statuses"].take();
         (kept == json!(["held"])).then_some(())
@@ -218,7 +217,7 @@ fn several_posts_are_picked_and_changed_as_one() {
     drop(window);
     let window = desk.open();
     window.show("#/calendar", ".calendar");
-    window.find("//button[@aria-label='All statuses'][contains(., 'On hold')]");
+    window.find("//button[contains(@class, 'filter-chip')][contains(., 'On hold')]");
 
     // by the clock of another place
     window.find("//*[@id='calendar-zone']").click();

@@ -72,7 +72,7 @@ fn a_limit_is_explained_an_upgrade_lifts_it_and_a_downgrade_keeps_everything() {
     scheduled("Three.");
     adds_an_account();
     window.find("//li[contains(@class, 'account')][contains(., 'Bakery jobs')]");
-    window.show("#/settings", "#edit-brand");
+    window.show("#/team", "#edit-brand");
     window.find("//*[@id='edit-brand']").click();
     window.find("//*[@id='brand-colour']").write("#b84a31");
     window.choose_file("brand-logo-file", "logo.png", "no image");

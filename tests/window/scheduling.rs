@@ -73,6 +73,7 @@ fn an_edited_post_stays_scheduled_and_quitting_warns_of_it() {
     has_status("scheduled");
 
     formats_are_hers_to_choose(&window);
+    window.show("#/settings/publishing", "#start-at-login");
     window.find("//*[@id='start-at-login']").click();
     until("it no longer starts at login", PATIENCE, || entries().next().is_none().then_some(()));
     only_text_has_a_context_menu(&window);
@@ -99,10 +100,10 @@ fn formats_are_hers_to_choose(window: &Window) {
     look_at(window, "settings");
     window.show("#/calendar", ".month-names");
     window.find("//*[@class='month-names']/span[1][.='Sun']");
-    window.show("#/settings", ".segmented");
 }
 
 fn only_text_has_a_context_menu(window: &Window) {
+    window.show("#/settings/advanced", "#server-new");
     let code = "return document.querySelector(arguments[0])\
                 .dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }))";
     let shown = ["nav a", ".settings-card", "#server-new"].map(|selector| window.script(code, &[json!(selector)]));

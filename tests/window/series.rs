@@ -89,7 +89,8 @@ fn ada_plans_ten_tuesdays_and_changes_her_mind() {
     let window = desk.open();
     are_planned(&window, 10);
     window.show("#/calendar", ".calendar");
-    window.find("//button[@aria-label='Recurring posts']").click();
+    window.find("//*[@id='calendar-more']").click();
+    window.button("Recurring posts").click();
     window.see("10 posts scheduled, no more to come");
     window.button("End").click();
     are_planned(&window, 0);

@@ -6,7 +6,7 @@ use testkit::{until, until_is};
 
 use crate::desk::{Desk, PATIENCE, go};
 
-const ESSENTIAL: &str = "Today Compose Calendar Accounts More";
+const ESSENTIAL: &str = "Today Calendar Accounts More";
 const MORE: &str = "//*[@id='more-screens']";
 const EVERYTHING: &str = "//nav[not(.//*[@id='more-screens'])][.//*[@id='open-ask']]//a[contains(., 'Automations')]";
 
@@ -34,16 +34,16 @@ fn the_sidebar_starts_short_and_grows_with_use() {
     assert!(window.look_for("//*[@id='open-ask']").is_none());
 
     go(&window, "Ideas");
-    let rest = "Inbox Insights Ideas Trends Listening Library Automations Personas Audiences Facts Team Ask";
+    let rest = "Inbox Insights Ideas Library Automations Personas Ask";
     lists(&window, &format!("{ESSENTIAL} {rest}"));
     axe.inspect(&window, "simple-more");
     window.find(MORE).write(key::ENTER);
-    lists(&window, "Today Compose Calendar Ideas Accounts More");
+    lists(&window, "Today Calendar Ideas Accounts More");
 
     window.type_keys("gl");
-    lists(&window, "Today Compose Calendar Ideas Library Accounts More");
+    lists(&window, "Today Calendar Ideas Library Accounts More");
     window.command("go to facts");
-    let grown = "Today Compose Calendar Ideas Library Accounts Facts More";
+    let grown = "Today Calendar Ideas Library Accounts Personas More";
     lists(&window, grown);
     window.script("document.body.id = 'before'; location.reload()", &[]);
     window.find("//body[not(@id='before')]//nav");
@@ -85,7 +85,7 @@ fn empty_panels_wait_until_they_are_needed_and_the_sample_shows_everything() {
 
     window.call("open_sample", &json!({}));
     window.find(EVERYTHING);
-    go(&window, "Trends");
+    go(&window, "Ideas > Trends");
     window.button("Leave").click();
     window.see("Rye");
     lists(&window, ESSENTIAL);

@@ -27,7 +27,7 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     let ada = Person::ada(&window, &desk, &profile, &server);
     window.resize(1280, 900);
     // The personal workspace has the same form as the organisation below.
-    window.show("#/settings", "#keep-posts");
+    window.show("#/settings/data", "#keep-posts");
     window.set("keep-posts", "90");
     click(&window, "preview-retention");
     click(&window, "confirm-yes");
@@ -38,6 +38,12 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     let organisation = ada.call("get_team", json!({}))["organisation"].take();
     let Some(provider) = IdentityProvider::start(&mut server, organisation.as_str().unwrap()) else { return };
 
+    for name in ["Harbour Café", "Zenith Gym"] {
+        ada.call(
+            "save_persona",
+            json!({ "text": { "name": name, "color": "fern", "voice": "", "audience": "", "accounts": [] } }),
+        );
+    }
     click(&window, "single-sign-on");
     window.see("No identity provider yet");
     look(&window, &judge, "sso-empty");
@@ -51,6 +57,11 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     window.find("//*[@id='provider-secret']").write("mistyped");
     click(&window, "provider-role_mappings");
     window.find("//*[@id='mapping-value-0']").write("marketing-leads");
+    click(&window, "provider-persona_mappings");
+    window.find("//*[@id='persona-group-0']").write("gym-team");
+    click(&window, "save-provider");
+    window.see("choose a persona for each mapping");
+    window.set("persona-choice-0", "1");
     look(&window, &judge, "sso-form");
     click(&window, "save-provider");
     window.see("Not tested yet");
@@ -79,6 +90,18 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     window.button("Verify").click();
     window.see("--dns-resolver");
     look(&window, &judge, "sso");
+    let gym = json!({ "only": [ada.call("list_personas", json!({}))[1]["persona"]["id"]] });
+    assert_eq!(ada.call("list_identity_providers", json!({}))[0]["persona_mappings"][0]["personas"], gym);
+    ada.call("create_scim_token", json!({}));
+    click(&window, "scim-roles");
+    for row in ["0", "1"] {
+        click(&window, "scim-add-persona");
+        window.find(&format!("//*[@id='persona-group-{row}']")).write("Designers");
+        window.set(&format!("persona-choice-{row}"), row);
+    }
+    window.shot("scim-personas");
+    click(&window, "save-scim-roles");
+    window.see("Designers: Harbour Café, Zenith Gym");
 
     // somebody joins whose provider has no name for them
     let query =
@@ -95,6 +118,12 @@ fn an_owner_sets_up_single_sign_on_and_uses_the_privacy_page() {
     window.shot("sso-unnamed");
     window.press(&[key::ENTER]);
     window.see("Saved Ben Baker.");
+    window.see("Waiting for personas");
+    look(&window, &judge, "sso-waiting");
+    window.find("//button[starts-with(@id, 'assign-')]").click();
+    window.find("//dialog//label[contains(., 'Zenith Gym')]").click();
+    click(&window, "member-save");
+    window.find("//li[contains(., 'Ben Baker')][contains(., 'Zenith Gym')]");
     let ben = ada.call("get_team", json!({}))["members"][1].take();
     assert_eq!(ben["name"], "Ben Baker");
     ada.call("remove_member", json!({ "person": ben["person"] }));

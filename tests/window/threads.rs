@@ -50,9 +50,8 @@ fn ada_writes_a_thread_with_a_comment_and_tagged_links_by_keys() {
     until("the new persona's editor is shown", PATIENCE, || (window.script(is_new, &[]) == true).then_some(()));
     window.find("//*[@id='persona-name']").click();
     window.type_keys("Letters");
-    // the first save adds three sections above the tags, and a click made meanwhile would miss
+    // the first save adds two sections above the tags, and a click made meanwhile would miss
     window.button("Edit voice guide");
-    window.button("Harbour neighbours");
     window.find("//*[contains(@class, 'automation-level')]");
     window.find("//summary[.='Link tracking (UTM)']").click();
     for (id, value) in [("persona-utm-source", "{network}"), ("persona-utm-campaign", "May & June")] {

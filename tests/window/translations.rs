@@ -8,8 +8,8 @@ use crate::desk::{Desk, PATIENCE};
 
 const INSPECT: &str = concat!(include_str!("../shots/inspect.js"), "return inspect(new Set(), arguments[0]);");
 const LANGUAGES: [(&str, &str); 3] = [("spanish", "es"), ("french", "fr"), ("portuguese", "pt-BR")];
-const SCREENS: [&str; 8] =
-    ["calendar", "inbox", "approvals", "insights", "ideas", "automations", "accounts", "settings"];
+const SCREENS: [&str; 9] =
+    ["calendar", "inbox", "approvals", "insights", "ideas", "automations", "accounts", "personas", "settings"];
 
 fn settings(window: &Window) -> Value {
     window.call("get_program", &json!({}))["settings"].take()

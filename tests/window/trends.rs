@@ -36,7 +36,7 @@ fn a_rising_hashtag_becomes_an_idea_and_a_draft_by_keyboard() {
     let window = desk.open_past_welcome();
     window.resize(1280, 800);
     window.call("change_settings", &json!({ "settings": { "private_servers": exceptions(&url) } }));
-    window.find("//nav//*[.='Trends']");
+    window.find("//nav//*[.='Ideas']");
 
     window.type_keys("gr");
     window.see("No trend sources yet");

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use testkit::until;
 use testkit::window::Window;
 
-use crate::desk::{Desk, PATIENCE, create_post};
+use crate::desk::{Desk, PATIENCE, create_post, inspect};
 
 const OLD: &[u8] = b"The installed version";
 const NEW: &[u8] = b"\x7fELF, as far as the updater looks. This stands in for a new version of Sendoff.\n";
@@ -70,12 +70,6 @@ impl Releases {
     }
 }
 
-fn inspect(window: &Window, name: &str) {
-    window.script("document.getElementById('settings-updates').scrollIntoView()", &[]);
-    crate::desk::inspect(window, name);
-}
-
-/// By its id: other sections of Settings have buttons with the same labels.
 fn press(window: &Window, label: &str) {
     window.find(&format!("//button[@id='update-step'][contains(., '{label}')]")).click();
 }
@@ -118,7 +112,7 @@ fn only_a_newer_version_with_a_valid_signature_is_installed_and_not_near_a_deliv
     window.call("name_person", &json!({ "name": "Ada" }));
     window.call("finish_welcome", &json!({}));
     window.find("//nav//a[@aria-current='page']");
-    window.show("#/settings", "#update-step");
+    window.show("#/settings/about", "#update-step");
     window.see("You’re using Sendoff");
     assert_eq!(releases.served.lock().unwrap().requests, 0, "nothing is requested before the user opts in");
 
@@ -142,7 +136,7 @@ fn only_a_newer_version_with_a_valid_signature_is_installed_and_not_near_a_deliv
         releases.offer("99.0.0", signature, file);
         download(&window);
         window.see(BAD_SIGNATURE);
-        window.find("//section[@aria-labelledby='settings-updates']//summary").click();
+        window.find("//section[@aria-label='Updates']//summary").click();
         window.see(cause);
     }
     inspect(&window, "update-refused");
@@ -154,7 +148,7 @@ fn only_a_newer_version_with_a_valid_signature_is_installed_and_not_near_a_deliv
 
     releases.served.lock().unwrap().length = Some(NEW.len() * 2);
     download(&window);
-    window.find("//section[@aria-labelledby='settings-updates']//progress[@value='50']");
+    window.find("//section[@aria-label='Updates']//progress[@value='50']");
     if std::env::var_os("SENDOFF_SHOTS").is_some() {
         inspect(&window, "update-downloading");
     }

@@ -24,7 +24,7 @@ fn an_open_vault_takes_a_passphrase_and_another_recovery_key() {
     window.button("No thanks").click();
     window.find("//body[not(.//a[.='Set up encryption'])]");
 
-    go(&window, "Settings");
+    go(&window, "Settings > Security");
     window.find("//a[.='Passphrase and recovery key']").click();
     window.find("//summary[.='Change passphrase or keyring']").click();
     window.find("//label[contains(., 'each time Sendoff starts')]").click();

@@ -33,7 +33,7 @@ fn a_thread_with_an_image_goes_to_x_bluesky_and_mastodon_once() {
     });
     window.call("start_connect", &json!({ "network": "mastodon", "server": mastodon.url, "come_back": "loopback" }));
 
-    go(&window, "Settings");
+    go(&window, "Settings > Advanced");
     by_id(&window, "api-addresses").click();
     let address = by_id(&window, "api-x");
     address.click();

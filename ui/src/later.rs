@@ -104,6 +104,7 @@ fn Dialogs(props: &DialogsProps) -> Html {
         series,
         trash,
         queues,
+        campaigns,
         contacts,
         snippets,
         template,
@@ -126,6 +127,7 @@ fn Dialogs(props: &DialogsProps) -> Html {
             <TemplateFinder open={template.is_open} onclose={template.close} onmanage={snippets.open} />
             <ImportDialog open={import.is_open} onclose={import.close} />
             <SyncDialog open={sync.is_open} onclose={sync.close} />
+            if campaigns.is_open { <screens::campaigns::CampaignsDialog onclose={campaigns.close} /> }
             if contacts.is_open { <ContactsDialog onclose={contacts.close} /> }
             if away.is_open { <BeAway onclose={away.close} /> }
             if let Some(invitation) = invitation { <JoinDialog {invitation} onclose={on_invitation_over} /> }

@@ -103,10 +103,23 @@ const versions = async () => {
   one('dialog[open]').dispatchEvent(new Event('cancel', { bubbles: false, cancelable: true }))
   await until(() => !one('dialog[open]'))
 }
+// through the first three personas and back to all, on the month and on Today
+const personas = async () => {
+  const switches = async (name, ready) => {
+    for (const at of [1, 2, 3, 0]) {
+      await shown(() => one('#persona-switcher').click(), () => one('#finder-0'))
+      note(`${name}: a switch of persona`, await shown(() => one(`#finder-${at}`).click(), ready))
+    }
+  }
+  await switches('the month', () => one('.month') && settled())
+  const today = () => one('.today') && settled()
+  note('Today: first paint', await shown(() => { location.hash = '#/' }, today))
+  await switches('Today', today)
+}
 // The page's clock stands still: its tick, twice a minute, would be taken for the late end of what was done before.
 for (let timer = setTimeout(() => {}); timer > 0; timer--) clearInterval(timer)
 ;(async () => {
-  const more = word ? [another, drag, filter, palette, versions] : []
+  const more = word === 'personas' ? [personas] : word ? [another, drag, filter, palette, versions] : []
   for (const step of [month, alone, ...more]) await step()
   done({ names: Object.keys(times), ...times })
 })().catch((error) => done({ error: String(error) }))

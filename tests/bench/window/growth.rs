@@ -53,6 +53,30 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
+/// A switch of persona beside a change of screen. The sample's three personas have all the posts, which is the slower case.
+pub fn personas(program: &Path, sendoff: &Path, profile: &Path) -> Result<()> {
+    sample(sendoff, profile, 100_000)?;
+    let window = Window::open(program, profile, &[]);
+    wait(&window, OURS_READY);
+    for number in window.call("list_personas", &json!({})).as_array().map_or(0, Vec::len)..50 {
+        let text =
+            json!({ "name": format!("Zone {number}"), "color": "fern", "voice": "", "audience": "", "accounts": [] });
+        window.call("save_persona", &json!({ "persona": null, "text": text }));
+    }
+    std::thread::sleep(AT_REST);
+    println!("{:<60}{:>10}{:>10}{:>10}", "milliseconds with 100,000 posts and 50 personas", "p50", "p99", "target");
+    let measured = BTreeMap::from_iter(page::growth(&window, &["personas"; 7], &Value::Null));
+    for screen in ["Today", "the month"] {
+        let [change, switch] = ["first paint", "a switch of persona"].map(|step| {
+            let name = format!("{screen}: {step}");
+            measured.get(&name).inspect(|times| row(&name, &times.both(), "")).map_or(f64::NAN, Times::p50)
+        });
+        row("  ratio", &[switch / change], "<= 1.2");
+    }
+    window.kill();
+    Ok(())
+}
+
 /// From Today to the painted month, in turns with the web view showing a ready-made copy of it.
 pub fn month(window: &Window) {
     let rounds: Vec<Value> = WORDS.iter().map(|_| page::month(window)).collect();

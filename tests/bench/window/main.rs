@@ -40,6 +40,7 @@ fn main() -> Result<()> {
     let profile = folder.path().join("profile");
     match std::env::var("SENDOFF_BENCH").as_deref() {
         Ok("growth") => return growth::measure(&program, &sendoff, folder.path()),
+        Ok("personas") => return growth::personas(&program, &sendoff, &profile),
         Ok("approvals") => return approvals::measure(&program, &empty, folder.path()),
         Ok("encryption") => return encryption::measure(&program, &sendoff, folder.path()),
         Ok("plugins") => return installed_plugins::measure(&program, &sendoff, folder.path()),

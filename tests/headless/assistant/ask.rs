@@ -212,3 +212,38 @@ fn a_hosted_model_sees_nothing_of_a_local_only_persona_even_from_earlier_turns()
     assert_eq!(scene.fault("ask_assistant", json!({ "question": "Hi" })), "local_only");
     assert_eq!(scene.sent(), "");
 }
+
+#[test]
+fn a_question_for_one_persona_reads_and_remembers_nothing_of_another() {
+    let scene = Scene::new();
+    let [bakery, gym] = ["Bakery", "Gym"].map(|name| scene.persona(name, &["x"]));
+    let post = scene.scheduled("Gym", "Squats today");
+    scene.scheduled("Bakery", "Rye today");
+    scene.import_likes("Gym", "Squats again", 77);
+    let text = json!({ "title": "Squats for beginners", "note": "", "link": "", "tags": [] });
+    scene.ask("save_idea", json!({ "for_persona": gym, "text": text }));
+    scene.sent();
+    let calls = [
+        ("list_personas", json!({})),
+        ("list_accounts", json!({})),
+        ("list_ideas", json!({})),
+        ("find_posts", json!({ "text": "today" })),
+        ("get_post", json!({ "post": post })),
+        ("get_calendar", json!({ "from": "2040-03-01", "to": "2040-03-03" })),
+        ("get_insights", json!({ "from": "2025-03-01", "to": "2025-03-31", "filter": { "persona": gym } })),
+        march(),
+        ("create_idea", json!({ "title": "Visit the mill" })),
+    ];
+    scene.model.will([Reply::calls(&calls)]);
+    scene.model.will_say(&["Here it is."]);
+    let turn = scene.ask("ask_assistant", json!({ "for_persona": bakery, "question": "What is planned?" }));
+    let sent = scene.sent();
+    assert!(sent.contains("Rye today") && !sent.contains("Squats") && !sent.contains("Gym"), "{sent}");
+
+    scene.accept(&turn["proposals"][0]);
+    let ideas = scene.ask("get_ideas", json!({}));
+    assert_eq!(ideas["columns"][0]["ideas"][0]["idea"]["owners"]["personas"], json!([bakery]));
+    assert_eq!(scene.ask("get_assistant_chat", json!({ "for_persona": gym })), json!([]));
+    scene.ask("clear_assistant_chat", json!({ "for_persona": bakery }));
+    assert_eq!(column(&scene.ask("get_assistant_chat", json!({})), "question"), json!(["Squats today", "Rye today"]));
+}

@@ -1,4 +1,8 @@
 use yew::prelude::*;
+use yew_router::prelude::*;
+
+use crate::frame::navigation::Tabs;
+use crate::route::Route;
 
 #[derive(Properties, PartialEq)]
 pub struct BarProps {
@@ -19,12 +23,13 @@ pub struct BarProps {
     pub children: Html,
 }
 
-/// The header of a screen.
+/// The header of a screen, with its tabs. The frame draws the pages of Settings.
 #[component]
 pub fn Bar(props: &BarProps) -> Html {
     let has_sub = props.sub != Html::default();
-    html! {
-        <header class="bar">
+    let tabs = use_route::<Route>().filter(|route| route.section() != Route::Settings && route.section().has_tabs());
+    html! { <>
+        <header class={classes!("bar", tabs.map(|_| "with-tabs"))}>
             <div class="bar-lead">
                 if props.title.is_empty() {
                     { props.lead.clone() }
@@ -40,5 +45,6 @@ pub fn Bar(props: &BarProps) -> Html {
             </div>
             <div class="bar-actions">{ props.children.clone() }</div>
         </header>
-    }
+        if let Some(current) = tabs { <Tabs {current} /> }
+    </> }
 }

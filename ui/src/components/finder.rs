@@ -36,6 +36,9 @@ pub struct FinderProps {
     pub onclose: Callback<()>,
     #[prop_or_default]
     pub footer: Html,
+    /// Without a backdrop, as a light [`Dialog`]. Tab doesn't reach its footer.
+    #[prop_or_default]
+    pub light: bool,
 }
 
 /// Things shown at once; typing narrows them.
@@ -145,7 +148,7 @@ pub fn Finder(props: &FinderProps) -> Html {
         })
         .collect();
     html! {
-        <Dialog open=true title={props.title.clone()} onclose={props.onclose.clone()} class="palette">
+        <Dialog open=true title={props.title.clone()} onclose={props.onclose.clone()} class="palette" light={props.light}>
             <div class="palette-search">
                 <Glyph icon={Icon::Search} />
                 <input id="finder" type="text" role="combobox" aria-expanded="true" aria-controls="finder-list" aria-autocomplete="list"

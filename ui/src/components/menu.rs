@@ -3,6 +3,9 @@ use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use super::{Glyph, Icon};
+use crate::frame::context::{Bound, use_commands};
+use crate::platform;
+use crate::state::keys::Cmd;
 
 #[derive(Clone, PartialEq)]
 pub struct MenuItem {
@@ -17,6 +20,10 @@ pub struct MenuItem {
     pub mark: Html,
     /// How many there are of it.
     pub count: Option<u64>,
+    /// A submenu, which takes the place of the list.
+    pub items: Vec<Self>,
+    /// The command that opens the submenu.
+    pub cmd: Option<Cmd>,
 }
 
 impl MenuItem {
@@ -29,7 +36,22 @@ impl MenuItem {
             danger: false,
             mark: Html::default(),
             count: None,
+            items: Vec::new(),
+            cmd: None,
         }
+    }
+
+    pub fn emitting(text: impl Into<AttrValue>, run: Callback<()>) -> Self {
+        Self::new(text, move || run.emit(()))
+    }
+
+    pub fn submenu(text: &'static str, items: Vec<Self>) -> Self {
+        Self { items, ..Self::new(text, || ()) }
+    }
+
+    pub fn opened_by(mut self, cmd: Cmd) -> Self {
+        self.cmd = Some(cmd);
+        self
     }
 
     pub fn icon(mut self, icon: Icon) -> Self {
@@ -74,6 +96,8 @@ pub struct MenuProps {
     /// Opens to the left of the button's right edge.
     #[prop_or_default]
     pub end: bool,
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
 }
 
 /// A button that opens a list of actions or choices. Arrow keys move, letters jump, Escape closes.
@@ -82,14 +106,31 @@ pub fn Menu(props: &MenuProps) -> Html {
     let open = use_state_eq(|| false);
     let root = use_node_ref();
     let button = use_node_ref();
+    // by its text, because items come and go while the menu is open
+    let entered = use_state_eq(|| None::<AttrValue>);
+    let enter = entered.setter().to_callback();
+    let submenu = props.items.iter().find(|item| entered.as_ref() == Some(&item.text));
+    let (items, is_nested) = (submenu.map_or(&props.items, |item| &item.items), submenu.is_some());
     {
-        let root = root.clone();
-        use_effect_with(*open, move |open| {
+        let (root, enter) = (root.clone(), enter.clone());
+        use_effect_with((*open, is_nested), move |(open, is_nested)| {
             if *open {
-                step(&root, Step::First);
+                keep_in_window(&root);
+                // a submenu starts with the way back
+                step(&root, Step::At(usize::from(*is_nested)));
+            } else {
+                enter.emit(None);
             }
         });
     }
+    let commands = props.items.iter().filter_map(|item| {
+        let (cmd, open, enter, text) = (item.cmd?, open.setter(), enter.clone(), item.text.clone());
+        Some(Bound::new(cmd, move || {
+            open.set(true);
+            enter.emit(Some(text.clone()));
+        }))
+    });
+    use_commands(commands.collect());
     let toggle = {
         let open = open.clone();
         Callback::from(move |_: MouseEvent| open.set(!*open))
@@ -104,7 +145,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         })
     };
     let onkeydown = {
-        let (open, root, close) = (open.clone(), root.clone(), close.clone());
+        let (open, root, close, enter) = (open.clone(), root.clone(), close.clone(), enter.clone());
         Callback::from(move |event: KeyboardEvent| {
             if !*open {
                 if event.key() == "ArrowDown" {
@@ -118,7 +159,17 @@ pub fn Menu(props: &MenuProps) -> Html {
             let to = match key.as_str() {
                 "ArrowDown" => Step::Next,
                 "ArrowUp" => Step::Previous,
-                "Home" => Step::First,
+                "ArrowLeft" | "ArrowRight" => {
+                    event.prevent_default();
+                    event.stop_propagation();
+                    if key == "ArrowLeft" {
+                        enter.emit(None)
+                    } else {
+                        platform::click(".menu-item[aria-haspopup]:focus")
+                    }
+                    return;
+                }
+                "Home" => Step::At(0),
                 "End" => Step::Last,
                 "Escape" => {
                     event.prevent_default();
@@ -155,6 +206,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         <div class={classes!("menu", props.end.then_some("end"))} ref={root} {onkeydown} {onfocusout}>
             <button
                 ref={button}
+                id={props.id.clone()}
                 type="button"
                 class={props.class.clone()}
                 aria-haspopup="menu"
@@ -168,10 +220,20 @@ pub fn Menu(props: &MenuProps) -> Html {
             if *open {
                 <div class="menu-veil" onclick={close.reform(|_: MouseEvent| ())}></div>
                 <div class="menu-list" role="menu" aria-label={props.label.clone()}>
-                    { for props.items.iter().map(|item| {
+                    if let Some(submenu) = submenu {
+                        <button type="button" role="menuitem" tabindex="-1" class="menu-item menu-back" onclick={enter.reform(|_: MouseEvent| None)}>
+                            <Glyph icon={Icon::Left} />{ submenu.text.clone() }
+                        </button>
+                    }
+                    { for items.iter().map(|item| {
+                        let has_submenu = !item.items.is_empty();
                         let onclick = {
+                            let (enter, text) = (enter.clone(), item.text.clone());
                             let (run, close, many) = (item.run.clone(), close.clone(), props.many);
                             move |_: MouseEvent| {
+                                if has_submenu {
+                                    return enter.emit(Some(text.clone()));
+                                }
                                 if !many {
                                     close.emit(());
                                 }
@@ -183,7 +245,7 @@ pub fn Menu(props: &MenuProps) -> Html {
                             None => ("menuitem", None),
                         };
                         html! {
-                            <button type="button" {role} aria-checked={checked} tabindex="-1" class={classes!("menu-item", item.danger.then_some("danger"))} {onclick}>
+                            <button type="button" {role} aria-checked={checked} aria-haspopup={has_submenu.then_some("menu")} tabindex="-1" class={classes!("menu-item", item.danger.then_some("danger"))} {onclick}>
                                 if let Some(icon) = item.icon {
                                     <Glyph {icon} />
                                 }
@@ -192,6 +254,7 @@ pub fn Menu(props: &MenuProps) -> Html {
                                 if let Some(count) = item.count {
                                     <span class="muted sm num">{ count }</span>
                                 }
+                                if has_submenu { <Glyph icon={Icon::Right} /> }
                                 if item.checked == Some(true) {
                                     <Glyph icon={Icon::Check} />
                                 }
@@ -204,8 +267,16 @@ pub fn Menu(props: &MenuProps) -> Html {
     }
 }
 
+/// Opens the list to the left if it would leave the window on the right.
+fn keep_in_window(root: &NodeRef) {
+    let list = root.cast::<Element>().and_then(|root| root.query_selector(".menu-list").ok()?);
+    if let Some(list) = list.filter(|list| list.get_bounding_client_rect().right() > platform::window_width()) {
+        list.set_attribute("data-flipped", "").ok();
+    }
+}
+
 enum Step {
-    First,
+    At(usize),
     Last,
     Next,
     Previous,
@@ -218,11 +289,11 @@ fn step(root: &NodeRef, to: Step) {
     let Ok(found) = root.query_selector_all("[role^=menuitem]") else { return };
     let items: Vec<HtmlElement> =
         (0..found.length()).filter_map(|index| found.get(index)?.dyn_into::<HtmlElement>().ok()).collect();
-    let active = crate::platform::document().and_then(|document| document.active_element());
+    let active = platform::document().and_then(|document| document.active_element());
     let at = items.iter().position(|item| active.as_ref().is_some_and(|active| active == item.as_ref() as &Element));
     let count = items.len();
     let target = match to {
-        Step::First => 0,
+        Step::At(index) => index,
         Step::Last => count.saturating_sub(1),
         Step::Next => at.map_or(0, |at| (at + 1) % count.max(1)),
         Step::Previous => at.map_or(0, |at| (at + count.saturating_sub(1)) % count.max(1)),

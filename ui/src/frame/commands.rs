@@ -10,14 +10,17 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::{Bound, Offers, Toaster, use_commands, use_program, use_toaster};
+use super::kept::use_calendar;
+use super::navigation::use_workspace;
 pub use super::quit::quit;
-use super::team::{leave_for, open_team, use_has_chains, use_team, use_teams};
+use super::team::{leave_for, open_team, use_team, use_teams};
 use super::{switcher, writing};
 use crate::backend;
 use crate::i18n::use_texts;
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screen::{Entry, Workspace};
+use crate::screen::Entry;
+use crate::state::calendar::{Action, View};
 use crate::state::keys::Cmd;
 
 /// One way to set something: what it sets, its command, and the change.
@@ -37,6 +40,7 @@ pub struct FrameActions {
     pub ask: Callback<()>,
     pub trash: Callback<()>,
     pub queues: Callback<()>,
+    pub campaigns: Callback<()>,
     pub contacts: Callback<()>,
     pub snippets: Callback<()>,
     pub template: Callback<()>,
@@ -54,7 +58,7 @@ pub fn use_frame_commands(actions: FrameActions) {
     let go = use_go();
     // the sample is opened beside the own profile
     let in_own_profile = use_team().is_none();
-    let has_chains = use_has_chains();
+    let workspace = use_workspace();
     let to = |cmd: Cmd, route: Route| {
         let go = go.clone();
         Bound::new(cmd, move || go.emit(route))
@@ -66,8 +70,7 @@ pub fn use_frame_commands(actions: FrameActions) {
     };
     let mut bound =
         vec![Bound { cmd: Cmd::Palette, run: actions.palette, title: None }, to(Cmd::NewPost, Route::Compose)];
-    let screens = Entry::offered(Workspace { is_sample: program.sample, has_chains });
-    bound.extend(screens.map(|(route, _)| to(Cmd::Go(route), route)));
+    bound.extend(Entry::offered(workspace).map(|(route, _)| to(Cmd::Go(route), route)));
     bound.extend([
         Bound { cmd: Cmd::Shortcuts, run: actions.shortcuts, title: None },
         Bound { cmd: Cmd::ImportPosts, run: actions.import, title: None },
@@ -78,6 +81,7 @@ pub fn use_frame_commands(actions: FrameActions) {
         Bound { cmd: Cmd::Ask, run: actions.ask, title: None },
         Bound { cmd: Cmd::ShowTrash, run: actions.trash, title: None },
         Bound { cmd: Cmd::ShowQueues, run: actions.queues, title: None },
+        Bound { cmd: Cmd::ShowCampaigns, run: actions.campaigns, title: None },
         Bound { cmd: Cmd::ShowSnippets, run: actions.snippets, title: None },
         Bound { cmd: Cmd::ShowContacts, run: actions.contacts, title: None },
         Bound { cmd: Cmd::NewFromTemplate, run: actions.template, title: None },
@@ -118,11 +122,10 @@ pub fn use_frame_commands(actions: FrameActions) {
         let (toaster, go) = (toaster.clone(), go.clone());
         bound.push(Bound::new(Cmd::OpenSample, move || open_sample(&toaster, &go)));
     }
-    bound.push(to(Cmd::BrowsePlugins, Route::Plugins));
     if program.vault.needs_opening() {
         bound.push(to(Cmd::OpenVault, Route::Vault));
     }
-    if has_chains {
+    if workspace.has_chains {
         bound.push(Bound { cmd: Cmd::BeAway, run: actions.away, title: None });
     }
     bound.extend(use_profiles(program.sample, actions.sync));
@@ -131,13 +134,24 @@ pub fn use_frame_commands(actions: FrameActions) {
     use_commands(bound);
 }
 
+/// Opens the calendar's drafts. It is a component, because the calendar's state is provided inside the frame.
+#[component]
+pub fn DraftsCommand() -> Html {
+    let (calendar, go) = (use_calendar().dispatcher(), use_go());
+    use_commands(vec![Bound::new(Cmd::ShowDrafts, move || {
+        calendar.dispatch(Action::Show(View::Drafts));
+        go.emit(Route::Calendar);
+    })]);
+    Html::default()
+}
+
 /// The other profiles of this computer, by their names, and what an open organisation has besides.
 #[hook]
 fn use_profiles(sample: bool, sync: Callback<()>) -> Vec<Bound> {
     let t = use_texts();
     let toaster = use_toaster();
     let go = use_go();
-    let Some(teams) = use_teams().filter(|_| !sample) else { return Vec::new() };
+    let Some(teams) = use_teams().filter(|teams| !sample && !teams.teams.is_empty()) else { return Vec::new() };
     let mut bound = vec![Bound::new(Cmd::SwitchProfile, || platform::click(switcher::BUTTON))];
     let mut offer = |organisation: Option<OrganisationId>, title: String, name: String| {
         let (toaster, go) = (toaster.clone(), go.clone());

@@ -30,6 +30,7 @@ pub struct DialogsProps {
     pub series: Door,
     pub trash: Door,
     pub queues: Door,
+    pub campaigns: Door,
     pub contacts: Door,
     pub snippets: Door,
     pub template: Door,
@@ -49,6 +50,7 @@ impl DialogsProps {
         let doors = [shortcuts, import, export, everything, series, queues, snippets, template, sync, away];
         self.invitation.is_some()
             || self.contacts.is_open
+            || self.campaigns.is_open
             || self.trash.is_open
             || self.backups.is_open
             || self.result.is_some()

@@ -4,12 +4,12 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use contract::library::{AddMedia, MediaRead, ReadMedia};
-use domain::id::MediaId;
+use domain::id::{MediaId, PersonaId};
 use web_sys::File;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{PersonaScope, call_for};
 use crate::files::{self, NoVideo, Stop};
 use crate::frame::context::Toaster;
 use crate::frame::writing;
@@ -23,6 +23,8 @@ pub struct IntakeHandle {
     files: Rc<RefCell<Vec<File>>>,
     /// What runs ends behind the image that it reads, or within the video.
     stop: Rc<Stop>,
+    /// The persona that was chosen when the reading began.
+    persona: Option<PersonaId>,
 }
 
 impl PartialEq for IntakeHandle {
@@ -37,7 +39,7 @@ pub fn use_new_intake() -> IntakeHandle {
     let state = use_reducer_eq(Intake::default);
     let files = use_mut_ref(Vec::new);
     let stop = use_memo((), |()| Stop::default());
-    IntakeHandle { state, files, stop }
+    IntakeHandle { state, files, stop, persona: None }
 }
 
 #[hook]
@@ -93,7 +95,7 @@ impl IntakeHandle {
 
     /// Reads one file after the other, and puts what was read into the library as one change.
     pub fn begin(&self, toaster: Toaster, texts: &'static Texts) {
-        let handle = self.clone();
+        let handle = Self { persona: PersonaScope::of_calls().0, ..self.clone() };
         handle.stop.reset();
         handle.state.dispatch(Action::Begin);
         let files: Vec<File> = self.files.borrow().clone();
@@ -118,7 +120,7 @@ impl IntakeHandle {
             handle.state.dispatch(Action::End);
             handle.files.borrow_mut().clear();
             if !read.is_empty() {
-                match call(AddMedia { media: read.clone(), folder }).await {
+                match call_for(handle.persona, AddMedia { media: read.clone(), folder }).await {
                     Ok(saved) => toaster.done(texts.library.added(read.len()), &saved),
                     Err(error) => toaster.fail(&error),
                 }
@@ -147,7 +149,7 @@ impl IntakeHandle {
             return refused(texts.compose.upload_unreadable());
         };
         self.state.dispatch(Action::Set(at, ItemState::Storing));
-        match call(ReadMedia { name: file.name(), data, keep_metadata: keep }).await {
+        match call_for(self.persona, ReadMedia { name: file.name(), data, keep_metadata: keep }).await {
             Ok(answer) => came_in(answer, read),
             Err(error) => ItemState::Refused { sentence: texts.error(&error) },
         }
@@ -169,7 +171,7 @@ impl IntakeHandle {
                 state.dispatch(Action::Set(at, now));
             })
         };
-        match files::send_video(file, keep, &self.stop, progress).await {
+        match files::send_video(file, self.persona, keep, &self.stop, progress).await {
             Ok(answer) => came_in(answer, read),
             Err(NoVideo::Stopped) => ItemState::LeftOut,
             Err(NoVideo::TooLarge) => refused(texts.compose.video_too_large()),

@@ -8,6 +8,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::context::{use_clock, use_program};
+use super::persona::use_switch_count;
 use crate::backend::{call, prefetch};
 use crate::state::calendar::{Action, CalendarState};
 
@@ -52,6 +53,12 @@ fn use_kept_calendar(program: &Program) -> CalendarHandle {
             }
         });
     }
+    let (switches, dispatcher) = (use_switch_count(), calendar.dispatcher());
+    use_effect_with(switches, move |switches| {
+        if *switches > 0 {
+            dispatcher.dispatch(Action::Switched);
+        }
+    });
     let now = (program.profile.clone(), Filter { text: String::new(), ..calendar.filter.clone() });
     let before = use_mut_ref(|| now.clone());
     use_effect_with(now, move |now| {

@@ -11,7 +11,10 @@ pub mod intake;
 pub mod kept;
 mod keyboard;
 pub mod many;
+pub mod navigation;
 mod palette;
+pub mod persona;
+mod persona_switcher;
 mod quit;
 mod related_posts;
 mod routes;
@@ -25,6 +28,7 @@ mod sync_chip;
 pub mod team;
 mod toasts;
 pub mod type_ahead;
+pub mod unassigned;
 pub mod unload;
 
 pub use ui_state::frame::{standing, writing};

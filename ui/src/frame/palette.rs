@@ -18,7 +18,7 @@ use crate::state::keys::{Cmd, Scope};
 const SEARCH_EVERY_MS: u32 = 80;
 /// So long the list waits for the posts; then it shows what it has.
 const WAITS_MS: u32 = 60;
-const COMMANDS_MAX: usize = 50;
+const COMMANDS_MAX: usize = 60;
 const POSTS_MAX: u32 = 20;
 /// No more lines fit into the palette. Those below have their name and their place, and nothing to lay out until somebody goes there.
 const IN_SIGHT: usize = 14;
@@ -93,7 +93,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         .offers
         .all()
         .into_iter()
-        .filter(|bound| bound.cmd != Cmd::Palette)
+        .filter(|bound| bound.cmd != Cmd::Palette && !(bound.cmd.needs_search() && typed.trim().is_empty()))
         .map(|bound| {
             let title = bound.title.clone().unwrap_or_else(|| t.command(bound.cmd).into());
             (bound, title)

@@ -1,6 +1,9 @@
 use yew::prelude::*;
 use yew_router::prelude::*;
 
+use super::navigation::Tabs;
+use super::persona::PerPersona;
+use super::unassigned::UnassignedNotice;
 use crate::components::{Bar, Empty, Icon, Skeleton, To};
 use crate::i18n::use_texts;
 use crate::later::{Later, Part};
@@ -12,11 +15,23 @@ use crate::screens::FirstScreen;
 pub fn Routes() -> Html {
     let route = use_route::<Route>().unwrap_or(Route::Today);
     let meanwhile = html! { <><div class="bar"></div><Skeleton rows=6 /></> };
-    match route {
+    let screen = match route {
         Route::Today | Route::Welcome => html! { <FirstScreen /> },
         Route::Nowhere => html! { <Nowhere /> },
         // one component for all of them: it stays, and what it draws is another
         screen => html! { <Later part={Part::Screen(screen)} {meanwhile} /> },
+    };
+    let section = route.section();
+    if section == Route::Settings {
+        return html! { <div class="with-pages"><Tabs current={route} /><div class="main">{ screen }</div></div> };
+    }
+    // these hold unsaved text, or ignore the persona
+    let keep = matches!(section, Route::Compose | Route::Post { .. } | Route::Personas | Route::Help);
+    html! {
+        <>
+            if !matches!(section, Route::Personas | Route::Help) { <UnassignedNotice /> }
+            <PerPersona {keep}>{ screen }</PerPersona>
+        </>
     }
 }
 

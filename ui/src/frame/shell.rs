@@ -8,7 +8,7 @@ use yew::prelude::*;
 use yew_router::prelude::*;
 
 use super::changes::use_stepping;
-use super::commands::{FrameActions, leave_sample, quit_from_tray, use_frame_commands};
+use super::commands::{DraftsCommand, FrameActions, leave_sample, quit_from_tray, use_frame_commands};
 use super::context::{Clock, Offers, OpenResult, Toaster, use_program, use_toaster};
 use super::dialogs::{DialogsProps, use_door};
 use super::focus::use_focus_kept;
@@ -16,6 +16,7 @@ use super::intake::{IntakeHandle, use_new_intake};
 use super::kept::KeptCalendar;
 use super::keyboard::use_keyboard;
 use super::palette::Palette;
+use super::persona::PersonaProvider;
 use super::routes::Routes;
 use super::sidebar::{Sidebar, use_collapsed};
 use super::simple_view::SimpleViewProvider;
@@ -69,7 +70,9 @@ pub fn Shell(props: &ShellProps) -> Html {
         <ContextProvider<Offers> context={offers.clone()}>
             <SimpleViewProvider>
                 if welcomed {
-                    <Frame toasts={toasts.clone()} {offers} invitation={(*invitation).clone()} {on_invitation_over} />
+                    <PersonaProvider>
+                        <Frame toasts={toasts.clone()} {offers} invitation={(*invitation).clone()} {on_invitation_over} />
+                    </PersonaProvider>
                 } else {
                     <Later part={Part::Welcome} />
                 }
@@ -137,6 +140,7 @@ fn Frame(props: &FrameProps) -> Html {
         series: use_door(),
         trash: use_door(),
         queues: use_door(),
+        campaigns: use_door(),
         contacts: use_door(),
         snippets: use_door(),
         template: use_door(),
@@ -159,6 +163,7 @@ fn Frame(props: &FrameProps) -> Html {
         series: dialogs.series.open.clone(),
         trash: dialogs.trash.open.clone(),
         queues: dialogs.queues.open.clone(),
+        campaigns: dialogs.campaigns.open.clone(),
         contacts: dialogs.contacts.open.clone(),
         snippets: dialogs.snippets.open.clone(),
         template: dialogs.template.open.clone(),
@@ -238,6 +243,7 @@ fn Frame(props: &FrameProps) -> Html {
                 <main class="main" id="screen" tabindex="-1"><crate::components::RemoteWarnings /><Routes /></main>
                 <Later wanted={chat.is_open} part={Part::Ask(chat.is_open, chat.close)} />
             </div>
+            <DraftsCommand />
             <Palette open={palette.is_open} onclose={palette.close} offers={props.offers.clone()} />
             <Later wanted={dialogs.any_is_open()} part={Part::Dialogs(Box::new(dialogs))} />
         </ContextProvider<IntakeHandle>>
@@ -254,15 +260,6 @@ fn use_title_and_focus(t: &'static Texts) {
     use_effect_with((route, t), move |(route, t)| {
         let name = match route {
             Route::Post { .. } => t.frame.compose(),
-            Route::InstagramGrid => t.instagram_grid.title(),
-            Route::Api => t.api.title(),
-            Route::WhiteLabel => t.white_label.title(),
-            Route::Audit => t.audit.title(),
-            Route::SingleSignOn => t.sso.title(),
-            Route::Privacy => t.privacy.title(),
-            Route::Plan => t.plan.title(),
-            Route::Plugins => t.catalogue.title(),
-            Route::Vault => t.vault.title(),
             other => Entry::of(*other).map_or(t.frame.today(), |entry| (entry.title)(t)),
         };
         platform::show_title(&format!("{name} · Sendoff"));

@@ -1,22 +1,20 @@
 use contract::inbox::GetInboxSummary;
-use contract::personas::ListPersonas;
 use yew::prelude::*;
 use yew_router::prelude::*;
 
-use super::context::use_program;
-use super::kept::use_calendar;
+use super::navigation::use_workspace;
+use super::persona_switcher::PersonaSwitcher;
 use super::simple_view::{ASK, Listed, use_list_in_sidebar, use_simple_view};
 use super::state_line::StateLine;
 use super::switcher::Switcher;
 use super::sync_chip::SyncChip;
-use super::team::{use_has_chains, use_to_approve};
+use super::team::use_to_approve;
 use crate::backend::use_query;
-use crate::components::{Dot, Glyph, Icon, IconButton, Keys, To, use_wide};
+use crate::components::{Glyph, Icon, IconButton, Keys, To, use_wide};
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screen::{Entry, Group, Workspace};
-use crate::state::calendar::Action;
+use crate::screen::{Entry, Place};
 use crate::state::keys::Cmd;
 
 #[derive(Properties, PartialEq)]
@@ -28,14 +26,13 @@ pub struct SidebarProps {
     pub asking: bool,
 }
 
-/// Navigation, the personas, and how the program is doing.
+/// The switchers, the screens, and how the program is doing.
 #[component]
 pub fn Sidebar(props: &SidebarProps) -> Html {
     let t = use_texts();
-    let program = use_program();
-    let current = listed_as(use_route::<Route>().unwrap_or(Route::Today));
+    let workspace = use_workspace();
+    let current = use_route::<Route>().unwrap_or(Route::Today).section();
     let go = use_go();
-    let has_chains = use_has_chains();
     let waiting = use_to_approve().count;
     let unread = use_query(GetInboxSummary {}).data.map_or(0, |inbox| inbox.badge);
     let badge = |to: Route| match to {
@@ -43,22 +40,24 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
         Route::Inbox if unread > 0 => Some((t.inbox.capped(unread), t.inbox.badge_count(unread))),
         _ => None,
     };
-    let entries = |wanted: &dyn Fn(Route, Group) -> bool| -> Vec<Html> {
-        Entry::offered(Workspace { is_sample: program.sample, has_chains })
-            .filter(|(to, item)| wanted(*to, item.group))
+    let entries = |wanted: &dyn Fn(Route, Place) -> bool| -> Vec<Html> {
+        Entry::offered(workspace)
+            .filter(|(to, item)| wanted(*to, item.place))
             .map(|(to, item)| entry(to, item, t, to == current, badge(to), props.collapsed))
             .collect()
     };
-    let list = |group: Group| html! { <ul class="nav">{ entries(&|_, other| other == group) }</ul> };
+    let list = |place: Place| html! { <ul class="nav">{ entries(&|_, other| other == place) }</ul> };
 
     use_list_in_sidebar(Entry::of(current).map(|_| current.to_path()));
     use_list_in_sidebar(props.asking.then(|| ASK.to_owned()));
     let (listed, expanded, toggle_more) = use_more();
     let has_ask = listed.as_ref().is_none_or(|listed| listed.contains(ASK));
     let screens = if let Some(listed) = listed {
-        let is_listed = |to: Route| listed.contains(&to.to_path()) || badge(to).is_some();
+        // older versions listed screens that are tabs now
+        let listed: Vec<Route> = listed.iter().filter_map(|path| Route::recognize(path)).map(Route::section).collect();
+        let is_listed = |to: Route| listed.contains(&to) || badge(to).is_some();
         let [used, rest] =
-            [true, false].map(|wanted| entries(&|to, group| group != Group::Footer && is_listed(to) == wanted));
+            [true, false].map(|wanted| entries(&|to, place| place == Place::Sidebar && is_listed(to) == wanted));
         let title = |text: &'static str| props.collapsed.then_some(text);
         html! {
             <>
@@ -79,13 +78,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             </>
         }
     } else {
-        html! {
-            <>
-                { list(Group::Daily) }
-                <div class="side-group"><h2 class="cap">{ t.frame.group_content() }</h2>{ list(Group::Content) }</div>
-                <div class="side-group"><h2 class="cap">{ t.frame.group_workspace() }</h2>{ list(Group::Workspace) }</div>
-            </>
-        }
+        list(Place::Sidebar)
     };
     let toggle_label = if props.collapsed { t.frame.expand() } else { t.frame.collapse() };
     html! {
@@ -94,6 +87,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
                 <Switcher />
                 <IconButton icon={Icon::Sidebar} label={toggle_label} onclick={props.toggle.reform(|_| ())} />
             </div>
+            <PersonaSwitcher collapsed={props.collapsed} />
             <div class="side-actions">
                 <button
                     type="button"
@@ -105,12 +99,8 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
                 </button>
                 if has_ask { <IconButton id="open-ask" icon={Icon::Sparkle} label={t.ask.command()} onclick={props.ask.reform(|_| ())} /> }
             </div>
-            <div class="side-scroll">
-                { screens }
-                // below the screens, so that none of them moves from under the pointer when a persona comes or goes
-                <Personas collapsed={props.collapsed} />
-            </div>
-            <div class="side-foot">{ list(Group::Footer) }</div>
+            <div class="side-scroll">{ screens }</div>
+            <div class="side-foot">{ list(Place::Footer) }</div>
             <SyncChip />
             <StateLine />
         </nav>
@@ -128,19 +118,6 @@ fn use_more() -> (Option<Listed>, bool, Callback<MouseEvent>) {
     let next = listed.clone().filter(|_| frozen.is_none());
     let toggle = frozen.setter().to_callback().reform(move |_| next.clone());
     (listed.map(|listed| (*frozen).clone().unwrap_or(listed)), frozen.is_some(), toggle)
-}
-
-/// The entry that is highlighted for a route.
-fn listed_as(route: Route) -> Route {
-    match route {
-        Route::Post { .. } => Route::Compose,
-        Route::Plugins | Route::Vault => Route::Settings,
-        Route::InstagramGrid => Route::Calendar,
-        Route::Audit | Route::Api | Route::WhiteLabel | Route::Plan | Route::SingleSignOn | Route::Privacy => {
-            Route::Team
-        }
-        other => other,
-    }
 }
 
 /// `badge`: a count, and how it is read aloud.
@@ -165,48 +142,6 @@ fn entry(
                 }
             </To>
         </li>
-    }
-}
-
-/// A longer name may be cut off, so it gets a tooltip.
-const NAME_FITS: usize = 20;
-
-#[derive(Properties, PartialEq)]
-struct PersonasProps {
-    collapsed: bool,
-}
-
-/// The personas with their colours and how much of theirs is open.
-#[component]
-fn Personas(props: &PersonasProps) -> Html {
-    let t = use_texts();
-    let personas = use_query(ListPersonas {});
-    let calendar = use_calendar();
-    let list = personas.data.clone().filter(|list| !list.is_empty());
-    let Some(list) = list else { return Html::default() };
-    html! {
-        <div class="side-group side-personas">
-            <h2 class="cap">{ t.frame.by_persona() }</h2>
-            <ul class="nav">
-                { for list.iter().map(|view| {
-                    let id = view.persona.id;
-                    let name = &view.persona.text.name;
-                    let title = (props.collapsed || name.chars().count() > NAME_FITS).then(|| AttrValue::from(name.clone()));
-                    let choose = { let calendar = calendar.dispatcher(); Callback::from(move |()| calendar.dispatch(Action::OnlyPersona(id))) };
-                    html! {
-                        <li key={id.to_string()}>
-                            <To route={Route::Calendar} class="nav-link" onclick={choose} {title}>
-                                <Dot color={view.persona.text.color} />
-                                <bdi class="cut grow">{ name }</bdi>
-                                if view.open_posts > 0 {
-                                    <span class="n" aria-label={t.frame.open_posts(view.open_posts)}>{ view.open_posts }</span>
-                                }
-                            </To>
-                        </li>
-                    }
-                }) }
-            </ul>
-        </div>
     }
 }
 

@@ -16,7 +16,7 @@ use crate::route::Route;
 const REMEMBERED: &str = "sendoff.simple-view";
 
 /// What it takes to schedule a post.
-const ESSENTIAL: [Route; 4] = [Route::Today, Route::Compose, Route::Calendar, Route::Accounts];
+const ESSENTIAL: [Route; 3] = [Route::Today, Route::Calendar, Route::Accounts];
 
 /// What the sidebar lists outside More: screens by their path, and [`ASK`].
 pub type Listed = BTreeSet<String>;

@@ -40,7 +40,7 @@ pub fn Switcher() -> Html {
             </span>
         </>
     };
-    let Some(teams) = teams.filter(|_| !program.sample) else { return face };
+    let Some(teams) = teams.filter(|teams| !program.sample && !teams.teams.is_empty()) else { return face };
     let t = &texts.team;
     let waits = teams.teams.iter().any(|team| team.attention > 0 && Some(team.organisation) != teams.open);
     let mut items = vec![{

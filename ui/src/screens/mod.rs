@@ -52,6 +52,8 @@ pub mod zones;
 pub use ui_state::screens::Route;
 use yew::prelude::*;
 
+use crate::backend::PersonaScope;
+
 /// The frame draws this one itself, so its code is in the first WASM file.
 pub use self::today::TodayScreen as FirstScreen;
 
@@ -70,11 +72,20 @@ pub fn draw(route: Route) -> Html {
         Route::Library => html! { <library::LibraryScreen /> },
         Route::Automations => html! { <automations::AutomationsScreen /> },
         Route::Accounts => html! { <accounts::AccountsScreen /> },
-        Route::Personas => html! { <personas::PersonasScreen /> },
-        Route::Audiences => html! { <audiences::AudiencesScreen /> },
-        Route::Facts => html! { <facts::FactsScreen /> },
-        Route::Team => html! { <team::TeamScreen /> },
-        Route::Settings => html! { <settings::SettingsScreen /> },
+        Route::Personas | Route::Audiences | Route::Facts | Route::Queues | Route::Brand | Route::Shared => {
+            html! { <personas::PersonasScreen tab={route} /> }
+        }
+        Route::Team => {
+            html! { <ContextProvider<PersonaScope> context={PersonaScope(None)}><team::TeamScreen /></ContextProvider<PersonaScope>> }
+        }
+        Route::Settings
+        | Route::Publishing
+        | Route::Notifications
+        | Route::Ai
+        | Route::Data
+        | Route::Security
+        | Route::Advanced
+        | Route::About => html! { <settings::SettingsScreen page={route} /> },
         Route::Help => html! { <help::HelpScreen /> },
         Route::InstagramGrid => html! { <instagram_grid::InstagramGridScreen /> },
         Route::Audit => html! { <audit::AuditScreen /> },

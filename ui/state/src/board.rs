@@ -148,7 +148,16 @@ mod tests {
         let (created_at, updated_at) = (Timestamp::UNIX_EPOCH, Timestamp::UNIX_EPOCH);
         let author = PersonId::new(Uuid::nil());
         IdeaView {
-            idea: Idea { id: id(number), author, text, post: None, deleted: false, created_at, updated_at },
+            idea: Idea {
+                id: id(number),
+                author,
+                text,
+                post: None,
+                deleted: false,
+                created_at,
+                updated_at,
+                owners: Default::default(),
+            },
             status: None,
             photo: None,
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use contract::posts::Filter;
-use domain::id::{AccountId, DocumentId, PersonaId, PostId};
+use domain::id::{AccountId, DocumentId, PostId};
 use domain::post::PostStatus;
 use jiff::civil::Date;
 use yew::Reducible;
@@ -72,17 +72,12 @@ pub enum Action {
     },
     Today,
     Text(String),
-    Persona(PersonaId),
-    OnlyPersona(PersonaId),
     Account(AccountId),
     Status(PostStatus),
     Label(String),
     Audience(DocumentId),
-    AnyAudience,
-    AnyPersona,
-    AnyAccount,
-    AnyStatus,
-    AnyLabel,
+    /// Another persona was chosen. The view and the days stay.
+    Switched,
     Clear,
     /// The filter of another profile, as it was left.
     Kept(Filter),
@@ -130,7 +125,8 @@ pub enum Action {
 
 impl CalendarState {
     pub fn filtered(filter: Filter) -> Self {
-        Self { filter, ..Self::default() }
+        // earlier releases stored personas here, which no chip would show
+        Self { filter: Filter { personas: Vec::new(), ..filter }, ..Self::default() }
     }
 
     pub fn day(&self, today: Date) -> Date {
@@ -176,19 +172,15 @@ impl CalendarState {
                 self.selected = None;
             }
             Action::Text(text) => self.filter.text = text,
-            Action::Persona(persona) => toggle(&mut self.filter.personas, persona),
-            Action::OnlyPersona(persona) => self.filter = Filter { personas: vec![persona], ..Filter::default() },
             Action::Account(account) => toggle(&mut self.filter.accounts, account),
             Action::Status(status) => toggle(&mut self.filter.statuses, status),
             Action::Label(label) => toggle(&mut self.filter.labels, label),
             Action::Audience(audience) => toggle(&mut self.filter.audiences, audience),
-            Action::AnyAudience => self.filter.audiences.clear(),
-            Action::AnyLabel => self.filter.labels.clear(),
-            Action::AnyPersona => self.filter.personas.clear(),
-            Action::AnyAccount => self.filter.accounts.clear(),
-            Action::AnyStatus => self.filter.statuses.clear(),
+            Action::Switched => {
+                self = Self { view: self.view, day: self.day, turn: self.turn, sight: self.sight, ..Self::default() };
+            }
             Action::Clear => self.filter = Filter::default(),
-            Action::Kept(filter) => self = Self { filter, turn: self.turn, sight: self.sight, ..Self::default() },
+            Action::Kept(filter) => self = Self { turn: self.turn, sight: self.sight, ..Self::filtered(filter) },
             Action::Select(place) => self.selected = place,
             Action::Go(place) => self.go(place),
             Action::Stay => self.turn += 1,
@@ -284,7 +276,7 @@ impl Reducible for CalendarState {
     }
 }
 
-fn toggle<T: PartialEq>(list: &mut Vec<T>, item: T) {
+pub fn toggle<T: PartialEq>(list: &mut Vec<T>, item: T) {
     if let Some(at) = list.iter().position(|other| *other == item) {
         list.remove(at);
     } else {

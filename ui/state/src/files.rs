@@ -5,7 +5,7 @@ use std::cell::Cell;
 use contract::ApiError;
 use contract::library::MediaRead;
 use contract::videos::{AbandonVideo, AppendVideo, BeginVideo, CancelEncode, FinishVideo};
-use domain::id::MediaId;
+use domain::id::{MediaId, PersonaId};
 use domain::video::Video;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -13,7 +13,7 @@ use web_sys::{Blob, DataTransfer, DragEvent, File, FileList, FileReader};
 use yew::Callback;
 use yew::platform::spawn_local;
 
-use crate::backend::call;
+use crate::backend::{call, call_for};
 
 /// As the contract allows.
 pub const BYTES_MAX: f64 = 30.0 * 1024.0 * 1024.0;
@@ -131,6 +131,7 @@ pub enum NoVideo {
 /// sent, and `None` from then on.
 pub async fn send_video(
     file: &File,
+    persona: Option<PersonaId>,
     keep_metadata: bool,
     stop: &Stop,
     progress: Callback<Option<u32>>,
@@ -150,7 +151,7 @@ pub async fn send_video(
     }
     sent?;
     progress.emit(None);
-    let read = call(FinishVideo { upload }).await;
+    let read = call_for(persona, FinishVideo { upload }).await;
     stop.upload.set(None);
     match read {
         _ if stop.is_asked() => Err(NoVideo::Stopped),

@@ -5,50 +5,64 @@ use crate::i18n::Texts;
 use crate::keys::{Chord, Shortcut};
 use crate::screens::Route;
 
-/// A screen that has an entry in the sidebar and the palette.
+/// A screen's title, its place in the navigation and its palette command.
 #[derive(Debug)]
 pub struct Entry {
-    pub icon: Icon,
-    pub title: fn(&Texts) -> &'static str,
+    pub title: Text,
+    /// Its name among the screens that share its sidebar entry.
+    pub label: Text,
     /// The palette command that opens it, and its keys.
-    pub go: fn(&Texts) -> &'static str,
-    pub keys: [Chord; 2],
+    pub go: Text,
+    pub keys: Option<[Chord; 2]>,
     pub shown: fn(Workspace) -> bool,
     /// The screen's own commands, for the shortcut sheet.
     pub shortcuts: &'static [Shortcut],
-    pub group: Group,
+    pub place: Place,
+    pub icon: Icon,
 }
 
-/// Where an entry is listed in the sidebar.
+type Text = fn(&Texts) -> &'static str;
+
+/// Where a screen is listed, besides the palette.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Group {
-    Daily,
-    Content,
-    Workspace,
+pub enum Place {
+    Sidebar,
     Footer,
+    /// A tab of that screen, or a page of Settings.
+    Tab(Route),
+    /// Opened by a button on that screen.
+    Behind(Route),
+    Unlisted,
 }
 
 /// What decides whether a screen is offered.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Default)]
 pub struct Workspace {
     pub is_sample: bool,
     pub has_chains: bool,
+    /// An organisation on a team server.
+    pub has_server: bool,
+    /// The user works alone, or is an owner or an administrator.
+    pub is_admin: bool,
 }
 
 impl Entry {
     /// Opened with G followed by `letter`. `go` is the palette command's title.
-    pub const fn new(
-        icon: Icon,
-        title: fn(&Texts) -> &'static str,
-        letter: &'static str,
-        go: fn(&Texts) -> &'static str,
-    ) -> Self {
-        let keys = [Chord::key("g"), Chord::key(letter)];
-        Self { icon, title, go, keys, shown: |_| true, shortcuts: &[], group: Group::Daily }
+    pub const fn new(icon: Icon, title: Text, letter: &'static str, go: Text) -> Self {
+        Self { icon, keys: Some([Chord::key("g"), Chord::key(letter)]), ..Self::page(Place::Sidebar, title, go) }
     }
 
-    pub const fn in_group(self, group: Group) -> Self {
-        Self { group, ..self }
+    /// A screen without keys.
+    pub const fn page(place: Place, title: Text, go: Text) -> Self {
+        Self { title, label: title, go, keys: None, shown: |_| true, shortcuts: &[], place, icon: Icon::Right }
+    }
+
+    pub const fn at(self, place: Place) -> Self {
+        Self { place, ..self }
+    }
+
+    pub const fn labelled(self, label: Text) -> Self {
+        Self { label, ..self }
     }
 
     pub const fn shown_if(self, shown: fn(Workspace) -> bool) -> Self {
@@ -70,9 +84,31 @@ impl Entry {
     }
 }
 
+impl Route {
+    /// The tab or page that is highlighted for this screen.
+    pub fn tab(self) -> Self {
+        match Entry::of(self).map(|entry| entry.place) {
+            Some(Place::Behind(parent)) => parent,
+            _ => self,
+        }
+    }
+
+    /// The sidebar entry that is highlighted for this screen.
+    pub fn section(self) -> Self {
+        match Entry::of(self).map(|entry| entry.place) {
+            Some(Place::Tab(parent) | Place::Behind(parent)) => parent.section(),
+            _ => self,
+        }
+    }
+
+    pub fn has_tabs(self) -> bool {
+        crate::screens::ENTRIES.iter().any(|(_, entry)| entry.place == Place::Tab(self))
+    }
+}
+
 /// Makes [`Route`] and the list of entries from one row per screen.
 macro_rules! screens {
-    ($($route:ident $path:literal $(=> $entry:expr)?;)+) => {
+    ($($route:ident $path:literal => $entry:expr;)+) => {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, yew_router::Routable)]
         pub enum Route {
             $(#[at($path)] $route,)+
@@ -88,7 +124,7 @@ macro_rules! screens {
         #[cfg(test)]
         pub const ROUTES: &[Route] = &[$(Route::$route),+];
 
-        pub static ENTRIES: &[(Route, Entry)] = &[$($((Route::$route, $entry),)?)+];
+        pub static ENTRIES: &[(Route, Entry)] = &[$((Route::$route, $entry)),+];
     };
 }
 

@@ -16,9 +16,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use store::bulk::{Cell, Table};
 
-const CHECKS: Table<2> = Table { name: "automation_check", columns: ["rule", "data"] };
-const SKIPS: Table<4> = Table { name: "automation_skip", columns: ["rule", "key", "at", "data"] };
-const NOTICES: Table<2> = Table { name: "automation_notice", columns: ["key", "at"] };
+const CHECKS: Table<2> = Table::new("automation_check", ["rule", "data"]);
+const SKIPS: Table<4> = Table::new("automation_skip", ["rule", "key", "at", "data"]);
+const NOTICES: Table<2> = Table::new("automation_notice", ["key", "at"]);
 const SKIPS_KEPT_S: i64 = 180 * DAY_S;
 
 /// This computer's last look at a rule's source.

@@ -391,6 +391,9 @@ impl Engine {
                 Box::pin(self.recount()).await;
             }
         }
+        if matches!(writes.first(), Some(Record::Persona(_))) {
+            self.update_owners().await;
+        }
         Ok(Ok(Done { seq: committed.seq, mid, writes, can_undo }))
     }
 

@@ -11,6 +11,7 @@ pub mod export;
 mod guests;
 pub mod ideas;
 mod instagram_grid;
+mod owners;
 mod personas;
 pub mod posts;
 pub mod queues;

@@ -268,6 +268,7 @@ impl Place {
             sample: false,
             // in the order of the list
             created_at: plus(now, -900 * DAY_S + 60 * i64::from(self as u8)),
+            owners: Default::default(),
         }
     }
 }

@@ -1,16 +1,19 @@
 //! Tables for bulk data, such as metric samples or run logs (ADR 64). Their rows are not records: they don't pass through
 //! `domain::apply`, can't be undone and aren't synced by the ledger.
 //!
-//! A feature creates its table in a migration, declares it as a [`Table`] beside its handlers, and keeps its queries there.
+//! A feature creates its table in a migration, says whose its rows are in `bulk/owners.rs`, and keeps its [`Table`] and its
+//! queries beside its handlers.
 
 mod batch;
 mod dump;
+mod owners;
 mod search;
 
 use sea_orm::{ConnectionTrait as _, DbBackend, QueryResult, Statement, TryGetable};
 
 pub use self::batch::Batch;
 pub use self::dump::Dump;
+pub(crate) use self::owners::OWNERS;
 use crate::error::StoreError;
 use crate::store::Store;
 
@@ -22,10 +25,20 @@ const VALUES_MAX: usize = 32_766;
 
 /// A table of `N` columns. Its name in the database starts with `bulk_`, so these methods can't write to a table of records.
 #[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
 pub struct Table<const N: usize> {
     /// Without the prefix.
     pub name: &'static str,
     pub columns: [&'static str; N],
+}
+
+impl<const N: usize> Table<N> {
+    /// # Panics
+    /// The table has no owner. For a constant, that is a compile error.
+    pub const fn new(name: &'static str, columns: [&'static str; N]) -> Self {
+        assert!(owners::is_declared(name), "say whose this table's rows are in store/src/bulk/owners.rs");
+        Self { name, columns }
+    }
 }
 
 /// One row of a query's result.

@@ -12,6 +12,7 @@ mod error;
 mod moving;
 mod mutate;
 mod open;
+mod owners;
 mod readers;
 mod replica;
 mod retention;

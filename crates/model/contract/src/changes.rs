@@ -95,6 +95,7 @@ pub enum ChangeKind {
     ImportMedia,
     FitMedia,
     EditMedia,
+    AssignPersona,
     DeleteMedia,
     RenameTeam,
     ChangeMember,

@@ -48,6 +48,7 @@ pub mod metrics_import;
 pub mod models;
 pub mod network;
 pub mod organisation_apps;
+pub mod owners;
 pub mod people;
 pub mod personas;
 pub mod phone;

@@ -1,7 +1,7 @@
 //! SCIM provisioning for the open organisation. All of these commands are for owners and need the team server.
 
 use domain::id::PersonId;
-use domain::sso::RoleMapping;
+use domain::sso::{PersonaMapping, RoleMapping};
 use domain::team::Role;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -23,6 +23,9 @@ pub struct Scim {
     pub default_role: Role,
     /// Each value is a group's name. The first match wins.
     pub role_mappings: Vec<RoleMapping>,
+    /// Every match counts.
+    #[serde(default)]
+    pub persona_mappings: Vec<PersonaMapping>,
     pub users: Vec<ScimUser>,
     pub groups: Vec<String>,
 }
@@ -52,7 +55,7 @@ pub struct ScimToken {
 #[serde(deny_unknown_fields)]
 pub struct RevokeScimToken {}
 
-/// Maps groups to roles, and applies that to members at once. A field that is left out stays. Asks for the second factor.
+/// Maps groups to roles and personas, and applies that to members at once. A field that is left out stays. Asks for the second factor.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SetScimRoles {
@@ -60,4 +63,6 @@ pub struct SetScimRoles {
     pub default_role: Option<Role>,
     #[serde(default)]
     pub role_mappings: Option<Vec<RoleMapping>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub persona_mappings: Option<Vec<PersonaMapping>>,
 }

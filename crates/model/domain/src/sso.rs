@@ -1,12 +1,15 @@
 //! The settings of an organisation's identity provider. The window and the team server check them with the same function.
 
+mod personas;
+
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+pub use self::personas::{PersonaMapping, checked_persona_mappings};
 use crate::id::{OrganisationId, PersonId};
-use crate::team::Role;
+use crate::team::{Personas, Role};
 use crate::{Mutation, Reject};
 
 /// The name of a member whose provider sent none.
@@ -96,6 +99,9 @@ pub struct ProviderSettings {
     pub role_claim: String,
     /// The first match wins.
     pub role_mappings: Vec<RoleMapping>,
+    /// They read the role claim too, and every match counts. `None` keeps the stored ones.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub persona_mappings: Option<Vec<PersonaMapping>>,
     /// Audiences that an ID token may name besides the client ID, such as Zitadel's project ID.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub trusted_audiences: Vec<String>,
@@ -113,18 +119,23 @@ impl Default for ProviderSettings {
             default_role: Some(Role::Creator),
             role_claim: String::new(),
             role_mappings: Vec::new(),
+            persona_mappings: None,
             trusted_audiences: Vec::new(),
         }
     }
 }
 
 /// A change of a membership that comes from the organisation's identity provider. None of them makes an owner.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "to", rename_all = "snake_case")]
 pub enum Provision {
     /// For an active member who isn't an owner.
     SetRole {
         role: Role,
+    },
+    /// For an active member who isn't an owner.
+    SetPersonas {
+        personas: Personas,
     },
     Deactivate,
     /// The member gets their earlier personas back.
@@ -135,18 +146,19 @@ pub enum Provision {
 
 impl Provision {
     /// The stable name in the audit log.
-    pub const fn name(self) -> &'static str {
+    pub const fn name(&self) -> &'static str {
         match self {
             Self::SetRole { .. } => "role_provisioned",
+            Self::SetPersonas { .. } => "personas_provisioned",
             Self::Deactivate => "member_deactivated",
             Self::Reactivate { .. } => "member_reactivated",
         }
     }
 
-    pub const fn role(self) -> Option<Role> {
+    pub const fn role(&self) -> Option<Role> {
         match self {
-            Self::SetRole { role } | Self::Reactivate { role } => Some(role),
-            Self::Deactivate => None,
+            Self::SetRole { role } | Self::Reactivate { role } => Some(*role),
+            Self::SetPersonas { .. } | Self::Deactivate => None,
         }
     }
 }
@@ -189,6 +201,8 @@ pub enum BadSetting {
     RoleMappings,
     #[error("List up to 50 trusted audiences, each one line of up to 300 characters.")]
     TrustedAudiences,
+    #[error("Add up to 200 persona mappings, each with a value and a persona. Together they can name 500 personas.")]
+    PersonaMappings,
 }
 
 impl BadSetting {
@@ -202,6 +216,7 @@ impl BadSetting {
             Self::RoleClaim => "role_claim",
             Self::RoleMappings => "role_mappings",
             Self::TrustedAudiences => "trusted_audiences",
+            Self::PersonaMappings => "persona_mappings",
         }
     }
 }
@@ -295,11 +310,22 @@ impl ProviderSettings {
         }
         let role_claim = line(&self.role_claim, preset.role_claim(), TEXT_MAX).ok_or(BadSetting::RoleClaim)?;
         let role_mappings = checked_mappings(&self.role_mappings)?;
+        let persona_mappings = self.persona_mappings.as_deref().map(checked_persona_mappings).transpose()?;
         let audiences = self.trusted_audiences.iter().filter(|audience| !audience.trim().is_empty());
         let audiences: Option<Vec<String>> = audiences.map(|audience| line(audience, "", TEXT_MAX)).collect();
         let trusted_audiences =
             audiences.filter(|all| all.len() <= AUDIENCES_MAX).ok_or(BadSetting::TrustedAudiences)?;
-        Ok(Self { name, issuer, client_id, tenants, role_claim, role_mappings, trusted_audiences, ..self })
+        Ok(Self {
+            name,
+            issuer,
+            client_id,
+            tenants,
+            role_claim,
+            role_mappings,
+            persona_mappings,
+            trusted_audiences,
+            ..self
+        })
     }
 
     /// The role of a new member whose role claim has these values. `None`: they can't join.
@@ -309,13 +335,28 @@ impl ProviderSettings {
 
     /// The role of the first mapping that matches one of these values.
     pub fn mapped_role(&self, values: &[String]) -> Option<Role> {
-        let mapped = self.role_mappings.iter().find(|RoleMapping { value: wanted, .. }| {
-            // elsewhere, two groups may differ only by case
-            let any_case =
-                wanted.contains('@') || uuid::Uuid::try_parse(wanted).is_ok() || self.preset == Preset::Github;
-            values.iter().any(|value| value == wanted || any_case && value.eq_ignore_ascii_case(wanted))
-        });
-        mapped.map(|mapping| mapping.role)
+        self.role_mappings.iter().find(|mapping| self.contains(values, &mapping.value)).map(|mapping| mapping.role)
+    }
+
+    /// The personas of all mappings that match one of these values. `None` if none matches.
+    pub fn mapped_personas(&self, values: &[String]) -> Option<Personas> {
+        let matching = self.persona_mappings.iter().flatten().filter(|mapping| self.contains(values, &mapping.value));
+        matching.map(|mapping| mapping.personas.clone()).reduce(|all, more| all.union(&more))
+    }
+
+    pub fn maps_personas(&self) -> bool {
+        self.persona_mappings.as_ref().is_some_and(|all| !all.is_empty())
+    }
+
+    /// Whether any mapping depends on the role claim.
+    pub fn needs_groups(&self) -> bool {
+        !self.role_mappings.is_empty() || self.maps_personas()
+    }
+
+    fn contains(&self, values: &[String], wanted: &str) -> bool {
+        // elsewhere, two groups may differ only by case
+        let any_case = wanted.contains('@') || uuid::Uuid::try_parse(wanted).is_ok() || self.preset == Preset::Github;
+        values.iter().any(|value| value == wanted || any_case && value.eq_ignore_ascii_case(wanted))
     }
 }
 

@@ -59,6 +59,7 @@ pub struct Shared {
     pub(crate) uploads: Uploads,
     pub(crate) lately: crate::organisations::sync::Lately,
     pub(crate) live: crate::organisations::live::Rooms,
+    pub(crate) owners: crate::organisations::owners::Locks,
     pub(crate) presences: crate::organisations::presence::Presences,
     /// Woken when a mail was written.
     pub(crate) mail_waits: tokio::sync::Notify,
@@ -120,6 +121,7 @@ impl App {
             uploads: Uploads::default(),
             lately: crate::organisations::sync::Lately::default(),
             live: crate::organisations::live::Rooms::default(),
+            owners: crate::organisations::owners::Locks::default(),
             presences: crate::organisations::presence::Presences::of(crate::id::fresh(&*clock)?),
             mail_waits: tokio::sync::Notify::new(),
             witnessed: tokio::sync::Notify::new(),

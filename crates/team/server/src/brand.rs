@@ -17,7 +17,8 @@ use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::context::{
-    activate, activate_for_flow, active, is_active, mark_flow, name, origin, other_origin, scope, serves, site,
+    activate, activate_for_flow, activate_persona, active, is_active, mark_flow, name, origin, other_origin, scope,
+    serves, site,
 };
 pub(crate) use self::hosts::{Hosts, enter_host, host_of, origin_of};
 use self::settings::WhiteLabelSettings;
@@ -47,6 +48,16 @@ pub(crate) struct Branding {
     pub origin: Option<String>,
     sender_name: Option<String>,
     sender_address: Option<String>,
+    /// Only on a client link for one persona.
+    #[serde(skip)]
+    persona: Option<PersonaLook>,
+}
+
+#[derive(Debug, Clone)]
+struct PersonaLook {
+    /// The logo isn't public, so it is served under the link.
+    logo_path: String,
+    font: String,
 }
 
 impl Branding {
@@ -81,7 +92,7 @@ impl Branding {
         }
         let WhiteLabelSettings { domain, sender_name, sender_address } = settings;
         let origin = domain.map(|host| hosts::origin_at(app, &host));
-        Some(Self { organisation: org, brand, origin, sender_name, sender_address })
+        Some(Self { organisation: org, brand, origin, sender_name, sender_address, persona: None })
     }
 
     pub(crate) fn name(&self) -> &str {
@@ -107,7 +118,10 @@ impl Branding {
 
     /// The hash makes caches fetch a new logo.
     pub(crate) fn logo(&self, origin: &str) -> Option<String> {
-        self.brand.logo.map(|logo| format!("{origin}/organizations/{}/logo?v={logo}", self.organisation))
+        self.brand.logo.map(|logo| match &self.persona {
+            Some(persona) => format!("{origin}{}?v={logo}", persona.logo_path),
+            None => format!("{origin}/organizations/{}/logo?v={logo}", self.organisation),
+        })
     }
 
     /// The top of a page.
@@ -115,14 +129,18 @@ impl Branding {
         html! { header.brand { @if let Some(logo) = self.logo("") { img src=(logo) alt=""; } bdi { (self.brand.name) } } }
     }
 
-    /// The page's style sheet; empty without a colour. Links and charts get a shade of it that is legible on the page.
+    /// The page's style sheet; empty without a colour or font. Links and charts get a shade of it that is legible on the page.
     pub(crate) fn style(&self) -> String {
-        let Some(rgb @ [red, green, blue]) = self.brand.rgb() else { return String::new() };
+        let font = self.persona.as_ref().map(|persona| &persona.font).filter(|font| !font.is_empty());
+        let font = font.map(|font| font.replace(|c: char| !c.is_alphanumeric() && !" -_.+&".contains(c), ""));
+        let font =
+            font.map(|font| format!(" body {{ font-family: \"{font}\", system-ui, sans-serif; }}")).unwrap_or_default();
+        let Some(rgb @ [red, green, blue]) = self.brand.rgb() else { return font };
         let ink = self.brand.ink();
         let (on_light, on_dark) = (shade(rgb, 0, |light| light <= 0.13), shade(rgb, 255, |light| light >= 0.35));
         format!(
             "header.brand, button:not(.second) {{ background: rgb({red} {green} {blue}); color: {ink}; border-color: transparent; }} \
-             :root {{ --mark: {on_light}; }} @media (prefers-color-scheme: dark) {{ :root {{ --mark: {on_dark}; }} }}"
+             :root {{ --mark: {on_light}; }} @media (prefers-color-scheme: dark) {{ :root {{ --mark: {on_dark}; }} }}{font}"
         )
     }
 

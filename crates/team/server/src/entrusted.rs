@@ -4,6 +4,7 @@
 use axum::extract::State;
 use domain::id::{AccountId, OrganisationId, PublisherId};
 use domain::team::Right;
+use domain::{Key, Record, Scope};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -13,8 +14,8 @@ use crate::database::{Migration, migration};
 use crate::error::{Code, Error, Problem};
 use crate::extract::{Json, Path2, Path3};
 use crate::handler::routes;
-use crate::organisations::refused;
 use crate::policy::{Policy, Signed};
+use crate::rest::caller::{Membership, records};
 use crate::router::Row;
 use crate::witness;
 
@@ -64,17 +65,24 @@ pub(crate) async fn put(
     Path2(org, account): Path2<OrganisationId, AccountId>,
     Json(asked): Json<Entrust>,
 ) -> Result<StatusCode, Error> {
-    let member = app.ledger.member(org, signed.person).await.map_err(|fault| refused(&fault))?;
-    let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
-    if !member.may(Right::Accounts, &organisation.roles) {
+    let membership = Membership::required(&app, org, signed.person).await?;
+    if !membership.may(Right::Accounts) {
         return Err(witness::denied(&app, org, signed.person, "entrust").await);
     }
     if asked.sealed.len() > SEALED_MAX {
         return Err(Code::TooLarge.into());
     }
     let publisher = PublisherId::new(asked.publisher);
-    if !organisation.publishers.iter().any(|known| known.id == publisher) {
+    let known = membership.organisation.publishers.iter().find(|known| known.id == publisher).ok_or(Code::NotFound)?;
+    let scope = scope_of(&app, org, account).await?;
+    if !membership.changes(scope) {
         return Err(Code::NotFound.into());
+    }
+    if !Membership::required(&app, org, known.person).await?.sees(scope) {
+        return Err(Error::with(
+            Code::Forbidden,
+            "The member who runs this publisher doesn't have the account's persona.",
+        ));
     }
     let mut tx = app.database.write_in(org).await?;
     let sql = "INSERT INTO entrusted (organisation_id, account_id, publisher_id, sealed, at) \
@@ -85,12 +93,20 @@ pub(crate) async fn put(
     Ok(StatusCode::NO_CONTENT)
 }
 
+/// A login can arrive before its account, which no persona lists yet.
+async fn scope_of(app: &App, org: OrganisationId, account: AccountId) -> Result<Scope, Error> {
+    Ok(match records(app, org, &[Key::Account(account)]).await?.pop() {
+        Some(Record::Account(account)) => account.scope(),
+        _ => Scope::Organisation,
+    })
+}
+
 /// Only whose program the publisher is; to others it is like none.
-async fn own(app: &App, org: OrganisationId, signed: &Signed, publisher: PublisherId) -> Result<(), Error> {
-    app.ledger.member(org, signed.person).await.map_err(|fault| refused(&fault))?;
-    let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
-    let known = organisation.publishers.iter().find(|known| known.id == publisher);
-    known.filter(|known| known.person == signed.person).map(|_| ()).ok_or(Code::NotFound.into())
+async fn own(app: &App, org: OrganisationId, signed: &Signed, publisher: PublisherId) -> Result<Membership, Error> {
+    let membership = Membership::required(app, org, signed.person).await?;
+    let is_own =
+        membership.organisation.publishers.iter().any(|known| known.id == publisher && known.person == signed.person);
+    if is_own { Ok(membership) } else { Err(Code::NotFound.into()) }
 }
 
 /// Lists what waits for a publisher.
@@ -103,12 +119,19 @@ pub(crate) async fn list(
     signed: Signed,
     Path2(org, publisher): Path2<OrganisationId, PublisherId>,
 ) -> Result<axum::Json<AllEntrusted>, Error> {
-    own(&app, org, &signed, publisher).await?;
+    let membership = own(&app, org, &signed, publisher).await?;
     crate::rest::publishers::note(&app, org, &signed, publisher.uuid()).await?;
     let mut tx = app.database.read_in(org).await?;
     let sql = "SELECT account_id AS account, sealed \
                FROM entrusted WHERE organisation_id = $1 AND publisher_id = $2 ORDER BY at";
-    let entrusted = tx.fetch_all(sql, &[&org.uuid(), &publisher.uuid()]).await?;
+    let waiting: Vec<Entrusted> = tx.fetch_all(sql, &[&org.uuid(), &publisher.uuid()]).await?;
+    drop(tx);
+    let mut entrusted = Vec::new();
+    for login in waiting {
+        if membership.sees(scope_of(&app, org, AccountId::new(login.account)).await?) {
+            entrusted.push(login);
+        }
+    }
     Ok(axum::Json(AllEntrusted { entrusted }))
 }
 

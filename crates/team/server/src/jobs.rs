@@ -25,6 +25,7 @@ pub(crate) fn start(app: &App) -> JoinSet<()> {
         ("key_file", |app| Box::pin(keys::rotate::watch(app))),
         // other servers on the same database commit too
         ("replicas", |app| Box::pin(async move { app.ledger.hub().poll(app.ledger.store(), Hub::POLL).await })),
+        ("ownership", |app| Box::pin(organisations::owners::run(app))),
         ("presence", |app| Box::pin(organisations::presence::run(app))),
     ];
     let supervised = jobs.map(|(name, start)| {

@@ -187,5 +187,6 @@ fn of_bakery(network: Network, at: Timestamp) -> Account {
         removed: false,
         sample: false,
         created_at: at,
+        owners: Default::default(),
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use contract::accounts::{AccountChoice, ChooseAccounts};
+use domain::id::AccountId;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -14,6 +15,7 @@ use crate::frame::context::use_frame;
 pub struct Props {
     pub flow: u64,
     pub choices: Vec<AccountChoice>,
+    pub on_connected: Callback<Vec<AccountId>>,
     pub on_cancel: Callback<()>,
 }
 
@@ -32,15 +34,20 @@ pub fn Choose(props: &Props) -> Html {
         html! { <Switch id={format!("choice-{at}")} label={choice.name.clone()} {on} {onchange} disabled={*busy} /> }
     });
     let connect = {
+        let on_connected = props.on_connected.clone();
         let (request, busy) =
             (ChooseAccounts { flow: props.flow, ids: chosen.iter().cloned().collect() }, busy.setter());
         Callback::from(move |_: MouseEvent| {
             let (request, busy, toaster) = (request.clone(), busy.clone(), toaster.clone());
+            let on_connected = on_connected.clone();
             busy.set(true);
             spawn_local(async move {
-                if let Err(error) = call(request).await {
-                    toaster.fail(&error);
-                    busy.set(false);
+                match call(request).await {
+                    Ok(all) => on_connected.emit(all.iter().map(|connected| connected.account).collect()),
+                    Err(error) => {
+                        toaster.fail(&error);
+                        busy.set(false);
+                    }
                 }
             });
         })

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use contract::accounts::{CancelConnect, ConnectProgress};
 use contract::connection_check::{CheckConnection, Status};
 use contract::organisation_apps::ListOrganisationApps;
-use domain::id::AccountId;
+use domain::id::{AccountId, PersonaId};
 use domain::network::descriptor::WayBack;
 use gloo_timers::callback::Interval;
 use yew::platform::spawn_local;
@@ -17,12 +17,14 @@ use super::by_hand::ByHandForm;
 use super::choose::Choose;
 use super::connect::{Action, Connect, Order, Step, Way, needs_app};
 use super::form::{ChooseNetwork, SignInForm};
+use super::join::use_join;
 use super::plugin::PluginForm;
 use super::service::ServiceForm;
 use super::ways::{Carrier, ChooseWay, ConfirmManual};
 use crate::backend::{call, use_query};
 use crate::components::{Dialog, use_focus_on_step};
 use crate::frame::context::{Toaster, use_frame};
+use crate::frame::persona::use_persona;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -32,6 +34,9 @@ pub struct Props {
     /// The caller shows the new accounts' connection tests. Otherwise a failed test is reported in a toast.
     #[prop_or_default]
     pub caller_tests: bool,
+    /// The persona that new accounts join, if not the switcher's.
+    #[prop_or_default]
+    pub persona: Option<PersonaId>,
 }
 
 /// Of the channels that were connected together, only this many are tested unasked, because each test uses up quota.
@@ -62,7 +67,17 @@ pub fn ConnectDialog(props: &Props) -> Html {
     };
     let now = state.borrow().clone();
     let tests = !props.caller_tests && now.form.way != Way::ByHand;
+    let chosen = use_persona();
+    let join = use_join(props.persona.or(chosen).filter(|_| now.form.reconnect.is_none()));
+    // `Choose` reports all of its accounts, and the sign-in's result only the first
+    let (on_connected, has_chosen) = (join.clone(), use_mut_ref(|| false));
+    if !matches!(now.step, Step::Done { .. } | Step::Browser { .. }) {
+        has_chosen.replace(matches!(now.step, Step::Choosing { .. }));
+    }
     let finish = props.onclose.reform(move |accounts: Vec<AccountId>| {
+        if !*has_chosen.borrow() {
+            join.emit(accounts.clone());
+        }
         if tests {
             spawn_local(report_failed_test(accounts.clone(), toaster.clone()));
         }
@@ -150,7 +165,7 @@ pub fn ConnectDialog(props: &Props) -> Html {
             }
         }
         Step::Choosing { flow, choices } => {
-            html! { <Choose flow={flow.flow} choices={choices.clone()} on_cancel={act.reform(|()| Action::Cancel)} /> }
+            html! { <Choose flow={flow.flow} choices={choices.clone()} {on_connected} on_cancel={act.reform(|()| Action::Cancel)} /> }
         }
         Step::Done { .. } => Html::default(),
     };

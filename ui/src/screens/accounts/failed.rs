@@ -38,7 +38,7 @@ pub fn Failed(props: &FailedProps) -> Html {
         Remedy::Again => again(),
         Remedy::Retype => Html::default(),
         Remedy::Allow => {
-            html! { <><Button onclick={leave(Route::Settings)}>{ texts.frame.settings() }</Button>{ again() }</> }
+            html! { <><Button onclick={leave(Route::Advanced)}>{ texts.frame.settings() }</Button>{ again() }</> }
         }
         Remedy::OpenVault => html! { <Button onclick={leave(Route::Vault)}>{ texts.frame.vault_open() }</Button> },
     };

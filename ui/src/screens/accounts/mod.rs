@@ -7,6 +7,7 @@ mod connection_check;
 mod dialog;
 mod failed;
 mod form;
+mod join;
 mod paste;
 mod picture;
 mod plugin;
@@ -14,7 +15,7 @@ mod row;
 mod service;
 mod ways;
 
-use contract::accounts::{AccountView, ListAccounts, RemoveAccount};
+use contract::accounts::{AccountView, PreviewAccountRemoval, RemoveAccount};
 use contract::teams::ListPublishers;
 use domain::account::Account;
 use domain::id::AccountId;
@@ -22,15 +23,18 @@ use domain::network::Network;
 use domain::team::Permission;
 pub use ui_state::screens::accounts::address;
 use ui_state::screens::accounts::{connect, limits};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use self::connect::Action;
 use self::dialog::TESTED_AT_ONCE;
 use self::row::AccountRow;
-use crate::backend::{use_query, use_query_if};
-use crate::components::{Bar, Button, Empty, Icon, Look, Skeleton, view};
+use crate::backend::{call, use_query_if};
+use crate::components::{Bar, Button, Empty, Icon, Look, Skeleton, To, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::persona::{use_accounts, use_persona};
 use crate::frame::team::{use_may, use_team};
+use crate::route::Route;
 use crate::state::keys::Cmd;
 
 pub use self::browser::Browser;
@@ -42,7 +46,7 @@ pub use self::failed::Failed;
 pub fn AccountsScreen() -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.accounts;
-    let query = use_query(ListAccounts {});
+    let (query, persona) = (use_accounts(), use_persona());
     // scheduling a post doesn't invalidate the cached list, although it has each account's count
     let refresh = query.retry.clone();
     use_effect_with((), move |()| refresh.emit(()));
@@ -70,8 +74,13 @@ pub fn AccountsScreen() -> Html {
         let toaster = toaster.clone();
         Callback::from(move |account: Account| {
             let said = t.said_removed(&account.full_handle());
-            toaster.run_saying(RemoveAccount { account: account.id }, move |removed| {
-                if removed.notice.is_empty() { said } else { format!("{said}. {}", removed.notice) }
+            let (toaster, account) = (toaster.clone(), account.id);
+            spawn_local(async move {
+                match call(PreviewAccountRemoval { account }).await {
+                    Ok(removal) if removal.notice.is_empty() => toaster.run(RemoveAccount { account }, said),
+                    Ok(removal) => toaster.run(RemoveAccount { account }, format!("{said}. {}", removal.notice)),
+                    Err(error) => toaster.fail(&error),
+                }
             });
         })
     };
@@ -147,6 +156,14 @@ pub fn AccountsScreen() -> Html {
         }
     });
     let list = view(&query, html! { <Skeleton rows=3 /> }, |_| {
+        if living.is_empty() && persona.is_some() {
+            return html! {
+                <Empty icon={Icon::Accounts} title={texts.personas.no_accounts()}>
+                    { connect_button.clone() }
+                    if may { <To route={Route::Personas} class="link">{ texts.personas.choose_accounts() }</To> }
+                </Empty>
+            };
+        }
         if living.is_empty() {
             return html! { <Empty icon={Icon::Accounts} title={t.empty_title()} text={t.empty_text()}>{ connect_button.clone() }</Empty> };
         }

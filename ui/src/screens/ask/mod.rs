@@ -9,6 +9,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::ask::{AskAssistant, ClearAssistantChat, GetAssistantChat};
 use contract::models::{GetAssistant, ModelFault};
+use domain::id::PersonaId;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -20,6 +21,7 @@ use super::assistant::{SetUpNotice, destination, failure};
 use crate::backend::{call, use_query};
 use crate::components::{Button, Icon, IconButton, Look, TextArea, use_wide};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_persona;
 use crate::i18n::use_texts;
 use crate::platform;
 use crate::route::Route;
@@ -44,6 +46,9 @@ struct State {
     step: UseStateHandle<u8>,
     /// The last question that got no answer, and why.
     failed: UseStateHandle<Option<(String, ApiError)>>,
+    /// The persona of the running or failed question.
+    asked_for: UseStateHandle<Option<PersonaId>>,
+    persona: Option<PersonaId>,
 }
 
 impl State {
@@ -51,6 +56,7 @@ impl State {
         let (state, job, is_stopped) = (self.clone(), fresh_number(), Rc::new(Cell::new(false)));
         let (step, is_running) = (self.step.setter(), Rc::new(Cell::new(true)));
         self.running.set(Some(Running { question: question.clone(), job, is_stopped: is_stopped.clone() }));
+        self.asked_for.set(self.persona);
         self.step.set(1);
         self.failed.set(None);
         platform::focus_id(FIELD);
@@ -84,7 +90,7 @@ pub struct Props {
 pub fn AskPanel(props: &Props) -> Html {
     let (typed, running) = (use_state_eq(String::new), use_state_eq(|| None));
     let (step, failed) = (use_state_eq(|| 1), use_state_eq(|| None));
-    let state = State { typed, running, step, failed };
+    let state = State { typed, running, step, failed, asked_for: use_state_eq(|| None), persona: use_persona() };
     let has_question = !state.typed.is_empty() || state.failed.is_some();
     crate::frame::unload::prevent_while("ask", move || has_question);
     html! { if props.open { <Panel {state} onclose={props.onclose.clone()} /> } }
@@ -176,7 +182,7 @@ fn Panel(props: &PanelProps) -> Html {
             <div class="ask-log" ref={log} role="log" aria-label={t.chat()} tabindex="0">
                 if let Some(error) = &chat.error { { failure(error, texts) } }
                 <>{ for turns }</>
-                if is_running || state.failed.is_some() {
+                if (is_running || state.failed.is_some()) && *state.asked_for == state.persona {
                     <Unanswered state={state.clone()} />
                 } else if chat.data.is_some() && latest.is_none() {
                     <Examples onpick={oninput.clone()} />

@@ -116,7 +116,6 @@ pub fn LocalServers(props: &Props) -> Html {
             if let Some(rows) = rows {
                 if rows.is_empty() { <p class="sm" role="status">{ t.none_found() }</p> } else { <ul class="assistant-models">{ for rows }</ul> }
             }
-            <Ports assistant={props.assistant.clone()} />
         </div>
     }
 }
@@ -139,9 +138,8 @@ fn Ports(props: &Props) -> Html {
     let oninput = Callback::from(move |text: String| typed.set(text));
     html! {
         <Field id="model-ports" label={t.ports()} error={wrong.then(|| AttrValue::from(t.ports_invalid()))}>
-            <div class="row">
+            <div class="row" onfocusout={save.reform(|_: FocusEvent| ())}>
                 <TextInput id="model-ports" class="grow" {value} {oninput} onenter={save.clone()} {wrong} />
-                <Button id="save-model-ports" disabled={!is_changed} onclick={save.reform(|_: MouseEvent| ())}>{ t.save() }</Button>
             </div>
         </Field>
     }
@@ -152,25 +150,6 @@ pub fn Downloads(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.assistant;
     let assistant = &props.assistant;
-    let in_use = assistant.llama_server.clone().unwrap_or_default();
-    let (entered, found) =
-        if assistant.llama_server_chosen { (in_use, String::new()) } else { (String::new(), in_use) };
-    let (file, program) = (use_state_eq(String::new), use_state_eq(|| entered.clone()));
-    let typing = |state: &UseStateHandle<String>| {
-        let state = state.setter();
-        Callback::from(move |text| state.set(text))
-    };
-    let use_file = {
-        let (toaster, file) = (toaster.clone(), (*file).clone());
-        Callback::from(move |()| choose(&toaster, texts, ChooseModel { file: file.clone(), ..ChooseModel::default() }))
-    };
-    let use_program = {
-        let (toaster, program) = (toaster.clone(), (*program).clone());
-        Callback::from(move |()| {
-            toaster
-                .run(ChangeAssistant { llama_server: Some(program.clone()), ..ChangeAssistant::default() }, t.saved())
-        })
-    };
     let row = |(place, model): (usize, &CatalogueModel)| {
         let is_chosen = model.installed
             && assistant.model.as_ref().is_some_and(|current| current.url.is_empty() && current.name == model.name);
@@ -207,22 +186,59 @@ pub fn Downloads(props: &Props) -> Html {
             <div><p class="label">{ t.downloads() }</p><p class="hint">{ t.downloads_hint() }</p></div>
             <ul class="assistant-models">{ for assistant.catalogue.iter().enumerate().map(row) }</ul>
             if assistant.installing { <Installing /> }
-            <Field id="model-file" label={t.file()}>
-                <div class="row">
-                    <TextInput id="model-file" class="grow" value={(*file).clone()} oninput={typing(&file)} onenter={use_file.clone()} placeholder={t.file_example()} />
-                    <Button id="use-model-file" disabled={file.trim().is_empty()} onclick={use_file.reform(|_: MouseEvent| ())}>{ t.use_it() }</Button>
-                </div>
-            </Field>
             if assistant.llama_server.is_none() {
                 <Notice tone={if needs_program { NoticeTone::Warn } else { NoticeTone::Info }}>{ t.no_runtime() }</Notice>
             }
-            <Field id="llama-server" label={t.runtime()} hint={t.runtime_hint()}>
-                <div class="row">
-                    <TextInput id="llama-server" class="grow" value={(*program).clone()} oninput={typing(&program)} onenter={use_program.clone()} placeholder={found} />
-                    <Button id="use-llama-server" disabled={program.trim() == entered} onclick={use_program.reform(|_: MouseEvent| ())}>{ t.save() }</Button>
-                </div>
-            </Field>
         </div>
+    }
+}
+
+/// Ports and paths, folded away.
+#[component]
+pub fn Advanced(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let (t, assistant) = (texts.assistant, &props.assistant);
+    let in_use = assistant.llama_server.clone().unwrap_or_default();
+    let (entered, found) =
+        if assistant.llama_server_chosen { (in_use, String::new()) } else { (String::new(), in_use) };
+    let (file, program) = (use_state_eq(String::new), use_state_eq(|| entered.clone()));
+    let typing = |state: &UseStateHandle<String>| {
+        let state = state.setter();
+        Callback::from(move |text| state.set(text))
+    };
+    let use_file = {
+        let (toaster, file) = (toaster.clone(), (*file).clone());
+        Callback::from(move |()| choose(&toaster, texts, ChooseModel { file: file.clone(), ..ChooseModel::default() }))
+    };
+    let use_program = {
+        let (toaster, program) = (toaster.clone(), (*program).clone());
+        Callback::from(move |()| {
+            if program.trim() != entered {
+                toaster.run(
+                    ChangeAssistant { llama_server: Some(program.clone()), ..ChangeAssistant::default() },
+                    t.saved(),
+                );
+            }
+        })
+    };
+    html! {
+        <details class="setting own-server">
+            <summary id="ai-advanced">{ texts.settings.advanced() }</summary>
+            <div class="stack">
+                <Ports assistant={assistant.clone()} />
+                <Field id="model-file" label={t.file()}>
+                    <div class="row">
+                        <TextInput id="model-file" class="grow" value={(*file).clone()} oninput={typing(&file)} onenter={use_file.clone()} placeholder={t.file_example()} />
+                        <Button id="use-model-file" disabled={file.trim().is_empty()} onclick={use_file.reform(|_: MouseEvent| ())}>{ t.use_it() }</Button>
+                    </div>
+                </Field>
+                <Field id="llama-server" label={t.runtime()} hint={t.runtime_hint()}>
+                    <div class="row" onfocusout={use_program.reform(|_: FocusEvent| ())}>
+                        <TextInput id="llama-server" class="grow" value={(*program).clone()} oninput={typing(&program)} onenter={use_program.clone()} placeholder={found} />
+                    </div>
+                </Field>
+            </div>
+        </details>
     }
 }
 

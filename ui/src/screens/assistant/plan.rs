@@ -16,6 +16,7 @@ use super::suggestion::{SetUpNotice, destination, failure, is_usable, verdict};
 use crate::backend::{call, use_query};
 use crate::components::{Button, Dialog, Field, Glyph, Icon, Look, Notice, Select, Skeleton};
 use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::persona::use_persona;
 use crate::state::keys::Cmd;
 
 #[component]
@@ -45,7 +46,8 @@ fn PlanDialog(props: &DialogProps) -> Html {
     let (texts, ..) = use_frame();
     let t = texts.assistant;
     let personas = use_query(ListPersonas {}).data;
-    let chosen = use_state_eq(|| None::<PersonaId>);
+    let shown = use_persona();
+    let chosen = use_state_eq(|| shown);
     let persona = chosen.or_else(|| Some(personas.as_ref()?.first()?.persona.id));
     let options = personas.iter().flat_map(|list| list.iter());
     let options: Vec<(AttrValue, AttrValue)> =

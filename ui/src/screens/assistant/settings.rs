@@ -6,7 +6,7 @@ use contract::ApiError;
 use contract::models::{Assistant, ChangeAssistant, ForgetModel, GetAssistant, ModelTested, ModelView};
 use yew::prelude::*;
 
-use super::local::{Downloads, LocalServers};
+use super::local::{Advanced, Downloads, LocalServers};
 use super::privacy::Privacy;
 use super::provider::ProviderDialog;
 use super::rating::{RunningTest, test_result};
@@ -62,6 +62,7 @@ pub fn AiSettings() -> Html {
                     <Limit assistant={assistant.clone()} />
                 }
                 <Privacy assistant={assistant.clone()} />
+                if !assistant.off_in_sample { <Advanced assistant={assistant.clone()} /> }
                 if *connecting { <ProviderDialog {assistant} onclose={show(false)} /> }
             </>
         }
@@ -117,7 +118,7 @@ fn Limit(props: &Props) -> Html {
     let typed = use_state_eq(|| monthly_tokens.to_string());
     let limit = typed.replace([',', '.', ' '], "").parse::<u64>().ok();
     let save = Callback::from(move |()| {
-        if limit.is_some() {
+        if limit.is_some_and(|limit| limit != monthly_tokens) {
             toaster.run(ChangeAssistant { monthly_tokens: limit, ..ChangeAssistant::default() }, t.saved());
         }
     });
@@ -129,9 +130,8 @@ fn Limit(props: &Props) -> Html {
     html! {
         <div class="setting stack">
             <Field id="token-limit" label={t.limit()} hint={t.limit_hint()} {error}>
-                <div class="row">
+                <div class="row" onfocusout={save.reform(|_: FocusEvent| ())}>
                     <TextInput id="token-limit" class="assistant-limit" value={(*typed).clone()} {oninput} onenter={save.clone()} wrong={limit.is_none()} />
-                    if limit != Some(monthly_tokens) { <Button id="save-token-limit" onclick={save.reform(|_: MouseEvent| ())}>{ t.save() }</Button> }
                     <span class="sm muted num grow assistant-used">{ used.clone() }</span>
                     if monthly_tokens > 0 { <progress max={monthly_tokens.to_string()} value={tokens_used.to_string()} aria-label={used} /> }
                 </div>

@@ -81,7 +81,7 @@ pub fn SetUpNotice() -> Html {
         return html! { <Notice actions={html! { <Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button> }}>{ t.sample() }</Notice> };
     }
     let onclick = move |_: MouseEvent| {
-        go.emit(Route::Settings);
+        go.emit(Route::Ai);
         platform::focus_when_drawn("find-models");
     };
     html! { <Notice actions={html! { <Button id="set-up-model" {onclick}>{ t.set_up() }</Button> }}>{ t.no_model() }</Notice> }

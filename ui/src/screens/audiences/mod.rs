@@ -6,13 +6,13 @@ use contract::audiences::{DeleteAudience, ListAudiences};
 use contract::personas::{ListPersonas, PersonaView};
 use domain::document::Typed;
 use domain::document::audience::Audience;
-use domain::id::DocumentId;
+use domain::id::{DocumentId, PersonaId};
 use ui_state::screens::audiences::{DELETE, EDIT, NEW, NEXT, PREVIOUS};
 use yew::prelude::*;
 
 use self::form::AudienceForm;
-use crate::backend::use_query;
-use crate::components::{Bar, Button, Dot, Empty, Icon, IconButton, Look, Skeleton, view};
+use crate::backend::{use_query, use_query_for};
+use crate::components::{Button, Dot, Empty, Icon, IconButton, Look, Skeleton, view};
 use crate::frame::context::{Bound, Clock, use_commands, use_frame};
 use crate::frame::team::use_team;
 use crate::platform;
@@ -22,11 +22,18 @@ use crate::state::time;
 /// What the form edits: a stored audience, or a new one.
 type Editing = (Option<DocumentId>, Audience);
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: Option<PersonaId>,
+}
+
+/// A persona's audiences, and the shared ones.
 #[component]
-pub fn AudiencesScreen() -> Html {
+pub fn Audiences(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.audiences;
-    let audiences = use_query(ListAudiences {});
+    let persona = props.persona;
+    let audiences = use_query_for(persona, ListAudiences {});
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
     let editing = use_state_eq(|| None::<Editing>);
     let chosen = use_state_eq(|| None::<DocumentId>);
@@ -38,7 +45,8 @@ pub fn AudiencesScreen() -> Html {
         let editing = editing.setter();
         Callback::from(move |next: Option<Editing>| editing.set(next))
     };
-    let add = edit.reform(|()| Some((None, Audience::default())));
+    let add = edit
+        .reform(move |()| Some((None, Audience { personas: persona.into_iter().collect(), ..Audience::default() })));
     let open = edit.reform(|audience: Typed<Audience>| Some((Some(audience.id), audience.text)));
     let delete = Callback::from(move |audience: Typed<Audience>| {
         toaster.run(DeleteAudience { audience: audience.id }, t.deleted(&audience.text.name));
@@ -96,8 +104,8 @@ pub fn AudiencesScreen() -> Html {
     });
     html! {
         <>
-            <Bar title={texts.audiences.title()}>if !list.is_empty() { { add_button } }</Bar>
-            <div class="audiences-screen">{ body }</div>
+            if !list.is_empty() { <div>{ add_button }</div> }
+            { body }
             if let Some((audience, start)) = (*editing).clone() {
                 <AudienceForm {audience} {start} {personas} onclose={edit.reform(|()| None)} />
             }

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::backend::{call, use_query};
 use crate::components::{Button, Glyph, Icon, Skeleton, view};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_persona;
 
 /// A little above the engine's limit, which gives the message.
 const READ_BYTES: i32 = 130 * 1024;
@@ -41,7 +42,7 @@ pub fn Gallery(props: &Props) -> Html {
     let t = texts.automations;
     let recipes = use_query(ListAutomationRecipes {});
     let first = use_query(ListPersonas {}).data.and_then(|all| all.first().map(|view| view.persona.id));
-    let input = use_node_ref();
+    let (input, persona) = (use_node_ref(), use_persona());
     let onchange = {
         let onimported = props.onimported.clone();
         move |event: Event| {
@@ -53,7 +54,7 @@ pub fn Gallery(props: &Props) -> Html {
             spawn_local(async move {
                 let content =
                     JsFuture::from(start.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
-                match call(ImportAutomation { content, persona: None }).await {
+                match call(ImportAutomation { content, persona }).await {
                     Ok(saved) => {
                         toaster.done(t.imported(), &saved);
                         onimported.emit(saved);
@@ -69,7 +70,7 @@ pub fn Gallery(props: &Props) -> Html {
     };
     let cards = view(&recipes, html! { <Skeleton rows=3 /> }, |recipes| {
         let cards = recipes.iter().map(|recipe| {
-            let rule = Automation { persona: first.filter(|_| recipe.text.makes_posts()), ..recipe.text.clone() };
+            let rule = Automation { persona: persona.or(first.filter(|_| recipe.text.makes_posts())), ..recipe.text.clone() };
             html! {
                 <li>
                     <button type="button" class="card recipe" id={format!("recipe-{}", recipe.key)} onclick={props.onchoose.reform(move |_: MouseEvent| rule.clone())}>
@@ -81,8 +82,11 @@ pub fn Gallery(props: &Props) -> Html {
         });
         html! { <ul class="recipes" aria-label={t.recipes()}>{ for cards }</ul> }
     });
-    let blank =
-        props.onchoose.reform(|_: MouseEvent| Automation { steps: vec![Step::SaveIdea], ..Automation::default() });
+    let blank = props.onchoose.reform(move |_: MouseEvent| Automation {
+        persona,
+        steps: vec![Step::SaveIdea],
+        ..Automation::default()
+    });
     html! {
         <div class="stack">
             { cards }

@@ -86,6 +86,5 @@ pub fn CampaignsMenu(props: &MenuProps) -> Html {
         items
             .push(item(&campaign.text.name, Editing::of(campaign)).mark(html! { <Dot color={campaign.text.color} /> }));
     }
-    let trigger = html! { <span class="row" title={t.title()}><Glyph icon={Icon::Target} /><span class="visually-hidden">{ t.title() }</span></span> };
-    html! { <Menu label={t.title()} {trigger} {items} class={classes!("btn", "quiet", "icon-only")} end=true /> }
+    html! { <Menu label={t.title()} trigger={Html::from(t.title())} {items} class={classes!("btn", "quiet")} end=true /> }
 }

@@ -1,11 +1,15 @@
 use contract::entries::{DeleteEntry, EntrySaved, SaveEntry};
+use domain::Key;
 use domain::entry::EntryKind;
+use domain::owners::Owners;
 use domain::people::PersonaColor;
 use ui_state::screens::calendar::entry_form::Fault;
 pub use ui_state::screens::calendar::entry_form::Form;
 use yew::prelude::*;
 
-use crate::components::{Button, DateField, Dialog, Field, Icon, Look, Segmented, Swatches, TextArea, TextInput};
+use crate::components::{
+    Button, DateField, Dialog, Field, Icon, Look, OwnerMenu, Segmented, Swatches, TextArea, TextInput,
+};
 use crate::frame::context::{Undoable, use_frame};
 
 impl Undoable for EntrySaved {
@@ -18,6 +22,7 @@ impl Undoable for EntrySaved {
 pub struct EntryFormProps {
     /// Open while there is one.
     pub start: Option<Form>,
+    pub owners: Option<Owners>,
     pub onclose: Callback<()>,
 }
 
@@ -120,6 +125,7 @@ pub fn EntryForm(props: &EntryFormProps) -> Html {
                 <Field id="entry-note" label={t.entry_note()} optional=true>
                     <TextArea id="entry-note" value={now.note.clone()} oninput={change(|form, text| form.note = text)} />
                 </Field>
+                if let Some(entry) = now.entry { <OwnerMenu labelled=true items={vec![Key::Entry(entry)]} owners={props.owners.clone()} /> }
             </div>
         </Dialog>
     }

@@ -1,24 +1,21 @@
-use std::rc::Rc;
-
-use contract::accounts::ListAccounts;
-use contract::personas::PersonaView;
+use contract::audiences::ListAudiences;
 use contract::posts::CountPosts;
 use domain::post::PostStatus;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::by_audience::AudienceFilter;
 use super::campaigns::CampaignsMenu;
 use super::focus::VIEW;
+use super::matches::Matches;
+use super::planning::use_run;
 use super::use_calendar;
 use crate::backend::use_query;
-use crate::components::{
-    Avatar, Button, Dot, Glyph, Icon, IconButton, Keys, Look, Menu, MenuItem, StatusSign, use_labels,
-};
+use crate::components::{Avatar, Button, FilterMenu, Glyph, Icon, Keys, Look, Menu, MenuItem, StatusSign, use_labels};
 use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::persona::use_accounts;
 use crate::platform;
 use crate::screens::campaigns::Editing;
-use crate::screens::instagram_grid::GridButton;
+use crate::screens::instagram_grid::use_grid_item;
 use crate::state::calendar::{Action, View};
 use crate::state::keys::Cmd;
 
@@ -26,7 +23,6 @@ use crate::state::keys::Cmd;
 pub struct FiltersProps {
     /// How many posts are shown, once that is known.
     pub count: Option<usize>,
-    pub personas: Option<Rc<Vec<PersonaView>>>,
     /// Explains the signs.
     pub onlegend: Callback<()>,
     pub oncampaign: Callback<Editing>,
@@ -35,65 +31,55 @@ pub struct FiltersProps {
     pub ontrash: Callback<()>,
 }
 
-/// What opens each menu, and the class by which its button is found.
-const MENUS: [(Cmd, &str); 3] = [
-    (Cmd::CalendarFilterPersonas, "by-persona"),
-    (Cmd::CalendarFilterAccounts, "by-account"),
-    (Cmd::CalendarFilterStates, "by-state"),
-];
+#[hook]
+fn use_choices() -> Vec<MenuItem> {
+    let (t, ..) = use_frame();
+    let state = use_calendar();
+    let filter = &state.filter;
+    let accounts = use_accounts().data.unwrap_or_default();
+    let audiences = use_query(ListAudiences {}).data.unwrap_or_default();
+    let labels = use_labels(filter.labels.iter().cloned());
+    let counts = use_query(CountPosts {}).data;
+    let item = |text: &str, on: bool, action: Action| {
+        let state = state.dispatcher();
+        MenuItem::new(text.to_owned(), move || state.dispatch(action.clone())).checked(on)
+    };
+    let accounts = accounts.iter().map(|view| {
+        let (id, name) = (view.account.id, view.account.profile.display_name.clone());
+        item(&view.account.full_handle(), filter.accounts.contains(&id), Action::Account(id))
+            .count(u64::from(view.waiting))
+            .mark(html! { <Avatar account={id} labelled=true {name} network={view.account.network} /> })
+    });
+    let statuses =
+        PostStatus::ALL.into_iter().filter(|status| *status != PostStatus::Draft && state.view != View::Drafts);
+    let statuses = statuses.map(|status| {
+        item(t.status(status), filter.statuses.contains(&status), Action::Status(status))
+            .count(counts.as_ref().map(|counts| counts.get(&status).copied().unwrap_or(0)))
+            .mark(html! { <StatusSign {status} /> })
+    });
+    let audiences =
+        audiences.iter().map(|one| item(&one.text.name, filter.audiences.contains(&one.id), Action::Audience(one.id)));
+    let labels = labels.iter().map(|name| item(name, filter.labels.contains(name), Action::Label(name.clone())));
+    vec![
+        MenuItem::submenu(t.insights.account(), accounts.collect()).opened_by(Cmd::CalendarFilterAccounts),
+        MenuItem::submenu(t.inbox.status(), statuses.collect()).opened_by(Cmd::CalendarFilterStates),
+        MenuItem::submenu(t.insights.audience(), audiences.collect()),
+        MenuItem::submenu(t.insights.label(), labels.collect()),
+    ]
+}
 
 /// The strip below the header: what is shown of all there is.
 #[component]
 pub fn Filters(props: &FiltersProps) -> Html {
     let (t, ..) = use_frame();
     let state = use_calendar();
-    let accounts = use_query(ListAccounts {}).data;
-    let labels = use_labels(state.filter.labels.iter().cloned());
-    let counts = use_query(CountPosts {}).data;
-    let menus = MENUS.into_iter().filter(|(cmd, _)| *cmd != Cmd::CalendarFilterStates || state.view != View::Drafts);
-    let has_personas = !state.filter.personas.is_empty() || props.personas.as_ref().is_some_and(|all| !all.is_empty());
-    let menus = menus.filter(|(cmd, _)| *cmd != Cmd::CalendarFilterPersonas || has_personas);
-    use_commands(menus.map(|(cmd, menu)| Bound::new(cmd, move || platform::click(&format!(".{menu}")))).collect());
-    let dispatch = |action: Action| {
-        let state = state.dispatcher();
-        move || state.dispatch(action.clone())
-    };
+    let (items, run, grid) = (use_choices(), use_run(), use_grid_item());
+    use_commands(vec![Bound {
+        cmd: Cmd::CalendarFilterPersonas,
+        run: run.reform(|()| Cmd::SwitchPersona),
+        title: None,
+    }]);
     let filter = &state.filter;
-    let mut persona_items = vec![
-        MenuItem::new(t.calendar.all_personas(), dispatch(Action::AnyPersona)).checked(filter.personas.is_empty()),
-    ];
-    persona_items.extend(props.personas.iter().flat_map(|list| list.iter()).map(|view| {
-        let id = view.persona.id;
-        MenuItem::new(view.persona.text.name.clone(), dispatch(Action::Persona(id)))
-            .checked(filter.personas.contains(&id))
-            .count(u64::from(view.open_posts))
-            .mark(html! { <Dot color={view.persona.text.color} /> })
-    }));
-    let mut account_items = vec![
-        MenuItem::new(t.calendar.all_accounts(), dispatch(Action::AnyAccount)).checked(filter.accounts.is_empty()),
-    ];
-    account_items.extend(accounts.iter().flat_map(|list| list.iter()).map(|view| {
-        let id = view.account.id;
-        let name = view.account.profile.display_name.clone();
-        MenuItem::new(view.account.full_handle(), dispatch(Action::Account(id)))
-            .checked(filter.accounts.contains(&id))
-            .count(u64::from(view.waiting))
-            .mark(html! { <Avatar account={view.account.id} labelled=true {name} network={view.account.network} /> })
-    }));
-    let mut state_items =
-        vec![MenuItem::new(t.calendar.all_states(), dispatch(Action::AnyStatus)).checked(filter.statuses.is_empty())];
-    state_items.extend(PostStatus::ALL.into_iter().filter(|status| *status != PostStatus::Draft).map(|status| {
-        MenuItem::new(t.status(status), dispatch(Action::Status(status)))
-            .checked(filter.statuses.contains(&status))
-            .count(counts.as_ref().map(|counts| counts.get(&status).copied().unwrap_or(0)))
-            .mark(html! { <StatusSign {status} /> })
-    }));
-    let mut label_items =
-        vec![MenuItem::new(t.calendar.all_labels(), dispatch(Action::AnyLabel)).checked(filter.labels.is_empty())];
-    label_items.extend(labels.into_iter().map(|name| {
-        let on = filter.labels.contains(&name);
-        MenuItem::new(name.clone(), dispatch(Action::Label(name))).checked(on)
-    }));
     let oninput = {
         let state = state.dispatcher();
         Callback::from(move |event: InputEvent| {
@@ -115,46 +101,15 @@ pub fn Filters(props: &FiltersProps) -> Html {
             }
         })
     };
-    let clear = {
-        let state = state.dispatcher();
-        Callback::from(move |_: MouseEvent| {
-            state.dispatch(Action::Clear);
-            // the button goes
-            platform::focus_id(VIEW);
-        })
-    };
-    let persona_text = match filter.personas.as_slice() {
-        [] => t.calendar.all_personas().to_owned(),
-        [only] => props
-            .personas
-            .iter()
-            .flat_map(|list| list.iter())
-            .find(|view| view.persona.id == *only)
-            .map_or_else(|| t.calendar.personas_n(1), |view| view.persona.text.name.clone()),
-        several => t.calendar.personas_n(several.len()),
-    };
-    let account_text = match filter.accounts.as_slice() {
-        [] => t.calendar.all_accounts().to_owned(),
-        [only] => accounts
-            .iter()
-            .flat_map(|list| list.iter())
-            .find(|view| view.account.id == *only)
-            .map_or_else(|| t.calendar.accounts_n(1), |view| view.account.full_handle()),
-        several => t.calendar.accounts_n(several.len()),
-    };
-    let state_text = match filter.statuses.as_slice() {
-        [] => t.calendar.all_states().to_owned(),
-        [only] => t.status(*only).to_owned(),
-        several => t.calendar.states_n(several.len()),
-    };
-    let label_text = match filter.labels.as_slice() {
-        [] => t.calendar.all_labels().to_owned(),
-        [only] => only.clone(),
-        several => t.calendar.labels_n(several.len()),
-    };
-    let chip = |on: bool| classes!("chip", "filter-chip", on.then_some("on"));
-    let [by_persona, by_account, by_state] = MENUS.map(|(_, menu)| menu);
-    let trigger = |text: String| html! { <><bdi class="cut">{ text }</bdi><Glyph icon={Icon::Down} /></> };
+    let dispatcher = state.dispatcher();
+    let onclear = state.is_filtered().then(|| Callback::from(move |()| dispatcher.dispatch(Action::Clear)));
+    let mut more = Vec::from_iter(grid);
+    more.extend([
+        MenuItem::emitting(t.series.title(), props.onseries.clone()).icon(Icon::Repeat),
+        MenuItem::emitting(t.calendar.import(), run.reform(|()| Cmd::ImportPosts)).icon(Icon::Table),
+        MenuItem::emitting(t.trash.title(), props.ontrash.clone()).icon(Icon::Trash),
+        MenuItem::emitting(t.calendar.legend(), props.onlegend.clone()).icon(Icon::Help),
+    ]);
     html! {
         <div class="filters" role="search">
             <span class="filter-text">
@@ -173,29 +128,15 @@ pub fn Filters(props: &FiltersProps) -> Html {
                 />
                 <Keys cmd={Cmd::CalendarFilter} />
             </span>
-            if has_personas {
-                <Menu label={t.calendar.all_personas()} trigger={trigger(persona_text)} items={persona_items} class={classes!(chip(!filter.personas.is_empty()), by_persona)} many=true />
-            }
-            <Menu label={t.calendar.all_accounts()} trigger={trigger(account_text)} items={account_items} class={classes!(chip(!filter.accounts.is_empty()), by_account)} many=true />
-            if state.view != View::Drafts {
-                <Menu label={t.calendar.all_states()} trigger={trigger(state_text)} items={state_items} class={classes!(chip(!filter.statuses.is_empty()), by_state)} many=true />
-            }
-            <AudienceFilter />
-            if label_items.len() > 1 {
-                <Menu label={t.calendar.all_labels()} trigger={trigger(label_text)} items={label_items} class={chip(!filter.labels.is_empty())} many=true />
-            }
-            if state.is_filtered() {
-                <Button look={Look::Quiet} icon={Icon::Cross} onclick={clear}>{ t.calendar.clear() }</Button>
-            }
+            <FilterMenu {items} {onclear} />
+            if filter.text.trim().len() > 1 { <Matches oncampaign={props.oncampaign.clone()} /> }
             <span class="row filters-end">
                 if let Some(count) = props.count {
                     <span class="muted sm num" role="status">{ t.calendar.count(count) }</span>
                 }
-                <GridButton />
                 <CampaignsMenu onopen={props.oncampaign.clone()} />
-                <IconButton icon={Icon::Trash} label={t.trash.title()} onclick={props.ontrash.reform(|_: MouseEvent| ())} />
-                <IconButton icon={Icon::Repeat} label={t.series.title()} onclick={props.onseries.reform(|_: MouseEvent| ())} />
-                <IconButton icon={Icon::Help} label={t.calendar.legend()} onclick={props.onlegend.reform(|_: MouseEvent| ())} />
+                <Button look={Look::Quiet} onclick={run.reform(|_: MouseEvent| Cmd::ShowQueues)}>{ t.queues.title() }</Button>
+                <Menu id="calendar-more" label={t.inbox.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={more} class={classes!("btn", "quiet", "icon-only")} end=true />
             </span>
         </div>
     }

@@ -1,7 +1,6 @@
 use jiff::civil::Date;
 use yew::prelude::*;
 
-use super::planning::PlanningButtons;
 use super::use_calendar;
 use crate::components::{Bar, Button, Glyph, Icon, IconButton, Look, Segmented};
 use crate::frame::context::{Clock, use_frame};
@@ -34,7 +33,6 @@ pub fn Head() -> Html {
         View::ALL.into_iter().zip(texts).map(|(view, text)| (view.key().into(), text.into())).collect::<Vec<_>>();
     html! {
         <Bar title={title(&state, &clock, today)} beside={html! { <Zone /> }}>
-            <PlanningButtons />
             if state.view != View::Drafts {
                 <div class="row calendar-steps">
                     <IconButton icon={Icon::Left} label={t.calendar.earlier()} onclick={step(-1)} />

@@ -1,13 +1,12 @@
 use std::collections::BTreeSet;
 
-use contract::accounts::ListAccounts;
 use domain::network::Network;
 use domain::post::PostStatus;
 use yew::prelude::*;
 
-use crate::backend::use_query;
 use crate::components::{Dialog, NetworkIcon, StatusSign};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_accounts;
 
 #[derive(Properties, PartialEq)]
 pub struct LegendProps {
@@ -19,7 +18,7 @@ pub struct LegendProps {
 #[component]
 pub fn Legend(props: &LegendProps) -> Html {
     let (t, ..) = use_frame();
-    let accounts = use_query(ListAccounts {});
+    let accounts = use_accounts();
     let accounts = accounts.data.as_deref().map(Vec::as_slice).unwrap_or_default();
     let used: BTreeSet<Network> = accounts.iter().map(|view| view.account.network).collect();
     html! {

@@ -1,6 +1,5 @@
 //! The calendar: what goes out when, as a month, a week or a list; and the drafts that have no time yet.
 
-mod by_audience;
 mod campaigns;
 mod commands;
 mod day_dialog;
@@ -19,6 +18,7 @@ mod head;
 mod legend;
 mod list;
 mod many;
+mod matches;
 mod month;
 mod move_dialog;
 mod moving;
@@ -310,10 +310,13 @@ pub fn CalendarScreen() -> Html {
         (true, None) => None,
         (false, _) => calendar.data.as_ref().map(|data| data.days.iter().map(CalendarDay::post_count).sum()),
     };
+    let edited = writing.as_ref().and_then(|form| form.entry);
+    let mut entries = calendar.data.iter().flat_map(|data| &data.entries);
+    let owners = entries.find(|entry| Some(entry.id) == edited).map(|entry| entry.owners.clone());
     html! {
         <>
             <Head />
-            <Filters {count} oncampaign={edit_campaign.reform(Some)} personas={personas.clone()} onlegend={set_legend(true)} ontrash={show_trash.reform(|()| true)} onseries={let series = series.setter(); Callback::from(move |()| series.set(true))} />
+            <Filters {count} oncampaign={edit_campaign.reform(Some)} onlegend={set_legend(true)} ontrash={show_trash.reform(|()| true)} onseries={let series = series.setter(); Callback::from(move |()| series.set(true))} />
             if several {
                 <PickedBar many={many.clone()} personas={personas.clone()} onmove={set_moving(true)} onnone={let state = state.dispatcher(); Callback::from(move |()| state.dispatch(Action::PickNone))} />
             }
@@ -323,7 +326,7 @@ pub fn CalendarScreen() -> Html {
             <TrashDialog open={*trash} onclose={show_trash.reform(|()| false)} />
             <MoveDialog open={*moving} {many} onclose={set_moving(false)} />
             if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
-            <EntryForm start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} />
+            <EntryForm {owners} start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} />
             if let Some(start) = (*campaign).clone() { <CampaignForm {start} onclose={edit_campaign.reform(|()| None)} /> }
             if *legend { <Legend open=true onclose={set_legend(false)} /> }
         </>

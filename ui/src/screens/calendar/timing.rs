@@ -78,13 +78,12 @@ pub fn use_retiming(state: &CalendarHandle, many: &Many) -> Callback<(PostLine, 
     })
 }
 
-/// Opens Compose for a time, with the persona and the accounts that the calendar is filtered by.
+/// Opens Compose for a time, with the accounts that the calendar is filtered by.
 pub fn write_at(clock: &Clock, filter: &Filter, go: &Callback<Route>) -> Callback<Timestamp> {
     let (zone, filter, go) = (clock.zone_name.clone(), filter.clone(), go.clone());
     Callback::from(move |at: Timestamp| {
         let Some(when) = when(at, &zone) else { return };
-        let persona = filter.personas.first().copied().filter(|_| filter.personas.len() == 1);
-        wish(Wish { when, persona, accounts: filter.accounts.clone() });
+        wish(Wish { when, persona: None, accounts: filter.accounts.clone() });
         go.emit(Route::Compose);
     })
 }

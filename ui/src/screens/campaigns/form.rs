@@ -13,6 +13,7 @@ use super::results::progress;
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, DateField, Field, FormDialog, Icon, Look, Select, Swatches, TextArea, TextInput};
 use crate::frame::context::{Undoable, use_frame};
+use crate::frame::persona::use_persona;
 use crate::i18n::{Texts, problem};
 use crate::state::month::moved;
 
@@ -86,7 +87,9 @@ pub struct Props {
 pub fn CampaignForm(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, campaign) = (&texts.campaigns, props.start.id);
-    let form = use_state_eq(|| props.start.clone());
+    let mut start = props.start.clone();
+    start.text.persona = start.text.persona.or(use_persona().filter(|_| start.id.is_none()));
+    let form = use_state_eq(|| start.clone());
     let tried = use_state_eq(|| false);
     let all = use_query(ListCampaigns {}).data.unwrap_or_default();
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
@@ -126,7 +129,7 @@ pub fn CampaignForm(props: &Props) -> Html {
     let day = |day: Date| if day == Date::default() { String::new() } else { day.to_string() };
     let (text, title) = (&form.text, if campaign.is_some() { t.edit() } else { t.add() });
     html! {
-        <FormDialog {title} save_id="save-campaign" changed={*form != props.start} {onsave} onclose={props.onclose.clone()}>
+        <FormDialog {title} save_id="save-campaign" changed={*form != start} {onsave} onclose={props.onclose.clone()}>
             if let Some(results) = results { { progress(&results, texts) } }
             <div class="campaign-fields">
                 <Field id="campaign-name" label={t.name()} error={error("name")}>

@@ -2,7 +2,7 @@
 
 use contract::analytics::Period;
 use contract::campaigns::{CampaignResults, GetCampaignResults, ListCampaigns};
-use domain::id::{DocumentId, PersonaId};
+use domain::id::DocumentId;
 use yew::prelude::*;
 
 use crate::backend::use_query;
@@ -15,7 +15,6 @@ const PAGE: usize = 4;
 #[derive(Properties, PartialEq)]
 pub struct SectionProps {
     pub period: Period,
-    pub persona: Option<PersonaId>,
     pub label: Option<String>,
 }
 
@@ -27,7 +26,6 @@ pub fn CampaignsSection(props: &SectionProps) -> Html {
     let shown = use_state_eq(|| PAGE);
     let found = all.iter().filter(|campaign| {
         campaign.text.overlaps(props.period.from, props.period.to)
-            && (props.persona.is_none() || campaign.text.is_for(props.persona))
             && props.label.as_ref().is_none_or(|label| *label == campaign.text.label)
     });
     let cards: Vec<Html> = found.map(|own| html! { <Card key={own.id.to_string()} campaign={own.id} /> }).collect();

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use contract::accounts::AccountView;
 use domain::account::{Account, Health};
-use domain::id::AccountId;
+use domain::id::{AccountId, PersonaId};
 use yew::prelude::*;
 
 use super::edit::{Edit, Layer};
 use super::outline::Outline;
 use crate::components::{AccountChip, Avatar, Button, Glyph, Icon, Look, Menu, MenuItem};
 use crate::frame::context::{Bound, use_commands};
+use crate::frame::persona::use_persona;
 use crate::i18n::{ComposeTexts, use_texts};
 use crate::screens::accounts::{Connect, ConnectDialog};
 use crate::state::keys::Cmd;
@@ -41,19 +42,25 @@ pub fn AccountsRow(props: &RowProps) -> Html {
         })
     };
     let connect = connecting.setter().to_callback().reform(|_: MouseEvent| true);
-    let t = &use_texts().compose;
+    let (t, persona) = (&use_texts().compose, use_persona());
     html! {
         <>
-            { chips(props, connect, t) }
+            { chips(props, persona, connect, t) }
             if *connecting { <ConnectDialog start={Connect::new()} {onclose} /> }
         </>
     }
 }
 
-fn chips(props: &RowProps, connect: Callback<MouseEvent>, t: &'static ComposeTexts) -> Html {
+fn chips(
+    props: &RowProps,
+    persona: Option<PersonaId>,
+    connect: Callback<MouseEvent>,
+    t: &'static ComposeTexts,
+) -> Html {
     let chosen = |account: &Account| props.outline.goes_to(account.id);
+    let offered = |account: &Account| !account.removed && account.owners.shows_for(persona);
     let living: Vec<&Account> =
-        props.accounts.iter().map(|view| &view.account).filter(|account| !account.removed || chosen(account)).collect();
+        props.accounts.iter().map(|view| &view.account).filter(|account| offered(account) || chosen(account)).collect();
     if living.is_empty() {
         return html! {
             <div class="acc none" id="compose-accounts" tabindex="-1">

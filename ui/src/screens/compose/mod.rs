@@ -11,6 +11,7 @@ pub mod comments;
 mod editor;
 mod emoji;
 mod first_comment;
+mod follow;
 mod hands;
 mod header;
 mod history;
@@ -60,6 +61,7 @@ pub use self::choice::{Choice, Edit, Reading};
 use self::desk::Sheet;
 pub use self::desk::{Wish, wish, write_in};
 use self::editor::Editor;
+use self::follow::FollowPersona;
 pub use self::history::{Changed, changes, compare, use_names};
 pub use self::part::Counter;
 pub use self::picker::explain;
@@ -67,15 +69,16 @@ use self::present::use_attendance;
 pub use self::preview::Preview;
 use self::save::Event;
 pub use self::shelf::ShelfDialog;
-use self::start::Choices;
+use self::start::{Choices, Selection};
 pub use self::stay_on::StayOn;
-use crate::backend::{use_query, use_query_if};
+use crate::backend::{use_query, use_query_for, use_query_if};
 use crate::components::{Bar, Skeleton, view};
 use crate::frame::context::use_program;
 use crate::frame::kept::use_calendar;
+use crate::frame::persona::use_persona;
 use crate::frame::team::{use_read_only_personas, use_team};
 use crate::i18n::use_texts;
-use crate::route::{Route, use_replace};
+use crate::route::{Route, use_go, use_replace};
 use crate::state::snippets::signed_base;
 
 #[derive(Properties, PartialEq)]
@@ -90,7 +93,7 @@ pub fn ComposeScreen(props: &Props) -> Html {
     let t = use_texts();
     let accounts = use_query(ListAccounts {});
     let personas = use_query(ListPersonas {});
-    let snippets = use_query(ListSnippets {});
+    let snippets = use_query_for(None, ListSnippets {});
     let post = use_query_if(props.post.map(|post| GetPost { post }));
     let sheet = use_state(|| None::<Rc<Sheet>>);
     let created = use_state_eq(|| None::<PostId>);
@@ -98,6 +101,11 @@ pub fn ComposeScreen(props: &Props) -> Html {
     let (program, calendar, read_only) = (use_program(), use_calendar(), use_read_only_personas());
     let together = use_team().is_some();
     use_attendance(props.post, together);
+    let (chosen, restarts, go) = (use_persona(), use_state_eq(|| 0_u32), use_go());
+    let onleave = {
+        let (restarts, is_new) = (restarts.clone(), props.post.is_none());
+        Callback::from(move |()| if is_new { restarts.set(*restarts + 1) } else { go.emit(Route::Compose) })
+    };
 
     // a new post can be begun without its signature, but not without its accounts
     let known = snippets.data.clone().or_else(|| snippets.error.as_ref().map(|_| Rc::default()));
@@ -107,7 +115,8 @@ pub fn ComposeScreen(props: &Props) -> Html {
     {
         let sheet = sheet.clone();
         let ready = lists.is_some();
-        use_effect_with((props.post, ready, current.clone()), move |(post, ready, current)| match (post, current) {
+        let shown = (props.post, ready, current.clone(), *restarts);
+        use_effect_with(shown, move |(post, ready, current, _)| match (post, current) {
             (Some(id), _) if sheet.as_ref().is_some_and(|sheet| sheet.is_at(*id)) => {
                 if let (Some(sheet), Some(view)) = (&*sheet, current) {
                     sheet.tell(Event::Observed(Box::new(PostView::clone(view))));
@@ -117,12 +126,15 @@ pub fn ComposeScreen(props: &Props) -> Html {
             (Some(_), Some(view)) => sheet.set(Some(Sheet::open(view))),
             (None, _) if *ready => {
                 if let Some((((accounts, personas), snippets), read_only)) = &lists {
-                    let choices = Choices::new(accounts, personas, |persona| read_only.emit(persona));
+                    let accounts: Vec<_> =
+                        accounts.iter().filter(|view| view.account.owners.shows_for(chosen)).cloned().collect();
+                    let choices = Choices::new(&accounts, personas, |persona| read_only.emit(persona));
                     let (persona, audience) = assist::for_new_post();
                     let selection = desk::wished()
-                        .and_then(|wish| choices.narrowed(wish.persona.as_slice(), &wish.accounts))
+                        .and_then(|wish| choices.narrowed(wish.persona.or(chosen).as_slice(), &wish.accounts))
                         .or_else(|| choices.narrowed(persona.as_slice(), &[]))
-                        .or_else(|| choices.narrowed(&calendar.filter.personas, &calendar.filter.accounts))
+                        .or_else(|| choices.narrowed(chosen.as_slice(), &calendar.filter.accounts))
+                        .or_else(|| chosen.map(|_| Selection { persona: chosen, accounts: Vec::new() }))
                         .unwrap_or_else(|| choices.usual(&program.settings.last_used));
                     let mut draft = Draft { audience, ..choices.draft(selection) };
                     draft.base =
@@ -181,9 +193,12 @@ pub fn ComposeScreen(props: &Props) -> Html {
     view(&accounts, skeleton.clone(), |_| {
         view(&personas, skeleton.clone(), |_| match (fits, &accounts.data, &personas.data) {
             (Some(sheet), Some(accounts), Some(personas)) => html! {
-                <Editor key={sheet.number()} sheet={(*sheet).clone()} {jobs} {media} schedule={current.as_ref().and_then(|view| view.post.schedule.clone())} held={current.as_ref().is_some_and(|view| view.post.held)} merge={(*merge).clone()}
-                    series={current.as_ref().and_then(|view| view.series.clone())} idea={current.and_then(|view| view.idea.clone())}
-                    accounts={accounts.clone()} personas={personas.clone()} />
+                <>
+                    <FollowPersona key={format!("follow {}", sheet.number())} sheet={(*sheet).clone()} personas={personas.clone()} {onleave} />
+                    <Editor key={sheet.number()} sheet={(*sheet).clone()} {jobs} {media} schedule={current.as_ref().and_then(|view| view.post.schedule.clone())} held={current.as_ref().is_some_and(|view| view.post.held)} merge={(*merge).clone()}
+                        series={current.as_ref().and_then(|view| view.series.clone())} idea={current.and_then(|view| view.idea.clone())}
+                        accounts={accounts.clone()} personas={personas.clone()} />
+                </>
             },
             _ => skeleton,
         })

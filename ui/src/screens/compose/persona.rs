@@ -12,7 +12,7 @@ pub use ui_state::screens::compose::persona::written;
 use yew::prelude::*;
 
 use super::edit::Edit;
-use crate::backend::use_query;
+use crate::backend::use_query_for;
 use crate::components::{Dot, Select, Switch};
 use crate::frame::simple_view::use_simple_view;
 use crate::frame::team::use_open_team;
@@ -36,7 +36,7 @@ pub fn PersonaBox(props: &Props) -> Html {
     let texts = use_texts();
     let t = &texts.compose;
     let go = use_go();
-    let snippets = use_query(ListSnippets {}).data;
+    let snippets = use_query_for(None, ListSnippets {}).data;
     let team = use_open_team();
     let simple = use_simple_view().is_some();
     if simple && props.personas.is_empty() {

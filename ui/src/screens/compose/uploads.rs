@@ -22,7 +22,7 @@ use super::desk::Sheet;
 use super::edit::{Change, Edit, Layer};
 use super::fitting::Order;
 use super::swaps::{Swap, places};
-use crate::backend::call;
+use crate::backend::{call, call_for};
 use crate::files::{BYTES_MAX, NoVideo, Stop, is_image, is_video, read_whole, send_video};
 use crate::frame::context::Toaster;
 use crate::i18n::Texts;
@@ -144,7 +144,8 @@ async fn take_image(id: u64, file: &File, sheet: &Rc<Sheet>) -> Result<Option<Im
         return Ok(None);
     }
     sheet.tell_upload(Action::Set(id, UploadState::Storing));
-    call(ImportImage { name: file.name(), data }).await.map(Some).map_err(Failure::Refused)
+    let persona = sheet.pipeline().draft().persona;
+    call_for(persona, ImportImage { name: file.name(), data }).await.map(Some).map_err(Failure::Refused)
 }
 
 async fn take_video(id: u64, file: File, sheet: Rc<Sheet>, known: Callback<Media>) {
@@ -157,14 +158,15 @@ async fn take_video(id: u64, file: File, sheet: Rc<Sheet>, known: Callback<Media
             sheet.tell_upload(Action::Set(id, state));
         })
     };
-    let read = send_video(&file, false, &stop, progress).await;
+    let persona = sheet.pipeline().draft().persona;
+    let read = send_video(&file, persona, false, &stop, progress).await;
     STOPS.with(|stops| stops.borrow_mut().remove(&id));
     let added = match read {
         // one that is in the library is described already
         Ok(read) if read.known.is_some() => call(GetMedia { media: read.media.id }).await.map(|found| found.media),
         Ok(read) => {
             let add = AddMedia { media: vec![read.media.id], folder: String::new() };
-            call(add).await.map(|_| read.media)
+            call_for(persona, add).await.map(|_| read.media)
         }
         Err(NoVideo::Stopped) => return sheet.tell_upload(Action::Remove(id)),
         Err(NoVideo::TooLarge) => return failed(&sheet, id, Failure::LargeVideo),

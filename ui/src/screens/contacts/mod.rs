@@ -4,6 +4,7 @@ mod form;
 mod look_up;
 
 use contract::contacts::{DeleteContact, ListContacts};
+use domain::Key;
 use domain::document::Typed;
 use domain::document::contact::Contact;
 use domain::id::DocumentId;
@@ -11,7 +12,7 @@ use yew::prelude::*;
 
 pub use self::form::ContactForm;
 use crate::backend::use_query;
-use crate::components::{Button, Dialog, Empty, Icon, IconButton, Look, Skeleton, TextInput, view};
+use crate::components::{Button, Dialog, Empty, Icon, IconButton, Look, OwnerMenu, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
 
 /// A filter is offered from this many contacts on.
@@ -44,6 +45,7 @@ pub fn ContactsDialog(props: &Props) -> Html {
                     <p class="cut"><b><bdi>{ name }</bdi></b></p>
                     <p class="sm muted cut">{ networks.join(" · ") }</p>
                 </div>
+                <OwnerMenu items={vec![Key::Document(id)]} owners={contact.owners.clone()} />
                 <IconButton icon={Icon::Compose} label={t.edit(name)} onclick={edit.reform(move |_: MouseEvent| Some((Some(id), text.clone())))} />
                 <IconButton icon={Icon::Trash} label={t.delete(name)} onclick={delete} />
             </li>

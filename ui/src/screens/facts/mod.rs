@@ -7,7 +7,6 @@ mod outdated;
 mod page;
 
 use contract::facts::{FactKind, FactSaved, ListFacts, SearchFacts};
-use contract::personas::ListPersonas;
 use domain::id::PersonaId;
 use ui_state::screens::facts::NEW;
 use yew::prelude::*;
@@ -19,11 +18,10 @@ pub use self::outdated::OutdatedPosts;
 use self::page::PageForm;
 use crate::backend::{use_query, use_query_if};
 use crate::components::facts::quote;
-use crate::components::{Bar, Button, Dot, Empty, Icon, Look, Skeleton, TextInput, pick_chip, use_pace, view};
+use crate::components::{Button, Empty, Icon, Look, Skeleton, TextInput, use_pace, view};
 use crate::frame::context::{Bound, Undoable, use_commands};
 use crate::frame::team::use_team;
 use crate::i18n::use_texts;
-use crate::route::{Route, use_go};
 use crate::state::keys::Cmd;
 const SEARCH_PACE_MS: u32 = 300;
 
@@ -33,46 +31,13 @@ impl Undoable for FactSaved {
     }
 }
 
-#[component]
-pub fn FactsScreen() -> Html {
-    let (texts, go) = (use_texts(), use_go());
-    let personas = use_query(ListPersonas {});
-    let chosen = use_state_eq(|| None::<PersonaId>);
-    let body = view(&personas, html! { <Skeleton rows=4 /> }, |personas| {
-        let ids = || personas.iter().map(|view| view.persona.id);
-        let Some(persona) = ids().find(|id| Some(*id) == *chosen).or(ids().next()) else {
-            return html! {
-                <Empty icon={Icon::Personas} title={texts.facts.no_persona()} text={texts.facts.no_persona_text()}>
-                    <Button look={Look::Go} onclick={go.reform(|_: MouseEvent| Route::Personas)}>{ texts.commands.go_to_personas() }</Button>
-                </Empty>
-            };
-        };
-        let chips = personas.iter().map(|view| {
-            let (id, chosen, text) = (view.persona.id, chosen.setter(), &view.persona.text);
-            pick_chip(
-                id == persona,
-                Callback::from(move |_| chosen.set(Some(id))),
-                html! { <Dot color={text.color} /> },
-                &text.name,
-            )
-        });
-        html! {
-            <>
-                <div class="row wrap" role="group" aria-label={texts.frame.personas()}>{ for chips }</div>
-                <PersonaFacts {persona} />
-            </>
-        }
-    });
-    html! { <><Bar title={texts.facts.title()} /><div class="facts-screen">{ body }</div></> }
-}
-
 #[derive(Properties, PartialEq)]
-struct Props {
-    persona: PersonaId,
+pub struct Props {
+    pub persona: PersonaId,
 }
 
 #[component]
-fn PersonaFacts(props: &Props) -> Html {
+pub fn PersonaFacts(props: &Props) -> Html {
     let (t, persona) = (use_texts().facts, props.persona);
     let facts = use_query(ListFacts { persona: Some(persona) });
     let may = use_team().is_none_or(|team| team.role.may_manage_personas());

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use contract::ideas::{IdeaView, SaveIdea};
+use domain::Key;
 use domain::id::{ColumnId, IdeaId};
 use domain::idea::Idea;
 use domain::team::Permission;
@@ -13,7 +14,7 @@ use yew::prelude::*;
 
 use super::{Hands, named};
 use crate::backend::call;
-use crate::components::{Button, Dialog, Field, Icon, Look, Select, TextArea, TextInput};
+use crate::components::{Button, Dialog, Field, Icon, Look, OwnerMenu, Select, TextArea, TextInput};
 use crate::frame::context::use_frame;
 use crate::frame::team::use_may;
 use crate::state::board::Shown;
@@ -180,6 +181,7 @@ pub fn IdeaEditor(props: &EditorProps) -> Html {
                 <Field id="idea-column" label={t.in_column()}>
                     <Select id="idea-column" {options} value={props.column.to_string()} onchange={on_column} disabled={!may} />
                 </Field>
+                <OwnerMenu labelled=true items={vec![Key::Idea(id)]} owners={idea.owners.clone()} />
             </div>
         </Dialog>
     }

@@ -8,7 +8,6 @@ mod service_posts;
 
 use std::rc::Rc;
 
-use contract::accounts::ListAccounts;
 use contract::changes::Undo;
 use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, Imported, Layout, PreviewImport};
 use contract::{ApiError, Code};
@@ -22,11 +21,12 @@ use self::file::{Choose, Table};
 use self::questions::Questions;
 use self::rows::{Failed, Rows};
 use self::service::ServiceImport;
-use crate::backend::{call, use_query};
+use crate::backend::call;
 use crate::components::{
     AccountChip, Button, Dialog, Icon, Look, Notice, NoticeTone, Segmented, Select, Skeleton, Switch, ZonePicker,
 };
 use crate::frame::context::{use_clock, use_frame, use_program};
+use crate::frame::persona::use_accounts;
 use crate::i18n::ImportTexts;
 use crate::platform;
 use crate::screens::export::progress::{Progress, stop};
@@ -207,7 +207,7 @@ struct MeaningProps {
 fn Meaning(props: &MeaningProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.import;
-    let accounts = use_query(ListAccounts {});
+    let accounts = use_accounts();
     let columns = &props.preview.columns;
     let names: Vec<(AttrValue, AttrValue)> = std::iter::once(("".into(), t.no_column().into()))
         .chain(

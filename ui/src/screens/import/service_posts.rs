@@ -3,15 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use contract::accounts::ListAccounts;
 use contract::service_import::{ImportChannel, ServiceImportPreview, ServicePost, Skipped};
 use domain::id::AccountId;
 use domain::service::Service;
 use yew::prelude::*;
 
-use crate::backend::use_query;
 use crate::components::{Notice, NoticeTone, Select};
 use crate::frame::context::{Clock, use_clock};
+use crate::frame::persona::use_accounts;
 
 /// What the user changed in the preview.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -37,7 +36,7 @@ pub struct Props {
 #[component]
 pub fn ChoosePosts(props: &Props) -> Html {
     let clock = use_clock();
-    let accounts = use_query(ListAccounts {}).data.unwrap_or_default();
+    let accounts = use_accounts().data.unwrap_or_default();
     let (t, service, choice) = (&clock.texts.service_import, props.service.name(), Rc::new(props.choice.clone()));
     if props.preview.posts.is_empty() {
         return html! { <p role="status">{ t.nothing(service) }</p> };

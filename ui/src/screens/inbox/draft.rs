@@ -36,6 +36,10 @@ impl PartialEq for Draft {
 }
 
 impl Draft {
+    pub fn conversation(&self) -> ConversationId {
+        self.shared.conversation
+    }
+
     pub fn is_empty(&self) -> bool {
         self.content.text.trim().is_empty() && self.content.images.is_empty()
     }

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use contract::inbox::{InboxAccount, InboxCollector, InboxSummary, ListConversations};
-use contract::personas::ListPersonas;
 use domain::inbox::{MessageKind, State};
 use domain::sorting::Category;
 use domain::team::Permission;
@@ -14,8 +13,7 @@ use super::keys::{self, bind};
 use super::list::focus_list;
 use super::menu_item;
 use super::state::{is_filtered, unfiltered};
-use crate::backend::use_query;
-use crate::components::{Avatar, Dot, Glyph, Icon, IconButton, Menu, MenuItem, Segmented};
+use crate::components::{Avatar, FilterMenu, Glyph, Icon, MenuItem, Segmented};
 use crate::frame::context::{Bound, use_commands};
 use crate::frame::team::use_open_team;
 use crate::i18n::use_texts;
@@ -51,7 +49,7 @@ impl Props {
 pub fn Filters(props: &Props) -> Html {
     let t = &use_texts().inbox;
     let Props { filter, summary, .. } = props;
-    let menus = use_menus(props);
+    let items = use_choices(props);
     let tabs = [
         (Some(State::Open), keys::SHOW_OPEN, summary.open),
         (Some(State::Waiting), keys::SHOW_WAITING, summary.waiting),
@@ -62,7 +60,7 @@ pub fn Filters(props: &Props) -> Html {
     let show = props.edit(|filter, state| filter.state = state);
     let mut bound = Vec::from(tabs.map(|(state, cmd, _)| bind(cmd, show.reform(move |()| state))));
     bound.push(Bound::new(keys::SEARCH, || platform::focus_id(SEARCH_FIELD)));
-    bound.push(Bound::new(keys::FILTER, || platform::click(".inbox-filter")));
+    bound.push(Bound::new(keys::FILTER, || platform::click("#filter")));
     use_commands(bound);
 
     let key = |state: Option<State>| AttrValue::from(state.map_or("all", State::wire));
@@ -100,32 +98,18 @@ pub fn Filters(props: &Props) -> Html {
                 <input id={SEARCH_FIELD} type="text" dir="auto" autocomplete="off" spellcheck="false" maxlength="200" aria-label={t.search()} placeholder={t.search()}
                     value={filter.search.clone()} {oninput} {onkeydown} />
             </span>
-            <div class="inbox-filters">{ for menus.into_iter().filter(|(_, items)| !items.is_empty()).map(|(label, items)| menu(label, items)) }</div>
-            if is_filtered(filter) {
-                <IconButton icon={Icon::Cross} label={t.clear_filters()} onclick={props.onchange.reform(move |_: MouseEvent| unfiltered(state))} />
-            }
+            <FilterMenu {items} onclear={is_filtered(filter).then(|| props.onchange.reform(move |()| unfiltered(state)))} />
         </div>
     }
 }
 
-fn menu(name: &'static str, items: Vec<MenuItem>) -> Html {
-    let chosen: Vec<&str> = items.iter().filter(|item| item.checked == Some(true)).map(|item| &*item.text).collect();
-    let chosen = chosen.join(", ");
-    let class = classes!("btn", "quiet", "inbox-filter", (!chosen.is_empty()).then_some("on"));
-    let label = if chosen.is_empty() { name.to_owned() } else { format!("{name}: {chosen}") };
-    let trigger = html! { <><bdi class="cut">{ if chosen.is_empty() { name } else { chosen.as_str() } }</bdi><Glyph icon={Icon::Down} /></> };
-    html! { <Menu key={name} {label} {trigger} {items} {class} end=true /> }
-}
-
 #[hook]
-fn use_menus(props: &Props) -> [(&'static str, Vec<MenuItem>); 4] {
+fn use_choices(props: &Props) -> Vec<MenuItem> {
     let texts = use_texts();
     let (t, filter) = (&texts.inbox, &props.filter);
-    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
     let team = use_open_team();
 
-    let mut types = vec![props.item(t.unread(), filter.unread, |filter, on| filter.unread = on)];
-    types.extend(Category::ALL.map(|category| {
+    let mut types = Vec::from(Category::ALL.map(|category| {
         let (name, on) = (texts.sorting.category(category), filter.category == Some(category));
         props.item(name, on, move |filter, on| filter.category = on.then_some(category))
     }));
@@ -136,12 +120,6 @@ fn use_menus(props: &Props) -> [(&'static str, Vec<MenuItem>); 4] {
             props.item(t.kind(kind), filter.kind == Some(kind), move |filter, on| filter.kind = on.then_some(kind)),
         );
     }
-    let personas = personas.iter().map(|view| {
-        let (id, text) = (view.persona.id, &view.persona.text);
-        let item =
-            props.item(&text.name, filter.persona == Some(id), move |filter, on| filter.persona = on.then_some(id));
-        item.mark(html! { <Dot color={text.color} /> })
-    });
     let accounts = props.accounts.iter().filter(|own| own.collector != InboxCollector::Unsupported).map(|own| {
         let id = own.account;
         let item = props.item(&own.handle, filter.accounts.contains(&id), move |filter, on| {
@@ -170,10 +148,11 @@ fn use_menus(props: &Props) -> [(&'static str, Vec<MenuItem>); 4] {
         props
             .item(name, filter.label.as_ref() == Some(name), move |filter, on| filter.label = on.then(|| label.clone()))
     });
-    [
-        (t.message_type(), types),
-        (texts.insights.account(), personas.chain(accounts).collect()),
-        (t.assignee(), assignees),
-        (texts.insights.label(), labels.collect()),
+    vec![
+        props.item(t.unread(), filter.unread, |filter, on| filter.unread = on),
+        MenuItem::submenu(t.message_type(), types),
+        MenuItem::submenu(texts.insights.account(), accounts.collect()),
+        MenuItem::submenu(t.assignee(), assignees),
+        MenuItem::submenu(texts.insights.label(), labels.collect()),
     ]
 }

@@ -1,8 +1,8 @@
 //! A reply's images.
 
 use contract::library::GetMedia;
-use contract::posts::ImportImage;
-use domain::id::MediaId;
+use contract::replies::ImportReplyImage;
+use domain::id::{ConversationId, MediaId};
 use domain::media::Media;
 use domain::post::Image;
 use web_sys::{File, HtmlInputElement};
@@ -27,13 +27,16 @@ fn attach(draft: &Draft, media: Media, max: usize, toaster: &Toaster) {
     }
 }
 
-async fn import(file: &File, t: &InboxReplyTexts) -> Result<Media, String> {
+async fn import(file: &File, conversation: ConversationId, t: &InboxReplyTexts) -> Result<Media, String> {
     let unusable = || t.unusable_image(&file.name());
     if !files::is_image(file) || file.size() > files::BYTES_MAX {
         return Err(unusable());
     }
     let data = files::read_whole(file, Callback::noop()).await.ok_or_else(unusable)?;
-    call(ImportImage { name: file.name(), data }).await.map(|taken| taken.media).map_err(|error| t.root().error(&error))
+    call(ImportReplyImage { conversation, name: file.name(), data })
+        .await
+        .map(|taken| taken.media)
+        .map_err(|error| t.root().error(&error))
 }
 
 /// Whether files are being read, and what attaches some.
@@ -47,7 +50,7 @@ pub fn use_import(draft: &Draft, max: usize) -> (bool, Callback<Vec<File>>) {
             for file in chosen {
                 *running.borrow_mut() += 1;
                 redraw.force_update();
-                match import(&file, &toaster.texts.inbox_reply).await {
+                match import(&file, draft.conversation(), &toaster.texts.inbox_reply).await {
                     Ok(media) => attach(&draft, media, max, &toaster),
                     Err(reason) => toaster.complain(reason),
                 }

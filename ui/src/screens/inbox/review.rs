@@ -12,6 +12,7 @@ use super::state::open_with;
 use crate::backend::use_query;
 use crate::components::{Button, Icon, Skeleton};
 use crate::frame::context::{use_frame, use_program};
+use crate::frame::persona::use_reveal;
 use crate::route::{Route, use_replace};
 
 /// The latest messages that an approver sees.
@@ -25,12 +26,15 @@ pub struct OpenProps {
 /// Redirects a link to a reply to its conversation.
 #[component]
 pub fn OpenReply(props: &OpenProps) -> Html {
-    let (program, replace) = (use_program(), use_replace());
+    let (program, replace, reveal) = (use_program(), use_replace(), use_reveal());
     let query = use_query(GetPost { post: props.post });
     let conversation = query.data.as_ref().and_then(|view| view.post.draft.reply_to.as_ref()).map(|to| to.conversation);
+    let owners = query.data.as_ref().map(|view| view.post.scope().personas().to_vec()).unwrap_or_default();
     use_effect_with(query.data.is_some() || query.error.is_some(), move |is_known| {
         if *is_known {
-            conversation.into_iter().for_each(|conversation| open_with(&program.profile, conversation));
+            if let Some(conversation) = conversation {
+                open_with(&program.profile, reveal.emit(owners), conversation);
+            }
             replace.emit(Route::Inbox);
         }
     });

@@ -3,27 +3,31 @@
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeSet, HashMap};
 
-use domain::id::ConversationId;
+use domain::id::{ConversationId, PersonaId};
 pub use ui_state::screens::inbox::state::{Action, Selection, is_filtered, successor, unfiltered};
 use yew::prelude::*;
 
+use crate::frame::persona::use_persona;
 use crate::frame::type_ahead;
 
 thread_local! {
-    static KEPT: RefCell<HashMap<String, Selection>> = RefCell::default();
+    static KEPT: RefCell<HashMap<(String, Option<PersonaId>), Selection>> = RefCell::default();
 }
 
 /// The inbox shows this conversation when it next opens.
-pub fn open_with(workspace: &str, conversation: ConversationId) {
-    KEPT.with_borrow_mut(|kept| kept.entry(workspace.to_owned()).or_default().shown = Some(conversation));
+pub fn open_with(workspace: &str, persona: Option<PersonaId>, conversation: ConversationId) {
+    KEPT.with_borrow_mut(|kept| kept.entry((workspace.to_owned(), persona)).or_default().shown = Some(conversation));
 }
 
 #[hook]
 pub fn use_selection(workspace: &str) -> (Selection, Callback<Action>) {
-    let state = use_reducer_eq(|| KEPT.with_borrow(|kept| kept.get(workspace).cloned().unwrap_or_default()));
+    // fixed, so that a last render before a switch remounts the inbox files nothing under the next persona
+    let persona = use_persona();
+    let key = (workspace.to_owned(), *use_memo((), move |()| persona));
+    let state = use_reducer_eq(|| KEPT.with_borrow(|kept| kept.get(&key).cloned().unwrap_or_default()));
     let selection = (*state).clone();
     let unpicked = Selection { picked: BTreeSet::new(), ..selection.clone() };
-    KEPT.with_borrow_mut(|kept| kept.insert(workspace.to_owned(), unpicked));
+    KEPT.with_borrow_mut(|kept| kept.insert(key, unpicked));
     // counts renders; `None` once the inbox is closed
     let renders = use_memo((), |()| Cell::new(Some(0_u64)));
     let (counted, closed) = (renders.clone(), renders.clone());

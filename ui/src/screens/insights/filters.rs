@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use contract::analytics::{Collection, Compare, Filter};
 use contract::audiences::ListAudiences;
-use contract::personas::ListPersonas;
 use domain::metrics::Format;
 use domain::network::Network;
 use jiff::civil::Date;
@@ -13,8 +12,9 @@ use yew::prelude::*;
 
 use super::selection::{Range, Selection, Tab};
 use crate::backend::use_query;
-use crate::components::{Button, DateField, Look, Select, use_labels};
+use crate::components::{Avatar, DateField, FilterMenu, MenuItem, Select, use_labels};
 use crate::frame::context::use_clock;
+use crate::state::calendar::toggle;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -35,91 +35,49 @@ pub fn Filters(props: &Props) -> Html {
     let clock = use_clock();
     let t = &clock.texts.insights;
     let (selection, filter) = (&props.selection, &props.selection.filter);
-    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
     let audiences = use_query(ListAudiences {}).data.unwrap_or_default();
     let labels = use_labels(filter.label.clone());
-    // a select that the user has changed may ignore its `selected` attributes, so clearing creates new ones
-    let cleared = use_state(|| 0_u32);
-
-    // a filter with nothing to choose from is left out, unless it is in use
-    let menu = |id: &'static str,
-                [label, all]: [&'static str; 2],
-                value: Option<String>,
-                choices: Vec<Choice>,
-                set: fn(&mut Filter, &str)| {
-        if choices.is_empty() && value.is_none() {
-            return Html::default();
-        }
-        let selection = selection.clone();
-        let onchange = props.onselect.reform(move |key: AttrValue| {
-            let mut selection = selection.clone();
-            set(&mut selection.filter, &key);
-            selection
-        });
-        let options: Vec<Choice> = std::iter::once(choice("", all)).chain(choices).collect();
-        let class = classes!("insights-filter", value.is_some().then_some("on"));
-        html! { <span {class}><Select {id} {label} {options} value={value.unwrap_or_default()} {onchange} /></span> }
+    let select = |filter: Filter| {
+        let next = Selection { filter, ..selection.clone() };
+        props.onselect.reform(move |()| next.clone())
     };
-    let accounts =
-        props.accounts.iter().map(|own| choice(own.account, format!("{} · {}", own.handle, own.network.name())));
+    // `set` is told whether the item is now on
+    let item = |text: &str, on: bool, set: &dyn Fn(&mut Filter, bool)| {
+        let mut next = filter.clone();
+        set(&mut next, !on);
+        MenuItem::emitting(text.to_owned(), select(next)).checked(on)
+    };
+    let accounts = props.accounts.iter().map(|own| {
+        item(&own.handle, filter.accounts.contains(&own.account), &|next, _| toggle(&mut next.accounts, own.account))
+            .mark(html! { <Avatar account={own.account} name={own.handle.clone()} network={own.network} labelled=true /> })
+    });
     let networks: BTreeSet<Network> = props.accounts.iter().map(|account| account.network).collect();
-    let menus = [
-        menu(
-            "insights-persona",
-            [t.persona(), t.all_personas()],
-            filter.persona.map(|id| id.to_string()),
-            personas.iter().map(|view| choice(view.persona.id, &view.persona.text.name)).collect(),
-            |filter, key| filter.persona = key.parse().ok(),
-        ),
-        menu(
-            "insights-account",
-            [t.account(), t.all_accounts()],
-            filter.accounts.first().map(ToString::to_string),
-            accounts.collect(),
-            |filter, key| filter.accounts = key.parse().into_iter().collect(),
-        ),
-        menu(
-            "insights-network",
-            [t.network(), t.all_networks()],
-            filter.networks.first().map(ToString::to_string),
-            networks.iter().map(|network| choice(network, network.name())).collect(),
-            |filter, key| filter.networks = Network::parse(key).into_iter().collect(),
-        ),
-        menu(
-            "insights-audience",
-            [t.audience(), t.all_audiences()],
-            filter.audience.map(|id| id.to_string()),
-            audiences.iter().map(|audience| choice(audience.id, &audience.text.name)).collect(),
-            |filter, key| filter.audience = key.parse().ok(),
-        ),
-        menu(
-            "insights-label",
-            [t.label(), t.all_labels()],
-            filter.label.clone(),
-            labels.iter().map(|label| choice(label, label)).collect(),
-            |filter, key| filter.label = (!key.is_empty()).then(|| key.to_owned()),
-        ),
-        menu(
-            "insights-format",
-            [t.format(), t.all_formats()],
-            filter.format.map(|format| format.wire().to_owned()),
-            Format::ALL.iter().map(|format| choice(format.wire(), t.format_name(*format))).collect(),
-            |filter, key| filter.format = Format::ALL.into_iter().find(|format| format.wire() == key),
-        ),
-    ];
+    let networks = networks.iter().map(|network| {
+        item(network.name(), filter.networks.contains(network), &|next, _| toggle(&mut next.networks, *network))
+    });
+    let audiences = audiences.iter().map(|one| {
+        item(&one.text.name, filter.audience == Some(one.id), &|next, on| next.audience = on.then_some(one.id))
+    });
+    let labels = labels.iter().map(|label| {
+        item(label, filter.label.as_ref() == Some(label), &|next, on| next.label = on.then(|| label.clone()))
+    });
+    let formats = Format::ALL.map(|format| {
+        item(t.format_name(format), filter.format == Some(format), &|next, on| next.format = on.then_some(format))
+    });
+    let mut items =
+        vec![MenuItem::submenu(t.account(), accounts.collect()), MenuItem::submenu(t.network(), networks.collect())];
     // messages have no audience, post label or format
-    let menus = menus.into_iter().take(if selection.tab == Tab::Inbox { 3 } else { usize::MAX });
-    let clear = {
-        let (selection, cleared) = (selection.clone(), cleared.clone());
-        props.onselect.reform(move |_: MouseEvent| {
-            cleared.set(*cleared + 1);
-            Selection { filter: Filter::default(), ..selection.clone() }
-        })
-    };
+    if selection.tab != Tab::Inbox {
+        items.extend([
+            MenuItem::submenu(t.audience(), audiences.collect()),
+            MenuItem::submenu(t.label(), labels.collect()),
+            MenuItem::submenu(t.format(), formats.into()),
+        ]);
+    }
     html! {
-        <div key={*cleared} class="insights-filters" role="group" aria-label={t.filters()}>
-            { for menus }
-            if *filter != Filter::default() { <Button look={Look::Quiet} onclick={clear}>{ t.clear_filters() }</Button> }
+        <div class="insights-filters" role="group" aria-label={t.filters()}>
+            if selection.tab != Tab::Works { <PeriodPicker selection={selection.clone()} onselect={props.onselect.clone()} /> }
+            <FilterMenu {items} onclear={(*filter != Filter::default()).then(|| select(Filter::default()))} />
         </div>
     }
 }
@@ -131,7 +89,7 @@ pub struct PeriodProps {
 }
 
 #[component]
-pub fn PeriodPicker(props: &PeriodProps) -> Html {
+fn PeriodPicker(props: &PeriodProps) -> Html {
     let clock = use_clock();
     let (t, selection) = (&clock.texts.insights, &props.selection);
     let (from, to) = selection.range.days(clock.today());

@@ -26,7 +26,7 @@ use self::audience::AudienceView;
 pub use self::best_time::{BestTimeChoice, FillWithBestTimes};
 use self::collection::{Sources, use_collect};
 use self::definitions::{DefinitionsDialog, Explained};
-use self::filters::{Filters, PeriodPicker};
+use self::filters::Filters;
 use self::overview::Overview;
 pub use self::post::{PostResults, ResultDialog};
 use self::posts::PostTable;
@@ -35,6 +35,7 @@ use self::works::Works;
 use crate::backend::use_query;
 use crate::components::{Bar, Button, Empty, Glyph, Icon, IconButton, Look, Segmented, Skeleton, To, view};
 use crate::frame::context::{Bound, Clock, OpenResult, use_clock, use_commands, use_program};
+use crate::frame::persona::use_persona;
 use crate::route::Route;
 use crate::screens::insights_files::{ImportButton, ReportButton};
 use crate::screens::listening::Competitors;
@@ -66,7 +67,8 @@ struct ScreenProps {
 fn Screen(props: &ScreenProps) -> Html {
     let clock = use_clock();
     let (texts, t) = (clock.texts, &clock.texts.insights);
-    let (selection, select) = use_selection(&props.workspace);
+    let persona = use_persona();
+    let (selection, select) = use_selection(&props.workspace, persona);
     let request = selection.request(clock.today());
     let insights = use_query(request.clone());
     let collection = use_query(GetCollection {});
@@ -145,16 +147,13 @@ fn Screen(props: &ScreenProps) -> Html {
                 if can_collect { { collect_button(Look::Plain) } }
                 <ImportButton />
                 if let Some(Period { from, to }) = insights.data.as_ref().map(|insights| insights.period) {
-                    <ReportButton persona={request.filter.persona} {from} {to} />
+                    <ReportButton {persona} {from} {to} />
                 }
             </Bar>
             <div class="insights-screen">
                 <div class="insights" aria-busy={insights.previous.then_some("true")}>
                     <div class="insights-head">
                         <Segmented label={t.view()} {options} {value} onchange={ontab} />
-                        if !matches!(selection.tab, Tab::Works | Tab::Sources) && !has_nothing {
-                            <PeriodPicker selection={selection.clone()} onselect={select.clone()} />
-                        }
                     </div>
                     if selection.tab != Tab::Sources && !has_nothing {
                         <Filters selection={selection.clone()} accounts={accounts.clone()} onselect={select} />

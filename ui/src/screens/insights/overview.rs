@@ -59,7 +59,7 @@ pub fn Overview(props: &Props) -> Html {
             if !has_posts { <Notice>{ t.no_posts() }</Notice> }
             { tiles(insights, &props.onexplain, texts) }
             <OverTime insights={insights.clone()} compare={props.selection.compare} />
-            <CampaignsSection period={insights.period} persona={props.selection.filter.persona} label={props.selection.filter.label.clone()} />
+            <CampaignsSection period={insights.period} label={props.selection.filter.label.clone()} />
             if has_posts {
                 <Breakdown insights={insights.clone()} />
                 <div class="insights-grid">

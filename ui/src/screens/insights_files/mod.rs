@@ -4,6 +4,8 @@ mod import;
 mod report;
 mod report_form;
 
+use std::cell::Cell;
+
 use domain::id::PersonaId;
 use jiff::civil::Date;
 use yew::prelude::*;
@@ -26,6 +28,15 @@ pub fn ImportButton() -> Html {
     }
 }
 
+thread_local! {
+    static WANTED: Cell<Option<PersonaId>> = const { Cell::new(None) };
+}
+
+/// Has Insights open the report dialog when it next shows this persona.
+pub fn start_with_report(persona: PersonaId) {
+    WANTED.set(Some(persona));
+}
+
 /// What the screen shows, which a new report starts from.
 #[derive(Properties, PartialEq, Clone)]
 pub struct ReportButtonProps {
@@ -37,7 +48,7 @@ pub struct ReportButtonProps {
 #[component]
 pub fn ReportButton(props: &ReportButtonProps) -> Html {
     let t = &use_texts().reports;
-    let open = use_state_eq(|| false);
+    let open = use_state_eq(|| props.persona.is_some() && WANTED.take() == props.persona);
     let set = use_callback(open.setter(), |next: bool, open| open.set(next));
     html! {
         <>

@@ -4,18 +4,19 @@ use contract::personas::ListPersonas;
 use contract::posts::{ImageSize, ImportImage};
 use contract::reports::GetReportDefaults;
 use domain::document::report_preset::{Paper, ReportPeriod, ReportPreset, Section};
-use domain::id::MediaId;
+use domain::id::{MediaId, PersonaId};
 use jiff::civil::Date;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::{call, use_query};
+use crate::backend::{call_for, use_query, use_query_for};
 use crate::components::{
     Button, Choices, DateField, Field, Icon, IconButton, Picture, Select, Switch, TextArea, TextInput, pick_chip,
 };
 use crate::files::{files_of, read_whole};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_persona;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Form {
@@ -44,7 +45,9 @@ fn change<T: 'static>(props: &Props, set: impl Fn(&mut Form, T) + 'static) -> Ca
 pub fn ReportForm(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let (t, Form { settings, days }) = (&texts.reports, &props.form);
-    let defaults = use_query(GetReportDefaults {}).data.unwrap_or_default();
+    let chosen = use_persona();
+    let persona = settings.persona.or(chosen);
+    let defaults = use_query_for(persona, GetReportDefaults {}).data.unwrap_or_default();
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
     let personas =
         personas.iter().map(|view| (view.persona.id.to_string().into(), view.persona.text.name.clone().into()));
@@ -84,7 +87,7 @@ pub fn ReportForm(props: &Props) -> Html {
         <>
             <div class="files-columns">
                 <Field id="report-persona" label={t.persona()}>
-                    <Select id="report-persona" options={personas} value={settings.persona.map(|id| id.to_string()).unwrap_or_default()}
+                    <Select id="report-persona" options={personas} disabled={chosen.is_some()} value={persona.map(|id| id.to_string()).unwrap_or_default()}
                         onchange={change(props, |form, key: AttrValue| form.settings.persona = key.parse().ok())} />
                 </Field>
                 <Field id="report-period" label={t.period()}>
@@ -107,7 +110,7 @@ pub fn ReportForm(props: &Props) -> Html {
                                 value={if settings.color.is_empty() { defaults.color.clone() } else { settings.color.clone() }}
                                 onchange={change(props, |form, event: Event| form.settings.color = event.target_unchecked_into::<HtmlInputElement>().value())} />
                         </Field>
-                        <Logo logo={settings.logo} brand={defaults.logo} onchange={change(props, |form, logo: Option<MediaId>| form.settings.logo = logo)} />
+                        <Logo {persona} logo={settings.logo} brand={defaults.logo} onchange={change(props, |form, logo: Option<MediaId>| form.settings.logo = logo)} />
                         <Field id="report-paper" label={t.paper()}>
                             <Select id="report-paper" options={papers} value={if settings.paper == Paper::Letter { "letter" } else { "a4" }}
                                 onchange={change(props, |form, key: AttrValue| form.settings.paper = if key == "letter" { Paper::Letter } else { Paper::A4 })} />
@@ -127,8 +130,9 @@ pub fn ReportForm(props: &Props) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct LogoProps {
+    persona: Option<PersonaId>,
     logo: Option<MediaId>,
-    /// The organisation's, which is used until the report has its own.
+    /// The persona's or the organisation's, which is used until the report has its own.
     brand: Option<MediaId>,
     onchange: Callback<Option<MediaId>>,
 }
@@ -139,7 +143,7 @@ fn Logo(props: &LogoProps) -> Html {
     let t = &texts.reports;
     let input = use_node_ref();
     let onchange = {
-        let onchange = props.onchange.clone();
+        let (onchange, persona) = (props.onchange.clone(), props.persona);
         Callback::from(move |event: Event| {
             let input = event.target_unchecked_into::<HtmlInputElement>();
             let Some(file) = files_of(input.files()).into_iter().next() else { return };
@@ -149,7 +153,7 @@ fn Logo(props: &LogoProps) -> Html {
                 let Some(data) = read_whole(&file, Callback::noop()).await else {
                     return toaster.complain(texts.import.unreadable());
                 };
-                match call(ImportImage { name: file.name(), data }).await {
+                match call_for(persona, ImportImage { name: file.name(), data }).await {
                     Ok(image) => onchange.emit(Some(image.media.id)),
                     Err(error) => toaster.fail(&error),
                 }

@@ -4,7 +4,6 @@ mod tile;
 
 use std::rc::Rc;
 
-use contract::accounts::ListAccounts;
 use contract::instagram_grid::{GetInstagramGrid, InstagramGrid, Tile};
 use domain::account::Account;
 use domain::id::{AccountId, PostId};
@@ -14,9 +13,10 @@ pub use ui_state::screens::instagram_grid::OPEN_GRID;
 use yew::prelude::*;
 
 use self::tile::{TileView, tile_id};
-use crate::backend::{use_query, use_query_if};
-use crate::components::{Bar, Button, Empty, Icon, IconButton, Look, Select, Skeleton, To, view};
+use crate::backend::use_query_if;
+use crate::components::{Bar, Button, Empty, Icon, Look, MenuItem, Select, Skeleton, To, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::persona::use_accounts;
 use crate::frame::team::use_may;
 use crate::i18n::use_texts;
 use crate::platform;
@@ -27,15 +27,15 @@ const REMEMBERED: &str = "instagram-grid";
 /// `None` while they are loading.
 #[hook]
 fn use_instagram_accounts() -> Option<Vec<Account>> {
-    let all = use_query(ListAccounts {}).data;
+    let all = use_accounts().data;
     all.map(|all| {
         all.iter().map(|view| &view.account).filter(|own| own.network == Network::Instagram).cloned().collect()
     })
 }
 
 /// Shown only if there is an Instagram account.
-#[component]
-pub fn GridButton() -> Html {
+#[hook]
+pub fn use_grid_item() -> Option<MenuItem> {
     let t = &use_texts().instagram_grid;
     let is_offered = use_instagram_accounts().is_some_and(|accounts| !accounts.is_empty());
     let open = use_go().reform(|()| Route::InstagramGrid);
@@ -44,7 +44,7 @@ pub fn GridButton() -> Html {
         run: open.clone(),
         title: None,
     })));
-    html! { if is_offered { <IconButton id="open-grid" icon={Icon::Grid} label={t.title()} onclick={open.reform(|_: MouseEvent| ())} /> } }
+    is_offered.then(|| MenuItem::emitting(t.title(), open).icon(Icon::Grid))
 }
 
 #[component]

@@ -3,6 +3,7 @@
 use contract::library::{EditMedia, GetMedia, MediaUse, MediaView, Shelf};
 use contract::posts::ImageSize;
 use contract::program::Saved;
+use domain::Key;
 use domain::id::MediaId;
 use domain::media::{Media, MediaText};
 use domain::post::Content;
@@ -14,7 +15,8 @@ use yew::prelude::*;
 use super::share::Share;
 use crate::backend::{call, use_query};
 use crate::components::{
-    Button, Field, Glyph, Icon, Look, Menu, MenuItem, Picture, Player, Skeleton, Status, TextArea, TextInput, To, view,
+    Button, Field, Glyph, Icon, Look, Menu, MenuItem, OwnerMenu, Picture, Player, Skeleton, Status, TextArea,
+    TextInput, To, view,
 };
 use crate::frame::context::use_frame;
 use crate::frame::team::{use_may, use_team};
@@ -223,6 +225,7 @@ fn Fields(props: &FieldsProps) -> Html {
             <Field id="media-tags" label={t.tags()} hint={t.tags_hint()}>
                 <TextInput id="media-tags" value={fields.tags.clone()} oninput={write(|fields, text| fields.tags = text)} readonly={!may} />
             </Field>
+            <OwnerMenu labelled=true items={vec![Key::Media(id)]} owners={media.owners.clone()} />
             if may && in_team { <Share media={id} /> }
             { versions(props, texts) }
             <section class="box" aria-label={t.used_in()}>

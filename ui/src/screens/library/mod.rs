@@ -20,7 +20,7 @@ pub use self::grid::{MediaGrid, Press};
 use self::inspector::Inspector;
 use self::several::Several;
 use crate::backend::use_query;
-use crate::components::{Bar, Button, Empty, Glyph, Icon, Keys, Look, Select, Skeleton, view};
+use crate::components::{Bar, Button, Empty, FilterMenu, Glyph, Icon, Keys, Look, MenuItem, Select, Skeleton, view};
 use crate::files::{files_of, hang_over, images_of};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::intake::use_intake;
@@ -94,14 +94,6 @@ pub fn LibraryScreen() -> Html {
             });
         })
     };
-    let set_filter = |set: fn(&mut MediaFilter, &str)| {
-        let filter = filter.clone();
-        Callback::from(move |text: AttrValue| {
-            let mut next = (*filter).clone();
-            set(&mut next, &text);
-            filter.set(next);
-        })
-    };
     let ondragenter = {
         let (over, depth) = (over.setter(), depth.clone());
         Callback::from(move |event: DragEvent| {
@@ -166,10 +158,7 @@ pub fn LibraryScreen() -> Html {
             <Bar title={t.title()} sub={sub(t, total, running)}>
                 <Button icon={Icon::Plus} look={Look::Go} keys={Cmd::LibraryAdd} onclick={open_add.reform(|_: MouseEvent| ())}>{ t.add() }</Button>
             </Bar>
-            <Filters list={list.data.clone()} filter={(*filter).clone()} sort={*sort} set_text={set_filter(|filter, text| filter.text = text.to_owned())}
-                set_folder={set_filter(|filter, folder| filter.folder = chosen_folder(folder))}
-                set_tag={set_filter(|filter, tag| filter.tag = Some(tag.to_owned()).filter(|tag| !tag.is_empty()))}
-                set_unused={set_filter(|filter, on| filter.unused = !on.is_empty())} set_crops={set_filter(|filter, on| filter.crops = !on.is_empty())} set_videos={set_filter(|filter, on| filter.videos = !on.is_empty())}
+            <Filters list={list.data.clone()} filter={(*filter).clone()} sort={*sort} onchange={filter.setter().to_callback()}
                 on_sort={Callback::from({ let sort = sort.setter(); move |to| sort.set(to) })} />
             <div class="library">
                 <div class="library-main">{ body }</div>
@@ -264,24 +253,12 @@ const STEPS: [(Cmd, Way); 6] = [
     (Cmd::LibraryDown, Way::Down),
 ];
 
-/// The first letter of the keys of folders, so that no folder's name is one of the other choices.
-const NAMED: &str = "=";
-
-fn chosen_folder(key: &str) -> Option<String> {
-    if key == "none" { Some(String::new()) } else { key.strip_prefix(NAMED).map(str::to_owned) }
-}
-
 #[derive(Properties, PartialEq)]
 struct FiltersProps {
     list: Option<Rc<MediaList>>,
     filter: MediaFilter,
     sort: MediaSort,
-    set_text: Callback<AttrValue>,
-    set_folder: Callback<AttrValue>,
-    set_tag: Callback<AttrValue>,
-    set_unused: Callback<AttrValue>,
-    set_crops: Callback<AttrValue>,
-    set_videos: Callback<AttrValue>,
+    onchange: Callback<MediaFilter>,
     on_sort: Callback<MediaSort>,
 }
 
@@ -293,48 +270,47 @@ fn Filters(props: &FiltersProps) -> Html {
     let (texts, ..) = use_frame();
     let t = &texts.library;
     let MediaFilter { text, folder, tag, unused, crops, videos } = &props.filter;
-    let oninput = props
-        .set_text
-        .reform(|event: InputEvent| AttrValue::from(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let filter = props.filter.clone();
+    let set_text = props.onchange.reform(move |text: String| MediaFilter { text, ..filter.clone() });
+    let oninput = set_text.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let onkeydown = {
-        let (set_text, empty) = (props.set_text.clone(), text.is_empty());
+        let empty = text.is_empty();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" && !empty {
                 event.stop_propagation();
-                set_text.emit(AttrValue::default());
+                set_text.emit(String::new());
             }
         })
     };
-    let list = props.list.as_ref();
-    let shelf = |name: &str, files: u32| format!("{name} ({files})");
-    let mut folders: Vec<(AttrValue, AttrValue)> =
-        vec![("".into(), t.all_folders().into()), ("none".into(), t.no_folder().into())];
-    folders.extend(
-        list.into_iter()
-            .flat_map(|list| &list.folders)
-            .map(|folder| (format!("{NAMED}{}", folder.name).into(), shelf(&folder.name, folder.files).into())),
-    );
-    let mut tags: Vec<(AttrValue, AttrValue)> = vec![("".into(), t.all_tags().into())];
-    tags.extend(
-        list.into_iter()
-            .flat_map(|list| &list.tags)
-            .map(|tag| (tag.name.clone().into(), shelf(&tag.name, tag.files).into())),
-    );
-    let folder_key = match folder.as_deref() {
-        None => String::new(),
-        Some("") => "none".to_owned(),
-        Some(name) => format!("{NAMED}{name}"),
+    // `set` is told whether the item is now on
+    let item = |text: &str, on: bool, set: &dyn Fn(&mut MediaFilter, bool)| {
+        let mut next = props.filter.clone();
+        set(&mut next, !on);
+        MenuItem::emitting(text.to_owned(), props.onchange.reform(move |()| next.clone())).checked(on)
     };
+    let in_folder = |text: &str, name: &str| {
+        item(text, folder.as_deref() == Some(name), &|next, on| next.folder = on.then(|| name.to_owned()))
+    };
+    let folders = props.list.iter().flat_map(|list| &list.folders);
+    let folders = folders.map(|one| in_folder(&one.name, &one.name).count(u64::from(one.files)));
+    let tags = props.list.iter().flat_map(|list| &list.tags).map(|one| {
+        item(&one.name, tag.as_ref() == Some(&one.name), &|next, on| next.tag = on.then(|| one.name.clone()))
+            .count(u64::from(one.files))
+    });
+    let items = vec![
+        MenuItem::submenu(t.folder(), folders.chain([in_folder(t.no_folder(), "")]).collect()),
+        MenuItem::submenu(t.tag(), tags.collect()),
+        item(t.unused(), *unused, &|next, on| next.unused = on),
+        item(texts.crop.show_crops(), *crops, &|next, on| next.crops = on),
+        item(t.videos(), *videos, &|next, on| next.videos = on),
+    ];
+    let onclear = (props.filter != MediaFilter::default()).then(|| props.onchange.reform(|()| MediaFilter::default()));
     let sorts: Vec<(AttrValue, AttrValue)> =
         SORTS.iter().enumerate().map(|(at, sort)| (at.to_string().into(), t.sort(*sort).into())).collect();
     let sort_key = SORTS.iter().position(|sort| *sort == props.sort).unwrap_or(0).to_string();
     let on_sort = props
         .on_sort
         .reform(|key: AttrValue| key.parse().ok().and_then(|at: usize| SORTS.get(at).copied()).unwrap_or_default());
-    let switch = |set: &Callback<AttrValue>, on: bool, (id, label): (&'static str, &'static str)| {
-        let onclick = set.reform(move |_: MouseEvent| AttrValue::from(if on { "" } else { "on" }));
-        html! { <button type="button" {id} class={classes!("btn", on.then_some("on"))} aria-pressed={on.to_string()} {onclick}>{ label }</button> }
-    };
     html! {
         <div class="filters" role="search">
             <span class="filter-text">
@@ -342,11 +318,7 @@ fn Filters(props: &FiltersProps) -> Html {
                 <input id="library-filter" type="text" dir="auto" autocomplete="off" spellcheck="false" aria-label={t.filter()} placeholder={t.filter()} value={text.clone()} {oninput} {onkeydown} />
                 <Keys cmd={Cmd::LibraryFilter} />
             </span>
-            <Select id="library-folder" label={t.folder()} options={folders} value={folder_key} onchange={props.set_folder.clone()} />
-            <Select id="library-tag" label={t.tag()} options={tags} value={tag.clone().unwrap_or_default()} onchange={props.set_tag.clone()} />
-            { switch(&props.set_unused, *unused, ("library-unused", t.unused())) }
-            { switch(&props.set_crops, *crops, ("library-crops", texts.crop.show_crops())) }
-            { switch(&props.set_videos, *videos, ("library-videos", t.videos())) }
+            <FilterMenu {items} {onclear} />
             <span class="grow"></span>
             <Select id="library-sort" label={t.sorted()} options={sorts} value={sort_key} onchange={on_sort} />
         </div>

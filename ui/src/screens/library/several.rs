@@ -1,11 +1,12 @@
 //! Several files at once: into a folder, under a tag, out of the library.
 
 use contract::library::{FileMedia, Shelf};
+use domain::Key;
 use domain::id::MediaId;
 use yew::prelude::*;
 
 use super::inspector::FolderInput;
-use crate::components::{Button, Field, Icon, Look, TextInput};
+use crate::components::{Button, Field, Icon, Look, OwnerMenu, TextInput};
 use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
@@ -59,6 +60,7 @@ pub fn Several(props: &SeveralProps) -> Html {
                 <TextInput id="media-tag" value={(*tag).clone()} oninput={set(&tag)} onenter={add_tag.clone()} />
             </Field>
             <Button icon={Icon::Plus} disabled={tag.trim().is_empty()} onclick={add_tag.reform(|_: MouseEvent| ())}>{ t.add_tag() }</Button>
+            <OwnerMenu labelled=true items={props.media.iter().copied().map(Key::Media).collect::<Vec<_>>()} />
             <div class="row"><span class="grow"></span>
                 <Button id="media-delete" look={Look::Danger} icon={Icon::Trash} onclick={ondelete}>{ t.delete_count(count) }</Button>
             </div>

@@ -7,6 +7,7 @@ use contract::listening::{
     AddCompetitor, CollectCompetitors, CompareCompetitors, ComparedFigures, Comparison, CompetitorAdded,
     CompetitorView, DeleteCompetitor,
 };
+use domain::Key;
 use domain::document::competitor::Competitor;
 use domain::network::Network;
 use yew::prelude::*;
@@ -15,7 +16,7 @@ use super::add::AddField;
 use super::post::PostCard;
 use super::use_run;
 use crate::backend::use_query;
-use crate::components::{Button, Empty, Icon, IconButton, Section, Skeleton, Unit, network_icons, view};
+use crate::components::{Button, Empty, Icon, IconButton, OwnerMenu, Section, Skeleton, Unit, network_icons, view};
 use crate::frame::context::{Clock, Undoable, use_frame, use_program};
 use crate::frame::team::use_team;
 use crate::i18n::Texts;
@@ -69,6 +70,7 @@ pub fn Competitors(props: &Props) -> Html {
                 <th scope="row">
                     { account(competitor.network, &competitor.handle) }
                     <p class="xs muted">{ status(competitor, &clock) }</p>
+                    if may_edit { <OwnerMenu items={vec![Key::Document(id)]} owners={competitor.owners.clone()} /> }
                     if let Some(problem) = &competitor.problem { <p class="xs competitor-problem">{ problem }</p> }
                 </th>
                 { cells(&competitor.figures, texts) }

@@ -5,6 +5,7 @@ mod competitors;
 mod post;
 
 use contract::listening::{DeleteSearch, ListSearches, RunSearches, SaveSearch, SearchSaved, SearchView};
+use domain::Key;
 use domain::id::DocumentId;
 use ui_state::screens::listening::{NEW, RUN};
 use yew::prelude::*;
@@ -13,7 +14,9 @@ use self::add::AddField;
 pub use self::competitors::Competitors;
 use self::post::PostCard;
 use crate::backend::{call, use_action, use_query};
-use crate::components::{Bar, Button, Empty, Icon, IconButton, Notice, NoticeTone, Skeleton, pick_chip, view};
+use crate::components::{
+    Bar, Button, Empty, Icon, IconButton, Notice, NoticeTone, OwnerMenu, Skeleton, pick_chip, view,
+};
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame, use_program, use_toaster};
 use crate::frame::team::use_team;
 use crate::platform;
@@ -141,6 +144,7 @@ fn Results(props: &ResultsProps) -> Html {
         <>
             <div class="row">
                 <p class="grow muted" role="status">{ search.checked_at.map(|at| t.found(search.results.len(), &clock.moment(at))) }</p>
+                if props.may_edit { <OwnerMenu items={vec![Key::Document(id)]} owners={search.owners.clone()} /> }
                 if !is_sample {
                     <Button id="run-search" icon={Icon::Refresh} keys={Cmd::Own(&RUN)} {busy} onclick={run.reform(|_: MouseEvent| ())}>{ t.search_now() }</Button>
                 }

@@ -115,7 +115,7 @@ pub fn MediaHostWarning(props: &WarningProps) -> Html {
         return Html::default();
     };
     let onclick = Callback::from(|()| crate::platform::focus_when_drawn("bucket-add"));
-    let actions = html! { <To route={Route::Settings} class="btn" {onclick}>{ t.open_settings() }</To> };
+    let actions = html! { <To route={Route::Advanced} class="btn" {onclick}>{ t.open_settings() }</To> };
     html! { <Notice tone={NoticeTone::Warn} {actions}><p>{ t.missing(account.service().map_or(account.network.name(), |service| service.name())) }</p></Notice> }
 }
 

@@ -15,12 +15,12 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::editing::{Editing, Fault, Notes};
-use super::voice::{PersonaAudiences, VoiceGuide};
+use super::voice::VoiceGuide;
 use crate::backend::call;
 use crate::components::{AccountChip, Avatar, Button, Field, Glyph, Icon, Look, Swatches, TextArea, TextInput};
 use crate::frame::context::{Toaster, use_frame};
 use crate::i18n::{Texts, grouped};
-use crate::route::{Route, use_go};
+use crate::screens::accounts::{Connect, ConnectDialog};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -58,7 +58,8 @@ fn open(persona: &Persona) -> Editing {
 pub fn PersonaEditor(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.personas;
-    let go = use_go();
+    let connecting = use_state_eq(|| false);
+    let connect = connecting.setter().to_callback();
     let state: State = {
         let (start, blank) = (props.start.clone(), props.blank.clone());
         (*use_memo((), move |()| Rc::new(RefCell::new(start.as_ref().map_or_else(|| Editing::new(blank), open)))))
@@ -73,10 +74,11 @@ pub fn PersonaEditor(props: &Props) -> Html {
         Callback::from(move |()| store(&state, &everyone, &toaster, &redraw))
     };
     {
-        let (state, on_made, save) = (state.clone(), props.on_made.clone(), save.clone());
+        let (state, on_made, save, redraw) = (state.clone(), props.on_made.clone(), save.clone(), redraw.clone());
         use_effect_with(props.personas.clone(), move |personas| {
             let before = state.borrow().persona;
             state.borrow_mut().refresh(personas);
+            redraw.force_update();
             let id = state.borrow().persona;
             // typed after the first write: now it has somewhere to go
             save.emit(());
@@ -162,8 +164,12 @@ pub fn PersonaEditor(props: &Props) -> Html {
             // above everything that the first save adds, so that the chips stay where they are
             <div class="field">
                 <span class="label" id="persona-accounts">{ t.accounts() }</span>
-                <div class="acc" role="group" aria-labelledby="persona-accounts">{ accounts(props, &now, &choose, texts, &go) }</div>
-                <p class="hint">{ t.accounts_hint() }</p>
+                <div class="acc" role="group" aria-labelledby="persona-accounts">{ accounts(props, &now, &choose, texts) }</div>
+                <p class="hint">
+                    { t.accounts_hint() }{ " " }
+                    <button type="button" id="persona-connect" class="link" disabled={now.persona.is_none()} onclick={connect.reform(|_: MouseEvent| true)}>{ t.accounts_connect() }</button>
+                </p>
+                if *connecting { <ConnectDialog start={Connect::new()} persona={now.persona} onclose={connect.reform(|_| false)} /> }
             </div>
             <Field id="persona-voice" label={t.voice()} hint={t.voice_hint()} error={at(&[Fault::LongVoice])}>
                 <TextArea id="persona-voice" rows={5} value={now.text.voice.clone()} oninput={write(|text, value| text.voice = value)} placeholder={t.voice_example()} />
@@ -173,7 +179,6 @@ pub fn PersonaEditor(props: &Props) -> Html {
             <Field id="persona-audience" label={t.audience()} hint={t.audience_hint()} error={at(&[Fault::LongAudience])}>
                 <TextArea id="persona-audience" rows={2} value={now.text.audience.clone()} oninput={write(|text, value| text.audience = value)} placeholder={t.audience_example()} />
             </Field>
-            if let Some(persona) = now.persona { <PersonaAudiences {persona} /> }
             if let Some(persona) = now.persona { <crate::screens::automations::LevelControl {persona} /> }
             { link_tags(&now, texts, &state, &redraw) }
             <div class="row form-foot">
@@ -274,13 +279,7 @@ fn word(now: &Editing, texts: &'static Texts) -> &'static str {
 /// What is chosen with one press, and stored at once.
 type Choice = Rc<dyn Fn(&mut PersonaText)>;
 
-fn accounts(
-    props: &Props,
-    now: &Editing,
-    choose: &Callback<Choice>,
-    texts: &'static Texts,
-    go: &Callback<Route>,
-) -> Html {
+fn accounts(props: &Props, now: &Editing, choose: &Callback<Choice>, texts: &'static Texts) -> Html {
     let t = &texts.personas;
     let Some(all) = &props.accounts else { return Html::default() };
     let living: Vec<_> =
@@ -288,7 +287,7 @@ fn accounts(
     // removed since: pressing one takes it out
     let gone = now.gone(&all.iter().map(|view| view.account.id).collect::<Vec<AccountId>>());
     if living.is_empty() && gone.is_empty() {
-        return html! { <p class="sm muted">{ t.accounts_none() }{ " " }<button type="button" class="link" onclick={go.reform(|_: MouseEvent| Route::Accounts)}>{ t.accounts_connect() }</button></p> };
+        return html! { <p class="sm muted">{ t.accounts_none() }</p> };
     }
     let choose = |choice: Choice| choose.reform(move |_: MouseEvent| choice.clone());
     let chips = living.into_iter().map(|view| {

@@ -1,6 +1,8 @@
-//! Personas: who speaks, to whom, in which voice and where.
+//! A persona's page: its accounts, voice, audiences, facts, queues and brand. With all personas chosen, a list picks one.
 
+mod brand;
 mod editor;
+mod shared;
 mod voice;
 
 use contract::accounts::ListAccounts;
@@ -11,10 +13,17 @@ use ui_state::screens::personas::editing;
 use yew::prelude::*;
 
 use self::editor::PersonaEditor;
-use crate::backend::use_query;
-use crate::components::{Avatar, Bar, Button, Dot, Empty, Icon, Look, Skeleton, view};
+use crate::backend::{PersonaScope, use_query};
+use crate::components::{Bar, Button, Dot, Empty, Icon, Look, Skeleton, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::persona::{use_persona, use_switch};
 use crate::frame::team::use_team;
+use crate::frame::unassigned::use_is_unassigned;
+use crate::route::{Route, use_go};
+use crate::screens::audiences::Audiences;
+use crate::screens::facts::PersonaFacts;
+use crate::screens::plan::BrandRow;
+use crate::screens::queues::Queues;
 use crate::state::keys::Cmd;
 
 /// What the editor shows.
@@ -37,22 +46,47 @@ impl Chosen {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub tab: Route,
+}
+
 #[component]
-pub fn PersonasScreen() -> Html {
+pub fn PersonasScreen(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.personas;
     let personas = use_query(ListPersonas {});
     let accounts = use_query(ListAccounts {});
-    let chosen = use_state(|| None::<Chosen>);
+    let chosen = use_state_eq(|| None::<Chosen>);
     // who may not change the personas of an organisation reads them
     let may = use_team().is_none_or(|team| team.role.may_manage_personas());
     let news = use_mut_ref(|| 0_u32);
+    let (only, switch, go, is_unassigned) = (use_persona(), use_switch(), use_go(), use_is_unassigned());
+    let (tab, is_first_tab) = (props.tab, props.tab == Route::Personas);
+    {
+        let chosen = chosen.clone();
+        use_effect_with(only, move |only| {
+            if only.is_some() && chosen.and_then(Chosen::persona) != *only {
+                chosen.set(only.map(Chosen::Persona));
+            }
+        });
+    }
+    {
+        // only the first tab can show a persona that isn't stored yet
+        let chosen = chosen.clone();
+        use_effect_with(is_first_tab, move |is_first_tab| {
+            if !is_first_tab {
+                chosen.set(chosen.and_then(Chosen::persona).map(Chosen::Persona));
+            }
+        });
+    }
 
     let list: Vec<PersonaView> =
         personas.data.iter().flat_map(|list| list.iter().cloned()).filter(|view| !view.persona.deleted).collect();
     let ids: Vec<PersonaId> = list.iter().map(|view| view.persona.id).collect();
     // the first one is shown until another is chosen
     let shown = match *chosen {
+        None | Some(Chosen::Persona(_)) if only.is_some_and(|id| ids.contains(&id)) => only.map(Chosen::Persona),
         Some(Chosen::Persona(id) | Chosen::New { made: Some(id), .. }) if !ids.contains(&id) => {
             ids.first().copied().map(Chosen::Persona)
         }
@@ -64,6 +98,9 @@ pub fn PersonasScreen() -> Html {
         Callback::from(move |()| {
             *news.borrow_mut() += 1;
             chosen.set(Some(Chosen::New { number: *news.borrow(), made: None }));
+            if !is_first_tab {
+                go.emit(Route::Personas);
+            }
         })
     };
     let delete = {
@@ -78,7 +115,7 @@ pub fn PersonasScreen() -> Html {
         let add = add.clone();
         bound.push(Bound::new(Cmd::PersonaNew, move || add.emit(())));
     }
-    if !ids.is_empty() {
+    if !ids.is_empty() && only.is_none() {
         let at = ids.iter().position(|id| shown.and_then(Chosen::persona) == Some(*id));
         let last = ids.len() - 1;
         let next = at.map_or(0, |at| (at + 1).min(last));
@@ -87,6 +124,8 @@ pub fn PersonasScreen() -> Html {
             let (chosen, id) = (chosen.clone(), ids.get(place).copied());
             bound.push(Bound::new(cmd, move || chosen.set(id.map(Chosen::Persona))));
         }
+    }
+    if shown.is_some() {
         bound.push(Bound::new(Cmd::PersonaEdit, || crate::platform::focus_id("persona-name")));
     }
     if let Some(id) = shown.and_then(Chosen::persona).filter(|_| may)
@@ -101,25 +140,22 @@ pub fn PersonasScreen() -> Html {
             .titled(t.delete_named(&name)),
         );
     }
-    use_commands(bound);
+    // the other tabs use the same keys
+    use_commands(if is_first_tab { bound } else { Vec::new() });
 
     let add_button = html! {
-        if may { <Button id="new-persona" look={Look::Go} icon={Icon::Plus} keys={Cmd::PersonaNew} onclick={add.reform(|_: MouseEvent| ())}>{ t.add() }</Button> } else { <p class="muted">{ texts.team.no_personas_role() }</p> }
+        if may { <Button id="new-persona" look={if list.is_empty() { Look::Go } else { Look::Plain }} icon={Icon::Plus} keys={is_first_tab.then_some(Cmd::PersonaNew)} onclick={add.reform(|_: MouseEvent| ())}>{ t.add() }</Button> } else { <p class="muted">{ texts.team.no_personas_role() }</p> }
     };
     let rows = list.iter().map(|view| {
         let id = view.persona.id;
         let on = shown.and_then(Chosen::persona) == Some(id);
         let onclick = { let chosen = chosen.clone(); Callback::from(move |_: MouseEvent| chosen.set(Some(Chosen::Persona(id)))) };
-        let faces = view.persona.text.accounts.iter().filter_map(|id| accounts.data.as_ref()?.iter().find(|view| view.account.id == *id)).take(5).map(|view| {
-            html! { <Avatar account={view.account.id} labelled=true name={view.account.profile.display_name.clone()} network={view.account.network} /> }
-        });
         html! {
             <li key={id.to_string()}>
                 <button type="button" class={classes!("persona-line", on.then_some("on"))} aria-current={on.then_some("true")} {onclick}>
                     <Dot color={view.persona.text.color} />
                     <span class="grow"><b class="cut" title={view.persona.text.name.clone()}><bdi>{ &view.persona.text.name }</bdi></b>
                         <span class="sm muted">{ t.line(view.persona.text.accounts.len(), view.open_posts) }</span></span>
-                    <span class="faces">{ for faces }</span>
                 </button>
             </li>
         }
@@ -131,7 +167,12 @@ pub fn PersonasScreen() -> Html {
     let everyone: Vec<Persona> = list.iter().map(|view| view.persona.clone()).collect();
     let on_made = {
         let (chosen, news) = (chosen.clone(), news.clone());
-        Callback::from(move |id: PersonaId| chosen.set(Some(Chosen::New { number: *news.borrow(), made: Some(id) })))
+        Callback::from(move |id: PersonaId| {
+            chosen.set(Some(Chosen::New { number: *news.borrow(), made: Some(id) }));
+            if only.is_some() {
+                switch.emit(Some(id));
+            }
+        })
     };
     let on_cancel = {
         let chosen = chosen.clone();
@@ -151,23 +192,43 @@ pub fn PersonasScreen() -> Html {
             <fieldset class="whole" disabled={!may} key={key.clone()}><PersonaEditor {key} {start} {blank} personas={everyone.clone()} accounts={known.clone()} on_made={on_made} on_delete={delete} on_cancel={on_cancel} /></fieldset>
         }
     });
-    let nothing = list.is_empty() && shown.is_none();
+    let current = everyone.iter().find(|persona| Some(persona.id) == shown.and_then(Chosen::persona));
+    let (persona, name) = (current.map(|persona| persona.id), current.map(|persona| persona.text.name.clone()));
+    let key = persona.map(|id| id.to_string()).unwrap_or_default();
+    let has_list = only.is_none() && shown.is_some();
     let body = view(&personas, html! { <Skeleton rows=4 /> }, |_| {
-        if nothing {
-            return html! { <Empty icon={Icon::Personas} title={t.empty_title()} text={t.empty_text()}>{ add_button.clone() }</Empty> };
-        }
+        let content = match (tab, persona, editor) {
+            _ if is_unassigned => {
+                html! { <Empty icon={Icon::Personas} title={t.unassigned()} text={t.unassigned_text()} /> }
+            }
+            (Route::Shared, ..) => return html! { <shared::SharedTab /> },
+            (Route::Audiences, ..) => html! { <Audiences {key} {persona} /> },
+            (Route::Queues, ..) => html! { <Queues {key} {persona} /> },
+            (Route::Facts, Some(persona), _) => html! { <PersonaFacts {key} {persona} /> },
+            (Route::Brand, Some(persona), _) => html! {
+                <fieldset {key} class="whole" disabled={!may}><brand::BrandTab {persona} name={name.clone().unwrap_or_default()} /></fieldset>
+            },
+            (Route::Personas, _, Some(editor)) => editor,
+            _ if shown.is_some() => Html::default(),
+            _ => {
+                html! { <Empty icon={Icon::Personas} title={t.empty_title()} text={t.empty_text()}>{ add_button.clone() }</Empty> }
+            }
+        };
         html! {
-            <div class="personas">
-                <ul class="persona-list" aria-label={texts.frame.personas()}>{ for rows }{ for begun }</ul>
-                { editor.unwrap_or_default() }
+            <div class={classes!("personas", has_list.then_some("with-list"))}>
+                if has_list { <ul class="persona-list" aria-label={texts.frame.personas()}>{ for rows }{ for begun }</ul> }
+                <div class="persona-tab">
+                    <ContextProvider<PersonaScope> context={PersonaScope(persona)}>{ content }</ContextProvider<PersonaScope>>
+                    if tab == Route::Brand && only.is_none() && may { <div class="card"><BrandRow /></div> }
+                </div>
             </div>
         }
     });
+    let title =
+        name.filter(|_| only.is_some() && tab != Route::Shared).unwrap_or_else(|| texts.frame.personas().to_owned());
     html! {
         <>
-            <Bar title={texts.frame.personas()} sub={if list.is_empty() { Html::default() } else { html! { <span class="num">{ t.count(list.len()) }</span> } }}>
-                if !nothing { { add_button } }
-            </Bar>
+            <Bar {title}>if shown.is_some() { { add_button } }</Bar>
             <div class="personas-screen">{ body }</div>
         </>
     }

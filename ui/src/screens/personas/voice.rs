@@ -1,17 +1,15 @@
-//! The structured voice of a persona, and the audiences that it writes for.
+//! The structured voice of a persona.
 
-use contract::audiences::{GetVoice, ListAudiences, SaveAudience, SaveVoice};
+use contract::audiences::{GetVoice, SaveVoice};
 use domain::document::Body as _;
-use domain::document::audience::Audience;
 use domain::document::voice::Voice;
 use domain::id::PersonaId;
 use yew::prelude::*;
 
 use crate::backend::use_query;
-use crate::components::{Button, Choices, Field, FormDialog, Icon, TextArea, To, lines, pick_chip};
+use crate::components::{Button, Choices, Field, FormDialog, Icon, TextArea, lines};
 use crate::frame::context::use_frame;
 use crate::i18n::problem;
-use crate::route::Route;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -109,27 +107,5 @@ fn VoiceForm(props: &FormProps) -> Html {
             { list("banned", t.banned(), t.banned_hint(), |voice| &mut voice.banned) }
             <Field id="voice-examples" label={t.examples()} hint={t.examples_hint()} error={error("examples")}>{ for examples }</Field>
         </FormDialog>
-    }
-}
-
-/// Every audience as a chip; pressing one adds this persona to it, or removes it.
-#[component]
-pub fn PersonaAudiences(props: &Props) -> Html {
-    let (texts, _, toaster) = use_frame();
-    let t = &texts.voice;
-    let audiences = use_query(ListAudiences {}).data.unwrap_or_default();
-    let persona = props.persona;
-    let chips = audiences.iter().map(|audience| {
-        let on = audience.text.personas.contains(&persona);
-        let others = audience.text.personas.iter().copied().filter(|other| *other != persona);
-        let text = Audience { personas: others.chain((!on).then_some(persona)).collect(), ..audience.text.clone() };
-        let save = SaveAudience { audience: Some(audience.id), text, base: Some(audience.text.clone()) };
-        let toaster = toaster.clone();
-        pick_chip(on, Callback::from(move |_| toaster.run_quietly(save.clone())), Html::default(), &audience.text.name)
-    });
-    html! {
-        <Choices class="field" label={t.audiences()}>
-            <div class="row wrap">{ for chips }<To route={Route::Audiences} class="link sm">{ t.manage() }</To></div>
-        </Choices>
     }
 }

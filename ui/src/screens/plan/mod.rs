@@ -12,7 +12,7 @@ use ui_state::screens::plan::money;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-pub use self::brand::BrandRow;
+pub use self::brand::{BrandRow, LogoField};
 use self::change::ChangeDialog;
 pub use self::notice::{PlanGate, PlanNotice, StorageGate};
 use self::offers::Offers;
@@ -27,7 +27,7 @@ use crate::screens::team::Prove;
 /// Months after this one whose scheduled posts are listed.
 const LATER_MONTHS: usize = 3;
 
-/// The ways to the plan and to branding, for Team and Settings.
+/// The ways to the plan and to branding, for Team.
 #[component]
 pub fn PlanRows() -> Html {
     let (texts, ..) = use_frame();

@@ -17,25 +17,13 @@ use self::row::Row;
 use self::setup::SetupDialog;
 pub use self::setup::field;
 use crate::backend::{call, use_query};
-use crate::components::{Bar, Button, Empty, Icon, Notice, Section, Skeleton, TextInput, To, view};
+use crate::components::{Bar, Button, Empty, Icon, Notice, Section, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
 
 /// A little above the engine's limit, which gives the message.
 const READ_BYTES: i32 = 9 * 1024 * 1024;
-
-/// The row in Settings.
-#[component]
-pub fn PluginsRow() -> Html {
-    let t = use_texts().catalogue;
-    html! {
-        <div class="setting across">
-            <p class="grow hint">{ t.explained() }</p>
-            <To id="open-plugins" route={Route::Plugins} class="btn">{ t.browse() }</To>
-        </div>
-    }
-}
 
 #[component]
 pub fn PluginsScreen() -> Html {

@@ -106,7 +106,10 @@ pub fn RetentionForm(props: &Props) -> Html {
                     { period("keep-messages", texts.inbox.conversations(), form.messages_days, |form, messages_days| Retention { messages_days, ..form }) }
                     { period("keep-audit", if props.personal { t.personal_audit() } else { t.audit() }, form.audit_days, |form, audit_days| Retention { audit_days, ..form }) }
                 </div>
-                <Switch id="legal-hold" label={t.hold()} hint={if props.personal { t.personal_hold_hint() } else { t.hold_hint() }} on={form.hold} disabled={!props.may} onchange={edit.reform(move |hold: bool| Some(Retention { hold, ..form }))} />
+                // a personal workspace shows a hold only so that it can be lifted
+                if !props.personal || props.stored.hold {
+                    <Switch id="legal-hold" label={t.hold()} hint={if props.personal { t.personal_hold_hint() } else { t.hold_hint() }} on={form.hold} disabled={!props.may} onchange={edit.reform(move |hold: bool| Some(Retention { hold, ..form }))} />
+                }
                 <div class="row privacy-save">
                     <p class="hint">{ if props.may { t.retention_hint() } else { t.owners_only() } }</p>
                     if props.may {

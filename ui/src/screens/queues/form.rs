@@ -14,6 +14,7 @@ use crate::components::{
     AccountChip, Button, Dialog, Field, Icon, IconButton, Look, Select, TextInput, TimeField, ZonePicker, pick_chip,
 };
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_persona;
 use crate::screens::insights::FillWithBestTimes;
 use crate::state::slots::{Fault, Form, Row, day_name};
 use crate::state::time_format;
@@ -30,7 +31,9 @@ pub struct Props {
 pub fn QueueForm(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.queues;
-    let form = use_state_eq(|| props.start.clone());
+    let (mut start, chosen) = (props.start.clone(), use_persona());
+    start.persona = start.persona.or(chosen.filter(|_| start.queue.is_none()));
+    let form = use_state_eq(|| start.clone());
     let tried = use_state_eq(|| false);
     let accounts = use_query(ListAccounts {}).data;
     let fault = form.text().err().filter(|fault| *tried || *fault == Fault::LongName);
@@ -109,7 +112,10 @@ pub fn QueueForm(props: &Props) -> Html {
         .unwrap_or_default()
         .into_iter()
         .map(|id| pick_chip(true, toggle(id).reform(|_: MouseEvent| ()), Html::default(), t.removed_account()));
-    let chips = accounts.iter().flat_map(|list| list.iter()).filter(|view| !view.account.removed).map(|view| {
+    let offered = accounts.iter().flat_map(|list| list.iter()).filter(|view| !view.account.removed);
+    let offered =
+        offered.filter(|view| view.account.owners.shows_for(chosen) || start.accounts.contains(&view.account.id));
+    let chips = offered.map(|view| {
         let id = view.account.id;
         let toggle = toggle(id);
         html! { <AccountChip key={id.to_string()} account={view.account.clone()} on={form.accounts.contains(&id)} onclick={toggle.reform(|_: MouseEvent| ())} /> }
@@ -173,7 +179,7 @@ pub fn QueueForm(props: &Props) -> Html {
         </>
     };
     html! {
-        <Dialog open=true {title} wide=true sticky={*form != props.start} onclose={props.onback.clone()} {footer}>
+        <Dialog open=true {title} wide=true sticky={*form != start} onclose={props.onback.clone()} {footer}>
             <div class="stack queue-form" {onkeydown}>
                 <Field id="queue-name" label={t.name()} error={name_fault.clone()}>
                     <TextInput id="queue-name" value={form.name.clone()} oninput={on_name} placeholder={t.name_example()} autofocus=true wrong={name_fault.is_some()} />

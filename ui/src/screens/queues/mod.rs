@@ -7,14 +7,16 @@ use std::rc::Rc;
 use contract::accounts::{AccountView, ListAccounts};
 use contract::personas::{ListPersonas, PersonaView};
 use contract::queues::{DeleteQueue, ListQueues};
+use domain::id::PersonaId;
 use domain::queue::Queue;
 use ui_state::screens::queues::{gone, named};
 use yew::prelude::*;
 
 use self::form::QueueForm;
-use crate::backend::use_query;
+use crate::backend::{use_query, use_query_for};
 use crate::components::{Button, Dialog, Dot, Empty, Icon, IconButton, Look, Skeleton, view};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_persona;
 use crate::state::slots::{Form, spoken};
 use crate::state::time;
 
@@ -26,7 +28,8 @@ pub struct Props {
 
 #[component]
 pub fn QueuesDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
+    let persona = use_persona();
+    html! { if props.open { <Queues {persona} onclose={Some(props.onclose.clone())} /> } }
 }
 
 #[derive(Properties, PartialEq)]
@@ -42,11 +45,20 @@ pub fn NewQueueDialog(props: &OpenProps) -> Html {
     html! { <QueueForm start={Form::blank(&clock.zone_name)} {personas} onback={props.onclose.clone()} /> }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct ListProps {
+    pub persona: Option<PersonaId>,
+    /// With it, the list is a dialog.
+    #[prop_or_default]
+    pub onclose: Option<Callback<()>>,
+}
+
 #[component]
-fn Open(props: &OpenProps) -> Html {
+pub fn Queues(props: &ListProps) -> Html {
     let (texts, clock, _) = use_frame();
     let t = &texts.queues;
-    let all = use_query(ListQueues {});
+    let persona = props.persona;
+    let all = use_query_for(persona, ListQueues {});
     let personas = use_query(ListPersonas {}).data;
     let accounts = use_query(ListAccounts {}).data;
     let editing = use_state_eq(|| None::<Form>);
@@ -54,12 +66,12 @@ fn Open(props: &OpenProps) -> Html {
         let editing = editing.setter();
         Callback::from(move |form: Option<Form>| editing.set(form))
     };
-    if let Some(start) = (*editing).clone() {
-        return html! { <QueueForm {start} {personas} onback={edit.reform(|()| None)} /> };
-    }
+    let form = (*editing)
+        .clone()
+        .map(|start| html! { <QueueForm {start} personas={personas.clone()} onback={edit.reform(|()| None)} /> });
     let add = {
         let (edit, zone) = (edit.clone(), clock.zone_name.clone());
-        Callback::from(move |_: MouseEvent| edit.emit(Some(Form::blank(&zone))))
+        Callback::from(move |_: MouseEvent| edit.emit(Some(Form { persona, ..Form::blank(&zone) })))
     };
     let add = html! { <Button id="new-queue" look={Look::Go} icon={Icon::Plus} onclick={add}>{ t.add() }</Button> };
     let is_empty = all.data.as_ref().is_none_or(|all| all.is_empty());
@@ -71,9 +83,15 @@ fn Open(props: &OpenProps) -> Html {
         let lines = all.iter().map(|queue| {
             html! { <QueueLine key={queue.id.to_string()} queue={queue.clone()} personas={personas.clone()} accounts={accounts.clone()} onedit={edit.clone()} /> }
         });
-        html! { <ul class="series">{ for lines }</ul> }
+        html! { <ul class={classes!("series", props.onclose.is_none().then_some("card"))}>{ for lines }</ul> }
     });
-    html! { <Dialog open=true title={t.title()} wide=true onclose={props.onclose.clone()} {footer}>{ body }</Dialog> }
+    match (props.onclose.clone(), form) {
+        (Some(_), Some(form)) => form,
+        (Some(onclose), None) => {
+            html! { <Dialog open=true title={t.title()} wide=true {onclose} {footer}>{ body }</Dialog> }
+        }
+        (None, form) => html! { <>if !is_empty { <div>{ footer }</div> }{ body }{ for form }</> },
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -38,7 +38,6 @@ pub fn Data() -> Html {
                 <div class="grow">
                     <span class="label">{ words.folder() }</span>
                     <p class="mono path">{ &program.profile }</p>
-                    <p class="hint">{ words.folder_hint() }</p>
                 </div>
                 <Button icon={Icon::Copy} onclick={copy}>{ t.frame.copy() }</Button>
             </div>
@@ -57,7 +56,7 @@ pub fn Data() -> Html {
                 <ExportDialog open={*exporting} onclose={let exporting = exporting.setter(); Callback::from(move |()| exporting.set(false))} />
             </div>
             <div class="setting across">
-                <div class="grow"><span class="label">{ words.export() }</span><p class="hint">{ words.export_hint() }</p></div>
+                <div class="grow"><span class="label">{ words.export() }</span><p class="hint">{ words.export_summary() }</p></div>
                 <Button icon={Icon::Download} onclick={let everything = everything.setter(); move |_: MouseEvent| everything.set(true)}>{ words.export_do() }</Button>
                 <EverythingDialog open={*everything} onclose={let everything = everything.setter(); Callback::from(move |()| everything.set(false))} />
             </div>

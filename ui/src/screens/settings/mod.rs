@@ -1,4 +1,4 @@
-//! Settings: all on one page, each change saved at once.
+//! Settings: short pages, on which each change is saved at once.
 
 mod change;
 mod choices;
@@ -20,15 +20,14 @@ use self::formats::Formats;
 use self::person::PersonName;
 use self::publishing::PublishingSection;
 use self::servers::Servers;
-use crate::components::{Bar, Switch, To};
+use crate::components::{Bar, Section, Switch, To};
 use crate::frame::context::{use_frame, use_program};
 use crate::frame::simple_view::{Action, use_change_view, use_simple_view};
-use crate::frame::team::use_team;
-use crate::platform;
+use crate::frame::team::{use_team, use_teams};
 use crate::route::Route;
+use crate::screen::Entry;
 use crate::screens::assistant;
 use crate::screens::networks::hosting;
-use crate::screens::plan;
 
 pub use self::change::{Change, use_settings};
 pub use self::choices::{ThemeChoice, ZoneChoice};
@@ -44,99 +43,46 @@ pub struct PartProps {
     pub change: Change,
 }
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub page: Route,
+}
+
 #[component]
-pub fn SettingsScreen() -> Html {
+pub fn SettingsScreen(props: &Props) -> Html {
     let (t, ..) = use_frame();
     let (settings, change) = use_settings();
     let words = &t.settings;
     let team = use_team().is_some_and(|team| !team.is_sample());
-    let groups = [
-        (
-            words.group_basics(),
-            vec![
-                ("you", words.appearance()),
-                ("publishing", words.publishing()),
-                ("notifications", words.notifications()),
-            ],
-        ),
-        (
-            words.group_data(),
-            vec![("data", words.data()), ("vault", words.vault()), ("retention", t.privacy.retention())],
-        ),
-        (
-            words.group_advanced(),
-            vec![
-                ("plugins", t.catalogue.title()),
-                ("bucket", t.hosting.section()),
-                ("servers", words.servers()),
-                ("ai", t.assistant.section()),
-                ("plan", t.plan.group()),
-            ],
-        ),
-        ("Sendoff", vec![("sample", words.sample()), ("updates", t.updates.title()), ("about", words.about())]),
-    ];
-    let jump = |id: &'static str| {
-        Callback::from(move |event: MouseEvent| {
-            // the address behind # is the route's
-            event.prevent_default();
-            platform::reveal_id(&format!("settings-{id}"));
-        })
+    let card = |rows: Html| html! { <div class="card settings-card">{ rows }</div> };
+    let section = |title: &'static str, rows: Html| html! { <Section {title}>{ card(rows) }</Section> };
+    let body = match props.page {
+        Route::Publishing => card(html! { <PublishingSection {settings} {change} /> }),
+        Route::Notifications => card(html! { <Notifications {settings} {change} /> }),
+        Route::Ai => card(html! { <assistant::AiSettings /> }),
+        Route::Data => html! { <>
+            { card(html! { <Data /> }) }
+            if !team { { section(t.privacy.retention(), html! { <crate::screens::privacy::PersonalRetention /> }) } }
+        </> },
+        Route::Security => card(html! { <Vault /> }),
+        Route::Advanced => html! { <>
+            { section(t.hosting.section(), html! { <hosting::BucketSettings /> }) }
+            { section(words.servers(), html! { <Servers {settings} {change} /> }) }
+        </> },
+        Route::About => html! { <>
+            { card(html! { <About /> }) }
+            { section(t.updates.title(), html! { <updates::Updates {settings} {change} /> }) }
+            // it is opened beside the own profile
+            if !team { { section(words.sample(), html! { <Sample /> }) } }
+        </> },
+        _ => card(html! { <You {settings} {change} /> }),
     };
+    let title = Entry::of(props.page).map_or("", |entry| (entry.label)(t));
     html! {
         <>
-            <Bar title={t.frame.settings()} sub={html! { if team { { t.team.settings_shared() } } else { { words.saved() } } }} />
-            <div class="settings">
-                <nav class="settings-nav" aria-label={words.sections()}>
-                    { for groups.into_iter().map(|(group, sections)| html! { <>
-                        <p class="cap" aria-hidden="true">{ group }</p>
-                        <ul aria-label={group}>
-                            { for sections.into_iter().filter(|(id, _)| !(team && matches!(*id, "retention" | "sample"))).map(|(id, name)| html! {
-                                <li key={id}><a href={format!("#settings-{id}")} class="nav-link" onclick={jump(id)}>{ name }</a></li>
-                            }) }
-                        </ul>
-                    </> }) }
-                </nav>
-                <div class="settings-column">
-                    <Group id="you" title={words.appearance()}><You settings={settings.clone()} change={change.clone()} /></Group>
-                    <Group id="publishing" title={words.publishing()}>
-                        <PublishingSection settings={settings.clone()} change={change.clone()} />
-                    </Group>
-                    <Group id="notifications" title={words.notifications()}>
-                        <Notifications settings={settings.clone()} change={change.clone()} />
-                    </Group>
-                    <Group id="data" title={words.data()}><Data /></Group>
-                    <Group id="vault" title={words.vault()}><Vault /></Group>
-                    if !team { <Group id="retention" title={t.privacy.retention()}><crate::screens::privacy::PersonalRetention /></Group> }
-                    <Group id="plugins" title={t.catalogue.title()}><crate::screens::plugins::PluginsRow /></Group>
-                    <Group id="bucket" title={t.hosting.title()}><hosting::BucketSettings /></Group>
-                    <Group id="servers" title={words.servers()}><Servers settings={settings.clone()} change={change.clone()} /></Group>
-                    <Group id="ai" title={t.assistant.section()}><assistant::AiSettings /></Group>
-                    <Group id="plan" title={t.plan.group()}><plan::PlanRows /></Group>
-                    // it is opened beside the own profile
-                    if !team { <Group id="sample" title={words.sample()}><Sample /></Group> }
-                    <Group id="updates" title={t.updates.title()}><updates::Updates {settings} {change} /></Group>
-                    <Group id="about" title={words.about()}><About /></Group>
-                </div>
-            </div>
+            <Bar {title} sub={if team && props.page != Route::Data { Html::from(words.all_workspaces()) } else { Html::default() }} />
+            <div class="settings" key={format!("{:?}", props.page)}><div class="settings-column">{ body }</div></div>
         </>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct GroupProps {
-    id: &'static str,
-    title: &'static str,
-    children: Html,
-}
-
-#[component]
-fn Group(props: &GroupProps) -> Html {
-    let id = format!("settings-{}", props.id);
-    html! {
-        <section aria-labelledby={id.clone()}>
-            <h2 {id} tabindex="-1">{ props.title }</h2>
-            <div class="card settings-card">{ props.children.clone() }</div>
-        </section>
     }
 }
 
@@ -160,7 +106,7 @@ fn You(props: &PartProps) -> Html {
     };
     html! {
         <>
-            <div class="setting"><PersonName /></div>
+            <PersonName />
             <div class="setting across"><span class="label" aria-hidden="true">{ t.settings.theme() }</span><ThemeChoice value={settings.theme} onchange={on_theme} /></div>
             <div class="setting across"><span class="label" aria-hidden="true">{ t.settings.language() }</span><LanguageChoice value={settings.language} onchange={on_language} /></div>
             <div class="setting field">
@@ -180,6 +126,7 @@ fn You(props: &PartProps) -> Html {
 fn Notifications(props: &PartProps) -> Html {
     let (t, ..) = use_frame();
     let PartProps { settings, change } = props;
+    let has_teams = use_teams().is_some_and(|known| !known.teams.is_empty());
     let published = {
         let change = change.clone();
         Callback::from(move |on| change.set(move |settings| settings.notify_published = on))
@@ -198,10 +145,10 @@ fn Notifications(props: &PartProps) -> Html {
     };
     html! {
         <>
-            <div class="setting"><Switch id="notify-published" label={t.settings.notify_published()} hint={t.settings.notify_published_hint()} on={settings.notify_published} onchange={published} /></div>
+            <div class="setting"><Switch id="notify-published" label={t.settings.notify_published()} on={settings.notify_published} onchange={published} /></div>
             <div class="setting"><Switch id="notify-trouble" label={t.settings.notify_trouble()} hint={t.settings.notify_trouble_hint()} on={settings.notify_trouble} onchange={trouble} /></div>
             <div class="setting"><Switch id="notify-titles" label={t.settings.notify_titles()} hint={t.settings.notify_titles_hint()} on={settings.notify_titles} onchange={titles} /></div>
-            <div class="setting"><Switch id="notify-words" label={t.settings.notify_words()} hint={t.settings.notify_words_hint()} on={settings.notify_words} onchange={words} /></div>
+            if has_teams { <div class="setting"><Switch id="notify-words" label={t.settings.notify_words()} hint={t.settings.notify_words_hint()} on={settings.notify_words} onchange={words} /></div> }
             <div class="setting"><crate::screens::inbox::InboxNotifications /></div>
         </>
     }
@@ -230,7 +177,6 @@ fn Vault() -> Html {
                 }
             </div>
             if !program.sample { <crate::screens::vault::EncryptionSetting /> }
-            <div class="setting"><p class="hint">{ if program.encrypted { t.encryption.vault_holds() } else { t.vault.what() } }</p></div>
         </>
     }
 }

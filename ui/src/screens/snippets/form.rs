@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::backend::use_query;
 use crate::components::{Button, Dialog, Field, Look, Segmented, Select, TextArea, TextInput};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_persona;
 use crate::state::snippets::{Fault, Form};
 
 #[derive(Properties, PartialEq)]
@@ -29,7 +30,9 @@ const fn key(kind: SnippetKind) -> &'static str {
 pub fn SnippetForm(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.snippets;
-    let form = use_state_eq(|| props.start.clone());
+    let mut start = props.start.clone();
+    start.persona = start.persona.or(use_persona().filter(|_| start.snippet.is_none()));
+    let form = use_state_eq(|| start.clone());
     let tried = use_state_eq(|| false);
     let personas = use_query(ListPersonas {}).data;
     let fault = form.text().err().filter(|fault| *tried || !matches!(fault, Fault::NoName | Fault::NoText));
@@ -97,7 +100,7 @@ pub fn SnippetForm(props: &Props) -> Html {
         </>
     };
     html! {
-        <Dialog open=true {title} wide=true sticky={*form != props.start} onclose={props.onback.clone()} {footer}>
+        <Dialog open=true {title} wide=true sticky={*form != start} onclose={props.onback.clone()} {footer}>
             <div class="stack queue-form" {onkeydown}>
                 <div class="field">
                     <Segmented label={t.kind_label()} options={kinds} value={key(form.kind)} onchange={on_kind.reform(|key: AttrValue| key.to_string())} />

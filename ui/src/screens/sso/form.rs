@@ -2,11 +2,12 @@
 
 use contract::sso::{IdentityProvider, SaveIdentityProvider};
 use contract::vault::Secret;
-use domain::sso::{BadSetting, Preset, ProviderSettings, RoleMapping};
+use domain::sso::{BadSetting, PersonaMapping, Preset, ProviderSettings, RoleMapping};
 use domain::team::OwnRole;
 use yew::prelude::*;
 
 use super::mappings::{Mappings, assignable};
+use super::personas::PersonaMappings;
 use super::providers::claims;
 use crate::components::{Button, Field, FormDialog, Icon, Notice, NoticeTone, Select, Switch, TextInput};
 use crate::frame::context::use_frame;
@@ -42,6 +43,7 @@ fn complaint(bad: BadSetting, t: &SsoTexts) -> &'static str {
         BadSetting::ClientId => t.bad_client_id(),
         BadSetting::Tenants => t.bad_tenants(),
         BadSetting::TrustedAudiences => t.bad_audiences(),
+        BadSetting::PersonaMappings => t.bad_persona_mappings(),
         BadSetting::DefaultRole | BadSetting::RoleClaim | BadSetting::RoleMappings => t.bad_role(),
     }
 }
@@ -133,6 +135,10 @@ pub fn ProviderForm(props: &Props) -> Html {
         let change = change.clone();
         Callback::from(move |all: Vec<RoleMapping>| change(&|form| form.role_mappings.clone_from(&all)))
     };
+    let on_personas = {
+        let change = change.clone();
+        Callback::from(move |all: Vec<PersonaMapping>| change(&|form| form.persona_mappings = Some(all.clone())))
+    };
 
     let (how, issuer_example, tenants) = guide(form.preset, t);
     let default_role = form.default_role.map_or_else(|| roles.len().to_string().into(), |role| key_of(&roles, &role));
@@ -186,6 +192,7 @@ pub fn ProviderForm(props: &Props) -> Html {
                 </Field>
             </div>
             <Mappings id="provider-role_mappings" mappings={form.role_mappings.clone()} roles={props.roles.clone()} value_label={t.mapping_value()} hint={t.mappings_hint()} onchange={on_mappings} />
+            <PersonaMappings id="provider-persona_mappings" mappings={form.persona_mappings.clone().unwrap_or_default()} value_label={t.mapping_value()} hint={t.persona_mappings_hint()} wrong={wrong == Some(BadSetting::PersonaMappings)} onchange={on_personas} />
             if let Some(report) = props.provider.as_ref().and_then(|provider| provider.last_test.as_ref()) {
                 { claims(report, &form.role_claim, false, t) }
             }

@@ -3,6 +3,7 @@
 mod domains;
 mod form;
 mod mappings;
+mod personas;
 mod policy;
 mod providers;
 mod scim;

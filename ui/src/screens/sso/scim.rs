@@ -1,13 +1,15 @@
-//! SCIM provisioning: the token, the roles of groups, and the users that have arrived.
+//! SCIM provisioning: the token, the roles and personas of groups, and the users that have arrived.
 
+use contract::personas::ListPersonas;
 use contract::scim::{CreateScimToken, GetScim, RevokeScimToken, Scim, ScimUser, SetScimRoles};
 use contract::teams::Team;
-use domain::sso::checked_mappings;
+use domain::sso::{checked_mappings, checked_persona_mappings};
 use domain::team::OwnRole;
 use yew::prelude::*;
 
 use super::form::{chosen, key_of, numbered};
 use super::mappings::{Mappings, assignable};
+use super::personas::{PersonaMappings, persona_names};
 use super::policy::Props;
 use crate::backend::use_query;
 use crate::components::{
@@ -56,6 +58,7 @@ pub fn ScimSection(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let (t, team) = (&texts.sso, &props.team);
     let scim = use_query(GetScim {});
+    let known = use_query(ListPersonas {}).data.unwrap_or_default();
     let reload = scim.retry.reform(|_: MouseEvent| ());
     let attempt = use_attempt();
     let open = use_state_eq(|| Open::Nothing);
@@ -92,6 +95,9 @@ pub fn ScimSection(props: &Props) -> Html {
         let roles = mapped.chain([(t.scim_default_role(), scim.default_role)]).map(|(group, role)| {
             html! { <span class="sm muted"><bdi>{ group }</bdi>{ format!(": {}", role_name(role, &team.roles, &texts.team)) }</span> }
         });
+        let personas = scim.persona_mappings.iter().map(|mapping| {
+            html! { <span class="sm muted"><bdi>{ &mapping.value }</bdi>{ ": " }<bdi>{ persona_names(&mapping.personas, &known, texts) }</bdi></span> }
+        });
         html! {
             <ul class="card list">
                 <li class="team-row">
@@ -104,7 +110,7 @@ pub fn ScimSection(props: &Props) -> Html {
                     <Button id="scim-revoke" onclick={show.reform(|_: MouseEvent| Open::Revoke)}>{ t.scim_revoke() }</Button>
                 </li>
                 <li class="team-row">
-                    <span class="grow"><b>{ t.scim_roles() }</b>{ for roles }</span>
+                    <span class="grow"><b>{ t.scim_roles() }</b>{ for roles }{ for personas }</span>
                     <Button id="scim-roles" icon={Icon::Compose} onclick={show.reform(|_: MouseEvent| Open::Roles)}>{ t.edit() }</Button>
                 </li>
                 <li class="team-row">
@@ -148,17 +154,23 @@ fn RolesForm(props: &RolesProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, scim) = (&texts.sso, &props.scim);
     let mappings = use_state_eq(|| scim.role_mappings.clone());
+    let personas = use_state_eq(|| scim.persona_mappings.clone());
     let default = use_state_eq(|| scim.default_role);
     let tried = use_state_eq(|| false);
     let saving = use_attempt();
     let is_valid = checked_mappings(&mappings).is_ok();
+    let are_personas_valid = checked_persona_mappings(&personas).is_ok();
+    let personas_changed = *personas != scim.persona_mappings;
     let onsave = {
-        let command = SetScimRoles { default_role: Some(*default), role_mappings: Some((*mappings).clone()) };
+        // an older server rejects the field
+        let persona_mappings = personas_changed.then(|| (*personas).clone());
+        let command =
+            SetScimRoles { default_role: Some(*default), role_mappings: Some((*mappings).clone()), persona_mappings };
         let (saving, tried, onclose) = (saving.clone(), tried.setter(), props.onclose.clone());
         Callback::from(move |()| {
             let (toaster, onclose) = (toaster.clone(), onclose.clone());
             tried.set(true);
-            if is_valid {
+            if is_valid && are_personas_valid {
                 saving.run(command.clone(), move |_| {
                     onclose.emit(());
                     toaster.say(t.scim_roles_saved());
@@ -173,18 +185,23 @@ fn RolesForm(props: &RolesProps) -> Html {
         let default = default.clone();
         Callback::from(move |key: AttrValue| default.set(chosen(&roles, &key).unwrap_or(*default)))
     };
+    let on_personas = {
+        let personas = personas.setter();
+        Callback::from(move |all| personas.set(all))
+    };
     let on_mappings = {
         let mappings = mappings.setter();
         Callback::from(move |all| mappings.set(all))
     };
     html! {
-        <FormDialog title={t.scim_roles()} save_id="save-scim-roles" changed={*mappings != scim.role_mappings || *default != scim.default_role} {onsave} onclose={props.onclose.clone()}>
+        <FormDialog title={t.scim_roles()} save_id="save-scim-roles" changed={personas_changed || *mappings != scim.role_mappings || *default != scim.default_role} {onsave} onclose={props.onclose.clone()}>
             <Mappings id="scim-add-mapping" mappings={(*mappings).clone()} roles={props.roles.clone()} value_label={t.scim_group()} hint={t.scim_mappings_hint()} onchange={on_mappings} />
             if !scim.groups.is_empty() { <p class="hint">{ t.scim_groups(&scim.groups.join(", ")) }</p> }
             <Field id="scim-default-role" label={t.scim_default_role()} hint={t.scim_default_hint()}>
                 <Select id="scim-default-role" {options} {value} onchange={on_default} />
             </Field>
             if *tried && !is_valid { <Notice tone={NoticeTone::Bad}><p>{ t.scim_bad_mappings() }</p></Notice> }
+            <PersonaMappings id="scim-add-persona" mappings={(*personas).clone()} value_label={t.scim_group()} hint={t.scim_personas_hint()} wrong={*tried && !are_personas_valid} onchange={on_personas} />
             { saving.notice(texts, None) }
         </FormDialog>
     }

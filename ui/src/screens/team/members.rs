@@ -14,9 +14,11 @@ use super::away::{AwayDialog, deputies};
 use super::role_fields::{RoleFields, is_nobody};
 use super::roles::role_name;
 use crate::backend::use_query;
-use crate::components::{Avatar, Button, Confirm, Dialog, Glyph, Icon, Look, Menu, MenuItem, Section};
+use crate::components::{
+    Avatar, Button, Confirm, Dialog, Glyph, Icon, Look, Menu, MenuItem, Notice, NoticeTone, Section,
+};
 use crate::frame::context::{Bound, use_commands, use_frame};
-use crate::i18n::TeamTexts;
+use crate::i18n::{TeamTexts, Texts};
 use crate::platform;
 use crate::state::keys::Cmd;
 
@@ -130,6 +132,7 @@ pub fn Members(props: &Props) -> Html {
     };
     html! {
         <Section title={t.members()} note={team.members.len()}>
+            { without_personas(team, &ask, texts) }
             <ul class="card list members">{ for rows }</ul>
             { match (*asking).clone() {
                 Some(Asking::Change(member)) => html! { <ChangeDialog roles={May::of(team, &member).roles} own={Rc::new(team.roles.clone())} {member} onclose={close} /> },
@@ -142,6 +145,34 @@ pub fn Members(props: &Props) -> Html {
                 None => Html::default(),
             } }
         </Section>
+    }
+}
+
+/// Shows administrators who waits for a persona, and tells such a member why they see so little.
+fn without_personas(team: &Team, ask: &Callback<Option<Asking>>, texts: &Texts) -> Html {
+    let t = &texts.sso;
+    let waiting: Vec<&MemberView> = team.members.iter().filter(|one| is_nobody(one.role, &one.personas)).collect();
+    let rows = waiting.iter().copied().map(|member| {
+        let change = Asking::Change(member.clone());
+        html! {
+            <li key={member.person.to_string()} class="team-row">
+                <Avatar name={member.name.clone()} />
+                <b class="grow cut"><bdi>{ &member.name }</bdi></b>
+                <Button id={format!("assign-{}", member.person)} onclick={ask.reform(move |_: MouseEvent| Some(change.clone()))}>
+                    { t.assign_personas() }<span class="visually-hidden">{ ": " }{ member.name.clone() }</span>
+                </Button>
+            </li>
+        }
+    });
+    html! {
+        if waiting.iter().any(|member| member.person == team.me) {
+            <div class="sso-waiting"><Notice tone={NoticeTone::Warn}><p>{ t.waiting_you() }</p></Notice></div>
+        } else if team.role.may_manage_members() && !waiting.is_empty() {
+            <div class="stack sso-waiting">
+                <Notice tone={NoticeTone::Warn}><p><b>{ t.waiting_title() }</b></p><p>{ t.waiting_why() }</p></Notice>
+                <ul class="card list" aria-label={t.waiting_title()}>{ for rows }</ul>
+            </div>
+        }
     }
 }
 

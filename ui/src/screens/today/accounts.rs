@@ -1,12 +1,12 @@
-use contract::accounts::{AccountView, ListAccounts};
+use contract::accounts::AccountView;
 use domain::account::Health;
 use jiff::Timestamp;
 use yew::prelude::*;
 
 use super::start::CardProps;
-use crate::backend::use_query;
 use crate::components::{Avatar, Section, Skeleton, To, view};
 use crate::frame::context::{Clock, use_frame};
+use crate::frame::persona::use_accounts;
 use crate::i18n::Texts;
 use crate::route::Route;
 
@@ -17,7 +17,7 @@ const SHOWN_MAX: usize = 7;
 #[component]
 pub fn AccountsCard(props: &CardProps) -> Html {
     let (t, clock, _) = use_frame();
-    let accounts = use_query(ListAccounts {});
+    let accounts = use_accounts();
     let count = accounts.data.as_ref().map_or(0, |list| list.len());
     if count == 0 && props.beside_checklist {
         return Html::default();

@@ -6,6 +6,7 @@ mod chart;
 mod failing_jobs;
 mod held;
 mod late;
+mod personas;
 mod start;
 mod trouble;
 
@@ -25,6 +26,7 @@ use self::chart::Week;
 pub use self::failing_jobs::FailingJobs;
 use self::held::OnHold;
 use self::late::Late;
+use self::personas::PersonaRows;
 pub use self::start::show_checklist;
 use self::start::{Checklist, EncryptionOffer, RecoveryReminder, has_scheduled, is_checklist_kept};
 use self::trouble::Troubles;
@@ -32,6 +34,7 @@ use crate::backend::use_query;
 use crate::components::{Bar, Button, Icon, Look, PostRow, Section, Skeleton, To, use_first_frame, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::kept::use_calendar;
+use crate::frame::persona::use_persona;
 use crate::frame::simple_view::use_simple_view;
 use crate::frame::team::use_to_approve;
 use crate::later::{Later, Part};
@@ -104,6 +107,7 @@ fn Content(props: &ContentProps) -> Html {
     let onhide = use_callback((), move |(), ()| redraw.force_update());
     // the other cards don't repeat the checklist's steps
     let guided = simple && is_checklist_kept();
+    let has_rows = use_persona().is_none() && personas.as_ref().is_some_and(|all| all.len() > 1);
     // first what needs the user, then what goes out, then what can wait
     html! {
         <>
@@ -111,6 +115,7 @@ fn Content(props: &ContentProps) -> Html {
                 <UploadProgress />
                 <Later part={Part::ZoneChanges} wanted=false />
                 <Later part={Part::Attention} wanted=false />
+                if has_rows { <PersonaRows /> }
                 if problems > 0 {
                     <Troubles list={today.trouble.clone()} blocked={today.blocked.clone()} />
                 }

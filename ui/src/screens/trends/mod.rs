@@ -20,7 +20,7 @@ use self::card::{Action, TrendCard, card_id};
 use self::form::SourceForm;
 use self::side::Side;
 use crate::backend::{call, use_query};
-use crate::components::{Bar, Button, Empty, Icon, Look, Notice, Section, Select, Skeleton, view};
+use crate::components::{Bar, Button, Empty, FilterMenu, Icon, Look, MenuItem, Notice, Section, Skeleton, view};
 use crate::frame::context::{Bound, Toaster, Undoable, use_commands, use_frame};
 use crate::frame::team::use_team;
 use crate::i18n::Texts;
@@ -166,17 +166,15 @@ pub fn TrendsScreen() -> Html {
             </div>
         }
     });
-    let mut options: Vec<(AttrValue, AttrValue)> = vec![("".into(), t.all_audiences().into())];
-    options.extend(audiences.iter().map(|one| (one.id.to_string().into(), one.text.name.clone().into())));
-    let onchange = Callback::from(move |id: AttrValue| filter.set(id.parse().ok()));
+    let choices = audiences.iter().map(|one| {
+        let (filter, next) = (filter.setter(), Some(one.id).filter(|id| audience != Some(*id)));
+        MenuItem::new(one.text.name.clone(), move || filter.set(next)).checked(next.is_none())
+    });
+    let items = vec![MenuItem::submenu(t.audience(), choices.collect())];
     html! {
         <>
             <Bar title={texts.trends.title()}>
-                if !audiences.is_empty() {
-                    <div class="trends-filter">
-                        <Select id="trends-audience" label={t.audience()} {options} value={audience.map(|id| id.to_string()).unwrap_or_default()} {onchange} />
-                    </div>
-                }
+                <FilterMenu {items} />
                 if may_check {
                     <Button id="check-trends" icon={Icon::Refresh} keys={Cmd::Own(&CHECK)} busy={*checking} onclick={check.reform(|_: MouseEvent| ())}>{ texts.trends.check_now() }</Button>
                 }

@@ -1,10 +1,11 @@
 //! The column beside the trends: sources and their state, muted topics, and how long history is kept.
 
 use contract::trends::{DeleteTrendSource, MuteTopic, SetTrendRetention, SourceView};
+use domain::Key;
 use yew::prelude::*;
 
 use super::Editing;
-use crate::components::{Field, Glyph, Icon, IconButton, Section, Select, TextInput};
+use crate::components::{Field, Glyph, Icon, IconButton, OwnerMenu, Section, Select, TextInput};
 use crate::frame::context::use_frame;
 
 const RETENTION_DAYS: [u32; 4] = [30, 90, 180, 365];
@@ -46,6 +47,7 @@ pub fn Side(props: &Props) -> Html {
                         <IconButton icon={Icon::Trash} label={format!("{}: {name}", texts.frame.delete())} onclick={delete} />
                     }
                 </div>
+                if props.may { <OwnerMenu items={vec![Key::Document(id)]} owners={source.owners.clone()} /> }
                 if let Some(error) = source.error.as_ref().filter(|_| !source.text.paused) {
                     <p class="trend-error">
                         <Glyph icon={Icon::Warning} />

@@ -7,11 +7,14 @@ use std::rc::Rc;
 use std::task::{Context, Poll, ready};
 
 use contract::{ApiError, Code, Command};
+use domain::id::PersonaId;
 use futures::future::LocalBoxFuture;
 use js_sys::{Array, ArrayBuffer, Map, Uint8Array};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
+
+use super::scope::{PersonaScope, with_persona};
 
 #[wasm_bindgen]
 extern "C" {
@@ -49,12 +52,17 @@ pub fn caller() -> u64 {
     })
 }
 
-/// Runs one command of the contract.
+/// Runs one command of the contract, for the chosen persona.
 ///
 /// # Errors
 /// What the program answered, or `Code::Internal` if the two ends do not understand each other.
 pub fn call<C: Command>(command: C) -> Call<C::Reply> {
-    Call(send(C::NAME, encode(&command)), PhantomData)
+    call_for(PersonaScope::of_calls().persona_of(C::NAME), command)
+}
+
+/// Like [`call`], whichever persona is chosen. For work that may outlast a switch.
+pub fn call_for<C: Command>(persona: Option<PersonaId>, command: C) -> Call<C::Reply> {
+    Call(send(C::NAME, encode(&command), persona), PhantomData)
 }
 
 type Answer = LocalBoxFuture<'static, Result<String, ApiError>>;
@@ -72,9 +80,9 @@ impl<T: DeserializeOwned> Future for Call<T> {
 }
 
 /// Runs a command, and once more after setting up the vault if it needs one. The engine reports that before it changes anything.
-fn send(name: &'static str, body: Result<String, ApiError>) -> Answer {
+fn send(name: &'static str, body: Result<String, ApiError>, persona: Option<PersonaId>) -> Answer {
     Box::pin(async move {
-        let (body, _running) = (body?, CALLS.with(Rc::clone));
+        let (body, _running) = (with_persona(body?, persona), CALLS.with(Rc::clone));
         let answer = raw(name, &body).await;
         if answer.as_ref().is_err_and(|error| error.code == Code::VaultMissing) && super::vault_gate::created().await {
             return raw(name, &body).await;
@@ -99,7 +107,7 @@ fn bad_json(error: serde_json::Error) -> ApiError {
 
 /// Runs a command by name; body and answer are JSON texts.
 pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiError> {
-    if let Some(answer) = answered_ahead(name) {
+    if let Some(answer) = answered_ahead(name).filter(|_| body == "{}") {
         return Ok(answer);
     }
     let payload = js_sys::JSON::parse(&format!("{{\"body\":{body},\"caller\":{}}}", caller())).map_err(foreign)?;

@@ -7,6 +7,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use contract::{Access, ApiError, Command, Tag};
+use domain::id::PersonaId;
 use gloo_timers::callback::Timeout;
 use serde::de::DeserializeOwned;
 use yew::platform::spawn_local;
@@ -14,6 +15,7 @@ use yew::prelude::*;
 
 use super::cache::{Cache, Key, same};
 use super::ipc;
+use super::scope::{PersonaScope, with_persona};
 
 /// A question that has no answer for so long, in milliseconds, is asked again: reading changes nothing.
 const ANSWER_MS: u32 = 8_000;
@@ -25,8 +27,22 @@ fn decode<T: DeserializeOwned + 'static>(text: &str) -> Result<Rc<dyn Any>, ApiE
     Ok(Rc::new(ipc::decode::<T>(text)?))
 }
 
-fn key(name: &'static str, body: Result<String, ApiError>) -> Option<Key> {
-    Some(Key { name, body: body.ok()?.into() })
+struct Request {
+    name: &'static str,
+    body: Result<String, ApiError>,
+    /// Instead of the surrounding scope.
+    scope: Option<PersonaScope>,
+}
+
+impl Request {
+    fn new<C: Command>(command: &C, scope: Option<PersonaScope>) -> Self {
+        Self { name: C::NAME, body: ipc::encode(command), scope }
+    }
+
+    fn key(self, around: PersonaScope) -> Option<(Key, Option<PersonaId>)> {
+        let persona = self.scope.map_or_else(|| around.persona_of(self.name), |scope| scope.0);
+        Some((Key { name: self.name, body: with_persona(self.body.ok()?, persona).into() }, persona))
+    }
 }
 
 #[derive(Default)]
@@ -81,18 +97,25 @@ pub fn use_query<C: Command>(command: C) -> impl Hook<Output = Query<C::Reply>> 
 
 /// Like [`use_query`]; `None` asks nothing and shows nothing.
 pub fn use_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<C::Reply>> {
-    use_typed(command.and_then(|command| key(C::NAME, ipc::encode(&command))), C::ACCESS)
+    use_typed(command.map(|command| Request::new(&command, None)), C::ACCESS)
+}
+
+/// Like [`use_query`], whichever persona is chosen.
+pub fn use_query_for<C: Command>(persona: Option<PersonaId>, command: C) -> impl Hook<Output = Query<C::Reply>> {
+    use_typed(Some(Request::new(&command, Some(PersonaScope(persona)))), C::ACCESS)
 }
 
 #[hook]
-fn use_typed<T: DeserializeOwned + 'static>(key: Option<Key>, access: Access) -> Query<T> {
-    let Query { data, error, fetching, previous, retry } = use_untyped(key, access, decode::<T>);
+fn use_typed<T: DeserializeOwned + 'static>(request: Option<Request>, access: Access) -> Query<T> {
+    let Query { data, error, fetching, previous, retry } = use_untyped(request, access, decode::<T>);
     Query { data: data.and_then(|data| data.downcast().ok()), error, fetching, previous, retry }
 }
 
 #[hook]
-fn use_untyped(key: Option<Key>, access: Access, decode: Decode) -> Query<dyn Any> {
+fn use_untyped(request: Option<Request>, access: Access, decode: Decode) -> Query<dyn Any> {
     let redraw = use_force_update();
+    let around = use_context::<PersonaScope>().unwrap_or_default();
+    let (key, persona) = request.and_then(|request| request.key(around)).unzip();
     // not in an effect: an answer could come between the drawing and that, and nobody would hear of it
     use_memo(key.clone(), |key| {
         key.clone().map(|key| Watch::begin(key, access, decode, Rc::new(move || redraw.force_update())))
@@ -105,7 +128,8 @@ fn use_untyped(key: Option<Key>, access: Access, decode: Decode) -> Query<dyn An
             notify(key);
         }
     });
-    let last = use_mut_ref(|| None);
+    // one persona's answer never stands in for another's
+    let last = use_memo(persona, |_| RefCell::new(None::<Rc<dyn Any>>));
     let Some(key) = key else {
         *last.borrow_mut() = None;
         return Query { data: None, error: None, fetching: false, previous: false, retry };
@@ -128,7 +152,7 @@ fn use_untyped(key: Option<Key>, access: Access, decode: Decode) -> Query<dyn An
 
 /// Asks for what is about to be shown, and says when the answer is there or will not come.
 pub fn prefetch<C: Command>(command: &C, settled: impl FnOnce() + 'static) {
-    let Some(key) = key(C::NAME, ipc::encode(command)) else { return settled() };
+    let Some((key, _)) = Request::new(command, None).key(PersonaScope::of_calls()) else { return settled() };
     let needed = STORE.with_borrow_mut(|store| store.attach(&key, C::ACCESS, decode::<C::Reply>));
     spawn_local(async move {
         if needed {

@@ -11,7 +11,7 @@ impl super::DocumentNounsTexts {
             Kind::AutomationLevel => self.automation_level(),
             Kind::AutomationPause => self.automation_pause(),
             Kind::AutomationPolicy => self.automation_policy(),
-            Kind::Brand => self.brand(),
+            Kind::Brand | Kind::PersonaBrand => self.brand(),
             Kind::Campaign => self.root().campaigns.campaign(),
             Kind::Contact => self.contact(),
             Kind::Fact => self.fact(),

@@ -48,6 +48,7 @@ impl FrameTexts {
             ChangeKind::ReopenComment => self.change_reopen_comment(subject, no_subject),
             ChangeKind::ImportMedia => self.change_import_media(count),
             ChangeKind::FitMedia => self.change_fit_media(subject, no_subject),
+            ChangeKind::AssignPersona => self.change_assign_persona().to_owned(),
             ChangeKind::EditMedia if count > 1 => self.change_edit_media(count),
             ChangeKind::EditMedia => self.change_edit_file(subject, no_subject),
             ChangeKind::DeleteMedia if count > 1 => self.change_delete_media(count),

@@ -93,6 +93,7 @@ locale::texts! {
     sso,
     start_error,
     states,
+    switcher,
     team,
     text_models,
     time,

@@ -112,7 +112,7 @@ macro_rules! commands {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub enum Cmd {
             $($name,)+
-            /// Opens a screen of the sidebar.
+            /// Opens a screen.
             Go(Route),
             Own(&'static Shortcut),
         }
@@ -139,7 +139,7 @@ macro_rules! commands {
             pub fn keys(self) -> &'static [Chord] {
                 match self {
                     $(Self::$name => const { &[$($chord),*] },)+
-                    Self::Go(route) => Entry::of(route).map_or(&[], |entry| &entry.keys),
+                    Self::Go(route) => Entry::of(route).and_then(|entry| entry.keys.as_ref()).map_or(&[], |keys| keys),
                     Self::Own(Shortcut { keys: [Chord { key: "", .. }], .. }) => &[],
                     Self::Own(shortcut) => &shortcut.keys,
                 }
@@ -158,6 +158,8 @@ commands! {
     NewFromTemplate: Everywhere [shift("c")];
     SwitchProfile: Everywhere [key("g"), key("o")];
     OpenProfile: Everywhere [];
+    SwitchPersona: Everywhere [main("p")];
+    ChoosePersona: Everywhere [];
     ShowSync: Everywhere [key("g"), key("x")];
     SyncNow: Everywhere [];
     BeAway: Everywhere [];
@@ -174,14 +176,15 @@ commands! {
     ImportPosts: Everywhere [];
     ExportPosts: Everywhere [];
     ShowSeries: Everywhere [];
-    ShowTrash: Everywhere [];
-    ShowQueues: Everywhere [];
+    ShowTrash: Everywhere [key("g"), key("z")];
+    ShowQueues: Everywhere [key("g"), key("q")];
+    ShowCampaigns: Everywhere [key("g"), key("k")];
+    ShowDrafts: Everywhere [key("g"), key("j")];
     ShowSnippets: Everywhere [];
     ShowContacts: Everywhere [];
     ExportAll: Everywhere [];
     ShowBackups: Everywhere [];
     OpenVault: Everywhere [];
-    BrowsePlugins: Everywhere [];
     Quit: Everywhere [];
     // today
     TodayNext: Today [key("j")];
@@ -381,6 +384,11 @@ impl Cmd {
             )
     }
 
+    /// The palette lists it only among search results.
+    pub fn needs_search(self) -> bool {
+        matches!(self, Self::ChoosePersona | Self::ShowDrafts) || matches!(self, Self::Go(_)) && self.keys().is_empty()
+    }
+
     /// Moves a selection by one, which is a thing for keys, or is offered once for each of many: lists of commands show it last.
     pub const fn is_step(self) -> bool {
         matches!(
@@ -421,6 +429,7 @@ impl Cmd {
                 | Self::TeamNext
                 | Self::TeamPrevious
                 | Self::OpenProfile
+                | Self::ChoosePersona
                 | Self::ComposeInsertSnippet
         )
     }

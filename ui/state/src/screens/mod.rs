@@ -39,15 +39,21 @@ pub mod trends;
 pub mod vault;
 
 use crate::components::Icon;
-use crate::screen::{Entry, Group, screens};
+use crate::screen::{Entry, Place, screens};
 
-// in the order of the sidebar; a row without an entry is only reached from other screens
+const IDEAS: Place = Place::Tab(Route::Ideas);
+const PERSONA: Place = Place::Tab(Route::Personas);
+const SETTINGS: Place = Place::Tab(Route::Settings);
+const TEAM: Place = Place::Behind(Route::Team);
+
+// in the order of the sidebar and of each entry's tabs
 screens! {
     Today "/" =>
         Entry::new(Icon::Today, |t| t.frame.today(), "t", |t| t.commands.go_to_today());
     Compose "/compose" =>
         Entry::new(Icon::Compose, |t| t.frame.compose(), "w", |t| t.commands.go_to_compose())
-            .with_shortcuts(compose::SHORTCUTS);
+            .with_shortcuts(compose::SHORTCUTS)
+            .at(Place::Unlisted);
     Calendar "/calendar" =>
         Entry::new(Icon::Calendar, |t| t.frame.calendar(), "c", |t| t.commands.go_to_calendar())
             .with_shortcuts(calendar::texts::SHORTCUTS);
@@ -58,35 +64,54 @@ screens! {
     Insights "/insights" => insights::ENTRY;
     Ideas "/ideas" =>
         Entry::new(Icon::Idea, |t| t.ideas.title(), "i", |t| t.commands.go_to_ideas())
-            .with_shortcuts(&[assistant::PLAN_WEEK])
-            .in_group(Group::Content);
-    Trends "/trends" => trends::ENTRY.in_group(Group::Content);
-    Listening "/listening" => listening::ENTRY.in_group(Group::Content);
-    Library "/library" =>
-        Entry::new(Icon::Library, |t| t.library.title(), "l", |t| t.commands.go_to_library()).in_group(Group::Content);
-    Automations "/automations" => automations::ENTRY.in_group(Group::Content);
-    Accounts "/accounts" =>
-        Entry::new(Icon::Accounts, |t| t.frame.accounts(), "a", |t| t.commands.go_to_accounts()).in_group(Group::Workspace);
+            .with_shortcuts(&[assistant::PLAN_WEEK]);
+    Trends "/trends" => trends::ENTRY.at(IDEAS);
+    Listening "/listening" => listening::ENTRY.at(IDEAS);
+    Library "/library" => Entry::new(Icon::Library, |t| t.library.title(), "l", |t| t.commands.go_to_library());
+    Automations "/automations" => automations::ENTRY;
+    Accounts "/accounts" => Entry::new(Icon::Accounts, |t| t.frame.accounts(), "a", |t| t.commands.go_to_accounts());
     Personas "/personas" =>
-        Entry::new(Icon::Personas, |t| t.frame.personas(), "p", |t| t.commands.go_to_personas()).in_group(Group::Workspace);
-    Audiences "/audiences" => audiences::ENTRY.in_group(Group::Workspace);
-    Facts "/facts" => facts::ENTRY.in_group(Group::Workspace);
+        Entry::new(Icon::Personas, |t| t.frame.personas(), "p", |t| t.commands.go_to_personas())
+            .labelled(|t| t.personas.accounts_and_voice());
+    Audiences "/audiences" => audiences::ENTRY.at(PERSONA);
+    Facts "/facts" => facts::ENTRY.at(PERSONA);
+    Queues "/personas/queues" => Entry::page(PERSONA, |t| t.queues.title(), |t| t.personas.go_to_queues());
+    Brand "/personas/brand" => Entry::page(PERSONA, |t| t.personas.brand(), |t| t.personas.go_to_brand());
+    Shared "/personas/shared" =>
+        Entry::page(PERSONA, |t| t.personas.shared(), |t| t.personas.go_to_shared()).shown_if(|it| it.is_admin);
+    Settings "/settings" =>
+        Entry::new(Icon::Settings, |t| t.frame.settings(), "s", |t| t.commands.go_to_settings())
+            .labelled(|t| t.settings.appearance())
+            .at(Place::Footer);
+    Publishing "/settings/publishing" =>
+        Entry::page(SETTINGS, |t| t.settings.publishing(), |t| t.settings.go_to_publishing());
+    Notifications "/settings/notifications" =>
+        Entry::page(SETTINGS, |t| t.settings.notifications(), |t| t.settings.go_to_notifications());
     Team "/team" =>
         Entry::new(Icon::Team, |t| t.team.title(), "m", |t| t.commands.go_to_team())
-            .in_group(Group::Workspace)
+            .at(SETTINGS)
             .shown_if(|workspace| !workspace.is_sample || workspace.has_chains);
-    Settings "/settings" =>
-        Entry::new(Icon::Settings, |t| t.frame.settings(), "s", |t| t.commands.go_to_settings()).in_group(Group::Footer);
-    Help "/help" => help::ENTRY.in_group(Group::Footer);
-    InstagramGrid "/instagram-grid";
-    Audit "/audit";
-    Api "/api";
-    WhiteLabel "/white-label";
-    SingleSignOn "/single-sign-on";
-    Privacy "/privacy";
-    Plan "/plan";
-    Plugins "/plugins";
-    Vault "/vault";
+    Ai "/settings/ai" => Entry::page(SETTINGS, |t| t.assistant.section(), |t| t.settings.go_to_ai());
+    Plugins "/plugins" => Entry::page(SETTINGS, |t| t.catalogue.title(), |t| t.catalogue.browse());
+    Data "/settings/data" => Entry::page(SETTINGS, |t| t.settings.data(), |t| t.settings.go_to_data());
+    Security "/settings/security" => Entry::page(SETTINGS, |t| t.settings.security(), |t| t.settings.go_to_security());
+    Advanced "/settings/advanced" => Entry::page(SETTINGS, |t| t.settings.advanced(), |t| t.settings.go_to_advanced());
+    About "/settings/about" => Entry::page(SETTINGS, |t| t.settings.about(), |t| t.settings.go_to_about());
+    Help "/help" => help::ENTRY.at(Place::Footer);
+    InstagramGrid "/instagram-grid" =>
+        Entry::page(Place::Behind(Route::Calendar), |t| t.instagram_grid.title(), |t| t.instagram_grid.title());
+    Audit "/audit" =>
+        Entry::page(TEAM, |t| t.audit.title(), |t| t.audit.title()).shown_if(|it| it.has_server && it.is_admin);
+    Api "/api" => Entry::page(TEAM, |t| t.api.title(), |t| t.api.title()).shown_if(|it| it.has_server);
+    WhiteLabel "/white-label" =>
+        Entry::page(TEAM, |t| t.white_label.title(), |t| t.white_label.title())
+            .shown_if(|it| it.has_server && it.is_admin);
+    SingleSignOn "/single-sign-on" => Entry::page(TEAM, |t| t.sso.title(), |t| t.sso.title()).shown_if(|it| it.has_server);
+    Privacy "/privacy" => Entry::page(TEAM, |t| t.privacy.title(), |t| t.privacy.title()).shown_if(|it| it.has_server);
+    Plan "/plan" => Entry::page(TEAM, |t| t.plan.title(), |t| t.plan.title()).shown_if(|it| it.has_server);
+    Vault "/vault" =>
+        Entry::page(Place::Behind(Route::Security), |t| t.vault.title(), |t| t.settings.vault_manage())
+            .shown_if(|it| !it.is_sample);
 }
 
 #[cfg(test)]
@@ -94,6 +119,15 @@ mod tests {
     use yew_router::Routable;
 
     use super::*;
+
+    #[test]
+    fn the_sidebar_has_at_most_ten_screens_and_leads_to_the_others() {
+        assert!(ENTRIES.iter().filter(|(_, entry)| entry.place == Place::Sidebar).count() <= 10);
+        for route in ROUTES.iter().filter(|route| **route != Route::Compose) {
+            let place = Entry::of(route.section()).map(|entry| entry.place);
+            assert!(matches!(place, Some(Place::Sidebar | Place::Footer)), "{route:?}");
+        }
+    }
 
     #[test]
     fn every_place_has_an_address_that_leads_back() {

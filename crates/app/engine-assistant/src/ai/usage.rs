@@ -13,9 +13,9 @@ use store::bulk::{Row, Table};
 use super::model::Model;
 
 /// In the user's own profile.
-const USAGE: Table<3> = Table { name: "model_usage", columns: ["id", "at", "tokens"] };
+const USAGE: Table<3> = Table::new("model_usage", ["id", "at", "tokens"]);
 /// In the workspace's profile, so that an organisation's texts leave the computer with the organisation.
-const SENT: Table<6> = Table { name: "sent_prompt", columns: ["id", "at", "model", "host", "is_local", "prompt"] };
+const SENT: Table<6> = Table::new("sent_prompt", ["id", "at", "model", "host", "is_local", "prompt"]);
 const BEYOND_NEWEST: &str = "id NOT IN (SELECT id FROM bulk_sent_prompt ORDER BY at DESC, id DESC LIMIT 50)";
 const USAGE_KEPT_MS: i64 = 400 * 24 * 60 * 60 * 1_000;
 /// A server that reports more for one request is wrong.

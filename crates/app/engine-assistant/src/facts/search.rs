@@ -19,7 +19,7 @@ use store::bulk::{Cell, Table};
 use super::{Indexed, indexed};
 use crate::ai::text_models::{embed, embedding_model};
 
-const TABLE: Table<3> = Table { name: "fact_embedding", columns: ["persona", "passage", "vector"] };
+const TABLE: Table<3> = Table::new("fact_embedding", ["persona", "passage", "vector"]);
 const BATCH: usize = 8;
 /// New passages that a search waits for. The rest are found by their words until they are embedded.
 const WAIT_FOR: usize = 32;

@@ -123,8 +123,15 @@ impl Engine {
 
     /// What cannot be counted now is counted by the next who looks, and by every ticket.
     pub(crate) async fn recount_some(&self, posts: &[PostId]) {
+        let visible = if self.is_limited().await { self.accounts().await.ok() } else { None };
         for posts in posts.chunks(RECOUNTED_MAX) {
-            match self.try_mutate(&Mutation::Recount { posts: posts.to_vec() }, Note::default()).await {
+            let mut posts = posts.to_vec();
+            if let Some(accounts) = &visible
+                && let Ok(found) = self.store.posts(&posts).await
+            {
+                posts.retain(|id| found.get(id).is_some_and(|post| !has_hidden_account(post, accounts)));
+            }
+            match self.try_mutate(&Mutation::Recount { posts }, Note::default()).await {
                 // no word is another one
                 Ok(Ok(_) | Err(Reject::Empty { field: Field::Posts })) => {}
                 Ok(Err(reject)) => tracing::info!(refusal = %reject, "the approvals were not counted anew"),
@@ -132,6 +139,11 @@ impl Engine {
             }
         }
     }
+}
+
+/// Then this computer can't tell which chains cover the post, and relies on the server's count.
+fn has_hidden_account(post: &Post, accounts: &Accounts) -> bool {
+    post.draft.targets.iter().any(|target| !accounts.contains_key(&target.account))
 }
 
 impl Board {
@@ -142,13 +154,18 @@ impl Board {
         for persona in &self.personas {
             reach.speaks(persona, &post.draft);
         }
+        // an account may also belong to personas that are hidden from this member
+        let known = post.draft.targets.iter().filter_map(|target| accounts.get(&target.account));
+        let owners = known.flat_map(|account| &account.owners.personas).chain(&post.owners.personas);
+        reach.personas.extend(owners.filter(|id| self.personas.iter().all(|persona| persona.id != **id)));
         let members = self.members.iter().map(|(person, member)| (*person, member)).collect();
         ask(&Case::of(&self.chains, post, &reach, &members, self.now))
     }
 
     /// Whether those who have to agree have, as far as is known here.
     pub(crate) fn lets_go(&self, post: &Post, accounts: &Accounts) -> bool {
-        self.ask(post, accounts, |case| case.standing()).approval.lets_go()
+        let may_wait = post.status.is_in_review() && has_hidden_account(post, accounts);
+        !may_wait && self.ask(post, accounts, |case| case.standing()).approval.lets_go()
     }
 
     fn name(&self, person: PersonId) -> String {
@@ -342,6 +359,7 @@ mod tests {
             deleted: false,
             created_at: NOW,
             updated_at: NOW,
+            owners: Default::default(),
         }
     }
 

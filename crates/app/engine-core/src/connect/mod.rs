@@ -232,6 +232,7 @@ impl Engine {
             removed: false,
             sample: false,
             created_at: self.now(),
+            owners: Default::default(),
         };
         self.mutate(Mutation::ConnectAccount { account: Box::new(account) }).await?;
         self.keep_credential(id, &signed_in.credential).await?;

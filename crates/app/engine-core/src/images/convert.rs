@@ -113,6 +113,7 @@ fn described(image: imaging::Taken, name: &str, now: Timestamp) -> Taken {
         deleted: false,
         made_from: None,
         created_at: now,
+        owners: Default::default(),
     };
     Taken { media, bytes, preview, first_only }
 }

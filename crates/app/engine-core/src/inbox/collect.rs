@@ -25,7 +25,7 @@ use crate::locks::FileLock;
 use crate::metrics::{json, text};
 use crate::sessions::NoSession;
 
-const PROGRESS: Table<2> = Table { name: "inbox_progress", columns: ["account", "data"] };
+const PROGRESS: Table<2> = Table::new("inbox_progress", ["account", "data"]);
 /// How far the first read goes back.
 const BACKFILL_S: i64 = 90 * DAY_S;
 const PAID_BACKFILL_S: i64 = 7 * DAY_S;

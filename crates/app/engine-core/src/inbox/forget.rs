@@ -20,7 +20,7 @@ use crate::metrics::{json, text};
 
 /// The setting that holds the cutoff of an organisation's retention.
 pub(super) const KEPT_SINCE: &str = "inbox_kept_since";
-const DRAFTS: Table<0> = Table { name: "reply_draft", columns: [] };
+const DRAFTS: Table<0> = Table::new("reply_draft", []);
 const BY_CONVERSATION: &str = "conversation IN (SELECT value FROM json_each(?))";
 const BY_OWNER: &str = "owner IN (SELECT value FROM json_each(?))";
 
@@ -55,12 +55,15 @@ impl Engine {
                 tracing::info!(error.code = ?error.code, "the replies of an expired conversation weren't removed here");
             }
         }
-        let writer = self.inbox_writer().await?;
-        self.drop_threads(writer, &expired().await?).await
+        let mut writer = self.inbox_writer().await?;
+        let expired = expired().await?;
+        writer.batch.delete(&UNSENT, BY_OWNER, vec![json(&expired)]);
+        local_copies(&mut writer.batch, &expired);
+        self.drop_threads(writer, &expired).await
     }
 
     pub(super) async fn forget_hidden_conversations(&self, rights: &Rights) -> Result<(), ApiError> {
-        let writer = self.inbox_writer().await?;
+        let mut writer = self.inbox_writer().await?;
         let sql =
             "SELECT conversation, account FROM bulk_inbox_message UNION SELECT owner, account FROM bulk_inbox_state";
         let mut all =
@@ -69,10 +72,14 @@ impl Engine {
             !rights.sees(*account, (*owner != account.uuid()).then_some(ConversationId::new(*owner)))
         });
         let hidden: Vec<Uuid> = all.into_iter().map(|(owner, _)| owner).collect();
+        if !hidden.is_empty() {
+            writer.batch.delete(&UNDO, "1", Vec::new());
+            crate::teams::compact_later(self).await?;
+        }
         self.drop_threads(writer, &hidden).await
     }
 
-    /// On this computer only.
+    /// On this computer only. Notes and marks that wait for the server stay.
     async fn drop_threads(&self, mut writer: Writer<'_>, owners: &[Uuid]) -> Result<(), ApiError> {
         if owners.is_empty() {
             return Ok(());
@@ -80,11 +87,10 @@ impl Engine {
         writer.removes_words = true;
         let batch = &mut writer.batch;
         batch.delete(&MESSAGES, BY_CONVERSATION, vec![json(&owners)]);
-        batch.delete(&STATES, BY_OWNER, vec![json(&owners)]);
-        batch.delete(&UNSENT, BY_OWNER, vec![json(&owners)]);
+        let sent = "owner IN (SELECT value FROM json_each(?)) AND (owner, key) NOT IN (SELECT owner, key FROM bulk_inbox_unsent)";
+        batch.delete(&STATES, sent, vec![json(&owners)]);
         batch.delete(&CONVERSATIONS, BY_ID, vec![json(&owners)]);
         batch.delete(&WORDS, BY_ID, vec![json(&owners)]);
-        local_copies(batch, owners);
         Box::pin(writer.commit()).await?;
         self.announce(&[Tag::Inbox], Origin::Scheduler);
         Ok(())

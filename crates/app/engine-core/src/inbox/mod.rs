@@ -20,7 +20,7 @@ use contract::{ApiError, Code};
 
 pub use self::accounts::sources;
 pub(crate) use self::background::{keep, keep_shared, notice_others};
-pub(crate) use self::sync::{share, share_quietly};
+pub(crate) use self::sync::{CURSOR, SYNC_LOCK, share, share_after_erasure, share_quietly};
 
 const DAY_S: i64 = 24 * 60 * 60;
 

@@ -14,7 +14,7 @@ use wire::inbox::{Body, ITEMS_MAX, Item, PAGE_BYTES, PullInbox, PushInbox};
 
 use super::DAY_S;
 use super::forget::KEPT_SINCE;
-use super::tables::UNSENT;
+use super::tables::{STATES, UNSENT};
 use crate::engine::Engine;
 use crate::errors::{internal, storage};
 use crate::locks::FileLock;
@@ -23,7 +23,8 @@ use crate::teams::link::signed;
 use crate::teams::{Team, failure};
 
 /// The setting that holds where the next pull goes on.
-const CURSOR: &str = "inbox_cursor";
+pub(crate) const CURSOR: &str = "inbox_cursor";
+pub(crate) const SYNC_LOCK: &str = "inbox-sync.lock";
 
 /// Does nothing outside an organisation.
 pub(crate) fn share(engine: &Engine) -> BoxFuture<'_, Result<(), ApiError>> {
@@ -32,7 +33,7 @@ pub(crate) fn share(engine: &Engine) -> BoxFuture<'_, Result<(), ApiError>> {
         if engine.accounts().await?.values().all(|account| account.network.inbox().is_none()) {
             return Ok(());
         }
-        let (lock, mut news) = (FileLock::take(&engine.folder.join("inbox-sync.lock")).await?, Vec::new());
+        let (lock, mut news) = (FileLock::take(&engine.folder.join(SYNC_LOCK)).await?, Vec::new());
         let mut shared = Box::pin(pull(engine, team, &mut news)).await;
         if shared.is_ok() {
             shared = Box::pin(push(engine, team)).await;
@@ -50,6 +51,20 @@ pub(crate) fn share(engine: &Engine) -> BoxFuture<'_, Result<(), ApiError>> {
 pub(crate) async fn share_quietly(engine: &Engine) {
     if let Err(error) = share(engine).await {
         tracing::info!(error.code = ?error.code, detail = error.detail.as_deref(), "the inbox is synced later");
+    }
+}
+
+/// A label's text is its key, so a label that an erasure changed arrives as another one. This pulls all of them again.
+/// It fails only if another attempt may help.
+pub(crate) async fn share_after_erasure(engine: &Engine) -> Result<(), ApiError> {
+    let lock = FileLock::take(&engine.folder.join(SYNC_LOCK)).await?;
+    engine.store.delete_setting(CURSOR).await.map_err(|error| storage(&error))?;
+    let labels = "key GLOB 'label/*' AND (owner, key) NOT IN (SELECT owner, key FROM bulk_inbox_unsent)";
+    engine.store.bulk_delete(&STATES, labels, Vec::new()).await.map_err(|error| storage(&error))?;
+    drop(lock);
+    match share(engine).await {
+        Err(error) if error.retry || error.code == Code::Unreachable => Err(error),
+        _ => Ok(()),
     }
 }
 
@@ -125,6 +140,7 @@ async fn queue_everything(engine: &Engine) -> Result<(), ApiError> {
 
 async fn push(engine: &Engine, team: &Team) -> Result<(), ApiError> {
     let sql = "SELECT n, owner, key FROM bulk_inbox_unsent WHERE n > ?1 ORDER BY n LIMIT ?2";
+    let (accounts, rights) = (engine.accounts().await?, engine.inbox_access().await?.rights);
     let mut after = 0_u64;
     loop {
         let values = vec![after.cast_signed().into(), (ITEMS_MAX as i64).into()];
@@ -138,16 +154,23 @@ async fn push(engine: &Engine, team: &Team) -> Result<(), ApiError> {
         let (mut sent, mut push, mut bytes) = (Vec::new(), PushInbox { items: Vec::new() }, 0);
         for (number, owner, key) in unsent {
             let item = threads.get(&owner).and_then(|thread| thread.0.get(&key));
+            after = number;
             if let Some(item) = item {
+                // it waits until the member may see it again
+                if !accounts.contains_key(&item.account) || !rights.sees(item.account, item.conversation) {
+                    continue;
+                }
                 let value = serde_json::to_value(item).map_err(|error| internal(&error))?;
                 bytes += value.to_string().len();
                 push.items.push(value);
             }
-            after = number;
             sent.push((number, item.map(|item| item.account)));
             if bytes >= PAGE_BYTES {
                 break;
             }
+        }
+        if sent.is_empty() {
+            continue;
         }
         let pushed = signed!(team.link, |access| team.link.server.push_inbox(access, team.organisation, &push));
         let pushed = pushed.map_err(|error| failure(&error))?;

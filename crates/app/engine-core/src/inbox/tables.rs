@@ -17,24 +17,17 @@ use crate::locks::FileLock;
 use crate::metrics::{Columns, json, text};
 
 #[rustfmt::skip]
-pub(super) const MESSAGES: Table<14> = Table {
-    name: "inbox_message",
-    columns: [
-        "id", "conversation", "account", "kind", "own", "sent_by", "about", "post", "at", "received_at", "backfill",
-        "deleted", "version", "data",
-    ],
-};
+pub(super) const MESSAGES: Table<14> = Table::new("inbox_message", [
+    "id", "conversation", "account", "kind", "own", "sent_by", "about", "post", "at", "received_at", "backfill",
+    "deleted", "version", "data",
+]);
 #[rustfmt::skip]
-pub(super) const CONVERSATIONS: Table<12> = Table {
-    name: "inbox_conversation",
-    columns: [
-        "id", "account", "kind", "author", "post", "state", "wakes_at", "unread", "assignee", "category", "at", "data",
-    ],
-};
-pub(super) const STATES: Table<5> =
-    Table { name: "inbox_state", columns: ["owner", "key", "account", "version", "data"] };
-pub(super) const WORDS: Table<2> = Table { name: "inbox_words", columns: ["id", "words"] };
-pub(super) const UNSENT: Table<2> = Table { name: "inbox_unsent", columns: ["owner", "key"] };
+pub(super) const CONVERSATIONS: Table<12> = Table::new("inbox_conversation", [
+    "id", "account", "kind", "author", "post", "state", "wakes_at", "unread", "assignee", "category", "at", "data",
+]);
+pub(super) const STATES: Table<5> = Table::new("inbox_state", ["owner", "key", "account", "version", "data"]);
+pub(super) const WORDS: Table<2> = Table::new("inbox_words", ["id", "words"]);
+pub(super) const UNSENT: Table<2> = Table::new("inbox_unsent", ["owner", "key"]);
 
 pub(super) const BY_ID: &str = "id IN (SELECT value FROM json_each(?))";
 

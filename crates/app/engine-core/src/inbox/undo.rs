@@ -17,7 +17,7 @@ use super::tables::Writer;
 use crate::engine::Engine;
 use crate::metrics::json;
 
-pub(super) const UNDO: Table<4> = Table { name: "inbox_undo", columns: ["n", "redo", "count", "data"] };
+pub(super) const UNDO: Table<4> = Table::new("inbox_undo", ["n", "redo", "count", "data"]);
 const LASTS_MS: i64 = 60 * 60 * 1000;
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -19,7 +19,7 @@ mod write;
 
 pub(crate) use self::background::keep;
 pub(crate) use self::collect::detail;
-pub(crate) use self::share::{count_expired, forget_expired, share_quietly};
+pub(crate) use self::share::{CURSOR, SYNC_LOCK, count_expired, forget_expired, share_quietly};
 pub use self::tables::{Changes, Columns, StoredDay, json, text};
 pub use self::write::{Import, Readings};
 use crate::engine::Engine;

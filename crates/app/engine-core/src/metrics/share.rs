@@ -22,7 +22,8 @@ use crate::teams::link::signed;
 use crate::teams::{Team, failure};
 
 /// The setting that holds where the next pull goes on.
-const CURSOR: &str = "metrics_cursor";
+pub(crate) const CURSOR: &str = "metrics_cursor";
+pub(crate) const SYNC_LOCK: &str = "metrics-sync.lock";
 
 /// An item that the server doesn't have yet.
 #[derive(Debug)]
@@ -37,7 +38,7 @@ struct Unsent {
 #[boxed::boxed]
 pub(super) async fn share(engine: &Engine) -> Result<(), ApiError> {
     let Some(team) = &engine.team else { return Ok(()) };
-    let _lock = FileLock::take(&engine.folder.join("metrics-sync.lock")).await?;
+    let _lock = FileLock::take(&engine.folder.join(SYNC_LOCK)).await?;
     let shared = async {
         Box::pin(pull(engine, team)).await?;
         Box::pin(push(engine, team)).await
@@ -81,7 +82,7 @@ async fn pull(engine: &Engine, team: &Team) -> Result<(), ApiError> {
         let is_news = page.restarted || !items.is_empty();
         {
             let _lock = engine.lock_metrics().await?;
-            if page.restarted {
+            if page.restarted || ask.cursor.is_none() {
                 forget_hidden(engine, &page).await?;
             }
             let changes = receive(engine, items).await?;
@@ -156,13 +157,14 @@ async fn receive(engine: &Engine, items: Vec<Item>) -> Result<Changes, ApiError>
     Ok(changes)
 }
 
-/// Deletes what the member may no longer see, except for the accounts that this computer collects.
+/// Deletes what the member may no longer see, except for the accounts that this computer collects and for unsent imports.
 async fn forget_hidden(engine: &Engine, page: &MetricsPage) -> Result<(), ApiError> {
     let Some(personas) = &page.personas else { return Ok(()) };
     let here: Vec<AccountId> = engine.collected_here().await?.iter().map(|account| account.id).collect();
     let hidden: Vec<&AccountId> = page.hidden_accounts.iter().filter(|account| !here.contains(account)).collect();
     let sql = "SELECT m.id FROM bulk_metric_post m LEFT JOIN post p ON p.id = m.post \
-        WHERE m.account NOT IN (SELECT value FROM json_each(?1)) AND CASE \
+        WHERE m.account NOT IN (SELECT value FROM json_each(?1)) \
+        AND NOT (m.source = 'import' AND m.id IN (SELECT key FROM bulk_metric_unsent)) AND CASE \
           WHEN p.persona IS NOT NULL THEN p.persona NOT IN (SELECT value FROM json_each(?2)) \
           WHEN m.post IS NOT NULL AND p.id IS NULL THEN 1 \
           ELSE m.account IN (SELECT value FROM json_each(?3)) END";
@@ -172,11 +174,15 @@ async fn forget_hidden(engine: &Engine, page: &MetricsPage) -> Result<(), ApiErr
     batch.delete(&POSTS, by_id, vec![json(&posts)]);
     batch.delete(&SAMPLES, by_id, vec![json(&posts)]);
     batch.delete(&REPLIES, by_id, vec![json(&posts)]);
-    batch.delete(&DAYS, by_account, vec![json(&hidden)]);
+    let sent_days = "account IN (SELECT value FROM json_each(?)) \
+        AND NOT (source = 'import' AND (account, day) IN (SELECT account, key FROM bulk_metric_unsent))";
+    batch.delete(&DAYS, sent_days, vec![json(&hidden)]);
     batch.delete(&IMPORTS, by_account, vec![json(&hidden)]);
     batch.delete(&EDITS, ORPHANED, Vec::new());
     batch.delete(&EDITS, "key IN (SELECT value FROM json_each(?))", vec![json(&posts)]);
-    batch.delete(&ACCOUNTS, by_account, vec![json(&hidden)]);
+    let sent_values = "account IN (SELECT value FROM json_each(?)) \
+        AND (account, kind) NOT IN (SELECT account, kind FROM bulk_metric_unsent)";
+    batch.delete(&ACCOUNTS, sent_values, vec![json(&hidden)]);
     engine.store.bulk_commit(batch).await.map_err(|error| storage(&error))
 }
 
@@ -215,7 +221,9 @@ pub(crate) async fn forget_expired(engine: &Engine, kept_since: Option<Timestamp
 }
 
 async fn push(engine: &Engine, team: &Team) -> Result<(), ApiError> {
-    let sql = "SELECT n, account, kind, key FROM bulk_metric_unsent WHERE n > ?1 ORDER BY n LIMIT ?2";
+    // a hidden account's items wait until the member has it again
+    let sql = "SELECT n, account, kind, key FROM bulk_metric_unsent \
+        WHERE n > ?1 AND +account IN (SELECT id FROM account) ORDER BY n LIMIT ?2";
     let (link, mut after) = (&team.link, 0_u64);
     loop {
         let values = vec![after.cast_signed().into(), (ITEMS_MAX as i64).into()];

@@ -20,13 +20,10 @@ use crate::locks::FileLock;
 /// A table whose last columns are the counts, in the order of [`Metric::ALL`].
 macro_rules! with_counts {
     ($name:literal: $($column:literal),+) => {
-        Table {
-            name: $name,
-            columns: [
-                $($column,)+ "views", "reach", "likes", "replies", "reposts", "quotes", "saves", "clicks",
-                "reported_engagements",
-            ],
-        }
+        Table::new($name, [
+            $($column,)+ "views", "reach", "likes", "replies", "reposts", "quotes", "saves", "clicks",
+            "reported_engagements",
+        ])
     };
 }
 
@@ -36,10 +33,9 @@ pub(super) const POSTS: Table<24> = with_counts!("metric_post":
 pub(super) const SAMPLES: Table<11> = with_counts!("metric_sample": "id", "at");
 pub(super) const DAYS: Table<17> = with_counts!("metric_day":
     "account", "day", "source", "read_at", "followers", "follows", "unfollows", "engagements");
-pub(super) const REPLIES: Table<3> = Table { name: "metric_replies", columns: ["id", "counted", "data"] };
-pub(super) const ACCOUNTS: Table<4> =
-    Table { name: "metric_account", columns: ["account", "kind", "changed_at", "data"] };
-pub(super) const UNSENT: Table<3> = Table { name: "metric_unsent", columns: ["account", "kind", "key"] };
+pub(super) const REPLIES: Table<3> = Table::new("metric_replies", ["id", "counted", "data"]);
+pub(super) const ACCOUNTS: Table<4> = Table::new("metric_account", ["account", "kind", "changed_at", "data"]);
+pub(super) const UNSENT: Table<3> = Table::new("metric_unsent", ["account", "kind", "key"]);
 
 /// What [`Columns::figures`] reads.
 macro_rules! counts {

@@ -21,7 +21,7 @@ use crate::errors::{internal, storage, storage_io};
 use crate::feed::FeedFailure;
 
 /// In the personal workspace, for all of this computer's workspaces.
-const CATALOGUES: Table<2> = Table { name: "plugin_catalogue", columns: ["url", "data"] };
+const CATALOGUES: Table<2> = Table::new("plugin_catalogue", ["url", "data"]);
 const SIGNATURE_BYTES: usize = 16 * 1024;
 const URL_MAX: usize = 1_000;
 

@@ -11,8 +11,8 @@ use super::Unavailable;
 use crate::engine::Engine;
 use crate::errors::storage;
 
-const PLUGINS: Table<5> = Table { name: "plugin", columns: ["id", "manifest", "sha256", "source", "enabled"] };
-const PACKAGES: Table<2> = Table { name: "plugin_package", columns: ["id", "package"] };
+const PLUGINS: Table<5> = Table::new("plugin", ["id", "manifest", "sha256", "source", "enabled"]);
+const PACKAGES: Table<2> = Table::new("plugin_package", ["id", "package"]);
 
 /// One exact package of a plug-in, as it is installed or allowed.
 #[derive(Debug, Clone, Serialize, Deserialize)]

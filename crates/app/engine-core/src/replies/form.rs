@@ -8,7 +8,7 @@ use domain::id::ConversationId;
 use domain::inbox::{Author, Readers, Target};
 use domain::post::Content;
 use domain::reject::Field;
-use domain::reply::{Privacy, ReplyTo};
+use domain::reply::ReplyTo;
 use domain::snippet::SnippetKind;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -19,7 +19,7 @@ use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 
-const DRAFTS: Table<2> = Table { name: "reply_draft", columns: ["conversation", "data"] };
+const DRAFTS: Table<2> = Table::new("reply_draft", ["conversation", "data"]);
 
 /// A draft as it is stored.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -122,7 +122,7 @@ async fn get_reply_form(call: &Call, GetReplyForm { conversation: id }: GetReply
         max_images: to.rules(&account).and_then(|rules| rules.images.try_into().ok()).unwrap_or(0),
         persona,
         saved_replies: snippets.into_iter().map(saved).collect(),
-        image_notice: (engine.team.is_some() && to.privacy() != Privacy::Public).then(|| t.images_shared().to_owned()),
+        image_notice: None,
         assistant_notice: is_restricted.then(|| t.generated_needs_approval(account.network.name())),
     })
 }

@@ -187,7 +187,7 @@ impl<'a> Going<'a> {
             brought.already = brought.already.saturating_add(1);
         } else {
             for media in draft.images() {
-                if self.carry(media).await? {
+                if self.carry(media, draft.persona).await? {
                     brought.media = brought.media.saturating_add(1);
                 }
             }
@@ -239,7 +239,7 @@ impl<'a> Going<'a> {
     }
 
     /// Whether the file was not there before.
-    async fn carry(&mut self, id: MediaId) -> Result<bool, ApiError> {
+    async fn carry(&mut self, id: MediaId, persona: Option<PersonaId>) -> Result<bool, ApiError> {
         if !self.media.insert(id) {
             return Ok(false);
         }
@@ -255,8 +255,9 @@ impl<'a> Going<'a> {
         if !copied?? {
             return Err(Reject::MediaMissing.into());
         }
-        // folders and what it was made of are of the library that it comes from
-        let media = domain::media::Media { folder: String::new(), made_from: None, deleted: false, ..media };
+        // its folder, source and owners mean nothing in another workspace
+        let owners = domain::owners::Owners::of(persona);
+        let media = domain::media::Media { folder: String::new(), made_from: None, deleted: false, owners, ..media };
         self.team.mutate(Mutation::AddMedia { media }).await?;
         Ok(true)
     }

@@ -106,11 +106,14 @@ impl Engine {
     pub(crate) async fn publishes_to(&self, organisation: &Organisation) -> Result<BTreeSet<AccountId>, ApiError> {
         let held = self.store.all_credentials().await.map_err(|error| storage(&error))?;
         let (mine, taken) = (self.publisher().await, self.taken().await);
+        // the login of a hidden account stays in the vault, unused
+        let visible = self.accounts().await?;
         // what was taken back is still here until the next look
         let ours = |account: &AccountId| organisation.publisher_of(*account).is_none() && !taken.contains_key(account);
         let entrusted = organisation.publishers.iter().filter(|publisher| Some(publisher.id) == mine);
         let entrusted = entrusted.flat_map(|publisher| publisher.accounts.iter().copied());
-        Ok(held.into_iter().map(|credential| credential.account).filter(ours).chain(entrusted).collect())
+        let all = held.into_iter().map(|credential| credential.account).filter(ours).chain(entrusted);
+        Ok(all.filter(|account| visible.contains_key(account)).collect())
     }
 
     /// From now on accounts can be entrusted to this computer.

@@ -315,7 +315,7 @@ async fn pull(
     if !pulled.tells_nothing(replica) {
         let context = |at| Context::team(device.organisation, device.person, at);
         let decide = |set: &_, mutation: &_, at| domain::apply(&context(at), set, mutation);
-        super::purge::note(store, &pulled).await?;
+        super::purge::note(store, replica, device.person, &pulled).await?;
         let taken = store.take(&pulled, device.now, decide).await?;
         done.taken.touched.extend(taken.touched);
         done.taken.refused += taken.refused;

@@ -310,11 +310,28 @@ async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duratio
         // nobody downloads a file that is here, so nobody needs its lock again
         let _ = std::fs::remove_file(lock_path);
     }
+    // the member may have lost access to it during the download
+    if matches!(engine.store.record(Key::Media(media.id)).await, Ok(None)) {
+        return remove(engine, media.id).await.map(|()| Went::Nowhere);
+    }
     went
 }
 
+fn unfinished(engine: &Engine, file: MediaId) -> std::path::PathBuf {
+    engine.folder.join("media").join("downloads").join(file.to_string())
+}
+
+/// Deletes a file from this computer, with its previews and any downloaded parts.
+pub(super) async fn remove(engine: &Engine, file: MediaId) -> Result<(), ApiError> {
+    let _ = tokio::fs::remove_file(engine.folder.join(format!("download-{file}.lock"))).await;
+    match tokio::fs::remove_dir_all(unfinished(engine, file)).await {
+        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(storage_io(&error)),
+        _ => images::remove(&engine.folder, file).await,
+    }
+}
+
 async fn download(engine: &Engine, team: &Team, media: &Media, until: Duration) -> Result<Went, ApiError> {
-    let unfinished = engine.folder.join("media").join("downloads").join(media.id.to_string());
+    let unfinished = unfinished(engine, media.id);
     let went = load(engine, team, media, &unfinished, until).await?;
     if went != Went::Whole {
         return Ok(went);

@@ -144,7 +144,7 @@ async fn exchange(engine: &Shared, team: &Team) -> Ended {
 /// The local work that follows from a successful exchange.
 pub(super) async fn follow_up(engine: &Shared, team: &Team, done: &Exchanged) {
     forget(engine, done.durable).await;
-    if let Err(error) = Box::pin(super::purge::run(engine, done)).await {
+    if let Err(error) = Box::pin(super::purge::run(engine)).await {
         tracing::warn!(error.code = ?error.code, "erased data is removed from this computer after the next sync");
     }
     let touched = &done.taken.touched;

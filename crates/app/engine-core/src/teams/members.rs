@@ -142,6 +142,14 @@ async fn settle_refused(call: &Call, command: SettleRefused) -> Result<Settled, 
             let draft = serde_json::from_str(&refused.body).ok().and_then(draft_in);
             let draft = draft
                 .ok_or_else(|| ApiError::new(Code::BadRequest, "This change has no draft. Copy its text instead."))?;
+            // without its persona, the draft would go to the user's other clients
+            if let Some(persona) = draft.persona
+                && engine.is_limited().await
+                && engine.store.record(Key::Persona(persona)).await.map_err(|error| storage(&error))?.is_none()
+            {
+                let sentence = "You no longer have this draft’s persona. Copy its text, or ask an admin for access.";
+                return Err(ApiError::new(Code::Forbidden, sentence));
+            }
             // first the draft: what is interrupted in between leaves the words twice and not never
             let post = PostId::new(engine.fresh_id()?);
             engine.mutate(Mutation::CreatePost { post, draft }).await?;

@@ -34,6 +34,7 @@ pub use files::{fetch, refused as refused_files, share};
 pub(crate) use keep::keep;
 pub(crate) use keeper::{KnownTeam, Teams};
 pub use link::failure;
+pub(crate) use purge::compact_later;
 pub(crate) use team::Team;
 
 use crate::engine::Engine;

@@ -1,23 +1,28 @@
-//! Follows the server's erasures on this computer. A pull replaces the records; this removes the traces around them.
+//! Follows the server's erasures, and the loss of access to records, on this computer. A pull replaces the records; this removes
+//! the traces around them (ADR 168).
 
 use std::collections::BTreeSet;
 
+use contract::posts::ImageSize;
 use contract::{ApiError, Origin, Tag};
-use domain::id::{MediaId, PostId};
+use domain::id::{MediaId, PersonId, PostId};
+use domain::team::Right;
 use domain::{Key, Record};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use store::{Pulled, Store, StoreError};
+use store::{Pulled, Replica, Store, StoreError};
 
-use super::exchange::Exchanged;
 use super::team::Team;
 use crate::engine::Engine;
 use crate::errors::{self, storage};
 use crate::host::Host;
-use crate::images;
+use crate::locks::FileLock;
+use crate::{images, inbox, metrics};
 
 /// The setting that holds [`Due`].
 const DUE: &str = "purge_due";
+/// This setting exists while the database's file and its backups still have the bytes of hidden rows.
+const COMPACT: &str = "compaction_due";
 
 /// What is left to remove. It is stored before the pull is applied, so a crash loses nothing.
 #[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -25,7 +30,11 @@ const DUE: &str = "purge_due";
 struct Due {
     /// A member deleted their account.
     member: bool,
-    posts: BTreeSet<PostId>,
+    /// The user lost a whole scope.
+    scope: bool,
+    /// They may have left, or only moved.
+    records: BTreeSet<Key>,
+    /// Files that have left the library. Hidden ones stay listed while unsent work needs them.
     files: BTreeSet<MediaId>,
 }
 
@@ -33,65 +42,145 @@ async fn due(store: &Store) -> Result<Due, StoreError> {
     Ok(store.setting(DUE).await?.and_then(|due| serde_json::from_value(due).ok()).unwrap_or_default())
 }
 
-/// Notes what a pull is about to erase.
-pub(super) async fn note(store: &Store, pulled: &Pulled) -> Result<(), StoreError> {
-    let mut member = false;
+/// Notes what a pull is about to remove.
+pub(super) async fn note(store: &Store, replica: &Replica, me: PersonId, pulled: &Pulled) -> Result<(), StoreError> {
+    let (mut member, mut is_limited) = (false, false);
     for row in &pulled.rows {
-        if let Record::Member(new) = &row.record
-            && new.is_erased()
+        let Record::Member(new) = &row.record else { continue };
+        is_limited |= new.person == me && !new.holds_all();
+        if new.is_erased()
             && let Some(Record::Member(old)) = store.record(row.record.key()).await?
         {
             member |= !old.is_erased();
         }
     }
-    if !member && pulled.exits.is_empty() {
+    let mut leaving = BTreeSet::from_iter(pulled.exits.iter().map(|exit| exit.key));
+    if pulled.whole || !pulled.dropped.is_empty() {
+        let coming = BTreeSet::from_iter(pulled.rows.iter().map(|row| row.record.key()));
+        let mut missing = store.confirmed().await?;
+        missing.retain(|row| (pulled.whole || pulled.dropped.contains(&row.scope)) && !coming.contains(&row.key));
+        // A restored server may have lost them, and then the files and backups here may be the last copies.
+        let may_be_lost = replica.epoch.is_none()
+            && !member
+            && !(is_limited && missing.iter().any(|row| matches!(row.key, Key::Persona(_))));
+        if !may_be_lost {
+            leaving.extend(missing.iter().map(|row| row.key));
+        }
+    }
+    if !member && leaving.is_empty() {
         return Ok(());
     }
     let mut due = due(store).await?;
     due.member |= member;
-    for exit in &pulled.exits {
-        match exit.key {
-            Key::Post(post) => due.posts.insert(post),
-            Key::Media(file) => due.files.insert(file),
-            _ => false,
-        };
-    }
+    due.scope |= !pulled.dropped.is_empty();
+    due.records.extend(leaving);
     store.put_setting(DUE, &json!(due)).await
 }
 
+/// Has the bytes of deleted rows removed after the next sync.
+pub(crate) async fn compact_later(engine: &Engine) -> Result<(), ApiError> {
+    engine.store.put_setting(COMPACT, &json!(true)).await.map_err(|error| storage(&error))
+}
+
 /// Removes what [`note`] found, after a successful sync.
-pub(super) async fn run(engine: &Engine, done: &Exchanged) -> Result<(), ApiError> {
+pub(super) async fn run(engine: &Engine) -> Result<(), ApiError> {
     let store = &engine.store;
-    let mut due = due(store).await.map_err(|error| storage(&error))?;
-    if due == Due::default() {
+    let must_compact =
+        || async move { store.setting(COMPACT).await.map(|due| due.is_some()).map_err(|error| storage(&error)) };
+    let noted = due(store).await.map_err(|error| storage(&error))?;
+    if noted.member {
+        // the server has also removed the member from the texts of figures and replies
+        metrics::share_quietly(engine).await;
+        Box::pin(inbox::share_after_erasure(engine)).await?;
+    } else if noted.records.is_empty() && !must_compact().await? && needed(engine, &noted.files).await? == noted.files {
         return Ok(());
     }
-    if due.member {
-        // a device that was away for months pulls everything again and gets no exit rows
-        due.files.extend(done.taken.touched.iter().filter_map(|key| match key {
-            Key::Media(file) => Some(*file),
-            _ => None,
-        }));
+    // nothing may arrive between finding that a record is gone and deleting its data
+    let _metrics = FileLock::take(&engine.folder.join(metrics::SYNC_LOCK)).await?;
+    let _inbox = FileLock::take(&engine.folder.join(inbox::SYNC_LOCK)).await?;
+    let Some(_suspended) = engine.suspend_sync().await else { return Ok(()) };
+    let due = due(store).await.map_err(|error| storage(&error))?;
+    let mut left = Due { member: due.member, files: Box::pin(remove(engine, due)).await?, ..Due::default() };
+    store.put_setting(DUE, &json!(left)).await.map_err(|error| storage(&error))?;
+    if noted.member {
+        store.purge_history().await.map_err(|error| storage(&error))?;
+        left.member = false;
+    } else if must_compact().await? {
+        store.compact().await.map_err(|error| storage(&error))?;
+    } else {
+        return Ok(());
     }
+    engine.announce(&Tag::ALL, Origin::Shell);
+    store.renew_backups(engine.now()).await.map_err(|error| errors::open(&error))?;
+    store.delete_setting(COMPACT).await.map_err(|error| storage(&error))?;
+    store.put_setting(DUE, &json!(left)).await.map_err(|error| storage(&error))
+}
+
+/// Returns the files that stay for now.
+async fn remove(engine: &Engine, due: Due) -> Result<BTreeSet<MediaId>, ApiError> {
+    let store = &engine.store;
+    let gone = store.absent(&due.records).await.map_err(|error| storage(&error))?;
+    let (mut posts, mut files) = (Vec::<PostId>::new(), BTreeSet::new());
+    for key in &gone {
+        match *key {
+            Key::Post(post) => posts.push(post),
+            Key::Media(file) => files.extend([file]),
+            _ => {}
+        }
+    }
+    // a member who sees everything loses records only to retention and erasure
+    let is_hidden = !gone.is_empty()
+        && (due.scope
+            || engine.is_limited().await
+            || (!files.is_empty() && !engine.may(Right::DirectMessages).await?));
+    if is_hidden {
+        forget_hidden(engine, &gone).await?;
+    }
+    store.forget_history_of(&posts).await.map_err(|error| storage(&error))?;
+    files.extend(&due.files);
+    let kept = needed(engine, if is_hidden { &files } else { &due.files }).await?;
     let mut removed = Vec::new();
-    for file in due.files {
+    for file in &files - &kept {
         if store.record(Key::Media(file)).await.map_err(|error| storage(&error))?.is_none() {
-            images::remove(&engine.folder, file).await?;
+            super::files::remove(engine, file).await?;
             removed.push(file);
         }
     }
     store.forget_sent_files(&removed).await.map_err(|error| storage(&error))?;
-    let posts: Vec<PostId> = due.posts.into_iter().collect();
-    store.forget_history_of(&posts).await.map_err(|error| storage(&error))?;
-    if due.member {
-        // the server has also removed the member from the texts of figures and replies
-        crate::metrics::share_quietly(engine).await;
-        crate::inbox::share_quietly(engine).await;
-        store.purge_history().await.map_err(|error| storage(&error))?;
-        store.renew_backups(engine.now()).await.map_err(|error| errors::open(&error))?;
-        engine.announce(&Tag::ALL, Origin::Shell);
+    Ok(kept)
+}
+
+/// Those of the files that are on this computer and belong to unsent work.
+async fn needed(engine: &Engine, files: &BTreeSet<MediaId>) -> Result<BTreeSet<MediaId>, ApiError> {
+    if files.is_empty() {
+        return Ok(BTreeSet::new());
     }
-    store.put_setting(DUE, &json!({})).await.map_err(|error| storage(&error))
+    let mut needed = engine.store.files_of_unsent_work(files).await.map_err(|error| storage(&error))?;
+    needed.retain(|file| images::path(&engine.folder, *file, ImageSize::Full).exists());
+    Ok(needed)
+}
+
+async fn forget_hidden(engine: &Engine, gone: &[Key]) -> Result<(), ApiError> {
+    let store = &engine.store;
+    compact_later(engine).await?;
+    // Access may return before the next pull of figures or messages, and the server would then see no reason to start over.
+    if gone.iter().any(|key| matches!(key, Key::Account(_) | Key::Job(_))) {
+        store.delete_setting(metrics::CURSOR).await.map_err(|error| storage(&error))?;
+    }
+    for key in gone {
+        if let Key::Account(account) = key {
+            crate::avatars::forget(&engine.folder, *account);
+            store.delete_setting(inbox::CURSOR).await.map_err(|error| storage(&error))?;
+        }
+    }
+    store.forget_hidden(gone).await.map_err(|error| storage(&error))
+}
+
+impl Engine {
+    /// Whether the user is a member who has only some of the personas.
+    pub(crate) async fn is_limited(&self) -> bool {
+        matches!(self.record(Key::Member(self.person)).await, Ok(Record::Member(me)) if !me.holds_all())
+    }
 }
 
 /// Whether this computer's session ended because its account was deleted.

@@ -340,6 +340,7 @@ mod tests {
             deleted: false,
             made_from: None,
             created_at: Timestamp::UNIX_EPOCH,
+            owners: Default::default(),
         }
     }
 

@@ -80,6 +80,7 @@ pub fn take(video: Incoming, folder: &Folder, now: Timestamp) -> Result<Media, A
         deleted: false,
         made_from: None,
         created_at: now,
+        owners: Default::default(),
     })
 }
 

@@ -67,6 +67,7 @@ fn by_hand(number: u128, network: Network, handle: &str) -> Account {
         removed: false,
         sample: false,
         created_at: now(),
+        owners: Default::default(),
     }
 }
 

@@ -24,7 +24,7 @@ use self::file::{Mappings, Outcome, Workspace};
 use crate::import::Upload;
 
 const EXCERPT_MAX: usize = 60;
-const MAPPINGS: Table<2> = Table { name: "metric_mapping", columns: ["header", "data"] };
+const MAPPINGS: Table<2> = Table::new("metric_mapping", ["header", "data"]);
 
 #[handler]
 async fn import_metrics(call: &Call, mut request: ImportMetrics) -> Result<MetricsImported, ApiError> {

@@ -16,7 +16,7 @@ use store::bulk::{Cell, Table};
 
 use super::access::Problem;
 
-const TABLE: Table<4> = Table { name: "listening", columns: ["document", "network", "written_at", "data"] };
+const TABLE: Table<4> = Table::new("listening", ["document", "network", "written_at", "data"]);
 const KEPT_S: i64 = 30 * DAY_S;
 /// Characters of a stranger's name or handle.
 pub(super) const NAME_MAX: usize = 300;

@@ -13,7 +13,7 @@ use trends::{DAY_S, Signal};
 use super::list::Lens;
 use super::stored::{self, Stored};
 
-pub(super) const ALARMS: Table<4> = Table { name: "trend_alarm", columns: ["topic", "at", "source", "signal"] };
+pub(super) const ALARMS: Table<4> = Table::new("trend_alarm", ["topic", "at", "source", "signal"]);
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Alarm {

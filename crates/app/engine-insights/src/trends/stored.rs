@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use store::bulk::{Cell, Row, Table};
 use trends::{History, Signal, Watch};
 
-const SOURCES: Table<4> = Table { name: "trend_source", columns: ["source", "state", "signals", "history"] };
-pub(super) const MUTES: Table<2> = Table { name: "trend_mute", columns: ["key", "topic"] };
+const SOURCES: Table<4> = Table::new("trend_source", ["source", "state", "signals", "history"]);
+pub(super) const MUTES: Table<2> = Table::new("trend_mute", ["key", "topic"]);
 pub(super) const RETENTION: &str = "trend_retention_days";
 const RETENTION_DEFAULT: u32 = 90;
 

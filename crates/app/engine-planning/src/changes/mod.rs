@@ -224,6 +224,7 @@ fn known(entry: LoggedChange) -> Option<Known> {
         "delete_entry" => ChangeKind::DeleteEntry,
         "import_media" => ChangeKind::ImportMedia,
         "fit_media" => ChangeKind::FitMedia,
+        "assign_owners" => ChangeKind::AssignPersona,
         "edit_media" | "file_media" => ChangeKind::EditMedia,
         "delete_media" => ChangeKind::DeleteMedia,
         "rename_organisation" => ChangeKind::RenameTeam,

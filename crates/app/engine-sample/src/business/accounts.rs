@@ -73,6 +73,7 @@ impl Channel {
             removed: false,
             sample: false,
             created_at: plus(now, -200 * DAY_S + i64::from(number)),
+            owners: Default::default(),
         }
     }
 }

@@ -41,20 +41,38 @@ impl Store {
     /// The database can't be written, or another process is reading it. Try again later.
     #[boxed::boxed]
     pub async fn purge_history(&self) -> Result<(), StoreError> {
+        self.compact_after(&[
+            // the newest entry stays, emptied, so that its number isn't given out again
+            "DELETE FROM mutation_log WHERE seq < (SELECT max(seq) FROM mutation_log)",
+            "UPDATE mutation_log SET name = 'forgotten', data = '{}', inverse = NULL, subject = NULL, undoes = NULL",
+            "DELETE FROM acked",
+            "DELETE FROM bulk_sent_prompt",
+            "DELETE FROM bulk_inbox_undo",
+            "DELETE FROM setting WHERE name = 'assistant_chat'",
+            "UPDATE bulk_automation_skip SET data = NULL",
+        ])
+        .await
+    }
+
+    /// Rewrites the search indexes and the file, and empties the write-ahead log, so that no deleted bytes remain.
+    ///
+    /// # Errors
+    /// As [`Store::purge_history`].
+    #[boxed::boxed]
+    pub async fn compact(&self) -> Result<(), StoreError> {
+        self.compact_after(&[]).await
+    }
+
+    async fn compact_after(&self, first: &[&str]) -> Result<(), StoreError> {
+        const COMPACT: &[&str] = &[
+            "INSERT INTO post_fts (post_fts) VALUES ('rebuild')",
+            "INSERT INTO inbox_fts (inbox_fts) VALUES ('rebuild')",
+            "VACUUM",
+        ];
         let mut writer = self.writer.lock().await;
         let connection = writer.connection().await?;
         let purged = async {
-            for sql in [
-                // the newest entry stays, emptied, so that its number isn't given out again
-                "DELETE FROM mutation_log WHERE seq < (SELECT max(seq) FROM mutation_log)",
-                "UPDATE mutation_log SET name = 'forgotten', data = '{}', inverse = NULL, subject = NULL, undoes = NULL",
-                "DELETE FROM acked",
-                "DELETE FROM bulk_sent_prompt",
-                "DELETE FROM setting WHERE name = 'assistant_chat'",
-                "UPDATE bulk_automation_skip SET data = NULL",
-                "INSERT INTO post_fts (post_fts) VALUES ('rebuild')",
-                "VACUUM",
-            ] {
+            for sql in [first, COMPACT].concat() {
                 connection.execute_unprepared(sql).await?;
             }
             let checkpoint = connection.query_one_raw(statement("PRAGMA wal_checkpoint(TRUNCATE)", [])).await?;

@@ -192,12 +192,12 @@ async fn take_confirmed(db: &DatabaseTransaction, pulled: &Pulled, now: Timestam
     let mut taken = Taken { touched: shadow::lift(db, &coming).await?.into_iter().collect(), refused: 0 };
     let mut sums = Sums::default();
     if pulled.whole {
-        forget(db, "1 = 1", None, &mut taken.touched).await?;
+        forget(db, "1 = 1", None, &coming, &mut taken.touched).await?;
         db.execute_unprepared("DELETE FROM scope_sum").await?;
     }
     for scope in &pulled.dropped {
         sums.leave(db, "scope = ?", Some(scope.clone())).await?;
-        forget(db, "scope = ?", Some(scope.clone()), &mut taken.touched).await?;
+        forget(db, "scope = ?", Some(scope.clone()), &coming, &mut taken.touched).await?;
     }
     taken.touched.extend(bring(db, &pulled.rows, &mut sums).await?);
     for exit in &pulled.exits {
@@ -210,7 +210,7 @@ async fn take_confirmed(db: &DatabaseTransaction, pulled: &Pulled, now: Timestam
         let values = [name.clone().into(), exit.scope.clone().into(), signed(exit.row_seq).into()];
         if db.query_one_raw(statement(sql, values)).await?.is_some() {
             sums.leave(db, "key = ?", Some(name.clone())).await?;
-            forget(db, "key = ?", Some(name), &mut taken.touched).await?;
+            forget(db, "key = ?", Some(name), &BTreeSet::new(), &mut taken.touched).await?;
         }
     }
     sums.store(db).await?;
@@ -306,11 +306,12 @@ impl Sums {
     }
 }
 
-/// Removes confirmed records.
+/// Removes confirmed records. Those that are `coming` again stay in their tables, so that a delivery keeps its log.
 async fn forget(
     db: &impl ConnectionTrait,
     which: &str,
     value: Option<String>,
+    coming: &BTreeSet<Key>,
     touched: &mut BTreeSet<Key>,
 ) -> Result<(), StoreError> {
     let values = || value.clone().map(Into::into);
@@ -318,7 +319,9 @@ async fn forget(
     for row in rows {
         let name: String = row.try_get_by_index(0)?;
         let key: Key = from_json("confirmed", &name, &name)?;
-        table::delete(db, key).await?;
+        if !coming.contains(&key) {
+            table::delete(db, key).await?;
+        }
         touched.insert(key);
     }
     db.execute_raw(statement(&format!("DELETE FROM confirmed WHERE {which}"), values())).await?;

@@ -211,6 +211,7 @@ mod tests {
             deleted: false,
             made_from: None,
             created_at: now(),
+            owners: Default::default(),
         }
     }
 

@@ -117,14 +117,15 @@ impl ChangeRow {
 impl ChangeRow {
     /// The record that it names.
     fn named(&self, id: &str) -> Result<Option<Key>, StoreError> {
-        Ok(key(id, self.persona.as_ref(), Key::Persona)?
-            .or(key(id, self.queue.as_ref(), Key::Queue)?)
+        Ok(key(id, self.queue.as_ref(), Key::Queue)?
             .or(key(id, self.snippet.as_ref(), Key::Snippet)?)
             .or(key(id, self.comment.as_ref(), Key::Comment)?)
             .or(key(id, self.idea.as_ref(), Key::Idea)?)
             .or(key(id, self.entry.as_ref(), Key::Entry)?)
             .or(key(id, self.document.as_ref(), Key::Document)?)
-            .or(key(id, self.media.as_ref(), Key::Media)?))
+            .or(key(id, self.media.as_ref(), Key::Media)?)
+            // last, because what is added for a persona names that too
+            .or(key(id, self.persona.as_ref(), Key::Persona)?))
     }
 }
 

@@ -166,7 +166,8 @@ mod tests {
         let id = QueueId::new(uuid::Uuid::from_u128(7));
         let slots = vec![Slot { time: time(9, 30, 0, 0), days: [Day::Mo, Day::Su].into() }];
         let text = QueueText { name: "Recipes".into(), zone: "Asia/Kathmandu".into(), slots, ..QueueText::default() };
-        let queue = Queue { id, text, deleted: false, created_at: now(), updated_at: now() };
+        let queue =
+            Queue { id, text, deleted: false, created_at: now(), updated_at: now(), owners: Default::default() };
         store.put([Record::Queue(queue.clone())]).await;
         assert_eq!(store.queues().await.unwrap(), std::slice::from_ref(&queue));
         let deleted = Queue { deleted: true, ..queue };

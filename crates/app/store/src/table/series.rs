@@ -93,6 +93,7 @@ mod tests {
             halted: Some(Box::new(domain::Reject::NoAccounts)),
             created_at: now(),
             updated_at: now(),
+            owners: Default::default(),
         };
         store.put([Record::Series(series.clone())]).await;
         assert_eq!(store.record(Key::Series(id)).await.unwrap(), Some(Record::Series(series.clone())));

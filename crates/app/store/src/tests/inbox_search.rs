@@ -10,7 +10,7 @@ use super::{Laptop, now};
 use crate::bulk::{Batch, Table};
 use crate::{DumpLoader, Form, Store};
 
-const WORDS: Table<2> = Table { name: "inbox_words", columns: ["id", "words"] };
+const WORDS: Table<2> = Table::new("inbox_words", ["id", "words"]);
 
 async fn write(store: &Store, rows: &[(&str, &str)]) {
     let mut batch = Batch::default();

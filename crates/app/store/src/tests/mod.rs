@@ -94,6 +94,7 @@ pub(crate) fn post(n: u128, text: &str) -> Post {
         deleted: false,
         created_at: now(),
         updated_at: now(),
+        owners: Default::default(),
     }
 }
 
@@ -134,6 +135,7 @@ pub(crate) fn account(n: u128) -> Account {
         removed: false,
         sample: false,
         created_at: now(),
+        owners: Default::default(),
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::view::View;
 use super::{Context, Decided, bounded, bounded_count};
 use crate::account::{Account, Health};
-use crate::id::{AccountId, PersonId};
+use crate::id::{AccountId, PersonId, PersonaId};
 use crate::mutation::Mutation;
 use crate::record::{Key, Record, WriteSet};
 use crate::reject::{Field, Reject};
@@ -81,13 +81,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::GrantPersonas { person, personas, view_only } => {
             let old = active(set, *person)?;
             over(actor, old.role)?;
-            let personas = counted(personas)?;
-            // of all that there will be nobody can say which
-            let view_only = match &personas {
-                Personas::All => BTreeSet::new(),
-                Personas::Only(these) => these.intersection(view_only).copied().collect(),
-            };
-            written(context, set, organisation, Member { personas, view_only, ..old.clone() })
+            written(context, set, organisation, granted(old, personas, view_only)?)
         }
         Mutation::PutRole { role } => {
             let mut roles = organisation.roles.clone();
@@ -130,7 +124,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             Ok(vec![Record::Member(Member { name, updated_at: context.now, ..old.clone() })])
         }
         Mutation::ProvisionMember { change } => {
-            written(context, set, organisation, provisioned(context, organisation, actor, *change)?)
+            written(context, set, organisation, provisioned(context, organisation, actor, change)?)
         }
         Mutation::Leave => {
             written(context, set, organisation, Member { membership: Membership::Removed, ..actor.clone() })
@@ -164,11 +158,16 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
     }
 }
 
+fn granted(old: &Member, personas: &Personas, view_only: &BTreeSet<PersonaId>) -> Result<Member, Reject> {
+    let view_only = personas.listed().filter(|persona| view_only.contains(persona)).collect();
+    Ok(Member { personas: counted(personas)?, view_only, ..old.clone() })
+}
+
 fn provisioned(
     context: &Context,
     organisation: &Organisation,
     old: &Member,
-    change: sso::Provision,
+    change: &sso::Provision,
 ) -> Result<Member, Reject> {
     if old.role.is_outside() || old.is_erased() || change.role().is_some_and(|role| !sso::is_assignable(role)) {
         return Err(Reject::NotPermitted);
@@ -176,11 +175,14 @@ fn provisioned(
     // a mapping can outlive its custom role, and must not leave somebody with a higher one
     let known = |role| if there(organisation, role).is_ok() { role } else { Role::Viewer };
     match (change, old.is_active()) {
-        (sso::Provision::SetRole { .. }, true) if old.role == Role::Owner => Err(Reject::NotPermitted),
-        (sso::Provision::SetRole { role }, true) => Ok(Member { role: known(role), ..old.clone() }),
+        (sso::Provision::SetRole { .. } | sso::Provision::SetPersonas { .. }, true) if old.role == Role::Owner => {
+            Err(Reject::NotPermitted)
+        }
+        (sso::Provision::SetRole { role }, true) => Ok(Member { role: known(*role), ..old.clone() }),
+        (sso::Provision::SetPersonas { personas }, true) => granted(old, personas, &old.view_only),
         (sso::Provision::Deactivate, true) => Ok(Member { membership: Membership::Removed, ..old.clone() }),
         (sso::Provision::Reactivate { role }, false) => Ok(Member {
-            role: known(role),
+            role: known(*role),
             membership: Membership::Active,
             away: None,
             again_at: Some(context.now),
@@ -234,6 +236,11 @@ fn publishing(
             }
             publishers = without(publishers, *account);
             let chosen = publishers.iter_mut().find(|known| known.id == *publisher).ok_or(Reject::NotFound)?;
+            set.writes_for(&known.owners.personas)?;
+            // the publisher gets the login, and could see none of the account's posts
+            if !known.owners.personas.is_empty() && !set.member(chosen.person)?.holds(known.scope()) {
+                return Err(Reject::AccountOutOfReach { account: *account }.into());
+            }
             chosen.accounts.insert(*account);
         }
         _ => return Err(Reject::NotFound.into()),

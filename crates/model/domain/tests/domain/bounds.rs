@@ -75,6 +75,7 @@ fn media(change: impl FnOnce(&mut Media)) -> Media {
         deleted: false,
         made_from: None,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     };
     change(&mut media);
     media

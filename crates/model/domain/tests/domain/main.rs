@@ -6,5 +6,6 @@ mod bounds;
 mod machine;
 mod merge;
 mod office;
+mod owners;
 mod team;
 mod text;

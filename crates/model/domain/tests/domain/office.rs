@@ -260,5 +260,6 @@ pub fn account(number: u128, network: Network) -> Account {
         removed: false,
         sample: false,
         created_at: now,
+        owners: Default::default(),
     }
 }

@@ -12,7 +12,7 @@ use super::{Alert, logged, send};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::Error;
-use crate::rest::caller::records;
+use crate::rest::caller::{Membership, records};
 use crate::sessions::publisher::{LiveSession, live_sessions};
 use crate::sessions::{ABSOLUTE_MS, DAY_MS};
 
@@ -69,13 +69,15 @@ async fn check(app: &App, org: OrganisationId, senders: &[Sender], now: i64, was
             continue;
         }
         let is_silent = was_up && now.saturating_sub(sender.seen_at) > OFFLINE_MS;
-        let mut alerts: Vec<(String, Alert)> = accounts.iter().filter_map(|account| of_login(account, now)).collect();
-        alerts.extend(of_publisher(publisher, session.as_ref(), sender.seen_at, is_silent, now));
         let mut people = organisation.owners.clone();
         people.insert(publisher.person);
-        for (subject, alert) in alerts {
-            for person in &people {
-                send(app, &organisation, *person, std::slice::from_ref(&subject), alert.clone()).await?;
+        for person in people {
+            let Some(membership) = Membership::of(app, org, person).await? else { continue };
+            let visible = accounts.iter().filter(|account| membership.sees(account.scope()));
+            let mut alerts: Vec<(String, Alert)> = visible.filter_map(|account| of_login(account, now)).collect();
+            alerts.extend(of_publisher(publisher, session.as_ref(), sender.seen_at, is_silent, now));
+            for (subject, alert) in alerts {
+                send(app, &organisation, person, &[subject], alert).await?;
             }
         }
     }

@@ -49,6 +49,9 @@ pub const ALL: [Column; 12] = [
     SSO_REPORT,
 ];
 
+/// What to store in place of a row's stored value, if anything.
+type Replace<'a> = &'a (dyn Fn(RowId, &str) -> Result<Option<String>, StoreError> + Sync);
+
 /// The value of a [`Column::id`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RowId {
@@ -124,6 +127,17 @@ impl Column {
         keyring: &Keyring,
         after: Option<RowId>,
     ) -> anyhow::Result<Option<RowId>> {
+        Ok(self.rewrite(app, org, after, &|id, old| keyring.reencrypt(&self.place(id), old)).await?)
+    }
+
+    /// Replaces stored values in the next rows. Returns the last one's id, or `None` at the end.
+    pub(crate) async fn rewrite(
+        &self,
+        app: &App,
+        org: OrganisationId,
+        after: Option<RowId>,
+        replace: Replace<'_>,
+    ) -> Result<Option<RowId>, StoreError> {
         let Self { table, name, id } = *self;
         let further = after.map(|_| format!("AND {id} > $2")).unwrap_or_default();
         // The subquery keeps rows with the same id on one page.
@@ -139,7 +153,7 @@ impl Column {
         for row in tx.fetch_all(AssertSqlSafe(select), &params).await? {
             let (id, old) = (RowId::of(&row, 0)?, row.get::<String>(1)?);
             last = Some(id);
-            if let Some(new) = keyring.reencrypt(&self.place(id), &old)? {
+            if let Some(new) = replace(id, &old)? {
                 tx.execute(AssertSqlSafe(update.clone()), &[&new, &old, &org, id.param()]).await?;
             }
         }

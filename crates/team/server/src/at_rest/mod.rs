@@ -51,6 +51,11 @@ pub(crate) async fn seal(app: &App, org: Option<OrganisationId>, place: &[u8], j
     Ok(app.keys.seal(place, json.as_bytes())?)
 }
 
+/// The organisation that [`seal`] was given.
+pub(crate) fn sealed_for(app: &App, place: &[u8], sealed: &[u8]) -> Option<OrganisationId> {
+    serde_json::from_slice::<OfOrganisation>(&app.keys.open_sealed(place, sealed)?).ok().map(|inner| inner.organisation)
+}
+
 /// Reads the result of [`seal`]. `None` if it is damaged or one of its keys is gone.
 pub(crate) async fn open<T: DeserializeOwned>(app: &App, place: &[u8], sealed: &[u8]) -> Result<Option<T>, StoreError> {
     let Some(json) = app.keys.open_sealed(place, sealed) else { return Ok(None) };

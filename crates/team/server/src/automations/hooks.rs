@@ -19,6 +19,7 @@ use crate::extract::{Json, Path, Path2, Query};
 use crate::organisations::refused;
 use crate::policy::Signed;
 use crate::random::{self, Kind, Token};
+use crate::rest::caller::Membership;
 
 /// Events of one rule in 24 hours, and in all.
 const PER_DAY: i64 = 200;
@@ -70,22 +71,21 @@ pub struct After {
     after: i64,
 }
 
-/// The rule, if it exists and is started by a webhook.
-async fn rule(app: &App, org: OrganisationId, id: DocumentId) -> Result<(Automation, domain::Scope), Error> {
-    let document = app.ledger.document(org, id).await.map_err(|fault| refused(&fault))?;
-    let found = document.and_then(|document| Some((document.read::<Automation>()?.text, document.scope)));
-    found.filter(|(rule, _)| matches!(rule.when, Trigger::Webhook { .. })).ok_or_else(|| Code::NotFound.into())
+/// The rule, if it is started by a webhook and the member writes for its persona.
+async fn rule(app: &App, membership: &Membership, id: DocumentId) -> Result<Automation, Error> {
+    let document = app.ledger.document(membership.id(), id).await.map_err(|fault| refused(&fault))?;
+    let document = document.filter(|document| membership.changes(document.home()));
+    let found = document.and_then(|document| Some(document.read::<Automation>()?.text));
+    found.filter(|rule| matches!(rule.when, Trigger::Webhook { .. })).ok_or_else(|| Code::NotFound.into())
 }
 
 /// Only those who may edit a rule get its URL and its events.
 async fn may_edit(app: &App, org: OrganisationId, signed: &Signed, id: DocumentId) -> Result<(), Error> {
-    let member = app.ledger.member(org, signed.person).await.map_err(|fault| refused(&fault))?;
-    let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
-    if !member.may(Right::Content, &organisation.roles) {
+    let membership = Membership::required(app, org, signed.person).await?;
+    if !membership.may(Right::Content) {
         return Err(Code::Forbidden.into());
     }
-    let (_, scope) = rule(app, org, id).await?;
-    if member.holds(scope) && !member.only_sees(scope) { Ok(()) } else { Err(Code::NotFound.into()) }
+    rule(app, &membership, id).await.map(drop)
 }
 
 /// Creates the secret URL of a rule. An earlier URL stops working.
@@ -109,7 +109,7 @@ pub(crate) async fn create(
     Ok(axum::Json(HookUrl { url: format!("{}/v1/hooks/{}", app.origin(), token.text()) }))
 }
 
-/// Starts a rule. The URL is the secret; it stops working when the member who created it leaves.
+/// Starts a rule. The URL is the secret; it stops working when the member who created it leaves or loses the rule's persona.
 #[utoipa::path(post, path = "/v1/hooks/{hook}", tag = "organisations", operation_id = "receive_automation_webhook",
     params(("hook" = String, Path)), request_body = HookPayload, responses(
     (status = 202), (status = 404, body = Problem), (status = 409, body = Problem),
@@ -127,8 +127,8 @@ pub(crate) async fn receive(
     drop(tx);
     let (org, id, person) = found.ok_or(Code::NotFound)?;
     let org = OrganisationId::new(org);
-    app.ledger.member(org, domain::id::PersonId::new(person)).await.map_err(|fault| refused(&fault))?;
-    if !rule(&app, org, DocumentId::new(id)).await?.0.enabled {
+    let creator = Membership::required(&app, org, domain::id::PersonId::new(person)).await?;
+    if !rule(&app, &creator, DocumentId::new(id)).await?.enabled {
         return Err(Error::with(Code::Conflict, "This rule is switched off."));
     }
     if headers.contains_key("x-sendoff-automation") {

@@ -2,10 +2,12 @@
 
 use std::cell::RefCell;
 
+use domain::document::brand::Brand;
+use domain::document::persona_brand::PersonaBrand;
 use domain::id::OrganisationId;
 use uuid::Uuid;
 
-use super::Branding;
+use super::{Branding, PersonaLook};
 use crate::app::App;
 use crate::database::Tx;
 use crate::id::FlowId;
@@ -49,6 +51,14 @@ pub(crate) async fn activate(app: &App, org: OrganisationId) {
     {
         set(brand, None);
     }
+}
+
+/// Gives this request's page a persona's brand instead. Without a colour, it keeps the organisation's.
+pub(crate) fn activate_persona(organisation: OrganisationId, name: String, own: PersonaBrand, logo_path: String) {
+    let colour = own.colours.into_iter().next().or_else(|| Some(active()?.brand.colour)).unwrap_or_default();
+    let (brand, persona) = (Brand { name, colour, logo: own.logo }, Some(PersonaLook { logo_path, font: own.font }));
+    let branding = Branding { organisation, brand, persona, origin: None, sender_name: None, sender_address: None };
+    set(branding, read(|context| context.site.clone()));
 }
 
 pub(crate) fn active() -> Option<Branding> {

@@ -4,6 +4,7 @@ mod calendar;
 mod chart;
 mod figures;
 pub(crate) mod manage;
+mod persona;
 mod post;
 mod report;
 
@@ -11,7 +12,7 @@ use std::collections::BTreeSet;
 
 use axum::response::IntoResponse;
 use domain::account::Account;
-use domain::id::{AccountId, OrganisationId, PersonId};
+use domain::id::{AccountId, MediaId, OrganisationId, PersonId};
 use domain::job::{Job, JobState};
 use domain::plan::{Feature, Need, decide};
 use domain::post::{Post, PostStatus};
@@ -45,6 +46,7 @@ pub(crate) fn rows() -> Vec<Row> {
         Row::new(Browser, routes!(client_style)),
         Row::new(Browser, routes!(calendar::client_calendar)),
         Row::new(Browser, routes!(report::client_report)),
+        Row::new(Browser, routes!(persona::client_logo)),
         Row::new(Browser, routes!(post::client_post)),
         Row { time_max: None, ..Row::new(Browser, routes!(post::client_media)) },
     ]
@@ -84,6 +86,8 @@ struct Link {
     settings: Settings,
     zone: TimeZone,
     expires_at: Timestamp,
+    /// Of its persona's brand.
+    logo: Option<MediaId>,
 }
 
 impl Link {
@@ -111,7 +115,8 @@ impl Link {
         }
         let zone = TimeZone::get(&settings.time_zone).unwrap_or(TimeZone::UTC);
         let expires_at = Timestamp::from_millisecond(expires_at).unwrap_or_default();
-        Ok(Self { org, path: format!("/client/{token}"), settings, zone, expires_at })
+        let link = Self { org, path: format!("/client/{token}"), settings, zone, expires_at, logo: None };
+        Ok(Self { logo: Box::pin(persona::activate_brand(app, &link)).await?, ..link })
     }
 
     fn local(&self, at: Timestamp) -> Zoned {

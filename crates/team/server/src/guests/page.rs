@@ -86,7 +86,7 @@ pub(super) fn post(shown: &Shown<'_>) -> Page {
     });
     let said = post.votes().iter().find(|vote| vote.by == *guest && Some(vote.hash) == post.current_hash());
     let stands = said.filter(|vote| !shown.asked || vote.verdict == Verdict::Hold);
-    let preview = Preview { post, known, media: &format!("/review/{}/media", shown.token) }.versions();
+    let preview = Preview { post, known, media: &format!("/review/{}/media", shown.token) }.for_review(false);
     let body = html! {
         p {
             (strong(&request(post), organisation.unwrap_or(t.guests.someone())))

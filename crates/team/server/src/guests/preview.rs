@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use domain::Record;
 use domain::account::Account;
 use domain::id::MediaId;
 use domain::media::Media;
 use domain::post::{Content, Outgoing, Post, Visibility};
+use domain::{Key, Record};
 use maud::{Markup, html};
 
 use crate::texts::current;
@@ -25,9 +25,16 @@ impl Preview<'_> {
         self.sections(false)
     }
 
-    /// At least one section for each network.
-    pub(crate) fn by_network(&self) -> Markup {
-        self.sections(true)
+    /// A decision covers the whole post, so this adds the versions for accounts that aren't known, without naming those.
+    /// `by_network`: at least one section for each network.
+    pub(crate) fn for_review(&self, by_network: bool) -> Markup {
+        let (draft, mut others) = (&self.post.draft, Vec::new());
+        for target in &draft.targets {
+            let is_known = self.known.iter().any(|record| record.key() == Key::Account(target.account));
+            let content = draft.content_for(target.account).filter(|content| !is_known && !others.contains(content));
+            others.extend(content);
+        }
+        html! { (self.sections(by_network)) @for content in others { (version(&[], content, self)) } }
     }
 
     fn sections(&self, by_network: bool) -> Markup {
@@ -60,6 +67,7 @@ fn version(accounts: &[&Account], content: &Content, shown: &Preview<'_>) -> Mar
     html! {
         section.post data-network=[accounts.first().map(|account| account.network.wire())] {
             h2 {
+                @if accounts.is_empty() { (t.phone.other_account()) }
                 @for (place, account) in accounts.iter().enumerate() {
                     @if place > 0 { ", " }
                     (account.network.name()) " " span.handle { (account.full_handle()) }

@@ -28,6 +28,7 @@ use crate::limits::AccountKey;
 use crate::mail::{Letter, outbox};
 use crate::organisations::refused;
 use crate::random::{Kind, Token};
+use crate::rest::caller::Membership;
 use crate::texts::current;
 use crate::{id, witness};
 
@@ -161,7 +162,7 @@ async fn show(app: &App, link: &Link, token: &str, wrong: Option<&str>, note: &s
     let comments = link.comments(app).await?;
     let authors = comments.iter().map(|comment| Key::Member(comment.author));
     let keys: Vec<Key> = accounts.chain(media).chain(authors).chain([Key::Organisation(org)]).collect();
-    let known = app.ledger.records(org, &keys).await.map_err(|fault| refused(&fault))?;
+    let known = Membership::required(app, org, link.guest()).await?.records(app, &keys).await?;
     let asking = app.ledger.asking(org, post.id, app.clock.now()).await.map_err(|fault| refused(&fault))?;
     let asking = asking.filter(|asking| asking.guests.iter().any(|guest| guest.person == link.guest()));
     let (asked, deadline) = (asking.is_some(), asking.and_then(|asking| asking.deadline));

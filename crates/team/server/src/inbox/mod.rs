@@ -8,9 +8,10 @@ pub(crate) mod thread;
 
 use std::collections::BTreeSet;
 
+use domain::Record;
 use domain::id::{AccountId, ConversationId, OrganisationId, PersonId, PostId};
 use domain::inbox::Rights;
-use domain::{Record, Scope};
+use domain::team::{Member, OwnRole};
 use uuid::Uuid;
 use wire::Fault;
 use wire::hash::Kind;
@@ -25,8 +26,6 @@ use crate::router::Row;
 
 pub const MIGRATIONS: &[Migration] = &[migration!(18_001, "inbox")];
 
-const PERSONAS_MAX: usize = 100_000;
-
 pub fn rows() -> Vec<Row> {
     vec![
         Row { body_max: 2 * PAGE_BYTES, ..Row::new(Policy::Signed, routes!(push::push_inbox)) },
@@ -36,17 +35,24 @@ pub fn rows() -> Vec<Row> {
 
 pub(crate) async fn rights(app: &App, org: OrganisationId, person: PersonId) -> Result<Rights, Fault> {
     let (member, roles) = (app.ledger.member(org, person).await?, app.ledger.organisation(org).await?.roles);
+    rights_of(app, org, &member, &roles).await
+}
+
+pub(crate) async fn rights_of(
+    app: &App,
+    org: OrganisationId,
+    member: &Member,
+    roles: &[OwnRole],
+) -> Result<Rights, Fault> {
     let mut personas = Vec::new();
     if !member.holds_all() {
-        let mut tx = app.ledger.store().read(org).await?;
-        let keys = tx.newest(&[Scope::Organisation], &[Kind::Persona as u8], PERSONAS_MAX).await?;
-        for row in tx.rows(&keys).await? {
-            if let Record::Persona(persona) = row.record()? {
+        for record in app.ledger.records_of_kind(org, Kind::Persona).await? {
+            if let Record::Persona(persona) = record {
                 personas.push(persona);
             }
         }
     }
-    Ok(Rights::of(&member, &roles, &personas))
+    Ok(Rights::of(member, roles, &personas))
 }
 
 /// The account that a conversation belongs to, if it is stored.

@@ -12,7 +12,7 @@ use super::{Machine, pairing};
 use crate::app::App;
 use crate::error::{Code, Error};
 use crate::extract::{Json, malformed};
-use crate::organisations::refused;
+use crate::organisations::{owners, refused};
 use crate::policy::Signed;
 
 /// Only for whoever paired first, which proved access to the machine itself, and only while they are an owner.
@@ -40,7 +40,7 @@ pub(super) async fn records(
         .await
         .map_err(|fault| refused(&fault))?
     {
-        Answer::Applied { .. } => Ok(StatusCode::NO_CONTENT),
+        Answer::Applied { .. } => owners::mark_due(&app, organisation).await.map(|_| StatusCode::NO_CONTENT),
         Answer::RetryLater => Err(Code::Busy.into()),
         Answer::Rejected { code, .. } => {
             Err(Error::with(Code::Conflict, format!("The machine refused part of the workspace ({code}).")))

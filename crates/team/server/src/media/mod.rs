@@ -12,24 +12,25 @@ mod table;
 mod upload;
 mod whole;
 
-use domain::Key;
 use domain::id::{MediaId, OrganisationId};
-use domain::media::MediaType;
+use domain::media::{Media, MediaType};
 use domain::team::Right;
+use domain::{Key, Record};
 use std::time::Duration;
 use wire::Digest;
 
 use crate::app::App;
 use crate::database::{Migration, migration};
-use crate::error::Error;
+use crate::error::{Code, Error};
 use crate::handler::routes;
 use crate::policy::{Policy, Signed};
+use crate::rest::caller::{Membership, records};
 use crate::router::Row;
-use crate::{organisations, witness};
+use crate::witness;
 
 pub use files::{Files, FilesError};
-pub(crate) use read::give;
 pub use read::lacks_newest;
+pub(crate) use read::{give, give_to};
 pub(crate) use upload::{Uploads, purge};
 pub(crate) use whole::{store, store_pieces};
 
@@ -55,20 +56,25 @@ pub fn rows() -> Vec<Row> {
     ]
 }
 
-/// Only members; to others the organisation is like none.
-async fn of_member(app: &App, org: OrganisationId, signed: &Signed) -> Result<(), Error> {
-    app.ledger.member(org, signed.person).await.map(drop).map_err(|fault| organisations::refused(&fault))
+/// Fails unless the member may see the file. Its bytes can arrive before its record, and until then they are hidden from limited
+/// members who didn't upload them.
+pub(crate) async fn visible(app: &App, membership: &Membership, file: &Digest) -> Result<Option<Media>, Error> {
+    let (org, member) = (membership.id(), &membership.member);
+    if let Some(Record::Media(media)) = records(app, org, &[Key::Media(MediaId::from_digest(file.0))]).await?.pop() {
+        return if membership.sees(media.scope()) { Ok(Some(media)) } else { Err(Code::NotFound.into()) };
+    }
+    let upload = table::Upload { org, person: member.person, sha256: *file };
+    let is_allowed = member.holds_all() || table::is_uploader(&mut app.database.read_in(org).await?, &upload).await?;
+    if is_allowed { Ok(None) } else { Err(Code::NotFound.into()) }
 }
 
 /// Members who write. Of a file that the organisation knows it is whoever has it: the others wait for it.
 async fn may_send(app: &App, org: OrganisationId, signed: &Signed, file: &Digest) -> Result<(), Error> {
-    let member = app.ledger.member(org, signed.person).await.map_err(|fault| organisations::refused(&fault))?;
-    let organisation = app.ledger.organisation(org).await.map_err(|fault| organisations::refused(&fault))?;
-    if member.may(Right::Content, &organisation.roles) {
+    let membership = Membership::required(app, org, signed.person).await?;
+    if membership.may(Right::Content) {
         return Ok(());
     }
-    let known = app.ledger.records(org, &[Key::Media(MediaId::from_digest(file.0))]).await;
-    match known.map_err(|fault| organisations::refused(&fault))?.is_empty() {
+    match membership.records(app, &[Key::Media(MediaId::from_digest(file.0))]).await?.is_empty() {
         true => Err(witness::denied(app, org, signed.person, "add_media").await),
         false => Ok(()),
     }

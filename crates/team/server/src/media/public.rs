@@ -10,18 +10,17 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::id::{MediaId, OrganisationId, PersonId};
 use domain::team::Right;
 use domain::witness::Witnessed;
-use domain::{Key, Record};
 use http::HeaderMap;
 use uuid::Uuid;
 use wire::Digest;
 use wire::media::PublicAddress;
 
-use super::{give, kind, table};
+use super::{give, kind, table, visible};
 use crate::app::App;
 use crate::error::{Code, Error};
 use crate::extract::{Path, Path2};
-use crate::organisations::refused;
 use crate::policy::Signed;
+use crate::rest::caller::Membership;
 use crate::witness;
 
 /// Enough for a network to fetch a film, and to try again.
@@ -57,17 +56,11 @@ impl Grant {
 
     /// Whether its person may bring something on its way. For a stranger, and of what was deleted, there is no such file.
     async fn is_permitted(&self, app: &App) -> Result<bool, Error> {
-        let member = app.ledger.member(self.org, self.person).await.map_err(|fault| refused(&fault))?;
-        let keys = [Key::Organisation(self.org), Key::Media(MediaId::from_digest(self.file.0))];
-        let mut may = false;
-        for record in app.ledger.records(self.org, &keys).await.map_err(|fault| refused(&fault))? {
-            match record {
-                Record::Media(media) if media.deleted => return Err(Code::NotFound.into()),
-                Record::Organisation(organisation) => may = member.may(Right::Delivery, &organisation.roles),
-                _ => {}
-            }
+        let membership = Membership::required(app, self.org, self.person).await?;
+        match visible(app, &membership, &self.file).await? {
+            Some(media) if media.deleted => Err(Code::NotFound.into()),
+            media => Ok(membership.may(Right::Delivery) && media.is_none_or(|media| membership.changes(media.scope()))),
         }
-        Ok(may)
     }
 }
 

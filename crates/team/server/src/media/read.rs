@@ -12,12 +12,13 @@ use http_range_header::{SyntacticallyCorrectRange, parse_range_header_with_max_r
 use std::num::NonZeroUsize;
 use wire::Digest;
 
-use super::{files, kind, of_member, table};
+use super::{files, kind, table, visible};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::{Code, Error};
 use crate::extract::Path2;
 use crate::policy::Signed;
+use crate::rest::caller::Membership;
 
 /// Nothing of it runs, loads or frames anything, wherever it is shown.
 const NOTHING: &str = "default-src 'none'; sandbox; frame-ancestors 'none'";
@@ -36,8 +37,18 @@ pub(crate) async fn read(
     Path2(org, sha256): Path2<OrganisationId, Digest>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
-    of_member(&app, org, &signed).await?;
-    give(&app, org, sha256, &headers).await
+    give_to(&app, &Membership::required(&app, org, signed.person).await?, sha256, &headers).await
+}
+
+/// A file that the member can't see looks like one that doesn't exist.
+pub(crate) async fn give_to(
+    app: &App,
+    membership: &Membership,
+    sha256: Digest,
+    headers: &HeaderMap,
+) -> Result<Response, Error> {
+    visible(app, membership, &sha256).await?;
+    give(app, membership.id(), sha256, headers).await
 }
 
 /// A file to somebody who may have it.

@@ -42,6 +42,11 @@ pub(super) async fn verified(tx: &mut Tx, org: OrganisationId, sha256: &Digest) 
     tx.fetch_optional(sql, &[&org.uuid(), &sha256.0.as_slice()]).await
 }
 
+pub(super) async fn is_uploader(tx: &mut Tx, upload: &Upload) -> Done<bool> {
+    let sql = "SELECT count(*) FROM media WHERE organisation_id = $1 AND sha256 = $2 AND added_by = $3";
+    Ok(tx.count(sql, &[&upload.org.uuid(), &upload.sha256.0.as_slice(), &upload.person.uuid()]).await? > 0)
+}
+
 pub(super) async fn begun(tx: &mut Tx, upload: &Upload) -> Done<Option<Begun>> {
     let sql = "SELECT size, mime, part_size \
                FROM media_upload WHERE organisation_id = $1 AND sha256 = $2 AND person_id = $3";

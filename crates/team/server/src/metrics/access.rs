@@ -3,23 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::id::{AccountId, OrganisationId, PersonId, PersonaId, PostId};
+use domain::inbox::Rights;
+use domain::post::Post;
 use domain::team::{Member, Personas, Right};
 use domain::{Key, Record, Scope};
 use sha2::{Digest as _, Sha256};
-use wire::Fault;
-use wire::hash::Kind;
 
 use crate::app::App;
 use crate::error::{Code, Error};
 use crate::organisations::refused;
-
-const PERSONAS_MAX: usize = 100_000;
 
 #[derive(Debug)]
 pub(crate) struct Access {
     member: Member,
     /// Accounts that belong to personas, none of which the member has.
     pub hidden: BTreeSet<AccountId>,
+    view_only: BTreeSet<AccountId>,
     pub manages_accounts: bool,
     writes: bool,
 }
@@ -28,9 +27,10 @@ impl Access {
     pub(crate) async fn of(app: &App, org: OrganisationId, person: PersonId) -> Result<Self, Error> {
         let member = app.ledger.member(org, person).await.map_err(|fault| refused(&fault))?;
         let roles = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?.roles;
-        let hidden = hidden(app, org, &member).await.map_err(|fault| refused(&fault))?;
+        let Rights { hidden, view_only, .. } =
+            crate::inbox::rights_of(app, org, &member, &roles).await.map_err(|fault| refused(&fault))?;
         let (manages_accounts, writes) = (member.may(Right::Accounts, &roles), member.may(Right::Content, &roles));
-        Ok(Self { member, hidden, manages_accounts, writes })
+        Ok(Self { member, hidden, view_only, manages_accounts, writes })
     }
 
     pub(super) fn require_writer(&self) -> Result<(), Error> {
@@ -42,9 +42,17 @@ impl Access {
         persona.map_or(!self.hidden.contains(&account), |persona| self.member.holds(Scope::Persona(persona)))
     }
 
-    /// Whoever manages accounts may hold any login, and so collects for any persona.
+    /// Whoever manages accounts may hold an account's login, and so collects for every persona that shares it.
     pub(super) fn may_write(&self, account: AccountId, persona: Option<PersonaId>) -> bool {
-        self.manages_accounts || (self.sees(account, persona) && !self.member.only_sees(Scope::of(persona)))
+        let has_account = !self.hidden.contains(&account) && !self.view_only.contains(&account);
+        has_account
+            && (self.manages_accounts || (self.sees(account, persona) && !self.member.only_sees(Scope::of(persona))))
+    }
+
+    /// The persona that a post's figures follow. Those of a hidden post stay hidden on a shared account.
+    pub(crate) fn persona_of(&self, post: &Post) -> Option<PersonaId> {
+        let is_hidden = !self.member.holds(post.scope().without_privacy());
+        post.draft.persona.or(post.owners.personas.first().copied().filter(|_| is_hidden))
     }
 
     /// `None` for all.
@@ -74,27 +82,9 @@ impl Access {
         let keys: Vec<Key> = posts.into_iter().map(Key::Post).collect();
         let records = app.ledger.records(org, &keys).await.map_err(|fault| refused(&fault))?;
         let persona = |record: Record| match record {
-            Record::Post(post) => Some((post.id, post.draft.persona?)),
+            Record::Post(post) => Some((post.id, self.persona_of(&post)?)),
             _ => None,
         };
         Ok(records.into_iter().filter_map(persona).collect())
     }
-}
-
-async fn hidden(app: &App, org: OrganisationId, member: &Member) -> Result<BTreeSet<AccountId>, Fault> {
-    if member.holds_all() {
-        return Ok(BTreeSet::new());
-    }
-    let mut tx = app.ledger.store().read(org).await?;
-    let keys = tx.newest(&[Scope::Organisation], &[Kind::Persona as u8], PERSONAS_MAX).await?;
-    let (mut held, mut others) = (BTreeSet::new(), BTreeSet::new());
-    for row in tx.rows(&keys).await? {
-        if let Record::Persona(persona) = row.record()?
-            && !persona.deleted
-        {
-            let accounts = if member.holds(Scope::Persona(persona.id)) { &mut held } else { &mut others };
-            accounts.extend(persona.text.accounts);
-        }
-    }
-    Ok(others.difference(&held).copied().collect())
 }

@@ -52,7 +52,7 @@ pub(crate) async fn claim_collection(
     let access = Access::of(&app, org, signed.person).await?;
     access.require_writer()?;
     let known = app.ledger.records(org, &[Key::Account(account)]).await.map_err(|fault| refused(&fault))?;
-    if known.is_empty() || !(access.manages_accounts || access.sees(account, None)) {
+    if known.is_empty() || !access.may_write(account, None) {
         return Err(Code::NotFound.into());
     }
     let now = app.clock.millis();

@@ -1,10 +1,12 @@
 //! Who did what, for those who may know.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use axum::extract::State;
-use domain::Mutation;
-use domain::id::OrganisationId;
+use domain::id::{AccountId, OrganisationId};
 use domain::team::Permission;
 use domain::witness::{Topic, Witnessed};
+use domain::{Key, Mutation, Scope};
 use serde::Deserialize;
 use uuid::Uuid;
 use wire::audit::{Line, Page};
@@ -14,6 +16,7 @@ use crate::app::App;
 use crate::error::{Error, Problem};
 use crate::extract::{Path, Query};
 use crate::policy::Signed;
+use crate::rest::caller::{Membership, stored};
 use crate::{factor, witness};
 
 /// Lines of the log that one request looks at: where a filter leaves most out, an answer may be empty and go on.
@@ -53,9 +56,8 @@ pub(crate) async fn read(
     Path(org): Path<OrganisationId>,
     Query(asked): Query<Asked>,
 ) -> Result<axum::Json<Page>, Error> {
-    let member = app.ledger.member(org, signed.person).await.map_err(|fault| refused(&fault))?;
-    let organisation = app.ledger.organisation(org).await.map_err(|fault| refused(&fault))?;
-    if !member.role.permits(Permission::Audit, &organisation.roles) {
+    let membership = Membership::required(&app, org, signed.person).await?;
+    if !membership.member.role.permits(Permission::Audit, &membership.organisation.roles) {
         return Err(witness::denied(&app, org, signed.person, "read_audit").await);
     }
     let newest = asked.before.is_none() && asked.person.is_none() && asked.until.is_none();
@@ -70,6 +72,7 @@ pub(crate) async fn read(
     let filters = asked.topic.is_some() || asked.person.is_some() || asked.until.is_some();
     let looked = if filters { LOOKED_MAX } else { LOOKED };
     let rows = app.ledger.lines(org, asked.before, looked).await.map_err(|fault| refused(&fault))?;
+    let accounts = membership.account_ids(&app).await?;
     let (mut lines, mut last, mut older) = (Vec::new(), None, 0);
     for row in rows {
         let at = row.at.as_millisecond();
@@ -88,11 +91,44 @@ pub(crate) async fn read(
         }
         // a line of a newer server says nothing to this one
         let mutation: Option<Mutation> = serde_json::from_str(&row.body).ok();
+        let mutation = mutation.filter(|mutation| concerns(&membership, &accounts, mutation));
         let line = mutation.and_then(|mutation| Line::of(row.seq, row.at, row.actor, row.chain, &mutation));
         lines.extend(line.filter(|line| asked.topic.is_none_or(|topic| topic == line.topic)));
         if lines.len() >= Page::LINES_MAX {
             break;
         }
     }
+    let lines = visible(&app, &membership, lines).await?;
     Ok(axum::Json(Page { lines, before: last.filter(|last| *last > 1) }))
+}
+
+/// For the lines that have no record, but whose words can name a client.
+fn concerns(membership: &Membership, accounts: &BTreeSet<AccountId>, mutation: &Mutation) -> bool {
+    match mutation {
+        Mutation::AddChain { text, .. } | Mutation::EditChain { text, .. } => {
+            membership.sees_chain(&text.covers, accounts)
+        }
+        Mutation::Witness { what: Witnessed::Administered { .. } } => membership.member.holds_all(),
+        _ => true,
+    }
+}
+
+/// Leaves out the lines about other personas' records, and the notes on private replies that the member can't read.
+async fn visible(app: &App, membership: &Membership, mut lines: Vec<Line>) -> Result<Vec<Line>, Error> {
+    if membership.member.role.may_manage_members() {
+        return Ok(lines);
+    }
+    let keys: BTreeSet<Key> = lines.iter().filter_map(|line| line.about).collect();
+    let mut tx = app.ledger.store().read(membership.id()).await.map_err(stored)?;
+    let rows = tx.rows(&Vec::from_iter(keys)).await.map_err(stored)?;
+    let scopes: BTreeMap<Key, Scope> = rows.iter().map(|row| (row.key, row.scope)).collect();
+    lines.retain_mut(|line| {
+        let Some(key) = line.about else { return true };
+        let scope = scopes.get(&key).copied();
+        if scope.is_some_and(|scope| !membership.sees(scope)) {
+            line.words.clear();
+        }
+        membership.member.holds_all() || scope.is_some_and(|scope| membership.sees(scope.without_privacy()))
+    });
+    Ok(lines)
 }

@@ -8,6 +8,7 @@ pub mod bootstrap;
 pub mod found;
 pub mod invitations;
 pub mod live;
+pub(crate) mod owners;
 pub mod place;
 pub mod presence;
 pub mod sync;
@@ -29,7 +30,8 @@ use crate::policy::Policy;
 use crate::router::Row;
 
 /// The steps of organisations.
-pub const MIGRATIONS: &[Migration] = &[migration!(1_001, "organisations"), migration!(1_002, "who_is_asked_for")];
+pub const MIGRATIONS: &[Migration] =
+    &[migration!(1_001, "organisations"), migration!(1_002, "who_is_asked_for"), migration!(21_010, "owners")];
 
 /// Bytes of a push: its mutations, and what stands around them.
 const PUSH_MAX: usize = wire::push::BODIES_MAX + wire::push::MUTATIONS_MAX * 512 + 16 * 1024;

@@ -16,7 +16,7 @@ use wire::quarantine::Quarantine;
 use wire::written::Line;
 use wire::{ErrorReply, Fault};
 
-use super::Refused;
+use super::{Refused, owners};
 use crate::app::App;
 use crate::cache::{self, Cache};
 use crate::error::{Code, Error, Problem};
@@ -62,9 +62,13 @@ pub(crate) async fn push(
 ) -> Result<Response, Refused> {
     app.lately.let_in(&app.ledger, org, signed.person).await?;
     let offers = publishers::offers(&push);
+    let changes_personas = owners::changes_personas(&push);
     let proved = proved(&app, &signed, &push).await?;
     let reply = crate::sso::push(&app, org, signed.person, push, proved).await?;
     publishers::note_offers(&app, org, &signed, offers, &reply).await;
+    if changes_personas {
+        owners::after_push(app, org).await;
+    }
     Ok(axum::Json(reply).into_response())
 }
 

@@ -35,7 +35,7 @@ pub(super) async fn phone_approvals(visit: Visit, Query(query): Query<PageQuery>
         let Some(after) = next.filter(|_| waiting.len() < PAGE / 2) else { break };
         let (ids, rest) = list::find(&visit, Which::Status(PostStatus::InReview), after, PAGE).await?;
         let mut state = ReviewState::load(&visit.app, visit.org(), ids.into_iter().map(PostId::uuid).collect()).await?;
-        let posts = std::mem::take(&mut state.posts).into_iter().filter(|post| visit.sees(post.scope()));
+        let posts = std::mem::take(&mut state.posts).into_iter().filter(|post| visit.lists(post.scope()));
         waiting.extend(posts.filter(|post| state.judge(post, |case| waits_for(case, visit.caller.person()))));
         next = rest;
     }
@@ -44,10 +44,11 @@ pub(super) async fn phone_approvals(visit: Visit, Query(query): Query<PageQuery>
     let t = current().phone;
     let body = html! {
         p.sub { bdi { (organisation.name) } }
+        (visit.switcher(Tab::Approvals))
         (query.notice())
         @if !waiting.is_empty() { (list::rows(&visit, &waiting, &known, Visit::moment)) }
         @else if next.is_some() { p.empty { (t.no_approvals_yet()) } }
-        @else { p.empty { (t.no_approvals()) } }
+        @else { (visit.empty(t.no_approvals())) }
         (more(next.map(write_cursor)))
         p #push-offer hidden { a href=(visit.url("/settings")) { (t.push_offer()) } }
     };

@@ -20,13 +20,26 @@ use crate::texts::current;
 /// Bytes of comments or messages on one page.
 const HISTORY_BYTES: usize = 40_000;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub(super) enum Tab {
     Approvals,
     Schedule,
     Inbox,
     Ideas,
     Settings,
+}
+
+impl Tab {
+    pub(super) const fn path(self) -> &'static str {
+        match self {
+            Self::Approvals => "",
+            Self::Schedule => "/schedule",
+            Self::Inbox => "/inbox",
+            Self::Ideas => "/ideas",
+            Self::Settings => "/settings",
+        }
+    }
 }
 
 /// What the last form did.
@@ -39,6 +52,7 @@ pub(super) enum Done {
     Commented,
     Held,
     AllHeld,
+    PersonaHeld,
     Resumed,
     Posted,
     Replied,
@@ -70,6 +84,7 @@ impl PageQuery {
             Done::Commented => t.done_commented(),
             Done::Held => t.done_held(),
             Done::AllHeld => t.done_all_held(),
+            Done::PersonaHeld => t.done_persona_held(),
             Done::Resumed => t.done_resumed(),
             Done::Posted => t.done_posted(),
             Done::Replied => t.done_replied(),
@@ -110,17 +125,17 @@ impl Visit {
     fn tabs(&self, active: Tab) -> Markup {
         let t = current().phone;
         let tabs = [
-            (Tab::Approvals, "", t.approvals(), None, "M12 3a9 9 0 100 18 9 9 0 000-18M8 12l3 3 5-6"),
-            (Tab::Schedule, "/schedule", t.schedule(), None, "M4 6h16v14H4zM4 10h16M8 3v4M16 3v4"),
-            (Tab::Inbox, "/inbox", t.inbox(), Some(Right::Inbox), "M4 5h16v11h-9l-4 4v-4H4z"),
-            (Tab::Ideas, "/ideas", t.ideas(), Some(Right::Content), "M9 17v-3a6 6 0 116 0v3zM10 21h4"),
-            (Tab::Settings, "/settings", t.settings(), None, "M4 7h16M4 17h16M9 4v6M15 14v6"),
+            (Tab::Approvals, t.approvals(), None, "M12 3a9 9 0 100 18 9 9 0 000-18M8 12l3 3 5-6"),
+            (Tab::Schedule, t.schedule(), None, "M4 6h16v14H4zM4 10h16M8 3v4M16 3v4"),
+            (Tab::Inbox, t.inbox(), Some(Right::Inbox), "M4 5h16v11h-9l-4 4v-4H4z"),
+            (Tab::Ideas, t.ideas(), Some(Right::Content), "M9 17v-3a6 6 0 116 0v3zM10 21h4"),
+            (Tab::Settings, t.settings(), None, "M4 7h16M4 17h16M9 4v6M15 14v6"),
         ];
         html! {
             nav.tabs aria-label=(self.membership.organisation.name) {
-                @for (tab, url, label, right, icon) in tabs {
+                @for (tab, label, right, icon) in tabs {
                     @if right.is_none_or(|right| self.membership.may(right)) {
-                        a href=(self.url(url)) aria-current=[(tab == active).then_some("page")] {
+                        a href=(self.url(tab.path())) aria-current=[(tab == active).then_some("page")] {
                             svg viewBox="0 0 24 24" aria-hidden="true" { path d=(icon) {} }
                             (label)
                         }

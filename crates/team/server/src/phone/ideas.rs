@@ -4,10 +4,10 @@ use axum::extract::Request;
 use axum::response::Response;
 use domain::document::Write;
 use domain::document::idea_photo::IdeaPhoto;
-use domain::id::{IdeaId, MediaId};
+use domain::id::{IdeaId, MediaId, PersonaId};
 use domain::idea::{Board, Column, Idea, IdeaText};
 use domain::team::Right;
-use domain::{Key, Mutation, Record, Reject};
+use domain::{Key, Mutation, Record, Reject, Scope};
 use http::StatusCode;
 use maud::{Markup, html};
 use serde::Deserialize;
@@ -15,10 +15,12 @@ use uuid::Uuid;
 
 use super::frame::{Done, PageQuery, Tab};
 use super::list::excerpt;
+use super::persona::PersonaChoice;
 use super::visit::{Visit, explain, typed};
 use crate::authorize::pages::wrong;
 use crate::error::{Code, Error};
 use crate::extract::{Form, Query};
+use crate::rest::{NewFile, add_upload, upload_owners};
 use crate::texts::current;
 
 /// Ideas shown below the form.
@@ -33,6 +35,8 @@ pub(super) struct IdeaForm {
     note: String,
     /// The id of an uploaded image, or empty.
     photo: String,
+    /// The id of the persona that it is for, or empty.
+    persona: String,
 }
 
 /// The form for a new idea.
@@ -42,7 +46,8 @@ pub(super) async fn phone_ideas(visit: Visit, Query(query): Query<PageQuery>) ->
     if !visit.membership.may(Right::Content) {
         return Err(Code::Forbidden.into());
     }
-    show(&visit, &IdeaForm::default(), &query.notice()).await
+    let persona = visit.chosen.map(|id| id.to_string()).unwrap_or_default();
+    show(&visit, &IdeaForm { persona, ..IdeaForm::default() }, &query.notice()).await
 }
 
 /// Saves an idea at the top of the board's first column.
@@ -53,9 +58,15 @@ pub(super) async fn phone_ideas(visit: Visit, Query(query): Query<PageQuery>) ->
 ))]
 pub(super) async fn phone_save_idea(visit: Visit, Form(form): Form<IdeaForm>) -> Result<Response, Error> {
     visit.membership.require(&visit.app, Right::Content, "add_idea").await?;
-    let idea = IdeaId::new(visit.id_for(form.idea, &format!("{}\n{}\n{}", form.title, form.photo, form.note))?);
+    let persona = match visit.find_persona(&form.persona) {
+        Ok(persona) => persona,
+        Err(error) => return show(&visit, &form, &wrong(Some(error.sentence()))).await,
+    };
+    let idea = IdeaId::new(
+        visit.id_for(form.idea, &format!("{}\n{}\n{}\n{}", form.persona, form.title, form.photo, form.note))?,
+    );
     let text = IdeaText { title: form.title.clone(), note: typed(&form.note), ..IdeaText::default() };
-    let mut mutations = vec![Mutation::AddIdea { idea, text, column: first_column(&visit).await?.id }];
+    let mut mutations = vec![Mutation::AddIdea { idea, text, column: first_column(&visit).await?.id, persona }];
     if !form.photo.is_empty() {
         let media: MediaId = form.photo.parse().map_err(|_| Code::Malformed)?;
         let found = visit.records(&[Key::Media(media)]).await?.pop();
@@ -73,16 +84,22 @@ pub(super) async fn phone_save_idea(visit: Visit, Form(form): Form<IdeaForm>) ->
 }
 
 /// Adds a photo to the library, without its location and camera data, and returns its id.
-#[utoipa::path(post, path = "/phone/{org}/media", tag = "phone", params(("org" = Uuid, Path)),
+#[utoipa::path(post, path = "/phone/{org}/media", tag = "phone", params(("org" = Uuid, Path), PersonaChoice),
     request_body(content = String, content_type = "application/octet-stream"), responses(
     (status = 201, content_type = "text/plain", body = String), (status = 401, description = "Not signed in (a page)"),
 ))]
-pub(super) async fn phone_upload(visit: Visit, request: Request) -> Result<(StatusCode, String), Error> {
+pub(super) async fn phone_upload(
+    visit: Visit,
+    Query(choice): Query<PersonaChoice>,
+    request: Request,
+) -> Result<(StatusCode, String), Error> {
     visit.membership.require(&visit.app, Right::Content, "add_media").await?;
     let t = current();
     let name = t.phone.photo_name(&t.dates.moment(&visit.local(visit.app.clock.now())));
-    let media =
-        crate::rest::add_upload(&visit.app, &visit.caller, visit.org(), Some(name), String::new(), request).await?;
+    let persona = visit.find_persona(&choice.persona)?.map(PersonaId::uuid);
+    let owners = upload_owners(&visit.app, &visit.membership, persona).await?;
+    let new = NewFile { name: Some(name), alt: String::new(), owners };
+    let media = add_upload(&visit.app, &visit.caller, &visit.membership, new, request).await?;
     Ok((StatusCode::CREATED, media.id.to_string()))
 }
 
@@ -94,20 +111,41 @@ async fn first_column(visit: &Visit) -> Result<Column, Error> {
     board.columns.into_iter().next().ok_or(Code::NotFound.into())
 }
 
-async fn latest(visit: &Visit) -> Result<Vec<(IdeaText, Option<MediaId>)>, Error> {
+async fn latest(visit: &Visit) -> Result<Vec<(Idea, Option<MediaId>)>, Error> {
     let mut latest = Vec::new();
-    for id in first_column(visit).await?.ideas.into_iter().take(LATEST) {
-        let (mut text, mut photo) = (None, None);
-        for record in visit.records(&[Key::Idea(id), Key::Document(IdeaPhoto::id(id))]).await? {
-            match record {
-                Record::Idea(idea) => text = Some(idea.text),
-                Record::Document(document) => photo = document.read::<IdeaPhoto>().and_then(|photo| photo.text.media),
-                _ => {}
+    // the column lists every persona's ideas
+    for ids in first_column(visit).await?.ideas.chunks(50) {
+        let keys: Vec<Key> = ids.iter().flat_map(|id| [Key::Idea(*id), Key::Document(IdeaPhoto::id(*id))]).collect();
+        let known = visit.records(&keys).await?;
+        let find = |key| known.iter().find(|record| record.key() == key);
+        for id in ids {
+            let Some(Record::Idea(idea)) = find(Key::Idea(*id)) else { continue };
+            let photo = match find(Key::Document(IdeaPhoto::id(*id))) {
+                Some(Record::Document(document)) => document.read::<IdeaPhoto>().and_then(|photo| photo.text.media),
+                _ => None,
+            };
+            latest.extend(idea.owners.shows_for(visit.chosen).then(|| (idea.clone(), photo)));
+            if latest.len() == LATEST {
+                return Ok(latest);
             }
         }
-        latest.extend(text.map(|text| (text, photo)));
     }
     Ok(latest)
+}
+
+fn persona_field(visit: &Visit, selected: &str) -> Markup {
+    let (t, holds_all) = (current().phone, visit.membership.member.holds_all());
+    let writable: Vec<_> =
+        visit.personas.iter().filter(|one| visit.membership.changes(Scope::Persona(one.id))).collect();
+    html! {
+        @if !writable.is_empty() {
+            label for="persona" { (t.idea_persona()) }
+            select #persona name="persona" {
+                @if holds_all || writable.len() > 1 { option value="" { (t.all_personas()) } }
+                @for one in writable { option value=(one.id) selected[selected.parse() == Ok(one.id)] { (one.text.name) } }
+            }
+        }
+    }
 }
 
 async fn show(visit: &Visit, form: &IdeaForm, notice: &Markup) -> Result<Response, Error> {
@@ -115,6 +153,7 @@ async fn show(visit: &Visit, form: &IdeaForm, notice: &Markup) -> Result<Respons
     let image = |media: MediaId| visit.url(&format!("/media/{media}"));
     let uploaded = form.photo.parse().ok().map(image);
     let body = html! {
+        (visit.switcher(Tab::Ideas))
         (notice)
         form method="post" action=(visit.url("/ideas")) {
             input type="hidden" name="idea" value=(id);
@@ -123,6 +162,7 @@ async fn show(visit: &Visit, form: &IdeaForm, notice: &Markup) -> Result<Respons
             input #title name="title" dir="auto" autocomplete="off" required maxlength=(Idea::TITLE_MAX) value=(form.title);
             label for="note" { (t.idea_note()) }
             textarea #note name="note" rows="3" dir="auto" maxlength=(Idea::NOTE_MAX) { (form.note) }
+            (persona_field(visit, &form.persona))
             label for="photo" { (t.idea_photo()) }
             // iOS converts HEIC to JPEG when HEIC isn't listed
             input #photo type="file" accept="image/jpeg,image/png,image/webp,image/gif" disabled
@@ -134,9 +174,13 @@ async fn show(visit: &Visit, form: &IdeaForm, notice: &Markup) -> Result<Respons
         @if !latest.is_empty() {
             h2 { (t.latest_ideas()) }
             ul.rows {
-                @for (text, photo) in &latest {
+                @for (idea, photo) in &latest {
                     li.idea {
-                        div { strong dir="auto" { (text.title) } span.hint dir="auto" { (excerpt(&text.note)) } }
+                        div {
+                            strong dir="auto" { (idea.text.title) }
+                            span.hint dir="auto" { (excerpt(&idea.text.note)) }
+                            (visit.owners(&idea.owners.personas, &[]))
+                        }
                         @if let Some(photo) = photo { img src=(image(*photo)) alt="" loading="lazy"; }
                     }
                 }

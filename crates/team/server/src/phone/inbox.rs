@@ -2,7 +2,7 @@
 
 use axum::response::Response;
 use domain::Key;
-use domain::id::{AccountId, ConversationId, OrganisationId};
+use domain::id::{AccountId, ConversationId, OrganisationId, PersonaId};
 use domain::inbox::{MarkValue, Readers, State};
 use domain::job::Job;
 use domain::post::PostStatus;
@@ -29,26 +29,26 @@ async fn inbox(visit: &Visit) -> Result<Inbox<'_>, Error> {
 #[utoipa::path(get, path = "/phone/{org}/inbox", tag = "phone", params(("org" = Uuid, Path), PageQuery),
     responses((status = 200, content_type = "text/html"), (status = 303, description = "To the sign-in")))]
 pub(super) async fn phone_inbox(visit: Visit, Query(query): Query<PageQuery>) -> Result<Response, Error> {
-    let cursor = query.cursor.clone();
-    let filter = InboxFilter { state: Some(State::Open), limit: Some(PAGE), cursor, ..InboxFilter::default() };
+    let (cursor, persona_id) = (query.cursor.clone(), visit.chosen.map(PersonaId::uuid));
+    let filter =
+        InboxFilter { state: Some(State::Open), limit: Some(PAGE), cursor, persona_id, ..InboxFilter::default() };
     let open = inbox(&visit).await?.list(&filter).await?;
     let keys: Vec<Key> = open.data.iter().map(|one| Key::Account(AccountId::new(one.platform_identity_id))).collect();
     let known = visit.records(&keys).await?;
     let t = current().phone;
     let body = html! {
         p.sub { (t.open_conversations()) }
+        (visit.switcher(Tab::Inbox))
         (query.notice())
-        @if open.data.is_empty() { p.empty { (t.inbox_empty()) } }
+        @if open.data.is_empty() { (visit.empty(t.inbox_empty())) }
         ul.rows {
             @for one in &open.data {
                 li {
                     a href=(visit.url(&format!("/inbox/{}", one.id))) {
                         span.line { strong dir="auto" { (excerpt(&one.author.name)) } @if one.unread { span.badge { (t.unread()) } } }
                         span dir="auto" { (excerpt(&one.text)) }
-                        span.hint {
-                            @if let Some(to) = account(&known, AccountId::new(one.platform_identity_id)) { (to.network.name()) " · " }
-                            (visit.moment(one.last_message_at.0))
-                        }
+                        @if let Some(to) = account(&known, AccountId::new(one.platform_identity_id)) { (visit.owners(&to.owners.personas, &[to])) }
+                        span.hint { (visit.moment(one.last_message_at.0)) }
                     }
                 }
             }
@@ -112,7 +112,7 @@ fn show(visit: &Visit, opened: &Opened, notice: &Markup, text: &str) -> Response
     let (action, revision) = (visit.url(&format!("/inbox/{}", opened.history.id)), opened.history.current_revision());
     let about = opened.history.messages.iter().find_map(|message| message.about.as_ref());
     let body = html! {
-        p.sub { (account.network.name()) " · " bdi { (account.full_handle()) } }
+        p.sub { (visit.owners(&account.owners.personas, &[account])) }
         (notice)
         @if let Some(about) = about.filter(|about| !about.text.is_empty()) { p.hint { (t.about_post(&excerpt(&about.text))) } }
         (messages(visit, opened))

@@ -60,7 +60,7 @@ pub(super) async fn find(
             return Ok((found, None));
         }
         for (at, id, scope) in rows {
-            if scope.parse().is_ok_and(|scope| visit.sees(scope)) {
+            if scope.parse().is_ok_and(|scope| visit.lists(scope)) {
                 if found.len() == limit {
                     return Ok((found, Some(after)));
                 }
@@ -75,7 +75,7 @@ pub(super) async fn find(
 pub(super) async fn load(visit: &Visit, ids: &[PostId]) -> Result<Vec<Post>, Error> {
     let keys: Vec<Key> = ids.iter().copied().map(Key::Post).collect();
     let posts = visit.records(&keys).await?.into_iter().filter_map(|record| match record {
-        Record::Post(post) if !post.deleted && visit.sees(post.scope()) => Some(post),
+        Record::Post(post) if !post.deleted => Some(post),
         _ => None,
     });
     let mut posts: Vec<Post> = posts.collect();
@@ -115,10 +115,9 @@ pub(super) fn noun(post: &Post) -> &'static str {
 }
 
 pub(super) fn rows(visit: &Visit, posts: &[Post], known: &[Record], time: fn(&Visit, Timestamp) -> String) -> Markup {
-    let networks = |post: &Post| {
+    let owners = |post: &Post| {
         let accounts = post.draft.targets.iter().filter_map(|target| account(known, target.account));
-        let names: BTreeSet<&str> = accounts.map(|account| account.network.name()).collect();
-        Vec::from_iter(names).join(", ")
+        visit.owners(post.scope().personas(), &Vec::from_iter(accounts))
     };
     html! {
         ul.rows {
@@ -127,7 +126,8 @@ pub(super) fn rows(visit: &Visit, posts: &[Post], known: &[Record], time: fn(&Vi
                     a href=(visit.url(&format!("/posts/{}", post.id))) {
                         span.line { span.hint { (time(visit, due(post))) } (badge(post.status)) }
                         strong dir="auto" { (excerpt(&post.draft.shown_title())) }
-                        span.hint { @if !post.id.is_listed() { (noun(post)) " · " } (networks(post)) }
+                        @if !post.id.is_listed() { span.hint { (noun(post)) } }
+                        (owners(post))
                     }
                 }
             }

@@ -8,6 +8,7 @@ mod inbox;
 mod link;
 mod list;
 mod manual;
+mod persona;
 mod post;
 mod post_page;
 mod schedule;
@@ -40,6 +41,7 @@ pub(crate) fn rows() -> Vec<Row> {
         Row::new(Browser, routes!(approvals::phone_approvals)),
         Row::new(Browser, routes!(post::phone_post, post::phone_change_post)),
         Row::new(Browser, routes!(schedule::phone_schedule, schedule::phone_hold_all)),
+        Row::new(Browser, routes!(persona::phone_choose_persona)),
         Row::new(Browser, routes!(inbox::phone_inbox)),
         large(LONG_FORM, routes!(inbox::phone_conversation, inbox::phone_answer)),
         large(LONG_FORM, routes!(ideas::phone_ideas, ideas::phone_save_idea)),

@@ -121,5 +121,5 @@ pub(super) async fn phone_media(
     headers: HeaderMap,
     Path2(_org, media): Path2<OrganisationId, wire::Digest>,
 ) -> Result<Response, Error> {
-    crate::media::give(&visit.app, visit.org(), media, &headers).await
+    crate::media::give_to(&visit.app, &visit.membership, media, &headers).await
 }

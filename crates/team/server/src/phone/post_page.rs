@@ -43,7 +43,7 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Markup, note: &str
     let may_change =
         membership.may(Right::Content) && !membership.member.only_sees(post.scope()) && post.id.is_listed();
     let may_comment = membership.may(Right::Comments);
-    let preview = Preview { post, known: &known, media: &visit.url("/media") }.by_network();
+    let preview = Preview { post, known: &known, media: &visit.url("/media") }.for_review(true);
     let comment = crate::id::fresh(&*visit.app.clock)?;
     let (t, action) = (current(), visit.url(&format!("/posts/{}", post.id)));
     let body = html! {
@@ -54,6 +54,7 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Markup, note: &str
             }
             (badge(post.status))
         }
+        (visit.owners(post.scope().personas(), &[]))
         (notice)
         @if post.held && post.status.is_in_review() { p.said { (t.phone.also_held()) } }
         @if post.status != PostStatus::Scheduled && post.status.is_ahead() && jobs.iter().any(|job| job.remote_copy.is_some()) {

@@ -1,17 +1,18 @@
 //! Today's posts and those of the next six days, and the way to hold everything.
 
 use axum::response::Response;
-use domain::Mutation;
 use domain::id::PostId;
 use domain::mutation::PostsChange;
 use domain::post::{Post, PostStatus};
 use domain::team::Right;
+use domain::{Mutation, Scope};
 use jiff::{Timestamp, ToSpan};
 use maud::{Markup, html};
 use uuid::Uuid;
 
 use super::frame::{Done, PageQuery, Tab, more};
 use super::list::{self, PAGE, START, Which, due};
+use super::persona::PersonaChoice;
 use super::visit::Visit;
 use crate::authorize::pages::wrong;
 use crate::error::{Code, Error};
@@ -43,23 +44,38 @@ async fn show(visit: &Visit, after: Option<Place>, notice: &Markup) -> Result<Re
     let (t, date) = (current().phone, |post: &Post| visit.local(due(post)).date());
     let body = html! {
         p.sub { (t.schedule_range()) }
+        (visit.switcher(Tab::Schedule))
         (notice)
-        @if visit.membership.may(Right::Content) {
-            details.panel {
-                summary { (t.hold_all_open()) }
-                p { (t.hold_all_explained()) }
-                p.hint { (t.remote_copies()) }
-                form method="post" action=(visit.url("/schedule")) { button { (t.hold_all()) } }
-            }
-        }
+        @if visit.membership.may(Right::Content) && visit.membership.changes(Scope::of(visit.chosen)) { (hold_panel(visit)) }
         @for day in posts.chunk_by(|one, other| date(one) == date(other)) {
             @if let Some(first) = day.first() { h2 { (visit.day(date(first))) } }
             (list::rows(visit, day, &known, Visit::clock))
         }
-        @if posts.is_empty() { p.empty { (t.nothing_scheduled()) } }
+        @if posts.is_empty() { (visit.empty(t.nothing_scheduled())) }
         (more(next.map(write_cursor)))
     };
     Ok(visit.page(Tab::Schedule, t.schedule(), &body))
+}
+
+/// The form names its persona, because another tab may change the filter.
+fn hold_panel(visit: &Visit) -> Markup {
+    let (t, name) = (current().phone, visit.chosen_persona().map(|persona| &persona.text.name));
+    let query = visit.chosen.map(|id| format!("?persona={id}")).unwrap_or_default();
+    html! {
+        details.panel {
+            @if let Some(name) = name {
+                summary { (t.hold_persona_open(name)) }
+                p { (t.hold_persona_explained()) }
+            } @else {
+                summary { (t.hold_all_open()) }
+                p { (t.hold_all_explained()) }
+            }
+            p.hint { (t.remote_copies()) }
+            form method="post" action=(visit.url(&format!("/schedule{query}"))) {
+                button { @if let Some(name) = name { (t.hold_persona(name)) } @else { (t.hold_all()) } }
+            }
+        }
+    }
 }
 
 /// Posts from earlier days that haven't gone out. A manual one stays scheduled while no computer is running.
@@ -77,12 +93,13 @@ pub(super) fn change(visit: &Visit, posts: Vec<PostId>, change: PostsChange) -> 
     Ok(Mutation::ChangePosts { posts, change, seen: Default::default(), keys: part_keys(&visit.app)? })
 }
 
-/// Holds every upcoming post that the member may change, the soonest first.
-#[utoipa::path(post, path = "/phone/{org}/schedule", tag = "phone", params(("org" = Uuid, Path)), responses(
+/// Holds every upcoming post that the member may change, or only one persona's, the soonest first.
+#[utoipa::path(post, path = "/phone/{org}/schedule", tag = "phone", params(("org" = Uuid, Path), PersonaChoice), responses(
     (status = 303, description = "All are on hold"), (status = 200, description = "Some aren't", content_type = "text/html"),
     (status = 401, description = "Not signed in (a page)"),
 ))]
-pub(super) async fn phone_hold_all(visit: Visit) -> Result<Response, Error> {
+pub(super) async fn phone_hold_all(mut visit: Visit, Query(choice): Query<PersonaChoice>) -> Result<Response, Error> {
+    visit.chosen = visit.find_persona(&choice.persona)?;
     visit.membership.require(&visit.app, Right::Content, PostsChange::Hold.name()).await?;
     index::catch_up(&visit.app, visit.org()).await?;
     // a post in review could be approved later, and one that is partly out has other deliveries left
@@ -110,7 +127,7 @@ pub(super) async fn phone_hold_all(visit: Visit) -> Result<Response, Error> {
         left += posts.iter().filter(|post| post.is_listed()).count();
     }
     match left {
-        0 => Ok(visit.confirm("/schedule", Done::AllHeld)),
+        0 => Ok(visit.confirm("/schedule", if visit.chosen.is_some() { Done::PersonaHeld } else { Done::AllHeld })),
         _ => show(&visit, None, &wrong(Some(&current().phone.not_all_held(left)))).await,
     }
 }

@@ -2,8 +2,9 @@
 
 use axum::extract::FromRequestParts;
 use axum::response::{IntoResponse, Response};
-use domain::id::{DocumentId, OrganisationId};
-use domain::{Key, Mutation, Record, Reject, Scope};
+use domain::id::{DocumentId, OrganisationId, PersonaId};
+use domain::people::Persona;
+use domain::{Key, Mutation, Record, Reject};
 use http::request::Parts;
 use http::{HeaderMap, Method, header};
 use jiff::tz::TimeZone;
@@ -14,7 +15,7 @@ use crate::app::App;
 use crate::authorize::browser_session;
 use crate::brand;
 use crate::error::{Code, Error};
-use crate::rest::caller::{Caller, Membership, records};
+use crate::rest::caller::{Caller, Membership};
 use crate::rest::write::{self, Failure};
 use crate::texts::current;
 
@@ -25,6 +26,10 @@ pub(super) struct Visit {
     pub membership: Membership,
     /// The phone's time zone, once its first page has reported it.
     pub zone: Option<TimeZone>,
+    /// The member's, by name.
+    pub personas: Vec<Persona>,
+    /// One of them, or `None` for all.
+    pub chosen: Option<PersonaId>,
 }
 
 /// Applies the organisation's brand. Its own domain serves no other organisation.
@@ -60,7 +65,12 @@ impl Visit {
             // notifications use the device's language
             app.languages.note(app, signed, language).await;
         }
-        Ok(Self { app: app.clone(), caller, membership, zone: zone(headers) })
+        let mut personas = membership.personas(app).await?;
+        personas.sort_by_cached_key(|persona| persona.text.name.to_lowercase());
+        let chosen = cookie(headers, "persona=").and_then(|id| id.parse::<PersonaId>().ok());
+        let chosen = chosen.filter(|id| personas.iter().any(|persona| persona.id == *id));
+        let zone = cookie(headers, "zone=").and_then(|name| TimeZone::get(name).ok());
+        Ok(Self { app: app.clone(), caller, membership, zone, personas, chosen })
     }
 
     pub(super) const fn org(&self) -> OrganisationId {
@@ -71,10 +81,6 @@ impl Visit {
         format!("/phone/{}{path}", self.org())
     }
 
-    pub(super) fn sees(&self, scope: Scope) -> bool {
-        self.membership.member.holds_with(scope, &self.membership.organisation.roles)
-    }
-
     /// The id of what a form adds. Sending it twice adds one, and sending it again with another text adds another.
     pub(super) fn id_for(&self, form: Option<Uuid>, text: &str) -> Result<Uuid, Error> {
         Ok(match form {
@@ -83,9 +89,9 @@ impl Visit {
         })
     }
 
-    /// Checks no scopes.
+    /// Only those that the member may see.
     pub(super) async fn records(&self, keys: &[Key]) -> Result<Vec<Record>, Error> {
-        records(&self.app, self.org(), keys).await
+        self.membership.records(&self.app, keys).await
     }
 
     /// Returns the rejection, if the rules refuse one of them.
@@ -108,6 +114,7 @@ pub(super) fn explain(reject: &Reject) -> &'static str {
     match reject {
         Reject::Empty { .. } => t.phone.text_missing(),
         Reject::TooLong { .. } => t.phone.over_limit(),
+        Reject::AccountOutOfReach { .. } => t.phone.account_out_of_reach(),
         Reject::AlreadySent => t.phone.already_sent(),
         Reject::NotAsked | Reject::OwnWork => t.phone.not_asked(),
         _ => t.phone.just_changed(),
@@ -119,8 +126,7 @@ pub(super) fn typed(text: &str) -> String {
     text.replace("\r\n", "\n")
 }
 
-fn zone(headers: &HeaderMap) -> Option<TimeZone> {
+fn cookie<'a>(headers: &'a HeaderMap, prefix: &str) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).iter().filter_map(|line| line.to_str().ok());
-    let name = lines.flat_map(|line| line.split(';')).find_map(|pair| pair.trim().strip_prefix("zone="))?;
-    TimeZone::get(name).ok()
+    lines.flat_map(|line| line.split(';')).find_map(|pair| pair.trim().strip_prefix(prefix))
 }

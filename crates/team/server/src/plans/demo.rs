@@ -173,6 +173,7 @@ fn content(app: &App, sample: &Sample) -> Result<[Mutation; 2], Error> {
         removed: false,
         sample: false,
         created_at: now,
+        owners: Default::default(),
     };
     let mut posts = Vec::new();
     for (day, text) in (1..).zip(sample.posts) {

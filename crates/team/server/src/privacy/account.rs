@@ -19,7 +19,7 @@ use wire::push::{Envelope, Push};
 use self::rules::Erased;
 use super::jobs::{self, Kind};
 use super::scrub::Phrases;
-use super::{figures, hooks, labels, map, organisation, rewrite};
+use super::{fold, mail, map, organisation, rewrite, text};
 use crate::address::ClientAddress;
 use crate::app::App;
 use crate::database::Tenant;
@@ -207,7 +207,9 @@ async fn erase_member(
     emails.extend(told.into_iter().flat_map(|(email, login)| email.into_iter().chain(login)));
 
     // only the name that everybody saw: one that a person can change at will would let them strike any phrase from all posts
-    let namesake = members(app, org).await?.iter().any(|other| other.person != person && other.name == member.name);
+    let folded = fold::fold(&member.name);
+    let namesake =
+        members(app, org).await?.iter().any(|other| other.person != person && fold::fold(&other.name) == folded);
     let name = Some(member.name.as_str()).filter(|_| !namesake && !member.is_erased());
     let rules = Erased {
         person,
@@ -217,10 +219,7 @@ async fn erase_member(
         now: app.clock.now(),
     };
     // before the ledger, which has the name, and whose change makes devices fetch the figures
-    figures::scrub(app, org, &rules.phrases).await?;
-    super::inbox::scrub(app, org, &rules.phrases, rules.removes_content.then_some(person)).await?;
-    hooks::scrub(app, org, &rules.phrases).await?;
-    labels::scrub(app, org, person, &rules.phrases).await?;
+    Box::pin(text::scrub(app, org, person, &rules.phrases, rules.removes_content)).await?;
     rewrite::erase(app, org, &rules, (Cause::Account, person)).await?;
     // uploads that never got a record
     for file in rules.uploads.iter().filter(|_| rules.removes_content) {
@@ -242,9 +241,11 @@ pub(super) async fn erase(app: &App, person: PersonId, keep_content: bool) -> Re
     let sql = "SELECT DISTINCT organisation_id FROM invitation WHERE email = $1";
     let invited_to: Vec<(Uuid,)> = tx.fetch_all(sql, &[&email.as_deref()]).await?;
     drop(tx);
+    let address = Phrases::new(None, email.as_slice());
+    mail::scrub(app, None, &address).await?;
     // these have the address even if the person never joined
     for (org,) in invited_to {
-        labels::scrub(app, OrganisationId::new(org), person, &Phrases::new(None, email.as_slice())).await?;
+        Box::pin(text::scrub(app, OrganisationId::new(org), person, &address, false)).await?;
     }
 
     let mut memberships: Vec<_> = organisations(app, person).await?.into_iter().map(|org| (org, person)).collect();

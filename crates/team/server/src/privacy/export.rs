@@ -4,7 +4,7 @@ use std::collections::btree_map::{BTreeMap, Entry};
 
 use axum::extract::State;
 use domain::admin::Action;
-use domain::id::{OrganisationId, PersonId};
+use domain::id::OrganisationId;
 use domain::{Key, Scope};
 use ledger::StoreError;
 use ledger::store::LogRow;
@@ -14,7 +14,7 @@ use sqlx::AssertSqlSafe;
 use uuid::Uuid;
 
 use super::map::{TABLES, Table};
-use super::{DENIED, account, of_ledger};
+use super::{DENIED, account, hidden, of_ledger};
 use crate::app::App;
 use crate::at_rest::columns::{self, RowId};
 use crate::at_rest::keyring_if_any;
@@ -130,9 +130,9 @@ fn log_entry(org: OrganisationId, line: &LogRow, change: Option<Value>) -> Value
     json!({ "type": "log_entry", "data": data })
 }
 
-/// What a person did. Somebody who can no longer enter the organisation gets their comments, but not its content.
-fn own_entry(org: OrganisationId, line: &LogRow, person: PersonId, inside: bool) -> Option<Value> {
-    if line.actor != person || line.body == ledger::BLANK {
+/// What a person did. Where they can no longer see the content, they get only their comments.
+fn own_entry(org: OrganisationId, line: &LogRow, visible: bool) -> Option<Value> {
+    if line.body == ledger::BLANK {
         return None;
     }
     let mut change: Map<String, Value> = serde_json::from_str(&line.body).ok()?;
@@ -143,7 +143,7 @@ fn own_entry(org: OrganisationId, line: &LogRow, person: PersonId, inside: bool)
     let shown = match line.kind.as_str() {
         "add_member" => false,
         "add_comment" | "edit_comment" | "review" | "signed_in" => true,
-        _ => inside,
+        _ => visible,
     };
     Some(log_entry(org, line, shown.then_some(Value::Object(change))))
 }
@@ -193,21 +193,26 @@ async fn read(
             Ok((shared.map(|row| item(org, &row.data)).collect(), Some(next)))
         }
         (Place::Log { org, after }, _) => {
-            let lines = or_empty(app.ledger.log_page(org, after).await)?;
-            let Some(last) = lines.last() else {
+            let mut lines = or_empty(app.ledger.log_page(org, after).await)?;
+            let Some(last) = lines.last().map(|line| line.seq) else {
                 return Ok((Vec::new(), records(orgs.iter().skip_while(|known| **known != org).nth(1))));
             };
             let items = match subject {
                 Subject::Account(signed) => {
-                    let inside = app.ledger.member(org, signed.person).await.is_ok()
-                        && sso::admit(app, &signed, org).await.is_ok();
-                    lines.iter().filter_map(|line| own_entry(org, line, signed.person, inside)).collect()
+                    lines.retain(|line| line.actor == signed.person);
+                    let hidden = match app.ledger.member(org, signed.person).await {
+                        Ok(member) if sso::admit(app, &signed, org).await.is_ok() => {
+                            hidden::among(app, org, &member, &lines).await?
+                        }
+                        _ => lines.iter().map(|line| line.seq).collect(),
+                    };
+                    lines.iter().filter_map(|line| own_entry(org, line, !hidden.contains(&line.seq))).collect()
                 }
                 Subject::Organisation(_) => {
                     lines.iter().map(|line| log_entry(org, line, serde_json::from_str(&line.body).ok())).collect()
                 }
             };
-            Ok((items, Some(Place::Log { org, after: last.seq })))
+            Ok((items, Some(Place::Log { org, after: last })))
         }
     }
 }

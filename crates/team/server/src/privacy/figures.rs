@@ -31,9 +31,9 @@ pub(super) async fn expire(
     Ok(deleted)
 }
 
-/// Removes the phrases from the stored texts of posts and replies.
+/// Removes the phrases from the stored figures, which quote posts and replies.
 pub(super) async fn scrub(app: &App, org: OrganisationId, phrases: &Phrases) -> Result<(), Error> {
-    let sql = "SELECT seq, body FROM metric_item WHERE organisation_id = $1 AND kind = 'post' AND seq > $2 \
+    let sql = "SELECT seq, body FROM metric_item WHERE organisation_id = $1 AND seq > $2 \
                ORDER BY seq LIMIT $3";
     let mut after = 0_i64;
     loop {

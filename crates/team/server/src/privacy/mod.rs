@@ -3,15 +3,18 @@
 mod account;
 mod export;
 mod figures;
-mod hooks;
+mod fold;
+mod hidden;
 mod inbox;
 mod jobs;
-mod labels;
+mod mail;
 pub mod map;
 mod organisation;
+mod replies;
 mod retention;
 mod rewrite;
 mod scrub;
+pub mod text;
 
 use ledger::StoreError;
 

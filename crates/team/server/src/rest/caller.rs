@@ -5,7 +5,7 @@ use domain::api::ApiScope;
 use domain::id::{OrganisationId, PersonId};
 use domain::plan::{Feature, Need, Subscription, decide};
 use domain::team::{Member, Organisation, Right};
-use domain::{Key, Record};
+use domain::{Key, Record, Scope};
 use http::request::Parts;
 use ledger::store::Page;
 use uuid::Uuid;
@@ -144,6 +144,11 @@ impl Membership {
         Ok(organisation.zip(member).map(|(organisation, member)| Self { organisation, member }))
     }
 
+    /// To anyone else, the organisation looks like one that doesn't exist.
+    pub(crate) async fn required(app: &App, org: OrganisationId, person: PersonId) -> Result<Self, Error> {
+        Self::of(app, org, person).await?.ok_or(Code::NotFound.into())
+    }
+
     pub(crate) fn may(&self, right: Right) -> bool {
         self.member.may(right, &self.organisation.roles)
     }
@@ -163,14 +168,9 @@ impl Membership {
             false => Err(witness::denied(app, self.id(), self.member.person, action).await),
         }
     }
-
-    /// Every record of one kind, for the kinds that an organisation has few of. `first` is that kind's key with the nil id.
-    pub(super) async fn all(&self, app: &App, first: Key) -> Result<Vec<Record>, Error> {
-        of_kind(app, self.id(), first, usize::MAX, Some).await
-    }
 }
 
-/// Up to `limit` of the organisation-wide records that follow a key, are of its kind and pass `pick`.
+/// Up to `limit` of the records that follow a key, are of its kind and pass `pick`. Checks no rights.
 pub(crate) async fn of_kind<T>(
     app: &App,
     org: OrganisationId,
@@ -178,23 +178,25 @@ pub(crate) async fn of_kind<T>(
     limit: usize,
     pick: fn(Record) -> Option<T>,
 ) -> Result<Vec<T>, Error> {
-    in_scopes(app, org, &[domain::Scope::Organisation], first, limit, pick).await
+    in_scopes(app, org, &|_| true, first, limit, pick).await
 }
 
-/// As [`of_kind`], in any scopes.
+/// As [`of_kind`], in the scopes that pass `keep`.
 pub(super) async fn in_scopes<T>(
     app: &App,
     org: OrganisationId,
-    scopes: &[domain::Scope],
+    keep: &(dyn Fn(Scope) -> bool + Sync),
     first: Key,
     limit: usize,
     pick: fn(Record) -> Option<T>,
 ) -> Result<Vec<T>, Error> {
     const PAGE: Page = Page { rows: 100, bytes: 4 * 1024 * 1024 };
     let mut tx = app.ledger.store().read(org).await.map_err(stored)?;
+    let scopes: Vec<Scope> =
+        tx.sums().await.map_err(stored)?.into_iter().map(|(scope, _)| scope).filter(|scope| keep(*scope)).collect();
     let (mut all, mut after) = (Vec::new(), first);
     loop {
-        let rows = tx.rows_by_key(scopes, Some(after), PAGE).await.map_err(stored)?;
+        let rows = tx.rows_by_key(&scopes, Some(after), PAGE).await.map_err(stored)?;
         let Some(last) = rows.last() else { return Ok(all) };
         after = last.key;
         for row in rows {
@@ -210,7 +212,7 @@ pub(super) fn require_api(app: &App, subscription: Option<&Subscription>) -> Res
     Ok(decide(subscription, app.clock.now(), Need::Feature(Feature::Api))?)
 }
 
-/// The records that exist among these keys; none if the organisation doesn't.
+/// The records that exist among these keys; none if the organisation doesn't. Unlike [`Membership::records`], it checks no rights.
 pub(crate) async fn records(app: &App, org: OrganisationId, keys: &[Key]) -> Result<Vec<Record>, Error> {
     match app.ledger.records(org, keys).await {
         Err(wire::Fault::AccessRevoked) => Ok(Vec::new()),

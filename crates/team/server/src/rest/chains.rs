@@ -11,7 +11,7 @@ use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use super::caller::Caller;
+use super::caller::{Caller, Membership};
 use super::content::recount;
 use super::idempotency::NewId;
 use super::members::MemberRole;
@@ -85,6 +85,18 @@ pub(crate) struct NewApprovalChain {
     reschedule_needs_approval: Option<bool>,
 }
 
+/// The chains that can apply to the member's content, without other personas' accounts.
+async fn visible(app: &App, membership: &Membership) -> Result<Vec<ApprovalChain>, Error> {
+    let accounts = membership.account_ids(app).await?;
+    let chains =
+        membership.organisation.chains.iter().filter(|chain| membership.sees_chain(&chain.text.covers, &accounts));
+    let mut chains: Vec<ApprovalChain> = chains.cloned().map(ApprovalChain::from).collect();
+    for chain in &mut chains {
+        chain.platform_identity_ids.retain(|id| accounts.contains(&AccountId::new(*id)));
+    }
+    Ok(chains)
+}
+
 /// List approval chains
 #[utoipa::path(get, path = "/organizations/{id}/approval-chains", tag = "Approval chains", params(("id" = Uuid, Path)),
     responses((status = 200, body = ApprovalChainList)))]
@@ -93,8 +105,8 @@ pub(crate) async fn list_approval_chains(
     caller: Caller,
     Path(id): Path<OrganisationId>,
 ) -> Result<axum::Json<ApprovalChainList>, Error> {
-    let chains = caller.member_of(&app, id).await?.organisation.chains;
-    Ok(axum::Json(ApprovalChainList { data: chains.into_iter().map(ApprovalChain::from).collect(), next_cursor: None }))
+    let data = visible(&app, &caller.member_of(&app, id).await?).await?;
+    Ok(axum::Json(ApprovalChainList { data, next_cursor: None }))
 }
 
 /// Create an approval chain
@@ -113,7 +125,7 @@ pub(crate) async fn create_approval_chain(
     membership.require(&app, Right::Chains, "add_chain").await?;
     let chain = ChainId::new(new_id.0);
     if !membership.organisation.chains.iter().any(|known| known.id == chain) {
-        let text = chain_text(&app, id, new).await?;
+        let text = chain_text(&app, &membership, new).await?;
         write::apply(&app, &caller, id, &[Mutation::AddChain { chain, text }]).await?;
     }
     recount(&app, &caller, id).await;
@@ -122,19 +134,19 @@ pub(crate) async fn create_approval_chain(
     Ok((StatusCode::CREATED, axum::Json(chain.into())))
 }
 
-async fn chain_text(app: &App, org: OrganisationId, new: NewApprovalChain) -> Result<ChainText, Error> {
+async fn chain_text(app: &App, membership: &Membership, new: NewApprovalChain) -> Result<ChainText, Error> {
     let name = one_line("name", &new.name, Chain::NAME_MAX)?;
     let asked = new.steps.unwrap_or_else(|| vec![ApprovalStep::default()]);
     if asked.len() > Chain::STEPS_MAX {
         return Err(Error::field("steps", "A chain can have up to 8 steps."));
     }
     let accounts: Vec<AccountId> = new.platform_identity_ids.into_iter().map(AccountId::new).collect();
-    identities::require_all(app, org, &accounts).await?;
+    identities::require_all(app, membership, &accounts).await?;
     let mut steps = Vec::new();
     for (at, step) in asked.into_iter().enumerate() {
         let field = |name: &str| format!("steps[{at}].{name}");
         let people: BTreeSet<PersonId> = step.approver_ids.into_iter().map(PersonId::new).collect();
-        if app.ledger.members_of(org, &people).await.map_err(|fault| refused(&fault))? != people {
+        if app.ledger.members_of(membership.id(), &people).await.map_err(|fault| refused(&fault))? != people {
             return Err(Error::field(field("approver_ids"), "Every approver must be a member."));
         }
         let roles = step.roles.iter().map(|role| role.built_in(&field("roles")));
@@ -170,6 +182,9 @@ pub(crate) async fn delete_approval_chain(
 ) -> Result<StatusCode, Error> {
     let membership = caller.member_of(&app, id).await?;
     membership.require(&app, Right::Chains, "delete_chain").await?;
+    if !visible(&app, &membership).await?.iter().any(|known| known.id == chain.uuid()) {
+        return Err(Code::NotFound.into());
+    }
     let read = membership.organisation.chains.iter().find(|known| known.id == chain).ok_or(Code::NotFound)?.version;
     write::apply(&app, &caller, id, &[Mutation::DeleteChain { chain, read }]).await?;
     recount(&app, &caller, id).await;

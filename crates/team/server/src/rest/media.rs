@@ -8,18 +8,20 @@ use axum::body::HttpBody as _;
 use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::response::Response;
 use bytes::Bytes;
-use domain::id::{MediaId, OrganisationId};
+use domain::api::ApiScope;
+use domain::id::MediaId;
 use domain::media::{Media, MediaType};
+use domain::owners::Owners;
 use domain::post::Content;
 use domain::team::Right;
-use domain::{Key, Mutation, Record, captions};
+use domain::{Key, Mutation, Record, Scope, captions};
 use http::{HeaderMap, StatusCode};
 use imaging::{Decoders, Format, Problem as Flaw};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use uuid::Uuid;
 
-use super::caller::{Caller, of_kind, records};
+use super::caller::{Caller, Membership, in_scopes};
 use super::parse::buffered;
 use super::shapes::{Paging, bad_cursor, one_line, page};
 use super::{video, write};
@@ -58,6 +60,8 @@ pub(crate) struct UploadOptions {
     name: Option<String>,
     /// The default description wherever it is used.
     alt_text: Option<String>,
+    /// The persona that it belongs to. Default: yours if you're limited to some; otherwise it is shared until content uses it.
+    persona_id: Option<Uuid>,
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -71,6 +75,8 @@ pub(crate) struct MediaFile {
     width: u32,
     height: u32,
     size: u64,
+    /// Those of your personas that it belongs to. Empty if it is shared.
+    persona_ids: Vec<Uuid>,
     /// Only for a video.
     #[serde(skip_serializing_if = "Option::is_none")]
     duration_ms: Option<u64>,
@@ -78,10 +84,12 @@ pub(crate) struct MediaFile {
 page!(MediaList of MediaFile);
 
 impl MediaFile {
-    fn of(org: OrganisationId, media: Media) -> Self {
+    fn of(membership: &Membership, media: Media) -> Self {
+        let personas = media.owners.personas.iter().filter(|persona| membership.sees(Scope::Persona(**persona)));
         Self {
+            persona_ids: personas.map(|persona| persona.uuid()).collect(),
             id: media.id.to_string(),
-            organization_id: org.uuid(),
+            organization_id: membership.id().uuid(),
             name: media.name,
             alt_text: media.alt,
             content_type: media.kind.mime(),
@@ -99,6 +107,8 @@ impl MediaFile {
 pub(crate) struct MediaFilter {
     /// Needed only if you're in several organisations.
     organization_id: Option<Uuid>,
+    /// Only this persona's files and the shared ones.
+    persona_id: Option<Uuid>,
     /// 1 to 100. Default: 50.
     limit: Option<u32>,
     /// The previous page's `next_cursor`.
@@ -113,6 +123,11 @@ pub(crate) struct InOrganization {
     organization_id: Option<Uuid>,
 }
 
+/// A token needs the same scope for a private reply's files as for the reply.
+fn token_reads(caller: &Caller, scope: Scope) -> bool {
+    !scope.is_of_replies() || caller.has(ApiScope::InboxRead)
+}
+
 /// List media
 #[utoipa::path(get, path = "/media", tag = "Media", params(MediaFilter), responses((status = 200, body = MediaList)))]
 pub(crate) async fn list_media(
@@ -120,7 +135,8 @@ pub(crate) async fn list_media(
     caller: Caller,
     Query(filter): Query<MediaFilter>,
 ) -> Result<axum::Json<MediaList>, Error> {
-    let org = caller.choose(&app, filter.organization_id).await?.id();
+    let membership = caller.choose(&app, filter.organization_id).await?;
+    let persona = membership.persona(&app, filter.persona_id).await?.map(|persona| persona.id);
     let limit = Paging { limit: filter.limit, cursor: None }.limit()?;
     let after = match filter.cursor {
         Some(cursor) => cursor.parse().map_err(|_| bad_cursor())?,
@@ -130,11 +146,18 @@ pub(crate) async fn list_media(
         Record::Media(media) if !media.deleted => Some(media),
         _ => None,
     };
-    let mut files = of_kind(&app, org, Key::Media(after), limit + 1, listed).await?;
+    let keep = |scope: Scope| {
+        let is_wanted = persona.is_none_or(|id| scope.personas().is_empty() || scope.personas().contains(&id));
+        is_wanted && membership.sees(scope) && token_reads(&caller, scope)
+    };
+    let mut files = in_scopes(&app, membership.id(), &keep, Key::Media(after), limit + 1, listed).await?;
     let more = files.len() > limit;
     files.truncate(limit);
     let next_cursor = files.last().filter(|_| more).map(|last| last.id.to_string());
-    Ok(axum::Json(MediaList { data: files.into_iter().map(|media| MediaFile::of(org, media)).collect(), next_cursor }))
+    Ok(axum::Json(MediaList {
+        data: files.into_iter().map(|media| MediaFile::of(&membership, media)).collect(),
+        next_cursor,
+    }))
 }
 
 /// Get media
@@ -148,9 +171,11 @@ pub(crate) async fn get_media(
     Path(id): Path<MediaId>,
     Query(within): Query<InOrganization>,
 ) -> Result<axum::Json<MediaFile>, Error> {
-    let org = caller.choose(&app, within.organization_id).await?.id();
-    match records(&app, org, &[Key::Media(id)]).await?.pop() {
-        Some(Record::Media(media)) => Ok(axum::Json(MediaFile::of(org, media))),
+    let membership = caller.choose(&app, within.organization_id).await?;
+    match membership.records(&app, &[Key::Media(id)]).await?.pop() {
+        Some(Record::Media(media)) if token_reads(&caller, media.scope()) => {
+            Ok(axum::Json(MediaFile::of(&membership, media)))
+        }
         _ => Err(Code::NotFound.into()),
     }
 }
@@ -168,8 +193,11 @@ pub(crate) async fn download_media(
     Query(within): Query<InOrganization>,
     headers: HeaderMap,
 ) -> Result<Response, Error> {
-    let org = caller.choose(&app, within.organization_id).await?.id();
-    crate::media::give(&app, org, id, &headers).await
+    let membership = caller.choose(&app, within.organization_id).await?;
+    match crate::media::visible(&app, &membership, &id).await? {
+        Some(media) if !token_reads(&caller, media.scope()) => Err(Code::NotFound.into()),
+        _ => crate::media::give(&app, membership.id(), id, &headers).await,
+    }
 }
 
 /// Upload a file
@@ -195,6 +223,7 @@ pub(crate) async fn upload_media(
     if alt.chars().count() > Content::ALT_MAX {
         return Err(Error::field("alt_text", "Alt text can have up to 5,000 characters."));
     }
+    let new = NewFile { name, alt, owners: upload_owners(&app, &membership, options.persona_id).await? };
     let announced = request.body().size_hint().lower();
     let (mut request, is_video) = video::sniff(request).await?;
     if announced > if is_video { app.config.media.file_max } else { imaging::FILE_MAX as u64 } {
@@ -205,22 +234,37 @@ pub(crate) async fn upload_media(
         let video::Cleaned { id, size, found } =
             Box::pin(video::store(&app, org, caller.person(), request.into_body())).await?;
         let (width, height, video) = (found.width, found.height, Some(found.video));
-        add(&app, &caller, org, Media { width, height, bytes: size, video, ..entry(&app, id, found.kind, name, alt) })
+        add(&app, &caller, &membership, Media { width, height, bytes: size, video, ..entry(&app, id, found.kind, new) })
             .await?
     } else {
         DefaultBodyLimit::max(imaging::FILE_MAX).apply(&mut request);
-        add_upload(&app, &caller, org, name, alt, request).await?
+        add_upload(&app, &caller, &membership, new, request).await?
     };
-    Ok((StatusCode::CREATED, axum::Json(MediaFile::of(org, media))))
+    Ok((StatusCode::CREATED, axum::Json(MediaFile::of(&membership, media))))
+}
+
+/// What an uploader says about a file.
+pub(crate) struct NewFile {
+    pub name: Option<String>,
+    pub alt: String,
+    pub owners: Owners,
+}
+
+/// Checks an upload's persona before any bytes are stored.
+pub(crate) async fn upload_owners(app: &App, membership: &Membership, persona: Option<Uuid>) -> Result<Owners, Error> {
+    let persona = membership.persona(app, persona).await?.map(|persona| persona.id);
+    match membership.changes(Scope::of(persona)) {
+        true => Ok(Owners::of(persona)),
+        false => Err(Error::with(Code::Forbidden, "You can only view this persona.").at("persona_id")),
+    }
 }
 
 /// Adds the body, which is any file but a video, to the library. The caller has checked the member's role.
 pub(crate) async fn add_upload(
     app: &App,
     caller: &Caller,
-    org: OrganisationId,
-    name: Option<String>,
-    alt: String,
+    membership: &Membership,
+    new: NewFile,
     request: Request,
 ) -> Result<Media, Error> {
     let _receiving = app.rest.uploads.receiving.try_acquire().map_err(|_| Code::Busy)?;
@@ -233,13 +277,13 @@ pub(crate) async fn add_upload(
     let Prepared { kind, width, height, frames, bytes } =
         taken.await.map_err(|error| Error::internal("image", &error))??;
     let media =
-        Media { width, height, frames, bytes: bytes.len() as u64, ..entry(app, MediaId::of(&bytes), kind, name, alt) };
-    crate::media::store(app, org, caller.person(), (media.id, kind), bytes).await?;
-    add(app, caller, org, media).await
+        Media { width, height, frames, bytes: bytes.len() as u64, ..entry(app, MediaId::of(&bytes), kind, new) };
+    crate::media::store(app, membership.id(), caller.person(), (media.id, kind), bytes).await?;
+    add(app, caller, membership, media).await
 }
 
 /// A library entry without its dimensions.
-fn entry(app: &App, id: MediaId, kind: MediaType, name: Option<String>, alt: String) -> Media {
+fn entry(app: &App, id: MediaId, kind: MediaType, NewFile { name, alt, owners }: NewFile) -> Media {
     Media {
         id,
         kind,
@@ -256,14 +300,15 @@ fn entry(app: &App, id: MediaId, kind: MediaType, name: Option<String>, alt: Str
         deleted: false,
         made_from: None,
         created_at: app.clock.now(),
+        owners,
     }
 }
 
 /// Call it after the bytes are stored, so that no desktop hears of a file that it can't fetch.
-async fn add(app: &App, caller: &Caller, org: OrganisationId, media: Media) -> Result<Media, Error> {
+async fn add(app: &App, caller: &Caller, membership: &Membership, media: Media) -> Result<Media, Error> {
     let id = media.id;
-    write::apply(app, caller, org, &[Mutation::AddMedia { media }]).await?;
-    match records(app, org, &[Key::Media(id)]).await?.pop() {
+    write::apply(app, caller, membership.id(), &[Mutation::AddMedia { media }]).await?;
+    match membership.records(app, &[Key::Media(id)]).await?.pop() {
         Some(Record::Media(media)) => Ok(media),
         _ => Err(Code::NotFound.into()),
     }

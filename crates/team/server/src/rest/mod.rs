@@ -25,6 +25,7 @@ mod scope;
 pub(crate) mod shapes;
 mod tokens;
 mod video;
+mod visibility;
 pub(crate) mod write;
 
 use egress::{Egress, EgressError};
@@ -33,7 +34,7 @@ use tokio::sync::Notify;
 
 pub(crate) use self::caller::Caller;
 pub(crate) use self::describe::describe;
-pub(crate) use self::media::add_upload;
+pub(crate) use self::media::{NewFile, add_upload, upload_owners};
 pub use self::scope::required_scope;
 pub(crate) use self::tokens::{admit_token, has_api_token, revoke_tokens};
 use crate::client_links::manage as client_links;

@@ -1,8 +1,7 @@
 //! Personas. They are edited in the app.
 
 use axum::extract::State;
-use domain::id::{AccountId, OrganisationId, PersonaId};
-use domain::{Key, Record, Scope};
+use domain::id::{AccountId, OrganisationId};
 use serde::Serialize;
 use uuid::Uuid;
 
@@ -33,16 +32,10 @@ pub(crate) async fn list_personas(
     Query(paging): Query<Paging>,
 ) -> Result<axum::Json<PersonaList>, Error> {
     let membership = caller.member_of(&app, id).await?;
-    let records = membership.all(&app, Key::Persona(PersonaId::new(Uuid::nil()))).await?;
-    let personas = records.into_iter().filter_map(|record| match record {
-        Record::Persona(persona) if !persona.deleted && membership.member.holds(Scope::Persona(persona.id)) => {
-            Some(Persona {
-                id: persona.id.uuid(),
-                name: persona.text.name,
-                platform_identity_ids: persona.text.accounts.into_iter().map(AccountId::uuid).collect(),
-            })
-        }
-        _ => None,
+    let personas = membership.personas(&app).await?.into_iter().map(|persona| Persona {
+        id: persona.id.uuid(),
+        name: persona.text.name,
+        platform_identity_ids: persona.text.accounts.into_iter().map(AccountId::uuid).collect(),
     });
     let (data, next_cursor) = paging.cut(personas.collect(), |persona| persona.id)?;
     Ok(axum::Json(PersonaList { data, next_cursor }))

@@ -158,16 +158,17 @@ pub(crate) async fn list_publishers(
     caller: Caller,
     Path(id): Path<OrganisationId>,
 ) -> Result<axum::Json<TeamPublisherList>, Error> {
-    let publishers = caller.member_of(&app, id).await?.organisation.publishers;
+    let membership = caller.member_of(&app, id).await?;
+    let accounts = membership.account_ids(&app).await?;
     let seen = seen(&app, id).await?;
-    let data = publishers.into_iter().map(|publisher| {
+    let data = membership.organisation.publishers.into_iter().map(|publisher| {
         let seen = seen.get(&publisher.id.uuid());
         TeamPublisher {
             id: publisher.id.uuid(),
             name: publisher.name,
             online: seen.is_some_and(|seen| seen.online),
             last_seen_at: seen.map(|seen| seen.at),
-            platform_identity_ids: publisher.accounts.into_iter().map(AccountId::uuid).collect(),
+            platform_identity_ids: publisher.accounts.intersection(&accounts).copied().map(AccountId::uuid).collect(),
         }
     });
     Ok(axum::Json(TeamPublisherList { data: data.collect(), next_cursor: None }))

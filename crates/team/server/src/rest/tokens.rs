@@ -44,6 +44,8 @@ pub(super) struct Grant {
     pub scopes: Vec<ApiScope>,
     person: PersonId,
     mcp_only: bool,
+    /// An app's token that may still turn out to be an agent's.
+    undecided: bool,
 }
 
 /// Looks tokens up by their hash and the current time. Every request asks, so a revocation counts at once on all replicas.
@@ -65,9 +67,10 @@ pub(super) fn grants(database: Database) -> Grants {
 }
 
 async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Option<Grant>, Error> {
-    type Found = (Uuid, Uuid, Uuid, String, Option<i64>, i64);
+    type Found = (Uuid, Uuid, Uuid, String, Option<i64>, i64, bool);
     // only an app's access tokens have an end of their own
-    const SQL: &str = "SELECT t.id, t.organisation_id, t.person_id, t.scopes, t.last_used_at, t.mcp_only FROM api_token t \
+    const SQL: &str = "SELECT t.id, t.organisation_id, t.person_id, t.scopes, t.last_used_at, t.mcp_only, \
+        t.client_id IS NOT NULL AND t.mcp_only = 0 AND NOT t.names_resource FROM api_token t \
         JOIN person ON person.id = t.person_id WHERE t.expires_at > $2 AND person.disabled_at IS NULL \
         AND (t.hash = $1 AND coalesce(t.access_until, t.expires_at) > $2 OR t.previous_hash = $1 AND t.previous_until > $2)";
     let row: Option<Found> = match database {
@@ -80,7 +83,7 @@ async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Optio
             tx.fetch_optional(SQL, &[&hash.as_slice(), &now]).await?
         }
     };
-    let Some((id, organisation, person, scopes, used, mcp_only)) = row else { return Ok(None) };
+    let Some((id, organisation, person, scopes, used, mcp_only, undecided)) = row else { return Ok(None) };
     let organisation = OrganisationId::new(organisation);
     if used.is_none_or(|used| used.saturating_add(USED_MS) <= now) {
         let mut tx = database.write_in(organisation).await?;
@@ -94,7 +97,15 @@ async fn look_up(database: &Database, hash: &[u8; 32], now: i64) -> Result<Optio
         scopes: ApiScope::split(&scopes),
         person: PersonId::new(person),
         mcp_only: mcp_only != 0,
+        undecided,
     }))
+}
+
+/// Gives a consent an agent's limits for good, unless its app asked for the whole server by name (ADR 166).
+pub(super) async fn limit_to_mcp(app: &App, org: OrganisationId, consent: Uuid) -> Result<(), Error> {
+    let sql = "UPDATE api_token SET mcp_only = 1 WHERE id = $1 AND NOT names_resource";
+    app.database.execute_in(org, sql, &[&consent]).await?;
+    Ok(())
 }
 
 fn bearer(headers: &HeaderMap) -> Option<&str> {
@@ -114,6 +125,9 @@ pub(crate) async fn admit_token(app: &App, request: &mut Request) -> Result<Sign
     let hash = token.ok_or(Code::Unauthenticated)?.hash().0;
     let grant = app.rest.grants.ask((hash, app.clock.millis())).await?.ok_or(Code::Unauthenticated)?;
     let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
+    if grant.undecided && route == super::mcp::PATH {
+        limit_to_mcp(app, grant.organisation, grant.id).await?;
+    }
     if grant.mcp_only && route != super::mcp::PATH {
         let sentence =
             "This token is only for /mcp. For the REST API, name scopes, and the server's URL as the resource.";

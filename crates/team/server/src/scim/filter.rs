@@ -88,7 +88,28 @@ impl Parser<'_> {
             self.0 = self.0.get(stream.byte_offset()..)?;
             return Some(value);
         }
-        serde_json::from_str(&self.word().to_ascii_lowercase()).ok()
+        let text = self.unquoted()?;
+        // a number stays text: no attribute is numeric, and an ID such as 1e5 must keep its spelling
+        Some(match text.to_ascii_lowercase().as_str() {
+            "true" => true.into(),
+            "false" => false.into(),
+            "null" => Value::Null,
+            _ => text.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(&text).into(),
+        })
+    }
+
+    /// Entra's guide and authentik leave the quotes out. Such a value runs to the next `and`, `or` or bracket.
+    fn unquoted(&mut self) -> Option<String> {
+        let start = self.0.trim_start();
+        self.word();
+        while !self.is_at_end_of_term() {
+            self.word();
+        }
+        start.strip_suffix(self.0).filter(|text| !text.is_empty()).map(str::to_owned)
+    }
+
+    fn is_at_end_of_term(&self) -> bool {
+        matches!(Parser(self.0).word().to_ascii_lowercase().as_str(), "" | "and" | "or")
     }
 
     fn term(&mut self, depth: usize) -> Option<Filter> {
@@ -99,7 +120,7 @@ impl Parser<'_> {
             return Some(if negated { Filter::Not(Box::new(inner)) } else { inner });
         }
         let path = self.path(depth).filter(|_| !negated)?;
-        if path.filter.is_some() && path.sub.is_none() || self.keyword("pr") {
+        if path.filter.is_some() && path.sub.is_none() && self.is_at_end_of_term() || self.keyword("pr") {
             return Some(Filter::Present(path));
         }
         let word = self.word().to_ascii_lowercase();

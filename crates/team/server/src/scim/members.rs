@@ -1,10 +1,10 @@
-//! What the directory means for memberships and roles.
+//! What the directory means for memberships, roles and personas.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use domain::id::{OrganisationId, PersonId};
 use domain::sso::Provision;
-use domain::team::{Member, Role};
+use domain::team::{Member, Personas, Role};
 use domain::{Key, Record};
 use uuid::Uuid;
 
@@ -21,7 +21,7 @@ use crate::sso::{Identity, lesser, member_record, provision};
 const PASSES_MAX: usize = 3;
 
 /// What the directory says about somebody who signs in.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(crate) struct Listed {
     pub id: Uuid,
     /// `None` while they are deactivated.
@@ -29,11 +29,13 @@ pub(crate) struct Listed {
     /// More than an unverified address says that this is them.
     pub proven: bool,
     pub group_role: Option<Role>,
+    pub group_personas: Option<Personas>,
     pub default_role: Role,
 }
 
 struct GroupRoles {
     by_user: HashMap<Uuid, Role>,
+    personas: HashMap<Uuid, Personas>,
     default: Role,
 }
 
@@ -49,6 +51,15 @@ impl GroupRoles {
                 }
             }
         }
+        let mut personas = HashMap::new();
+        for mapping in roles.personas {
+            for group in store.select(Kind::Group, Select::Identifier(&mapping.value)).await? {
+                for user in group.members() {
+                    let given = personas.entry(user).or_insert(Personas::NONE);
+                    *given = given.union(&mapping.personas);
+                }
+            }
+        }
         let custom =
             app.ledger.organisation(store.org).await.map_err(|fault| crate::organisations::refused(&fault))?.roles;
         for role in by_user.values_mut() {
@@ -56,7 +67,7 @@ impl GroupRoles {
                 *role = Role::Viewer;
             }
         }
-        Ok(Some(Self { by_user, default: roles.default }))
+        Ok(Some(Self { by_user, personas, default: roles.default }))
     }
 
     /// A role that no group gave stays, so turning provisioning on demotes nobody.
@@ -65,6 +76,17 @@ impl GroupRoles {
         let role = self.by_user.get(&user.id).copied().unwrap_or(fallback);
         if link.proven { role } else { lesser(role, current).unwrap_or(current) }
     }
+
+    /// `None` if no group has or had a say. An unproven link only takes personas away.
+    fn personas(&self, user: &Resource, link: Link, current: &Personas) -> Option<Personas> {
+        let given = self.personas.get(&user.id).cloned().or(user.personas_mapped.then_some(Personas::NONE))?;
+        Some(if link.proven { given } else { given.intersection(current) })
+    }
+}
+
+pub(crate) async fn maps_personas(app: &App, org: OrganisationId) -> Result<bool, Error> {
+    let (roles, token) = Store::read(app, org).await?.settings().await?;
+    Ok(token.is_some() && !roles.personas.is_empty())
 }
 
 /// `person` is the identity's account, if it has one.
@@ -93,11 +115,12 @@ pub(crate) async fn listed(
         active_since,
         proven,
         group_role: roles.by_user.get(&id).copied(),
+        group_personas: roles.personas.get(&id).cloned(),
         default_role: roles.default,
     }))
 }
 
-/// Links one user, or all, to members and gives them their groups' roles. It is safe to repeat.
+/// Links one user, or all, to members and gives them their groups' roles and personas. It is safe to repeat.
 pub(crate) async fn reconcile(app: &App, org: OrganisationId, only: Option<Uuid>) -> Result<(), Error> {
     for _ in 0..PASSES_MAX {
         if !Box::pin(pass(app, org, only)).await? {
@@ -125,7 +148,7 @@ async fn pass(app: &App, org: OrganisationId, only: Option<Uuid>) -> Result<bool
             members.insert(member.person, member);
         }
     }
-    let (mut changed, mut decided) = (false, std::collections::HashSet::new());
+    let (mut changed, mut decided, mut granted) = (false, HashSet::new(), HashSet::new());
     for (link, user) in linked {
         let Some(member) = members.get(&link.person) else { continue };
         let (role, mapped) = (roles.role(&user, link, member.role), roles.by_user.contains_key(&user.id));
@@ -135,9 +158,20 @@ async fn pass(app: &App, org: OrganisationId, only: Option<Uuid>) -> Result<bool
             provision(app, org, link.person, Provision::SetRole { role }).await?;
             changed = true;
         }
-        if (Some(link), mapped) != (user.link, user.role_mapped) {
-            let sql = "UPDATE scim_resource SET person_id = $1, proven = $2, role_mapped = $3 WHERE id = $4";
-            app.database.execute_in(org, sql, &[&link.person.uuid(), &link.proven, &mapped, &user.id]).await?;
+        if let Some(personas) = roles.personas(&user, link, &member.personas)
+            && granted.insert(link.person)
+            && personas != member.personas
+            && member.role != Role::Owner
+        {
+            provision(app, org, link.person, Provision::SetPersonas { personas }).await?;
+            changed = true;
+        }
+        let has_personas = roles.personas.contains_key(&user.id);
+        if (Some(link), mapped, has_personas) != (user.link, user.role_mapped, user.personas_mapped) {
+            let sql = "UPDATE scim_resource SET person_id = $1, proven = $2, role_mapped = $3, personas_mapped = $4 \
+                       WHERE id = $5";
+            let person = link.person.uuid();
+            app.database.execute_in(org, sql, &[&person, &link.proven, &mapped, &has_personas, &user.id]).await?;
             changed = true;
         }
     }

@@ -4,6 +4,7 @@
 
 mod discovery;
 mod filter;
+mod former;
 mod matching;
 mod members;
 mod patch;
@@ -20,7 +21,8 @@ use http::{HeaderMap, header};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-pub(crate) use members::{Listed, listed, reconcile};
+pub(crate) use former::deprovisioned_at;
+pub(crate) use members::{Listed, listed, maps_personas, reconcile};
 
 use crate::app::App;
 use crate::database::Tenant;

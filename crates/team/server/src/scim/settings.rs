@@ -1,9 +1,9 @@
-//! Owners manage the SCIM token and the roles of groups.
+//! Owners manage the SCIM token and the roles and personas of groups.
 
 use axum::extract::State;
 use domain::admin::Action;
 use domain::id::OrganisationId;
-use domain::sso::{RoleMapping, checked_mappings, is_assignable};
+use domain::sso::{PersonaMapping, RoleMapping, checked_mappings, checked_persona_mappings, is_assignable};
 use domain::team::Role;
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ use crate::organisations::refused;
 use crate::policy::Signed;
 use crate::random::{self, Token};
 use crate::sessions::token::Shown;
-use crate::sso::{owner, record, time};
+use crate::sso::{check_personas, owner, record, time};
 use crate::{factor, plans};
 
 /// What the audit log calls a denied request for these routes.
@@ -35,6 +35,8 @@ pub(crate) struct ScimSettings {
     default_role: Role,
     #[schema(value_type = Vec<Object>)]
     role_mappings: Vec<RoleMapping>,
+    #[schema(value_type = Vec<Object>)]
+    persona_mappings: Vec<PersonaMapping>,
     users: Vec<ScimUser>,
     /// The groups' names.
     groups: Vec<String>,
@@ -58,6 +60,9 @@ pub(crate) struct ScimRolesRequest {
     /// Objects with a `value`, which is a group's name or external ID, and a `role`. The first match wins.
     #[schema(value_type = Option<Vec<Object>>)]
     role_mappings: Option<Vec<RoleMapping>>,
+    /// Objects with such a `value`, and `personas`: `"all"` or `{"only": [id]}`. Every match counts.
+    #[schema(value_type = Option<Vec<Object>>)]
+    persona_mappings: Option<Vec<PersonaMapping>>,
 }
 
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -91,12 +96,13 @@ pub(crate) async fn read_scim(
         token_created_at: since.map(time),
         default_role: roles.default,
         role_mappings: roles.mappings,
+        persona_mappings: roles.personas,
         users: users.collect(),
         groups: groups.iter().map(|group| group.name().to_owned()).collect(),
     }))
 }
 
-/// Maps groups to roles, and applies that to members at once. For owners; asks for the second factor.
+/// Maps groups to roles and personas, and applies that to members at once. For owners; asks for the second factor.
 #[utoipa::path(patch, path = "/organizations/{id}/scim", tag = "single sign-on", params(("id" = Uuid, Path)),
     request_body = ScimRolesRequest, responses(
     (status = 200, body = ScimSettings),
@@ -121,12 +127,18 @@ pub(crate) async fn change_scim(
     if mappings.iter().flatten().any(|mapping| is_wrong(mapping.role)) {
         return Err(wrong("role_mappings"));
     }
+    let personas = request.persona_mappings.as_deref().map(checked_persona_mappings).transpose();
+    let personas = personas.map_err(|bad| Error::field(bad.field(), bad.to_string()))?;
+    check_personas(&app, org, personas.as_deref().unwrap_or_default()).await?;
     factor::fresh(&app, &signed).await?;
 
     let mut store = Store::lock(&app, org).await?;
     let (old, _) = store.settings().await?;
-    let roles =
-        Roles { default: request.default_role.unwrap_or(old.default), mappings: mappings.unwrap_or(old.mappings) };
+    let roles = Roles {
+        default: request.default_role.unwrap_or(old.default),
+        mappings: mappings.unwrap_or(old.mappings),
+        personas: personas.unwrap_or(old.personas),
+    };
     let roles = serde_json::to_string(&roles).map_err(|error| Error::internal("SCIM roles", &error))?;
     store.tx.execute("UPDATE scim_directory SET roles = $1 WHERE organisation_id = $2", &[&roles, &org.uuid()]).await?;
     record(&mut store.tx, &app, org, signed.person, Action::ScimRolesChanged, "").await?;

@@ -1,7 +1,7 @@
 //! Users and groups, as the database has them.
 
 use domain::id::{OrganisationId, PersonId};
-use domain::sso::RoleMapping;
+use domain::sso::{PersonaMapping, RoleMapping};
 use domain::team::Role;
 use ledger::Keyring;
 use serde::{Deserialize, Serialize};
@@ -25,11 +25,12 @@ const BYTES_MAX: i64 = 8 * 1024 * 1024;
 pub(super) struct Roles {
     pub default: Role,
     pub mappings: Vec<RoleMapping>,
+    pub personas: Vec<PersonaMapping>,
 }
 
 impl Default for Roles {
     fn default() -> Self {
-        Self { default: Role::Creator, mappings: Vec::new() }
+        Self { default: Role::Creator, mappings: Vec::new(), personas: Vec::new() }
     }
 }
 
@@ -53,6 +54,8 @@ pub(super) struct Resource {
     pub link: Option<Link>,
     /// The member's role came from a group.
     pub role_mapped: bool,
+    /// The member's personas came from a group.
+    pub personas_mapped: bool,
 }
 
 impl Resource {
@@ -90,8 +93,9 @@ struct Row {
     person_id: Option<Uuid>,
     proven: bool,
     role_mapped: bool,
+    personas_mapped: bool,
 }
-crate::columns!(Row: id, body, created_at, updated_at, active_since, person_id, proven, role_mapped);
+crate::columns!(Row: id, body, created_at, updated_at, active_since, person_id, proven, role_mapped, personas_mapped);
 
 #[derive(Clone, Copy)]
 pub(super) enum Select<'a> {
@@ -159,11 +163,13 @@ impl Store {
                     .await
             }
         }?;
-        let resource = |Row { id, body, created_at, updated_at, active_since, person_id, proven, role_mapped }| {
+        let resource = |row: Row| {
+            let Row { id, body, created_at, updated_at, active_since, person_id, proven, role_mapped, personas_mapped } =
+                row;
             let body = SCIM_BODY.decrypt(&self.keyring, id, &body)?;
             let fields = serde_json::from_str(&body).map_err(|error| Error::internal("SCIM resource", &error))?;
             let link = person_id.map(|person| Link { person: PersonId::new(person), proven });
-            Ok(Resource { id, kind, fields, created_at, updated_at, active_since, link, role_mapped })
+            Ok(Resource { id, kind, fields, created_at, updated_at, active_since, link, role_mapped, personas_mapped })
         };
         rows.into_iter().map(resource).collect()
     }

@@ -7,7 +7,7 @@ use uuid::Uuid;
 use super::matching::Candidates;
 use super::schema::{self, Fields, Kind};
 use super::store::{Resource, Select, Store};
-use super::{invalid, members, patch};
+use super::{former, invalid, members, patch};
 use crate::app::App;
 use crate::error::Error;
 
@@ -37,6 +37,7 @@ async fn prepare(
             active_since: Some(now),
             link: None,
             role_mapped: false,
+            personas_mapped: false,
         },
         Write::Replace | Write::Patch => store.get(kind, id).await?,
     };
@@ -97,9 +98,12 @@ pub(super) async fn save(
         }
     }
     let mut store = Store::lock(app, org).await?;
-    let (_, mut new) = prepare(&mut store, kind, id, write, body, app.clock.millis()).await?;
+    let (old, mut new) = prepare(&mut store, kind, id, write, body, app.clock.millis()).await?;
     new.link = link.or(new.link);
     store.save(&new).await?;
+    if new.active_since.is_none() {
+        former::remember(app, &mut store, &old, &new).await?;
+    }
     // once more: a sign-in, an invitation or another request may have let them in since
     let ends = new.active_since.is_none() && new.link.is_some() && !has_other_user(&mut store, &new).await?;
     store.tx.commit().await?;

@@ -38,6 +38,8 @@ pub(super) struct Facts {
     pub invitations: Vec<Invitation>,
     /// Its user in the organisation's SCIM directory.
     pub listed: Option<Listed>,
+    /// Somebody whom no mapping matches joins without a persona.
+    pub limits_personas: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -104,7 +106,7 @@ pub(super) fn decide<'a>(
     if facts.active == Some(true) {
         return Ok(Decision::Member);
     }
-    if facts.listed.is_some_and(|listed| listed.active_since.is_none()) {
+    if facts.listed.as_ref().is_some_and(|listed| listed.active_since.is_none()) {
         return Err(t.sso.deactivated().to_owned());
     }
     if let Some(why) = identity.unread.as_ref().filter(|_| identity.email.is_none() || identity.name == UNNAMED) {
@@ -120,7 +122,7 @@ pub(super) fn decide<'a>(
 
     let was_member = facts.active == Some(false);
     // being provisioned counts like an invitation, so it must be newer than a removal
-    let provisioned = facts.listed.filter(|listed| listed.proven && listed.active_since > facts.removed_at);
+    let provisioned = facts.listed.as_ref().filter(|listed| listed.proven && listed.active_since > facts.removed_at);
     let uninvited = match (was_member || facts.removed_at.is_some(), facts.ambiguous) {
         _ if let Some(listed) = provisioned => match listed.group_role {
             Some(role) => Ok(role),
@@ -132,11 +134,13 @@ pub(super) fn decide<'a>(
         (_, true) => Err(t.sso.ambiguous().to_owned()),
         _ => mapped_role(settings, identity),
     };
+    let unmapped = if facts.limits_personas { Personas::NONE } else { Personas::All };
+    let personas = super::personas::mapped(settings, identity, facts.listed.as_ref()).unwrap_or(unmapped);
     let valid = || facts.invitations.iter().filter(|one| facts.removed_at.is_none_or(|removed| one.at > removed));
     let Some(invitation) = identity.addresses().find_map(|address| valid().find(|one| one.email == address)) else {
         let may_have_link = identity.addresses().next().is_none() && valid().any(|one| one.anyone_with_link);
         return match uninvited {
-            Ok(role) => Ok(Decision::Join(role, Personas::All)),
+            Ok(role) => Ok(Decision::Join(role, personas)),
             Err(_) if was_member => Ok(Decision::Outside(t.sso.removed())),
             Err(_) if may_have_link => Ok(Decision::Outside(t.sso.open_invitation())),
             Err(why) => Err(why),
@@ -145,15 +149,21 @@ pub(super) fn decide<'a>(
 
     let proven = identity.verified_email() == Some(invitation.email.as_str());
     // anybody could claim an unverified address, so its invitation only narrows what they would get without it
+    let personas = match &uninvited {
+        Ok(role) if role.may_manage_personas() => invitation.personas.clone(),
+        _ => personas.intersection(&invitation.personas),
+    };
     let narrowed = uninvited.ok().and_then(|role| lesser(role, invitation.role));
     // a provider's word alone never makes an owner
-    if (proven || narrowed == Some(invitation.role)) && invitation.role != Role::Owner {
+    if (proven || narrowed == Some(invitation.role) && personas == invitation.personas)
+        && invitation.role != Role::Owner
+    {
         return Ok(Decision::Accept(invitation));
     }
     match (&identity.unread, narrowed) {
         _ if proven || invitation.anyone_with_link => Ok(Decision::Outside(t.sso.open_invitation())),
         (Some(why), _) => Err(t.sso.invitation_unchecked(why)),
-        (None, Some(role)) => Ok(Decision::Join(role, invitation.personas.clone())),
+        (None, Some(role)) => Ok(Decision::Join(role, personas)),
         (None, None) if was_member => Ok(Decision::Outside(t.sso.ask_for_link())),
         (None, None) => Err(t.sso.ask_for_link().to_owned()),
     }

@@ -164,7 +164,13 @@ async fn members(app: &App, org: OrganisationId) -> Result<Vec<(Traces, Option<i
     Ok(records.into_iter().filter_map(member).collect())
 }
 
-async fn erased_at(tx: &mut Tx, app: &App, org: OrganisationId, trace: &str) -> Result<Option<i64>, sqlx::Error> {
+/// When [`remember_former`] last stored this trace.
+pub(crate) async fn erased_at(
+    tx: &mut Tx,
+    app: &App,
+    org: OrganisationId,
+    trace: &str,
+) -> Result<Option<i64>, sqlx::Error> {
     let mut latest = None;
     for hash in app.keys.macs(Use::FormerMember, &[org.uuid().as_bytes(), trace.as_bytes()]) {
         let sql = "SELECT erased_at FROM sso_former WHERE organisation_id = $1 AND hash = $2";
@@ -265,10 +271,21 @@ pub(crate) async fn remember_erased(
         kept.extend(own.all().map(|trace| (org, trace.clone())));
     }
     for (org, trace) in kept {
-        let hash = app.keys.mac(Use::FormerMember, &[org.as_bytes(), trace.as_bytes()]);
-        let sql = "INSERT INTO sso_former (organisation_id, hash, erased_at) VALUES ($1, $2, $3) \
-                   ON CONFLICT (organisation_id, hash) DO UPDATE SET erased_at = $3";
-        tx.execute(sql, &[&org, &hash.as_slice(), &app.clock.millis()]).await?;
+        remember_former(tx, app, OrganisationId::new(org), &trace).await?;
     }
+    Ok(())
+}
+
+/// Stores a keyed hash of an address or an ID whose owner may no longer join uninvited.
+pub(crate) async fn remember_former(
+    tx: &mut Tx,
+    app: &App,
+    org: OrganisationId,
+    trace: &str,
+) -> Result<(), sqlx::Error> {
+    let hash = app.keys.mac(Use::FormerMember, &[org.uuid().as_bytes(), trace.as_bytes()]);
+    let sql = "INSERT INTO sso_former (organisation_id, hash, erased_at) VALUES ($1, $2, $3) \
+               ON CONFLICT (organisation_id, hash) DO UPDATE SET erased_at = $3";
+    tx.execute(sql, &[&org.uuid(), &hash.as_slice(), &app.clock.millis()]).await?;
     Ok(())
 }

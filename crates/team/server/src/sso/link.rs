@@ -177,5 +177,6 @@ pub(crate) async fn confirm_link(State(app): State<App>, Form(form): Form<SsoLin
     tx.execute(sql, &[&session.uuid(), &provider.id]).await?;
     tx.commit().await?;
     Box::pin(super::roles::follow(&app, &provider, &identity, person)).await?;
+    Box::pin(super::personas::follow(&app, &provider, &identity, person)).await?;
     Ok(pages::linked().into_response())
 }

@@ -12,7 +12,7 @@ use wire::push::{Answer, Envelope, Push};
 use super::admission::{self, Decision, Facts, Invitation};
 use super::claims::Identity;
 use super::stored::Provider;
-use super::{domains, identities, record, roles};
+use super::{domains, identities, personas, record, roles};
 use crate::app::App;
 use crate::database::Tx;
 use crate::error::{Code, Error};
@@ -82,6 +82,10 @@ pub(super) async fn enter(app: &App, provider: &Provider, identity: &Identity) -
         identities::compare(app, provider, identity, &mut facts).await?;
         facts.invitations = invitations(app, org).await?;
         facts.listed = crate::scim::listed(app, org, identity, known.as_ref().map(|(person, _)| *person)).await?;
+        if !facts.listed.as_ref().is_some_and(|listed| listed.proven) {
+            facts.removed_at = facts.removed_at.max(crate::scim::deprovisioned_at(app, org, identity).await?);
+        }
+        facts.limits_personas = Box::pin(personas::are_limited(app, org)).await?;
     }
     let decision = admission::decide(&provider.settings, identity, &facts).map_err(|reason| {
         tracing::warn!(provider = %provider.id, reason, "a sign-in through an identity provider was refused");
@@ -102,7 +106,10 @@ pub(super) async fn enter(app: &App, provider: &Provider, identity: &Identity) -
     let admitted = |role, personas| Admitted { person, name: account.name.clone(), role, personas };
     match decision {
         Decision::Outside(notice) => return Ok(Account { notice: Some(notice), ..account }),
-        Decision::Member => return Box::pin(roles::follow(app, provider, identity, person)).await.map(|()| account),
+        Decision::Member => {
+            Box::pin(roles::follow(app, provider, identity, person)).await?;
+            return Box::pin(personas::follow(app, provider, identity, person)).await.map(|()| account);
+        }
         Decision::Join(role, _) if facts.active.is_some() => {
             let mut tx = app.database.write().await?;
             crate::rest::revoke_tokens(&mut tx, person, Some(org)).await?;
@@ -116,6 +123,7 @@ pub(super) async fn enter(app: &App, provider: &Provider, identity: &Identity) -
     if let Some(listed) = facts.listed {
         Box::pin(crate::scim::reconcile(app, org, Some(listed.id))).await?;
     }
+    Box::pin(personas::follow(app, provider, identity, person)).await?;
     Ok(account)
 }
 

@@ -14,6 +14,7 @@ pub(crate) mod login;
 mod members;
 mod owners;
 mod pages;
+mod personas;
 mod policy;
 mod providers;
 mod report;
@@ -37,9 +38,10 @@ pub(crate) use admission::lesser;
 pub(crate) use claims::Identity;
 pub use guard::confined_to;
 pub(crate) use guard::{carry_to_code, carry_to_session, confined, guard};
-pub(crate) use identities::{address_removed_since, invitable_addresses, remember_erased};
+pub(crate) use identities::{address_removed_since, erased_at, invitable_addresses, remember_erased, remember_former};
 pub(crate) use members::{Account, rename};
 pub(crate) use owners::{may_erase_owner, push};
+pub(crate) use personas::check_personas;
 pub(crate) use requirements::admitted;
 pub use requirements::{admit, must_use};
 pub(crate) use roles::{member_record, provision};
@@ -58,8 +60,13 @@ use crate::policy::Policy;
 use crate::router::Row;
 use crate::witness;
 
-pub const MIGRATIONS: &[Migration] =
-    &[migration!(11_001, "single_sign_on"), migration!(15_001, "sso_admission"), migration!(20_004, "identity")];
+pub const MIGRATIONS: &[Migration] = &[
+    migration!(11_001, "single_sign_on"),
+    migration!(15_001, "sso_admission"),
+    migration!(20_004, "identity"),
+    migration!(21_001, "persona_mappings"),
+    migration!(21_002, "agent_tokens"),
+];
 
 /// How long another replica may take to notice a change of what an organisation requires.
 const POLICY_CACHED: Duration = Duration::from_secs(3);

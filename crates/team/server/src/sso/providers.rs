@@ -3,7 +3,7 @@
 use axum::extract::State;
 use domain::admin::Action;
 use domain::id::OrganisationId;
-use domain::sso::{Preset, ProviderSettings, RoleMapping, TestReport};
+use domain::sso::{PersonaMapping, Preset, ProviderSettings, RoleMapping, TestReport};
 use domain::team::Role;
 use http::StatusCode;
 use secrecy::{ExposeSecret, SecretString};
@@ -53,13 +53,16 @@ pub struct IdentityProviderRequest {
     #[serde(default = "creator")]
     #[schema(value_type = Option<String>)]
     default_role: Option<Role>,
-    /// The claim that `role_mappings` look at. Default: the preset's.
+    /// The claim that the mappings look at. Default: the preset's.
     #[serde(default)]
     role_claim: String,
     /// Objects with a `value` and a `role`. The first match wins.
     #[serde(default)]
     #[schema(value_type = Vec<Object>)]
     role_mappings: Vec<RoleMapping>,
+    /// Objects with a `value` and `personas`: `"all"` or `{"only": [id]}`. Leave it out of a `PUT` to keep them.
+    #[schema(value_type = Option<Vec<Object>>)]
+    persona_mappings: Option<Vec<PersonaMapping>>,
     /// Audiences that an ID token may name besides the client ID. Leave it out of a `PUT` to keep them.
     trusted_audiences: Option<Vec<String>>,
 }
@@ -84,6 +87,8 @@ pub struct IdentityProvider {
     role_claim: String,
     #[schema(value_type = Vec<Object>)]
     role_mappings: Vec<RoleMapping>,
+    #[schema(value_type = Vec<Object>)]
+    persona_mappings: Vec<PersonaMapping>,
     /// Register this at the provider.
     redirect_uri: String,
     /// When an owner last signed in with it successfully.
@@ -115,6 +120,7 @@ fn view(app: &App, provider: Provider) -> IdentityProvider {
         default_role: settings.default_role,
         role_claim: settings.role_claim,
         role_mappings: settings.role_mappings,
+        persona_mappings: settings.persona_mappings.unwrap_or_default(),
         redirect_uri: redirect_uri(app, provider.org),
         tested_at: provider.tested_at.map(time),
         trusted_audiences: settings.trusted_audiences,
@@ -139,6 +145,8 @@ async fn checked(
         default_role: request.default_role,
         role_claim: request.role_claim,
         role_mappings: request.role_mappings,
+        // an older replica can't read settings with this field
+        persona_mappings: request.persona_mappings.filter(|all| !all.is_empty()),
         trusted_audiences: request.trusted_audiences.unwrap_or_default(),
     };
     let settings = settings.checked().map_err(|bad| Error::field(bad.field(), bad.to_string()))?;
@@ -153,6 +161,7 @@ async fn checked(
     if settings.role_mappings.iter().any(|mapping| unknown(mapping.role)) {
         return Err(Error::field("role_mappings", "A role mapping names a role that the organisation doesn't have."));
     }
+    super::check_personas(app, org, settings.persona_mappings.as_deref().unwrap_or_default()).await?;
     let Some(secret) = request.client_secret else { return Ok((settings, None)) };
     let secret = secret.expose_secret().trim();
     if secret.is_empty() || secret.len() > SECRET_MAX {
@@ -271,6 +280,7 @@ pub(crate) async fn change_identity_provider(
 ) -> Result<axum::Json<IdentityProvider>, Error> {
     owner(&app, org, signed.person, DENIED).await?;
     let keeps_audiences = request.trusted_audiences.is_none();
+    let keeps_personas = request.persona_mappings.is_none();
     let (mut settings, secret) = checked(&app, org, id, request).await?;
     factor::fresh(&app, &signed).await?;
 
@@ -280,6 +290,9 @@ pub(crate) async fn change_identity_provider(
     // otherwise the stored secret could be read by pointing the provider at one's own server
     if !same_site && secret.is_none() {
         return Err(Error::field("client_secret", "Enter the client secret again when you change the issuer URL."));
+    }
+    if keeps_personas {
+        settings.persona_mappings = old.settings.persona_mappings;
     }
     if keeps_audiences && same_site {
         settings.trusted_audiences = old.settings.trusted_audiences;

@@ -109,7 +109,7 @@ impl<'a> Source<'a> {
             RoleScope::Never => None,
             // without it, AD FS leaves the name and the address out of the ID token too
             _ if metadata.offers("allatclaims") => Some("allatclaims"),
-            RoleScope::IfMapped if settings.role_mappings.is_empty() => None,
+            RoleScope::IfMapped if !settings.needs_groups() => None,
             // Okta and Authelia send groups only for this scope, and others reject scopes that they don't know
             _ => (settings.role_claim == "groups" && metadata.offers("groups")).then_some("groups"),
         };
@@ -155,7 +155,7 @@ impl<'a> Source<'a> {
 
         let lacks = |claim: &str| claims::find(&verified.claims, claim).is_none_or(oidc::is_blank);
         let lacks_address = matches!(self, Self::Organisation(_)) && (lacks("email") || lacks("email_verified"));
-        let lacks_roles = !settings.role_mappings.is_empty() && lacks(&settings.role_claim);
+        let lacks_roles = settings.needs_groups() && lacks(&settings.role_claim);
         if every_claim || lacks("name") || lacks_address || lacks_roles {
             let added = oidc::add_user_info(egress, &metadata, &registration, &tokens, &mut verified).await;
             verified.unread = added.err().map(|problem| problem.sentence(current().language).to_owned());

@@ -45,6 +45,7 @@ pub fn account() -> Account {
         removed: false,
         sample: false,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     }
 }
 

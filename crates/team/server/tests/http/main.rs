@@ -53,5 +53,6 @@ mod sso;
 mod sso_presets;
 mod surface;
 mod unknown_people;
+mod upgrade;
 mod verify;
 mod white_label;

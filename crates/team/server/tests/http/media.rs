@@ -295,6 +295,7 @@ both!(who_only_reads_sends_nothing_but_what_the_organisation_waits_for, |store| 
         deleted: false,
         made_from: None,
         created_at: jiff::Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     };
     let (_, reply) = crate::organisations::push(&stage, &ada, 1, 1, &[domain::Mutation::AddMedia { media }]).await;
     assert_eq!(reply["results"][0]["s"], "applied", "{reply}");

@@ -1,5 +1,7 @@
 //! Export, erasure and retention.
 
+mod text;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 

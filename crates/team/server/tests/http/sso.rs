@@ -3,6 +3,7 @@
 mod company;
 mod membership;
 mod model;
+mod personas;
 mod profiles;
 mod providers;
 mod provisioning;

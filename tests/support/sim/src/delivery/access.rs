@@ -26,6 +26,8 @@ impl World {
     pub fn demote(&mut self, who: usize, item: usize) -> Result<()> {
         let body = |role| json!({ "person": person(office::BEN), "role": role, "personas": "all" });
         self.command(ADA, "change_member", "ben is a viewer", body("viewer"))?;
+        // a publisher that loses its rights takes the only login with it
+        self.account_removed |= self.seen.contains_key("entrust_account");
         self.sync(ADA)?;
         self.wait(who, item)?;
         self.command(ADA, "change_member", "ben is an administrator", body("administrator")).map(drop)

@@ -3,7 +3,7 @@
 use domain::text::tid::tid;
 use serde_json::{Value, json};
 
-use super::site::{Content, Origin, SHOP, Site, Status, list, text};
+use super::site::{Content, Kind, Origin, SHOP, Site, Status, list, text};
 use super::time::{NEVER, timestamp};
 use super::traffic::Request;
 
@@ -54,6 +54,16 @@ impl Site {
 
     pub fn bluesky_link(&self, status: usize) -> String {
         format!("https://bsky.app/profile/{DID}/post/{}", self.key_of(status))
+    }
+
+    /// A known limit: a request that is still on its way when its twin's post is deleted finds the key free again.
+    pub fn has_revived(&self, late: &Status, deleted: &Status) -> bool {
+        self.kind == Kind::Bluesky
+            && self.key_of(late.id) == self.key_of(deleted.id)
+            && late
+                .first()
+                .origin
+                .is_some_and(|origin| (origin.sent_at..origin.arrived_at).contains(&deleted.deleted_at))
     }
 
     fn key_of(&self, status: usize) -> &str {

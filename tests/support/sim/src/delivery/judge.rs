@@ -112,7 +112,9 @@ impl World {
                 let was_asked_for = asked.any(|at| *at < earlier.arrived_at || first.deleted_at <= second.first().at);
                 // nobody knew of it when the second was sent
                 let was_hidden = earlier.has_waited && earlier.is_late;
-                let was_unavoidable = was_hidden && !self.could_take_back(item, first.first(), earlier);
+                let was_unavoidable = (was_hidden && !self.could_take_back(item, first.first(), earlier))
+                    || self.site.has_revived(first, second)
+                    || self.site.has_revived(second, first);
                 let (one, other) = (clock(first.first().at), clock(second.first().at));
                 ensure!(was_asked_for || was_unavoidable, "m{number}p{part} went out twice, at {one} and {other}");
             }

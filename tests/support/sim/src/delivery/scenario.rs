@@ -67,7 +67,7 @@ const ANY_TIME: &[(usize, Action)] = &[
     (1, World::change_account),
 ];
 const IN_TEAMS: &[(usize, Action)] = &[(3, World::sync_now), (3, World::assign_publisher), (2, World::demote)];
-const WITH_APPROVAL: &[(usize, Action)] = &[(8, World::approve), (4, World::object), (3, World::delete_chain)];
+const WITH_APPROVAL: &[(usize, Action)] = &[(8, World::approve), (12, World::object), (3, World::delete_chain)];
 const ON_POSTS: &[(usize, Action)] = &[
     (2, World::undo),
     (2, World::delete),
@@ -305,7 +305,7 @@ impl World {
             self.step_by_or_until_due(5 * MINUTE)?;
         }
         // late posts keep five minutes apart, and retries back off
-        for by in [6, 6, 6, 6, 31, 6, 61, 6].map(|minutes| minutes * MINUTE) {
+        for by in [6, 6, 6, 6, 31, 6, 61, 6, 6, 6, 6, 6].map(|minutes| minutes * MINUTE) {
             if self.open_items()?.is_empty() {
                 break;
             }

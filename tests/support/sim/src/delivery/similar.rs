@@ -35,9 +35,9 @@ impl World {
         }
         self.step(MINUTE)?;
         self.wait_until_asked(ADA, 0)?;
+        self.step(SECOND)?;
         // another answer in its conversation stops a reply
         if self.site.kind == Kind::Mastodon && self.items[0].is_post() {
-            self.step(SECOND)?;
             ensure!(self.copies(0, 0).count() == 1, "a similar post stopped the repeat under its key");
         } else if self.random.percent(60) {
             self.sync_now(who, 0)?;

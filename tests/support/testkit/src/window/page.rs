@@ -51,6 +51,21 @@ impl Window {
         self.press(&[key::ENTER]);
     }
 
+    /// Chooses a persona, or "All personas", in the sidebar.
+    pub fn switch_persona(&self, name: &str) {
+        self.find("//*[@id='persona-switcher']").click();
+        self.find(&format!("//*[@id='finder-list']//*[@role='option'][.//bdi[.='{name}']]")).click();
+        self.find(&format!("//*[@id='persona-switcher'][bdi[.='{name}']]"));
+    }
+
+    /// Turns a filter on or off. `path` names its submenu, if it has one, and then the filter.
+    pub fn filter(&self, path: &[&str]) {
+        self.find("//*[@id='filter']").click();
+        for item in path {
+            self.find(&format!("//*[starts-with(@role, 'menuitem')][contains(., '{item}')]")).click();
+        }
+    }
+
     /// Closes the open dialog, if there is one, and discards its edits.
     pub fn discard(&self) {
         self.press(&[key::ESCAPE]);

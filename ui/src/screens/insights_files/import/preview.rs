@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use contract::accounts::ListAccounts;
 use contract::import::DateOrder;
 use contract::metrics_import::{ColumnChoice, ImportMetrics, MetricField, MetricTable, MetricsImported, ReadingNote};
 use yew::prelude::*;
 
-use crate::backend::use_query;
 use crate::components::{Field, Notice, NoticeTone, Segmented, Select, Switch, ZonePicker};
 use crate::frame::context::use_frame;
+use crate::frame::persona::use_accounts;
 use crate::i18n::MetricsImportTexts;
 
 #[derive(Properties, PartialEq)]
@@ -23,7 +22,7 @@ pub struct PreviewProps {
 pub fn Preview(props: &PreviewProps) -> Html {
     let (texts, clock, _) = use_frame();
     let (t, preview) = (&texts.metrics_import, &props.preview);
-    let accounts = use_query(ListAccounts {});
+    let accounts = use_accounts();
     let change = |set: fn(&mut ImportMetrics, AttrValue)| {
         let request = props.request.clone();
         props.onchange.reform(move |value: AttrValue| {

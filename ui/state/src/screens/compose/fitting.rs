@@ -161,6 +161,7 @@ mod tests {
             deleted: false,
             made_from: None,
             created_at: Timestamp::UNIX_EPOCH,
+            owners: Default::default(),
         }
     }
 

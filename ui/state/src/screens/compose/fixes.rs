@@ -255,6 +255,7 @@ mod tests {
             deleted: false,
             made_from: None,
             created_at: Timestamp::UNIX_EPOCH,
+            owners: Default::default(),
         };
         (0..count).map(loaf).map(|media| (media.id, media)).collect()
     }

@@ -49,5 +49,6 @@ fn of(number: u128, network: Network, host: &str, limits: Limits) -> Account {
         removed: false,
         sample: false,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     }
 }

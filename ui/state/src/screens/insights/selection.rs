@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 
 use contract::analytics::{Compare, Filter, GetInsights, Sort};
+use domain::id::PersonaId;
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use yew::prelude::*;
@@ -77,16 +78,19 @@ impl Selection {
 }
 
 thread_local! {
-    static KEPT: RefCell<HashMap<AttrValue, Selection>> = RefCell::default();
+    static KEPT: RefCell<HashMap<AttrValue, (Option<PersonaId>, Selection)>> = RefCell::default();
 }
 
-/// The workspace's selection, and how to change it.
+/// The workspace's selection, and how to change it. Another persona gets the same view and period, without the filters.
 #[hook]
-pub fn use_selection(workspace: &AttrValue) -> (Selection, Callback<Selection>) {
-    let state = use_state_eq(|| KEPT.with_borrow(|kept| kept.get(workspace).cloned().unwrap_or_default()));
+pub fn use_selection(workspace: &AttrValue, persona: Option<PersonaId>) -> (Selection, Callback<Selection>) {
+    let state = use_state_eq(|| {
+        let (kept_for, kept) = KEPT.with_borrow(|kept| kept.get(workspace).cloned().unwrap_or_default());
+        if kept_for == persona { kept } else { Selection { filter: Filter::default(), ..kept } }
+    });
     let (workspace, setter) = (workspace.clone(), state.setter());
     let select = Callback::from(move |selection: Selection| {
-        KEPT.with_borrow_mut(|kept| kept.insert(workspace.clone(), selection.clone()));
+        KEPT.with_borrow_mut(|kept| kept.insert(workspace.clone(), (persona, selection.clone())));
         setter.set(selection);
     });
     ((*state).clone(), select)

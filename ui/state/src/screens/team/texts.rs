@@ -80,6 +80,7 @@ impl TeamTexts {
             "reject" => self.change_of_reject(),
             "override" => self.change_of_override(),
             "withdraw_review" => self.change_of_withdraw_review(),
+            "assign_owners" => self.change_of_assign_persona(),
             "recount" => self.change_of_recount(),
             "sign_off_automation" | "revoke_automation" | "run_automation" => self.change_of_sign_off_automation(),
             "start_series" | "extend_series" | "edit_series" | "drop_series" | "stop_series" | "resume_series" => {

@@ -10,7 +10,7 @@ use crate::store::Store;
 use crate::table::parsed;
 use crate::table::post::TABLE;
 
-const EMBEDDINGS: Table<4> = Table { name: "post_embedding", columns: ["post", "updated_at", "model", "vector"] };
+const EMBEDDINGS: Table<4> = Table::new("post_embedding", ["post", "updated_at", "model", "vector"]);
 
 macro_rules! unindexed {
     () => {

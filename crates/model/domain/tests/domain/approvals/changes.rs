@@ -67,6 +67,7 @@ pub fn media(byte: u8) -> Media {
         deleted: false,
         made_from: None,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     }
 }
 

@@ -59,7 +59,7 @@ fn all(change: PostsChange) -> Mutation {
 ways! {
     {
         FoundOrganisation RenameOrganisation AddMember ChangeRole GrantPersonas PutRole DeleteRole RemoveMember Leave GoAway ComeBack Witness OfferPublishing
-        EndPublishing Entrust Plan NameMember ProvisionMember MoveWorkspace
+        EndPublishing Entrust Plan NameMember ProvisionMember MoveWorkspace AssignOwners UpdateOwners
         AddChain EditChain DeleteChain Review WithdrawReview Recount NamePerson
         AddPersona EditPersona DeletePersona RestorePersona AddQueue EditQueue DeleteQueue RestoreQueue
         AddSnippet EditSnippet DeleteSnippet RestoreSnippet
@@ -125,7 +125,7 @@ ways! {
         let idea = IdeaId::new(Uuid::from_u128(300));
         let [column, ..] = domain::idea::Board::FIRST;
         let text = domain::idea::IdeaText { title: "Rye".to_owned(), ..Default::default() };
-        office.done(DAN, &Mutation::AddIdea { idea, text, column });
+        office.done(DAN, &Mutation::AddIdea { idea, text, column, persona: None });
         office.done(DAN, &Mutation::DraftIdea { idea, post: OTHER, draft: draft("Rye.") });
         office.done(DAN, &Mutation::UndraftIdea { idea, post: OTHER });
         [OTHER, POST].map(|post| Mutation::DraftIdea { idea, post, draft: draft("Another.") }).into()

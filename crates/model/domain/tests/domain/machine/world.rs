@@ -349,6 +349,7 @@ pub fn account(number: u128, kind: Kind) -> Account {
         removed: false,
         sample: false,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     }
 }
 

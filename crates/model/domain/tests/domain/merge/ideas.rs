@@ -22,7 +22,7 @@ fn change(base: &IdeaText, text: IdeaText) -> Mutation {
 fn with_idea(text: &IdeaText) -> Office {
     let mut office = Office::with(BASE);
     let [column, ..] = Board::FIRST;
-    office.done(ADA, &Mutation::AddIdea { idea: idea(), text: text.clone(), column });
+    office.done(ADA, &Mutation::AddIdea { idea: idea(), text: text.clone(), column, persona: None });
     office
 }
 

@@ -47,6 +47,7 @@ fn office() -> Office {
         removed: false,
         sample: false,
         created_at: at,
+        owners: Default::default(),
     };
     office.done(ADA, &Mutation::ConnectAccount { account: Box::new(account) });
     let mut post = office.post().clone();

@@ -26,6 +26,7 @@ fn image(width: u32, height: u32, kind: MediaType) -> Media {
         deleted: false,
         made_from: None,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     }
 }
 

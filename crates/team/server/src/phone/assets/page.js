@@ -47,28 +47,40 @@ async function offerShare(button) {
   button.addEventListener("click", () => navigator.share({ files }).catch(() => {}));
 }
 
-/** @param {HTMLElement} element */
+/**
+ * The photo is uploaded when the idea is saved, because only then is its persona certain.
+ * @param {HTMLElement} element
+ */
 function offerUpload(element) {
   const input = /** @type {HTMLInputElement} */ (element);
   const [id, status, preview, save] = ["#photo-id", "#photo-status", "#photo-preview", "#save"].flatMap((one) => all(one));
   const { url = "", busy = "", failed = "" } = input.dataset;
   const hint = status.textContent;
   input.disabled = false;
-  input.addEventListener("change", async () => {
-    const body = input.files?.[0];
+  input.addEventListener("change", () => {
+    const file = input.files?.[0];
     id.setAttribute("value", "");
-    preview.hidden = true;
+    Object.assign(status, { textContent: hint, className: "hint" });
+    URL.revokeObjectURL(preview.getAttribute("src") ?? "");
+    preview.hidden = !file;
+    if (file) preview.setAttribute("src", URL.createObjectURL(file));
+  });
+  const form = /** @type {HTMLFormElement} */ (input.form);
+  form.addEventListener("submit", async (event) => {
+    const body = input.files?.[0];
     if (!body) return;
+    event.preventDefault();
+    const target = `${url}?persona=${new FormData(form).get("persona") ?? ""}`;
+    const controls = [input, save, ...all("#persona")];
     status.textContent = busy;
-    for (const control of [input, save]) control.toggleAttribute("disabled", true);
-    const media = await request(url, { method: "POST", body }).then((reply) => reply.text()).catch(() => "");
-    for (const control of [input, save]) control.toggleAttribute("disabled", false);
+    for (const control of controls) control.toggleAttribute("disabled", true);
+    const media = await request(target, { method: "POST", body }).then((reply) => reply.text()).catch(() => "");
+    for (const control of controls) control.toggleAttribute("disabled", false);
     id.setAttribute("value", media);
-    status.textContent = media ? hint : failed;
-    status.className = media ? "hint" : "wrong";
-    preview.hidden = !media;
-    if (media) preview.setAttribute("src", `${url}/${media}`);
-    else input.value = "";
+    if (media) return form.submit();
+    Object.assign(status, { textContent: failed, className: "wrong" });
+    preview.hidden = true;
+    input.value = "";
   });
 }
 

@@ -10,6 +10,7 @@ use super::read;
 use crate::app::App;
 use crate::error::Error;
 use crate::extract::Path;
+use crate::metrics::access::Access;
 use crate::rest::caller::Caller;
 use crate::rest::shapes::Time;
 
@@ -73,8 +74,10 @@ pub(crate) async fn get_content_analytics(
     caller: Caller,
     Path(id): Path<PostId>,
 ) -> Result<axum::Json<ContentAnalytics>, Error> {
-    let org = read::load(&app, &caller, id).await?.org;
-    let posts = crate::metrics::of_post(&app, org, id).await?;
+    let read::Loaded { org, post, .. } = read::load(&app, &caller, id).await?;
+    let access = Access::of(&app, org, caller.person()).await?;
+    let mut posts = crate::metrics::of_post(&app, org, id).await?;
+    posts.retain(|measured| access.sees(measured.account, access.persona_of(&post)));
     let each = posts.iter().map(|post| IdentityAnalytics {
         platform_identity_id: post.account.uuid(),
         url: post.url.clone(),

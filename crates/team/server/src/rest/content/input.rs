@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use domain::id::{AccountId, MediaId, PersonaId};
 use domain::language::LanguageCode;
 use domain::post::{Content, Draft, Image, Part, Target, Visibility};
-use domain::{Key, Record, Scope};
+use domain::{Key, Record};
 use serde::Deserialize;
 use uuid::Uuid;
 
 use super::view::{Attachment, ThreadPost};
 use crate::app::App;
 use crate::error::Error;
-use crate::rest::caller::{Membership, records};
+use crate::rest::caller::Membership;
 use crate::rest::identities;
 use crate::rest::parse::nullable;
 use crate::rest::platforms::{OptionsInput, set_options};
@@ -92,15 +92,8 @@ impl ContentInput {
         }
         let accounts: Vec<AccountId> =
             self.platform_identity_ids.iter().flatten().copied().map(AccountId::new).collect();
-        identities::require_all(app, org, &accounts).await?;
-        if let Some(Some(persona)) = self.persona_id {
-            let persona = PersonaId::new(persona);
-            let found = records(app, org, &[Key::Persona(persona)]).await?.pop();
-            let usable = matches!(found, Some(Record::Persona(found)) if !found.deleted);
-            if !usable || !membership.member.holds(Scope::Persona(persona)) {
-                return Err(Error::field("persona_id", "You have no persona with this id."));
-            }
-        }
+        identities::require_all(app, membership, &accounts).await?;
+        membership.persona(app, self.persona_id.flatten()).await?;
         let mut lists = vec![("media".to_owned(), self.media.as_deref().unwrap_or_default())];
         for (at, post) in thread.iter().enumerate() {
             lists.push((format!("thread[{at}].media"), post.media.as_slice()));
@@ -114,7 +107,7 @@ impl ContentInput {
             if keys.is_empty() {
                 continue;
             }
-            for record in records(app, org, &keys).await? {
+            for record in membership.records(app, &keys).await? {
                 if let Record::Media(media) = record {
                     alts.insert(media.id, media.alt);
                 }

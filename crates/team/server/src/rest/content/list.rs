@@ -3,10 +3,8 @@
 use std::collections::BTreeSet;
 
 use axum::extract::State;
-use domain::Scope;
 use domain::id::{PersonId, PostId};
 use domain::post::PostStatus;
-use domain::team::Personas;
 use serde::Deserialize;
 use sqlx::AssertSqlSafe;
 use uuid::Uuid;
@@ -31,6 +29,8 @@ pub(crate) struct ContentFilter {
     #[param(value_type = Option<ContentStatus>)]
     status: Option<PostStatus>,
     platform_identity_id: Option<Uuid>,
+    /// Content that names this persona, or names none and goes to one of its identities.
+    persona_id: Option<Uuid>,
     creator_id: Option<Uuid>,
     /// Scheduled for this time or later.
     scheduled_after: Option<Time>,
@@ -105,6 +105,18 @@ pub(in crate::rest) async fn load_page(
     Ok((data, places.last().copied().filter(|_| more)))
 }
 
+/// The scopes to list, each between spaces. `None` for all.
+async fn listed_scopes(app: &App, membership: &Membership, persona: Option<Uuid>) -> Result<Option<String>, Error> {
+    let persona = membership.persona(app, persona).await?.map(|persona| persona.id);
+    if persona.is_none() && membership.member.holds_all() {
+        return Ok(None);
+    }
+    let sums = app.ledger.store().read(membership.id()).await.map_err(stored)?.sums().await.map_err(stored)?;
+    let scopes = sums.into_iter().map(|(scope, _)| scope).filter(|scope| membership.sees(*scope));
+    let wanted = scopes.filter(|scope| persona.is_none_or(|id| scope.personas().contains(&id)));
+    Ok(Some(format!(" {} ", wanted.map(|scope| scope.to_string()).collect::<Vec<_>>().join(" "))))
+}
+
 async fn places(
     app: &App,
     membership: &Membership,
@@ -112,13 +124,7 @@ async fn places(
     after: Option<Place>,
     limit: usize,
 ) -> Result<Vec<Place>, Error> {
-    let scopes = match &membership.member.personas {
-        Personas::Only(personas) if !membership.member.holds_all() => {
-            let held = personas.iter().map(|persona| Scope::Persona(*persona)).chain([Scope::Organisation]);
-            Some(held.map(|scope| scope.to_string()).collect::<Vec<_>>().join(" "))
-        }
-        _ => None,
-    };
+    let scopes = listed_scopes(app, membership, filter.persona_id).await?;
     // only the conditions in use, so that the database can choose the index that fits them
     let conditions = [
         (after.is_some(), " AND (created_at, post_id) < ($2, $3)"),
@@ -127,7 +133,7 @@ async fn places(
         (filter.platform_identity_id.is_some(), " AND accounts LIKE $6"),
         (filter.scheduled_after.is_some(), " AND scheduled_at >= $7"),
         (filter.scheduled_before.is_some(), " AND scheduled_at < $8"),
-        (scopes.is_some(), " AND $9 LIKE '%' || scope || '%'"),
+        (scopes.is_some(), " AND $9 LIKE '% ' || scope || ' %'"),
     ];
     let conditions: String = conditions.into_iter().filter(|(used, _)| *used).map(|(_, sql)| sql).collect();
     let sql = format!(

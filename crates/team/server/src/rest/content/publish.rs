@@ -19,7 +19,7 @@ use crate::app::App;
 use crate::error::{Code, Error, Problem};
 use crate::extract::Path;
 use crate::random;
-use crate::rest::caller::{Caller, records};
+use crate::rest::caller::Caller;
 use crate::rest::parse::OptionalJson;
 use crate::rest::publishers;
 use crate::rest::shapes::{IfMatch, Time};
@@ -105,14 +105,14 @@ pub(crate) async fn publish_content(
     })
     .await?;
     let loaded = read::load(&app, &caller, id).await?;
-    let organisation = caller.member_of(&app, loaded.org).await?.organisation;
+    let membership = caller.member_of(&app, loaded.org).await?;
     let seen = publishers::seen(&app, loaded.org).await?;
     let keys: Vec<Key> = loaded.post.draft.targets.iter().map(|target| Key::Account(target.account)).collect();
     let mut sentences: Vec<String> = waiting_for(loaded.post.status).into_iter().map(str::to_owned).collect();
     let mut publishers = Vec::new();
-    for record in records(&app, loaded.org, &keys).await? {
+    for record in membership.records(&app, &keys).await? {
         let Record::Account(account) = record else { continue };
-        let assigned = organisation.publisher_of(account.id);
+        let assigned = membership.organisation.publisher_of(account.id);
         let (kind, name) = match assigned {
             _ if account.is_by_hand() => (SenderKind::Manual, "A member"),
             Some(publisher) => (SenderKind::TeamPublisher, publisher.name.as_str()),

@@ -174,11 +174,6 @@ async fn locate(app: &App, caller: &Caller, id: PostId) -> Result<(OrganisationI
     Ok((org, rows))
 }
 
-/// Fails unless the caller may see the post, which may be in the trash.
-pub(in crate::rest) async fn require_visible(app: &App, caller: &Caller, id: PostId) -> Result<(), Error> {
-    locate(app, caller, id).await.map(drop)
-}
-
 pub(in crate::rest) async fn load(app: &App, caller: &Caller, id: PostId) -> Result<Loaded, Error> {
     let (org, found) = locate(app, caller, id).await?;
     parse(org, &found.rows)?.ok_or(Code::NotFound.into())

@@ -2,7 +2,8 @@
 
 use axum::body::Body;
 use axum::response::Response;
-use domain::id::{OrganisationId, PostId};
+use domain::Key;
+use domain::id::OrganisationId;
 use domain::team::Role;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -11,7 +12,6 @@ use crate::app::App;
 use crate::at_rest;
 use crate::error::{Code, Error};
 use crate::rest::caller::Caller;
-use crate::rest::content::read::require_visible;
 
 /// Replies that an erasure reads at once.
 const PAGE: i64 = 50;
@@ -32,19 +32,22 @@ impl Reply {
         at_rest::seal(app, self.role.map(|(org, _)| org), hash, plain).await
     }
 
-    /// The organisation whose data the body holds, and the post if it is one. An empty body holds nobody's.
-    fn subject(&self, path: &str) -> Option<(OrganisationId, Option<PostId>)> {
+    /// The organisation whose data the body holds, and its record if that can be a persona's. An empty body holds nobody's.
+    fn subject(&self, path: &str) -> Option<(OrganisationId, Option<Key>)> {
         let body: Value = serde_json::from_str(&self.body).ok()?;
         let field = |name: &str| body.get(name).and_then(Value::as_str);
         let path = percent_encoding::percent_decode_str(path).decode_utf8_lossy();
         let mut segments = path.split('/').skip(1);
-        let (org, post) = match segments.next()? {
+        let id = field("id").unwrap_or_default();
+        let (org, key) = match segments.next()? {
             "organizations" => (segments.next().or(field("id")), None),
             "invitations" => (field("id"), None),
-            "content" => (field("organization_id"), field("id")),
+            "content" | "inbox" => (field("organization_id"), id.parse().ok().map(Key::Post)),
+            "media" => (field("organization_id"), id.parse().ok().map(Key::Media)),
+            "platform-identities" => (field("organization_id"), id.parse().ok().map(Key::Account)),
             _ => (field("organization_id"), None),
         };
-        Some((org?.parse().ok()?, post.and_then(|post| post.parse().ok())))
+        Some((org?.parse().ok()?, key))
     }
 
     /// The work is done by now, so a failure here doesn't fail the request.
@@ -55,16 +58,18 @@ impl Reply {
     }
 
     pub(super) async fn replay(self, app: &App, caller: &Caller, path: &str) -> Result<Response, Error> {
-        if let Some((org, post)) = self.subject(path) {
-            let now = caller.member_of(app, org).await?.member.role;
+        if let Some((org, key)) = self.subject(path) {
+            let membership = caller.member_of(app, org).await?;
+            let now = membership.member.role;
             let covers = |then: Role| then == now || (now.may_manage_members() && now.may_change(then));
             if self.role.is_some_and(|(_, then)| !covers(then)) {
                 let sentence =
                     "This request has already succeeded. Your role has changed since, so its reply isn't shown.";
                 return Err(Error::with(Code::Forbidden, sentence));
             }
-            if let Some(post) = post {
-                require_visible(app, caller, post).await?;
+            if let Some(key) = key {
+                membership.records(app, &[key]).await?.pop().ok_or(Code::NotFound)?;
+                membership.require_api(app)?;
             }
         }
         let response = Response::builder().status(self.status).header("idempotent-replayed", "true");

@@ -7,9 +7,9 @@ use axum::extract::State;
 use axum::response::Response;
 use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::api::ApiScope;
-use domain::id::{AccountId, OrganisationId};
+use domain::id::AccountId;
 use domain::network::Network;
-use domain::team::Right;
+use domain::team::{Organisation, Right};
 use domain::{Key, Mutation, Record, Reject};
 use http::StatusCode;
 use serde::Deserialize;
@@ -76,7 +76,7 @@ async fn accounts(app: &App, membership: &Membership) -> Result<Vec<Account>, Er
 }
 
 /// Checks the `platform_identity_ids` of a request.
-pub(super) async fn require_all(app: &App, org: OrganisationId, ids: &[AccountId]) -> Result<(), Error> {
+pub(super) async fn require_all(app: &App, membership: &Membership, ids: &[AccountId]) -> Result<(), Error> {
     if ids.len() > domain::post::Draft::TARGETS_MAX {
         return Err(Error::field("platform_identity_ids", "Name up to 50 identities."));
     }
@@ -84,7 +84,7 @@ pub(super) async fn require_all(app: &App, org: OrganisationId, ids: &[AccountId
         return Ok(());
     }
     let keys: Vec<Key> = ids.iter().copied().map(Key::Account).collect();
-    let found = records(app, org, &keys).await?;
+    let found = membership.records(app, &keys).await?;
     let exists = |id| found.iter().any(|one| matches!(one, Record::Account(one) if one.id == id && !one.removed));
     match ids.iter().position(|id| !exists(*id)) {
         Some(at) => {
@@ -99,6 +99,7 @@ async fn load(app: &App, caller: &Caller, id: AccountId) -> Result<(Membership, 
         if let Some(Record::Account(account)) = records(app, org, &[Key::Account(id)]).await?.pop()
             && !account.removed
             && let Some(membership) = caller.find(app, org).await?
+            && membership.sees(account.scope())
         {
             caller.enter(app, org).await?;
             membership.require_api(app)?;
@@ -168,6 +169,7 @@ pub(crate) async fn create_platform_identity(
         removed: false,
         sample: false,
         created_at: now,
+        owners: Default::default(),
     };
     let id = Box::pin(save(&app, &caller, &membership, blank, &input)).await?;
     Ok(created(format!("/platform-identities/{id}"), reply(&app, &caller, id).await?))
@@ -199,6 +201,10 @@ pub(crate) async fn update_platform_identity(
 ) -> Result<Response, Error> {
     let (membership, account) = load(&app, &caller, id).await?;
     membership.require(&app, Right::Accounts, "reconnect").await?;
+    // a new login is handed over before the ledger judges the change
+    if !membership.changes(account.scope()) {
+        return Err(crate::witness::denied(&app, membership.id(), caller.person(), "reconnect").await);
+    }
     if_match.check(&PlatformIdentity::of(&membership.organisation, &account).etag())?;
     if input.organization_id.is_some_and(|named| named != membership.id().uuid()) {
         return Err(Error::field("organization_id", "An identity can't move to another organisation."));
@@ -245,9 +251,10 @@ async fn save(
     if grace_s > GRACE_MAX_S {
         return Err(Error::field("grace_period_seconds", "Expected at most 86,400 seconds."));
     }
+    let eligible = with_publishers_for(app, &membership.organisation, &old).await?;
     let (mut new, login) = match &input.credentials {
         Some(credentials) => {
-            let publisher = connect::publisher(app, &membership.organisation, input.publisher_id, old.id).await?;
+            let publisher = connect::publisher(app, &eligible, input.publisher_id, old.id).await?;
             let known = |text: &'_ String| Some(text.clone()).filter(|text| !text.is_empty());
             let server = input.server.clone().or_else(|| known(&old.server));
             let handle = input.handle.clone().or_else(|| known(&old.profile.handle));
@@ -300,6 +307,20 @@ async fn save(
         connect::withdraw(app, org, account).await?;
     }
     Ok(applied.map(|()| account)?)
+}
+
+/// The organisation with only those publishers whose members may have this account's login.
+async fn with_publishers_for(app: &App, organisation: &Organisation, account: &Account) -> Result<Organisation, Error> {
+    let keys: Vec<Key> = organisation.publishers.iter().map(|publisher| Key::Member(publisher.person)).collect();
+    let mut eligible = organisation.clone();
+    for record in records(app, organisation.id, &keys).await? {
+        if let Record::Member(member) = record
+            && !member.holds(account.scope())
+        {
+            eligible.publishers.retain(|publisher| publisher.person != member.person);
+        }
+    }
+    Ok(eligible)
 }
 
 fn is_same(one: &Account, other: &Account) -> bool {

@@ -5,7 +5,7 @@ use domain::id::{AccountId, MessageId, PersonaId, PostId};
 use domain::inbox::{Answer, Mark, MarkValue, Obstacle, Planned, Refusal, State};
 use domain::post::{Content, Draft, PostStatus, Target};
 use domain::reply::{ReplyChange, ReplyTo};
-use domain::{Key, Mutation, Record, Reject, Scope};
+use domain::{Mutation, Reject, Scope};
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 use uuid::Uuid;
@@ -176,12 +176,8 @@ impl Inbox<'_> {
 
     /// The account's oldest persona that the member may write as.
     async fn persona(&self, account: AccountId) -> Result<Option<PersonaId>, Error> {
-        let member = &self.membership.member;
-        let all = self.membership.all(self.app, Key::Persona(PersonaId::new(Uuid::nil()))).await?;
-        let mut of_account = all.into_iter().filter_map(|record| match record {
-            Record::Persona(one) if !one.deleted && one.text.accounts.contains(&account) => Some(one.id),
-            _ => None,
-        });
-        Ok(of_account.find(|id| member.holds(Scope::Persona(*id)) && !member.only_sees(Scope::Persona(*id))))
+        let all = self.membership.personas(self.app).await?;
+        let mut of_account = all.iter().filter(|one| one.text.accounts.contains(&account)).map(|one| one.id);
+        Ok(of_account.find(|id| self.membership.changes(Scope::Persona(*id))))
     }
 }

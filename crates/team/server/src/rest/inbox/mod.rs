@@ -33,6 +33,8 @@ pub(crate) struct InboxFilter {
     #[param(value_type = Option<ConversationState>)]
     pub state: Option<domain::inbox::State>,
     pub platform_identity_id: Option<Uuid>,
+    /// Only the conversations of this persona's identities.
+    pub persona_id: Option<Uuid>,
     /// 1 to 100. Default: 50.
     pub limit: Option<u32>,
     /// The previous page's `next_cursor`.

@@ -48,8 +48,11 @@ impl<'a> Inbox<'a> {
         let (app, org) = (self.app, self.membership.id());
         let limit = Paging { limit: filter.limit, cursor: None }.limit()?;
         let after = filter.cursor.as_deref().map(|cursor| read_cursor(cursor).ok_or_else(bad_cursor)).transpose()?;
+        let persona = self.membership.persona(app, filter.persona_id).await?;
         let keep = |account: AccountId, id: ConversationId| {
-            self.rights.sees(account, Some(id)) && filter.platform_identity_id.is_none_or(|only| only == account.uuid())
+            self.rights.sees(account, Some(id))
+                && filter.platform_identity_id.is_none_or(|only| only == account.uuid())
+                && persona.as_ref().is_none_or(|persona| persona.text.accounts.contains(&account))
         };
         let mut places = index::list(app, org, filter.state, after, limit + 1, &keep).await?;
         let more = places.len() > limit;

@@ -91,8 +91,10 @@ impl Agent {
         for keys in keys.chunks(100) {
             for record in records(&self.app, self.membership.id(), keys).await? {
                 if let Record::Post(post) = record {
-                    drafts
-                        .insert(post.id, (post.draft.persona, post.draft.audience, Vec::from_iter(post.draft.labels)));
+                    drafts.insert(
+                        post.id,
+                        (selection.access.persona_of(&post), post.draft.audience, Vec::from_iter(post.draft.labels)),
+                    );
                 }
             }
         }

@@ -7,9 +7,9 @@ use contract::ApiError;
 use contract::ask::Tool;
 use contract::posts::GetPost;
 use domain::api::ApiScope;
-use domain::id::{AccountId, DocumentId, IdeaId, PersonaId, PostId};
+use domain::id::{AccountId, DocumentId, IdeaId, PostId};
 use domain::idea::Board;
-use domain::{Key, Mutation, Record, Scope};
+use domain::{Key, Mutation, Record};
 use futures::future::BoxFuture;
 use jiff::Timestamp;
 use jiff::civil::Date;
@@ -20,7 +20,6 @@ use uuid::Uuid;
 use super::Agent;
 use crate::error::{Code, Error};
 use crate::id;
-use crate::rest::caller::{in_scopes, records};
 use crate::rest::content::read;
 use crate::rest::tokens::missing_scope;
 use crate::rest::write;
@@ -74,32 +73,22 @@ impl Agent {
         })
     }
 
-    /// The records of some kinds that the member may see, and their personas. `kinds` are keys with the nil id.
+    /// The records of some kinds that the member may see. `kinds` are keys with the nil id.
     pub(super) async fn visible(&self, kinds: &[Key]) -> Result<Vec<Record>, Error> {
-        let (mut all, mut scopes) = (Vec::new(), vec![Scope::Organisation]);
-        for record in self.membership.all(&self.app, Key::Persona(PersonaId::new(Uuid::nil()))).await? {
-            if let Record::Persona(persona) = &record
-                && !persona.deleted
-                && self.membership.member.holds(Scope::Persona(persona.id))
-            {
-                scopes.push(Scope::Persona(persona.id));
-                all.push(record);
-            }
-        }
+        let mut all = Vec::new();
         for kind in kinds {
-            all.extend(in_scopes(&self.app, self.membership.id(), &scopes, *kind, usize::MAX, Some).await?);
+            all.extend(self.membership.all(&self.app, *kind).await?);
         }
         Ok(all)
     }
 
     pub(super) async fn workspace(&self) -> Result<Workspace, Error> {
-        let mut workspace = Workspace::default();
+        let mut workspace = Workspace { personas: self.membership.personas(&self.app).await?, ..Workspace::default() };
         for record in self
             .visible(&[Key::Account(AccountId::new(Uuid::nil())), Key::Document(DocumentId::new(Uuid::nil()))])
             .await?
         {
             match record {
-                Record::Persona(persona) => workspace.personas.push(persona),
                 Record::Account(account) if !account.removed => workspace.accounts.push(account),
                 Record::Document(document) => {
                     workspace.voices.extend(document.read());
@@ -112,7 +101,7 @@ impl Agent {
     }
 
     async fn board(&self) -> Result<Board, Error> {
-        match records(&self.app, self.membership.id(), &[Key::Board(Board::ID)]).await?.pop() {
+        match self.membership.records(&self.app, &[Key::Board(Board::ID)]).await?.pop() {
             Some(Record::Board(board)) => Ok(board),
             _ => Ok(Board::blank()),
         }
@@ -122,7 +111,7 @@ impl Agent {
         let board = self.board().await?;
         let keys: Vec<Key> = board.columns.iter().flat_map(|column| &column.ideas).copied().map(Key::Idea).collect();
         let mut ideas = BTreeMap::new();
-        for record in records(&self.app, self.membership.id(), &keys).await? {
+        for record in self.membership.records(&self.app, &keys).await? {
             if let Record::Idea(idea) = record {
                 ideas.insert(idea.id, json!({ "idea": idea }));
             }
@@ -139,8 +128,13 @@ impl Agent {
         text.tags.push(MARK.to_owned());
         let column = self.board().await?.columns.first().ok_or(Code::NotFound)?.id;
         let idea = IdeaId::new(id::fresh(&*self.app.clock)?);
-        write::apply(&self.app, &self.caller, self.membership.id(), &[Mutation::AddIdea { idea, text, column }])
-            .await?;
+        write::apply(
+            &self.app,
+            &self.caller,
+            self.membership.id(),
+            &[Mutation::AddIdea { idea, text, column, persona: None }],
+        )
+        .await?;
         Ok(json!({ "idea": idea }))
     }
 

@@ -16,7 +16,7 @@ use crate::app::App;
 use crate::authorize::browser_session;
 use crate::database::Tenant;
 use crate::error::{Code, Error};
-use crate::extract::{Form, Query};
+use crate::extract::Form;
 use crate::keys::Use;
 use crate::policy::Signed;
 use crate::random::{self, Kind, Token};
@@ -69,7 +69,7 @@ pub(super) async fn ask_for_consent(
     State(app): State<App>,
     headers: HeaderMap,
     from: ClientAddress,
-    Query(parameters): Query<Parameters>,
+    parameters: Parameters,
 ) -> Result<Response, Error> {
     let request = Authorization::read(&app, parameters).await?;
     let access = match request.access(&app) {
@@ -102,7 +102,7 @@ pub(super) async fn submit_consent(
     State(app): State<App>,
     headers: HeaderMap,
     from: ClientAddress,
-    Query(parameters): Query<Parameters>,
+    parameters: Parameters,
     Form(form): Form<ConsentForm>,
 ) -> Result<Response, Error> {
     let request = Authorization::read(&app, parameters).await?;
@@ -152,8 +152,8 @@ async fn grant(
     }
     // `hash` is required, and a code's is never looked up there
     let sql = "INSERT INTO api_token (id, organisation_id, person_id, name, scopes, hash, \
-               code_hash, created_at, expires_at, client_id, mcp_only, redirect_uri, code_challenge, access_until) \
-               VALUES ($1, $2, $3, $4, $5, $6, $6, $7, $8, $9, $10, $11, $12, 0)";
+               code_hash, created_at, expires_at, client_id, mcp_only, redirect_uri, code_challenge, access_until, \
+               names_resource) VALUES ($1, $2, $3, $4, $5, $6, $6, $7, $8, $9, $10, $11, $12, 0, $13)";
     tx.execute(
         sql,
         &[
@@ -169,6 +169,7 @@ async fn grant(
             &i64::from(access.mcp_only),
             &request.redirect.as_str(),
             &request.parameters.code_challenge,
+            &access.names_resource,
         ],
     )
     .await?;

@@ -11,7 +11,7 @@ use crate::app::App;
 use crate::rest::mcp;
 
 /// What a token is for (RFC 8707).
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Resource {
     /// The REST API and the MCP endpoint.
     Server,
@@ -19,13 +19,18 @@ pub(super) enum Resource {
 }
 
 impl Resource {
+    /// The narrowest of those named: an app that names the MCP endpoint is an agent, whatever else it names.
+    pub(super) fn parse(app: &App, named: Option<&str>) -> Result<Option<Self>, OauthError> {
+        let mut named = named.unwrap_or_default().split_whitespace();
+        named.try_fold(None::<Self>, |narrowest, text| Ok(narrowest.max(Some(Self::parse_one(app, text)?))))
+    }
+
     /// Clients disagree about the trailing slash.
-    pub(super) fn parse(app: &App, text: Option<&str>) -> Result<Option<Self>, OauthError> {
-        let Some(text) = text.filter(|text| !text.is_empty()) else { return Ok(None) };
+    fn parse_one(app: &App, text: &str) -> Result<Self, OauthError> {
         let url = Url::parse(text).ok().filter(|url| url.origin().ascii_serialization() == app.origin());
         match url.as_ref().map(|url| url.path().trim_end_matches('/')) {
-            Some("") => Ok(Some(Self::Server)),
-            Some(mcp::PATH) => Ok(Some(Self::Mcp)),
+            Some("") => Ok(Self::Server),
+            Some(mcp::PATH) => Ok(Self::Mcp),
             _ => Err(OauthError::new("invalid_target", &format!("The resource must be {0} or {0}/mcp.", app.origin()))),
         }
     }

@@ -15,6 +15,7 @@ mod token;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 pub(crate) use self::register::{UNUSED_MS, USED_MS};
 use crate::error::{Code, Error};
@@ -40,6 +41,19 @@ pub(super) fn rows() -> Vec<Row> {
         row(Signed, routes!(connections::list_connected_apps)),
         row(Signed, routes!(connections::revoke_connected_app)),
     ]
+}
+
+/// A query or a form.
+type Pairs = Vec<(String, String)>;
+
+/// An empty parameter counts as left out (RFC 6749 section 3.1). Only `resource` may be repeated (RFC 8707 section 2); its
+/// values are joined by spaces.
+fn parameters<T: DeserializeOwned>(pairs: Pairs) -> Result<T, Error> {
+    let (resources, mut others): (Pairs, Pairs) = pairs.into_iter().partition(|(name, _)| name == "resource");
+    let resources: Vec<String> = resources.into_iter().map(|(_, value)| value).collect();
+    others.push(("resource".to_owned(), resources.join(" ")));
+    others.retain(|(_, value)| !value.is_empty());
+    super::parse::query(&serde_urlencoded::to_string(others).unwrap_or_default())
 }
 
 /// RFC 6749 section 5.2. OAuth libraries don't read `application/problem+json`.

@@ -1,6 +1,8 @@
 //! An app's authorization request. It travels in the URL through sign-in and consent, so nothing is stored until a member agrees.
 
+use axum::extract::FromRequestParts;
 use domain::api::ApiScope;
+use http::request::Parts;
 use serde::{Deserialize, Serialize};
 use url::Url;
 
@@ -32,8 +34,18 @@ pub(super) struct Parameters {
     pub code_challenge: String,
     /// `S256`.
     code_challenge_method: String,
-    /// The server's URL, or that of its MCP endpoint.
+    /// The server's URL, or that of its MCP endpoint. It may be repeated.
     resource: Option<String>,
+}
+
+impl<S: Sync> FromRequestParts<S> for Parameters {
+    type Rejection = Error;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Error> {
+        super::parameters(
+            url::form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes()).into_owned().collect(),
+        )
+    }
 }
 
 /// A request from a known app, with one of its redirect URLs.
@@ -49,6 +61,7 @@ pub(super) struct Authorization {
 pub(super) struct Access {
     pub scopes: Vec<ApiScope>,
     pub mcp_only: bool,
+    pub names_resource: bool,
 }
 
 impl Authorization {
@@ -78,10 +91,13 @@ impl Authorization {
         }
         let asked_scopes = asked.scope.as_deref().unwrap_or_default();
         let named = ApiScope::split(asked_scopes);
-        let mcp_only = match Resource::parse(app, asked.resource.as_deref())? {
+        let resource = Resource::parse(app, asked.resource.as_deref())?;
+        let covers_tools = mcp::SCOPES.iter().all(|scope| named.contains(scope));
+        let mcp_only = match resource {
             Some(resource) => resource == Resource::Mcp,
-            // older MCP clients name no resource, and no scope or one that they made up
-            None => self.client.organisation.is_none() && named.is_empty(),
+            // MCP clients that name no resource send no scope, one that they made up, or a whole list from our metadata
+            None if self.client.organisation.is_none() => named.is_empty() || covers_tools,
+            None => covers_tools && named.len() == mcp::SCOPES.len(),
         };
         let is_wanted = |scope: &ApiScope| match (mcp_only, asked_scopes.is_empty()) {
             // the endpoint itself needs `content:read`
@@ -96,7 +112,7 @@ impl Authorization {
         if scopes.is_empty() {
             return Err(OauthError::new("invalid_scope", "The app may have none of the scopes that it asked for."));
         }
-        Ok(Access { scopes, mcp_only })
+        Ok(Access { scopes, mcp_only, names_resource: resource.is_some() })
     }
 
     /// The consent page of this request.

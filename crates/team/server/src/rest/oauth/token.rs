@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 use super::client::Client;
 use super::discovery::Resource;
-use super::{Failure, OauthError, connections};
+use super::{Failure, OauthError, Pairs, connections, parameters};
 use crate::app::App;
 use crate::database::Tenant;
 use crate::error::Error;
@@ -23,6 +23,7 @@ use crate::extract::Form;
 use crate::keys::Use;
 use crate::random::{self, Kind, Token};
 use crate::rest::caller::Membership;
+use crate::rest::tokens::limit_to_mcp;
 use crate::sessions::DAY_MS;
 use crate::sessions::token::{Shown, verifies};
 
@@ -30,8 +31,8 @@ const ACCESS_MS: i64 = 60 * 60 * 1000;
 /// A consent ends this long after the last refresh, and at the latest this long after it was given.
 const IDLE_MS: i64 = 90 * DAY_MS;
 const LIFETIME_MS: i64 = 366 * DAY_MS;
-/// Replies get lost, and MCP clients refresh once for each of several parallel requests.
-const RETRY_MS: i64 = 60 * 1000;
+/// How many refreshes a window that shares its tokens with others can fall behind.
+const BEHIND_MAX: usize = 32;
 
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 pub(super) struct AppTokenRequest {
@@ -111,14 +112,16 @@ struct Consent {
     code_challenge: String,
     refresh_hash: Option<Vec<u8>>,
     access_until: i64,
+    grace_ends: String,
 }
-crate::columns!(Consent: id, organisation_id, person_id, scopes, created_at, redirect_uri, code_challenge, refresh_hash, access_until);
+crate::columns!(Consent: id, organisation_id, person_id, scopes, created_at, redirect_uri, code_challenge, refresh_hash, access_until, grace_ends);
 
 impl Consent {
     /// By the hash of its code, its family or an access token. Each includes its kind, so it can match only as that.
     async fn find(app: &App, client: &Client, hash: [u8; 32]) -> Result<Option<Self>, Error> {
         let sql = "SELECT id, organisation_id, person_id, scopes, created_at, redirect_uri, code_challenge, refresh_hash, \
-                   access_until FROM api_token WHERE (code_hash = $1 OR family_hash = $1 OR hash = $1 OR previous_hash = $1) \
+                   access_until, grace_ends FROM api_token \
+                   WHERE (code_hash = $1 OR family_hash = $1 OR hash = $1 OR previous_hash = $1) \
                    AND client_id = $2 AND expires_at > $3 \
                    AND EXISTS (SELECT 1 FROM person WHERE person.id = person_id AND disabled_at IS NULL)";
         let mut tx = app.database.read_in(Tenant::All).await?;
@@ -132,13 +135,36 @@ impl Consent {
         OrganisationId::new(self.organisation_id)
     }
 
+    /// Until when each used refresh token may be repeated, newest first: as long as the access token that it got lasts.
+    fn grace_ends(&self) -> impl Iterator<Item = i64> {
+        let earlier = self.grace_ends.split(' ').filter_map(|end| end.parse().ok());
+        std::iter::once(self.access_until).chain(earlier).take(BEHIND_MAX)
+    }
+
+    /// The current pair, for a refresh token that is still in its grace period. Replies get lost, and each window of an agent
+    /// refreshes with its own copy (ADR 166).
+    fn catch_up(&self, app: &App, family: Family, mut used: Token) -> Option<Pair> {
+        let is_current = |pair: &Pair| self.refresh_hash.as_deref() == Some(pair.refresh.hash().as_slice());
+        for _ in self.grace_ends().take_while(|end| app.clock.millis() < *end) {
+            // the server's key may have been rotated in between
+            let seeds = app.keys.macs(Use::Successor, &[used.text().as_bytes()]);
+            if let Some(pair) = seeds.into_iter().map(|seed| family.pair(seed)).find(is_current) {
+                return Some(pair);
+            }
+            used = family.pair(app.keys.mac(Use::Successor, &[used.text().as_bytes()])).refresh;
+        }
+        None
+    }
+
     /// Stores the next pair if `used` is the unredeemed code or the current refresh token. Of several requests, one succeeds.
     async fn rotate(&mut self, app: &App, used: &Token, next: &Pair) -> Result<bool, Error> {
         let now = app.clock.millis();
         let expires_at = now.saturating_add(IDLE_MS).min(self.created_at.saturating_add(LIFETIME_MS));
+        let grace_ends: Vec<String> =
+            self.grace_ends().take_while(|end| now < *end).map(|end| end.to_string()).collect();
         self.access_until = now.saturating_add(ACCESS_MS);
         let sql = "UPDATE api_token SET previous_hash = hash, previous_until = access_until, \
-                   hash = $1, access_until = $2, refresh_hash = $3, family_hash = $4, expires_at = $5 \
+                   hash = $1, access_until = $2, refresh_hash = $3, family_hash = $4, expires_at = $5, grace_ends = $8 \
                    WHERE id = $6 AND coalesce(refresh_hash, code_hash) = $7";
         let changed = app
             .database
@@ -153,6 +179,7 @@ impl Consent {
                     &expires_at,
                     &self.id,
                     &used.hash().as_slice(),
+                    &grace_ends.join(" "),
                 ],
             )
             .await?;
@@ -170,24 +197,27 @@ fn required<'a>(name: &str, value: Option<&'a SecretString>) -> Result<&'a str, 
 
 /// Get tokens
 ///
-/// A refresh token works once. Using it again ends the consent, unless that is a retry within a minute.
+/// For an hour, a refresh token that is used again gets the current pair. After that, using it ends the consent.
 #[utoipa::path(post, path = "/oauth/token", tag = "OAuth",
     request_body(content = AppTokenRequest, content_type = "application/x-www-form-urlencoded"),
     responses((status = 200, body = AppTokens), (status = 400, body = OauthError), (status = 401, body = OauthError)))]
 pub(super) async fn issue_app_tokens(
     State(app): State<App>,
     headers: HeaderMap,
-    form: Result<Form<AppTokenRequest>, Error>,
+    form: Result<Form<Pairs>, Error>,
 ) -> Result<axum::Json<AppTokens>, Failure> {
-    let Form(form) = form?;
+    let form: AppTokenRequest = parameters(form?.0)?;
     let client = Client::authenticate(&app, &headers, form.client_id.as_deref(), form.client_secret.as_ref()).await?;
-    // before anything is used up; the tokens are for what the member allowed, whichever of our resources is named
-    Resource::parse(&app, form.resource.as_deref()).map_err(Failure::Refused)?;
+    // before anything is used up; a resource never widens what the member allowed
+    let resource = Resource::parse(&app, form.resource.as_deref()).map_err(Failure::Refused)?;
     let (consent, pair) = match form.grant_type.as_str() {
         "authorization_code" => redeem(&app, &client, &form).await?,
         "refresh_token" => refresh(&app, &client, required("refresh_token", form.refresh_token.as_ref())?).await?,
         _ => return Err(Failure::new("unsupported_grant_type", "Use authorization_code or refresh_token.")),
     };
+    if resource == Some(Resource::Mcp) {
+        limit_to_mcp(&app, consent.org(), consent.id).await?;
+    }
     Ok(axum::Json(AppTokens {
         access_token: Shown(pair.access.text().to_owned().into()),
         token_type: "Bearer",
@@ -227,11 +257,7 @@ async fn refresh(app: &App, client: &Client, text: &str) -> Result<(Consent, Pai
         return Ok((consent, pair));
     }
     let consent = Consent::find(app, client, family.hash()).await?.ok_or_else(invalid)?;
-    let is_retry = app.clock.millis() <= consent.access_until.saturating_sub(ACCESS_MS - RETRY_MS);
-    // the server's key may have been rotated in between
-    let successors = app.keys.macs(Use::Successor, &[text.as_bytes()]).into_iter();
-    let is_current = |pair: &Pair| consent.refresh_hash.as_deref() == Some(pair.refresh.hash().as_slice());
-    if let Some(pair) = successors.map(|seed| family.pair(seed)).find(is_current).filter(|_| is_retry) {
+    if let Some(pair) = consent.catch_up(app, family, token) {
         return Ok((consent, pair));
     }
     consent.end(app, Action::AppTokenReused).await?;

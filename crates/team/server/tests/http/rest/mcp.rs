@@ -14,7 +14,7 @@ use crate::both;
 use crate::organisations::{ORG, id, push};
 use crate::stage::Stage;
 
-async fn tool(who: &Client, name: &str, arguments: Value) -> Result<Value, String> {
+pub(super) async fn tool(who: &Client, name: &str, arguments: Value) -> Result<Value, String> {
     let call = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": { "name": name, "arguments": arguments } });
     let result = who.send("POST /mcp", call).await.is(200)["result"].take();
     result.get("structuredContent").cloned().ok_or_else(|| result.to_string())

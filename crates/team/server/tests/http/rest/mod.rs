@@ -10,6 +10,7 @@ mod matrix;
 mod mcp;
 mod networks;
 mod oauth;
+mod personas;
 mod phone;
 mod replicas;
 mod speed;

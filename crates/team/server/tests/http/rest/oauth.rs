@@ -88,6 +88,11 @@ impl Setup {
         signed_in(&self.stage, tokens).get("/content").await.status
     }
 
+    async fn lists_tools(&self, tokens: &Value) -> u16 {
+        let message = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/list" });
+        signed_in(&self.stage, tokens).send("POST /mcp", message).await.status
+    }
+
     async fn registers(&mut self, mut app: Value) -> Value {
         (app["name"], app["redirect_uris"]) = (json!("Planner"), json!([CALLBACK]));
         let app = self.ada.send(&format!("POST /organizations/{}/oauth-apps", self.org), app).await.is(201);
@@ -192,6 +197,67 @@ both!(a_reused_code_or_refresh_token_ends_the_consent_but_a_retry_does_not, |sto
         assert_eq!(setup.refresh(here, ended).await["error"], "invalid_grant");
     }
     assert_eq!(setup.reads(&third).await, 401);
+});
+
+both!(a_second_window_catches_up_for_an_hour_after_its_token_was_used, |store| {
+    let Some(mut setup) = Setup::new(store).await else { return };
+    let shared = setup.connect("").await;
+    let (here, mut first) = (&setup.stage, shared.clone());
+    for _ in 0..3 {
+        first = setup.refresh(here, &first).await;
+        here.clock.advance(Duration::from_secs(19 * 60));
+        assert_eq!(text(&setup.refresh(here, &shared).await["refresh_token"]), text(&first["refresh_token"]));
+        assert_eq!(setup.lists_tools(&first).await, 200);
+    }
+    here.clock.advance(Duration::from_secs(4 * 60));
+    assert_eq!(setup.refresh(here, &shared).await["error"], "invalid_grant");
+    assert_eq!(setup.lists_tools(&first).await, 401);
+});
+
+both!(an_agent_keeps_its_limits_whatever_it_leaves_out_or_repeats, |store| {
+    let Some(mut setup) = Setup::new(store).await else { return };
+    let advertised = async |path: &str| {
+        let scopes = setup.ada.get(&format!("/.well-known/{path}")).await.is(200)["scopes_supported"].take();
+        format!("scope={}", Vec::from_iter(scopes.as_array().unwrap().iter().map(text)).join("+"))
+    };
+    let (tools, all) =
+        (advertised("oauth-protected-resource/mcp").await, advertised("oauth-authorization-server").await);
+    let (origin, mcp) = (setup.stage.origin.clone(), format!("{}/mcp", setup.stage.origin));
+    // what the REST API answers before and after a call to /mcp
+    for (request, before, after) in [
+        (tools.clone(), 401, 401),
+        (all.clone(), 401, 401),
+        (format!("{all}&resource=&redirect_uri="), 401, 401),
+        (format!("{all}&resource={mcp}&resource={mcp}"), 401, 401),
+        (format!("{all}&resource={mcp}&resource={origin}"), 401, 401),
+        ("scope=content:read+content:write".to_owned(), 200, 401),
+        (format!("{all}&resource={origin}"), 200, 200),
+    ] {
+        let tokens = setup.connect(&request).await;
+        assert_eq!((setup.reads(&tokens).await, setup.lists_tools(&tokens).await), (before, 200), "{request}");
+        let form =
+            [("grant_type", "refresh_token"), ("refresh_token", text(&tokens["refresh_token"])), ("resource", &origin)];
+        let renewed = setup.token(&setup.stage, &form).await;
+        assert_eq!((setup.reads(&tokens).await, setup.reads(&renewed).await), (after, after), "{request}");
+    }
+    for more in [format!("resource={mcp}&resource=http://127.0.0.1:1"), format!("{READ}&{READ}")] {
+        let url = setup.url(&more);
+        assert!(setup.browser.get(&url).await.status >= 400, "{more}");
+    }
+
+    let code = setup.decide(&setup.url(READ), "allow").await.code();
+    let form = [
+        ("grant_type", "authorization_code"),
+        ("code", &code),
+        ("code_verifier", VERIFIER),
+        ("resource", &mcp),
+        ("resource", &mcp),
+    ];
+    let late = setup.token(&setup.stage, &form).await;
+    setup.registers(json!({ "confidential": false })).await;
+    for tokens in [late, setup.connect(&tools).await] {
+        assert_eq!((setup.reads(&tokens).await, setup.lists_tools(&tokens).await), (401, 200));
+    }
 });
 
 both!(revoking_an_app_ends_its_access_at_once, |store| {

@@ -163,3 +163,22 @@ both!(roles_follow_the_claims_at_every_sign_in, |store| {
         assert_eq!(company.role(&ben).await, expected, "{chosen:?} {groups}");
     }
 });
+
+both!(a_user_who_never_signed_in_stays_out_when_deleted_or_renamed, |store| {
+    let company = Company::new(store, Profile::Okta).await;
+    let directory = Directory::of(&company).await;
+    let [ben, cleo, dan] = [directory.adds("Ben").await, directory.adds("Cleo").await, directory.adds("Dan").await];
+    directory.activates(&ben, false).await;
+    for id in [ben, cleo] {
+        directory.send(&format!("DELETE Users/{id}"), Value::Null).await.is(204);
+    }
+    directory.send(&format!("PUT Users/{dan}"), json!({ "userName": "left-7", "active": false })).await.is(200);
+    for user in ["Ben", "Cleo", "Dan"] {
+        refused(company.signs_in(user).await, "removed");
+    }
+    directory.adds("Ben").await;
+    company.invites("Cleo", "viewer", false).await;
+    assert_eq!([company.joins_as("Ben").await, company.joins_as("Cleo").await], ["creator", "viewer"]);
+    company.asks("DELETE scim/token", None).await;
+    refused(company.signs_in("Dan").await, "removed");
+});

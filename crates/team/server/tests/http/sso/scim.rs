@@ -157,6 +157,23 @@ both!(the_requests_of_entra_work, |store| {
 });
 
 #[tokio::test]
+async fn a_value_without_quotes_finds_the_same_user() {
+    let (_company, directory) = directory(Store::Sqlite).await;
+    for value in ["bBrook", "007", "1E5", "42", "o'neil+x@bakery.example", "Zoë van  Berg", "8aa1-07"] {
+        let user = json!({ "userName": value, "externalId": value, "emails": [{ "type": "work", "value": value }] });
+        directory.send("POST Users", user).await.is(201);
+        for filter in
+            ["externalId eq _", "(userName eq _ ) AND active eq True", "userName eq '_'", "emails[type eq work] eq _"]
+        {
+            assert_eq!(directory.finds("Users", &filter.replace('_', value)).await, 1, "{filter} {value}");
+        }
+    }
+    for filter in ["userName eq", "userName eq ben and", "userName eq ben\"", "userName eq (ben)"] {
+        directory.send("POST Users/.search", json!({ "filter": filter })).await.is(400);
+    }
+}
+
+#[tokio::test]
 async fn a_damaged_filter_or_path_is_refused_or_understood() {
     let (_company, directory) = directory(Store::Sqlite).await;
     let user = format!("Users/{}", directory.adds("Ben").await);

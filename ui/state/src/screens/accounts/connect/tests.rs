@@ -162,6 +162,7 @@ fn an_account_signs_in_again_whatever_its_handle_is_now() {
         removed: false,
         sample: false,
         created_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     };
     let (connect, orders) = Connect::again(&account).step(Action::Submit);
     let [Order::Start { request, .. }] = orders.as_slice() else { panic!("{orders:?}") };

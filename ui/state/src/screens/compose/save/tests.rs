@@ -33,6 +33,7 @@ fn post(number: u128, version: u32, text: &str) -> Post {
         deleted: false,
         created_at: Timestamp::UNIX_EPOCH,
         updated_at: Timestamp::UNIX_EPOCH,
+        owners: Default::default(),
     }
 }
 

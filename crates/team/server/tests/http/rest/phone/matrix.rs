@@ -23,6 +23,7 @@ fn table() -> Vec<(&'static str, &'static str, [u16; 8])> {
         ("POST /phone/{org}/posts/{post}", "action=hold", writers(200, 401)),
         ("GET /phone/{org}/schedule", "", members(200, 303)),
         ("POST /phone/{org}/schedule", "", writers(303, 401)),
+        ("POST /phone/{org}/persona", "persona=", members(303, 401)),
         ("GET /phone/{org}/inbox", "", writers(200, 303)),
         ("GET /phone/{org}/inbox/{id}", "", writers(200, 303)),
         ("POST /phone/{org}/inbox/{id}", "text=", writers(200, 401)),

@@ -1,0 +1,2 @@
+-- The state of the personas when records were last assigned to them. It starts with "due" while that is unfinished.
+ALTER TABLE founded ADD COLUMN owners_stamp TEXT NOT NULL DEFAULT 'due';

@@ -1,0 +1,147 @@
+//! Decides when an organisation's records are assigned to their personas again (ADR 167).
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use domain::Record;
+use domain::id::OrganisationId;
+use tokio::sync::Mutex;
+use uuid::Uuid;
+use wire::Fault;
+use wire::hash::Kind;
+use wire::push::Push;
+
+use super::refused;
+use crate::app::App;
+use crate::cache::{self, Cache};
+use crate::error::{Code, Error};
+use crate::rest::caller::stored;
+
+/// Starts the stamp of an organisation whose update hasn't finished.
+const DUE: &str = "due";
+/// How often the job looks for updates that no request made.
+const EVERY: Duration = Duration::from_secs(10);
+/// How long a push waits for the update that it caused.
+const PATIENCE: Duration = Duration::from_secs(5);
+const ATTEMPTS_AT_START: usize = 3;
+
+/// One update of an organisation at a time. This only saves work: replicas may overlap.
+#[derive(Debug)]
+pub(crate) struct Locks(Cache<OrganisationId, Arc<Mutex<()>>>);
+
+impl Default for Locks {
+    fn default() -> Self {
+        Self(Cache::new(cache::capacity(10_000)))
+    }
+}
+
+/// Finishes the updates that an upgrade or a crash left. One unreadable ledger doesn't keep the others offline.
+pub(crate) async fn before_serving(app: &App) -> Result<(), sqlx::Error> {
+    for (org, stamp) in stamps(app).await? {
+        for _ in 0..ATTEMPTS_AT_START {
+            if !stamp.starts_with(DUE) || try_update(app, org).await {
+                break;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Runs until it is dropped.
+pub(crate) async fn run(app: App) {
+    let (mut ticks, mut watched) = (tokio::time::interval(EVERY), Watched::default());
+    ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    loop {
+        ticks.tick().await;
+        if let Err(error) = watched.check(&app).await {
+            tracing::warn!(error.code = ?error.code, "personas weren't checked for changes");
+        }
+    }
+}
+
+/// Each organisation's head at its last successful check, and the rounds that it has been waiting for the next.
+#[derive(Default)]
+struct Watched(BTreeMap<OrganisationId, (u64, u32)>);
+
+impl Watched {
+    async fn check(&mut self, app: &App) -> Result<(), Error> {
+        let stamps = stamps(app).await?;
+        let all: Vec<OrganisationId> = stamps.keys().copied().collect();
+        for (org, head) in app.ledger.store().heads(&all).await.map_err(stored)? {
+            let (checked, rounds) = self.0.entry(org).or_default();
+            if *checked != head || stamps.get(&org).is_some_and(|stamp| stamp.starts_with(DUE)) {
+                *rounds = rounds.saturating_add(1);
+                // an update reads every row, so one that fails backs off
+                if (rounds.is_power_of_two() || rounds.is_multiple_of(32)) && try_update(app, org).await {
+                    (*checked, *rounds) = (head, 0);
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// A cheap guess. The job finds what it misses.
+pub(super) fn changes_personas(push: &Push) -> bool {
+    push.mutations.iter().any(|one| one.body.get().contains("_persona\""))
+}
+
+/// The update goes on if it takes longer than the push can wait.
+pub(super) async fn after_push(app: App, org: OrganisationId) {
+    let _ = tokio::time::timeout(PATIENCE, tokio::spawn(async move { try_update(&app, org).await })).await;
+}
+
+/// Asks for an update although no persona may have changed. One that is already running doesn't count.
+pub(crate) async fn mark_due(app: &App, org: OrganisationId) -> Result<String, Error> {
+    let mark = format!("{DUE} {}", crate::id::fresh(&*app.clock)?);
+    let sql = "UPDATE founded SET owners_stamp = $1 WHERE organisation_id = $2";
+    app.database.execute_in(org, sql, &[&mark, &org.uuid()]).await?;
+    Ok(mark)
+}
+
+async fn stamps(app: &App) -> Result<BTreeMap<OrganisationId, String>, sqlx::Error> {
+    let rows: Vec<(Uuid, String)> =
+        app.database.fetch_all("SELECT organisation_id, owners_stamp FROM founded", &[]).await?;
+    Ok(rows.into_iter().map(|(org, stamp)| (OrganisationId::new(org), stamp)).collect())
+}
+
+async fn try_update(app: &App, org: OrganisationId) -> bool {
+    match Box::pin(update(app, org)).await {
+        // an organisation that is being created or deleted has no ledger
+        Err(error) if error.code != Code::NotFound => {
+            tracing::error!(organisation = %org, error.code = ?error.code, "records weren't assigned to their personas; retrying");
+            false
+        }
+        _ => true,
+    }
+}
+
+async fn update(app: &App, org: OrganisationId) -> Result<(), Error> {
+    let (lock, _) = app.owners.0.get_or_default(&org);
+    let _running = lock.lock().await;
+    let sql = "SELECT owners_stamp FROM founded WHERE organisation_id = $1";
+    let found: Option<(String,)> = app.database.fetch_optional(sql, &[&org.uuid()]).await?;
+    let (last,) = found.ok_or(Code::NotFound)?;
+    let stamp = current_stamp(app, org).await.map_err(|fault| refused(&fault))?;
+    if stamp == last {
+        return Ok(());
+    }
+    let mark = if last.starts_with(DUE) { last } else { mark_due(app, org).await? };
+    app.ledger.update_owners(org, app.clock.now()).await.map_err(|fault| refused(&fault))?;
+    let sql = "UPDATE founded SET owners_stamp = $1 WHERE organisation_id = $2 AND owners_stamp = $3";
+    app.database.execute_in(org, sql, &[&stamp, &org.uuid(), &mark]).await?;
+    Ok(())
+}
+
+/// The fingerprint alone would miss a restored ledger, and a change that was undone after a post was written.
+async fn current_stamp(app: &App, org: OrganisationId) -> Result<String, Fault> {
+    let epoch = app.ledger.store().read(org).await?.head().epoch;
+    let mut edited = 0_i64;
+    for record in app.ledger.records_of_kind(org, Kind::Persona).await? {
+        if let Record::Persona(persona) = record {
+            edited = edited.max(persona.updated_at.as_microsecond());
+        }
+    }
+    Ok(format!("{epoch} {edited} {}", app.ledger.owners_fingerprint(org).await?))
+}

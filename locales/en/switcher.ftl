@@ -1,0 +1,50 @@
+command = Switch persona
+all = All personas
+show-all = Show all personas
+# $name (String)
+switch-to = Switch to { $name }
+search = Search personas
+no-match = No persona has this name.
+current = Current
+# $name (String)
+switched = Now showing: { $name }
+# $name (String)
+post-stays = The post that was open stays under “{ $name }”.
+# $count (Number)
+failed-elsewhere =
+    { $count ->
+        [one] { $count } post outside this persona needs attention
+       *[other] { $count } posts outside this persona need attention
+    }
+# $count (Number)
+failed = { $count } failed
+# $count (Number)
+in-review = { $count } in review
+# $count (Number)
+to-post = { $count } to post manually
+# $count (Number)
+in-inbox = { $count } in the inbox
+nothing-waits = Nothing is waiting
+# $count (Number)
+days-planned =
+    { $count ->
+        [one] { $count } day planned
+       *[other] { $count } days planned
+    }
+nothing-planned = Nothing planned
+# $name (String)
+report-for = Report for { $name }
+belongs-to = Belongs to
+move-to = Move to a persona
+# $name (String)
+moved = Moved to { $name }
+shared = Shared with all personas
+filter = Filter
+# $name (String)
+remove-filter = Remove the filter “{ $name }”
+# $count (Number)
+matching-drafts =
+    { $count ->
+        [one] { $count } draft
+       *[other] { $count } drafts
+    }

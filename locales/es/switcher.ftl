@@ -1,0 +1,37 @@
+command = Cambiar de identidad
+all = Todas las identidades
+show-all = Mostrar todas las identidades
+switch-to = Cambiar a { $name }
+search = Buscar identidades
+no-match = Ninguna identidad tiene ese nombre.
+current = Actual
+switched = Ahora se muestra: { $name }
+post-stays = La publicación que estaba abierta sigue en «{ $name }».
+failed-elsewhere =
+    { $count ->
+        [one] { $count } publicación ajena a esta identidad requiere atención
+       *[other] { $count } publicaciones ajenas a esta identidad requieren atención
+    }
+failed = { $count } con error
+in-review = { $count } en revisión
+to-post = { $count } por publicar manualmente
+in-inbox = { $count } en la bandeja
+nothing-waits = Nada pendiente
+days-planned =
+    { $count ->
+        [one] { $count } día planificado
+       *[other] { $count } días planificados
+    }
+nothing-planned = Nada planificado
+report-for = Informe de { $name }
+belongs-to = Pertenece a
+move-to = Mover a una identidad
+moved = Se movió a { $name }
+shared = Compartido con todas las identidades
+filter = Filtrar
+remove-filter = Quitar el filtro «{ $name }»
+matching-drafts =
+    { $count ->
+        [one] { $count } borrador
+       *[other] { $count } borradores
+    }

@@ -1,0 +1,41 @@
+command = Changer de persona
+all = Tous les personas
+show-all = Afficher tous les personas
+switch-to = Passer à { $name }
+search = Rechercher un persona
+no-match = Aucun persona ne porte ce nom.
+current = Actuel
+switched = Affichage actuel : { $name }
+post-stays = Le post qui était ouvert reste dans « { $name } ».
+failed-elsewhere =
+    { $count ->
+        [one] { $count } post hors de ce persona demande votre attention
+       *[other] { $count } posts hors de ce persona demandent votre attention
+    }
+failed = { $count } en échec
+in-review = { $count } à valider
+to-post = { $count } à publier manuellement
+in-inbox =
+    { $count ->
+        [one] { $count } conversation ouverte
+       *[other] { $count } conversations ouvertes
+    }
+nothing-waits = Rien en attente
+days-planned =
+    { $count ->
+        [one] { $count } jour planifié
+       *[other] { $count } jours planifiés
+    }
+nothing-planned = Rien de planifié
+report-for = Rapport pour { $name }
+belongs-to = Appartient à
+move-to = Déplacer vers un persona
+moved = Déplacé vers { $name }
+shared = Partagé avec tous les personas
+filter = Filtrer
+remove-filter = Retirer le filtre « { $name } »
+matching-drafts =
+    { $count ->
+        [one] { $count } brouillon
+       *[other] { $count } brouillons
+    }

@@ -1,0 +1,37 @@
+command = Trocar de persona
+all = Todas as personas
+show-all = Mostrar todas as personas
+switch-to = Mudar para { $name }
+search = Buscar personas
+no-match = Nenhuma persona tem esse nome.
+current = Atual
+switched = Agora mostrando: { $name }
+post-stays = O post que estava aberto continua em “{ $name }”.
+failed-elsewhere =
+    { $count ->
+        [1] { $count } post fora desta persona precisa de atenção
+       *[other] { $count } posts fora desta persona precisam de atenção
+    }
+failed = { $count } com falha
+in-review = { $count } em revisão
+to-post = { $count } para publicar manualmente
+in-inbox = { $count } na caixa de entrada
+nothing-waits = Nada pendente
+days-planned =
+    { $count ->
+        [1] { $count } dia planejado
+       *[other] { $count } dias planejados
+    }
+nothing-planned = Nada planejado
+report-for = Relatório de { $name }
+belongs-to = Pertence a
+move-to = Mover para uma persona
+moved = Movido para { $name }
+shared = Compartilhado com todas as personas
+filter = Filtrar
+remove-filter = Remover o filtro “{ $name }”
+matching-drafts =
+    { $count ->
+        [1] { $count } rascunho
+       *[other] { $count } rascunhos
+    }

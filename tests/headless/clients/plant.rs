@@ -1,0 +1,250 @@
+//! The gym's data: every kind, made in every way. Each text has a marker of its own, such as `zenithfact`.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use domain::document::Kind;
+use domain::owners::Ownership;
+use serde_json::{Value, json};
+use testkit::gotosocial::GoToSocial;
+use testkit::picture::upload;
+use testkit::scripted::{self, Response};
+
+use super::{MARKER, day, draft, persona, sync};
+use crate::sweep::{Ids, Sweep};
+use crate::{ada, inbox};
+
+pub struct Gym {
+    pub persona: Value,
+    pub account: Value,
+    pub post: Value,
+    pub conversation: Value,
+    pub ids: Ids,
+    pub markers: BTreeSet<String>,
+    /// What the owner did to make it.
+    pub steps: Vec<(String, Value)>,
+    pub problems: BTreeSet<String>,
+    network: GoToSocial,
+    /// What follows the marker in each text.
+    suffix: &'static str,
+}
+
+/// Leaves out handles, hashtags, and text that must go out as it was approved.
+fn append(value: &mut Value, suffix: &str) {
+    let takes_it = |kind: &str| {
+        !kind.contains('.') && !["trend", "competitor", "scheduled", "recurring", "imported"].contains(&kind)
+    };
+    match value {
+        Value::String(text) => {
+            let kind = text.split_once(MARKER).and_then(|(_, rest)| rest.split([',', ' ']).next());
+            if let Some(marker) = kind.filter(|kind| takes_it(kind)).map(|kind| format!("{MARKER}{kind}")) {
+                *text = text.replace(&marker, &format!("{marker}{suffix}"));
+            }
+        }
+        Value::Array(all) => all.iter_mut().for_each(|one| append(one, suffix)),
+        Value::Object(all) => all.values_mut().for_each(|one| append(one, suffix)),
+        _ => {}
+    }
+}
+
+impl Gym {
+    pub fn plant(owner: &Sweep<'_>) -> Self {
+        Self::plant_with(owner, "")
+    }
+
+    pub fn plant_with(owner: &Sweep<'_>, suffix: &'static str) -> Self {
+        let (laptop, before) = (owner.laptop, Ids::on(owner.laptop));
+        let ((network, connected), account) = (inbox::connect(laptop), ada::add_manual(laptop, "x", "zenithhandle"));
+        let markers = ["handle", "name", "mention", "direct", "item"].map(|kind| format!("{MARKER}{kind}")).into();
+        let persona = persona(laptop, &format!("zenithname{suffix}"), &json!([account, connected]));
+        let (post, conversation, ids, steps, problems) = Default::default();
+        let mut gym = Self { persona, account, post, conversation, ids, markers, steps, problems, network, suffix };
+        gym.posts(owner, &json!(connected));
+        gym.documents(owner);
+        gym.automation(owner);
+        gym.messages(owner);
+        sync(laptop);
+        gym.through_the_server(owner);
+        sync(laptop);
+        gym.ids = Ids::on(laptop).without(&before);
+        let documents =
+            Kind::ALL.iter().filter(|kind| kind.ownership() != Ownership::Shared).map(|kind| kind.wire().to_owned());
+        let records = wire::hash::Kind::ALL.iter().map(|kind| format!("{kind:?}").to_lowercase());
+        for kind in documents
+            .chain(records)
+            .filter(|kind| !["organisation", "member", "person", "board"].contains(&kind.as_str()))
+        {
+            gym.problems.extend((!gym.ids.0.contains_key(&kind)).then(|| format!("no {kind} is planted")));
+        }
+        gym
+    }
+
+    fn run(&mut self, owner: &Sweep<'_>, action: &str, mut body: Value) -> Value {
+        append(&mut body, self.suffix);
+        let action = if action.contains(' ') { action.to_owned() } else { format!("command {action}") };
+        let text = format!("{action} {body}");
+        let words = text.split(|c: char| !c.is_ascii_alphabetic());
+        self.markers.extend(words.filter(|word| word.starts_with(MARKER)).map(str::to_owned));
+        let reply =
+            owner.run(&action, &body).map_err(|refusal| self.problems.insert(format!("set-up: {text}: {refusal}")));
+        self.steps.push((action, body));
+        reply.unwrap_or_default()
+    }
+
+    fn posts(&mut self, owner: &Sweep<'_>, connected: &Value) {
+        let (gym, account) = (self.persona.clone(), self.account.clone());
+        let mut run = |action: &str, body| self.run(owner, action, body);
+        let when = json!({ "local": format!("{}T09:00:00", day(3)), "zone": "UTC", "fold": "first" });
+        // the image names no persona, and follows its post
+        let image = run("import_image", upload("zenithimage.png", 1))["id"].take();
+        let mut first = draft("rye zenithversion", &gym, &[&account]);
+        first["base"]["parts"][0]["images"] = json!([{ "media": image, "alt": "zenithalt" }]);
+        first["labels"] = json!(["zenithlabel"]);
+        let post = run("create_post", json!({ "draft": first }))["post"].take();
+        first["base"]["parts"][0]["text"] = json!("rye zenithpost");
+        run("edit_draft", json!({ "post": post, "read": 1, "draft": first }));
+        run("add_comment", json!({ "post": post, "text": "zenithcomment" }));
+        let mut published = Value::Null;
+        for (text, account, command, mut body) in [
+            ("rye zenithscheduled", &account, "schedule_post", json!({ "read": 1, "when": when })),
+            (
+                "rye zenithrecurring",
+                &account,
+                "repeat_post",
+                json!({ "read": 1, "when": when, "rule": "FREQ=DAILY;COUNT=2" }),
+            ),
+            ("rye zenithtrash", &account, "delete_post", json!({})),
+            ("rye zenithpublished", connected, "publish_now", json!({ "read": 1 })),
+        ] {
+            published = run("create_post", json!({ "draft": draft(text, &Value::Null, &[account]) }))["post"].take();
+            body["post"] = published.clone();
+            run(command, body);
+        }
+        ada::until_status(owner.laptop, published.as_str().unwrap(), "published");
+        let table = format!("Text,Date\nrye zenithimported,{} 09:00", day(5));
+        run("import_posts", json!({ "table": table, "accounts": [account], "zone": "UTC" }));
+        let table = format!("Date,Post text,Likes\n{},rye zenithfigures,7", day(-2));
+        run("import_metrics", json!({ "account": account, "table": table, "zone": "UTC", "accept_suggestions": true }));
+        let captions = BASE64.encode("1\n00:00:01,000 --> 00:00:02,000\nzenithcaptions\n");
+        run("import_attachment", json!({ "for_persona": gym, "name": "zenithcaptions.srt", "data": captions }));
+        run("tool create_draft", json!({ "text": "rye zenithtool", "accounts": [account] }));
+        self.post = post;
+    }
+
+    fn documents(&mut self, owner: &Sweep<'_>) {
+        let (gym, account, url) = (self.persona.clone(), self.account.clone(), self.network.url.clone());
+        let (from, to, slots) = (day(1), day(9), json!([{ "time": "09:00:00", "days": ["MO"] }]));
+        for (command, text) in [
+            ("save_queue", json!({ "name": "zenithqueue", "accounts": [account], "zone": "UTC", "slots": slots })),
+            ("save_snippet", json!({ "kind": "template", "name": "zenithsnippet", "parts": ["rye"], "persona": gym })),
+            ("save_audience", json!({ "name": "zenithaudience", "personas": [gym] })),
+            ("save_voice", json!({ "persona": gym, "dos": ["zenithvoice"] })),
+            ("save_campaign", json!({ "name": "zenithcampaign", "from": from, "to": to, "persona": gym })),
+            ("save_report_preset", json!({ "name": "zenithpreset", "accounts": [account] })),
+        ] {
+            self.run(owner, command, json!({ "text": text }));
+        }
+        for (command, text) in [
+            ("save_idea", json!({ "title": "rye zenithidea", "note": "", "link": "", "tags": ["zenithtag"] })),
+            (
+                "save_entry",
+                json!({ "kind": "note", "title": "zenithentry", "from": from, "to": to, "color": "fern", "note": "" }),
+            ),
+            ("save_contact", json!({ "name": "zenithcontact", "handles": { "x": "coach" } })),
+            ("save_trend_source", json!({ "kind": "hashtag", "url": url, "query": "zenithtrend", "paused": true })),
+        ] {
+            self.run(owner, command, json!({ "for_persona": gym, "text": text }));
+        }
+        let logo = self.run(owner, "import_image", upload("zenithlogo.png", 2))["id"].take();
+        for (command, body) in [
+            ("save_persona_brand", json!({ "brand": { "persona": gym, "logo": logo, "colours": [], "font": "" } })),
+            ("save_fact", json!({ "persona": gym, "title": "Prices", "text": "rye zenithfact" })),
+            ("save_search", json!({ "for_persona": gym, "query": "zenithsearch", "networks": ["mastodon"] })),
+            ("add_competitor", json!({ "for_persona": gym, "handle": format!("{url}/@zenithcompetitor") })),
+            ("set_local_only", json!({ "persona": gym, "local_only": true })),
+        ] {
+            self.run(owner, command, body);
+        }
+    }
+
+    /// One rule makes an idea of a feed's item, and one a draft.
+    fn automation(&mut self, owner: &Sweep<'_>) {
+        let has_news = Arc::new(AtomicBool::new(false));
+        let shown = Arc::clone(&has_news);
+        let port = scripted::serve(move |_| {
+            let item = if shown.load(Ordering::SeqCst) { "zenithitem" } else { "old" };
+            let item = format!("<item><guid>{item}</guid><title>rye {item}</title></item>");
+            Response::file(
+                format!("<rss version=\"2.0\"><channel><title>News</title>{item}</channel></rss>").into_bytes(),
+            )
+        });
+        let (url, gym) = (format!("http://127.0.0.1:{port}"), self.persona.clone());
+        ada::also_allow(owner.laptop, &url);
+        for (level, template) in [("suggest", "{title}"), ("draft", "{title} zenithtemplate")] {
+            self.run(owner, "set_automation_level", json!({ "persona": gym, "level": level }));
+            let text = json!({ "name": "zenithrule", "enabled": true, "persona": gym, "when": { "on": "feed", "url": url, "own": true },
+                "steps": [{ "do": "draft", "template": template }] });
+            has_news.store(false, Ordering::SeqCst);
+            let rule = self.run(owner, "save_automation", json!({ "text": text }))["automation"]["id"].take();
+            self.run(owner, "check_automation", json!({ "automation": rule }));
+            has_news.store(true, Ordering::SeqCst);
+            self.run(owner, "check_automation", json!({ "automation": rule }));
+            let runs = owner.laptop.ask("list_automation_runs", json!({ "automation": rule, "limit": 9 }));
+            let has_made =
+                runs.as_array().unwrap().iter().any(|run| run["post"].is_string() || run["idea"].is_string());
+            self.problems.extend((!has_made).then(|| format!("set-up: the rule made nothing: {runs}")));
+        }
+    }
+
+    fn messages(&mut self, owner: &Sweep<'_>) {
+        for (text, visibility, seed) in [("zenithdirect", "direct", 3), ("zenithmention", "public", 4)] {
+            inbox::says(
+                &self.network,
+                "kim",
+                &format!("@ada rye {text}{}", self.suffix),
+                json!({ "visibility": visibility }),
+            );
+            inbox::collect(owner.laptop);
+            let (id, mut image) =
+                (inbox::find(owner.laptop, text)["id"].take(), upload(&format!("{text}image.png"), seed));
+            image["conversation"] = id.clone();
+            let images = json!([{ "media": self.run(owner, "import_reply_image", image)["id"], "alt": "" }]);
+            self.run(owner, "add_conversation_note", json!({ "conversation": id, "text": format!("{text}note") }));
+            self.run(owner, "update_conversations", json!({ "conversations": [id], "add_labels": ["zenithvip"] }));
+            self.run(
+                owner,
+                "reply_to_conversation",
+                json!({ "conversation": id, "text": format!("{text}reply"), "images": images }),
+            );
+            testkit::until("the reply is sent", crate::teams::PATIENCE, || {
+                let state =
+                    owner.laptop.ask("list_replies", json!({ "conversation": id }))["replies"][0]["state"].take();
+                (state != "queued" && state != "sending").then_some(())
+            });
+            self.conversation = id;
+        }
+    }
+
+    fn through_the_server(&mut self, owner: &Sweep<'_>) {
+        let (gym, account, post) = (self.persona.clone(), self.account.clone(), self.post.clone());
+        let (id, phone) = (gym.as_str().unwrap(), format!("POST /phone/{}", owner.organisation));
+        let mut run = |action: &str, body| self.run(owner, action, body);
+        let media = json!([{ "id": run("POST /media?name=zenithupload.png", json!(5))["id"] }]);
+        run(&format!("POST /media?name=zenithunused.png&persona_id={id}"), json!(6));
+        run("POST /content", json!({ "text": "rye zenithrest", "platform_identity_ids": [account], "media": media }));
+        run("mcp create_draft", json!({ "text": "rye zenithagent", "accounts": [account] }));
+        let photo = run(&format!("{phone}/media?persona={id}"), json!(7));
+        run(
+            &format!("{phone}/ideas"),
+            json!({ "title": "zenithphone", "photo": photo.as_str().unwrap_or(""), "persona": gym }),
+        );
+        run(
+            &format!("{phone}/posts/{}", post.as_str().unwrap()),
+            json!({ "action": "comment", "note": "zenithremark" }),
+        );
+        run("create_client_link", json!({ "name": "zenithlink", "accounts": [account] }));
+    }
+}

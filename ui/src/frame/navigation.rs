@@ -1,0 +1,38 @@
+//! The links between the screens that share a sidebar entry.
+
+use yew::prelude::*;
+use yew_router::prelude::*;
+
+use super::context::use_program;
+use super::team::{is_machine, use_has_chains, use_team};
+use crate::components::To;
+use crate::i18n::use_texts;
+use crate::route::Route;
+use crate::screen::{Entry, Place, Workspace};
+
+#[hook]
+pub fn use_workspace() -> Workspace {
+    let (program, team, has_chains) = (use_program(), use_team(), use_has_chains());
+    Workspace {
+        is_sample: program.sample,
+        has_chains,
+        has_server: team.as_ref().is_some_and(|team| !team.is_sample() && !is_machine(&team.server)),
+        is_admin: team.is_none_or(|team| team.role.may_manage_personas()),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct TabsProps {
+    pub current: Route,
+}
+
+#[component]
+pub fn Tabs(props: &TabsProps) -> Html {
+    let (t, workspace, section) = (use_texts(), use_workspace(), props.current.section());
+    let tabs =
+        Entry::offered(workspace).filter(|(route, entry)| *route == section || entry.place == Place::Tab(section));
+    let links = tabs.map(|(route, entry)| {
+        html! { <To key={route.to_path()} {route} here={route == props.current.tab()}>{ (entry.label)(t) }</To> }
+    });
+    html! { <nav class="screen-tabs" aria-label={Entry::of(section).map(|entry| (entry.title)(t))}>{ for links }</nav> }
+}

@@ -1,0 +1,36 @@
+//! Adds newly connected accounts to a persona.
+
+use contract::ApiError;
+use contract::personas::{ListPersonas, SavePersona};
+use domain::id::{AccountId, PersonaId};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use crate::backend::call;
+use crate::frame::context::use_toaster;
+
+/// The callback takes the accounts that the dialog connected.
+#[hook]
+pub fn use_join(persona: Option<PersonaId>) -> Callback<Vec<AccountId>> {
+    let toaster = use_toaster();
+    Callback::from(move |connected: Vec<AccountId>| {
+        let Some(persona) = persona.filter(|_| !connected.is_empty()) else { return };
+        let toaster = toaster.clone();
+        spawn_local(async move {
+            if let Err(error) = join(persona, &connected).await {
+                toaster.complain_of(toaster.texts.personas.not_joined(), toaster.texts.error(&error));
+            }
+        });
+    })
+}
+
+async fn join(persona: PersonaId, connected: &[AccountId]) -> Result<(), ApiError> {
+    let personas = call(ListPersonas {}).await?;
+    let Some(view) = personas.iter().find(|view| view.persona.id == persona) else { return Ok(()) };
+    let (base, mut text) = (&view.persona.text, view.persona.text.clone());
+    text.accounts.extend(connected.iter().filter(|account| !base.accounts.contains(account)));
+    if text != *base {
+        call(SavePersona { persona: Some(persona), text, base: Some(base.clone()) }).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,147 @@
+//! A persona's logo, colours and font. Each change is saved at once.
+
+use contract::personas::{GetPersonaBrand, ListFonts, SavePersonaBrand};
+use domain::document::Body as _;
+use domain::document::brand::Brand;
+use domain::document::persona_brand::PersonaBrand;
+use domain::id::PersonaId;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::backend::use_query;
+use crate::components::{Button, Field, Icon, IconButton, Picture, Select, Skeleton, TextInput, view};
+use crate::frame::context::use_frame;
+use crate::platform::set_property;
+use crate::screens::plan::LogoField;
+
+/// What each added colour starts as.
+const STARTS: [&str; PersonaBrand::COLOURS_MAX] = ["#2b55d9", "#e8a33d", "#2f7d5b", "#b84a31", "#6b4fbb", "#444444"];
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: PersonaId,
+    pub name: AttrValue,
+}
+
+#[component]
+pub fn BrandTab(props: &Props) -> Html {
+    let brand = use_query(GetPersonaBrand { persona: props.persona });
+    view(&brand, html! { <Skeleton /> }, |brand| html! { <Form brand={brand.clone()} name={props.name.clone()} /> })
+}
+
+#[derive(Properties, PartialEq)]
+struct BrandProps {
+    brand: PersonaBrand,
+    name: AttrValue,
+}
+
+#[component]
+fn Form(props: &BrandProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.personas;
+    let installed = use_query(ListFonts {}).data.unwrap_or_default();
+    let (edited, is_wrong) = (use_state_eq(|| None::<PersonaBrand>), use_state_eq(|| false));
+    let form = (*edited).clone().unwrap_or_else(|| props.brand.clone());
+    let edit = edited.setter().to_callback();
+    // once an edit is stored, the form follows the stored brand again, and so shows an undo
+    let is_stored = edited.is_some() && form.clone().checked().is_ok_and(|form| form == props.brand);
+    use_effect_with(is_stored, move |is_stored| {
+        if *is_stored {
+            edited.set(None);
+        }
+    });
+    let save = {
+        let (edit, is_wrong, stored) = (edit.clone(), is_wrong.setter(), props.brand.clone());
+        Callback::from(move |next: PersonaBrand| {
+            edit.emit(Some(next.clone()));
+            let checked = next.checked().ok();
+            is_wrong.set(checked.is_none());
+            if let Some(brand) = checked.filter(|brand| *brand != stored) {
+                toaster.run(SavePersonaBrand { brand, base: Some(stored.clone()) }, t.brand_saved());
+            }
+        })
+    };
+    // replaces, removes or appends one
+    let with_colour = |place: usize| {
+        let form = form.clone();
+        move |colour: Option<String>| {
+            let all = form.colours.iter().cloned();
+            PersonaBrand {
+                colours: all.clone().take(place).chain(colour).chain(all.skip(place + 1)).collect(),
+                ..form.clone()
+            }
+        }
+    };
+    let colours = form.colours.iter().enumerate().map(|(place, colour)| {
+        let (label, set) = (t.colour_number(place + 1), save.reform(with_colour(place)));
+        let oninput = edit.reform(Some).reform(with_colour(place)).reform(Some);
+        let onchange = set.reform(|event: Event| {
+            let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+            Some(format!("#{}", typed.trim().trim_start_matches('#')))
+        });
+        html! {
+            <div class="row persona-colour" {onchange}>
+                <TextInput id={format!("persona-swatch-{place}")} class="brand-swatch" kind="color" label={format!("{}: {label}", texts.plan.pick_colour())} value={colour.clone()} oninput={oninput.clone()} />
+                <TextInput id={format!("persona-colour-{place}")} class="mono" label={label.clone()} value={colour.clone()} {oninput} />
+                <IconButton icon={Icon::Cross} label={format!("{}: {label}", texts.plan.remove_logo())} onclick={set.reform(|_: MouseEvent| None)} />
+            </div>
+        }
+    });
+    let count = form.colours.len();
+    let add = STARTS
+        .get(count)
+        .map(|start| save.reform(with_colour(count)).reform(move |_: MouseEvent| Some((*start).to_owned())));
+    let is_missing = !form.font.is_empty() && !installed.contains(&form.font);
+    let mut fonts = vec![(AttrValue::default(), AttrValue::from(t.default_font()))];
+    fonts.extend(
+        is_missing
+            .then_some(&form.font)
+            .into_iter()
+            .chain(installed.iter())
+            .map(|name| (name.clone().into(), name.clone().into())),
+    );
+    let (for_logo, for_font) = (form.clone(), form.clone());
+    html! {
+        <div class="card stack persona-brand">
+            <Preview brand={form.clone()} name={props.name.clone()} />
+            <LogoField id="persona-logo" hint={t.logo_hint()} persona={form.persona} is_set={form.logo.is_some()}
+                onchange={save.reform(move |logo| PersonaBrand { logo, ..for_logo.clone() })} />
+            <Field id="persona-colour-0" label={t.colours()} hint={t.colours_hint()} error={is_wrong.then(|| AttrValue::from(t.colour_wrong()))}>
+                <div class="row wrap">
+                    { for colours }
+                    if let Some(onclick) = add { <Button id="add-colour" icon={Icon::Plus} {onclick}>{ t.add_colour() }</Button> }
+                </div>
+            </Field>
+            <Field id="persona-font" label={t.font()} hint={t.font_hint()}>
+                <Select id="persona-font" options={fonts} value={form.font.clone()}
+                    onchange={save.reform(move |font: AttrValue| PersonaBrand { font: font.to_string(), ..for_font.clone() })} />
+            </Field>
+        </div>
+    }
+}
+
+#[component]
+fn Preview(props: &BrandProps) -> Html {
+    let (texts, ..) = use_frame();
+    let node = use_node_ref();
+    let painted = node.clone();
+    use_effect_with(props.brand.clone().checked().ok(), move |brand| {
+        let (Some(brand), Some(element)) = (brand, painted.cast()) else { return };
+        let [main, accent] = [0, 1].map(|place| brand.colours.get(place).map_or("", String::as_str));
+        let ink = if main.is_empty() { "" } else { Brand { colour: main.to_owned(), ..Brand::default() }.ink() };
+        let font = if brand.font.is_empty() { String::new() } else { format!("\"{}\", var(--font)", brand.font) };
+        for (name, value) in [("background", main), ("color", ink), ("--brand-accent", accent), ("font-family", &font)]
+        {
+            set_property(&element, name, value);
+        }
+    });
+    html! {
+        <div class="field">
+            <div ref={node} class="brand-preview" role="img" aria-label={texts.plan.brand_preview()}>
+                if let Some(media) = props.brand.logo { <Picture {media} alt="" /> }
+                <bdi class="cut">{ props.name.clone() }</bdi>
+            </div>
+            <p class="hint">{ texts.personas.brand_hint() }</p>
+        </div>
+    }
+}

@@ -1,0 +1,81 @@
+//! A row for each persona: what failed, what waits, and how far it is planned.
+
+use std::cmp::Reverse;
+
+use contract::personas::{ListPersonaSummaries, ListPersonas, PersonaSummary};
+use yew::prelude::*;
+
+use crate::backend::use_query;
+use crate::components::{Button, Dot, Look, Section};
+use crate::frame::context::{Clock, use_frame};
+use crate::frame::persona::use_switch;
+use crate::route::{Route, use_go};
+use crate::screens::insights_files::start_with_report;
+
+/// With more personas, those that need attention come first and the rest are shown on request.
+const SHOWN_MAX: usize = 8;
+
+#[component]
+pub fn PersonaRows() -> Html {
+    let (texts, clock, _) = use_frame();
+    let (switch, go, all) = (use_switch(), use_go(), use_state_eq(|| false));
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let query = use_query(ListPersonaSummaries {});
+    let summaries = query.data.unwrap_or_default();
+    let mut rows: Vec<_> = personas
+        .iter()
+        .map(|view| (&view.persona, summaries.iter().find(|one| one.persona == view.persona.id)))
+        .collect();
+    if rows.len() > SHOWN_MAX {
+        rows.sort_by_key(|(_, summary)| {
+            summary.map(|one| (Reverse((one.failed, one.manual + one.approvals)), one.planned_days))
+        });
+    }
+    let hidden = if *all { 0 } else { rows.len().saturating_sub(SHOWN_MAX) };
+    let rows = rows.iter().take(rows.len() - hidden).map(|(persona, summary)| {
+        let (id, name) = (persona.id, &persona.text.name);
+        let choose = switch.reform(move |_: MouseEvent| Some(id));
+        let switch = switch.clone();
+        let report = go.reform(move |_: MouseEvent| {
+            start_with_report(id);
+            switch.emit(Some(id));
+            Route::Insights
+        });
+        html! {
+            <li key={id.to_string()} class="persona-row">
+                <button type="button" class="persona-summary" title={texts.switcher.switch_to(name)} onclick={choose}>
+                    <span class="row"><Dot color={persona.text.color} /><bdi class="cut">{ name }</bdi></span>
+                    if let Some(summary) = summary { { figures(summary, &clock) } }
+                </button>
+                <Button look={Look::Quiet} title={texts.switcher.report_for(name)} onclick={report}>{ texts.reports.button() }</Button>
+            </li>
+        }
+    });
+    html! {
+        <Section title={texts.frame.personas()}>
+            <ul class="card list" id="persona-rows">{ for rows }</ul>
+            if let Some(error) = &query.error { <p class="field-error" role="alert">{ texts.error(error) }</p> }
+            if hidden > 0 { <Button look={Look::Quiet} onclick={move |_: MouseEvent| all.set(true)}>{ texts.today.trouble_more(hidden) }</Button> }
+        </Section>
+    }
+}
+
+fn figures(summary: &PersonaSummary, clock: &Clock) -> Html {
+    let t = &clock.texts.switcher;
+    let PersonaSummary { failed, approvals, manual, inbox, planned_days, planned_until, .. } = *summary;
+    let waiting = [(manual, t.to_post(manual)), (approvals, t.in_review(approvals)), (inbox, t.in_inbox(inbox))];
+    let waiting: Vec<String> = waiting.into_iter().filter(|(count, _)| *count > 0).map(|(_, text)| text).collect();
+    html! {
+        <>
+            <span class="persona-waiting sm muted">
+                if failed > 0 { <span class="badge bad">{ t.failed(failed) }</span> } else if waiting.is_empty() { { t.nothing_waits() } }
+                { for waiting.into_iter().map(|text| html! { <span>{ text }</span> }) }
+            </span>
+            if let Some(until) = planned_until {
+                <span class="sm muted num" title={clock.texts.time.days(clock.today(), until)}>{ t.days_planned(planned_days) }</span>
+            } else {
+                <span class="badge">{ t.nothing_planned() }</span>
+            }
+        </>
+    }
+}
