@@ -66,3 +66,24 @@ fn this_is_it_identifies_the_post() {
     laptop.ask("take_down_post", json!({ "post": post }));
     assert_eq!(server.thread("Rye").len(), 0);
 }
+
+#[test]
+fn a_reply_that_turns_out_to_have_other_readers_leaves_its_conversation_open() {
+    let (laptop, server) = (Laptop::new(), GoToSocial::start());
+    server.connect(|command, body| laptop.ask(command, body));
+    let question = json!({ "author": "cleo", "status": "@ada Any rye?", "visibility": "direct" });
+    let question = server.state().publish(question)["id"].take();
+    laptop.ask("collect_inbox", json!({}));
+    let conversation = laptop.ask("list_conversations", json!({}))["conversations"][0]["id"].take();
+    server.state().delays = Some("Friday");
+    let replied = laptop.ask("reply_to_conversation", json!({ "conversation": conversation, "text": TEXT }));
+    let reply = replied["reply"].as_str().unwrap();
+    laptop.until_asked(&[reply]);
+
+    let wider = json!({ "status": format!("@cleo @dan {TEXT}"), "visibility": "direct", "in_reply_to_id": question });
+    let link = server.state().publish(wider)["url"].take();
+    decide(&laptop.app, reply, &there(link.as_str().unwrap())).unwrap();
+    let shown = laptop.ask("get_conversation", json!({ "conversation": conversation }));
+    assert!(shown["replies"][0]["reason"].to_string().contains("also lets @dan read"), "{shown}");
+    assert_eq!(shown["state"], "open");
+}

@@ -29,7 +29,7 @@ async fn decide_job(call: &Call, command: DecideJob) -> Result<JobDecided, ApiEr
     let answers = !matches!(command.decision, Decision::Skip | Decision::TakenDown);
     let decided = crate::publisher::decide::decide(&call.engine, command.job, command.decision).await?;
     if answers {
-        crate::replies::delivery::decided(&call.engine, command.job).await;
+        crate::replies::delivery::answered(&call.engine, command.job).await;
     }
     Ok(decided)
 }

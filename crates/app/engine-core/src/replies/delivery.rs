@@ -132,13 +132,18 @@ pub(crate) async fn ended(engine: &Engine, job: &Job) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// A reply that is sent again or marked as sent answers its conversation.
-pub(crate) async fn decided(engine: &Engine, job: JobId) {
-    if let Ok(Record::Job(job)) = engine.record(Key::Job(job)).await
-        && let Ok(Record::Post(reply)) = engine.record(Key::Post(job.post)).await
-        && let Some(to) = &reply.draft.reply_to
-    {
-        set_state(engine, to.conversation, State::Waiting).await;
+/// Lets a conversation wait after its reply was queued, sent again or marked as sent.
+#[boxed::boxed]
+pub(crate) async fn answered(engine: &Engine, id: JobId) {
+    let Ok(Record::Job(job)) = engine.record(Key::Job(id)).await else { return };
+    let Ok(Record::Post(reply)) = engine.record(Key::Post(job.post)).await else { return };
+    let Some(to) = &reply.draft.reply_to else { return };
+    set_state(engine, to.conversation, State::Waiting).await;
+    // `ended` may have reopened it just before, which must stand
+    let Ok(Record::Job(job)) = engine.record(Key::Job(id)).await else { return };
+    let has_failed = !job.state.is_open() && job.state != JobState::Published;
+    if has_failed || matches!(super::list::mismatch(engine, &reply, &job).await, Ok(Some(_))) {
+        set_state(engine, to.conversation, State::Open).await;
     }
 }
 

@@ -115,7 +115,7 @@ async fn views(engine: &Engine, replies: &[Post]) -> Result<Vec<ReplyView>, ApiE
 }
 
 /// How the network's readers of a sent reply differ from those it was written for.
-async fn mismatch(engine: &Engine, reply: &Post, job: &Job) -> Result<Option<Mismatch>, ApiError> {
+pub(super) async fn mismatch(engine: &Engine, reply: &Post, job: &Job) -> Result<Option<Mismatch>, ApiError> {
     let Some((to, remote)) = reply.draft.reply_to.as_ref().zip(job.remote()) else { return Ok(None) };
     let sent = engine.message(MessageId::of(job.account, &remote.id)).await?;
     Ok(sent.and_then(|sent| to.mismatch(&sent.reached?)))

@@ -15,6 +15,7 @@ use domain::reply::ReplyChange;
 use domain::{Key, Mutation, Record, Reject};
 use uuid::Uuid;
 
+use super::delivery::answered;
 use super::form::{Saved, read_draft, save_draft};
 use super::list::refused;
 use super::{History, account, explain, history_of, persona, set_state};
@@ -56,7 +57,7 @@ async fn reply_to_conversation(call: &Call, command: ReplyToConversation) -> Res
         && matches!(reply.state, ReplyState::Queued | ReplyState::Sending | ReplyState::Sent)
         && history_of(engine, id).await?.current_reply().is_some()
     {
-        set_state(engine, id, State::Waiting).await;
+        answered(engine, JobId::of(reply.id, account.id)).await;
     }
     let revision = history.revision(reply.id.turn().saturating_add(1), Some(engine.person));
     let ReplyView { id: reply, state, readers, reason, .. } = reply;
@@ -149,7 +150,7 @@ async fn decide_reply(call: &Call, DecideReply { reply, decision }: DecideReply)
         ReplyDecision::MarkAsSent => Decision::ItIsThere { url: String::new() },
     };
     crate::publisher::decide::decide(engine, job, decision).await?;
-    set_state(engine, conversation, State::Waiting).await;
+    answered(engine, job).await;
     Ok(())
 }
 
