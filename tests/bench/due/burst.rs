@@ -32,7 +32,7 @@ pub fn measure(pds: &Pds, posts_each: usize) {
     row(&format!("{posts} posts due at once on {ACCOUNTS} accounts, until the last, s"), sendoff, "");
     row("  baseline: a bare client, before", before, "");
     row("  baseline: a bare client, after", after, "");
-    row("  ratio to their mean", sendoff / f64::midpoint(before, after), "<= 1.2");
+    row("  ratio to their mean", sendoff / f64::midpoint(before, after), "<= 1.15");
     row("  CPU time before they are due, s", used_before.as_secs_f64(), "");
     row("  CPU time while sending, s", used.as_secs_f64(), "");
     row("  peak memory, including unlocking the vault, MB", peak.max(peak_before) as f64 / 1e3, "<= 100");
