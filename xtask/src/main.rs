@@ -135,6 +135,9 @@ struct BenchArgs {
     /// Calls into plug-ins, and the start and idle memory with twenty installed
     #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server", "encryption"])]
     plugins: bool,
+    /// A switch of persona against a change of screen, with 100,000 posts and 50 personas
+    #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server", "encryption", "plugins"])]
+    personas: bool,
 }
 
 #[derive(Debug, Args)]
@@ -178,6 +181,7 @@ fn main() -> ExitCode {
                 (args.team, "team"),
                 (args.encryption, "encryption"),
                 (args.plugins, "plugins"),
+                (args.personas, "personas"),
             ];
             let part = parts.into_iter().find_map(|(wanted, name)| wanted.then_some(name));
             bench::run(args.dev, part)
