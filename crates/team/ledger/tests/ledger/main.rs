@@ -15,6 +15,7 @@ mod holders;
 mod kill;
 mod owners;
 mod postgres;
+mod pull_speed;
 mod replica;
 mod rows;
 mod stories;
