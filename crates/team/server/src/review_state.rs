@@ -7,8 +7,8 @@ use domain::approval::{Approval, Case, Reach};
 use domain::id::{JobId, OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::post::Post;
-use domain::team::{Member, Organisation};
-use domain::{Key, Record};
+use domain::team::{Member, Organisation, Right};
+use domain::{Key, Record, Scope};
 use jiff::Timestamp;
 use uuid::Uuid;
 
@@ -64,6 +64,15 @@ impl ReviewState {
             _ => None,
         });
         deliveries.collect()
+    }
+
+    /// Whether the member may hold it or mark it as posted. A post of several personas takes all its accounts.
+    pub(crate) fn may_change(&self, member: &Member, post: &Post) -> bool {
+        let writes = |scope: Scope| member.holds(scope) && !member.only_sees(scope);
+        let has_accounts = || self.deliveries(post).iter().all(|(account, _)| writes(account.scope()));
+        member.may(Right::Content, &self.organisation.roles)
+            && writes(post.scope())
+            && (!matches!(post.scope(), Scope::Joint(_)) || has_accounts())
     }
 
     /// Whether it is signed off and has every approval that it needs.

@@ -6,7 +6,6 @@ use domain::account::Account;
 use domain::id::{OrganisationId, PersonId};
 use domain::job::{Job, JobState};
 use domain::post::Post;
-use domain::team::Right;
 use uuid::Uuid;
 
 use super::{logged, send_push};
@@ -73,7 +72,7 @@ async fn notify(app: &App, org: OrganisationId) -> Result<i64, Error> {
                 next = next.min(job.due_at.as_millisecond());
                 continue;
             }
-            for person in recipients(&state, &subscribers, post) {
+            for person in recipients(&state, &subscribers, post, account) {
                 let subject = format!("due {} {}", job.id, job.due_at);
                 send_push(app, &subscribers, person, &[subject], |t| notification(t, org, account, job)).await?;
             }
@@ -83,12 +82,11 @@ async fn notify(app: &App, org: OrganisationId) -> Result<i64, Error> {
 }
 
 /// Whoever wrote or scheduled the post. If they have no phone, everyone who may post it.
-fn recipients(state: &ReviewState, subscribers: &Subscribers, post: &Post) -> Vec<PersonId> {
+fn recipients(state: &ReviewState, subscribers: &Subscribers, post: &Post, account: &Account) -> Vec<PersonId> {
     let may_post = state.members.iter().filter(|member| {
         member.is_active()
-            && member.may(Right::Content, &state.organisation.roles)
-            && member.holds(post.scope())
-            && !member.only_sees(post.scope())
+            && state.may_change(member, post)
+            && member.holds(account.scope())
             && subscribers.has(member.person)
     });
     let scheduler = post.sign_off.as_ref().map(|sign_off| sign_off.by);

@@ -40,8 +40,7 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Markup, note: &str
     let (is_asked, is_reviewer) = state.judge(post, |case| (waits_for(case, me), !case.open_to(me).is_empty()));
     let has_decided = post.votes().iter().any(|vote| vote.by == me && Some(vote.hash) == post.current_hash());
     let may_review = is_asked || (post.is_planned() && (is_reviewer || has_decided));
-    let may_change =
-        membership.may(Right::Content) && !membership.member.only_sees(post.scope()) && post.id.is_listed();
+    let may_change = state.may_change(&membership.member, post) && post.id.is_listed();
     let may_comment = membership.may(Right::Comments);
     let preview = Preview { post, known: &known, media: &visit.url("/media") }.for_review(true);
     let comment = crate::id::fresh(&*visit.app.clock)?;
