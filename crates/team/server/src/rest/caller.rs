@@ -192,8 +192,11 @@ pub(super) async fn in_scopes<T>(
 ) -> Result<Vec<T>, Error> {
     const PAGE: Page = Page { rows: 100, bytes: 4 * 1024 * 1024 };
     let mut tx = app.ledger.store().read(org).await.map_err(stored)?;
+    // Posts follow these kinds. To fill a page from a few scopes, the database would scan all the others' posts.
+    let reads_all = matches!(first, Key::Persona(_) | Key::Account(_));
+    let sums = tx.sums().await.map_err(stored)?;
     let scopes: Vec<Scope> =
-        tx.sums().await.map_err(stored)?.into_iter().map(|(scope, _)| scope).filter(|scope| keep(*scope)).collect();
+        sums.into_iter().map(|(scope, _)| scope).filter(|scope| reads_all || keep(*scope)).collect();
     let (mut all, mut after) = (Vec::new(), first);
     loop {
         let rows = tx.rows_by_key(&scopes, Some(after), PAGE).await.map_err(stored)?;
@@ -203,7 +206,9 @@ pub(super) async fn in_scopes<T>(
             if kind_of(row.key) != kind_of(first) || all.len() >= limit {
                 return Ok(all);
             }
-            all.extend(pick(row.record().map_err(stored)?));
+            if keep(row.scope) {
+                all.extend(pick(row.record().map_err(stored)?));
+            }
         }
     }
 }
