@@ -137,12 +137,20 @@ fn listing(tool: Tool) -> rmcp::model::Tool {
             "Lists the topics that the audiences care about. Whether one is rising is known only to the desktop app.";
     }
     let mut schema = agent_tools::schema(tool).as_object().cloned().unwrap_or_default();
-    // an organisation has no time zone of its own
-    if matches!(tool, Tool::GetCalendar | Tool::GetInsights | Tool::GetBestTimes)
+    // the server has no time zone and no chosen persona
+    let extra = match tool {
+        Tool::GetCalendar | Tool::GetInsights | Tool::GetBestTimes => {
+            Some(("zone", "The user's IANA time zone. By default, UTC"))
+        }
+        Tool::CreateIdea => {
+            Some(("persona", "A persona's name or id. Without one, other personas' members may see it"))
+        }
+        _ => None,
+    };
+    if let Some((argument, meaning)) = extra
         && let Some(Value::Object(properties)) = schema.get_mut("properties")
     {
-        let zone = json!({ "type": "string", "description": "The user's IANA time zone. By default, UTC" });
-        properties.insert("zone".to_owned(), zone);
+        properties.insert(argument.to_owned(), json!({ "type": "string", "description": meaning }));
     }
     let hints = ToolAnnotations::new().read_only(!agent_tools::writes(tool)).destructive(false).open_world(false);
     rmcp::model::Tool::new(name, description, schema).with_annotations(hints)

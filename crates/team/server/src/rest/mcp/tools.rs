@@ -123,7 +123,16 @@ impl Agent {
         Ok(json!({ "columns": columns.collect::<Vec<_>>() }))
     }
 
-    async fn create_idea(&self, arguments: Value) -> Result<Value, Error> {
+    async fn create_idea(&self, mut arguments: Value) -> Result<Value, Error> {
+        let persona = match take_text(&mut arguments, "persona")? {
+            Some(name) => {
+                // a wrong name is answered with the list of personas
+                self.require_scopes(Tool::ListPersonas)?;
+                let personas = self.membership.personas(&self.app).await?;
+                Some(agent_tools::find_persona(personas.into_iter(), &name)?.id)
+            }
+            None => None,
+        };
         let mut text = agent_tools::idea(arguments)?;
         text.tags.push(MARK.to_owned());
         let column = self.board().await?.columns.first().ok_or(Code::NotFound)?.id;
@@ -132,7 +141,7 @@ impl Agent {
             &self.app,
             &self.caller,
             self.membership.id(),
-            &[Mutation::AddIdea { idea, text, column, persona: None }],
+            &[Mutation::AddIdea { idea, text, column, persona }],
         )
         .await?;
         Ok(json!({ "idea": idea }))
@@ -157,10 +166,13 @@ fn topics(workspace: &Workspace) -> Value {
     })
 }
 
-/// Removes the `zone` argument, which only the server's tools have.
+/// Removes an argument that only the server's tools have.
+fn take_text(arguments: &mut Value, name: &str) -> Result<Option<String>, ApiError> {
+    parse(arguments.as_object_mut().and_then(|all| all.remove(name)).unwrap_or_default())
+}
+
 pub(super) fn take_zone(arguments: &mut Value) -> Result<(String, TimeZone), Error> {
-    let name: Option<String> = parse(arguments.as_object_mut().and_then(|all| all.remove("zone")).unwrap_or_default())?;
-    let name = name.unwrap_or_else(|| "UTC".to_owned());
+    let name = take_text(arguments, "zone")?.unwrap_or_else(|| "UTC".to_owned());
     let zone = TimeZone::get(&name)
         .map_err(|_| Error::field("zone", "The zone must be an IANA name, such as Europe/Berlin."))?;
     Ok((name, zone))

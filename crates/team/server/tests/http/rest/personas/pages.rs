@@ -31,6 +31,8 @@ both!(a_phone_filters_and_holds_by_persona, |store| {
     let joint = agency.post("Street party", &[cafe_page, gym_page]).await;
     let page = carls.get(&format!("/phone/{org}/posts/{joint}")).await;
     assert!(page.says("Another persona") && !page.says("Zenith"), "{}", page.body);
+    let button = r#"value="hold""#;
+    assert!(!page.says(button) && carls.get(&format!("/phone/{org}/posts/{}", posts[0])).await.says(button));
     carls.cookies.insert("persona".into(), GYM.to_string());
     let page = carls.post(&schedule, &[]).await;
     assert!(page.says("1 post wasn"), "{page:?}");
@@ -55,6 +57,9 @@ both!(an_idea_and_its_photo_are_filed_under_a_persona, |store| {
     assert!(adas.get(&ideas).await.says(&file));
     let page = carls.post(&ideas, &[("title", "Kept"), ("persona", &gym)]).await;
     assert!(page.says("Nothing was changed") && page.says("Kept") && page.says("brunch") && !page.says("Zenith"));
+    let idea = json!({ "title": "Zenith 4", "persona": "zenith gym" });
+    tool(&ada, "create_idea", idea.clone()).await.unwrap();
+    assert_eq!(names(&tool(&carl, "create_idea", idea).await.unwrap_err()), [true, false]);
     for (who, expected) in [(&ada, [true, true]), (&carl, [true, false])] {
         assert_eq!(names(&tool(who, "list_ideas", json!({})).await.unwrap()), expected);
     }
