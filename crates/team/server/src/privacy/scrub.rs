@@ -21,7 +21,9 @@ impl Phrases {
             let folded = fold(name);
             // Chinese, Japanese and Korean full names are short and often have no space
             let is_full = folded.contains(' ')
-                || folded.contains(|c| [Script::Han, Script::Hangul].contains(&script(c)))
+                || folded.contains(|c| script(c) == Script::Han)
+                // one vowel for each Korean syllable; two make a given name, which is often an ordinary word
+                || folded.chars().filter(|c| ('\u{1161}'..='\u{1175}').contains(c)).count() >= 3
                 || folded.contains(is_unspaced)
                     && (name.trim().contains(char::is_whitespace) || folded.chars().count() >= 5);
             if folded.contains(' ') && folded.contains(|c| script(c) == Script::Hangul) {
@@ -194,6 +196,7 @@ mod tests {
     fn words_end_as_their_script_ends_them() {
         for (name, text, expected) in [
             ("김민수", "김민수님과 김민숙", "[removed]님과 김민숙"),
+            ("하늘", "하늘색 @하늘님", "하늘색 [removed]님"),
             ("Ben Öz", "Ben Öz님, Ben Öz.Next", "[removed]님, [removed].Next"),
             ("דוד כהן", "לדוד כהן", "ל[removed]"),
             ("さくら", "さくらの花 @さくらさん", "さくらの花 [removed]さん"),
