@@ -109,15 +109,17 @@ pub fn Menu(props: &MenuProps) -> Html {
     // by its text, because items come and go while the menu is open
     let entered = use_state_eq(|| None::<AttrValue>);
     let enter = entered.setter().to_callback();
-    let submenu = props.items.iter().find(|item| entered.as_ref() == Some(&item.text));
+    let (at, submenu) = props.items.iter().enumerate().find(|(_, item)| entered.as_ref() == Some(&item.text)).unzip();
+    let last_entered = use_mut_ref(|| None::<usize>);
     let (items, is_nested) = (submenu.map_or(&props.items, |item| &item.items), submenu.is_some());
     {
         let (root, enter) = (root.clone(), enter.clone());
         use_effect_with((*open, is_nested), move |(open, is_nested)| {
+            let left = last_entered.replace(at.filter(|_| *open));
             if *open {
                 keep_in_window(&root);
                 // a submenu starts with the way back
-                step(&root, Step::At(usize::from(*is_nested)));
+                step(&root, Step::At(if *is_nested { 1 } else { left.unwrap_or(0) }));
             } else {
                 enter.emit(None);
             }
