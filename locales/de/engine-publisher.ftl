@@ -74,7 +74,7 @@ timed-out = Keine rechtzeitige Antwort
 team-server-unreachable = Der Team-Server war nicht erreichbar
 file-missing = Eine Datei dieses Beitrags fehlt.
 login-elsewhere = Die Anmeldung dieses Kontos ist auf einem anderen Computer gespeichert.
-no-media-host = Dieses Netzwerk lädt Dateien von einer öffentlichen URL. Fügen Sie in den Einstellungen einen S3-Bucket hinzu, oder nutzen Sie einen Team-Server mit https-Adresse.
+no-media-host = Dieses Netzwerk lädt Dateien von einer öffentlichen URL. Fügen Sie unter Einstellungen > Erweitert einen S3-Bucket hinzu, oder nutzen Sie einen Team-Server mit https-Adresse.
 
 ## Posts that need attention. $subject is `this-post` or `this-part`, and $reason is a whole sentence.
 

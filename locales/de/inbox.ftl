@@ -22,7 +22,7 @@ accounts-need-attention =
     }
 
 no-access = Ihre Rolle hat keinen Zugriff auf den Posteingang
-no-access-text = Wer die Organisation verwaltet, kann das unter „Team“ ändern.
+no-access-text = Wer die Organisation verwaltet, kann das in Einstellungen > Team ändern.
 no-accounts = Alle Unterhaltungen an einem Ort
 no-accounts-text = Verbinden Sie ein Konto, um hier Antworten, Erwähnungen und Direktnachrichten zu lesen und zu beantworten. Manuelle Konten, Konten über einen Veröffentlichungsdienst, TikTok und Pinterest haben keinen Posteingang.
 empty = Hier gibt es keine Unterhaltungen

@@ -19,13 +19,13 @@ manual-figures = Manual accounts report no figures, so this rule sees only those
 no-queue-to-fill = There’s no queue for this rule, so it has no slots to fill.
 no-queue = There’s no queue for these posts, so each gets a time about an hour ahead, day or night.
 no-queue-for-best-time = There’s no queue to fall back on. While your figures show no best time, each post gets a time about an hour ahead, day or night.
-no-model = This computer has no model that this rule may use. Set up the assistant in Settings.
+no-model = This computer has no model that this rule may use. Set up the assistant in Settings > AI.
 manual-replies = Sendoff can’t reply on manual accounts, and this rule has no other.
 # $label (String)
 nothing-to-recycle = This persona has no published post with the label “{ $label }” to recycle.
 no-chain = The approval chain was deleted or doesn’t cover these posts. Choose another one.
 no-report-preset = This rule needs a report preset. Save one in Insights, then choose it in the rule.
-private-webhook = The webhook needs a public https:// URL, or a private server that you have allowed in Settings.
+private-webhook = The webhook needs a public https:// URL, or a private server that you have allowed in Settings > Advanced.
 one-computer = Only the computer where the webhook’s URL is entered calls it. While it is off, calls wait.
 # $name (String), $reason (String, optional)
 breaks-network-rules = These posts can’t be scheduled for { $name }. { $reason } Leave the account out, or finish each draft yourself.
@@ -48,7 +48,7 @@ report-saved = “{ $title }” was saved: { $path }
 webhook-url-missing = The webhook’s URL isn’t saved on this computer. Edit the rule and enter it again.
 webhook-url-elsewhere = Waiting for the computer where the webhook’s URL was entered.
 webhook-vault-locked = Unlock the vault, so that the webhook can be called.
-webhook-not-allowed = The webhook is in a private network. Allow its server in Settings.
+webhook-not-allowed = The webhook is in a private network. Allow its server in Settings > Advanced.
 webhook-no-answer = The webhook didn’t answer.
 # $status (Digits)
 webhook-failed = The webhook answered with status { $status }.
@@ -56,4 +56,4 @@ webhook-failed = The webhook answered with status { $status }.
 webhook-refused = The webhook refused the call with status { $status }.
 webhook-needs-team = Incoming webhooks need an organisation on a team server.
 report-elsewhere = The report is saved on a computer of the rule’s owner.
-model-not-set-up = No model is set up on this computer. Choose one in Settings.
+model-not-set-up = No model is set up on this computer. Choose one in Settings > AI.

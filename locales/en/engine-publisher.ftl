@@ -90,7 +90,7 @@ timed-out = no answer in time
 team-server-unreachable = the team server could not be reached
 file-missing = A file of this post is missing.
 login-elsewhere = This account's login is stored on another computer.
-no-media-host = This network downloads files from a public URL. Add an S3 bucket in Settings, or use a team server with an https address.
+no-media-host = This network downloads files from a public URL. Add an S3 bucket in Settings > Advanced, or use a team server with an https address.
 
 ## Posts that need attention. $subject is `this-post` or `this-part`, and $reason is a whole sentence.
 

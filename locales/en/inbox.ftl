@@ -27,7 +27,7 @@ accounts-need-attention =
     }
 
 no-access = Your role doesn’t include the inbox
-no-access-text = An owner or administrator can change that in Team.
+no-access-text = An owner or administrator can change that in Settings > Team.
 no-accounts = All your conversations in one place
 no-accounts-text = Connect an account to read and answer its replies, mentions and direct messages here. Manual accounts, accounts connected through a publishing service, TikTok and Pinterest have no inbox.
 empty = No conversations here

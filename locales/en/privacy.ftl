@@ -3,7 +3,7 @@ explained = Export or delete what the team server stores. Owners also decide how
 open = Open privacy
 back = Back to Team
 nothing = No server stores anything about you
-nothing-text = You aren’t signed in to a team server. To export what is on this computer, go to Settings.
+nothing-text = You aren’t signed in to a team server. To export what is on this computer, go to Settings > Your data.
 # $host (String)
 account = Your account on { $host }
 export-mine = Export my data

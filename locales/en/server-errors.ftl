@@ -21,7 +21,7 @@ no-password = This person signs in without a password.
 factor-needed = Confirm this with your second factor.
 factor-required = This organisation requires a second factor. Set one up in your account, then try again.
 session-too-old = This organisation limits how long you stay signed in. Sign in again.
-sso-required = This organisation requires single sign-on. Confirm it in Team, under Single sign-on.
+sso-required = This organisation requires single sign-on. Confirm it in Settings > Team, under Single sign-on.
 plan-limit = Your organisation's plan doesn't allow this.
 # $detail is an English sentence that names the limit. Other languages leave it out.
 # $detail (String, optional)

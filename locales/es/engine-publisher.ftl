@@ -68,7 +68,7 @@ timed-out = no hubo respuesta a tiempo
 team-server-unreachable = no se pudo conectar con el servidor del equipo
 file-missing = Falta un archivo de esta publicación.
 login-elsewhere = Las credenciales de esta cuenta están en otro dispositivo.
-no-media-host = Esta red descarga los archivos de una URL pública. Añade un bucket S3 en Ajustes o usa un servidor de equipo con dirección https.
+no-media-host = Esta red descarga los archivos de una URL pública. Añade un bucket S3 en Ajustes > Avanzado o usa un servidor de equipo con dirección https.
 
 this-post = Esta publicación
 this-part = La parte { $part } de { $all }

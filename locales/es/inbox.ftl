@@ -21,7 +21,7 @@ accounts-need-attention =
        *[other] { $count } cuentas requieren atención
     }
 no-access = Tu rol no incluye la bandeja
-no-access-text = Un propietario o administrador puede cambiarlo en Equipo.
+no-access-text = Un propietario o administrador puede cambiarlo en Ajustes > Equipo.
 no-accounts = Todas tus conversaciones en un solo lugar
 no-accounts-text = Conecta una cuenta para leer y contestar aquí sus respuestas, menciones y mensajes directos. No tienen bandeja las cuentas manuales, las conectadas mediante un servicio ni las de TikTok y Pinterest.
 empty = Aquí no hay conversaciones

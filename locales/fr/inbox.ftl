@@ -21,7 +21,7 @@ accounts-need-attention =
        *[other] { $count } comptes à vérifier
     }
 no-access = Votre rôle ne donne pas accès à la messagerie
-no-access-text = Un propriétaire ou un administrateur peut le modifier dans Équipe.
+no-access-text = Un propriétaire ou un administrateur peut le modifier dans Paramètres > Équipe.
 no-accounts = Toutes vos conversations au même endroit
 no-accounts-text = Connectez un compte pour traiter ici ses réponses, mentions et messages privés. Les comptes manuels, ceux connectés via un service de publication, TikTok et Pinterest n’ont pas de messagerie.
 empty = Aucune conversation

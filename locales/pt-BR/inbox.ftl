@@ -21,7 +21,7 @@ accounts-need-attention =
        *[other] { $count } contas requerem atenção
     }
 no-access = Sua função não inclui a caixa de entrada
-no-access-text = Um proprietário ou administrador pode mudar isso em Equipe.
+no-access-text = Um proprietário ou administrador pode mudar isso em Configurações > Equipe.
 no-accounts = Todas as conversas em um só lugar
 no-accounts-text = Conecte uma conta para ler e responder aqui a comentários, menções e mensagens diretas. Contas manuais, contas conectadas por um serviço de publicação, TikTok e Pinterest não têm caixa de entrada.
 empty = Nenhuma conversa aqui
