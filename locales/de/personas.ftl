@@ -42,6 +42,7 @@ audience-hint = In Ihren Worten. Für Themen und Trends legen Sie zusätzlich ei
 audience-example = Nachbarn und Wochenendgäste, die gutes Brot mögen.
 accounts = Konten
 accounts-hint = Wählen Sie die Persona in einem Beitrag, werden diese Konten ausgewählt.
+accounts-of-others = Konten anderer Personas
 accounts-none = Noch ist kein Konto verbunden.
 accounts-connect = Konto verbinden
 link-tags = Kennzeichnung der Links (UTM)

@@ -43,6 +43,7 @@ audience-hint = In your own words. To follow topics and trends, also add one und
 audience-example = Neighbours and weekend visitors who like good bread.
 accounts = Accounts
 accounts-hint = Choosing the persona in a post selects these accounts.
+accounts-of-others = Other personas’ accounts
 accounts-none = No accounts connected yet.
 accounts-connect = Connect an account
 link-tags = Link tracking (UTM)

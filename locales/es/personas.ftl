@@ -39,6 +39,7 @@ audience-hint = Con tus palabras. Para seguir temas y tendencias, añade además
 audience-example = Vecinos y visitantes de fin de semana que aprecian el buen pan.
 accounts = Cuentas
 accounts-hint = Al elegir la identidad en una publicación se seleccionan estas cuentas.
+accounts-of-others = Cuentas de otras identidades
 accounts-none = Aún no hay cuentas conectadas.
 accounts-connect = Conectar una cuenta
 link-tags = Seguimiento de enlaces (UTM)

@@ -42,6 +42,7 @@ audience-hint = Avec vos mots. Pour suivre des sujets et des tendances, ajoutez-
 audience-example = Les voisins et les visiteurs du week-end qui aiment le bon pain.
 accounts = Comptes
 accounts-hint = Choisir le persona dans un post sélectionne ces comptes.
+accounts-of-others = Comptes des autres personas
 accounts-none = Aucun compte connecté.
 accounts-connect = Connecter un compte
 link-tags = Suivi des liens (UTM)

@@ -39,6 +39,7 @@ audience-hint = Com suas palavras. Para acompanhar assuntos e tendências, adici
 audience-example = Vizinhos e visitantes de fim de semana que gostam de um bom pão.
 accounts = Contas
 accounts-hint = Ao escolher a persona em um post, estas contas são selecionadas.
+accounts-of-others = Contas de outras personas
 accounts-none = Nenhuma conta conectada ainda.
 accounts-connect = Conectar conta
 link-tags = Rastreamento de links (UTM)

@@ -32,6 +32,12 @@ fn a_client_is_set_up_on_one_page_and_the_palette_reaches_the_rest() {
     window.find("//ul[@class='accounts'][count(li)=1][contains(., 'tulips')]");
     assert_eq!(florist()["text"]["accounts"].as_array().unwrap().len(), 1);
 
+    go(&window, "Personas");
+    let accounts = "//*[@aria-labelledby='persona-accounts']";
+    window.find(&format!("{accounts}[contains(., 'tulips')][not(contains(., 'Ada bakes'))]"));
+    by_id(&window, "other-accounts").click();
+    window.find(&format!("{accounts}/button[@aria-pressed='false'][contains(., 'Ada bakes')]"));
+
     go(&window, "Personas > Brand");
     window.find("//h1[.='Florist']");
     by_id(&window, "add-colour").click();

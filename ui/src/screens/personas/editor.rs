@@ -65,6 +65,9 @@ pub fn PersonaEditor(props: &Props) -> Html {
         (*use_memo((), move |()| Rc::new(RefCell::new(start.as_ref().map_or_else(|| Editing::new(blank), open)))))
             .clone()
     };
+    let shows_others = use_state_eq(|| false);
+    // an account that is taken out keeps its chip
+    let first_accounts = use_memo((), |()| state.borrow().text.accounts.clone());
     let touched = use_state(|| false);
     let redraw = use_force_update();
     let everyone: Vec<PersonaId> = props.personas.iter().map(|persona| persona.id).collect();
@@ -141,6 +144,13 @@ pub fn PersonaEditor(props: &Props) -> Html {
         })
     };
     let now = state.borrow().clone();
+    let others = props.personas.iter().filter(|persona| Some(persona.id) != now.persona);
+    let of_others: Vec<AccountId> = others
+        .flat_map(|persona| persona.text.accounts.iter().copied())
+        .filter(|account| !first_accounts.contains(account))
+        .collect();
+    let expanded = *shows_others;
+    let hidden: &[AccountId] = if expanded { &[] } else { &of_others };
     let fault = now.fault();
     let at = |wanted: &[Fault]| {
         fault.filter(|fault| wanted.contains(fault)).map(|fault| AttrValue::from(fault_words(fault, texts)))
@@ -164,7 +174,14 @@ pub fn PersonaEditor(props: &Props) -> Html {
             // above everything that the first save adds, so that the chips stay where they are
             <div class="field">
                 <span class="label" id="persona-accounts">{ t.accounts() }</span>
-                <div class="acc" role="group" aria-labelledby="persona-accounts">{ accounts(props, &now, &choose, texts) }</div>
+                <div class="acc" role="group" aria-labelledby="persona-accounts">
+                    { accounts(props, &now, hidden, &choose, texts) }
+                    if !of_others.is_empty() {
+                        <button type="button" id="other-accounts" class="btn quiet" aria-expanded={expanded.to_string()} onclick={move |_: MouseEvent| shows_others.set(!expanded)}>
+                            <Glyph icon={if expanded { Icon::Left } else { Icon::Right }} />{ t.accounts_of_others() }
+                        </button>
+                    }
+                </div>
                 <p class="hint">
                     { t.accounts_hint() }{ " " }
                     <button type="button" id="persona-connect" class="link" disabled={now.persona.is_none()} onclick={connect.reform(|_: MouseEvent| true)}>{ t.accounts_connect() }</button>
@@ -279,7 +296,13 @@ fn word(now: &Editing, texts: &'static Texts) -> &'static str {
 /// What is chosen with one press, and stored at once.
 type Choice = Rc<dyn Fn(&mut PersonaText)>;
 
-fn accounts(props: &Props, now: &Editing, choose: &Callback<Choice>, texts: &'static Texts) -> Html {
+fn accounts(
+    props: &Props,
+    now: &Editing,
+    hidden: &[AccountId],
+    choose: &Callback<Choice>,
+    texts: &'static Texts,
+) -> Html {
     let t = &texts.personas;
     let Some(all) = &props.accounts else { return Html::default() };
     let living: Vec<_> =
@@ -290,7 +313,8 @@ fn accounts(props: &Props, now: &Editing, choose: &Callback<Choice>, texts: &'st
         return html! { <p class="sm muted">{ t.accounts_none() }</p> };
     }
     let choose = |choice: Choice| choose.reform(move |_: MouseEvent| choice.clone());
-    let chips = living.into_iter().map(|view| {
+    let is_shown = |id: &AccountId| now.text.accounts.contains(id) || !hidden.contains(id);
+    let chips = living.into_iter().filter(|view| is_shown(&view.account.id)).map(|view| {
         let id = view.account.id;
         let on = now.text.accounts.contains(&id);
         let toggle = choose(Rc::new(move |text| match text.accounts.iter().position(|other| *other == id) {

@@ -186,7 +186,7 @@ pub fn PersonasScreen(props: &Props) -> Html {
         };
         let all = known.iter().flat_map(|all| all.iter()).filter(|view| !view.account.removed);
         let all: Vec<_> = all.map(|view| view.account.id).collect();
-        let accounts = if all.len() == 1 { all } else { Vec::new() };
+        let accounts = if all.len() == 1 && everyone.is_empty() { all } else { Vec::new() };
         let blank = PersonaText { color: free_color(&everyone), accounts, ..PersonaText::default() };
         html! {
             <fieldset class="whole" disabled={!may} key={key.clone()}><PersonaEditor {key} {start} {blank} personas={everyone.clone()} accounts={known.clone()} on_made={on_made} on_delete={delete} on_cancel={on_cancel} /></fieldset>
