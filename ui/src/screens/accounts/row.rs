@@ -7,6 +7,7 @@ use contract::program::OpenLink;
 use contract::teams::{EntrustAccount, PublisherView};
 use domain::account::{Account, Health, SignIn};
 use domain::id::AccountId;
+use domain::network::descriptor::Address;
 use domain::text::rulebook;
 use yew::prelude::*;
 
@@ -102,7 +103,10 @@ pub fn AccountRow(props: &Props) -> Html {
         }
         items
     };
+    let has_usual_host =
+        descriptor.is_some_and(|known| matches!(known.address, Address::Api(api) if api == account.server));
     let place = match Carrier::of(account) {
+        Carrier::Direct if has_usual_host || account.full_handle().ends_with(account.host()) => String::new(),
         Carrier::Direct => format!(" · {}", account.host()),
         Carrier::Service(service) => format!(" · {}", texts.connect.through(service.name())),
         Carrier::Manual => String::new(),
