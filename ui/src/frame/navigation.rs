@@ -1,10 +1,11 @@
 //! The links between the screens that share a sidebar entry.
 
+use domain::team::Permission;
 use yew::prelude::*;
 use yew_router::prelude::*;
 
 use super::context::use_program;
-use super::team::{is_machine, use_has_chains, use_team};
+use super::team::{is_machine, use_has_chains, use_may, use_team};
 use crate::components::To;
 use crate::i18n::use_texts;
 use crate::route::Route;
@@ -13,9 +14,12 @@ use crate::screen::{Entry, Place, Workspace};
 #[hook]
 pub fn use_workspace() -> Workspace {
     let (program, team, has_chains) = (use_program(), use_team(), use_has_chains());
+    let may_audit = use_may(Permission::Audit);
     Workspace {
         is_sample: program.sample,
         has_chains,
+        may_audit,
+        is_organisation: team.as_ref().is_some_and(|team| !team.is_sample()),
         has_server: team.as_ref().is_some_and(|team| !team.is_sample() && !is_machine(&team.server)),
         is_admin: team.is_none_or(|team| team.role.may_manage_personas()),
     }

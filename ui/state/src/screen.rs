@@ -40,10 +40,13 @@ pub enum Place {
 pub struct Workspace {
     pub is_sample: bool,
     pub has_chains: bool,
+    /// An organisation on a team server or an always-on machine.
+    pub is_organisation: bool,
     /// An organisation on a team server.
     pub has_server: bool,
     /// The user works alone, or is an owner or an administrator.
     pub is_admin: bool,
+    pub may_audit: bool,
 }
 
 impl Entry {

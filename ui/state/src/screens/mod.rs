@@ -101,14 +101,15 @@ screens! {
     InstagramGrid "/instagram-grid" =>
         Entry::page(Place::Behind(Route::Calendar), |t| t.instagram_grid.title(), |t| t.instagram_grid.title());
     Audit "/audit" =>
-        Entry::page(TEAM, |t| t.audit.title(), |t| t.audit.title()).shown_if(|it| it.has_server && it.is_admin);
+        Entry::page(TEAM, |t| t.audit.title(), |t| t.audit.title()).shown_if(|it| it.is_organisation && it.may_audit);
     Api "/api" => Entry::page(TEAM, |t| t.api.title(), |t| t.api.title()).shown_if(|it| it.has_server);
     WhiteLabel "/white-label" =>
         Entry::page(TEAM, |t| t.white_label.title(), |t| t.white_label.title())
             .shown_if(|it| it.has_server && it.is_admin);
     SingleSignOn "/single-sign-on" => Entry::page(TEAM, |t| t.sso.title(), |t| t.sso.title()).shown_if(|it| it.has_server);
-    Privacy "/privacy" => Entry::page(TEAM, |t| t.privacy.title(), |t| t.privacy.title()).shown_if(|it| it.has_server);
-    Plan "/plan" => Entry::page(TEAM, |t| t.plan.title(), |t| t.plan.title()).shown_if(|it| it.has_server);
+    Privacy "/privacy" =>
+        Entry::page(TEAM, |t| t.privacy.title(), |t| t.privacy.title()).shown_if(|it| it.is_organisation);
+    Plan "/plan" => Entry::page(TEAM, |t| t.plan.title(), |t| t.plan.title()).shown_if(|it| it.is_organisation);
     Vault "/vault" =>
         Entry::page(Place::Behind(Route::Security), |t| t.vault.title(), |t| t.settings.vault_manage())
             .shown_if(|it| !it.is_sample);
