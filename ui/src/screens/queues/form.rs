@@ -113,8 +113,10 @@ pub fn QueueForm(props: &Props) -> Html {
         .into_iter()
         .map(|id| pick_chip(true, toggle(id).reform(|_: MouseEvent| ()), Html::default(), t.removed_account()));
     let offered = accounts.iter().flat_map(|list| list.iter()).filter(|view| !view.account.removed);
-    let offered =
-        offered.filter(|view| view.account.owners.shows_for(chosen) || start.accounts.contains(&view.account.id));
+    let offered = offered.filter(|view| {
+        view.account.owners.shows_for(chosen.or(form.persona))
+            || [&start, &*form].iter().any(|form| form.accounts.contains(&view.account.id))
+    });
     let chips = offered.map(|view| {
         let id = view.account.id;
         let toggle = toggle(id);
