@@ -1,17 +1,27 @@
 # The server for teams. From the top of the repository: docker build --file deploy/Dockerfile --tag sendoff-server .
-FROM rust:1.95-trixie AS build
+# With --build-arg BASE=ffmpeg, its REST API also takes HEIC and AVIF images.
+ARG BASE=minimal
+
+# A release replaces this stage with its unpacked archives: --build-context programs=FOLDER
+FROM rust:1.95-bookworm AS programs
 WORKDIR /source
 COPY . .
-# the cache lives as long as the builder, not in the image
-RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/source/target \
-    cargo rustc --release --locked --package server --bin sendoff-server -- -C target-feature=+crt-static && \
-    install -D -m 0755 target/release/sendoff-server /out/usr/local/bin/sendoff-server && \
-    install -d -m 0700 -o 65532 -g 65532 /out/var/lib/sendoff
+RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked --mount=type=cache,target=/source/target,sharing=locked \
+    deploy/build-program sendoff-server /
 
-# certificates and a user: no library, no shell, no package manager
-FROM gcr.io/distroless/static-debian13:nonroot
-COPY --from=build --chown=0:0 /out/usr /usr
-COPY --from=build --chown=65532:65532 /out/var/lib/sendoff /var/lib/sendoff
+FROM debian:13-slim AS ffmpeg
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates ffmpeg libssl3t64 && rm -r /var/lib/apt/lists/* && \
+    install -d -m 0700 -o 65532 -g 65532 /var/lib/sendoff
+
+FROM debian:13-slim AS folder
+RUN install -d /empty
+
+# no shell and no package manager
+FROM gcr.io/distroless/cc-debian13:nonroot AS minimal
+COPY --from=folder --chown=65532:65532 /empty /var/lib/sendoff
+
+FROM ${BASE}
+COPY --from=programs /sendoff-server /usr/local
 ENV SENDOFF_DATA=/var/lib/sendoff SENDOFF_LISTEN=0.0.0.0:8080
 USER 65532:65532
 VOLUME /var/lib/sendoff

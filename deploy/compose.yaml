@@ -1,22 +1,29 @@
 # A server with PostgreSQL, a proxy that ends TLS, and, for trying it, a mailbox that catches every mail:
 #   export SENDOFF_HOST=sendoff.localhost OWNER_PASSWORD=… SERVING_PASSWORD=…
 #   docker compose --file deploy/compose.yaml --profile try up
-# For real use set SENDOFF_HOST to a name that leads here, give a mail server in SENDOFF_SMTP_URL, and leave the profile out.
+# The mailbox is at http://127.0.0.1:8025. For real use, leave the profile out and set the variables in docs/operations.md.
 name: sendoff
 services:
   server:
+    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-server:0.3.0
     build: { context: .., dockerfile: deploy/Dockerfile }
     restart: unless-stopped
     read_only: true
+    tmpfs: [/tmp]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     environment:
-      SENDOFF_PUBLIC_URL: https://${SENDOFF_HOST:?the name that browsers know}
-      SENDOFF_BEHIND_PROXY: 172.31.77.0/24
-      SENDOFF_DATABASE_URL: postgres://sendoff:${SERVING_PASSWORD:?of the role that serves}@database/sendoff
-      SENDOFF_DATABASE_OWNER_URL: postgres://sendoff_owner:${OWNER_PASSWORD:?of the owner of the tables}@database/sendoff
-      SENDOFF_SMTP_URL: ${SENDOFF_SMTP_URL:-smtp://127.0.0.1:1025}
-      SENDOFF_MAIL_FROM: ${SENDOFF_MAIL_FROM:-Sendoff <sendoff@example.com>}
+      - SENDOFF_PUBLIC_URL=https://${SENDOFF_HOST:?the name that browsers know}
+      - SENDOFF_BEHIND_PROXY=172.31.77.0/24
+      - SENDOFF_DATABASE_URL=postgres://sendoff:${SERVING_PASSWORD:?of the role that serves}@database/sendoff
+      - SENDOFF_DATABASE_OWNER_URL=postgres://sendoff_owner:${OWNER_PASSWORD:?of the owner of the tables}@database/sendoff
+      - SENDOFF_SMTP_URL=${SENDOFF_SMTP_URL:-smtp://127.0.0.1:1025}
+      # without a file there is no "=", so the variable stays unset
+      - SENDOFF_SMTP_PASSWORD_FILE${SMTP_PASSWORD_FILE:+=/run/secrets/smtp-password}
+      - SENDOFF_MAIL_FROM=${SENDOFF_MAIL_FROM:-Sendoff <sendoff@example.com>}
+    secrets: [smtp-password]
+    # the trial mailbox shares this container's network, so it can't publish its port itself
+    ports: ["127.0.0.1:${MAILBOX_PORT:-8025}:8025"]
     volumes: ["data:/var/lib/sendoff"]
     networks: [front, back]
     depends_on:
@@ -35,7 +42,8 @@ services:
       - ./postgres/roles.sh:/docker-entrypoint-initdb.d/roles.sh:ro
     networks: [back]
     healthcheck:
-      test: ["CMD-SHELL", "pg_isready --username sendoff_owner --dbname sendoff"]
+      # over TCP, because the socket already answers while the roles are being created
+      test: ["CMD-SHELL", "pg_isready --host 127.0.0.1 --username sendoff_owner --dbname sendoff"]
       interval: 5s
       retries: 12
 
@@ -51,6 +59,7 @@ services:
   # It shares the host's network, so it reaches the server by its public name, and a browser reaches its sign-in port
   publisher:
     profiles: [publisher]
+    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-publisher:0.3.0
     build: { context: .., dockerfile: deploy/publisher.Dockerfile }
     restart: unless-stopped
     read_only: true
@@ -63,12 +72,17 @@ services:
       SENDOFF_PASSPHRASE: ${PUBLISHER_PASSPHRASE:-}
     volumes: ["publisher:/var/lib/sendoff"]
 
-  # its SMTP is on the server's own loopback: mails without TLS go nowhere else. Read them at http://server:8025 from the proxy's network
+  # its SMTP is on the server's own loopback: mails without TLS go nowhere else
   mail:
     profiles: [try]
     image: axllent/mailpit:v1.27
     network_mode: service:server
     environment: { MP_SMTP_BIND_ADDR: "127.0.0.1:1025" }
+
+# Compose mounts the file as it is, so it must belong to user 65532, with mode 600.
+secrets:
+  smtp-password:
+    file: ${SMTP_PASSWORD_FILE:-/dev/null}
 
 networks:
   front:

@@ -1,17 +1,17 @@
 # An always-on machine: the server and its publisher. See machine.yaml.
-FROM rust:1.95-trixie AS build
+
+# A release replaces this stage with its unpacked archives: --build-context programs=FOLDER
+FROM rust:1.95-bookworm AS programs
 WORKDIR /source
 COPY . .
-RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/source/target \
-    cargo build --release --locked --package server --package sendoff-cli && \
-    install -D -m 0755 -t /out/usr/local/bin target/release/sendoff-server target/release/sendoff && \
-    cargo xtask plugins && \
-    install -D -m 0644 -t /out/usr/local/lib/Sendoff/sendoff-plugins target/plugins/catalogue/* && \
-    install -d -m 0700 -o 65532 -g 65532 /out/var/lib/sendoff
+RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked --mount=type=cache,target=/source/target,sharing=locked \
+    deploy/build-program sendoff / && deploy/build-program sendoff-server /
 
-FROM gcr.io/distroless/cc-debian13:nonroot
-COPY --from=build --chown=0:0 /out/usr /usr
-COPY --from=build --chown=65532:65532 /out/var/lib/sendoff /var/lib/sendoff
+FROM debian:13-slim
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates ffmpeg libssl3t64 && rm -r /var/lib/apt/lists/* && \
+    install -d -m 0700 -o 65532 -g 65532 /var/lib/sendoff
+COPY --from=programs /sendoff /usr/local
+COPY --from=programs /sendoff-server /usr/local
 ENV HOME=/var/lib/sendoff SENDOFF_DATA=/var/lib/sendoff
 USER 65532:65532
 VOLUME /var/lib/sendoff

@@ -1,17 +1,16 @@
 # The team publisher. From the top of the repository: docker build --file deploy/publisher.Dockerfile --tag sendoff-publisher .
-FROM rust:1.95-trixie AS build
+
+# A release replaces this stage with its unpacked archives: --build-context programs=FOLDER
+FROM rust:1.95-bookworm AS programs
 WORKDIR /source
 COPY . .
-RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/source/target \
-    cargo build --release --locked --package sendoff-cli && \
-    install -D -m 0755 target/release/sendoff /out/usr/local/bin/sendoff && \
-    cargo xtask plugins && \
-    install -D -m 0644 -t /out/usr/local/lib/Sendoff/sendoff-plugins target/plugins/catalogue/* && \
-    install -d -m 0700 -o 65532 -g 65532 /out/var/lib/sendoff
+RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked --mount=type=cache,target=/source/target,sharing=locked \
+    deploy/build-program sendoff /
 
-FROM gcr.io/distroless/cc-debian13:nonroot
-COPY --from=build --chown=0:0 /out/usr /usr
-COPY --from=build --chown=65532:65532 /out/var/lib/sendoff /var/lib/sendoff
+FROM debian:13-slim
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates ffmpeg libssl3t64 && rm -r /var/lib/apt/lists/* && \
+    install -d -m 0700 -o 65532 -g 65532 /var/lib/sendoff
+COPY --from=programs /sendoff /usr/local
 # the default profile is then on the volume, also for `docker compose exec` and `kubectl exec`
 ENV HOME=/var/lib/sendoff XDG_DATA_HOME=/var/lib/sendoff
 USER 65532:65532

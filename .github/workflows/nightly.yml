@@ -15,15 +15,18 @@ jobs:
       full: true
 
   # The suite's builds share their cargo features, so its server has SQLCipher. The shipped one has plain SQLite.
-  server-image:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
+  images:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: docker build --file deploy/Dockerfile --tag sendoff-server .
-      - run: .github/scripts/check-server docker run --rm --network host sendoff-server
+      - run: .github/scripts/check-deploy
 
   cargo-install:
     runs-on: ubuntu-24.04

@@ -15,6 +15,7 @@ defaults:
 env:
   SENDOFF_UPDATE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/latest/download/latest.json
   SENDOFF_UPDATE_KEY: ${{ vars.SENDOFF_UPDATE_KEY }}
+  IMAGES: sendoff-server sendoff-server-ffmpeg sendoff-publisher sendoff-machine
 
 jobs:
   check:
@@ -83,6 +84,29 @@ jobs:
           path: target/installers/
           if-no-files-found: error
 
+  archives:
+    needs: check
+    strategy:
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm]
+        program: [sendoff, sendoff-server]
+    runs-on: ${{ matrix.os }}
+    # Raspberry Pi OS 12 has the same glibc, 2.36. What is built on the runner itself can need a newer one.
+    container: rust:1.95-bookworm
+    timeout-minutes: 180
+    env:
+      PROGRAM: ${{ matrix.program }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: .github/scripts/pack-program "$PROGRAM" target/archives
+      - uses: actions/upload-artifact@v7
+        with:
+          name: archive-${{ runner.arch }}-${{ matrix.program }}
+          path: target/archives/
+          if-no-files-found: error
+
   sbom:
     needs: check
     runs-on: ubuntu-24.04
@@ -105,40 +129,75 @@ jobs:
           if-no-files-found: error
 
   images:
-    needs: installers
+    needs: archives
     strategy:
       matrix:
         include:
-          - { name: sendoff-server, file: deploy/Dockerfile }
-          - { name: sendoff-publisher, file: deploy/publisher.Dockerfile }
-          - { name: sendoff-machine, file: deploy/machine.Dockerfile }
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
+          - { os: ubuntu-24.04, arch: amd64 }
+          - { os: ubuntu-24.04-arm, arch: arm64 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
     permissions:
       contents: read
       packages: write
-    env:
-      NAME: ${{ matrix.name }}
-      FILE: ${{ matrix.file }}
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - name: Build
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: archive-${{ runner.arch }}-*
+          path: target/programs
+          merge-multiple: true
+      - name: Build from the archives
         run: |
-          image="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/$NAME:${GITHUB_REF_NAME#v}"
-          docker build --file "$FILE" --tag "$image" --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
-          docker run --rm "$image" --version
-          echo "IMAGE=$image" >>"$GITHUB_ENV"
+          for archive in target/programs/*.tar.gz; do
+            tar --extract --file "$archive" --directory target/programs
+          done
+          build() {
+            image="localhost/$1:${GITHUB_REF_NAME#v}"
+            docker build --tag "$image" "${@:2}" --build-context programs=target/programs \
+              --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+            docker run --rm "$image" --version
+          }
+          build sendoff-server --file deploy/Dockerfile
+          build sendoff-server-ffmpeg --file deploy/Dockerfile --build-arg BASE=ffmpeg
+          build sendoff-publisher --file deploy/publisher.Dockerfile
+          build sendoff-machine --file deploy/machine.Dockerfile
+      - run: .github/scripts/check-deploy
       - name: Push
+        env:
+          TOKEN: ${{ github.token }}
+          ARCH: ${{ matrix.arch }}
+        run: |
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          for name in $IMAGES; do
+            image="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/$name:${GITHUB_REF_NAME#v}-$ARCH"
+            docker tag "localhost/$name:${GITHUB_REF_NAME#v}" "$image"
+            docker push "$image"
+          done
+
+  # The version's own tag appears only once everything has been built.
+  manifests:
+    needs: [installers, images]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      packages: write
+    steps:
+      # `docker manifest create` would refuse images that carry attestations
+      - name: Join both architectures under one tag
         env:
           TOKEN: ${{ github.token }}
         run: |
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          docker push "$IMAGE"
+          for name in $IMAGES; do
+            image="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/$name:${GITHUB_REF_NAME#v}"
+            docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
+          done
 
   draft:
-    needs: [installers, sbom, images]
+    needs: [installers, archives, sbom, manifests]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     environment: release
@@ -152,6 +211,7 @@ jobs:
         with:
           path: assets
           merge-multiple: true
+      - run: .github/scripts/pack-deploy "ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" assets
       - name: Install the signer and the verifier
         run: |
           npm install --ignore-scripts --prefix "$RUNNER_TEMP/signer" @tauri-apps/cli@2.13.1

@@ -7,7 +7,8 @@ data:
   SENDOFF_LISTEN: 0.0.0.0:8080
   # the network of the ingress
   SENDOFF_BEHIND_PROXY: 10.42.0.0/16
-  SENDOFF_DATA: /var/lib/sendoff
+  # a subfolder, because the server must own its data folder and root owns the volume
+  SENDOFF_DATA: /var/lib/sendoff/data
   SENDOFF_KEY_FILE: /run/sendoff/server.key
   SENDOFF_S3_BUCKET: sendoff-media
   SENDOFF_S3_REGION: eu-central-1
@@ -31,7 +32,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: migrate
-          image: sendoff-server:0.3.0
+          image: ghcr.io/OWNER/sendoff-server:0.3.0
           args: [migrate]
           env:
             - { name: SENDOFF_LISTEN, value: "127.0.0.1:8080" }
@@ -64,14 +65,14 @@ spec:
         # the server takes secrets only from files that its own user alone can read; a mounted secret is its group's
         - name: secrets
           image: busybox:1.37
-          command: [sh, -c, "umask 077 && cp /secrets/* /run/sendoff/"]
+          command: [sh, -c, "umask 077 && cp -f /secrets/* /run/sendoff/"]
           volumeMounts:
             - { name: secrets, mountPath: /secrets, readOnly: true }
             - { name: run, mountPath: /run/sendoff }
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
       containers:
         - name: server
-          image: sendoff-server:0.3.0
+          image: ghcr.io/OWNER/sendoff-server:0.3.0
           envFrom: [{ configMapRef: { name: sendoff } }]
           env:
             - name: SENDOFF_DATABASE_URL
@@ -85,10 +86,12 @@ spec:
           resources: { requests: { cpu: 250m, memory: 256Mi }, limits: { memory: 1Gi } }
           volumeMounts:
             - { name: data, mountPath: /var/lib/sendoff }
+            - { name: tmp, mountPath: /tmp }
             - { name: run, mountPath: /run/sendoff, readOnly: true }
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
       volumes:
         - { name: data, emptyDir: {} }
+        - { name: tmp, emptyDir: { medium: Memory } }
         - { name: run, emptyDir: { medium: Memory } }
         - name: secrets
           secret:

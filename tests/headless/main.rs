@@ -24,6 +24,8 @@ mod command_line;
 mod comments;
 mod conformance;
 mod crops;
+#[cfg(target_os = "linux")]
+mod deploy;
 mod duplicates;
 mod edits;
 mod entries;
