@@ -93,6 +93,11 @@ pub fn PersonasScreen(props: &Props) -> Html {
         None => ids.first().copied().map(Chosen::Persona),
         other => other,
     };
+    use_effect_with(shown, |_| {
+        if let Some(line) = crate::platform::document().and_then(|page| page.query_selector(".persona-line.on").ok()?) {
+            crate::platform::scroll_near(&line);
+        }
+    });
     let add = {
         let (chosen, news) = (chosen.clone(), news.clone());
         Callback::from(move |()| {
