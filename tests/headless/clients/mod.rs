@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use testkit::TeamServer;
 
 use self::plant::Gym;
+use crate::personas::add_persona as persona;
 use crate::sweep::{Seen, Sweep, query};
 use crate::teams::{Laptop, bakery};
 use crate::{ada, inbox, on_both};
@@ -25,13 +26,6 @@ fn day(ahead: i64) -> jiff::civil::Date {
 fn draft(text: &str, persona: &Value, accounts: &[&Value]) -> Value {
     let targets = Vec::from_iter(accounts.iter().map(|account| json!({ "account": account, "variant": null })));
     json!({ "title": "", "persona": persona, "base": ada::content(&[text]), "targets": targets })
-}
-
-fn persona(laptop: &Laptop, name: &str, accounts: &Value) -> Value {
-    let text = json!({ "name": name, "color": "fern", "voice": name, "audience": name, "accounts": accounts });
-    laptop.ask("save_persona", json!({ "text": text }));
-    let all = laptop.ask("list_personas", json!({}));
-    all.as_array().unwrap().iter().find(|one| one["persona"]["text"]["name"] == name).unwrap()["persona"]["id"].clone()
 }
 
 /// Records, messages and figures.

@@ -28,11 +28,15 @@ fn list(value: &Value) -> &[Value] {
 /// Returns the persona and its account.
 fn client(app: &impl Program, name: &str) -> (Value, Value) {
     let account = add_manual(app, "x", name);
-    let text = json!({ "name": name, "color": "fern", "voice": "", "audience": "", "accounts": [account] });
+    (add_persona(app, name, &json!([account])), account)
+}
+
+pub fn add_persona(app: &impl Program, name: &str, accounts: &Value) -> Value {
+    let text = json!({ "name": name, "color": "fern", "voice": name, "audience": name, "accounts": accounts });
     ask(app, "save_persona", json!({ "text": text }));
     let all = ask(app, "list_personas", json!({}));
     let view = list(&all).iter().find(|view| view["persona"]["text"]["name"] == name).unwrap();
-    (view["persona"]["id"].clone(), account)
+    view["persona"]["id"].clone()
 }
 
 fn today(app: &Inside) -> jiff::civil::Date {

@@ -77,11 +77,14 @@ fn youtube_keeps_the_rest_of_the_snippet() {
 #[test]
 fn linkedin_adds_and_keeps_a_mention() {
     let (studio, platform) = (Studio::new(), Platform::start(Network::LinkedIn));
-    let post = studio.publish(&studio.connect(&platform), "Thanks", &[], json!({}), "");
-    studio.ask(
-        "save_contact",
-        json!({ "text": { "name": "Old Mill", "handles": { "linkedin": "urn:li:organization:7" } } }),
-    );
+    let account = studio.connect(&platform);
+    let post = studio.publish(&account, "Thanks", &[], json!({}), "");
+    // other personas know other mills
+    for (name, accounts, page) in [("Gym", json!([]), 6), ("Bakery", json!([account]), 7), ("Pub", json!([]), 8)] {
+        let persona = crate::personas::add_persona(&studio.app, name, &accounts);
+        let text = json!({ "name": "Old Mill", "handles": { "linkedin": format!("urn:li:organization:{page}") } });
+        studio.ask("save_contact", json!({ "for_persona": persona, "text": text }));
+    }
     platform.proxy.fault(Fault::AnswerLost, 1, |asked| asked.text.contains("daily"));
     for text in ["Thanks, @Old Mill", "Thanks, @Old Mill (daily)"] {
         edit(&studio.app, &post, text);

@@ -151,7 +151,8 @@ impl Review<'_> {
                     || source.audiences.is_empty()
                     || audiences.iter().any(|one| source.is_for(one.id))
             };
-            let sources = engine.documents::<TrendSource>().await?;
+            let mut sources = engine.documents::<TrendSource>().await?;
+            sources.retain(|source| source.owners.shows_for(rule.persona));
             if !sources.iter().any(|source| !source.text.paused && is_watched(&source.text)) {
                 self.block(Kind::NoSource, self.t.no_trend_source());
             }

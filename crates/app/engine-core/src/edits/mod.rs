@@ -59,9 +59,12 @@ impl Published {
     }
 }
 
-/// The contacts that a text names.
-async fn mentioned(engine: &Engine, text: &str) -> Result<Vec<Contact>, ApiError> {
-    let contacts: Vec<Contact> = engine.documents::<Contact>().await?.into_iter().map(|one| one.text).collect();
+/// The contacts that a post's new text names. Another persona's contact of the same name may be somebody else.
+async fn mentioned(engine: &Engine, post: &Post, text: &str) -> Result<Vec<Contact>, ApiError> {
+    let personas = post.draft.persona.map_or_else(|| post.owners.personas.clone(), |named| vec![named]);
+    let mut contacts = engine.documents::<Contact>().await?;
+    contacts.retain(|one| personas.is_empty() || personas.iter().any(|persona| one.owners.shows_for(Some(*persona))));
+    let contacts: Vec<Contact> = contacts.into_iter().map(|one| one.text).collect();
     let typed = Draft { base: domain::post::Content::text(text), ..Draft::default() };
     Ok(typed.mentioned(&contacts).into_iter().cloned().collect())
 }

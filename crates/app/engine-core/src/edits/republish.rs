@@ -33,8 +33,8 @@ async fn republish_post(call: &Call, command: RepublishPost) -> Result<Republish
     }
     let base = post.draft.text_for(account.id, command.part).and(post.draft.content_for(account.id)).cloned();
     let base = base.ok_or_else(|| refuse("This post has no such part. The first is 0."))?;
+    let mentions = mentioned(engine, &post, &command.text).await?;
     let mut draft = Draft { base, targets: vec![Target { account: account.id, variant: None }], ..post.draft };
-    let mentions = mentioned(engine, &command.text).await?;
     draft.add_mentions(&mentions);
     draft.set_text_for(account.id, command.part, &command.text);
     let (id, failed) = free_id(engine, job).await?;

@@ -35,7 +35,7 @@ async fn edit_published_post(call: &Call, command: EditPublishedPost) -> Result<
             after: command.revision.unwrap_or_else(|| revision(published.edits.last())),
             accounts,
             part: command.part,
-            mentions: mentioned(engine, &command.text).await?,
+            mentions: mentioned(engine, &published.post, &command.text).await?,
             text: command.text,
             at: engine.now(),
             keys: engine.fresh_keys(1)?,
