@@ -312,6 +312,7 @@ async fn fetch_until(engine: &Engine, team: &Team, media: &Media, until: Duratio
     }
     // the member may have lost access to it during the download
     if matches!(engine.store.record(Key::Media(media.id)).await, Ok(None)) {
+        engine.store.forget_sent_files(&[media.id]).await.map_err(|error| storage(&error))?;
         return remove(engine, media.id).await.map(|()| Went::Nowhere);
     }
     went
@@ -348,7 +349,8 @@ async fn download(engine: &Engine, team: &Team, media: &Media, until: Duration) 
     });
     let kept = kept.await?;
     match kept? {
-        true => Ok(Went::Whole),
+        // otherwise it would count as unsent work, and stay here after its persona has left
+        true => engine.store.file_was_sent(id).await.map(|()| Went::Whole).map_err(|error| storage(&error)),
         false => Err(ApiError::new(Code::BadAnswer, "A team file is damaged on the server.")),
     }
 }
