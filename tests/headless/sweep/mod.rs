@@ -169,6 +169,10 @@ impl<'a> Sweep<'a> {
             let mut request: Value = serde_json::from_str(&request.replace("127.0.0.1:9", host)).unwrap();
             if let Some(server) = request.get_mut("server") {
                 *server = json!(self.origin);
+                // a handle would be looked up in the DNS
+                if let Some(handle) = request.get_mut("handle") {
+                    *handle = json!("");
+                }
             }
             (format!("command {}", row.name), request)
         })
