@@ -81,6 +81,7 @@ mod slow_line;
 mod snippets;
 mod sso;
 mod sweep;
+mod take_back;
 mod team_server;
 mod teams;
 mod threads;

@@ -1,12 +1,12 @@
-//! Ada pastes a pairing code, moves her workspace and invites Ben.
+//! Ada pastes a pairing code, moves her workspace and invites Ben, or takes the workspace back.
 
 use std::time::Duration;
 
 use serde_json::json;
-use testkit::BlueskyPerson;
 use testkit::machine::Machine;
 use testkit::servers::servers;
 use testkit::window::key;
+use testkit::{BlueskyPerson, until};
 
 use crate::desk::{Desk, go, signed_up};
 
@@ -46,4 +46,64 @@ fn a_pasted_code_moves_the_workspace_to_the_machine() {
     window.press(&[key::ENTER]);
     window.see(&format!("{}/", machine.address));
     window.shot("machine-invitation");
+}
+
+#[test]
+fn after_the_machine_is_destroyed_the_workspace_comes_back_and_each_post_goes_out_once() {
+    const LONG: Duration = Duration::from_secs(60);
+    let (Some(desk), Some((pds, _))) = (Desk::new(), servers()) else { return };
+    let (machine, person, window) = (Machine::start(), BlueskyPerson::new(pds, "ada"), desk.open());
+    window.see("Welcome to Sendoff");
+    let account = signed_up(&window, pds, &person);
+    go(&window, "Settings > Team");
+    window.button("Pair a machine").click();
+    window.field("Pairing code").write(&machine.first_code());
+    window.press(&[key::ENTER]);
+    window.find("//button[@id='move-go']").click();
+    window.see_within("Your workspace is now on the machine.", LONG);
+    let due = testkit::scripted::now() + Duration::from_secs(3_600);
+    let when = json!({ "local": due.strftime("%Y-%m-%dT%H:%M:%S").to_string(), "zone": "UTC" });
+    let texts = ["Rye is back.", "Oats tomorrow."];
+    let [rye, oats] = texts.map(|text| {
+        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
+        let draft = json!({ "title": "", "base": base, "targets": [{ "account": account }] });
+        let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+        window.call("schedule_post", &json!({ "post": post, "read": 1, "when": when }));
+        json!({ "post": post, "read": 2 })
+    });
+    until("the machine has both", LONG, || (window.call("get_team", &json!({}))["waiting_count"] == 0).then_some(()));
+    window.kill();
+    machine.call("sync_now", &json!({}));
+    machine.call("publish_now", &rye);
+    until("the machine has published", LONG, || person.posts_with(texts[0]).pop());
+    drop(machine);
+
+    let window = desk.open();
+    window.see("Always-on workspace");
+    go(&window, "Settings > Team");
+    window.find("//button[@id='machine-take-back']").click();
+    window.find("//dialog[@open]//button[@id='confirm-yes']").click();
+    window.find("//*[@id='machine-gone']").click();
+    window.shot("machine-take-back");
+    window.find("//dialog[@open]//button[@id='confirm-yes']").click();
+    window.see_within("Your workspace is back on this computer", LONG);
+    window.shot("machine-taken-back");
+    let login = json!({
+        "network": "bluesky", "server": pds.url, "handle": person.handle,
+        "password": person.app_password("again"), "reconnect": account,
+    });
+    window.call("connect_with_password", &login);
+    window.button("Review and resume").click();
+    window.see("Already published (1)");
+    window.see("Still to go out (1)");
+    window.find("//*[@id='restore-stopped']").click();
+    window.shot("machine-review");
+    window.find("//*[@id='restore-resume']").click();
+    until("it is resumed", LONG, || (window.call("get_machines", &json!({}))["taken_back"] == false).then_some(()));
+    window.call("publish_now", &oats);
+    for post in [rye, oats] {
+        let status = || window.call("get_post", &json!({ "post": post["post"] }))["post"]["status"].take();
+        until("it is published", LONG, || (status() == "published").then_some(()));
+    }
+    assert_eq!(texts.map(|text| person.posts_with(text).len()), [1, 1]);
 }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use domain::id::PersonId;
 use domain::job::{Job, JobState};
 use domain::post::PostStatus;
 use domain::{Key, Record};
@@ -150,6 +151,52 @@ impl Store {
             }
         }
         forget_move(&tx).await?;
+        Ok(tx.commit().await?)
+    }
+
+    /// The records that a move carries, all as of one moment.
+    ///
+    /// # Errors
+    /// The database can't be read.
+    #[boxed::boxed]
+    pub async fn movable_records(&self) -> Result<Vec<Record>, StoreError> {
+        let mut writer = self.writer.lock().await;
+        let tx = begin(&writer.connection().await?).await?;
+        let records = Box::pin(records(&tx)).await?;
+        tx.rollback().await?;
+        Ok(records)
+    }
+
+    /// In one transaction, adds another workspace's records and stores a setting. `user` is the user's id there and here.
+    ///
+    /// # Errors
+    /// Nothing was changed.
+    #[boxed::boxed]
+    pub async fn adopt_records(
+        &self,
+        records: &[Record],
+        user: (PersonId, PersonId),
+        setting: &str,
+        value: &Value,
+    ) -> Result<(), StoreError> {
+        let mut writer = self.writer.lock().await;
+        let tx = begin(&writer.connection().await?).await?;
+        let (there, here) = (json!(user.0).to_string(), json!(user.1).to_string());
+        for record in records {
+            let renamed = to_json("setting", setting, record)?.replace(&there, &here);
+            let mut record: Record = from_json("setting", setting, &renamed)?;
+            // a workspace has one board, so the ideas that were here join its first column
+            if let Record::Board(board) = &mut record
+                && let Some(Record::Board(old)) = Box::pin(table::load(&tx, Key::Board(board.id))).await?
+                && let Some(first) = board.columns.first_mut()
+            {
+                let ideas = old.columns.into_iter().flat_map(|column| column.ideas);
+                first.ideas.extend(ideas.filter(|idea| !records.iter().any(|one| one.key() == Key::Idea(*idea))));
+            }
+            Box::pin(table::save(&tx, &record)).await?;
+        }
+        let insert = "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)";
+        tx.execute_raw(statement(insert, [setting, &value.to_string()])).await?;
         Ok(tx.commit().await?)
     }
 

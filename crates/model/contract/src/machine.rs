@@ -42,6 +42,25 @@ pub struct MoveToMachine {
 #[serde(deny_unknown_fields)]
 pub struct CancelMove {}
 
+/// Stops the open machine's workspace for good, and makes this computer's copy the personal workspace. For owners.
+/// Nothing is published until `confirm_restore`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TakeBackWorkspace {
+    /// Goes on if the machine can't be stopped. It must then stay off.
+    #[serde(default)]
+    pub without_machine: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WorkspaceTakenBack {
+    pub machine_stopped: bool,
+    /// The accounts whose logins aren't on this computer.
+    pub reconnect: Vec<AccountId>,
+    /// The names of the files that had never reached this computer.
+    pub missing_files: Vec<String>,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetMachines {}
@@ -51,6 +70,9 @@ pub struct Machines {
     pub machines: Vec<Machine>,
     /// How far an unfinished move is.
     pub moving: Option<MoveStep>,
+    /// The workspace was taken back from a machine, and waits for `confirm_restore`.
+    #[serde(default)]
+    pub taken_back: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,6 +122,14 @@ pub enum MachineProblem {
         "The machine already has your posts, so the move can't be cancelled. It finishes when the machine is reachable."
     )]
     CannotCancel,
+    #[error("Only an owner can take a machine's workspace back. Open it first, and finish or cancel any move.")]
+    CannotTakeBack,
+    #[error(
+        "The machine couldn't be stopped: it doesn't answer, or it needs an update. If it is off for good, set without_machine."
+    )]
+    NotStopped,
+    #[error("Your personal workspace has one of these accounts too. Remove it there first.")]
+    SameAccount,
 }
 
 impl From<MachineProblem> for ApiError {
@@ -107,9 +137,15 @@ impl From<MachineProblem> for ApiError {
         use MachineProblem as P;
         let code = match problem {
             P::Unknown | P::Used | P::Expired => Code::WrongCredentials,
-            P::Unreachable | P::NoPublisher => Code::Unreachable,
+            P::Unreachable | P::NoPublisher | P::NotStopped => Code::Unreachable,
             P::OtherMachine => Code::BadAnswer,
-            P::Mistyped | P::Publishing | P::Paused | P::CannotMove | P::CannotCancel => Code::BadRequest,
+            P::Mistyped
+            | P::Publishing
+            | P::Paused
+            | P::CannotMove
+            | P::CannotCancel
+            | P::CannotTakeBack
+            | P::SameAccount => Code::BadRequest,
         };
         Self { machine: Some(problem), ..Self::new(code, problem.to_string()) }
     }

@@ -51,6 +51,7 @@ const NEED_THE_VAULT: &[&str] = &[
     "save_app_keys",
     "pair_machine",
     "move_to_machine",
+    "take_back_workspace",
 ];
 
 /// Before a call that repeats the last two. That is a test polling, and each poll starts a process.

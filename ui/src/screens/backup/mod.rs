@@ -88,13 +88,14 @@ pub fn BackupsRow() -> Html {
 pub fn BackupNotice() -> Html {
     let (texts, clock, _) = use_frame();
     let (t, status) = (texts.backup, use_query(GetBackupStatus {}).data.unwrap_or_default());
+    let is_taken_back = crate::screens::machine::use_taken_back();
     let (reviewing, managing) = (use_state_eq(|| false), use_state_eq(|| false));
     let (review, manage) = (reviewing.setter().to_callback(), managing.setter().to_callback());
     html! {
         <>
             if let Some(at) = status.restored_from {
                 <Notice tone={NoticeTone::Warn} actions={html! { <Button look={Look::Go} onclick={review.reform(|_: MouseEvent| true)}>{ t.review() }</Button> }}>
-                    <p>{ t.restored(&clock.full(at)) }</p>
+                    <p>{ if is_taken_back { texts.machine.taken_back().to_owned() } else { t.restored(&clock.full(at)) } }</p>
                 </Notice>
             } else if status.needs_attention {
                 <Notice tone={NoticeTone::Warn} actions={html! { <Button onclick={manage.reform(|_: MouseEvent| true)}>{ t.manage() }</Button> }}>

@@ -36,6 +36,8 @@ pub fn ReviewDialog(props: &DialogProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, check, action) = (texts.backup, use_query(CheckRestore {}), use_action());
     let (stopped, checked) = (use_state_eq(|| false), use_state_eq(|| false));
+    let is_taken_back = crate::screens::machine::use_taken_back();
+    let stopped_hint = if is_taken_back { texts.machine.taken_back_hint() } else { t.stopped_hint() };
     let resume = {
         let (action, onclose, send_unchecked) = (action.clone(), props.onclose.clone(), *checked);
         move |_: MouseEvent| {
@@ -63,7 +65,7 @@ pub fn ReviewDialog(props: &DialogProps) -> Html {
                     }
                 </>
             }) }
-            <Switch id="restore-stopped" label={t.stopped()} hint={t.stopped_hint()} on={*stopped} onchange={stopped.setter().to_callback()} />
+            <Switch id="restore-stopped" label={t.stopped()} hint={stopped_hint} on={*stopped} onchange={stopped.setter().to_callback()} />
             { error_notice(&action, texts) }
         </Dialog>
     }

@@ -55,12 +55,17 @@ impl Move {
         stored.map(serde_json::from_value).transpose().map_err(|error| internal(&error))
     }
 
+    /// Whether this machine has all the records.
+    pub(super) fn has_reached(&self, organisation: OrganisationId) -> bool {
+        self.organisation == organisation && self.step == MoveStep::Files
+    }
+
     async fn save(&self, own: &Engine) -> Result<(), ApiError> {
         own.store.put_setting(store::MOVE, &json!(self)).await.map_err(|error| storage(&error))
     }
 }
 
-async fn lock(own: &Engine) -> Result<FileLock, ApiError> {
+pub(super) async fn lock(own: &Engine) -> Result<FileLock, ApiError> {
     FileLock::take(&own.folder.join("move.lock")).await
 }
 
@@ -119,6 +124,9 @@ pub(crate) async fn resume(host: Host) {
         };
         if let Err(error) = attempt.await {
             tracing::warn!(error.code = ?error.code, detail = error.detail.as_deref(), "the move to the machine continues later");
+        }
+        if let Err(error) = super::take_back::resume(&host).await {
+            tracing::warn!(error.code = ?error.code, "taking the workspace back continues later");
         }
         own.ports.clock.sleep(RETRY).await;
     }
@@ -207,12 +215,17 @@ async fn finish(host: &Host, mut state: Move) -> Result<(), ApiError> {
     Ok(())
 }
 
-async fn send_records(own: &Engine, there: &Engine, state: &mut Move) -> Result<(), ApiError> {
+pub(super) async fn link_media(from: &Engine, to: &Engine) -> Result<(), ApiError> {
     for name in ["media", "avatars"] {
-        let (from, to) = (own.folder.join(name), there.folder.join(name));
+        let (from, to) = (from.folder.join(name), to.folder.join(name));
         let linked = blocking(move || link_files(&from, &to)).await;
         linked?.map_err(|error| storage_io(&error))?;
     }
+    Ok(())
+}
+
+async fn send_records(own: &Engine, there: &Engine, state: &mut Move) -> Result<(), ApiError> {
+    link_media(own, there).await?;
     let link = &there.require_team()?.link;
     while let Some(records) = own.store.packed(state.batches_sent).await.map_err(|error| storage(&error))? {
         let id = Uuid::from_u128(state.id.as_u128().wrapping_add(state.batches_sent.into()));
@@ -251,19 +264,19 @@ fn link_files(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 /// Both workspaces use one vault, so the logins stay sealed.
-async fn move_logins(own: &Engine, there: &Engine) -> Result<(), ApiError> {
-    for account in there.accounts().await?.into_keys() {
-        let session = own.sessions.of(account);
+pub(super) async fn move_logins(from: &Engine, to: &Engine) -> Result<(), ApiError> {
+    for account in to.accounts().await?.into_keys() {
+        let session = from.sessions.of(account);
         let _no_refresh = session.lock().await;
-        let Some(login) = own.store.credential(account).await.map_err(|error| storage(&error))? else { continue };
+        let Some(login) = from.store.credential(account).await.map_err(|error| storage(&error))? else { continue };
         // an earlier attempt's copy may have been refreshed since
-        if there.store.credential(account).await.map_err(|error| storage(&error))?.is_none() {
-            there.store.put_credential(&login).await.map_err(|error| storage(&error))?;
+        if to.store.credential(account).await.map_err(|error| storage(&error))?.is_none() {
+            to.store.put_credential(&login).await.map_err(|error| storage(&error))?;
         }
         fail_point!("move-login-copied");
-        own.store.delete_credential(account).await.map_err(|error| storage(&error))?;
+        from.store.delete_credential(account).await.map_err(|error| storage(&error))?;
     }
-    there.wake.notify_one();
+    to.wake.notify_one();
     Ok(())
 }
 

@@ -61,6 +61,9 @@ pub(crate) async fn push(
     Json(push): Json<Push>,
 ) -> Result<Response, Refused> {
     app.lately.let_in(&app.ledger, org, signed.person).await?;
+    if crate::machine::is_retired(&app) {
+        return Err(Fault::Unavailable { retry_after_s: 60 }.into());
+    }
     let offers = publishers::offers(&push);
     let changes_personas = owners::changes_personas(&push);
     let proved = proved(&app, &signed, &push).await?;

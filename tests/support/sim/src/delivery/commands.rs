@@ -27,7 +27,7 @@ pub const NOT_PLAYED: &[&str] = &[
     revoke_device sign_out_of_server move_to_machine cancel_move change_settings
     change_plan",
     // They replace or erase a workspace (`tests/headless`: at_rest, privacy, retention, and the backup tests).
-    "restore_workspace confirm_restore encrypt_workspace decrypt_workspace delete_my_account delete_organisation
+    "take_back_workspace restore_workspace confirm_restore encrypt_workspace decrypt_workspace delete_my_account delete_organisation
     keep_organisation set_retention set_inbox_settings",
     // They change which plug-in publishes (`tests/headless/plugin_accounts`).
     "connect_plugin install_plugin remove_plugin enable_plugin allow_plugin configure_plugin",

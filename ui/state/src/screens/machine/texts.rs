@@ -16,6 +16,9 @@ impl MachineTexts {
             MachineProblem::Paused => self.problem_paused(),
             MachineProblem::CannotMove => self.problem_cannot_move(),
             MachineProblem::CannotCancel => self.problem_cannot_cancel(),
+            MachineProblem::CannotTakeBack => self.problem_cannot_take_back(),
+            MachineProblem::NotStopped => self.problem_not_stopped(),
+            MachineProblem::SameAccount => self.problem_same_account(),
         }
     }
 }
