@@ -1,6 +1,7 @@
 //! Backups: their settings, the notices on Today, and restoring one.
 
 mod location;
+mod machine;
 mod restore;
 mod review;
 mod settings;
@@ -9,6 +10,7 @@ use contract::Code;
 use contract::backup::{BackupTask, CancelBackup, GetBackupStatus};
 use yew::prelude::*;
 
+pub use self::machine::MachineBackups;
 pub use self::restore::RestoreDialog;
 use self::review::ReviewDialog;
 pub use self::settings::BackupsDialog;
