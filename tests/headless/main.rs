@@ -47,6 +47,8 @@ mod library;
 mod links;
 mod live;
 mod machine;
+#[cfg(unix)]
+mod machine_backup;
 mod mcp;
 mod mentions;
 mod metrics;

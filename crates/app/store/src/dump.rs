@@ -126,6 +126,18 @@ async fn dump(db: &mut SqliteConnection, seed: &[u8], chunks: Sender<Vec<u8>>) -
     Ok(())
 }
 
+/// As [`Store::dump`], for another program's unencrypted database, which may be in use.
+///
+/// # Errors
+/// The database can't be read.
+#[boxed::boxed]
+pub async fn dump_file(path: &Path, seed: &[u8], chunks: Sender<Vec<u8>>) -> Result<(), StoreError> {
+    let mut db = connect::options(path).read_only(true).connect().await?;
+    let dumped = dump(&mut db, seed, chunks).await;
+    db.close().await.ok();
+    dumped
+}
+
 impl Store {
     /// Sends one consistent state of the database in chunks, while reads and writes go on. The secret `seed` keeps the chunks'
     /// sizes from revealing content.
@@ -199,7 +211,16 @@ impl DumpLoader {
     /// The disk fails.
     #[boxed::boxed]
     pub async fn create(dir: &Path, key: Option<&encryption::Key>) -> Result<Self, OpenError> {
-        let path = dir.join(files::DATABASE);
+        Self::create_named(dir, files::DATABASE, key).await
+    }
+
+    /// As [`DumpLoader::create`], under another file name.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[boxed::boxed]
+    pub async fn create_named(dir: &Path, name: &str, key: Option<&encryption::Key>) -> Result<Self, OpenError> {
+        let path = dir.join(name);
         files::make_private_dir(dir)?;
         files::make_private_file(&path)?;
         let options = connect::keyed(connect::options(&path), key).foreign_keys(false).pragma("cache_size", "-16000");

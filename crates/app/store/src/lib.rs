@@ -22,7 +22,7 @@ mod table;
 mod tests;
 mod time;
 
-pub use dump::DumpLoader;
+pub use dump::{DumpLoader, dump_file};
 pub use error::{Damage, OpenError, StoreError};
 pub use moving::MOVE;
 pub use mutate::{Commit, Committed, JobLogEntry, LogEntry};

@@ -42,6 +42,7 @@ pub mod language;
 pub mod library;
 pub mod listening;
 pub mod machine;
+pub mod machine_backup;
 pub mod many;
 pub mod media_host;
 pub mod metrics_import;

@@ -352,6 +352,11 @@ macro_rules! commands {
             machine::PairMachine => machine::Machine, "pair_machine", Writes[Everything];
             machine::MoveToMachine => teams::TeamOpened, "move_to_machine", Writes[Everything];
             machine::CancelMove => (), "cancel_move", Writes[Everything];
+            machine::TakeBackWorkspace => machine::WorkspaceTakenBack, "take_back_workspace", Writes[Everything];
+            machine_backup::GetMachineBackup => backup::BackupStatus, "get_machine_backup", Reads[Backup];
+            machine_backup::RenewMachineRecoveryKey => vault::RecoveryKey, "renew_machine_recovery_key", Writes[];
+            machine_backup::SetUpMachineBackups => (), "set_up_machine_backups", Writes[Backup];
+            machine_backup::TurnOffMachineBackups => (), "turn_off_machine_backups", Writes[Backup];
             teams::OpenTeam => (), "open_team", Writes[Everything];
             teams::LeaveTeam => (), "leave_team", Writes[Everything];
             teams::GetTeam => Option<teams::Team>, "get_team", Reads[Team, Posts];

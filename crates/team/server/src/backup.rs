@@ -54,6 +54,9 @@ async fn copy(config: &Config, to: &Path, with_key: bool) -> Result<(), BackupEr
         copy_database(&config.data.join(name), &copy).await?;
         File::open(&copy).and_then(|file| file.sync_all()).map_err(wrong(&copy))?;
     }
+    if config.data.join(crate::machine::command::ADDRESS_FILE).exists() {
+        eprintln!("This copy leaves out the machine's logins. For a full backup, open Settings > Team in Sendoff.");
+    }
     if !with_key {
         return Ok(());
     }

@@ -26,6 +26,11 @@ impl Machine {
         machine
     }
 
+    /// Its data folder.
+    pub fn folder(&self) -> &std::path::Path {
+        self.folder.path()
+    }
+
     pub fn kill(&mut self) {
         self.process = None;
     }

@@ -41,6 +41,9 @@ pub struct Props {
     pub location: UseStateHandle<Location>,
     pub hint: &'static str,
     pub onenter: Callback<()>,
+    /// The folder is on another computer, so it can't be browsed.
+    #[prop_or_default]
+    pub elsewhere: bool,
 }
 
 fn edit<T: 'static>(location: &UseStateHandle<Location>, change: fn(&mut Location, T)) -> Callback<T> {
@@ -75,7 +78,7 @@ pub fn LocationFields(props: &Props) -> Html {
                 <Field id="backup-folder" label={t.folder()} hint={props.hint}>
                     <div class="row">
                         <TextInput id="backup-folder" class="grow" autofocus=true value={location.folder.clone()} {oninput} onenter={props.onenter.clone()} />
-                        <Button icon={Icon::Folder} busy={action.is_busy()} onclick={browse}>{ t.browse() }</Button>
+                        if !props.elsewhere { <Button icon={Icon::Folder} busy={action.is_busy()} onclick={browse}>{ t.browse() }</Button> }
                     </div>
                 </Field>
                 { error_notice(&action, texts) }

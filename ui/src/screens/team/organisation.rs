@@ -107,6 +107,7 @@ pub fn Organisation(props: &Props) -> Html {
                 }
                 if is_machine(&team.server) {
                     <crate::screens::machine::MachineSection />
+                    if team.role == domain::team::Role::Owner { <crate::screens::backup::MachineBackups /> }
                 } else {
                     if team.role.may_manage_members() { <crate::screens::white_label::WhiteLabelRow /> }
                     <crate::screens::api::ApiRow />

@@ -345,6 +345,9 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
     if !begun && team::waits_for_approval(engine, &job).await {
         return None;
     }
+    if restored::stop_if_repeated(engine, &job).await.unwrap_or(true) {
+        return None;
+    }
     if !job.post.is_listed() {
         // someone is waiting for each reply or edit, so late ones aren't spaced out
         if !begun && crate::replies::delivery::waits_for_earlier(engine, &job).await {

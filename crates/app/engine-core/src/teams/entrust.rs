@@ -20,7 +20,7 @@ use zeroize::Zeroizing;
 use super::failure;
 use super::link::signed;
 use super::team::Team;
-use crate::engine::Engine;
+use crate::engine::{Engine, Note};
 use crate::errors::{internal, storage, vault};
 use crate::vault::VaultError;
 
@@ -125,7 +125,7 @@ impl Engine {
         if let Some(known) = known.find(|known| Some(known.id) == mine) {
             let (publisher, key) = (known.id, known.key.clone());
             self.mutate(Mutation::OfferPublishing { publisher, name, key }).await?;
-            return Ok(());
+            return self.replace_lost_publishers(publisher).await;
         }
         let publisher = PublisherId::new(self.fresh_id()?);
         let mut material = Zeroizing::new([0_u8; 32]);
@@ -138,6 +138,26 @@ impl Engine {
         let setting = serde_json::to_value(publisher).map_err(|error| internal(&error))?;
         self.store.put_setting(PUBLISHER, &setting).await.map_err(|error| storage(&error))?;
         self.mutate(Mutation::OfferPublishing { publisher, name, key }).await?;
+        self.replace_lost_publishers(publisher).await
+    }
+
+    /// A machine has one publisher, so any earlier one was lost with its logins. Its accounts ask to be reconnected.
+    #[boxed::boxed]
+    async fn replace_lost_publishers(&self, publisher: PublisherId) -> Result<(), ApiError> {
+        if self.require_team()?.link.server.machine().is_none_or(|machine| machine.publisher() != self.person) {
+            return Ok(());
+        }
+        let accounts = self.accounts().await?;
+        let all = self.organisation().await.map(|organisation| organisation.publishers).unwrap_or_default();
+        for lost in all.into_iter().filter(|one| one.person == self.person && one.id != publisher) {
+            for id in lost.accounts {
+                let Some(account) = accounts.get(&id) else { continue };
+                self.sign_in_ended(account).await;
+                // the rules refuse a removed account, which must not keep the machine from starting
+                let _ = self.try_mutate(&Mutation::Entrust { account: id, publisher }, Note::default()).await?;
+            }
+            let _ = self.try_mutate(&Mutation::EndPublishing { publisher: lost.id }, Note::default()).await?;
+        }
         Ok(())
     }
 

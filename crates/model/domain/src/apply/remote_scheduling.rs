@@ -25,8 +25,11 @@ pub(super) fn apply(context: &Context, set: View<'_>, change: &RemoteChange) -> 
     if *step != RemoteStep::Abandon && !may_have_login(set, job, key)? {
         return Err(Reject::NotPermitted.into());
     }
-    // an organisation's server knows what went out
-    if matches!(step, RemoteStep::Restored { .. }) && organisation(set)?.is_some() {
+    // an organisation's server knows what went out, unless it was restored together with the account's publisher
+    if matches!(step, RemoteStep::Restored { .. })
+        && let Some(organisation) = organisation(set)?
+        && organisation.publisher_of(job.account).is_none_or(|publisher| publisher.person != context.actor)
+    {
         return Err(Reject::NotPermitted.into());
     }
     let changed = if let RemoteStep::Begin { hash, request } = step {

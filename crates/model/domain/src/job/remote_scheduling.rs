@@ -120,7 +120,7 @@ pub enum RemoteStep {
     },
     /// The user will check the scheduler themselves.
     Abandon,
-    /// This personal workspace was restored from a backup, and the original may have sent the post or handed it over.
+    /// This workspace or publisher was restored from a backup, and the original may have sent the post or handed it over.
     Restored {
         found: Option<Remote>,
     },

@@ -11,7 +11,7 @@ use futures::future::{BoxFuture, LocalBoxFuture};
 use wire::machine::{Address, DEFAULT_PORT};
 
 use super::publisher::{self, Publisher};
-use super::{Machine, address, pairing};
+use super::{Machine, address, backup, pairing};
 use crate::app::App;
 use crate::clock::SystemClock;
 use crate::config::{Config, Settings};
@@ -50,6 +50,12 @@ enum Task {
         #[arg(default_value = "{}")]
         request: String,
     },
+    /// Restore the machine's backup into an unused data folder.
+    Restore {
+        /// JSON as for `restore_workspace`: `recovery_key`, and `folder` or `bucket`. Default: read from standard input.
+        #[arg(default_value = "-")]
+        request: String,
+    },
 }
 
 /// Serves and publishes until `stop` is ready, or runs a subcommand.
@@ -62,6 +68,10 @@ pub fn run(
     stop: BoxFuture<'static, ()>,
 ) -> LocalBoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
+        if let Some(Task::Restore { request }) = &arguments.task {
+            let config = Settings { listen: None, ..settings.with_file()? }.check()?;
+            return backup::restore(&config, read_request(request)?).await;
+        }
         let (config, machine) = configure(settings.with_file()?, &arguments).await?;
         match arguments.task {
             None => serve(config, &machine, stop).await?,
@@ -78,13 +88,22 @@ pub fn run(
                 println!("{code}");
             }
             Some(Task::Call { command, request }) => {
-                let request = if request == "-" { std::io::read_to_string(std::io::stdin())? } else { request };
-                let request = serde_json::from_str(&request).context("the request isn't valid JSON")?;
-                println!("{}", machine.publisher.call(&command, request).await?);
+                println!("{}", machine.publisher.call(&command, read_request(&request)?).await?);
+                if matches!(command.as_str(), "set_up_backups" | "back_up_workspace") {
+                    eprintln!(
+                        "Only the machine's own recovery key opens its backups. If you have none, call renew_recovery_key and confirm_recovery_key."
+                    );
+                }
             }
+            Some(Task::Restore { .. }) => {}
         }
         Ok(())
     })
+}
+
+fn read_request(request: &str) -> anyhow::Result<serde_json::Value> {
+    let request = if request == "-" { std::io::read_to_string(std::io::stdin())? } else { request.to_owned() };
+    serde_json::from_str(&request).context("the request isn't valid JSON")
 }
 
 pub(super) fn sentence(error: Error) -> anyhow::Error {
@@ -104,6 +123,10 @@ async fn configure(mut settings: Settings, arguments: &Arguments) -> anyhow::Res
     ensure!(listen.port() != 0, "--listen needs a fixed port, because paired computers remember it");
     let mut config = Config { listen, ..settings.check()? };
     let (file, folder) = (config.data.join(ADDRESS_FILE), config.data.display().to_string());
+    ensure!(
+        !backup::unpacked(&config).exists(),
+        "a restore into {folder} was interrupted. Run `machine restore` again"
+    );
     let given = arguments.address.clone().filter(|address| !address.is_empty());
     let address = if arguments.task.is_some() {
         let last = fs::read_to_string(&file);
@@ -158,6 +181,11 @@ async fn greet(app: &App, machine: &Machine) -> Result<(), Error> {
         );
         println!(
             "It works once, for {minutes} minutes. If your computer reaches this machine at another address, replace the part before the slash."
+        );
+    }
+    if super::is_retired(app) {
+        println!(
+            "This workspace was taken back, so nothing is published here. Delete the data folder to use the machine again."
         );
     }
     println!("For a new code, run: sendoff-server machine code");

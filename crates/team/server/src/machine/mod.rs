@@ -1,9 +1,11 @@
 //! `sendoff-server machine`: a server and its publisher that need no domain, certificate or mail server (ADR 122).
 
 mod address;
+mod backup;
 pub mod command;
 mod pairing;
 mod publisher;
+mod retired;
 mod workspace;
 
 use std::sync::Arc;
@@ -18,6 +20,7 @@ use wire::machine::{Address, Fingerprint};
 use zeroize::Zeroizing;
 
 pub(crate) use self::pairing::invitation;
+pub(crate) use self::retired::is_retired;
 use crate::app::App;
 use crate::database::{Migration, migration};
 use crate::error::{Code, Error};
@@ -71,6 +74,8 @@ pub(crate) fn rows(app: &App) -> Vec<Row> {
         Row::new(Policy::Public, routes!(pairing::pair)),
         Row { body_max: wire::push::BODIES_MAX, ..Row::new(Policy::Signed, routes!(workspace::records)) },
         Row { time_max: Some(publisher::PATIENCE), ..Row::new(Policy::Signed, routes!(workspace::settings)) },
+        Row { time_max: Some(publisher::PATIENCE), ..Row::new(Policy::Signed, routes!(backup::manage)) },
+        Row::new(Policy::Signed, routes!(retired::retire)),
     ]
 }
 

@@ -6,6 +6,7 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
+use contract::backup::BackupStatus;
 use domain::team::{Personas, Role};
 use futures::future::BoxFuture;
 use ledger::Admitted;
@@ -17,12 +18,14 @@ use tokio::time::timeout;
 use wire::machine::{Address, PairingCode};
 
 use super::command::sentence;
-use super::{Machine, pairing};
+use super::{Machine, backup, pairing};
 use crate::app::App;
 use crate::{id, organisations};
 
 /// How long the publisher may take to stop, or to take its settings.
 pub(super) const PATIENCE: Duration = Duration::from_secs(50);
+/// The publisher's workspace, in the data folder.
+pub(super) const PROFILE: &str = "publisher";
 const RESTART_AFTER: Duration = Duration::from_secs(10);
 const CLOCK_CHECK: Duration = Duration::from_secs(30);
 const CLOCK_JUMP_MS: u64 = 60_000;
@@ -40,7 +43,7 @@ impl Publisher {
     pub(super) fn new(data: &Path, passphrase: SecretString) -> Self {
         let name = format!("sendoff{}", std::env::consts::EXE_SUFFIX);
         let beside = std::env::current_exe().ok().map(|own| own.with_file_name(&name)).filter(|path| path.exists());
-        Self { program: beside.unwrap_or_else(|| name.into()), profile: data.join("publisher"), passphrase }
+        Self { program: beside.unwrap_or_else(|| name.into()), profile: data.join(PROFILE), passphrase }
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
@@ -92,7 +95,7 @@ impl Publisher {
 pub(super) async fn supervise(app: &App, machine: &Machine, mut stop: BoxFuture<'static, ()>) {
     loop {
         let mut child = None;
-        let run = async { watch(app, child.insert(start(app, machine).await?)).await };
+        let run = async { watch(app, machine, child.insert(start(app, machine).await?)).await };
         let failure = tokio::select! {
             ended = run => ended.err(),
             () = &mut stop => None,
@@ -114,6 +117,7 @@ async fn start(app: &App, machine: &Machine) -> anyhow::Result<Child> {
     let (publisher, id, person) =
         (&machine.publisher, machine.fingerprint.organisation(), machine.fingerprint.publisher());
     publisher.create_vault().await?;
+    backup::list_files(&app.config)?;
     // A full disk must not stop posts from going out. The next start tries again.
     if let Err(error) = publisher.call("encrypt_workspace", json!({})).await {
         eprintln!("The publisher's workspace isn't encrypted yet: {error:#}");
@@ -142,8 +146,35 @@ async fn start(app: &App, machine: &Machine) -> anyhow::Result<Child> {
     Ok(publisher.command(&["serve"]).env("SENDOFF_EXIT_WITH_STDIN", "1").spawn()?)
 }
 
+/// Whether it can publish, and what the owner must do otherwise.
+async fn readiness(app: &App, machine: &Machine) -> anyhow::Result<String> {
+    let backup: BackupStatus = serde_json::from_value(machine.publisher.call("get_backup_status", json!({})).await?)?;
+    if let Some(at) = backup.restored_from {
+        bail!(
+            "it was restored from a backup of {at:.0}. Once the old machine is off for good, run: sendoff-server machine call confirm_restore"
+        );
+    }
+    ensure!(!super::is_retired(app), "its workspace was taken back.");
+    let publishers = app.ledger.organisation(machine.fingerprint.organisation()).await?.publishers;
+    let own = publishers.into_iter().filter(|one| one.person == machine.fingerprint.publisher());
+    let assigned: Vec<Value> = own.flat_map(|one| one.accounts).map(|id| json!(id)).collect();
+    let accounts = machine.publisher.call("list_accounts", json!({})).await?;
+    let lacks_login = |row: &&Value| {
+        row.pointer("/account/id").is_some_and(|id| assigned.contains(id))
+            && row.pointer("/account/health/state").is_some_and(|state| state == "reconnect_needed")
+    };
+    let lacking = accounts.as_array().into_iter().flatten().filter(lacks_login).count();
+    ensure!(
+        lacking == 0,
+        "it has no working login for {lacking} of its accounts. In Sendoff, open Accounts, reconnect them and assign them to the machine again."
+    );
+    let advice =
+        if backup.plan.is_none() { "\nIt isn't backed up. Set that up in Sendoff, under Settings > Team." } else { "" };
+    Ok(format!("Paired, and ready to publish.{advice}"))
+}
+
 /// Prints the publisher's events, and fails when it needs a restart.
-async fn watch(app: &App, child: &mut Child) -> anyhow::Result<()> {
+async fn watch(app: &App, machine: &Machine, child: &mut Child) -> anyhow::Result<()> {
     let mut lines = BufReader::new(child.stdout.take().context("no pipe")?).lines();
     loop {
         let (wall, steady) = (app.clock.millis(), Instant::now());
@@ -155,7 +186,7 @@ async fn watch(app: &App, child: &mut Child) -> anyhow::Result<()> {
         let Ok(line) = line else { continue };
         let event: Value = serde_json::from_str(&line?.context("it exited")?).unwrap_or_default();
         let text = match event.get("event").and_then(Value::as_str) {
-            Some("serving") => "Paired, and ready to publish.".to_owned(),
+            Some("serving") => readiness(app, machine).await.unwrap_or_else(|error| format!("Not ready: {error:#}")),
             Some("delivery" | "not_opened") => event.to_string(),
             Some("not_syncing") if event.pointer("/error/code").is_some_and(|code| code == "signed_out") => {
                 bail!("it was signed out")

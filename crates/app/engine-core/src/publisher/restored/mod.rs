@@ -4,6 +4,7 @@
 //! becomes a *doubt*. A doubt is stopped as unconfirmed as soon as it is scheduled, which for a draft may be much later.
 
 mod evidence;
+mod organisation;
 mod review;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +22,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use store::Store;
 
+pub(super) use self::organisation::stop_if_repeated;
 use crate::dispatch::{Call, handler};
 use crate::engine::{Engine, Note, PAUSED};
 use crate::errors::{internal, storage, vault};
@@ -88,7 +90,10 @@ async fn record(engine: &Engine, job: JobId, step: RemoteStep) -> Result<bool, A
 
 /// Stops the doubts that are scheduled. Returns the others, which the caller must not send: they may be scheduled at any moment.
 pub(super) async fn stop_doubts(engine: &Engine) -> Result<Doubts, ApiError> {
-    if engine.team.is_some() || read::<Doubts>(&engine.store, DOUBTS).await?.is_none_or(|doubts| doubts.is_empty()) {
+    if engine.team.is_some() {
+        organisation::look(engine).await?;
+    }
+    if read::<Doubts>(&engine.store, DOUBTS).await?.is_none_or(|doubts| doubts.is_empty()) {
         return Ok(Doubts::new());
     }
     let _lock = FileLock::take(&engine.folder.join(LOCK)).await?;
@@ -162,7 +167,7 @@ async fn check(own: &Engine, pending: Pending) -> Result<Vec<review::Verdict>, A
     }
     // the original has continued its recurring posts too
     Box::pin(crate::series::extend_all(own)).await?;
-    Box::pin(review::all(own, pending.backup_at)).await
+    Box::pin(review::all(own, pending.backup_at, None)).await
 }
 
 #[handler]

@@ -1,11 +1,11 @@
 //! Compares every post that could still be sent with the evidence from its account.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contract::ApiError;
 use contract::backup::{RestoreFinding, RestoredDelivery};
 use domain::account::Account;
-use domain::id::JobId;
+use domain::id::{AccountId, JobId};
 use domain::job::{Job, JobState, RemoteCopy, RemoteStep, plus};
 use domain::post::{Post, Visibility};
 use domain::text::compare::{Comparable, Likeness};
@@ -127,7 +127,11 @@ fn assign(engine: &Engine, candidates: &mut [Candidate<'_>], evidence: &mut Evid
     });
 }
 
-pub(super) async fn all(engine: &Engine, backup_at: Timestamp) -> Result<Vec<Verdict>, ApiError> {
+pub(super) async fn all(
+    engine: &Engine,
+    backup_at: Timestamp,
+    only: Option<&BTreeSet<AccountId>>,
+) -> Result<Vec<Verdict>, ApiError> {
     let posts = engine.store.unpublished_posts().await.map_err(|error| storage(&error))?;
     let mut jobs = BTreeMap::new();
     for batch in posts.chunks(1_000) {
@@ -143,7 +147,7 @@ pub(super) async fn all(engine: &Engine, backup_at: Timestamp) -> Result<Vec<Ver
     let mut verdicts = Vec::new();
     for account in engine.store.accounts().await.map_err(|error| storage(&error))? {
         // Sendoff sends nothing to a manual account
-        if account.is_by_hand() || posts.is_empty() {
+        if account.is_by_hand() || posts.is_empty() || only.is_some_and(|only| !only.contains(&account.id)) {
             continue;
         }
         let mut evidence = Box::pin(Evidence::collect(engine, &account, backup_at, oldest)).await?;
