@@ -4,11 +4,14 @@ none-yet = Von diesem Computer gibt es noch keine intakte Sicherung.
 last-good = Letzte erfolgreiche Sicherung: { $when } ({ $size }).
 tested = Wiederherstellung erfolgreich getestet: { $when }.
 not-tested = Sendoff testet die Wiederherstellung einmal pro Woche.
-skipped =
-    { $count ->
-        [one] { $count } Mediendatei auf diesem Computer ließ sich nicht lesen.
-       *[other] { $count } Mediendateien auf diesem Computer ließen sich nicht lesen.
-    }
+damaged-files = Fehlende oder beschädigte Dateien auf diesem Computer ({ $count })
+repair = Aus Sicherung reparieren
+repaired = Alle Dateien sind wieder intakt.
+no-copy = Keine Sicherung enthält eine intakte Kopie. Wird der Sicherungsordner noch synchronisiert, versuchen Sie es später erneut. Fügen Sie sonst die Originale wieder hinzu oder entfernen Sie die Dateien aus Ihren Medien und Beiträgen.
+key-attention = Sie haben keinen Wiederherstellungsschlüssel gespeichert, der Ihre Sicherung öffnet.
+old-key = Ihr neuer Wiederherstellungsschlüssel öffnet die Sicherung noch nicht. Sichern Sie jetzt, um auf ihn umzustellen.
+several-computers = Mehrere Computer haben diesen Arbeitsbereich gesichert. Wählen Sie den, an dem Sie zuletzt gearbeitet haben.
+replaced = früherer Computer
 attention = Ihre neueste Arbeit ist nicht gesichert.
 set-up = Sicherungen einrichten
 manage = Sicherungen verwalten
@@ -54,7 +57,7 @@ restore-folder-hint = Der Ordner, in den Sie gesichert haben. Er enthält „sen
 find = Sicherungen suchen
 back = Zurück
 snapshot = Sicherung
-snapshot-hint = Die neueste steht oben. Falls sie beschädigt ist, versuchen Sie eine frühere.
+snapshot-hint = Die neueste steht oben. Ist eine Mediendatei beschädigt, stellt Sendoff alles andere wieder her und nennt sie Ihnen.
 restore = Wiederherstellen
 restored = Dieser Arbeitsbereich wurde aus einer Sicherung wiederhergestellt ({ $when }). Das Veröffentlichen ist pausiert, damit nichts doppelt erscheint.
 review = Prüfen und fortsetzen
@@ -71,7 +74,7 @@ found-unchecked-hint = Sie sind noch nicht fällig, wurden aber womöglich vorze
 checked = Ich habe diese selbst geprüft: geplant lassen
 checked-hint = Andernfalls entscheiden Sie unter „Heute“ über jeden einzeln.
 stopped = Kein anderer Computer veröffentlicht diesen Arbeitsbereich
-stopped-hint = Pausieren Sie das Veröffentlichen auf dem alten Computer dauerhaft, falls es ihn noch gibt. Ist dieser Arbeitsbereich nach der Sicherung auf einen ständig laufenden Rechner umgezogen, setzen Sie nicht fort, sondern koppeln Sie einen neuen Arbeitsbereich damit.
+stopped-hint = Pausieren Sie das Veröffentlichen auf dem alten Computer dauerhaft, falls es ihn noch gibt. Schalten Sie dort auch die Sicherungen aus. Ist dieser Arbeitsbereich nach der Sicherung auf einen ständig laufenden Rechner umgezogen, setzen Sie nicht fort, sondern koppeln Sie einen neuen Arbeitsbereich damit.
 stay-paused = Pausiert lassen
 resume = Veröffentlichen fortsetzen
 maybe-sent = Dieser Beitrag stammt aus einer Sicherung und wurde seitdem womöglich veröffentlicht oder anderswo geplant.

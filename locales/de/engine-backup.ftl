@@ -17,3 +17,6 @@ cancelled = Abgebrochen. Ihr Arbeitsbereich und Ihre bisherigen Sicherungen wurd
 not-confirmed = Dieser Arbeitsbereich wurde aus einer Sicherung wiederhergestellt. Beenden Sie das Original und wählen Sie dann unter „Heute“ „Prüfen und fortsetzen“, oder rufen Sie confirm_restore auf.
 maybe-sent = Er stammt aus einer Sicherung und wurde seitdem womöglich veröffentlicht oder anderswo geplant.
 found = Nach der Wiederherstellung einer Sicherung im Netzwerk gefunden.
+several-computers = Mehrere Computer haben diesen Arbeitsbereich gesichert. Rufen Sie list_backups auf und übergeben Sie Ihre Wahl als snapshot.
+disk-full = Der Datenträger dieses Computers ist voll. Ihre Sicherungen sind unversehrt. Schaffen Sie Platz und versuchen Sie es erneut.
+media-damaged = Einige Mediendateien der Sicherung fehlen oder sind beschädigt. Ihr Arbeitsbereich wurde nicht geändert. Mit skip_damaged stellen Sie alles andere wieder her.

@@ -7,11 +7,14 @@ last-good = Last good backup: { $when } ({ $size }).
 tested = Test restore passed: { $when }.
 not-tested = Sendoff tests a restore once a week.
 # $count (Number)
-skipped =
-    { $count ->
-        [one] { $count } media file on this computer couldn’t be read.
-       *[other] { $count } media files on this computer couldn’t be read.
-    }
+damaged-files = Missing or damaged files on this computer ({ $count })
+repair = Repair from backup
+repaired = All files are intact again.
+no-copy = No backup has a good copy. If the backup folder is still syncing, try again later. Otherwise, add the originals again, or remove the files from your library and posts.
+key-attention = You haven’t saved a recovery key that opens your backup.
+old-key = Your new recovery key doesn’t open the backup yet. Back up now to switch to it.
+several-computers = More than one computer has backed up this workspace. Choose the one that you worked on last.
+replaced = previous computer
 attention = Your recent work isn’t backed up.
 set-up = Set up backups
 manage = Manage backups
@@ -60,7 +63,7 @@ restore-folder-hint = The folder that you backed up to. It contains “sendoff-b
 find = Find backups
 back = Back
 snapshot = Backup
-snapshot-hint = The latest is first. If it turns out to be damaged, try an earlier one.
+snapshot-hint = The latest is first. If a media file is damaged, Sendoff restores everything else and names it on Today.
 restore = Restore
 # $when (String)
 restored = This workspace was restored from a backup ({ $when }). Publishing is paused, so that nothing goes out twice.
@@ -82,7 +85,7 @@ found-unchecked-hint = They aren’t due yet, but may have been published early 
 checked = I’ve checked these myself: keep them scheduled
 checked-hint = Otherwise you’ll decide on each one on Today.
 stopped = No other computer publishes this workspace
-stopped-hint = Pause publishing on the old computer for good, unless it is gone. If you moved this workspace to an always-on machine after the backup, don’t resume: pair a new workspace with it instead.
+stopped-hint = Pause publishing on the old computer for good, unless it is gone. Turn its backups off too. If you moved this workspace to an always-on machine after the backup, don’t resume: pair a new workspace with it instead.
 stay-paused = Stay paused
 resume = Resume publishing
 maybe-sent = This post was restored from a backup, and may have been published or scheduled elsewhere since.

@@ -17,3 +17,6 @@ cancelled = Cancelled. Your workspace and your earlier backups weren’t changed
 not-confirmed = This workspace was restored from a backup. Stop the original, then choose “Review and resume” on Today, or call confirm_restore.
 maybe-sent = It was restored from a backup, and may have been published or scheduled elsewhere since.
 found = Found on the network after a backup was restored.
+several-computers = More than one computer has been backing up this workspace. Call list_backups, and pass your choice as snapshot.
+disk-full = This computer’s disk is full. Your backups are intact. Free some space and try again.
+media-damaged = Some media files in the backup are missing or damaged. Your workspace wasn’t changed. Set skip_damaged to restore everything else.

@@ -4,11 +4,14 @@ none-yet = Aún no hay ninguna copia válida de este dispositivo.
 last-good = Última copia válida: { $when } ({ $size }).
 tested = Restauración probada con éxito: { $when }.
 not-tested = Sendoff prueba la restauración una vez por semana.
-skipped =
-    { $count ->
-        [one] No se pudo leer { $count } archivo multimedia de este dispositivo.
-       *[other] No se pudieron leer { $count } archivos multimedia de este dispositivo.
-    }
+damaged-files = Archivos perdidos o dañados en este dispositivo ({ $count })
+repair = Reparar desde la copia
+repaired = Todos los archivos vuelven a estar intactos.
+no-copy = Ninguna copia los tiene intactos. Si la carpeta aún se está sincronizando, inténtalo más tarde. Si no, vuelve a añadir los originales o quita los archivos de tu biblioteca y tus publicaciones.
+key-attention = No has guardado una clave de recuperación que abra tu copia.
+old-key = Tu nueva clave de recuperación aún no abre la copia. Haz una copia ahora para empezar a usarla.
+several-computers = Varios dispositivos tienen copias de este espacio de trabajo. Elige el último en el que trabajaste.
+replaced = dispositivo anterior
 attention = Tu trabajo reciente no tiene copia de seguridad.
 set-up = Configurar copias
 manage = Gestionar copias
@@ -54,7 +57,7 @@ restore-folder-hint = La carpeta donde guardaste las copias. Contiene «sendoff-
 find = Buscar copias
 back = Atrás
 snapshot = Copia
-snapshot-hint = La más reciente va primero. Si está dañada, prueba con una anterior.
+snapshot-hint = La más reciente va primero. Si un archivo multimedia está dañado, Sendoff restaura lo demás y te dice cuál es.
 restore = Restaurar
 restored = Este espacio de trabajo se restauró de una copia ({ $when }). Los envíos están en pausa para que nada salga dos veces.
 review = Revisar y reanudar
@@ -71,7 +74,7 @@ found-unchecked-hint = Aún no es su hora, pero pueden haberse publicado antes o
 checked = Ya las comprobé: mantenerlas programadas
 checked-hint = Si no, decidirás sobre cada una en Hoy.
 stopped = Ningún otro dispositivo publica para este espacio de trabajo
-stopped-hint = Pausa para siempre los envíos en el dispositivo anterior, si aún existe. Si trasladaste este espacio a una máquina siempre activa después de la copia, no los reanudes: vincula con ella un espacio de trabajo nuevo.
+stopped-hint = Pausa para siempre los envíos en el dispositivo anterior, si aún existe. Desactiva también sus copias. Si trasladaste este espacio a una máquina siempre activa después de la copia, no los reanudes: vincula con ella un espacio de trabajo nuevo.
 stay-paused = Seguir en pausa
 resume = Reanudar envíos
 maybe-sent = Esta publicación se restauró de una copia y puede que después se haya publicado o programado en otro lugar.

@@ -17,3 +17,6 @@ cancelled = Cancelado. Tu espacio de trabajo y tus copias anteriores no cambiaro
 not-confirmed = Este espacio de trabajo se restauró de una copia. Detén el original y elige «Revisar y reanudar» en Hoy, o llama a confirm_restore.
 maybe-sent = Se restauró de una copia de seguridad y puede que después se haya publicado o programado en otro lugar.
 found = Encontrada en la red tras restaurar una copia de seguridad.
+several-computers = Varios dispositivos han hecho copias de este espacio de trabajo. Llama a list_backups e indica tu elección en snapshot.
+disk-full = El disco de este dispositivo está lleno. Tus copias están intactas. Libera espacio y vuelve a intentarlo.
+media-damaged = Algunos archivos multimedia de la copia faltan o están dañados. Tu espacio de trabajo no cambió. Activa skip_damaged para restaurar lo demás.

@@ -4,11 +4,14 @@ none-yet = Cet ordinateur n’a pas encore de sauvegarde valide.
 last-good = Dernière sauvegarde valide : { $when } ({ $size }).
 tested = Test de restauration réussi : { $when }.
 not-tested = Sendoff teste la restauration chaque semaine.
-skipped =
-    { $count ->
-        [one] Impossible de lire { $count } média sur cet ordinateur.
-       *[other] Impossible de lire { $count } médias sur cet ordinateur.
-    }
+damaged-files = Fichiers manquants ou endommagés sur cet ordinateur ({ $count })
+repair = Réparer depuis la sauvegarde
+repaired = Tous les fichiers sont de nouveau intacts.
+no-copy = Aucune sauvegarde n’en contient de copie intacte. Si le dossier se synchronise encore, réessayez plus tard. Sinon, ajoutez de nouveau les originaux ou retirez ces fichiers de vos médias et publications.
+key-attention = Vous n’avez enregistré aucune clé de récupération qui ouvre votre sauvegarde.
+old-key = Votre nouvelle clé de récupération n’ouvre pas encore la sauvegarde. Sauvegardez maintenant pour l’activer.
+several-computers = Plusieurs ordinateurs ont sauvegardé cet espace de travail. Choisissez le dernier sur lequel vous avez travaillé.
+replaced = ancien ordinateur
 attention = Votre travail récent n’est pas sauvegardé.
 set-up = Configurer les sauvegardes
 manage = Gérer les sauvegardes
@@ -54,7 +57,7 @@ restore-folder-hint = Le dossier de vos sauvegardes. Il contient « sendoff-bac
 find = Chercher les sauvegardes
 back = Retour
 snapshot = Sauvegarde
-snapshot-hint = La plus récente est en tête. Si elle est endommagée, essayez-en une plus ancienne.
+snapshot-hint = La plus récente est en tête. Si un média est endommagé, Sendoff restaure tout le reste et vous indique lequel.
 restore = Restaurer
 restored = Cet espace de travail provient d’une sauvegarde ({ $when }). La publication est en pause pour éviter les doublons.
 review = Vérifier et reprendre
@@ -71,7 +74,7 @@ found-unchecked-hint = Prévus plus tard, ils ont pu être publiés en avance ou
 checked = Je les ai vérifiés : les garder programmés
 checked-hint = Sinon, vous déciderez pour chacun dans Aujourd’hui.
 stopped = Aucun autre ordinateur ne publie pour cet espace
-stopped-hint = Si l’ancien ordinateur existe encore, mettez-y la publication en pause pour de bon. Si vous avez transféré cet espace sur une machine 24 h/24 après la sauvegarde, ne reprenez pas : associez-lui plutôt un nouvel espace.
+stopped-hint = Si l’ancien ordinateur existe encore, mettez-y la publication en pause pour de bon. Désactivez-y aussi les sauvegardes. Si vous avez transféré cet espace sur une machine 24 h/24 après la sauvegarde, ne reprenez pas : associez-lui plutôt un nouvel espace.
 stay-paused = Rester en pause
 resume = Reprendre la publication
 maybe-sent = Ce post provient d’une sauvegarde et a pu être publié ou programmé ailleurs depuis.

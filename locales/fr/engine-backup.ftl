@@ -17,3 +17,6 @@ cancelled = Opération annulée. Votre espace de travail et vos sauvegardes sont
 not-confirmed = Cet espace de travail provient d’une sauvegarde. Arrêtez l’original, puis choisissez « Vérifier et reprendre » dans Aujourd’hui, ou appelez confirm_restore.
 maybe-sent = Il provient d’une sauvegarde et a pu être publié ou programmé ailleurs depuis.
 found = Trouvé sur le réseau après la restauration d’une sauvegarde.
+several-computers = Plusieurs ordinateurs ont sauvegardé cet espace de travail. Appelez list_backups et indiquez votre choix dans snapshot.
+disk-full = Le disque de cet ordinateur est plein. Vos sauvegardes sont intactes. Libérez de la place et réessayez.
+media-damaged = Des médias de la sauvegarde sont manquants ou endommagés. Votre espace de travail est inchangé. Activez skip_damaged pour restaurer tout le reste.

@@ -4,11 +4,14 @@ none-yet = Ainda não há um backup válido deste computador.
 last-good = Último backup válido: { $when } ({ $size }).
 tested = Restauração testada com sucesso: { $when }.
 not-tested = O Sendoff testa a restauração uma vez por semana.
-skipped =
-    { $count ->
-        [1] Não foi possível ler { $count } arquivo de mídia neste computador.
-       *[other] Não foi possível ler { $count } arquivos de mídia neste computador.
-    }
+damaged-files = Arquivos ausentes ou corrompidos neste computador ({ $count })
+repair = Reparar com o backup
+repaired = Todos os arquivos estão intactos de novo.
+no-copy = Nenhum backup tem uma cópia intacta. Se a pasta ainda estiver sincronizando, tente mais tarde. Caso contrário, adicione os originais de novo ou remova os arquivos da biblioteca e dos posts.
+key-attention = Você não guardou uma chave de recuperação que abra seu backup.
+old-key = Sua nova chave de recuperação ainda não abre o backup. Faça um backup agora para passar a usá-la.
+several-computers = Mais de um computador fez backup deste espaço de trabalho. Escolha o último em que você trabalhou.
+replaced = computador anterior
 attention = Seu trabalho recente está sem backup.
 set-up = Configurar backups
 manage = Gerenciar backups
@@ -54,7 +57,7 @@ restore-folder-hint = A pasta em que você fez o backup. Ela contém “sendoff-
 find = Buscar backups
 back = Voltar
 snapshot = Backup
-snapshot-hint = O mais recente vem primeiro. Se estiver corrompido, tente um anterior.
+snapshot-hint = O mais recente vem primeiro. Se um arquivo de mídia estiver corrompido, o Sendoff restaura o resto e informa qual é.
 restore = Restaurar
 restored = Este espaço de trabalho foi restaurado de um backup ({ $when }). A publicação está pausada para que nada saia duas vezes.
 review = Revisar e retomar
@@ -71,7 +74,7 @@ found-unchecked-hint = O horário ainda não chegou, mas eles podem ter sido pub
 checked = Já conferi estes posts: manter agendados
 checked-hint = Caso contrário, você decide sobre cada um na tela Hoje.
 stopped = Nenhum outro computador publica por este espaço de trabalho
-stopped-hint = Pause de vez a publicação no computador antigo, se ele ainda existir. Se você migrou este espaço para uma máquina sempre ligada após o backup, não retome: pareie um novo espaço de trabalho com ela.
+stopped-hint = Pause de vez a publicação no computador antigo, se ele ainda existir. Desative também os backups dele. Se você migrou este espaço para uma máquina sempre ligada após o backup, não retome: pareie um novo espaço de trabalho com ela.
 stay-paused = Manter em pausa
 resume = Retomar publicação
 maybe-sent = Este post foi restaurado de um backup e, desde então, pode ter sido publicado ou agendado em outro lugar.

@@ -17,3 +17,6 @@ cancelled = Cancelado. Seu espaço de trabalho e os backups anteriores não muda
 not-confirmed = Este espaço de trabalho foi restaurado de um backup. Pare o original e escolha “Revisar e retomar” na tela Hoje, ou chame confirm_restore.
 maybe-sent = Ele foi restaurado de um backup e, desde então, pode ter sido publicado ou agendado em outro lugar.
 found = Encontrado na rede após a restauração de um backup.
+several-computers = Mais de um computador fez backup deste espaço de trabalho. Chame list_backups e informe sua escolha em snapshot.
+disk-full = O disco deste computador está cheio. Seus backups estão intactos. Libere espaço e tente de novo.
+media-damaged = Alguns arquivos de mídia do backup estão ausentes ou corrompidos. Seu espaço de trabalho não mudou. Ative skip_damaged para restaurar o resto.

@@ -1,5 +1,7 @@
 //! Ada backs up to a drive, and restores on a new computer.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 use testkit::gotosocial::GoToSocial;
 use testkit::window::key;
@@ -14,9 +16,9 @@ fn ada_backs_up_and_restores_on_a_new_computer() {
     let old = desk.open();
     old.see("Welcome to Sendoff");
     let lost = old.call("create_vault", &json!({ "protection": { "protection": "keyring" } }));
-    let saved = old.call("renew_recovery_key", &json!({}));
-    old.call("confirm_recovery_key", &saved);
     old.call("finish_welcome", &json!({}));
+    let data = STANDARD.encode(testkit::picture::png(64, 48, 1));
+    old.call("import_image", &json!({ "name": "rye.png", "data": data }));
     let account = server.connect(|command, body| old.call(command, &body));
     let [rye, _] = ["Rye is back", "Closed on Monday"].map(|text| {
         let post = create_post(&old, text, &[json!(account)])["post"].take();
@@ -29,6 +31,12 @@ fn ada_backs_up_and_restores_on_a_new_computer() {
     });
     old.show("#/settings/data", "#backups");
     old.button("Set up backups").click();
+    old.see("Without it, you can’t restore");
+    old.shot("backup-key-first");
+    old.button("Show a new key").click();
+    let saved = json!({ "key": old.find("//*[@class='recovery-key']").text().replace('\n', " ") });
+    old.shot("backup-key");
+    old.button("I’ve saved it").click();
     old.find("//*[@id='backup-folder']").write(folder);
     old.shot("backup-set-up");
     old.press(&[key::ENTER]);
@@ -42,6 +50,13 @@ fn ada_backs_up_and_restores_on_a_new_computer() {
     old.see("Your recent work isn’t backed up");
     old.shot("backup-warning");
     old.call("back_up_workspace", &json!({}));
+    std::fs::remove_dir_all(desk.profile().join("media")).unwrap();
+    old.call("back_up_workspace", &json!({}));
+    old.see("Missing or damaged files on this computer (1)");
+    old.see("rye.png");
+    old.shot("backup-repair");
+    old.button("Repair from backup").click();
+    old.see("All files are intact again");
     old.call("publish_now", &json!({ "post": rye["post"], "read": rye["version"] }));
     testkit::until("it is published", crate::desk::PATIENCE, || server.thread("Rye").pop());
     old.kill();

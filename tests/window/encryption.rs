@@ -44,6 +44,7 @@ fn a_new_workspace_is_encrypted_and_survives_a_lost_keyring() {
     let path = desk.profile().join("vault.json");
     let mut vault: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
     vault["id"] = json!("not-in-the-keyring");
+    vault["checksum"].take();
     fs::write(path, vault.to_string()).unwrap();
     let window = desk.open();
     window.see("Scheduled posts can’t go out");

@@ -31,6 +31,14 @@ pub fn build() -> Result<PathBuf> {
     prerequisites::rust_target(WASM)?;
     step("plug-ins");
     let mut build = in_plugins(&["build", "--locked", "--release", "--target", WASM]);
+    // panic messages must not contain the builder's folders; the last matching prefix wins
+    let cargo_home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let folders = [(std::env::home_dir(), "home"), (cargo_home, "cargo"), (Some(root()), "sendoff")];
+    let flags: Vec<_> = folders
+        .into_iter()
+        .filter_map(|(folder, name)| Some(format!("--remap-path-prefix={}={name}", folder?.display())))
+        .collect();
+    build.arg("--config").arg(format!("target.{WASM}.rustflags={}", serde_json::to_string(&flags)?));
     let messages = output(build.arg("--message-format=json-render-diagnostics"))?;
     let catalogue = target().join("plugins/catalogue");
     crate::dist::recreate(&catalogue)?;

@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use contract::backup::{
     BackUpWorkspace, BackupMade, BackupProblem, BackupSnapshot, BackupStatus, CancelBackup, ChooseBackupFolder,
-    GetBackupStatus, ListBackups, RestoreWorkspace, SetUpBackups, TestBackup, TurnOffBackups,
+    GetBackupStatus, ListBackups, RepairWorkspace, RestoreWorkspace, SetUpBackups, TestBackup, TurnOffBackups,
+    WorkspaceRepaired,
 };
 use contract::{ApiError, Code};
 use engine_core::dispatch::{Call, handler};
@@ -15,7 +16,7 @@ use engine_core::publisher::restored;
 use super::location::{KEYS, Location};
 use super::repository::Repository;
 use super::schedule::{self, Status};
-use super::{blocking, failure, restore, task};
+use super::{blocking, failure, restore, task, workspace};
 
 fn own(call: &Call) -> Result<&Shared, ApiError> {
     if call.engine.sample {
@@ -29,8 +30,11 @@ async fn get_backup_status(call: &Call, _: GetBackupStatus) -> Result<BackupStat
     let Ok(own) = own(call) else { return Ok(BackupStatus::default()) };
     let plan = schedule::plan(own).await?;
     let status = if plan.is_some() { Status::read(own) } else { Status::default() };
+    let lacks_saved_key = status.lacks_saved_key(own);
     Ok(BackupStatus {
-        needs_attention: plan.as_ref().is_some_and(|plan| status.needs_attention(plan, own.now())),
+        lacks_saved_key,
+        damaged_files: workspace::describe(&call.host, &status.damaged_files).await?,
+        needs_attention: lacks_saved_key || plan.as_ref().is_some_and(|plan| status.needs_attention(plan, own.now())),
         plan,
         last_good: status.last_good,
         tested_at: status.tested_at,
@@ -80,7 +84,14 @@ async fn back_up_workspace(call: &Call, command: BackUpWorkspace) -> Result<Back
 
 #[handler]
 async fn test_backup(call: &Call, _: TestBackup) -> Result<BackupSnapshot, ApiError> {
-    schedule::test(own(call)?).await
+    own(call)?;
+    schedule::test(&call.host).await
+}
+
+#[handler]
+async fn repair_workspace(call: &Call, _: RepairWorkspace) -> Result<WorkspaceRepaired, ApiError> {
+    own(call)?;
+    schedule::repair(&call.host).await
 }
 
 #[handler]
@@ -97,15 +108,16 @@ async fn list_backups(call: &Call, command: ListBackups) -> Result<Vec<BackupSna
         None => Location::saved(own, &schedule::require_plan(own).await?.location).await?,
     };
     let repositories = match command.recovery_key {
-        Some(key) => Repository::find(&location, &key.0).await?,
+        Some(key) => Repository::find(&location, &key.0).await?.into_iter().map(|(repository, _)| repository).collect(),
         None => vec![Repository::open(location, &Status::read(own).installation).await?],
     };
-    Ok(restore::snapshots(&repositories).into_iter().map(|(repository, id)| repository.describe(id)).collect())
+    Ok(restore::snapshots(&repositories).await?.into_iter().map(|listed| listed.view).collect())
 }
 
 #[handler]
 async fn restore_workspace(call: &Call, mut command: RestoreWorkspace) -> Result<BackupSnapshot, ApiError> {
     let own = own(call)?;
     let location = Location::given(own, command.folder.take(), command.bucket.take())?;
-    restore::restore(&call.host, location.ok_or_else(|| failure(own, BackupProblem::NoLocation))?, command).await
+    let location = location.ok_or_else(|| failure(own, BackupProblem::NoLocation))?;
+    restore::restore(&call.host, location, command).await.map_err(|error| task::name_full_disk(own, error))
 }

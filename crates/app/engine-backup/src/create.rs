@@ -1,98 +1,92 @@
 //! Writes a snapshot: the databases, then the files that they refer to, and the snapshot itself last.
 
-use std::io::{self, ErrorKind, Read as _};
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::backup::BackupMade;
-use engine_core::engine::{Engine, Shared};
-use engine_core::errors::{internal, storage, storage_io};
+use engine_core::engine::Engine;
+use engine_core::errors::{internal, storage};
+use engine_core::host::Host;
 
 use super::problem::if_intact;
-use super::repository::{Chunk, FileEntry, Repository, Snapshot, SnapshotId};
+use super::repository::{Chunk, FileEntry, ONCE, Repository, Snapshot, SnapshotId, TWICE};
+use super::restore::{read_file, replaced_repositories};
 use super::task::Task;
-use super::{blocking, hex};
-
-const CHUNK_BYTES: u64 = 4 << 20;
+use super::workspace::{self, ChunkReader, Inventory, LocalFile};
 
 pub(super) struct Backup<'a> {
     pub repository: &'a mut Repository,
     pub task: &'a Task<'a>,
     /// A test found damage, so every stored chunk is read before it is reused.
     pub repair: bool,
-}
-
-fn relative(root: &Path, path: &Path) -> String {
-    let parts: Vec<_> = path.strip_prefix(root).unwrap_or(path).iter().map(|part| part.to_string_lossy()).collect();
-    parts.join("/")
-}
-
-/// Media, previews and avatars. Thumbnails are made again when they are needed.
-async fn files(engines: &[Shared]) -> Result<Vec<(PathBuf, FileEntry)>, ApiError> {
-    let folders: Vec<_> = engines.iter().map(|engine| engine.folder.clone()).collect();
-    let listed = blocking(move || {
-        let mut files = Vec::new();
-        for folder in folders {
-            let paths = engine_core::files::content_files(&folder)?.into_iter();
-            for path in paths.filter(|path| path.extension().is_none_or(|extension| extension != "thumb")) {
-                let stamp =
-                    path.metadata().map(|file| (file.len(), file.modified().ok().and_then(|at| at.try_into().ok())));
-                files.push((path, FileEntry { stamp: stamp.unwrap_or_default(), chunks: Vec::new() }));
-            }
-        }
-        Ok::<_, io::Error>(files)
-    });
-    listed.await?.map_err(|error| storage_io(&error))
+    /// The workspace's files that were found damaged. They are read even if they look unchanged.
+    pub suspects: &'a BTreeSet<String>,
 }
 
 impl Backup<'_> {
-    pub(super) async fn run(mut self, engines: &[Shared]) -> Result<BackupMade, ApiError> {
-        let own = self.repository.location.own.clone();
+    /// Also returns the workspace's missing and damaged files.
+    pub(super) async fn run(mut self, host: &Host) -> Result<(BackupMade, BTreeSet<String>), ApiError> {
+        let (own, engines) = (host.teams().own(), workspace::engines(host));
         let (at, latest) = (own.now(), self.repository.snapshots().pop());
-        let previous = match latest {
-            Some(id) => if_intact(self.repository.snapshot(id).await)?.unwrap_or_default(),
-            None => Snapshot::default(),
-        };
-        let media: u64 = files(engines).await?.iter().map(|(_, file)| file.stamp.0).sum();
+        let (previous_id, previous) = self.repository.latest().await?.unzip();
+        let previous = previous.unwrap_or_default();
+        let media = workspace::size(&workspace::inventory(host).await?);
         self.task.set_total(media + engines.iter().map(|engine| engine.store.file_size()).sum::<u64>());
 
-        let (mut snapshot, mut skipped_files) = (Snapshot { encrypted: own.is_encrypted(), ..Snapshot::default() }, 0);
-        for engine in engines {
-            snapshot.databases.insert(relative(&own.folder, &engine.folder), self.database(engine).await?);
+        let mut snapshot = Snapshot {
+            encrypted: own.is_encrypted(),
+            computer: Some(host.computer().to_owned()),
+            replaces: replaced_repositories(&own.store).await?,
+            ..Snapshot::default()
+        };
+        for engine in &engines {
+            snapshot.databases.insert(workspace::relative(&own.folder, &engine.folder), self.database(engine).await?);
         }
+        snapshot.machine = Box::pin(self.machine(&previous)).await?;
+        let mut faulty = Inventory::new();
         // listed again, for the files that were added meanwhile
-        for (path, FileEntry { stamp, .. }) in files(engines).await? {
-            let name = relative(&own.folder, &path);
-            let stored =
-                previous.files.get(&name).filter(|file| file.chunks.iter().all(|chunk| self.repository.has(chunk)));
-            let file = if !self.repair && stored.is_some_and(|stored| stored.stamp == stamp) {
-                self.task.advance(stamp.0);
-                stored.cloned()
-            } else {
-                match self.file(&own, &path).await? {
-                    Ok(chunks) => Some(FileEntry { stamp, chunks }),
-                    Err(error) => {
-                        skipped_files += u32::from(error.kind() != ErrorKind::NotFound);
-                        stored.cloned()
-                    }
-                }
-            };
-            snapshot.files.extend(file.map(|file| (name, file)));
+        for (path, file) in workspace::inventory(host).await? {
+            match self.file(&path, &file, previous.files.get(&path)).await? {
+                Some(entry) => drop(snapshot.files.insert(path, entry)),
+                None => drop(faulty.insert(path, file)),
+            }
         }
+        let mut wanted = workspace::to_report(&faulty, &previous);
+        for team in host.teams().teams().await? {
+            // an organisation whose database doesn't open may have work that its server lacks
+            let folder = format!("teams/{}", team.organisation);
+            if !snapshot.databases.contains_key(&folder)
+                && let Some(chunks) = previous.databases.get(&folder)
+                && if_intact(self.keep_database(chunks).await)?.is_some()
+            {
+                wanted.extend(previous.files.keys().filter(|path| path.starts_with(&folder)).cloned());
+                snapshot.databases.insert(folder, chunks.clone());
+            }
+        }
+        self.keep_files(wanted, &mut snapshot).await?;
+        let damaged = workspace::to_report(&faulty, &snapshot);
+        faulty.retain(|path, file| damaged.contains(path) || (file.stamp.is_some() && file.name.is_some()));
 
         let repository = self.repository;
         let id = match latest {
-            Some(id) if snapshot == previous => id,
+            Some(id) if latest == previous_id && snapshot == previous => id,
             _ => {
                 repository.reload().await?;
                 repository.require_all(&snapshot)?;
-                let id = SnapshotId { number: latest.map_or(1, |id| id.number.saturating_add(1)), at };
-                repository.put(id.name(), serde_json::to_vec(&snapshot).map_err(|error| internal(&error))?).await?;
-                id
+                SnapshotId { number: latest.map_or(1, |id| id.number.saturating_add(1)), at }
             }
         };
-        let (bytes_written, bytes_total) = (repository.bytes_written, snapshot.bytes());
-        Ok(BackupMade { snapshot: repository.describe(id).snapshot, at, bytes_written, bytes_total, skipped_files })
+        repository
+            .put(id.name(), serde_json::to_vec(&snapshot).map_err(|error| internal(&error))?, TWICE, true)
+            .await?;
+        let made = BackupMade {
+            snapshot: repository.describe(id, None).snapshot,
+            at,
+            bytes_written: repository.bytes_written,
+            bytes_total: snapshot.bytes(),
+            skipped_files: faulty.len().try_into().unwrap_or(u32::MAX),
+        };
+        Ok((made, damaged))
     }
 
     async fn database(&mut self, engine: &Engine) -> Result<Vec<Chunk>, ApiError> {
@@ -102,39 +96,64 @@ impl Backup<'_> {
         let store = async {
             let mut chunks = Vec::new();
             while let Some(bytes) = receiver.recv().await {
-                chunks.push(self.chunk(bytes).await?);
+                let chunk = Chunk::of(&self.repository.key, &bytes);
+                self.repository.put(chunk.name(), bytes, TWICE, self.repair).await?;
+                self.task.advance(chunk.1);
+                chunks.push(chunk);
             }
             Ok(chunks)
         };
         Ok(futures::future::try_join(dump, store).await?.1)
     }
 
-    /// The inner error is the file's own. One unreadable file doesn't prevent the backup of everything else.
-    async fn file(&mut self, own: &Engine, path: &Path) -> Result<io::Result<Vec<Chunk>>, ApiError> {
-        let (mut reader, mut chunks) = (own.files.open(path), Vec::new());
-        loop {
-            let mut bytes = Vec::with_capacity(CHUNK_BYTES as usize);
-            let read = blocking(move || {
-                let mut reader = reader?;
-                reader.by_ref().take(CHUNK_BYTES).read_to_end(&mut bytes).map(|_| (reader, bytes))
-            });
-            match read.await? {
-                Ok((rest, bytes)) if !bytes.is_empty() => {
-                    reader = Ok(rest);
-                    chunks.push(self.chunk(bytes).await?);
-                }
-                end => return Ok(end.map(|_| chunks)),
-            }
+    /// `None` if the file is missing or damaged, which doesn't prevent the backup of everything else.
+    async fn file(
+        &mut self,
+        path: &str,
+        file: &LocalFile,
+        stored: Option<&FileEntry>,
+    ) -> Result<Option<FileEntry>, ApiError> {
+        let Some(stamp) = file.stamp else { return Ok(None) };
+        let is_stored = stored.is_some_and(|stored| stored.stamp == stamp && self.repository.has_all(&stored.chunks));
+        if is_stored && !self.repair && !self.suspects.contains(path) {
+            self.task.advance(stamp.0);
+            return Ok(stored.cloned());
         }
+        let mut reader = ChunkReader::open(self.repository, path);
+        while let Some((chunk, bytes)) = reader.next(self.repository).await? {
+            self.repository.put(chunk.name(), bytes, ONCE, self.repair).await?;
+            self.task.advance(chunk.1);
+        }
+        Ok(reader.finish(file, stored))
     }
 
-    async fn chunk(&mut self, bytes: Vec<u8>) -> Result<Chunk, ApiError> {
-        let repository = &mut *self.repository;
-        let chunk = Chunk(hex(&repository.key.derive("sendoff backup names").keyed_hash(&bytes)), bytes.len() as u64);
-        if !repository.has(&chunk) || (self.repair && if_intact(repository.get(chunk.name()).await)?.is_none()) {
-            repository.put(chunk.name(), bytes).await?;
+    async fn keep_database(&mut self, chunks: &[Chunk]) -> Result<(), ApiError> {
+        for chunk in chunks {
+            let bytes = self.repository.get(&chunk.name()).await?;
+            self.repository.put(chunk.name(), bytes, TWICE, self.repair).await?;
         }
-        self.task.advance(chunk.1);
-        Ok(chunk)
+        Ok(())
+    }
+
+    /// Carries the newest stored copy of each file over into `snapshot`, so that pruning never deletes it.
+    async fn keep_files(&self, mut wanted: BTreeSet<String>, snapshot: &mut Snapshot) -> Result<(), ApiError> {
+        let (mut ids, mut tried) = (self.repository.snapshots(), BTreeSet::new());
+        while !wanted.is_empty()
+            && let Some(id) = ids.pop()
+        {
+            for (path, file) in if_intact(self.repository.snapshot(id).await)?.unwrap_or_default().files {
+                let is_candidate = wanted.contains(&path)
+                    && self.repository.has_all(&file.chunks)
+                    && tried.insert((path.clone(), file.chunks.clone()));
+                if is_candidate
+                    && (!self.repair
+                        || if_intact(read_file(self.repository, self.task, &path, &file, None).await)?.is_some())
+                {
+                    wanted.remove(&path);
+                    snapshot.files.insert(path, file);
+                }
+            }
+        }
+        Ok(())
     }
 }

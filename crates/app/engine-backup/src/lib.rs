@@ -3,11 +3,14 @@
 mod commands;
 mod create;
 mod location;
+mod machine;
 mod prune;
+mod repair;
 mod repository;
 mod restore;
 mod schedule;
 mod task;
+mod workspace;
 
 use encryption::hex;
 use engine_core::blocking::blocking;

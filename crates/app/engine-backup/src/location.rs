@@ -49,6 +49,17 @@ fn parse_folder(own: &Engine, typed: &str) -> Result<PathBuf, ApiError> {
     Ok(path.components().collect())
 }
 
+/// The folder with the repositories. That is the chosen one itself if a download or the user has renamed it.
+fn root(folder: &Path) -> PathBuf {
+    let is_repository = |entry: std::fs::DirEntry| {
+        let is_id = entry.file_name().to_str().is_some_and(|id| id.len() == 16 && u64::from_str_radix(id, 16).is_ok());
+        is_id && entry.path().join("data").is_dir()
+    };
+    let usual = folder.join(ROOT);
+    let is_renamed = !usual.exists() && std::fs::read_dir(folder).is_ok_and(|all| all.flatten().any(is_repository));
+    if is_renamed { folder.to_owned() } else { usual }
+}
+
 fn walk(root: &Path, prefix: &str, objects: &mut BTreeMap<String, u64>) -> io::Result<()> {
     let entries = match std::fs::read_dir(root.join(prefix)) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
@@ -118,7 +129,7 @@ impl Location {
     /// Only a newly chosen folder is created. Otherwise a backup could land in the empty mount point of an unplugged drive.
     pub(super) async fn create(&self) -> Result<(), ApiError> {
         let Storage::Folder(folder) = &self.storage else { return Ok(()) };
-        for path in [folder.clone(), folder.join(ROOT)].iter().filter(|path| !path.is_dir()) {
+        for path in [folder.clone(), root(folder)].iter().filter(|path| !path.is_dir()) {
             tokio::fs::create_dir(path).await.map_err(|error| self.disk_error(&error))?;
         }
         Ok(())
@@ -126,7 +137,7 @@ impl Location {
 
     /// A folder that exists, and has never had a backup.
     pub(super) fn is_unused_folder(&self) -> bool {
-        matches!(&self.storage, Storage::Folder(folder) if folder.is_dir() && !folder.join(ROOT).exists())
+        matches!(&self.storage, Storage::Folder(folder) if folder.is_dir() && !root(folder).exists())
     }
 
     fn disk_error(&self, error: &io::Error) -> ApiError {
@@ -144,9 +155,12 @@ impl Location {
         name: &str,
         work: impl FnOnce(&Path, &str) -> io::Result<T> + Send + 'static,
     ) -> Result<T, ApiError> {
-        let (root, name) = (folder.join(ROOT), name.to_owned());
-        let done = blocking(move || root.metadata().and_then(|_| work(&root, &name))).await?;
-        done.map_err(|error| self.disk_error(&error))
+        let (folder, name) = (folder.to_owned(), name.to_owned());
+        let done = blocking(move || {
+            let root = root(&folder);
+            root.metadata().and_then(|_| work(&root, &name))
+        });
+        done.await?.map_err(|error| self.disk_error(&error))
     }
 
     async fn request(&self, bucket: &Bucket, name: &str, action: Action<'_>) -> Result<Vec<u8>, ApiError> {
@@ -194,11 +208,14 @@ impl Location {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             file => {
                 let mut bytes = Vec::new();
-                file?.take(OBJECT_MAX as u64).read_to_end(&mut bytes)?;
-                Ok(Some(bytes))
+                match file?.take(OBJECT_MAX as u64).read_to_end(&mut bytes) {
+                    Ok(_) => Ok(Some(bytes)),
+                    // a bad sector, unless the whole drive has gone
+                    Err(_) => std::fs::read_dir(root).map(|_| None),
+                }
             }
         });
-        read.await?.ok_or_else(|| self.fail(BackupProblem::Incomplete))
+        read.await?.ok_or_else(|| self.fail(BackupProblem::Incomplete).with_detail(name.to_owned()))
     }
 
     pub(super) async fn delete(&self, name: &str) -> Result<(), ApiError> {

@@ -1,6 +1,6 @@
 //! One computer's backups of one workspace: a key file, snapshots and chunks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path};
 
 use contract::ApiError;
@@ -13,18 +13,32 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
 use super::location::Location;
-use super::problem::if_intact;
+use super::problem::{if_intact, is_damage};
 use super::{blocking, hex};
 
 const FORMAT: u32 = 1;
 /// The nonce and the tag of an encrypted object.
 const OVERHEAD: u64 = 40;
+const KEY: &str = "key";
+/// The prefix of an object's second copy.
+pub(super) const COPY: &str = "copy/";
+
+/// The prefixes under which an object is stored.
+pub(super) type Copies = &'static [&'static str];
+/// For media: losing one file loses nothing else.
+pub(super) const ONCE: Copies = &[""];
+/// For the key file, snapshots and databases, without which nothing can be restored.
+pub(super) const TWICE: Copies = &["", COPY];
 
 /// The keyed hash of its content, and its length.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Chunk(pub String, pub u64);
 
 impl Chunk {
+    pub(super) fn of(key: &Key, bytes: &[u8]) -> Self {
+        Self(hex(&key.derive("sendoff backup names").keyed_hash(bytes)), bytes.len() as u64)
+    }
+
     pub(super) fn name(&self) -> String {
         format!("data/{}/{}", self.0.get(..2).unwrap_or_default(), self.0)
     }
@@ -44,11 +58,22 @@ pub(super) struct Snapshot {
     /// By folder. The personal workspace's is the empty path.
     pub databases: BTreeMap<String, Vec<Chunk>>,
     pub files: BTreeMap<String, FileEntry>,
+    /// Version 0.3.0 stored neither this nor second copies.
+    pub computer: Option<String>,
+    /// The repositories that this workspace was restored from, over all its moves.
+    #[serde(default)]
+    pub replaces: BTreeSet<String>,
+    /// An always-on machine's server files, by their path in its data folder.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub machine: BTreeMap<String, FileEntry>,
 }
 
 impl Snapshot {
     pub(super) fn chunks(&self) -> impl Iterator<Item = &Chunk> {
-        self.databases.values().flatten().chain(self.files.values().flat_map(|file| &file.chunks))
+        self.databases
+            .values()
+            .flatten()
+            .chain(self.files.values().chain(self.machine.values()).flat_map(|file| &file.chunks))
     }
 
     pub(super) fn bytes(&self) -> u64 {
@@ -58,7 +83,8 @@ impl Snapshot {
     fn is_valid(&self) -> bool {
         let stays_inside =
             |path: &String| Path::new(path).components().all(|part| matches!(part, Component::Normal(_)));
-        self.databases.contains_key("") && self.databases.keys().chain(self.files.keys()).all(stays_inside)
+        self.databases.contains_key("")
+            && self.databases.keys().chain(self.files.keys()).chain(self.machine.keys()).all(stays_inside)
     }
 }
 
@@ -75,7 +101,8 @@ impl SnapshotId {
     }
 
     fn parse(name: &str) -> Option<Self> {
-        let (number, second) = name.strip_prefix("snapshots/")?.split_once('-')?;
+        let (number, rest) = name.trim_start_matches(COPY).strip_prefix("snapshots/")?.split_once('-')?;
+        let second = rest.split(|c: char| !c.is_ascii_digit()).next()?;
         Some(Self { number: number.parse().ok()?, at: Timestamp::from_second(second.parse().ok()?).ok()? })
     }
 }
@@ -93,18 +120,44 @@ fn read_key_file(bytes: &[u8]) -> Result<&str, BackupProblem> {
     if format.parse() == Ok(FORMAT) { Ok(json) } else { Err(BackupProblem::Newer) }
 }
 
-async fn key_file(location: &Location, id: &str) -> Result<BackupKeyFile, ApiError> {
-    let bytes = location.get(&format!("{id}/key")).await?;
-    let json = read_key_file(&bytes).map_err(|problem| location.fail(problem))?;
-    serde_json::from_str(json).map_err(|_| location.fail(BackupProblem::Damaged))
+/// Sizes by path.
+type Objects = BTreeMap<String, u64>;
+
+/// The paths that may hold an object: its own, its copy's, and a sync client's conflict copies of either.
+fn sources(objects: &Objects, name: &str) -> Vec<String> {
+    let mut paths = Vec::new();
+    for prefix in TWICE {
+        let start = format!("{prefix}{name}");
+        let later = objects.range(start.clone()..).map(|(path, _)| path);
+        paths.extend(later.take_while(|path| path.starts_with(&start)).cloned());
+    }
+    paths
+}
+
+async fn key_file(location: &Location, path: &str) -> Result<BackupKeyFile, ApiError> {
+    let fail = |problem| location.fail(problem).with_detail(path.to_owned());
+    let bytes = location.get(path).await?;
+    serde_json::from_str(read_key_file(&bytes).map_err(fail)?).map_err(|_| fail(BackupProblem::Damaged))
+}
+
+/// The repositories that have snapshots, by id.
+async fn list(location: &Location) -> Result<BTreeMap<String, Objects>, ApiError> {
+    let mut all = BTreeMap::<String, Objects>::new();
+    for (name, size) in location.list("").await? {
+        if let Some((id, rest)) = name.split_once('/') {
+            all.entry(id.to_owned()).or_default().insert(rest.to_owned(), size);
+        }
+    }
+    all.retain(|_, objects| objects.keys().any(|name| SnapshotId::parse(name).is_some()));
+    Ok(all)
 }
 
 pub(super) struct Repository {
     pub location: Location,
-    id: String,
+    pub id: String,
     pub key: Key,
     /// What the location really has, with sizes. There is no index that could disagree with it.
-    pub objects: BTreeMap<String, u64>,
+    pub objects: Objects,
     pub bytes_written: u64,
 }
 
@@ -122,41 +175,54 @@ impl Repository {
         Ok(repository)
     }
 
-    /// The repositories with snapshots that a recovery key opens.
-    pub(super) async fn find(location: &Location, recovery_key: &str) -> Result<Vec<Self>, ApiError> {
-        let (mut found, mut reason) = (Vec::new(), location.fail(BackupProblem::NoBackup));
+    /// Every repository at the location, with the vault's key. Another workspace's objects read as damaged.
+    pub(super) async fn all(location: &Location) -> Result<Vec<Self>, ApiError> {
+        let key = location.own.vault.backup_key().map_err(vault)?;
+        let all = list(location).await?.into_iter();
+        Ok(all
+            .map(|(id, objects)| Self { location: location.clone(), id, key: key.clone(), objects, bytes_written: 0 })
+            .collect())
+    }
+
+    /// The repositories with snapshots that a recovery key opens, each with a key file that it opens.
+    pub(super) async fn find(location: &Location, recovery_key: &str) -> Result<Vec<(Self, BackupKeyFile)>, ApiError> {
+        let (mut found, mut closed, mut reason) = (Vec::new(), Vec::new(), location.fail(BackupProblem::NoBackup));
         if location.is_unused_folder() {
             return Err(reason);
         }
-        let mut all = BTreeMap::<String, BTreeMap<String, u64>>::new();
-        for (name, size) in location.list("").await? {
-            if let Some((id, rest)) = name.split_once('/') {
-                all.entry(id.to_owned()).or_default().insert(rest.to_owned(), size);
-            }
-        }
-        all.retain(|_, objects| objects.keys().any(|name| SnapshotId::parse(name).is_some()));
-        let mut closed = Vec::new();
-        for (id, objects) in all {
-            match key_file(location, &id).await.map(|file| file.open(recovery_key)) {
-                Ok(Ok(key)) => {
-                    found.push(Self { location: location.clone(), id, key, objects, bytes_written: 0 });
-                    continue;
+        'repositories: for (id, objects) in list(location).await? {
+            let mut failure = None;
+            for path in sources(&objects, KEY) {
+                match key_file(location, &format!("{id}/{path}")).await.map(|file| (file.open(recovery_key), file)) {
+                    Ok((Ok(key), file)) => {
+                        found.push((Self { location: location.clone(), id, key, objects, bytes_written: 0 }, file));
+                        continue 'repositories;
+                    }
+                    Ok((Err(VaultError::WrongKey), _)) => failure = Some(location.fail(BackupProblem::WrongKey)),
+                    Ok((Err(error), _)) => return Err(vault(error)),
+                    // another repository's key file must not open a format that this version doesn't know
+                    Err(error) if error.backup == Some(BackupProblem::Newer) => {
+                        failure = Some(error);
+                        break;
+                    }
+                    Err(error) => failure = failure.or(Some(error)),
                 }
-                Ok(Err(VaultError::WrongKey)) => reason = location.fail(BackupProblem::WrongKey),
-                Ok(Err(error)) => return Err(vault(error)),
-                Err(error) => reason = error,
             }
-            closed.push((id, objects));
+            reason =
+                failure.unwrap_or_else(|| location.fail(BackupProblem::Incomplete).with_detail(format!("{id}/{KEY}")));
+            closed.push((id, objects, reason.backup == Some(BackupProblem::Newer)));
         }
-        let Some(key) = found.first().map(|first| first.key.clone()) else { return Err(reason) };
-        // Another computer may have later backups of this workspace under a newer recovery key, or with a damaged key file. They
-        // are listed too, so that an old backup is never restored as if it were the latest.
-        for (id, objects) in closed {
+        let Some((key, file)) = found.first().map(|(first, file)| (first.key.clone(), file.clone())) else {
+            return Err(reason);
+        };
+        // Another computer may have backups of this workspace under another recovery key, or with damaged key files. The
+        // vault's key is the same, so the key file that did open serves for them too.
+        for (id, objects, is_newer) in closed {
             let other = Self { location: location.clone(), id, key: key.clone(), objects, bytes_written: 0 };
-            if let Some(latest) = other.snapshots().pop()
-                && if_intact(other.get(latest.name()).await)?.is_some()
-            {
-                found.push(other);
+            match other.latest().await? {
+                Some(_) if is_newer => return Err(location.fail(BackupProblem::Newer)),
+                Some(_) => found.push((other, file.clone())),
+                None => {}
             }
         }
         Ok(found)
@@ -167,38 +233,66 @@ impl Repository {
         Ok(())
     }
 
-    pub(super) async fn key_file(&self) -> Result<BackupKeyFile, ApiError> {
-        key_file(&self.location, &self.id).await
+    /// Reads one copy of the key file.
+    pub(super) async fn key_file(&self, prefix: &str) -> Result<BackupKeyFile, ApiError> {
+        key_file(&self.location, &format!("{}/{prefix}{KEY}", self.id)).await
     }
 
-    /// Writes the key file if it is missing, damaged or outdated. Returns its fingerprint.
-    pub(super) async fn update_key_file(&mut self) -> Result<String, ApiError> {
+    /// Writes each copy of the key file that is missing, damaged or outdated.
+    pub(super) async fn update_key_file(&mut self) -> Result<BackupKeyFile, ApiError> {
         let current = self.location.own.vault.backup_key_file().map_err(vault)?;
-        let stored = if self.objects.contains_key("key") { if_intact(self.key_file().await)? } else { None };
-        if stored.is_none_or(|stored| stored.fingerprint != current.fingerprint) {
-            let json = serde_json::to_string(&current).map_err(|error| internal(&error))?;
-            self.write("key".to_owned(), write_key_file(&json).into_bytes()).await?;
+        for prefix in TWICE {
+            let path = format!("{prefix}{KEY}");
+            let stored = if self.objects.contains_key(&path) { if_intact(self.key_file(prefix).await)? } else { None };
+            if stored.is_none_or(|stored| stored.fingerprint != current.fingerprint) {
+                let json = serde_json::to_string(&current).map_err(|error| internal(&error))?;
+                self.write(path, write_key_file(&json).into_bytes()).await?;
+            }
         }
-        Ok(current.fingerprint)
+        Ok(current)
     }
 
     /// Oldest first.
     pub(super) fn snapshots(&self) -> Vec<SnapshotId> {
-        self.objects.keys().filter_map(|name| SnapshotId::parse(name)).collect()
+        let ids: BTreeSet<_> = self.objects.keys().filter_map(|name| SnapshotId::parse(name)).collect();
+        ids.into_iter().collect()
     }
 
-    pub(super) fn describe(&self, id: SnapshotId) -> BackupSnapshot {
-        BackupSnapshot { snapshot: format!("{}-{}", self.id, id.number), at: id.at }
+    pub(super) fn describe(&self, id: SnapshotId, computer: Option<String>) -> BackupSnapshot {
+        let snapshot = format!("{}-{}", self.id, id.number);
+        BackupSnapshot { snapshot, at: id.at, computer, replaced: false, lost_files: Vec::new() }
+    }
+
+    /// The latest snapshot that can be read.
+    pub(super) async fn latest(&self) -> Result<Option<(SnapshotId, Snapshot)>, ApiError> {
+        for id in self.snapshots().into_iter().rev() {
+            if let Some(snapshot) = if_intact(self.snapshot(id).await)? {
+                return Ok(Some((id, snapshot)));
+            }
+        }
+        Ok(None)
     }
 
     pub(super) async fn snapshot(&self, id: SnapshotId) -> Result<Snapshot, ApiError> {
-        let snapshot = serde_json::from_slice(&self.get(id.name()).await?).ok();
+        let snapshot = serde_json::from_slice(&self.get(&id.name()).await?).ok();
         snapshot.filter(Snapshot::is_valid).ok_or_else(|| self.location.fail(BackupProblem::Damaged))
     }
 
+    pub(super) fn sources(&self, name: &str) -> Vec<String> {
+        sources(&self.objects, name)
+    }
+
     /// The size counts too: a drive that was pulled out can leave an empty or truncated file.
-    pub(super) fn has(&self, chunk: &Chunk) -> bool {
-        self.objects.get(&chunk.name()) == Some(&(chunk.1 + OVERHEAD))
+    fn holds(&self, path: &str, bytes: u64) -> bool {
+        self.objects.get(path) == Some(&(bytes + OVERHEAD))
+    }
+
+    fn has(&self, chunk: &Chunk) -> bool {
+        self.sources(&chunk.name()).iter().any(|path| self.holds(path, chunk.1))
+    }
+
+    pub(super) fn has_all(&self, chunks: &[Chunk]) -> bool {
+        chunks.iter().all(|chunk| self.has(chunk))
     }
 
     pub(super) fn require_all(&self, snapshot: &Snapshot) -> Result<(), ApiError> {
@@ -208,18 +302,59 @@ impl Repository {
         }
     }
 
-    pub(super) async fn get(&self, name: String) -> Result<Vec<u8>, ApiError> {
-        let path = format!("{}/{name}", self.id);
+    async fn read(&self, path: &str, name: &str) -> Result<Vec<u8>, ApiError> {
+        let (path, name) = (format!("{}/{path}", self.id), name.to_owned());
         let (key, sealed) = (self.key.derive("sendoff backup data"), self.location.get(&path).await?);
         let opened = blocking(move || key.open(name.as_bytes(), &sealed)).await?;
         opened.map_err(|_| self.location.fail(BackupProblem::Damaged).with_detail(path))
     }
 
-    /// The name is authenticated, so objects can't be swapped.
-    pub(super) async fn put(&mut self, name: String, plain: Vec<u8>) -> Result<(), ApiError> {
-        let (key, context) = (self.key.derive("sendoff backup data"), name.clone());
-        let sealed = blocking(move || key.seal(context.as_bytes(), &plain)).await?;
-        self.write(name, sealed.map_err(|error| internal(&error))?).await
+    /// Reads the first intact copy.
+    #[boxed::boxed]
+    pub(super) async fn get(&self, name: &str) -> Result<Vec<u8>, ApiError> {
+        let mut failure = self.location.fail(BackupProblem::Incomplete).with_detail(format!("{}/{name}", self.id));
+        for path in self.sources(name) {
+            match self.read(&path, name).await {
+                Ok(bytes) => return Ok(bytes),
+                // a copy that couldn't be reached may be intact
+                Err(error) if is_damage(&failure) => failure = error,
+                Err(_) => {}
+            }
+        }
+        Err(failure)
+    }
+
+    /// Fails unless both copies are intact.
+    pub(super) async fn get_both(&self, name: &str) -> Result<Vec<u8>, ApiError> {
+        self.read(&format!("{COPY}{name}"), name).await?;
+        self.read(name, name).await
+    }
+
+    /// Writes the copies that are missing, and with `verify` those that are damaged. The name is authenticated, so objects
+    /// can't be swapped.
+    #[boxed::boxed]
+    pub(super) async fn put(
+        &mut self,
+        name: String,
+        plain: Vec<u8>,
+        copies: Copies,
+        verify: bool,
+    ) -> Result<(), ApiError> {
+        let mut paths = Vec::new();
+        for prefix in copies {
+            let path = format!("{prefix}{name}");
+            if !self.holds(&path, plain.len() as u64) || (verify && if_intact(self.read(&path, &name).await)?.is_none())
+            {
+                paths.push(path);
+            }
+        }
+        let Some(last) = paths.pop() else { return Ok(()) };
+        let key = self.key.derive("sendoff backup data");
+        let sealed = blocking(move || key.seal(name.as_bytes(), &plain)).await?.map_err(|error| internal(&error))?;
+        for path in paths {
+            self.write(path, sealed.clone()).await?;
+        }
+        self.write(last, sealed).await
     }
 
     async fn write(&mut self, name: String, bytes: Vec<u8>) -> Result<(), ApiError> {
@@ -231,10 +366,11 @@ impl Repository {
         Ok(())
     }
 
-    pub(super) async fn delete(&self, name: &str) -> Result<(), ApiError> {
-        self.location.delete(&format!("{}/{name}", self.id)).await?;
+    /// Returns the bytes freed.
+    pub(super) async fn delete(&mut self, path: &str) -> Result<u64, ApiError> {
+        self.location.delete(&format!("{}/{path}", self.id)).await?;
         fail::fail_point!("backup-pruned");
-        Ok(())
+        Ok(self.objects.remove(path).unwrap_or_default())
     }
 }
 

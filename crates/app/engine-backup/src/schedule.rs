@@ -1,14 +1,19 @@
 //! The saved plan, the outcome of the last runs, and when the next one is due.
 
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::time::Duration;
 
 use contract::ApiError;
-use contract::backup::{BackupMade, BackupPlan, BackupProblem, BackupSnapshot, BackupTask};
-use engine_core::engine::{Engine, Shared};
+use contract::backup::{
+    BackupMade, BackupPlan, BackupProblem, BackupSnapshot, BackupTask, WorkspaceFile, WorkspaceRepaired,
+};
+use engine_core::engine::Engine;
 use engine_core::errors::{storage, storage_io, vault};
 use engine_core::host::Host;
 use engine_core::publisher::restored;
 use engine_core::restore::STATUS;
+use engine_core::vault::BackupKeyFile;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -18,7 +23,7 @@ use super::location::Location;
 use super::problem::is_damage;
 use super::repository::Repository;
 use super::task::Task;
-use super::{failure, prune, restore};
+use super::{failure, prune, repair, restore, workspace};
 
 pub(super) const PLAN: &str = "backup_plan";
 
@@ -41,6 +46,10 @@ pub(super) struct Status {
     damaged: bool,
     /// Of the key file at the location.
     fingerprint: String,
+    /// The recovery keys that open that file. Version 0.3.0 didn't record them.
+    recovery_ids: Vec<String>,
+    /// Missing or damaged in the workspace.
+    pub damaged_files: BTreeSet<String>,
 }
 
 /// A time in the future means that the clock was wrong.
@@ -57,8 +66,30 @@ impl Status {
     }
 
     fn write(&self, own: &Engine) -> Result<(), ApiError> {
-        engine_core::files::replace(&own.folder.join(STATUS), json!(self).to_string().as_bytes())
+        self.write_into(&own.folder)
+    }
+
+    fn write_into(&self, folder: &Path) -> Result<(), ApiError> {
+        engine_core::files::replace(&folder.join(STATUS), json!(self).to_string().as_bytes())
             .map_err(|error| storage_io(&error))
+    }
+
+    /// Writes the first status of the restored workspace in `folder`.
+    pub(super) fn begin_restored(folder: &Path, lost: &[WorkspaceFile]) -> Result<(), ApiError> {
+        Self { damaged_files: lost.iter().map(|file| file.path.clone()).collect(), ..Self::default() }
+            .write_into(folder)
+    }
+
+    fn set_key_file(&mut self, file: BackupKeyFile) {
+        (self.recovery_ids, self.fingerprint) = (file.recovery_ids(), file.fingerprint);
+    }
+
+    pub(super) fn lacks_saved_key(&self, own: &Engine) -> bool {
+        self.last_good.is_some()
+            && own.vault.saved_recovery_id().is_none_or(|saved| match self.recovery_ids.as_slice() {
+                [] => own.vault.backup_key_file().is_ok_and(|file| file.fingerprint != self.fingerprint),
+                ids => !ids.contains(&saved),
+            })
     }
 
     fn record<T>(mut self, own: &Engine, result: Result<T, ApiError>) -> Result<T, ApiError> {
@@ -102,29 +133,45 @@ pub(super) async fn save_location(own: &Engine, location: &Location) -> Result<(
     let status = Status::read(own);
     match &old {
         Some(old) if old.location == location.view() => Status { stopped_at: None, ..status }.write(own)?,
-        _ => Status { installation: status.installation, ..Status::default() }.write(own)?,
+        _ => Status { installation: status.installation, damaged_files: status.damaged_files, ..Status::default() }
+            .write(own)?,
     }
     let (every_hours, keep_days) = old.map_or((24, 30), |old| (old.every_hours, old.keep_days));
     save_plan(own, &BackupPlan { location: location.view(), every_hours, keep_days }).await
 }
 
-/// The caller holds the lock.
-async fn open(location: Location) -> Result<Repository, ApiError> {
-    let mut status = Status::read(&location.own);
+/// The status, with an installation id. The caller holds the lock.
+fn begin(own: &Engine) -> Result<Status, ApiError> {
+    let mut status = Status::read(own);
     if status.installation.is_empty() {
-        status.installation = location.own.fresh_id()?.to_string();
-        status.write(&location.own)?;
+        status.installation = own.fresh_id()?.to_string();
+        status.write(own)?;
     }
-    Repository::open(location, &status.installation).await
+    Ok(status)
 }
 
 /// Checks that a newly chosen location can be listed, written and read.
 pub(super) async fn prepare(location: &Location) -> Result<(), ApiError> {
     location.own.vault.require_open().map_err(vault)?;
     location.create().await?;
-    let mut repository = open(location.clone()).await?;
+    let mut repository = Repository::open(location.clone(), &begin(&location.own)?.installation).await?;
     repository.update_key_file().await?;
-    repository.key_file().await.map(drop)
+    repository.key_file("").await.map(drop)
+}
+
+/// Writes the key file and a snapshot, and notes them in `status`.
+#[boxed::boxed]
+async fn write_backup(
+    host: &Host,
+    repository: &mut Repository,
+    task: &Task<'_>,
+    status: &mut Status,
+) -> Result<BackupMade, ApiError> {
+    status.set_key_file(repository.update_key_file().await?);
+    let backup = Backup { repository, task, repair: status.damaged, suspects: &status.damaged_files };
+    let (made, damaged_files) = backup.run(host).await?;
+    (status.last_good, status.damaged_files) = (Some(made.clone()), damaged_files);
+    Ok(made)
 }
 
 pub(super) async fn back_up(host: &Host, given: Option<Location>) -> Result<BackupMade, ApiError> {
@@ -143,38 +190,68 @@ pub(super) async fn back_up(host: &Host, given: Option<Location>) -> Result<Back
     }
     let plan = require_plan(own).await?;
     let is_planned = given.as_ref().is_none_or(|given| given.view() == plan.location);
+    let mut status = begin(own)?;
     let work = async {
         let location = match given {
             Some(location) => location,
             None => Location::saved(own, &plan.location).await?,
         };
-        let mut repository = open(location).await?;
-        let fingerprint = repository.update_key_file().await?;
-        let engines = [vec![own.clone()], host.teams().engines()].concat();
-        let made = Backup { repository: &mut repository, task: &task, repair: Status::read(own).damaged }
-            .run(&engines)
-            .await?;
+        let mut repository = Repository::open(location, &status.installation).await?;
+        let made = match write_backup(host, &mut repository, &task, &mut status).await {
+            Err(full) if is_planned && full.backup == Some(BackupProblem::FolderFull) => {
+                // another attempt needs more room than this one had
+                if prune::prune(&mut repository, &plan, true).await.unwrap_or(0) <= repository.bytes_written {
+                    return Err(full);
+                }
+                write_backup(host, &mut repository, &task, &mut status).await?
+            }
+            made => made?,
+        };
         fail::fail_point!("backup-finished");
         // a bucket may forbid deleting
-        if is_planned && let Err(error) = prune::prune(&repository, plan.keep_days, own.now()).await {
+        if is_planned && let Err(error) = prune::prune(&mut repository, &plan, false).await {
             tracing::warn!(error.code = ?error.code, "old backups were not pruned");
         }
-        Ok((made, fingerprint))
+        Ok(made)
     };
     let result = task.run(Box::pin(work)).await;
-    let mut status = Status::read(own);
-    let result = result.map(|(made, fingerprint)| {
-        (status.last_good, status.fingerprint) = (Some(made.clone()), fingerprint);
-        made
-    });
     if is_planned { status.record(own, result) } else { result }
 }
 
-pub(super) async fn test(own: &Shared) -> Result<BackupSnapshot, ApiError> {
+pub(super) async fn repair(host: &Host) -> Result<WorkspaceRepaired, ApiError> {
+    let own = host.teams().own();
+    let (plan, task) = (require_plan(own).await?, Task::begin(own, BackupTask::Restore)?);
+    let mut status = begin(own)?;
+    let work = async {
+        let repository = Repository::open(Location::saved(own, &plan.location).await?, &status.installation).await?;
+        repair::repair(host, &repository, status.damaged_files.clone(), &task).await
+    };
+    let (repaired, lost) = task.run(Box::pin(work)).await?;
+    status.damaged_files = lost;
+    status.write(own)?;
+    Ok(WorkspaceRepaired {
+        repaired_files: workspace::describe(host, &repaired).await?,
+        lost_files: workspace::describe(host, &status.damaged_files).await?,
+    })
+}
+
+/// Checks the workspace's files, and then the latest snapshot.
+pub(super) async fn test(host: &Host) -> Result<BackupSnapshot, ApiError> {
+    let own = host.teams().own();
     let (plan, task) = (require_plan(own).await?, Task::begin(own, BackupTask::Test)?);
-    let work = async { restore::test(&open(Location::saved(own, &plan.location).await?).await?, &task).await };
+    let mut status = begin(own)?;
+    let work = async {
+        let repository = Repository::open(Location::saved(own, &plan.location).await?, &status.installation).await?;
+        let id = repository.snapshots().pop().ok_or_else(|| failure(own, BackupProblem::NoBackup))?;
+        status.set_key_file(repository.key_file("").await?);
+        let (snapshot, files) = (repository.snapshot(id).await?, workspace::inventory(host).await?);
+        task.set_total(snapshot.bytes() + workspace::size(&files));
+        let faulty = workspace::check(&repository, files, &snapshot, &task).await?;
+        status.damaged_files = workspace::to_report(&faulty, &snapshot);
+        restore::test(&repository, id, &snapshot, &task).await?;
+        Ok(repository.describe(id, snapshot.computer))
+    };
     let result = task.run(Box::pin(work)).await;
-    let mut status = Status::read(own);
     match &result {
         Ok(_) => status.tested_at = Some(own.now()),
         Err(error) if is_damage(error) || error.backup == Some(BackupProblem::NoBackup) => {
@@ -203,7 +280,7 @@ async fn run_due(host: &Host) -> Result<(), ApiError> {
         return Ok(());
     }
     if is_older(status.tested_at, TEST_EVERY_S, now) {
-        test(own).await?;
+        test(host).await?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use contract::backup::{BackupProblem, BackupProgress, BackupTask};
-use contract::{ApiError, Origin, Tag};
+use contract::{ApiError, Code, Origin, Tag};
 use engine_core::engine::Engine;
 use engine_core::errors::storage_io;
 use engine_core::locks::FileLock;
@@ -32,6 +32,11 @@ pub(super) fn lock(own: &Engine) -> Result<FileLock, ApiError> {
     lock.ok_or_else(|| failure(own, BackupProblem::Busy))
 }
 
+/// The usual message for a full disk is about saving what the user typed.
+pub(super) fn name_full_disk(own: &Engine, error: ApiError) -> ApiError {
+    if error.code == Code::DiskFull && error.backup.is_none() { failure(own, BackupProblem::DiskFull) } else { error }
+}
+
 pub(super) struct Task<'a> {
     own: &'a Engine,
     kind: BackupTask,
@@ -52,7 +57,7 @@ impl<'a> Task<'a> {
     pub(super) async fn run<T>(&self, work: BoxFuture<'_, Result<T, ApiError>>) -> Result<T, ApiError> {
         let mut cancelled = self.own.state::<State>().cancelled.subscribe();
         tokio::select! {
-            result = work => result,
+            result = work => result.map_err(|error| name_full_disk(self.own, error)),
             () = async { drop(cancelled.wait_for(|cancelled| *cancelled).await) } => {
                 Err(failure(self.own, BackupProblem::Cancelled))
             }
@@ -60,6 +65,7 @@ impl<'a> Task<'a> {
     }
 
     pub(super) fn set_total(&self, bytes: u64) {
+        self.done.store(0, Ordering::Relaxed);
         self.total.store(bytes, Ordering::Relaxed);
     }
 

@@ -32,14 +32,14 @@ pub fn path(folder: &Path, id: MediaId, size: ImageSize) -> PathBuf {
     folder.join("media").join(shelf).join(name)
 }
 
-/// Stores bytes and preview. What is there already stays: the name is the hash.
+/// Stores bytes and preview. What is there already stays, unless it is damaged: the name is the hash.
 ///
 /// # Errors
 /// What the disk says.
 pub fn store(folder: &Folder, taken: &Taken) -> Result<(), ApiError> {
     for (bytes, size) in [(&taken.bytes, ImageSize::Full), (&taken.preview, ImageSize::Preview)] {
         let path = path(folder, taken.media.id, size);
-        if !bytes.is_empty() && !path.exists() {
+        if !bytes.is_empty() && load(folder, taken.media.id, size)?.is_none_or(|stored| stored.is_empty()) {
             write(folder, &path, bytes)?;
         }
     }
@@ -91,6 +91,7 @@ pub fn put(folder: &Folder, from: &Path, to: &Path) -> std::io::Result<()> {
 /// What the disk says.
 pub fn load(folder: &Folder, id: MediaId, size: ImageSize) -> Result<Option<Vec<u8>>, ApiError> {
     match folder.files.read(&path(folder, id, size)) {
+        Ok(bytes) if size == ImageSize::Thumb && bytes.is_empty() => thumb(folder, id),
         Ok(bytes) if size != ImageSize::Full || MediaId::of(&bytes) == id => Ok(Some(bytes)),
         Ok(_) => Ok(None),
         Err(error) if is_lost(&error) && size == ImageSize::Thumb => thumb(folder, id),
@@ -203,6 +204,15 @@ pub(crate) fn hand_out_within(folder: &Folder, media: Media, most: Option<u32>, 
 /// It is none, or what the disk says.
 pub(crate) fn keep_look(folder: &Folder, id: MediaId, png: &[u8]) -> Result<(), ApiError> {
     write(folder, &path(folder, id, ImageSize::Preview), &thumbnail(png, PREVIEW_SIDE)?)
+}
+
+/// Makes an image's preview again. Returns false if the image is lost too.
+///
+/// # Errors
+/// The image can't be decoded, or the disk fails.
+pub fn remake_preview(folder: &Folder, id: MediaId) -> Result<bool, ApiError> {
+    let Some(bytes) = load(folder, id, ImageSize::Full)? else { return Ok(false) };
+    keep_look(folder, id, &bytes).map(|()| true)
 }
 
 /// Made of the preview when it is asked for the first time.

@@ -23,7 +23,7 @@ pub struct BackupMade {
     pub at: Timestamp,
     pub bytes_written: u64,
     pub bytes_total: u64,
-    /// Media files that couldn't be read.
+    /// Media files that are missing or damaged on this computer. The backup keeps its earlier copies of them.
     pub skipped_files: u32,
 }
 
@@ -49,6 +49,26 @@ pub struct TurnOffBackups {}
 #[serde(deny_unknown_fields)]
 pub struct TestBackup {}
 
+/// Checks the workspace's media files, and replaces missing or damaged ones from the backups at the saved location.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RepairWorkspace {}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WorkspaceRepaired {
+    pub repaired_files: Vec<WorkspaceFile>,
+    /// No backup has a good copy of these.
+    pub lost_files: Vec<WorkspaceFile>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WorkspaceFile {
+    /// Relative to the workspace's folder.
+    pub path: String,
+    /// Its name in the library, or else its path.
+    pub name: String,
+}
+
 /// Stops this process's backup, test or restore.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -70,8 +90,14 @@ pub struct BackupStatus {
     pub tested_at: Option<Timestamp>,
     /// Why the last backup or test failed.
     pub problem: Option<String>,
-    /// A backup is more than two days overdue, the first one failed, or a test found damage.
+    /// A backup is more than two days overdue, the first one failed, a test found damage, or `lacks_saved_key` is set.
     pub needs_attention: bool,
+    /// No recovery key is saved, or the saved one doesn't open the backup.
+    #[serde(default)]
+    pub lacks_saved_key: bool,
+    /// Missing or damaged on this computer. `repair_workspace` gets them from the backups.
+    #[serde(default)]
+    pub damaged_files: Vec<WorkspaceFile>,
     pub progress: Option<BackupProgress>,
     /// The time of the backup that this workspace was restored from, until `confirm_restore`.
     pub restored_from: Option<Timestamp>,
@@ -105,7 +131,7 @@ pub enum BackupTask {
     Restore,
 }
 
-/// The snapshots that a recovery key opens, newest first. By default, this computer's at the saved location.
+/// The snapshots that a recovery key opens, newest first and a replaced computer's last. By default, this computer's at the saved location.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListBackups {
@@ -119,6 +145,14 @@ pub struct ListBackups {
 pub struct BackupSnapshot {
     pub snapshot: String,
     pub at: Timestamp,
+    /// The computer that made it. Version 0.3.0 didn't record it.
+    pub computer: Option<String>,
+    /// That computer's backup was restored elsewhere, and the restored workspace has backups here too.
+    #[serde(default)]
+    pub replaced: bool,
+    /// The files that `restore_workspace` couldn't bring back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lost_files: Vec<WorkspaceFile>,
 }
 
 /// Restores a backup into an empty workspace. Nothing is sent until `confirm_restore`.
@@ -129,10 +163,13 @@ pub struct RestoreWorkspace {
     pub bucket: Option<SaveBucket>,
     #[serde(alias = "key")]
     pub recovery_key: Secret,
-    /// The newest by default.
+    /// The newest by default. Required if two computers backed the workspace up side by side.
     pub snapshot: Option<String>,
     /// By default the original's passphrase, or this computer's keyring if it had none.
     pub protection: Option<Protection>,
+    /// Restores everything else if media files in the backup are missing or damaged.
+    #[serde(default)]
+    pub skip_damaged: bool,
 }
 
 /// Asks the networks what became of the waiting posts after the backup. Changes none of them.
@@ -192,4 +229,6 @@ pub enum BackupProblem {
     Busy,
     Cancelled,
     NotConfirmed,
+    SeveralComputers,
+    DiskFull,
 }

@@ -66,12 +66,13 @@ macro_rules! commands {
             network::GetPostCost => Vec<network::PostCost>, "get_post_cost", Reads[Posts, Accounts];
             network::ListCosts => Vec<network::MonthCost>, "list_costs", Reads[Program, Posts, Jobs, Accounts];
             // backups
-            backup::GetBackupStatus => backup::BackupStatus, "get_backup_status", Reads[Backup, Program];
+            backup::GetBackupStatus => backup::BackupStatus, "get_backup_status", Reads[Backup, Program, Vault];
             backup::SetUpBackups => (), "set_up_backups", Writes[Backup];
             backup::TurnOffBackups => (), "turn_off_backups", Writes[Backup];
             backup::ChooseBackupFolder => Option<String>, "choose_backup_folder", Writes[];
             backup::BackUpWorkspace => backup::BackupMade, "back_up_workspace", Writes[Backup];
             backup::TestBackup => backup::BackupSnapshot, "test_backup", Writes[Backup];
+            backup::RepairWorkspace => backup::WorkspaceRepaired, "repair_workspace", Writes[Backup, Media];
             backup::CancelBackup => (), "cancel_backup", Writes[Backup];
             backup::ListBackups => Vec<backup::BackupSnapshot>, "list_backups", Reads[];
             backup::RestoreWorkspace => backup::BackupSnapshot, "restore_workspace", Writes[Everything];

@@ -76,15 +76,25 @@ fn pruning_survives_a_kill_and_leaves_another_computers_backups_alone() {
     assert!(drive.files("data").len() < chunks);
     ask(&other, "test_backup", json!({}));
 
-    // the old key still opens the other computer's backup, which must not pass for the latest
+    // both computers have gone on, so neither's backup may pass for the latest
     let renewed = new_key(&old);
     ada::write(&old, &ada::content(&[MARK]), &[]);
     ask(&old, "back_up_workspace", json!({}));
-    refused(&Computer::new(), "restore_workspace", drive.request(), "doesn’t open the backup");
+    refused(&Computer::new(), "restore_workspace", drive.request(), "More than one computer");
     drive.key = renewed;
-    let new = Computer::restored(&drive);
-    assert_eq!(search(&new), 6);
-    marked.assert_intact(&new);
+    let listed = ask(&other, "list_backups", drive.request());
+    assert!(
+        listed[0]["computer"] == "Laptop" && listed[0]["replaced"] == false && listed[1]["replaced"] == true,
+        "{listed}"
+    );
+    // the other computer's key file still has the old recovery key
+    for (row, posts) in [(0, 1), (1, 6)] {
+        let (new, mut request) = (Computer::new(), drive.request());
+        request["snapshot"] = listed[row]["snapshot"].clone();
+        ask(&new, "restore_workspace", request);
+        assert_eq!(search(&new), posts);
+        marked.assert_intact(&new);
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Backups of a whole workspace, and restoring them on another computer.
 
+mod damage;
 mod interrupted;
 mod sending;
 
@@ -87,8 +88,16 @@ impl Drive {
         json!({ "folder": self.path(), "recovery_key": self.key })
     }
 
+    /// Without the second copies.
     fn files(&self, part: &str) -> Vec<PathBuf> {
-        files(self.path()).into_iter().filter(|path| path.iter().any(|name| name == part)).collect()
+        let has = |path: &Path, part: &str| path.iter().any(|name| name == part);
+        files(self.path()).into_iter().filter(|path| has(path, part) && !has(path, "copy")).collect()
+    }
+
+    /// Where the second copy of a file would be.
+    fn copy_of(&self, path: &Path) -> PathBuf {
+        let repository = path.ancestors().find(|folder| folder.parent().unwrap().ends_with("sendoff-backup")).unwrap();
+        repository.join("copy").join(path.strip_prefix(repository).unwrap())
     }
 }
 
@@ -167,11 +176,12 @@ fn a_wrong_key_and_damage_are_named_change_nothing_and_are_repaired() {
     refused(&new, "restore_workspace", drive.request(), "doesn’t open the backup");
     drive.key = renewed;
     for part in ["key", "snapshots", "data"] {
-        let path = drive.files(part).remove(0);
+        let path = drive.files(part).into_iter().find(|path| drive.copy_of(path).exists()).unwrap();
         let mut bytes = fs::read(&path).unwrap();
         bytes[30] ^= 1;
         for (damaged, words) in [(&bytes[..20], "truncated"), (&bytes[..], "damaged")] {
             fs::write(&path, damaged).unwrap();
+            fs::write(drive.copy_of(&path), damaged).unwrap();
             refused(&new, "restore_workspace", drive.request(), words);
         }
         assert_eq!((search(&new), &ask(&new, "get_program", json!({}))["vault"]), (0, &json!("missing")));
@@ -186,6 +196,7 @@ fn a_wrong_key_and_damage_are_named_change_nothing_and_are_repaired() {
 #[test]
 fn the_schedule_backs_up_tests_and_warns_about_an_unplugged_drive() {
     let ada = Computer::with_vault();
+    new_key(&ada);
     let (mounted, away) = (ada.folder.path().join("drive"), ada.folder.path().join("away"));
     refused(&ada, "set_up_backups", json!({ "folder": ada.folder.path().join("profile/media") }), "outside");
     ask(&ada, "set_up_backups", json!({ "folder": mounted }));
@@ -204,6 +215,24 @@ fn the_schedule_backs_up_tests_and_warns_about_an_unplugged_drive() {
     fs::rename(&away, &mounted).unwrap();
     let again = ada.awaits("the next test", |status| status["tested_at"] != first["tested_at"]);
     assert!(again["problem"].is_null() && again["needs_attention"] == false, "{again}");
+}
+
+#[test]
+fn the_status_warns_until_the_saved_key_opens_the_backup() {
+    let ada = super::laptop();
+    let warns = |status: Value| ["lacks_saved_key", "needs_attention"].map(|field| status[field] == true);
+    let status = || ask(&ada, "get_backup_status", json!({}));
+    let drive = Drive::with_backup(&ada);
+    let renewed = ask(&ada, "renew_recovery_key", json!({}));
+    assert_eq!(warns(status()), [false; 2], "the saved key is still the old one");
+    ask(&ada, "confirm_recovery_key", renewed);
+    assert_eq!(warns(status()), [true; 2]);
+    ask(&ada, "back_up_workspace", json!({}));
+    assert_eq!(warns(status()), [false; 2]);
+
+    let never_saved = Computer::with_vault();
+    ask(&never_saved, "back_up_workspace", json!({ "folder": drive.path() }));
+    assert_eq!(warns(ask(&never_saved, "get_backup_status", json!({}))), [true; 2]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod location;
 mod machine;
+mod repair;
 mod restore;
 mod review;
 mod settings;
@@ -11,6 +12,7 @@ use contract::backup::{BackupTask, CancelBackup, GetBackupStatus};
 use yew::prelude::*;
 
 pub use self::machine::MachineBackups;
+use self::repair::RepairNotice;
 pub use self::restore::RestoreDialog;
 use self::review::ReviewDialog;
 pub use self::settings::BackupsDialog;
@@ -101,10 +103,11 @@ pub fn BackupNotice() -> Html {
                 </Notice>
             } else if status.needs_attention {
                 <Notice tone={NoticeTone::Warn} actions={html! { <Button onclick={manage.reform(|_: MouseEvent| true)}>{ t.manage() }</Button> }}>
-                    <p><b>{ t.attention() }</b>{ " " }{ t.summary(&status, &clock) }</p>
+                    <p><b>{ if status.lacks_saved_key { t.key_attention() } else { t.attention() } }</b>{ " " }{ t.summary(&status, &clock) }</p>
                     if let Some(problem) = &status.problem { <p>{ problem }</p> }
                 </Notice>
             }
+            <RepairNotice />
             // Today's margins would move a dialog off centre
             if *reviewing { <div><ReviewDialog onclose={review.reform(|()| false)} /></div> }
             if *managing { <div><BackupsDialog onclose={manage.reform(|()| false)} /></div> }

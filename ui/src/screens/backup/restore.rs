@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::location::{Location, LocationFields};
 use super::{DialogProps, Progress, error_notice};
 use crate::backend::use_action;
-use crate::components::{Button, Dialog, Field, Look, Select, TextInput};
+use crate::components::{Button, Dialog, Field, Look, Notice, Select, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;
 use crate::route::{Route, use_go};
@@ -46,8 +46,14 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
                 None => action
                     .run(ListBackups { folder, bucket, recovery_key: Some(recovery_key) }, move |all| found.set(all)),
                 snapshot => {
-                    let request =
-                        RestoreWorkspace { folder, bucket, recovery_key, snapshot, protection: choice.protection() };
+                    let request = RestoreWorkspace {
+                        folder,
+                        bucket,
+                        recovery_key,
+                        snapshot,
+                        protection: choice.protection(),
+                        skip_damaged: true,
+                    };
                     action.run(request, move |_| {
                         onclose.emit(());
                         go.emit(Route::Today);
@@ -72,10 +78,12 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
         </>
     };
     let options: Vec<(AttrValue, AttrValue)> =
-        found.iter().map(|one| (one.snapshot.clone().into(), clock.full(one.at).into())).collect();
+        found.iter().map(|one| (one.snapshot.clone().into(), t.snapshot_label(one, &clock).into())).collect();
+    let [first, last] = [found.first(), found.last()].map(|one| Some(one?.snapshot.rsplit_once('-')?.0));
     html! {
         <Dialog open=true wide=true sticky={!key.is_empty()} title={t.restore_title()} {onclose} {footer}>
             if let Some(value) = snapshot {
+                if first != last { <Notice>{ t.several_computers() }</Notice> }
                 <Field id="restore-snapshot" label={t.snapshot()} hint={t.snapshot_hint()}>
                     <Select id="restore-snapshot" {options} {value} onchange={chosen.setter().to_callback().reform(Some)} />
                 </Field>

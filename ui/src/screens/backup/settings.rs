@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use contract::backup::{BackUpWorkspace, BackupLocation, GetBackupStatus, SetUpBackups, TestBackup, TurnOffBackups};
-use contract::vault::VaultState;
+use contract::vault::{Secret, VaultState};
 use yew::prelude::*;
 
 use super::location::{Location, LocationFields};
-use super::{DialogProps, Progress, RestoreDialog, error_notice};
+use super::{DialogProps, Progress, RepairNotice, RestoreDialog, error_notice};
 use crate::backend::{use_action, use_query};
 use crate::components::{Button, Dialog, Field, Look, Notice, NoticeTone, Select};
 use crate::frame::context::{use_frame, use_program};
-use crate::route::{Route, use_go};
+use crate::screens::vault::{Renew, ShowKey};
 
 /// The usual values and the current one, which a script may have set.
 fn options(usual: [u32; 4], current: u32, label: impl Fn(u32) -> String) -> Vec<(AttrValue, AttrValue)> {
@@ -22,7 +22,8 @@ fn options(usual: [u32; 4], current: u32, label: impl Fn(u32) -> String) -> Vec<
 #[component]
 pub fn BackupsDialog(props: &DialogProps) -> Html {
     let (texts, clock, toaster) = use_frame();
-    let (t, program, go, action) = (texts.backup, use_program(), use_go(), use_action());
+    let (t, program, action) = (texts.backup, use_program(), use_action());
+    let new_key = use_state(|| None::<Secret>);
     let location = use_state_eq(Location::default);
     let (changing, restoring) = (use_state_eq(|| false), use_state_eq(|| false));
     let status = use_query(GetBackupStatus {}).data;
@@ -30,6 +31,15 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
     if *restoring {
         return html! { <RestoreDialog onclose={props.onclose.clone()} /> };
     }
+    let show_key = new_key.setter().to_callback();
+    if let Some(secret) = (*new_key).clone() {
+        return html! {
+            <Dialog open=true wide=true title={t.title()} onclose={props.onclose.clone()}>
+                <ShowKey {secret} ondone={show_key.reform(|()| None)} />
+            </Dialog>
+        };
+    }
+    let needs_key = !program.sample && matches!(program.vault, VaultState::Missing | VaultState::Unconfirmed);
     let disabled = action.is_busy() || status.progress.is_some() || program.sample;
     let change = changing.setter().to_callback();
     let save = {
@@ -45,7 +55,6 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
         let toaster = toaster.clone();
         Callback::from(move |value: AttrValue| toaster.run_quietly(request(value.parse().ok())))
     };
-    let save_key = props.onclose.reform(move |_: MouseEvent| go.emit(Route::Vault));
     let (body, footer) = match status.plan.as_ref().filter(|_| !*changing) {
         None => (
             html! {
@@ -53,7 +62,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
                     <p>{ t.what() }</p>
                     if program.sample {
                         <Notice>{ t.sample() }</Notice>
-                    } else {
+                    } else if !needs_key {
                         <LocationFields {location} hint={t.folder_hint()} onenter={save.clone()} />
                     }
                     <p class="hint">{ t.local_copies() }</p>
@@ -66,7 +75,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
                     } else {
                         <Button look={Look::Quiet} {disabled} onclick={move |_: MouseEvent| restoring.set(true)}>{ t.restore_title() }</Button>
                     }
-                    <Button look={Look::Go} busy={action.is_busy()} disabled={program.sample} onclick={save.reform(|_: MouseEvent| ())}>{ t.start() }</Button>
+                    <Button look={Look::Go} busy={action.is_busy()} disabled={program.sample || needs_key} onclick={save.reform(|_: MouseEvent| ())}>{ t.start() }</Button>
                 </>
             },
         ),
@@ -75,7 +84,6 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
                 BackupLocation::Folder(path) => path.clone(),
                 BackupLocation::Bucket(bucket) => format!("{}/{}", bucket.endpoint, bucket.name),
             };
-            let skipped = status.last_good.as_ref().map_or(0, |made| made.skipped_files);
             let (off, test, back_up) = (action.clone(), action.clone(), action.clone());
             (
                 html! {
@@ -84,7 +92,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
                             <p><b>{ t.summary(&status, &clock) }</b></p>
                             <p class="hint">{ status.tested_at.map_or_else(|| t.not_tested().to_owned(), |at| t.tested(&clock.moment(at))) }</p>
                         </div>
-                        if skipped > 0 { <Notice tone={NoticeTone::Warn}>{ t.skipped(skipped) }</Notice> }
+                        <RepairNotice />
                         <div class="row">
                             <div class="grow"><span class="label">{ t.location() }</span><p class="mono path">{ place }</p></div>
                             <Button {disabled} onclick={change.reform(|_: MouseEvent| true)}>{ t.change() }</Button>
@@ -120,8 +128,11 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
     let problem = status.problem.clone().filter(|_| action.error().is_none());
     html! {
         <Dialog open=true wide=true title={t.title()} onclose={props.onclose.clone()} {footer}>
-            if program.vault == VaultState::Unconfirmed {
-                <Notice tone={NoticeTone::Warn} actions={html! { <Button onclick={save_key}>{ texts.vault.reminder_action() }</Button> }}>{ t.save_key() }</Notice>
+            if needs_key {
+                <Notice tone={NoticeTone::Warn}>{ t.save_key() }</Notice>
+                <Renew first=true onrenewed={show_key.reform(Some)} />
+            } else if status.lacks_saved_key {
+                <Notice tone={NoticeTone::Warn}>{ t.old_key() }</Notice>
             }
             { body }
             <Progress />

@@ -20,13 +20,14 @@ use yew::prelude::*;
 
 use self::anew::ProtectAnew;
 pub use self::encryption::EncryptionSetting;
+pub use self::key::ShowKey;
 pub use self::locked::Locked;
 use self::lost::Lost;
 use self::make::MakeVault;
 use self::open::{AskKeyring, Unlock};
 pub use self::protect::{Choice, Protect};
 use self::recover::Recover;
-use self::renew::Renew;
+pub use self::renew::Renew;
 pub use self::setup::VaultSetup;
 use self::unconfirmed::Unconfirmed;
 use crate::components::{Bar, Empty, Icon, To, use_focus_on_step};

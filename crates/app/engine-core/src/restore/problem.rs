@@ -25,6 +25,8 @@ pub fn failure(engine: &Engine, problem: BackupProblem) -> ApiError {
         BackupProblem::Busy => (Code::ProfileInUse, t.busy()),
         BackupProblem::Cancelled => (Code::Stopped, t.cancelled()),
         BackupProblem::NotConfirmed => (Code::BadRequest, t.not_confirmed()),
+        BackupProblem::SeveralComputers => (Code::BadRequest, t.several_computers()),
+        BackupProblem::DiskFull => (Code::DiskFull, t.disk_full()),
     };
     ApiError { backup: Some(problem), ..ApiError::new(code, sentence) }
 }

@@ -15,7 +15,7 @@ const READY: &str = "restore.ready";
 /// Names the folder for the replaced files, until all of them are in it.
 const SET_ASIDE: &str = "set-aside";
 /// Logs, locks, models and the window's data stay.
-const REPLACED: [&str; 14] = [
+const REPLACED: [&str; 16] = [
     "sendoff.db",
     "sendoff.db-wal",
     "sendoff.db-shm",
@@ -23,6 +23,7 @@ const REPLACED: [&str; 14] = [
     "checked.json",
     "vault.json",
     "vault.copy.json",
+    "vault.spare.json",
     "encryption.json",
     super::STATUS,
     "before-move.db",
@@ -30,6 +31,7 @@ const REPLACED: [&str; 14] = [
     "media",
     "avatars",
     "teams",
+    "machine",
 ];
 
 fn sync(folder: &Path) -> io::Result<()> {

@@ -22,7 +22,16 @@ fn backup_key(key: &Key) -> Result<encryption::Key, VaultError> {
     Ok(encryption::Key::from_slice(key.bytes()).ok_or(VaultError::Damaged)?.derive("sendoff backup 1"))
 }
 
+fn recovery_id(wrapped: &str) -> String {
+    BASE64.encode(Sha256::digest(wrapped))
+}
+
 impl BackupKeyFile {
+    /// Identifies the recovery keys that open it.
+    pub fn recovery_ids(&self) -> Vec<String> {
+        self.public.next_recovery.iter().chain([&self.public.recovery]).map(|wrapped| recovery_id(wrapped)).collect()
+    }
+
     fn vault_key(&self, recovery_key: &str) -> Result<Key, VaultError> {
         let open = |wrapped: &str| Vault::key_of_recovery(&self.public, wrapped, recovery_key);
         open(&self.public.recovery).or_else(|error| self.public.next_recovery.as_deref().map_or(Err(error), open))
@@ -34,6 +43,11 @@ impl BackupKeyFile {
 }
 
 impl Vault {
+    /// Identifies the recovery key that the user has saved, if any. The vault may be locked.
+    pub fn saved_recovery_id(&self) -> Option<String> {
+        self.file().ok().filter(|file| file.confirmed).map(|file| recovery_id(&file.recovery))
+    }
+
     pub fn backup_key(&self) -> Result<encryption::Key, VaultError> {
         backup_key(&*self.key()?)
     }

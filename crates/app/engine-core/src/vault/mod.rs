@@ -6,6 +6,7 @@
 
 mod backup;
 mod commands;
+mod copies;
 mod recovery;
 mod seal;
 #[cfg(test)]
@@ -20,6 +21,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use contract::vault::VaultState;
 use domain::id::AccountId;
+use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -27,6 +29,7 @@ use zeroize::Zeroizing;
 
 pub use backup::BackupKeyFile;
 pub use commands::{blocking, protect};
+use copies::{read_file, write_file};
 pub use recovery::BadRecoveryKey;
 pub use seal::DoesNotOpen;
 use seal::Key;
@@ -310,12 +313,16 @@ impl Vault {
             },
         };
         // the keyring took its time: by now another vault may lie here
-        let _one = self.changing.lock().unwrap_or_else(PoisonError::into_inner);
+        let one = self.changing.lock().unwrap_or_else(PoisonError::into_inner);
         let file = self.file()?;
         if !opens(&key, &file) {
             return Err(self.closed(VaultState::WrongKey));
         }
         self.opened(key, if file.confirmed { VaultState::Open } else { VaultState::Unconfirmed });
+        drop(one);
+        if let Err(error) = self.repair_copies() {
+            tracing::warn!(%error, "a copy of the vault's file was not repaired");
+        }
         Ok(())
     }
 
@@ -389,7 +396,7 @@ impl Vault {
                 let mut salt = [0u8; 16];
                 self.entropy.fill(&mut salt)?;
                 let (memory_kib, passes) = cost();
-                let wrapper = derive(passphrase, &salt, memory_kib, passes)?;
+                let wrapper = derive(&composed(passphrase), &salt, memory_kib, passes)?;
                 file.passphrase = Some(Wrapped {
                     salt: BASE64.encode(salt),
                     memory_kib,
@@ -404,9 +411,17 @@ impl Vault {
     fn key_of_passphrase(wrapped: &Wrapped, passphrase: &str) -> Result<Key, VaultError> {
         let salt = BASE64.decode(&wrapped.salt).map_err(|_| VaultError::Damaged)?;
         let sealed = BASE64.decode(&wrapped.key).map_err(|_| VaultError::Damaged)?;
-        let wrapper = derive(passphrase, &salt, wrapped.memory_kib, wrapped.passes)?;
-        let key = wrapper.open("vault|passphrase", &sealed).map_err(|_| VaultError::WrongKey)?;
-        Key::from_slice(&key).ok_or(VaultError::Damaged)
+        // version 0.3.0 and earlier used the passphrase as it was typed
+        let decomposed = Zeroizing::new(DecomposingNormalizerBorrowed::new_nfd().normalize(passphrase).into_owned());
+        let mut forms = vec![composed(passphrase), Zeroizing::new(passphrase.to_owned()), decomposed];
+        forms.dedup();
+        for form in forms {
+            if let Ok(key) = derive(&form, &salt, wrapped.memory_kib, wrapped.passes)?.open("vault|passphrase", &sealed)
+            {
+                return Key::from_slice(&key).ok_or(VaultError::Damaged);
+            }
+        }
+        Err(VaultError::WrongKey)
     }
 
     fn key_of_recovery(file: &File, wrapped: &str, typed: &str) -> Result<Key, VaultError> {
@@ -430,6 +445,7 @@ impl Vault {
             write_file(&copy, file)?;
         }
         write_file(&self.path, file)?;
+        self.write_spare(file);
         self.lock().passphrase = file.passphrase.is_some();
         Ok(())
     }
@@ -487,6 +503,11 @@ fn cost() -> (u32, u32) {
     (ARGON_KIB, ARGON_PASSES)
 }
 
+/// Keyboards and password managers differ in how they encode accents.
+fn composed(passphrase: &str) -> Zeroizing<String> {
+    Zeroizing::new(ComposingNormalizerBorrowed::new_nfc().normalize(passphrase).into_owned())
+}
+
 fn derive(passphrase: &str, salt: &[u8], memory_kib: u32, passes: u32) -> Result<Key, VaultError> {
     // a changed file must not make us take all memory
     if memory_kib > 1024 * 1024 || passes > 64 {
@@ -498,27 +519,4 @@ fn derive(passphrase: &str, salt: &[u8], memory_kib: u32, passes: u32) -> Result
         .hash_password_into(passphrase.as_bytes(), salt, key.as_mut_slice())
         .map_err(|_| VaultError::Damaged)?;
     Ok(Key::from_array(&key))
-}
-
-fn write_file(path: &Path, file: &File) -> Result<(), VaultError> {
-    let bytes = serde_json::to_vec_pretty(file).map_err(|_| VaultError::Damaged)?;
-    Ok(crate::files::replace(path, &bytes)?)
-}
-
-fn read_file(path: &Path) -> Result<Option<File>, VaultError> {
-    match parse_file(path) {
-        Ok(Some(file)) => Ok(Some(file)),
-        lost => parse_file(&path.with_file_name(COPY))?.map_or(lost, |copy| Ok(Some(copy))),
-    }
-}
-
-fn parse_file(path: &Path) -> Result<Option<File>, VaultError> {
-    match std::fs::read(path) {
-        Ok(bytes) => {
-            let file: File = serde_json::from_slice(&bytes).map_err(|_| VaultError::Damaged)?;
-            if file.version == 1 { Ok(Some(file)) } else { Err(VaultError::Damaged) }
-        }
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(error.into()),
-    }
 }

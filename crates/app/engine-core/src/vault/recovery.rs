@@ -37,7 +37,7 @@ pub(super) fn write(key: &[u8; BYTES]) -> Zeroizing<String> {
 /// Reads what a person typed: case, spaces and hyphens do not matter, and O, I, L are taken for 0, 1, 1.
 pub(super) fn read(text: &str) -> Result<Zeroizing<[u8; BYTES]>, BadRecoveryKey> {
     let mut values = Zeroizing::new(Vec::with_capacity(KEY_LETTERS + CHECK_LETTERS));
-    for letter in text.chars().filter(|c| !c.is_whitespace() && *c != '-') {
+    for letter in text.chars().filter(|c| !is_separator(*c)) {
         let plain = match letter.to_ascii_uppercase() {
             'O' => '0',
             'I' | 'L' => '1',
@@ -67,6 +67,11 @@ pub(super) fn read(text: &str) -> Result<Zeroizing<[u8; BYTES]>, BadRecoveryKey>
     let typed: String =
         check_values.iter().filter_map(|v| LETTERS.get(usize::from(*v))).map(|b| char::from(*b)).collect();
     if typed == check(&key) { Ok(key) } else { Err(BadRecoveryKey::Checksum) }
+}
+
+/// Includes the dashes and invisible marks that editors put into a saved key.
+fn is_separator(c: char) -> bool {
+    c.is_whitespace() || matches!(c, '-' | '\u{ad}' | '\u{200b}'..='\u{2015}' | '\u{2060}' | '\u{2212}' | '\u{feff}')
 }
 
 fn check(key: &[u8; BYTES]) -> String {
@@ -103,6 +108,7 @@ mod tests {
         assert_eq!(*read(&text).unwrap(), key);
         let sloppy = text.to_lowercase().replace('-', " ").replace('0', "o");
         assert_eq!(*read(&sloppy).unwrap(), key);
+        assert_eq!(*read(&format!("\u{feff}{}", text.replace('-', "–"))).unwrap(), key);
     }
 
     #[test]

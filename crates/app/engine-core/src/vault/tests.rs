@@ -334,7 +334,9 @@ fn a_vault_is_never_made_over_another() {
     assert!(matches!(desk.vault().create(&Protect::Keyring), Err(VaultError::Exists)));
     assert_eq!(desk.file(), before);
 
-    std::fs::write(desk.folder.path().join("vault.json"), b"{").unwrap();
+    for name in ["vault.json", "vault.spare.json"] {
+        std::fs::write(desk.folder.path().join(name), b"{").unwrap();
+    }
     let damaged = Vault::load(desk.folder.path(), desk.keyring.clone(), Arc::new(Counter::default()));
     assert!(matches!(damaged, Err(VaultError::Damaged)));
 }
@@ -346,4 +348,29 @@ fn nothing_secret_shows() {
     let recovery = vault.create(&Protect::Passphrase(Zeroizing::new("correct horse".to_owned()))).unwrap();
     let shown = format!("{vault:?} {:?}", Protect::Passphrase(Zeroizing::new("correct horse".to_owned())));
     assert!(!shown.contains("horse") && !shown.contains(recovery.as_str()));
+}
+
+#[test]
+fn a_flipped_bit_anywhere_in_the_file_is_repaired_from_the_spare() {
+    let desk = Desk::new();
+    desk.vault().create(&Protect::Keyring).unwrap();
+    let intact = desk.file();
+    for at in 0..intact.len() {
+        let mut flipped = intact.clone();
+        flipped[at] ^= 1;
+        std::fs::write(desk.folder.path().join("vault.json"), flipped).unwrap();
+        desk.vault().unlock(None).unwrap();
+        assert_eq!(desk.file(), intact, "byte {at}");
+    }
+}
+
+#[test]
+fn a_passphrase_opens_with_composed_or_decomposed_accents() {
+    let (nfc, nfd, mixed) = ("crème brûlée", "cre\u{300}me bru\u{302}le\u{301}e", "cre\u{300}me brûlée");
+    for (stored, typed) in [(nfc, nfd), (nfc, mixed), (nfd, nfc), (mixed, mixed)] {
+        let key = Vault::sealed(&derive(stored, &[1; 16], 64, 1).unwrap(), "vault|passphrase", &[2; 32]).unwrap();
+        let wrapped = Wrapped { salt: BASE64.encode([1; 16]), memory_kib: 64, passes: 1, key };
+        assert_eq!(Vault::key_of_passphrase(&wrapped, typed).unwrap().bytes(), [2; 32]);
+        assert!(matches!(Vault::key_of_passphrase(&wrapped, "creme brulee"), Err(VaultError::WrongKey)));
+    }
 }

@@ -60,8 +60,8 @@ pub fn take(video: Incoming, folder: &Folder, now: Timestamp) -> Result<Media, A
     drop(locked);
     let shown: String = name.chars().filter(|c| !c.is_control()).take(Media::NAME_MAX).collect();
     let to = images::path(folder, id, ImageSize::Full);
-    // the name is the hash: what is there already is the same
-    if !to.exists() {
+    // the name is the hash: what is there already is the same, unless it is damaged
+    if images::on_disk(folder, id).is_none() {
         images::put(folder, &path, &to).map_err(|error| storage_io(&error))?;
     }
     Ok(Media {

@@ -39,7 +39,7 @@ pub const UNRELATED: &str = "
     confirm_recovery_key save_recovery_key cancel_connect refresh_avatars set_avatar check_connection
     renew_machine_recovery_key set_up_machine_backups turn_off_machine_backups
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
-    test_backup cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
+    test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model
     forget_model test_model install_model delete_model change_assistant set_local_only clear_sent_prompts
     import_image cancel_transfer collect_metrics set_collection import_metrics undo_metrics_import
