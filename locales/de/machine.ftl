@@ -10,6 +10,7 @@ move-title = Arbeitsbereich auf den Rechner umziehen
 move-workspace = Arbeitsbereich umziehen
 later = Später
 what-moves = Ihre Beiträge, Termine, Medien, Personas, Ideen, Automationen und Zahlen ziehen auf den Rechner um. Sie arbeiten hier weiter daran, auch offline.
+what-stays = Diese Einstellungen ziehen nicht um: KI-Modell, App- und Plug-in-Schlüssel, Webhook-URLs von Automatisierungen, Sicherungsplan und Aufbewahrungsfristen. Darstellung und Desktop-Benachrichtigungen bleiben auf diesem Computer.
 what-changes = Änderungen an geplanten Beiträgen gelten, sobald dieser Computer den Rechner erreicht. Frühere Fassungen von Beiträgen ziehen nicht mit um. Sie können den Arbeitsbereich später zurückholen.
 by-machine = Der Rechner erhält die Anmeldung und veröffentlicht.
 by-computer = Dieser Computer veröffentlicht, solange er den Rechner erreicht.

@@ -11,6 +11,7 @@ move-title = Move your workspace to the machine
 move-workspace = Move workspace
 later = Later
 what-moves = Your posts, schedule, media, personas, ideas, automations and figures move to the machine. You keep working on them here, even offline.
+what-stays = These settings don’t move: the AI model, app and plug-in keys, automations’ webhook URLs, the backup plan and retention periods. Appearance and desktop notifications stay with this computer.
 what-changes = Changes to scheduled posts take effect once this computer reaches the machine. Earlier versions of posts aren’t moved. You can take the workspace back later.
 by-machine = The machine gets the login and publishes.
 by-computer = This computer publishes, while it can reach the machine.

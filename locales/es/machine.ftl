@@ -10,6 +10,7 @@ move-title = Traslada tu espacio de trabajo a la máquina
 move-workspace = Trasladar espacio
 later = Más tarde
 what-moves = Tus publicaciones, programación, archivos, identidades, ideas, automatizaciones y métricas pasan a la máquina. Sigues trabajando en ellos aquí, incluso sin conexión.
+what-stays = Estos ajustes no se trasladan: el modelo de IA, las claves de aplicaciones y complementos, las URL de webhook de las automatizaciones, el plan de copias de seguridad y los plazos de conservación. La apariencia y las notificaciones de escritorio se quedan en este equipo.
 what-changes = Los cambios en publicaciones programadas se aplican cuando este dispositivo conecta con la máquina. Las versiones anteriores no se trasladan. Puedes recuperar el espacio más adelante.
 by-machine = La máquina recibe las credenciales y publica.
 by-computer = Publica este dispositivo, mientras tenga conexión con la máquina.

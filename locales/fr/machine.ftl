@@ -10,6 +10,7 @@ move-title = Transférer votre espace sur la machine
 move-workspace = Transférer l’espace
 later = Plus tard
 what-moves = Vos posts, horaires, médias, personas, idées, automatisations et chiffres passent sur la machine. Vous continuez à y travailler ici, même hors ligne.
+what-stays = Ces paramètres ne sont pas transférés : le modèle d’IA, les clés d’application et d’extension, les URL de webhook des automatisations, le plan de sauvegarde et les durées de conservation. L’apparence et les notifications de bureau restent sur cet ordinateur.
 what-changes = Les modifications des posts programmés prennent effet dès que cet ordinateur joint la machine. Les anciennes versions des posts ne sont pas transférées. Vous pourrez récupérer l’espace plus tard.
 by-machine = La machine reçoit les identifiants et publie.
 by-computer = Cet ordinateur publie, tant qu’il peut joindre la machine.

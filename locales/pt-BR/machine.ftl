@@ -10,6 +10,7 @@ move-title = Migrar seu espaço de trabalho para a máquina
 move-workspace = Migrar espaço
 later = Depois
 what-moves = Posts, agendamentos, mídia, personas, ideias, automações e métricas vão para a máquina. Você continua trabalhando neles aqui, mesmo offline.
+what-stays = Estas configurações não são transferidas: o modelo de IA, as chaves de apps e plug-ins, as URLs de webhook das automações, o plano de backup e os prazos de retenção. A aparência e as notificações da área de trabalho ficam neste computador.
 what-changes = Alterações em posts agendados passam a valer quando este computador se conecta à máquina. Versões anteriores dos posts não são migradas. Você pode trazer o espaço de volta depois.
 by-machine = A máquina recebe o login e publica.
 by-computer = Este computador publica, enquanto tiver acesso à máquina.

@@ -3,6 +3,7 @@
 #![expect(clippy::indexing_slicing, reason = "a missing field of an answer fails the story")]
 
 mod ada;
+mod alarms;
 mod apart;
 mod api;
 mod approvals;

@@ -1,6 +1,7 @@
 //! One folder per screen. The table of routes and sidebar entries is in [`ui_state::screens`].
 
 pub mod accounts;
+pub mod alarms;
 pub mod api;
 pub mod approvals;
 pub mod ask;

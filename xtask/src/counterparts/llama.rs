@@ -6,7 +6,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use super::{folder, gguf, once};
+use super::{folder, from_conda, gguf, once};
 use crate::process::{note, on_path, run};
 
 const FILES: [&str; 4] = ["config.json", "tokenizer.json", "tokenizer_config.json", "model.safetensors"];
@@ -20,13 +20,7 @@ pub(super) fn install(source: &Path) -> Result<()> {
         return Ok(());
     }
     let packages = fs::read_to_string(source.join("packages.txt"))?;
-    once(&server, &packages, "llama-server", || {
-        // micromamba refuses a folder that it didn't make
-        fs::remove_dir_all(&server)?;
-        let mut command = Command::new("micromamba");
-        command.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]).arg(&server);
-        run(command.args(packages.lines()))
-    })?;
+    from_conda(&server, &packages, "llama-server")?;
     let pinned = fs::read_to_string(source.join("model.txt"))?;
     let (name, revision) = pinned.trim().split_once(' ').context("model.txt has a name and a revision")?;
     once(&model, &pinned, name, || {

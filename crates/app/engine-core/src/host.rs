@@ -68,6 +68,7 @@ const PROGRAM_JOBS: &[Job] = &[
     ("vault_reminder", |host, _| Box::pin(publisher::watch_vault(host.clone()))),
     ("organisations", |host, _| Box::pin(host.follow_list())),
     ("organisations", |host, _| Box::pin(host.follow_servers())),
+    ("organisations", |host, _| Box::pin(crate::machine::settings::keep_sharing(host))),
     ("machine_move", |host, _| Box::pin(crate::machine::resume(host.clone()))),
 ];
 
@@ -331,7 +332,7 @@ impl Host {
         &self.current().0.teams
     }
 
-    pub(crate) fn computer(&self) -> &str {
+    pub fn computer(&self) -> &str {
         &self.0.options.computer
     }
 

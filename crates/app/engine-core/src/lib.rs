@@ -5,6 +5,7 @@
 extern crate self as engine_core;
 
 mod accounts;
+pub mod alarms;
 mod api;
 mod approvals;
 pub mod at_rest;

@@ -4,6 +4,7 @@ mod reports;
 
 locale::texts! {
     "engine-":
+    alarms,
     automations,
     backup,
     best_times,

@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use contract::ask::Tool;
+use contract::backup::GetBackupStatus;
 use contract::program::Publishing;
 use contract::publishing::Delivery;
 use contract::vault::{RecoverVault, UnlockVault, VaultState};
 use contract::{ApiError, Command, Event};
 use domain::id::{AccountId, OrganisationId, PostId};
+use engine_core::dispatch::Handle;
 use engine_core::errors::internal;
 use engine_core::host::{Features, Idle, Options, Repair};
 use engine_core::ports::{Opens, Place, Ports};
@@ -19,7 +21,10 @@ use tokio::sync::broadcast;
 use crate::dispatch;
 
 const FEATURES: Features = Features {
-    program_jobs: &[("backups", |host, _| engine_backup::run(host.clone()))],
+    program_jobs: &[
+        ("backups", |host, _| engine_backup::run(host.clone())),
+        ("alarms", |host, _| engine_core::alarms::run(host.clone(), |call| call.handle(GetBackupStatus {}))),
+    ],
     workspace_jobs: &[("automations", |host, engine| {
         engine_automations::keep(Arc::clone(engine), host.documents().to_owned())
     })],

@@ -65,6 +65,11 @@ macro_rules! commands {
             media_host::ListUploads => Vec<media_host::UploadView>, "list_uploads", Reads[Uploads];
             network::GetPostCost => Vec<network::PostCost>, "get_post_cost", Reads[Posts, Accounts];
             network::ListCosts => Vec<network::MonthCost>, "list_costs", Reads[Program, Posts, Jobs, Accounts];
+            // alarms
+            alarms::GetAlarms => alarms::Alarms, "get_alarms", Reads[Vault];
+            alarms::SetAlarms => alarms::Alarms, "set_alarms", Writes[Vault];
+            alarms::TestAlarms => (), "test_alarms", Writes[];
+
             // backups
             backup::GetBackupStatus => backup::BackupStatus, "get_backup_status", Reads[Backup, Program, Vault];
             backup::SetUpBackups => (), "set_up_backups", Writes[Backup];

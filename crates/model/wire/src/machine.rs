@@ -230,6 +230,20 @@ impl fmt::Debug for PublisherSettings {
     }
 }
 
+/// `POST /v1/machine/call`: one of the publisher's commands for settings. The response is its reply.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PublisherCall {
+    pub command: String,
+    pub request: Value,
+}
+
+impl fmt::Debug for PublisherCall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("PublisherCall(..)")
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -15,6 +15,7 @@ use crate::clients::{self, ClientKey, Clients};
 use crate::error::EgressError;
 use crate::events::{self, EventBounds, EventStream, Opened};
 use crate::failure;
+use crate::mail::Mail;
 use crate::pinned::{PinnedServer, Route};
 use crate::policy::Policy;
 use crate::redirect;
@@ -200,6 +201,18 @@ impl Egress {
         let response = sent.map_err(|error| failure::before_response(&error, &target))?;
         headers_in_bounds(&response, &target)?;
         Ok(ByteStream { response, target, idle_max: timeout })
+    }
+
+    /// Hands an email to its SMTP server and returns the server's status. Any status is an answer.
+    ///
+    /// # Errors
+    /// The server isn't allowed, offers no TLS or doesn't answer.
+    #[boxed::boxed]
+    pub async fn send_mail(&self, mail: &Mail<'_>) -> Result<u16, EgressError> {
+        if self.transport.is_some() {
+            return Err(EgressError::BadRequest { reason: "this client opens no connections" });
+        }
+        mail.send(&self.policy(), &*self.shared.resolver).await
     }
 
     async fn hop(

@@ -193,6 +193,15 @@ impl Policy {
         if PORTS.contains(&port) { Ok(()) } else { Err(Refusal::Port) }
     }
 
+    /// As [`Self::admit`], with the mail ports in place of those of HTTPS.
+    pub(crate) fn admit_mail(&self, address: IpAddr, port: u16, is_mail_port: bool) -> Result<(), Refusal> {
+        match self.admit(Scheme::Https, address, port) {
+            Err(Refusal::Port) if is_mail_port => Ok(()),
+            Ok(()) if !self.excepts(address, port) => Err(Refusal::Port),
+            other => other,
+        }
+    }
+
     /// Judges what can be judged before a name is resolved, so that hopeless requests cost no lookup.
     pub(crate) fn admit_unresolved(&self, scheme: Scheme, port: u16) -> Result<(), Refusal> {
         if self.closed {

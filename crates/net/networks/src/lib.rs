@@ -5,6 +5,7 @@
 //! [`domain::job::Outcome`]: only what a network itself said counts as definite.
 
 mod adapter;
+pub mod alarm;
 mod avatar;
 pub mod bluesky;
 pub mod bucket;

@@ -92,6 +92,7 @@ pub fn MoveDialog(props: &Props) -> Html {
                 <p role="status">{ status }</p>
                 if step.is_none() && !*busy {
                     { for switches }
+                    <p class="hint">{ t.what_stays() }</p>
                     <p class="hint">{ t.what_changes() }</p>
                 }
             </div>

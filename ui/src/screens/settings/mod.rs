@@ -58,7 +58,10 @@ pub fn SettingsScreen(props: &Props) -> Html {
     let section = |title: &'static str, rows: Html| html! { <Section {title}>{ card(rows) }</Section> };
     let body = match props.page {
         Route::Publishing => card(html! { <PublishingSection {settings} {change} /> }),
-        Route::Notifications => card(html! { <Notifications {settings} {change} /> }),
+        Route::Notifications => html! { <>
+            { card(html! { <Notifications {settings} {change} /> }) }
+            { section(t.alarms.title(), html! { <crate::screens::alarms::AlarmSettings /> }) }
+        </> },
         Route::Ai => card(html! { <assistant::AiSettings /> }),
         Route::Data => html! { <>
             { card(html! { <Data /> }) }

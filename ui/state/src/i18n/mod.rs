@@ -23,6 +23,7 @@ pub use tests::german;
 
 locale::texts! {
     accounts,
+    alarms,
     api,
     approvals,
     ask,
@@ -68,6 +69,7 @@ locale::texts! {
     limits,
     listening,
     machine,
+    machine_backup,
     many,
     metrics_import,
     keyed network_guides,

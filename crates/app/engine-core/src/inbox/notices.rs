@@ -24,6 +24,10 @@ impl Engine {
         Ok(stored.and_then(|settings| serde_json::from_value(settings).ok()).unwrap_or_default())
     }
 
+    pub(crate) async fn save_inbox_settings(&self, settings: &InboxSettings) -> Result<(), ApiError> {
+        self.store.put_setting(SETTINGS, &serde_json::json!(settings)).await.map_err(|error| storage(&error))
+    }
+
     /// Tells the automations and the user about conversations with something new.
     pub(super) async fn report_news(&self, mut news: Vec<Conversation>) {
         if news.is_empty() {
@@ -87,7 +91,7 @@ async fn set_inbox_settings(call: &Call, request: SetInboxSettings) -> Result<In
         muted_accounts: engine.accounts().await?.into_keys().filter(|account| muted.contains(account)).collect(),
         keep_days: request.keep_days.unwrap_or(before.keep_days),
     };
-    engine.store.put_setting(SETTINGS, &serde_json::json!(settings)).await.map_err(|error| storage(&error))?;
+    engine.save_inbox_settings(&settings).await?;
     drop(lock);
     engine.forget_expired_conversations().await?;
     Ok(settings)

@@ -2,20 +2,20 @@
 
 mod moving;
 mod pair;
+pub(crate) mod settings;
+mod take_back;
 
 use contract::machine::{GetMachines, Machine, MachineProblem, Machines};
 use contract::{ApiError, Code};
 use domain::Key;
-use secrecy::ExposeSecret;
-use serde_json::json;
-use wire::machine::{Fingerprint, PairingCode, PublisherSettings};
+use wire::machine::{Fingerprint, PairingCode};
 
 pub(crate) use self::moving::resume;
+pub(crate) use self::settings::share as share_settings;
 use crate::dispatch::{Call, handler};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::host::Host;
-use crate::network::bucket;
 use crate::teams::{NotExchanged, failure};
 
 #[handler]
@@ -24,7 +24,8 @@ async fn get_machines(call: &Call, _: GetMachines) -> Result<Machines, ApiError>
         return Ok(Machines::default());
     }
     let moving = moving::Move::read(call.host.teams().own()).await?.map(|state| state.step);
-    Ok(Machines { machines: machines(&call.host).await?, moving })
+    let taken_back = take_back::awaits_review(call.host.teams().own()).await?;
+    Ok(Machines { machines: machines(&call.host).await?, moving, taken_back })
 }
 
 async fn machines(host: &Host) -> Result<Vec<Machine>, ApiError> {
@@ -80,32 +81,6 @@ fn explain(error: ApiError) -> ApiError {
         }
         _ => error,
     }
-}
-
-/// Gives the machine's publisher the settings that it needs to reach the same accounts. Only the computer that was paired
-/// first does this.
-pub(crate) async fn share_settings(there: &Engine) -> Result<(), ApiError> {
-    let Some(team) = &there.team else { return Ok(()) };
-    if team.link.server.machine().is_none() || team.own.person != there.person {
-        return Ok(());
-    }
-    let own = there.settings();
-    let settings = json!({
-        "language": own.language, "zone": there.zone(), "private_servers": own.private_servers,
-        "plc_directory": own.plc_directory, "bluesky_server": own.bluesky_server, "api_addresses": own.api_addresses,
-    });
-    let mut bucket = bucket::read(there).await?.map(|bucket| {
-        json!({
-            "endpoint": bucket.endpoint, "region": bucket.region, "name": bucket.name,
-            "key_id": bucket.key_id, "secret": bucket.secret.expose_secret(),
-        })
-    });
-    // an older machine refuses a field that it doesn't know
-    if let (Some(url), Some(serde_json::Value::Object(fields))) = (bucket::public_url(there).await?, &mut bucket) {
-        fields.insert("public_url".to_owned(), url.into());
-    }
-    let body = json!(PublisherSettings { settings, bucket });
-    Box::pin(team.link.request("PUT", "/v1/machine/settings", Some(body))).await.map_err(explain)
 }
 
 /// A machine behind a router doesn't know its public address, so an invitation gets the one that works from here.

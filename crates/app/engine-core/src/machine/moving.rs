@@ -151,7 +151,7 @@ async fn begin(host: &Host, command: MoveToMachine) -> Result<Move, ApiError> {
     if !super::can_move(own, &there).await? {
         return Err(MachineProblem::CannotMove.into());
     }
-    super::share_settings(&there).await?;
+    super::settings::carry_over(own, &there).await?;
     let backup = own.store.backup(own.now()).await.map_err(|error| errors::open(&error))?;
     tokio::fs::copy(backup, own.folder.join(BACKUP)).await.map_err(|error| storage_io(&error))?;
     let state = Move {

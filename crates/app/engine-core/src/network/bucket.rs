@@ -129,5 +129,7 @@ async fn save_bucket(call: &Call, command: SaveBucket) -> Result<(), ApiError> {
 #[handler]
 async fn forget_bucket(call: &Call, _: ForgetBucket) -> Result<(), ApiError> {
     call.engine.keeper().store.put_setting(NAME, &serde_json::Value::Null).await.map_err(|error| storage(&error))?;
-    keys::forget(&call.engine, NAME).await
+    keys::forget(&call.engine, NAME).await?;
+    crate::machine::settings::share_quietly(&call.engine).await;
+    Ok(())
 }

@@ -67,7 +67,7 @@ pub(crate) async fn read(engine: &Engine, network: Network) -> Result<Option<App
     open(engine, network.wire()).await
 }
 
-pub(super) async fn open(engine: &Engine, name: &str) -> Result<Option<AppKeys>, ApiError> {
+pub(crate) async fn open(engine: &Engine, name: &str) -> Result<Option<AppKeys>, ApiError> {
     let keeper = engine.keeper();
     let Some(row) = keeper.store.credential(slot(name)).await.map_err(|error| storage(&error))? else {
         return Ok(None);

@@ -174,7 +174,9 @@ async fn settle_refused(call: &Call, command: SettleRefused) -> Result<Settled, 
 async fn sync_now(call: &Call, _: SyncNow) -> Result<(), ApiError> {
     let team = call.engine.require_team()?;
     if !call.host.keeps_running() {
-        return call.host.sync_once(&call.engine).await;
+        call.host.sync_once(&call.engine).await?;
+        crate::machine::settings::share_quietly(&call.engine).await;
+        return Ok(());
     }
     // another process may be the one that syncs; on a full disk this one still does what it can
     if let Err(error) = crate::teams::shared::ask(&call.engine).await {

@@ -74,6 +74,7 @@ pub(crate) fn rows(app: &App) -> Vec<Row> {
         Row::new(Policy::Public, routes!(pairing::pair)),
         Row { body_max: wire::push::BODIES_MAX, ..Row::new(Policy::Signed, routes!(workspace::records)) },
         Row { time_max: Some(publisher::PATIENCE), ..Row::new(Policy::Signed, routes!(workspace::settings)) },
+        Row { time_max: Some(publisher::PATIENCE), ..Row::new(Policy::Signed, routes!(workspace::call_publisher)) },
         Row { time_max: Some(publisher::PATIENCE), ..Row::new(Policy::Signed, routes!(backup::manage)) },
         Row::new(Policy::Signed, routes!(retired::retire)),
     ]

@@ -3,9 +3,9 @@
 use axum::extract::State;
 use domain::team::Role;
 use http::StatusCode;
-use serde_json::json;
 use serde_json::value::RawValue;
-use wire::machine::{MovedRecords, PublisherSettings};
+use serde_json::{Value, json};
+use wire::machine::{MovedRecords, PublisherCall, PublisherSettings};
 use wire::push::Answer;
 
 use super::{Machine, pairing};
@@ -15,9 +15,27 @@ use crate::extract::{Json, malformed};
 use crate::organisations::{owners, refused};
 use crate::policy::Signed;
 
+/// What the owner may run from another computer. None of them reads a file or returns a secret.
+const COMMANDS: [&str; 8] = [
+    "get_program",
+    "change_settings",
+    "save_bucket",
+    "forget_bucket",
+    "set_trend_retention",
+    "get_alarms",
+    "set_alarms",
+    "test_alarms",
+];
+
 /// Only for whoever paired first, which proved access to the machine itself, and only while they are an owner.
 async fn owned<'a>(app: &'a App, signed: &Signed) -> Result<&'a Machine, Error> {
     let machine = Machine::of(app)?;
+    if super::is_retired(app) {
+        return Err(Error::with(
+            Code::Conflict,
+            "The workspace was taken back from this machine. Delete its data folder first.",
+        ));
+    }
     let first = pairing::owner(&mut app.database.read().await?, machine).await?;
     let member =
         app.ledger.member(machine.fingerprint.organisation(), signed.person).await.map_err(|fault| refused(&fault))?;
@@ -62,4 +80,23 @@ pub(super) async fn settings(
         publisher.call("save_bucket", bucket).await.map_err(failed)?;
     }
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Runs one of the publisher's commands for settings, and returns its reply.
+#[utoipa::path(post, path = "/v1/machine/call", tag = "machine", request_body = Object, responses((status = 200, body = Object)))]
+pub(super) async fn call_publisher(
+    State(app): State<App>,
+    signed: Signed,
+    Json(given): Json<PublisherCall>,
+) -> Result<axum::Json<Value>, Error> {
+    let publisher = &owned(&app, &signed).await?.publisher;
+    if !COMMANDS.contains(&given.command.as_str()) {
+        return Err(Code::NotFound.into());
+    }
+    publisher.call(&given.command, given.request).await.map(axum::Json).map_err(|error| {
+        let text = error.to_string();
+        // a test's result is already a message in the owner's language
+        let result = text.strip_prefix("test_alarms failed: ").map(str::to_owned);
+        Error::with(Code::Conflict, result.unwrap_or_else(|| format!("On the machine, {text}")))
+    })
 }

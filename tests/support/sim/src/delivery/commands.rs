@@ -37,7 +37,7 @@ pub const NOT_PLAYED: &[&str] = &[
 pub const UNRELATED: &str = "
     name_person finish_welcome open_sample leave_sample create_vault renew_recovery_key protect_vault
     confirm_recovery_key save_recovery_key cancel_connect refresh_avatars set_avatar check_connection
-    renew_machine_recovery_key set_up_machine_backups turn_off_machine_backups
+    renew_machine_recovery_key set_up_machine_backups turn_off_machine_backups set_alarms test_alarms
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model

@@ -16,6 +16,7 @@ use super::time::{Time, Timers};
 /// Background jobs that no scenario needs. Their polling would take most of the time.
 const SWITCHED_OFF: &[&str] = &[
     "account_checks",
+    "alarms",
     "automations",
     "backups",
     "blocked_posts",

@@ -37,6 +37,8 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "automations.md",
         "server.md",
         "publisher.md",
+        "machine-backup.md",
+        "alarms.md",
         "phone.md",
         "white-label.md",
         "single-sign-on.md",

@@ -1,0 +1,74 @@
+//! Alarms that reach the user away from the computer, and the heartbeat (ADR 175).
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::vault::Secret;
+
+/// Where alarms are sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "via", rename_all = "snake_case", deny_unknown_fields)]
+pub enum AlarmChannel {
+    Off,
+    /// `url` includes the topic. A protected topic needs an access token.
+    Ntfy {
+        url: Secret,
+        token: Option<Secret>,
+    },
+    /// A bot's token, and a chat's id or a channel's `@name`.
+    Telegram {
+        token: Secret,
+        chat: String,
+    },
+    Webhook {
+        url: Secret,
+    },
+    /// `server` is an SMTP server's `host` or `host:port`; the default port is 587. `from` defaults to `to`.
+    Email {
+        server: String,
+        user: Option<String>,
+        password: Option<Secret>,
+        from: Option<String>,
+        to: String,
+    },
+}
+
+/// Changes the alarms here and on the user's always-on machine. Fields that are left out stay as they are.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct SetAlarms {
+    pub channel: Option<AlarmChannel>,
+    /// Alarms name the post and the account, and give the reason.
+    pub details: Option<bool>,
+    /// Requested every minute. Empty removes it.
+    pub heartbeat_url: Option<Secret>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct GetAlarms {
+    /// Asks the user's always-on machine instead of this computer.
+    pub on_machine: bool,
+}
+
+/// The setting without its secrets, and how sending went.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Alarms {
+    /// Such as `ntfy (ntfy.sh)`. `None` if alarms are off.
+    pub destination: Option<String>,
+    pub details: bool,
+    pub heartbeat_host: Option<String>,
+    pub last_sent_at: Option<Timestamp>,
+    /// Why an alarm is waiting, or else why the last heartbeat failed.
+    pub problem: Option<String>,
+    /// An always-on machine sends its workspace's alarms and the heartbeat.
+    pub has_machine: bool,
+    /// The machine doesn't have the latest change yet.
+    pub unsent: bool,
+}
+
+/// Sends a test alarm and a heartbeat, from the user's always-on machine if there is one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TestAlarms {}

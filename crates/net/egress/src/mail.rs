@@ -1,0 +1,117 @@
+//! Sends an email through the user's SMTP server, under the same address rules as HTTP.
+
+use std::fmt;
+use std::net::IpAddr;
+use std::time::Duration;
+
+use lettre::message::Mailbox;
+use lettre::message::header::ContentType;
+use lettre::transport::smtp::authentication::Credentials;
+use lettre::transport::smtp::client::{Tls, TlsParameters};
+use lettre::{Address, AsyncSmtpTransport, AsyncTransport, Message, Tokio1Executor};
+
+use crate::error::EgressError;
+use crate::policy::Policy;
+use crate::resolve::Resolver;
+use crate::target::{Scheme, Target};
+
+/// TLS starts with the connection (RFC 8314).
+const TLS_PORTS: [u16; 2] = [465, 2465];
+const STARTTLS_PORTS: [u16; 4] = [25, 587, 2525, 2587];
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(8);
+const TIMEOUT: Duration = Duration::from_secs(25);
+
+/// A plain-text email and the server that takes it.
+pub struct Mail<'a> {
+    /// A name or an IP address, without brackets.
+    pub host: &'a str,
+    pub port: u16,
+    /// User and password.
+    pub login: Option<(&'a str, &'a str)>,
+    pub from: &'a str,
+    pub to: &'a str,
+    /// The first part of the `Message-ID`. Receivers can drop a repeat by it.
+    pub id: &'a str,
+    pub subject: &'a str,
+    pub text: &'a str,
+}
+
+impl fmt::Debug for Mail<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Mail").field("host", &self.host).finish_non_exhaustive()
+    }
+}
+
+impl Mail<'_> {
+    #[must_use]
+    pub fn is_address(text: &str) -> bool {
+        text.parse::<Address>().is_ok()
+    }
+
+    fn message(&self) -> Option<Message> {
+        let from: Address = self.from.parse().ok()?;
+        Message::builder()
+            .message_id(Some(format!("<{}@{}>", self.id, from.domain())))
+            .from(Mailbox::new(Some("Sendoff".to_owned()), from))
+            .to(Mailbox::new(None, self.to.parse().ok()?))
+            .subject(self.subject)
+            .header(ContentType::TEXT_PLAIN)
+            .body(self.text.to_owned())
+            .ok()
+    }
+
+    /// The server's addresses, if all of them are allowed.
+    async fn addresses(&self, policy: &Policy, resolver: &dyn Resolver) -> Result<Vec<IpAddr>, EgressError> {
+        let target = Target { scheme: Scheme::Https, host: self.host.to_owned(), port: self.port };
+        let is_mail_port = TLS_PORTS.contains(&self.port) || STARTTLS_PORTS.contains(&self.port);
+        let addresses = match self.host.parse::<IpAddr>() {
+            Ok(address) => vec![address],
+            Err(_) => {
+                policy.admit_unresolved(Scheme::Https, 443).map_err(|refusal| target.refused(refusal))?;
+                resolver.lookup(self.host).await.unwrap_or_default()
+            }
+        };
+        for address in &addresses {
+            policy.admit_mail(*address, self.port, is_mail_port).map_err(|refusal| target.refused(refusal))?;
+        }
+        Ok(addresses)
+    }
+
+    async fn deliver(&self, policy: &Policy, resolver: &dyn Resolver) -> Result<u16, EgressError> {
+        let host = || self.host.to_owned();
+        let message = self.message().ok_or(EgressError::BadRequest { reason: "an email address is not valid" })?;
+        let mut failure = EgressError::Dns { host: host() };
+        for address in self.addresses(policy, resolver).await? {
+            let parameters = TlsParameters::new(host());
+            let parameters =
+                parameters.map_err(|error| EgressError::Tls { host: host(), detail: error.to_string() })?;
+            let tls = if TLS_PORTS.contains(&self.port) {
+                Tls::Wrapper(parameters)
+            } else if policy.excepts(address, self.port) {
+                Tls::Opportunistic(parameters)
+            } else {
+                Tls::Required(parameters)
+            };
+            // by address, so that the name isn't resolved again after the check
+            let mut builder = AsyncSmtpTransport::<Tokio1Executor>::builder_dangerous(address.to_string())
+                .port(self.port)
+                .tls(tls)
+                .timeout(Some(CONNECT_TIMEOUT));
+            if let Some((user, password)) = self.login {
+                builder = builder.credentials(Credentials::new(user.to_owned(), password.to_owned()));
+            }
+            let transport = builder.build::<Tokio1Executor>();
+            let Err(error) = transport.send(message.clone()).await else { return Ok(250) };
+            if let Some(status) = error.status() {
+                return Ok(u16::from(status));
+            }
+            failure = EgressError::Io { host: host(), sent: true, detail: error.to_string() };
+        }
+        Err(failure)
+    }
+
+    pub(crate) async fn send(&self, policy: &Policy, resolver: &dyn Resolver) -> Result<u16, EgressError> {
+        let sent = tokio::time::timeout(TIMEOUT, self.deliver(policy, resolver)).await;
+        sent.map_err(|_| EgressError::Timeout { host: self.host.to_owned(), sent: true })?
+    }
+}
