@@ -41,6 +41,18 @@ fn a_pasted_code_moves_the_workspace_to_the_machine() {
     go(&window, "Settings > Team");
     window.see(&machine.address);
     window.shot("machine-organisation");
+    window.find("//button[@id='machine-backups']").click();
+    window.see("The machine isn’t backed up.");
+    window.find("//button[@id='machine-backup-set-up']").click();
+    let drive = tempfile::tempdir().unwrap();
+    window.find("//input[@id='backup-folder']").write(drive.path().to_str().unwrap());
+    window.find("//*[@id='machine-key-saved']").click();
+    window.shot("machine-backup-key");
+    window.find("//button[@id='machine-backup-start']").click();
+    window.see("Sendoff tests a restore once a week.");
+    window.shot("machine-backup-status");
+    assert_eq!(machine.call("get_backup_status", &json!({}))["plan"]["location"]["folder"], json!(drive.path()));
+    window.press(&[key::ESCAPE]);
     window.find("//button[@id='invite']").click();
     window.find("//input[@id='invite-email']").write("ben@example.org");
     window.press(&[key::ENTER]);
