@@ -94,10 +94,11 @@ pub async fn telegram(egress: &Egress, api: &str, token: &str, chat: &str, messa
 pub async fn webhook(egress: &Egress, url: &str, message: &Message) -> Result<(), Failure> {
     let Message { id, kind, title, body } = message;
     let text = format!("{title}\n{body}");
-    // Slack shows `text`, and Discord `content`
+    // Slack shows `text`, in which `<!channel>` would notify everyone, and Discord shows `content`
+    let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     let body = json!({
         "id": id, "kind": kind, "title": title, "message": body,
-        "text": text, "content": text, "allowed_mentions": { "parse": [] },
+        "text": escaped, "content": text, "allowed_mentions": { "parse": [] },
     });
     let request = Request::post(url).header("idempotency-key", id).header("x-sendoff-automation", "1").json(&body);
     outcome(&send(egress, request).await?.0, true, None)

@@ -122,8 +122,13 @@ fn kind_of(job: &Job, is_manual: bool, stands_in: bool, now: Timestamp) -> Optio
 }
 
 /// The problems that this computer reports. Those of deliveries are left out once they were `sent`.
+/// `with_ended` also reads the deliveries that have stopped, which may be many and never change by time alone.
 #[boxed::boxed]
-pub(super) async fn alarms(engine: &Engine, sent: &BTreeMap<String, Timestamp>) -> Result<Vec<Alarm>, ApiError> {
+pub(super) async fn alarms(
+    engine: &Engine,
+    sent: &BTreeMap<String, Timestamp>,
+    with_ended: bool,
+) -> Result<Vec<Alarm>, ApiError> {
     if machine::is_managed(engine).await? {
         return Ok(Vec::new());
     }
@@ -144,8 +149,10 @@ pub(super) async fn alarms(engine: &Engine, sent: &BTreeMap<String, Timestamp>) 
         found.push(Alarm { kind, key, summary: summary(engine, account, at), details: account.full_handle() });
     }
     let mut jobs = engine.store.jobs_to_look_at(None, now, OPEN_JOBS_MAX).await.map_err(|error| storage(&error))?;
-    for state in [JobState::Refused, JobState::Missed, JobState::Unsure, JobState::Handed] {
-        jobs.extend(engine.store.jobs_in_state(state).await.map_err(|error| storage(&error))?);
+    if with_ended {
+        for state in [JobState::Refused, JobState::Missed, JobState::Unsure, JobState::Handed] {
+            jobs.extend(engine.store.jobs_in_state(state).await.map_err(|error| storage(&error))?);
+        }
     }
     // a delivery may change its state between the queries
     let mut jobs: Vec<Job> = BTreeMap::from_iter(jobs.into_iter().map(|job| (job.id, job))).into_values().collect();
@@ -156,13 +163,14 @@ pub(super) async fn alarms(engine: &Engine, sent: &BTreeMap<String, Timestamp>) 
         let key = |kind: Kind| format!("{}/{}/{since}", kind.name(), job.id);
         let new_kind =
             |is_manual| kind_of(&job, is_manual, stands_in, now).filter(|kind| !sent.contains_key(&key(*kind)));
-        if plus(since, RECENT_S) < now || new_kind(account.is_by_hand()).is_none() {
+        let may_be_ours = covers(account.id) || account.is_by_hand();
+        if !may_be_ours || plus(since, RECENT_S) < now || new_kind(account.is_by_hand()).is_none() {
             continue;
         }
         let post = engine.store.record(Key::Post(job.post)).await.map_err(|error| storage(&error))?;
         let Some(Record::Post(post)) = post else { continue };
         let scheduled_it = post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person);
-        let is_ours = covers(account.id) || (account.is_by_hand() && (stands_in || scheduled_it));
+        let is_ours = covers(account.id) || stands_in || scheduled_it;
         // nobody is asked to post what isn't approved
         let is_manual = account.is_by_hand() && !account.removed && post.is_signed() && !post.status.is_in_review();
         let Some(kind) = new_kind(is_manual).filter(|_| is_ours) else { continue };

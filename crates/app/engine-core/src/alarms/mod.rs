@@ -35,7 +35,10 @@ pub(crate) struct Config {
 impl Config {
     pub(crate) async fn read(engine: &Engine) -> Result<Self, ApiError> {
         let stored = keys::open(engine, NAME).await?.and_then(|keys| keys.client_secret);
-        Ok(stored.and_then(|json| serde_json::from_str(json.expose_secret()).ok()).unwrap_or_default())
+        let Some(json) = stored else { return Ok(Self::default()) };
+        // the parser's own message may quote a secret
+        serde_json::from_str(json.expose_secret())
+            .map_err(|_| ApiError::new(Code::NewerSchema, "These alarm settings need a newer version of Sendoff."))
     }
 
     fn channel(&self) -> Option<&AlarmChannel> {

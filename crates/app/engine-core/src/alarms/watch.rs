@@ -71,6 +71,8 @@ struct Watch {
     retry_at: Duration,
     retry_after: Duration,
     next_minute: Duration,
+    /// During an outage, each kind sends one message a minute.
+    quiet_until: BTreeMap<Kind, Duration>,
     backup: Option<Alarm>,
     backup_late_minutes: u32,
 }
@@ -78,9 +80,10 @@ struct Watch {
 /// Runs until it is aborted.
 #[boxed::boxed]
 pub async fn run(host: Host, get_backup: GetBackup) {
-    let mut watch = Watch::default();
+    let (mut watch, mut events) = (Watch::default(), host.events());
     loop {
-        if let Err(error) = watch.check(&host, get_backup).await {
+        let has_changed = !std::mem::replace(&mut events, host.events()).is_empty();
+        if let Err(error) = watch.check(&host, get_backup, has_changed).await {
             tracing::warn!(error.code = ?error.code, "alarms could not be checked");
         }
         host.teams().own().ports.clock.sleep(TICK).await;
@@ -88,7 +91,7 @@ pub async fn run(host: Host, get_backup: GetBackup) {
 }
 
 impl Watch {
-    async fn check(&mut self, host: &Host, get_backup: GetBackup) -> Result<(), ApiError> {
+    async fn check(&mut self, host: &Host, get_backup: GetBackup, has_changed: bool) -> Result<(), ApiError> {
         let own = host.teams().own();
         if own.vault.require_open().is_err() {
             return Ok(());
@@ -113,10 +116,16 @@ impl Watch {
         if is_new_minute {
             self.next_minute = uptime + MINUTE;
             let call = Call { engine: Arc::clone(own), ..host.open_call(0) };
-            self.check_backup(own, get_backup(&call).await?);
+            match get_backup(&call).await {
+                Ok(backup) => self.check_backup(own, backup),
+                Err(error) => tracing::warn!(error.code = ?error.code, "the backup's status could not be read"),
+            }
         }
         if let Some(to) = config.channel().filter(|_| self.retry_at <= uptime) {
-            self.send_new(host, to, config.has_details()).await?;
+            let with_ended = has_changed || is_new_minute || self.status.alarm_problem.is_some();
+            if let Err(error) = self.send_new(host, to, config.has_details(), with_ended).await {
+                self.status.alarm_problem.get_or_insert(error.message);
+            }
         }
         if let Some(url) = config.heartbeat_url().filter(|_| is_new_minute) {
             let sent = if self.may_beat(host).await? { channel::heartbeat(own, url).await } else { Ok(()) };
@@ -143,12 +152,18 @@ impl Watch {
         }
     }
 
-    async fn send_new(&mut self, host: &Host, to: &AlarmChannel, with_details: bool) -> Result<(), ApiError> {
+    async fn send_new(
+        &mut self,
+        host: &Host,
+        to: &AlarmChannel,
+        with_details: bool,
+        with_ended: bool,
+    ) -> Result<(), ApiError> {
         let own = host.teams().own();
         let (mut found, mut read) = (Vec::from_iter(self.backup.clone()), Ok(()));
         for engine in [vec![Arc::clone(own)], host.teams().engines()].concat() {
             // one damaged workspace must not silence the others
-            match find::alarms(&engine, &self.status.sent).await {
+            match find::alarms(&engine, &self.status.sent, with_ended).await {
                 Ok(alarms) => found.extend(alarms),
                 Err(error) => read = Err(error),
             }
@@ -161,6 +176,8 @@ impl Watch {
             new.entry(alarm.kind).or_default().push(alarm.clone());
         }
         self.status.alarm_problem = None;
+        let uptime = own.ports.clock.uptime();
+        new.retain(|kind, _| self.quiet_until.get(kind).is_none_or(|until| *until <= uptime));
         for (kind, alarms) in new {
             let message = find::message(kind, &alarms, with_details, own.texts().alarms);
             if let Err(error) = channel::send(own, to, &message).await {
@@ -170,6 +187,7 @@ impl Watch {
                 self.status.alarm_problem = Some(error.message);
                 break;
             }
+            self.quiet_until.insert(kind, uptime + MINUTE);
             self.status.sent.extend(alarms.into_iter().map(|alarm| (alarm.key, now)));
             (self.status.last_sent_at, self.retry_after) = (Some(now), Duration::ZERO);
             self.save(own).await?;

@@ -28,7 +28,7 @@ use crate::network::bucket;
 const SETTING: &str = "machine_settings";
 const TREND_DAYS: &str = "trend_retention_days";
 const TICK: Duration = Duration::from_secs(5);
-const RETRY: Duration = Duration::from_secs(5 * 60);
+const RETRY: Duration = Duration::from_secs(60);
 
 type Fields = Map<String, Value>;
 
@@ -262,7 +262,7 @@ pub(crate) async fn share(there: &Engine) -> Result<(), ApiError> {
 /// Returns whether it succeeded. [`keep_sharing`] tries again otherwise.
 pub(crate) async fn share_quietly(there: &Engine) -> bool {
     let Err(error) = share_changes(there).await else { return true };
-    tracing::warn!(error.code = ?error.code, "the machine gets the changed settings later");
+    tracing::info!(error.code = ?error.code, "the machine gets the changed settings later");
     false
 }
 
