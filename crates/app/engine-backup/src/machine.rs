@@ -46,7 +46,12 @@ fn walk(name: String, path: PathBuf) -> io::Result<Vec<(String, PathBuf)>> {
         return Ok(vec![(name, path)]);
     }
     let mut files = Vec::new();
-    for entry in fs::read_dir(path)? {
+    let entries = match fs::read_dir(path) {
+        // the server has just deleted it
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(files),
+        entries => entries?,
+    };
+    for entry in entries {
         let entry = entry?;
         files.extend(walk(format!("{name}/{}", entry.file_name().display()), entry.path())?);
     }

@@ -9,8 +9,8 @@ use contract::Command as _;
 use contract::backup::{GetBackupStatus, SetUpBackups, TurnOffBackups};
 use contract::vault::{ConfirmRecoveryKey, RenewRecoveryKey};
 use domain::team::Role;
-use serde::Deserialize;
 use serde_json::{Value, json};
+use wire::machine::PublisherCall;
 
 use super::command::ADDRESS_FILE;
 use super::publisher::{PROFILE, Publisher};
@@ -76,19 +76,12 @@ pub(super) async fn restore(config: &Config, request: Value) -> anyhow::Result<(
     Ok(())
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Asked {
-    command: String,
-    request: Value,
-}
-
 /// Runs one of the publisher's backup commands.
 #[utoipa::path(post, path = "/v1/machine/backup", tag = "machine", request_body = Object, responses((status = 200, body = Object)))]
 pub(super) async fn manage(
     State(app): State<App>,
     signed: Signed,
-    Json(asked): Json<Asked>,
+    Json(asked): Json<PublisherCall>,
 ) -> Result<axum::Json<Value>, Error> {
     let machine = Machine::of(&app)?;
     let first = pairing::owner(&mut app.database.read().await?, machine).await?;

@@ -93,7 +93,7 @@ impl Publisher {
 
 /// Runs the publisher from the first pairing until `stop` is ready, and restarts it when it fails.
 pub(super) async fn supervise(app: &App, machine: &Machine, mut stop: BoxFuture<'static, ()>) {
-    loop {
+    while !super::is_retired(app) {
         let mut child = None;
         let run = async { watch(app, machine, child.insert(start(app, machine).await?)).await };
         let failure = tokio::select! {
@@ -105,11 +105,16 @@ pub(super) async fn supervise(app: &App, machine: &Machine, mut stop: BoxFuture<
             let _ = timeout(PATIENCE, child.wait()).await;
         }
         let Some(failure) = failure else { return };
+        if super::is_retired(app) {
+            break;
+        }
         eprintln!("The publisher restarts in {} seconds: {failure:#}", RESTART_AFTER.as_secs());
         if timeout(RESTART_AFTER, &mut stop).await.is_ok() {
             return;
         }
     }
+    // the server stays, so that members can still read the workspace
+    stop.await;
 }
 
 /// Repeats the whole setup at every start, which also repairs a lost session or profile.
@@ -154,7 +159,6 @@ async fn readiness(app: &App, machine: &Machine) -> anyhow::Result<String> {
             "it was restored from a backup of {at:.0}. Once the old machine is off for good, run: sendoff-server machine call confirm_restore"
         );
     }
-    ensure!(!super::is_retired(app), "its workspace was taken back.");
     let publishers = app.ledger.organisation(machine.fingerprint.organisation()).await?.publishers;
     let own = publishers.into_iter().filter(|one| one.person == machine.fingerprint.publisher());
     let assigned: Vec<Value> = own.flat_map(|one| one.accounts).map(|id| json!(id)).collect();
@@ -183,6 +187,7 @@ async fn watch(app: &App, machine: &Machine, child: &mut Child) -> anyhow::Resul
         // restart it compares the clock with the networks' instead.
         let expected = wall.saturating_add(i64::try_from(steady.elapsed().as_millis())?);
         ensure!(app.clock.millis().abs_diff(expected) < CLOCK_JUMP_MS, "the clock was set");
+        ensure!(!super::is_retired(app), "its workspace was taken back");
         let Ok(line) = line else { continue };
         let event: Value = serde_json::from_str(&line?.context("it exited")?).unwrap_or_default();
         let text = match event.get("event").and_then(Value::as_str) {

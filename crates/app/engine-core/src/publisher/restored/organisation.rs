@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use contract::ApiError;
 use contract::backup::RestoreFinding;
@@ -28,6 +29,8 @@ const GAP: &str = "restore_gap";
 const STAMP_EVERY_S: i64 = 60 * 60;
 /// After a restore, rules get this long to catch up on what they may have handled before.
 const CATCH_UP_S: i64 = 15 * 60;
+/// How long the networks get to list their posts after an ordinary start.
+const LOOK_MAX: Duration = Duration::from_secs(60);
 
 /// Ties the database to a file beside it. A copy of that file has another change time, which no copying program can set.
 #[derive(Serialize, Deserialize)]
@@ -140,8 +143,19 @@ async fn after_start(engine: &Engine) -> Result<(), ApiError> {
     due.retain(|job| !job.begun() && job.remote_copy.is_none());
     let Some(from) = due.iter().map(|job| job.due_at).min() else { return Ok(()) };
     engine.vault.require_open().map_err(vault)?;
-    let accounts: BTreeSet<AccountId> = due.iter().map(|job| job.account).collect();
-    for verdict in Box::pin(review::all(engine, from, Some(&accounts))).await? {
+    let mut accounts = BTreeSet::new();
+    for (id, account) in engine.accounts().await? {
+        // outside the time limit, because a login that is being renewed must not be dropped
+        if account.can_publish() && due.iter().any(|job| job.account == id) && engine.credential(&account).await.is_ok()
+        {
+            accounts.insert(id);
+        }
+    }
+    let verdicts = tokio::select! {
+        verdicts = Box::pin(review::all(engine, from, Some(&accounts))) => verdicts?,
+        () = engine.ports.clock.sleep(LOOK_MAX) => Vec::new(),
+    };
+    for verdict in verdicts {
         let job = JobId::of(verdict.delivery.post, verdict.delivery.account);
         if let Some(step) = verdict.step.filter(|_| due.iter().any(|due| due.id == job)) {
             record(engine, job, step).await?;
