@@ -19,7 +19,6 @@ pub use self::setup::field;
 use crate::backend::{call, use_query};
 use crate::components::{Bar, Button, Empty, Icon, Notice, Section, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
-use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
 
 /// A little above the engine's limit, which gives the message.
