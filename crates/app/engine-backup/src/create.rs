@@ -55,8 +55,11 @@ impl Backup<'_> {
         for team in host.teams().teams().await? {
             // an organisation whose database doesn't open may have work that its server lacks
             let folder = format!("teams/{}", team.organisation);
-            if !snapshot.databases.contains_key(&folder)
-                && let Some(chunks) = previous.databases.get(&folder)
+            if snapshot.databases.contains_key(&folder) {
+                continue;
+            }
+            tracing::warn!(organisation = %team.organisation, "an organisation is not open, so its backup is not updated");
+            if let Some(chunks) = previous.databases.get(&folder)
                 && if_intact(self.keep_database(chunks).await)?.is_some()
             {
                 wanted.extend(previous.files.keys().filter(|path| path.starts_with(&folder)).cloned());

@@ -30,8 +30,8 @@ pub(super) struct LocalFile {
     pub stamp: Option<(u64, Option<Timestamp>)>,
     /// Its name in the library.
     pub name: Option<String>,
-    /// The library or a post shows it, and no team server has it.
-    pub is_needed: bool,
+    /// The library or a post shows it.
+    pub is_used: bool,
     /// It is an image's preview, which can be made again.
     pub preview_of: Option<MediaId>,
 }
@@ -63,12 +63,11 @@ pub(super) async fn recorded(store: &Store, folder: &str) -> Result<Inventory, A
     let mut files = Inventory::new();
     for media in store.all_media().await.map_err(|error| storage(&error))? {
         let path = |size| relative(Path::new(""), &images::path(Path::new(folder), media.id, size));
-        let file =
-            |is_needed, preview_of| LocalFile { stamp: None, name: Some(media.name.clone()), is_needed, preview_of };
-        let is_needed = folder.is_empty() && (!media.deleted || uses.contains_key(&media.id));
+        let file = |is_used, preview_of| LocalFile { stamp: None, name: Some(media.name.clone()), is_used, preview_of };
+        let is_used = !media.deleted || uses.contains_key(&media.id);
         let is_image = media.kind.mime().starts_with("image/");
-        files.insert(path(ImageSize::Full), file(is_needed, None));
-        files.insert(path(ImageSize::Preview), file(is_needed && is_image, is_image.then_some(media.id)));
+        files.insert(path(ImageSize::Full), file(is_used, None));
+        files.insert(path(ImageSize::Preview), file(is_used && is_image, is_image.then_some(media.id)));
     }
     Ok(files)
 }
@@ -182,6 +181,9 @@ pub(super) async fn check(
 
 /// The faulty files that the user should hear of. The others may never have been on this computer.
 pub(super) fn to_report(faulty: &Inventory, latest: &Snapshot) -> BTreeSet<String> {
-    let reported = faulty.iter().filter(|(path, file)| file.is_needed || latest.files.contains_key(*path));
+    // an organisation's file may be absent because it hasn't been downloaded yet
+    let is_expected =
+        |path: &str, file: &LocalFile| file.is_used && (file.stamp.is_some() || !path.starts_with("teams/"));
+    let reported = faulty.iter().filter(|(path, file)| is_expected(path, file) || latest.files.contains_key(*path));
     reported.map(|(path, _)| path.clone()).collect()
 }

@@ -24,6 +24,7 @@ impl Stored {
     }
 }
 
+/// Covers the fields that this version knows, so a new field needs a new `version`.
 fn checksum(file: &File) -> String {
     encryption::hex(&Sha256::digest(serde_json::to_vec(file).unwrap_or_default()))
 }
