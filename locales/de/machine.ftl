@@ -49,4 +49,5 @@ taken-back-hint = Falls Sendoff den Rechner nicht anhalten konnte, muss er ausge
 files-missing = Einige Dateien sind nie auf diesem Computer angekommen. Fügen Sie sie erneut hinzu.
 problem-cannot-take-back = Nur Inhaber können den Arbeitsbereich eines Rechners zurückholen. Öffnen Sie ihn zuerst. Ein laufender Umzug muss beendet oder abgebrochen sein.
 problem-not-stopped = Der Rechner ließ sich nicht anhalten: Er antwortet nicht oder braucht ein Update. Versuchen Sie es erneut oder fahren Sie ohne ihn fort.
+problem-rejected-changes = Der Rechner hat einige Ihrer Änderungen abgelehnt. Behalten oder verwerfen Sie sie zuerst.
 problem-same-account = Eines dieser Konten gibt es auch in Ihrem persönlichen Arbeitsbereich. Entfernen Sie es zuerst dort.

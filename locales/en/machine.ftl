@@ -51,4 +51,5 @@ taken-back-hint = If Sendoff couldn’t stop the machine, it must stay off until
 files-missing = Some files had never reached this computer. Add them again.
 problem-cannot-take-back = Only an owner can take a machine’s workspace back. Open it first, and finish or cancel any move.
 problem-not-stopped = The machine couldn’t be stopped: it doesn’t answer, or it needs an update. Try again, or go on without it.
+problem-rejected-changes = The machine rejected some of your changes. Keep or discard them first.
 problem-same-account = Your personal workspace has one of these accounts too. Remove it there first.

@@ -49,4 +49,5 @@ taken-back-hint = Si Sendoff no pudo detener la máquina, debe seguir apagada ha
 files-missing = Algunos archivos nunca llegaron a este dispositivo. Vuelve a añadirlos.
 problem-cannot-take-back = Solo un propietario puede recuperar el espacio de una máquina. Ábrelo primero y termina o cancela cualquier traslado.
 problem-not-stopped = No se pudo detener la máquina: no responde o necesita una actualización. Vuelve a intentarlo o continúa sin ella.
+problem-rejected-changes = La máquina rechazó algunos de tus cambios. Consérvalos o descártalos primero.
 problem-same-account = Tu espacio personal también tiene una de estas cuentas. Quítala de allí primero.

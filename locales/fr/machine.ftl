@@ -49,4 +49,5 @@ taken-back-hint = Si Sendoff n’a pas pu arrêter la machine, elle doit rester 
 files-missing = Certains fichiers ne sont jamais arrivés sur cet ordinateur. Ajoutez-les de nouveau.
 problem-cannot-take-back = Seul un propriétaire peut récupérer l’espace d’une machine. Ouvrez-le d’abord, et terminez ou annulez tout transfert.
 problem-not-stopped = Impossible d’arrêter la machine. Elle ne répond pas ou doit être mise à jour. Réessayez ou continuez sans elle.
+problem-rejected-changes = La machine a refusé certaines de vos modifications. Gardez-les ou abandonnez-les d’abord.
 problem-same-account = L’un de ces comptes est aussi dans votre espace personnel. Retirez-le d’abord de cet espace.

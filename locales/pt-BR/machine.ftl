@@ -49,4 +49,5 @@ taken-back-hint = Se o Sendoff não conseguiu parar a máquina, ela deve ficar d
 files-missing = Alguns arquivos nunca chegaram a este computador. Adicione-os de novo.
 problem-cannot-take-back = Só um proprietário pode trazer de volta o espaço de uma máquina. Abra-o primeiro e conclua ou cancele qualquer migração.
 problem-not-stopped = Não foi possível parar a máquina: ela não responde ou precisa de atualização. Tente de novo ou continue sem ela.
+problem-rejected-changes = A máquina rejeitou algumas das suas alterações. Mantenha-as ou descarte-as primeiro.
 problem-same-account = Seu espaço pessoal também tem uma dessas contas. Remova-a de lá primeiro.

@@ -115,6 +115,8 @@ fn a_running_machine_stops_for_everyone_and_the_workspace_can_move_again() {
     let interrupted = Process::start(command);
     until("it has copied the records", LONG, || interrupted.said().contains("stopped at").then_some(()));
     drop(interrupted);
+    assert_eq!(ask(&ada, "get_teams", json!({}))["open"], Value::Null);
+    ask(&ada, "open_team", json!({ "organisation": organisation }));
     let back = ask(&ada, "take_back_workspace", json!({}));
     assert_eq!(back, json!({ "machine_stopped": true, "reconnect": [], "missing_files": [] }));
     ada::write(&ben, &ada::content(&["Too late"]), &[]);

@@ -7,7 +7,7 @@ use crate::engine::Engine;
 use crate::errors::storage;
 
 /// The setting with the fingerprint of the last update.
-const UPDATED: &str = "owners_updated";
+pub(crate) const UPDATED: &str = "owners_updated";
 
 impl Engine {
     /// Does nothing unless an account's personas have changed. After a failure, the next start tries again.

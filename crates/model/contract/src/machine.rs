@@ -130,6 +130,8 @@ pub enum MachineProblem {
     NotStopped,
     #[error("Your personal workspace has one of these accounts too. Remove it there first.")]
     SameAccount,
+    #[error("The machine rejected some of your changes. Keep or discard them first.")]
+    RejectedChanges,
 }
 
 impl From<MachineProblem> for ApiError {
@@ -145,7 +147,8 @@ impl From<MachineProblem> for ApiError {
             | P::CannotMove
             | P::CannotCancel
             | P::CannotTakeBack
-            | P::SameAccount => Code::BadRequest,
+            | P::SameAccount
+            | P::RejectedChanges => Code::BadRequest,
         };
         Self { machine: Some(problem), ..Self::new(code, problem.to_string()) }
     }

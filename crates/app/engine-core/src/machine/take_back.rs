@@ -65,9 +65,11 @@ async fn take_back_workspace(call: &Call, command: TakeBackWorkspace) -> Result<
         Some(machine) => machine,
         None => begin(own, there, command.without_machine).await?,
     };
+    // a change to the copy would be lost from here on
+    host.teams().show(None).await?;
     fail_point!("take-back-copied");
     let missing_files = missing_files(there).await?.into_iter().map(|media| media.name).collect();
-    finish(host, there).await?;
+    finish(host, there).await.inspect_err(|_| own.announce(&Tag::ALL, Origin::Shell))?;
     if machine.is_retired {
         forget(host, &machine).await?;
     }
@@ -84,6 +86,10 @@ async fn check(own: &Engine, there: &Engine) -> Result<(), ApiError> {
     let is_moving = Move::read(own).await?.is_some_and(|state| !state.has_reached(organisation));
     if !is_owner || is_moving || !there.has_everything().await {
         return Err(MachineProblem::CannotTakeBack.into());
+    }
+    // they hold the only copy of their text
+    if !there.store.attention().await.map_err(|error| storage(&error))?.is_empty() {
+        return Err(MachineProblem::RejectedChanges.into());
     }
     let (ours, theirs) = (own.accounts().await?, there.accounts().await?);
     let is_there = |one: &Account| {
@@ -104,7 +110,9 @@ async fn retire(link: &Link) -> Result<(), ApiError> {
 
 async fn missing_files(there: &Engine) -> Result<Vec<domain::media::Media>, ApiError> {
     let mut files = there.store.all_media().await.map_err(|error| storage(&error))?;
-    files.retain(|media| !media.deleted && !images::path(&there.folder, media.id, ImageSize::Full).exists());
+    let used = there.store.media_uses().await.map_err(|error| storage(&error))?;
+    files.retain(|media| !media.deleted || used.contains_key(&media.id));
+    files.retain(|media| !images::path(&there.folder, media.id, ImageSize::Full).exists());
     Ok(files)
 }
 
@@ -116,9 +124,9 @@ async fn begin(own: &Engine, there: &Engine, without_machine: bool) -> Result<Le
         Err(error) if !without_machine => Err(ApiError { detail: error.detail, ..MachineProblem::NotStopped.into() }),
         result => Ok(result.is_ok()),
     };
-    let is_reachable = super::sync(there).await.is_ok();
+    let synced = super::sync(there).await;
     check(own, there).await?;
-    if is_reachable {
+    if succeeded(synced)? {
         for media in missing_files(there).await? {
             succeeded(teams::fetch(there, team, &media).await)?;
         }
@@ -194,6 +202,10 @@ async fn finish(host: &Host, there: &Engine) -> Result<(), ApiError> {
     Box::pin(crate::plugins::move_into(there, own)).await?;
     let copy = there.store.backup(own.now()).await.map_err(|error| errors::open(&error))?;
     own.store.copy_history(&copy).await.map_err(|error| storage(&error))?;
+    let kept = own.folder.join(store::DatabaseFiles::BEFORE_MOVE);
+    tokio::fs::rename(copy, kept).await.map_err(|error| errors::storage_io(&error))?;
+    own.store.delete_setting(crate::owners::UPDATED).await.map_err(|error| storage(&error))?;
+    own.update_owners().await;
     host.teams().drop_team(there.require_team()?.organisation).await?;
     own.announce(&Tag::ALL, Origin::Shell);
     Ok(())

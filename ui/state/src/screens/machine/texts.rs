@@ -19,6 +19,7 @@ impl MachineTexts {
             MachineProblem::CannotTakeBack => self.problem_cannot_take_back(),
             MachineProblem::NotStopped => self.problem_not_stopped(),
             MachineProblem::SameAccount => self.problem_same_account(),
+            MachineProblem::RejectedChanges => self.problem_rejected_changes(),
         }
     }
 }
