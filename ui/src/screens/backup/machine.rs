@@ -35,6 +35,7 @@ fn MachineBackupsDialog(props: &DialogProps) -> Html {
         (texts.machine_backup, texts.backup, use_query(GetMachineBackup {}), use_action());
     let (location, key, saved) =
         (use_state_eq(Location::default), use_state_eq(|| None::<String>), use_state_eq(|| false));
+    let sticky = key.is_some();
     let is_on = status.data.as_ref().is_some_and(|status| status.plan.is_some());
     let (body, footer) = if let Some(secret) = (*key).clone() {
         let save = {
@@ -103,7 +104,7 @@ fn MachineBackupsDialog(props: &DialogProps) -> Html {
         )
     };
     html! {
-        <Dialog open=true wide=true title={t.title()} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true wide=true {sticky} title={t.title()} onclose={props.onclose.clone()} {footer}>
             { body }
             { error_notice(&action, texts) }
         </Dialog>
