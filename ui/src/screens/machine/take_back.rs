@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::backend::use_action;
 use crate::components::{Confirm, Notice, NoticeTone, Switch};
 use crate::frame::context::use_frame;
-use crate::frame::team::{NotOpened, enter};
+use crate::frame::team::{NotOpened, enter, leaves};
 use crate::route::{Route, use_go};
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +28,8 @@ pub fn TakeBackDialog(props: &Props) -> Html {
         Callback::from(move |()| {
             let (error, is_gone, onclose, toaster, go) = shared.clone();
             action.spawn(async move {
-                match enter(TakeBackWorkspace { without_machine }, &toaster).await {
+                leaves(true);
+                match enter(TakeBackWorkspace { without_machine }, &toaster).await.inspect_err(|_| leaves(false)) {
                     Ok(done) => {
                         onclose.emit(());
                         go.emit(Route::Today);
