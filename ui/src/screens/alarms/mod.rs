@@ -33,7 +33,7 @@ fn error_notice(action: &Action, texts: &Texts) -> Html {
 pub fn AlarmSettings() -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, vault) = (texts.alarms, use_program().vault);
-    let is_open = vault == VaultState::Open;
+    let is_open = matches!(vault, VaultState::Open | VaultState::Unconfirmed);
     let here = use_query_if(is_open.then_some(GetAlarms { on_machine: false })).data;
     let asks_machine = here.as_ref().is_some_and(|here| here.has_machine && !here.unsent);
     let machine = use_query_if(asks_machine.then_some(GetAlarms { on_machine: true }));
@@ -89,7 +89,7 @@ pub fn AlarmSettings() -> Html {
     html! {
         <>
             <div class="setting across">
-                <div class="grow"><p>{ channel }</p><p class="hint">{ t.intro() }</p></div>
+                <div class="grow"><span class="label">{ channel }</span><p class="hint">{ t.intro() }</p></div>
                 if is_on { <Button id="alarms-off" look={Look::Quiet} onclick={turn_off}>{ t.turn_off() }</Button> }
                 <Button id="alarms-set-up" onclick={open(Form::Ntfy)}>{ if is_on { t.change() } else { t.set_up() } }</Button>
             </div>
@@ -97,7 +97,7 @@ pub fn AlarmSettings() -> Html {
                 <div class="setting"><Switch id="alarms-details" label={t.details()} hint={t.details_hint()} on={alarms.details} onchange={on_details} /></div>
             }
             <div class="setting across">
-                <div class="grow"><p>{ heartbeat }</p><p class="hint">{ t.heartbeat_hint() }</p></div>
+                <div class="grow"><span class="label">{ heartbeat }</span><p class="hint">{ t.heartbeat_hint() }</p></div>
                 <Button id="alarms-heartbeat" onclick={if has_heartbeat { no_heartbeat } else { open(Form::Heartbeat) }}>
                     { if has_heartbeat { t.remove_heartbeat() } else { t.add_heartbeat() } }
                 </Button>

@@ -159,7 +159,7 @@ pub(super) async fn alarms(
     jobs.sort_by_key(|job| job.due_at);
     for job in jobs {
         let Some(account) = accounts.get(&job.account) else { continue };
-        let since = job.released_at.unwrap_or(job.due_at).max(job.due_at);
+        let since = job.counts_from();
         let key = |kind: Kind| format!("{}/{}/{since}", kind.name(), job.id);
         let new_kind =
             |is_manual| kind_of(&job, is_manual, stands_in, now).filter(|kind| !sent.contains_key(&key(*kind)));
