@@ -34,7 +34,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
     let show_key = new_key.setter().to_callback();
     if let Some(secret) = (*new_key).clone() {
         return html! {
-            <Dialog open=true wide=true title={t.title()} onclose={props.onclose.clone()}>
+            <Dialog open=true wide=true sticky=true title={t.title()} onclose={props.onclose.clone()}>
                 <ShowKey {secret} ondone={show_key.reform(|()| None)} />
             </Dialog>
         };
