@@ -34,7 +34,7 @@ fn ada_backs_up_and_restores_on_a_new_computer() {
     old.see("Without it, you can’t restore");
     old.shot("backup-key-first");
     old.button("Show a new key").click();
-    let saved = json!({ "key": old.find("//*[@class='recovery-key']").text().replace('\n', " ") });
+    let saved = json!({ "key": old.find("//*[@class='recovery-key']").read().replace('\n', " ") });
     old.shot("backup-key");
     old.button("I’ve saved it").click();
     old.find("//*[@id='backup-folder']").write(folder);
