@@ -80,7 +80,7 @@ impl Saved {
 
 fn photo_path(marked: &Marked) -> String {
     let id = marked.media.as_str().unwrap();
-    format!("media/{}/{id}", &id[..2])
+    format!("media/{}/{id}", id.split_at(2).0)
 }
 
 fn named(path: &str) -> Value {
