@@ -9,7 +9,7 @@ use domain::network::Network;
 use serde_json::{Value, json};
 use testkit::machine::Machine;
 use testkit::platforms::Platform;
-use testkit::{Device, picture, until};
+use testkit::{BlueskyPerson, Device, picture, until};
 
 use crate::ada::{self, ask};
 
@@ -113,9 +113,9 @@ fn a_copied_folder_stops_what_was_due_and_a_lost_login_is_reported() {
     let mut home = Home::new(Network::Telegram);
     home.machine.call("set_publishing", &json!({ "paused": true }));
     home.machine.restart();
-    let [due, later] = ["Rye", "Spelt"].map(|text| ada::write(&home.laptop, &ada::content(&[text]), &[&home.account]));
+    let later = ada::write(&home.laptop, &ada::content(&["Spelt"]), &[&home.account]);
     ada::schedule(&home.laptop, &later, 3_600).unwrap();
-    ada::schedule(&home.laptop, &due, 4).unwrap();
+    let due = home.publish("Rye");
     ask(&home.laptop, "sync_now", json!({}));
     home.machine.kill();
     home.machine.call("set_publishing", &json!({ "paused": false }));
@@ -140,4 +140,36 @@ fn a_copied_folder_stops_what_was_due_and_a_lost_login_is_reported() {
         ask(laptop, "list_accounts", json!({}))[0]["account"]["health"]["state"] == "reconnect_needed"
             && ask(laptop, "list_publishers", json!({})).as_array().unwrap().len() == 1
     });
+}
+
+/// As after a restored disk image, which a machine can't tell from a restart.
+#[test]
+fn after_a_restart_an_overdue_post_that_is_on_the_network_is_not_sent() {
+    if suite::skip_unless_full() {
+        return;
+    }
+    let (pds, mastodon) = crate::servers_or_skip!();
+    let (mut machine, person) = (Machine::start(), BlueskyPerson::new(pds, "ada"));
+    let mut laptop = ada::laptop(Device::new(), &mastodon.url);
+    laptop.always_unlock();
+    let account = ada::connect_bluesky(&laptop, &person);
+    let [hello, rye] = ["Hello", "Rye is back."].map(|text| ada::write(&laptop, &ada::content(&[text]), &[&account]));
+    ask(&laptop, "pair_machine", json!({ "code": machine.first_code() }));
+    ask(&laptop, "move_to_machine", json!({}));
+    ask(&laptop, "publish_now", json!({ "post": hello, "read": 1 }));
+    ask(&laptop, "sync_now", json!({}));
+    machine.line_with("\"published\"");
+    machine.call("set_publishing", &json!({ "paused": true }));
+    machine.restart();
+    ask(&laptop, "publish_now", json!({ "post": rye, "read": 1 }));
+    ask(&laptop, "sync_now", json!({}));
+    machine.kill();
+    machine.call("set_publishing", &json!({ "paused": false }));
+    person.creates("app.bsky.feed.post", json!({ "text": "Rye is back." }));
+    machine.restart();
+    until("it is published", PATIENCE, || {
+        ask(&laptop, "sync_now", json!({}));
+        (ada::jobs(&laptop, &rye)[0]["state"] == "published").then_some(())
+    });
+    assert_eq!(person.posts_with("Rye is back.").len(), 1);
 }
