@@ -1,6 +1,7 @@
 //! What leaves a member's computer with a persona, what stays, and what comes back.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use serde_json::{Value, json};
 use testkit::model::ScriptedModel;
@@ -77,7 +78,11 @@ fn a_persona_leaves_without_a_trace_and_comes_back_with_the_unsent_work() {
     });
     assert!(disk(ben).traces("zenithquestion").iter().any(|trace| trace.contains("backups")));
 
-    proxy.fault(Fault::NeverArrives, u32::MAX, |asked| asked.text.contains("Quinces"));
+    static ONLY_POSTS_FAIL: AtomicBool = AtomicBool::new(false);
+    proxy.fault(Fault::NeverArrives, u32::MAX, |asked| {
+        asked.text.contains("Quinces")
+            && (asked.text.contains("create_post") || !ONLY_POSTS_FAIL.load(Ordering::SeqCst))
+    });
     ben.ask("create_post", json!({ "draft": unsent }));
     ben.ask("add_conversation_note", json!({ "conversation": gym.conversation, "text": "Quinces are in" }));
     ben.ask("save_reply_draft", json!({ "conversation": gym.conversation, "text": "Medlars" }));
@@ -87,6 +92,10 @@ fn a_persona_leaves_without_a_trace_and_comes_back_with_the_unsent_work() {
         json!({ "account": gym.account, "table": table, "zone": "UTC", "accept_suggestions": true }),
     );
     agency.grant(manager, &[cafe]);
+    // the server refuses his note and his figures before his computer knows why
+    ONLY_POSTS_FAIL.store(true, Ordering::SeqCst);
+    inbox::collect(ben);
+    ben.ask("collect_metrics", json!({}));
     proxy.heal();
     until_none(ben, "what is left", |seen| leaks(seen, &gym));
     assert_eq!(std::fs::read_dir(folder.join("avatars")).unwrap().count(), 0);
@@ -247,7 +256,7 @@ fn a_hidden_personas_chain_asks_for_approval_on_a_shared_account() {
         "quorum": { "at_least": 1 }, "only_if": [], "then": [] });
     let chain = json!({ "name": "Gym", "covers": covers, "order": "at_once", "own_work": false, "time_counts": true, "steps": [step] });
     agency.grant(&json!("approver"), &[cafe]);
-    ada.ask("save_chain", json!({ "chain": null, "text": chain }));
+    ada.ask("save_chain", json!({ "chain": null, "read": 0, "text": chain }));
     let post = ada.ask("create_post", json!({ "draft": draft("Shakes", cafe, &[cafe_account]) }))["post"].take();
     ada::schedule(ada, post.as_str().unwrap(), 3_600).unwrap();
     ada.settles();

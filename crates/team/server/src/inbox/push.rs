@@ -56,7 +56,13 @@ pub(crate) async fn push_inbox(
         let body = value.to_string();
         match serde_json::from_str::<Item>(&body) {
             Ok(item) if body.len() <= ITEM_BYTES && is_allowed(&item) => items.push((item, body)),
-            _ => reply.refused += 1,
+            other => {
+                reply.refused += 1;
+                // the computer may not know yet that it lost access, and must keep these as unsent work
+                let hidden = other.ok().filter(|item| !rights.sees(item.account, item.conversation));
+                let account = hidden.map(|item| item.account).filter(|id| !reply.unknown_accounts.contains(id));
+                reply.unknown_accounts.extend(account);
+            }
         }
     }
     if items.is_empty() {
@@ -70,7 +76,7 @@ pub(crate) async fn push_inbox(
         }
     }
     items.retain(|(item, _)| !unknown.contains(&item.account));
-    reply.unknown_accounts = unknown.into_iter().collect();
+    reply.unknown_accounts.extend(unknown);
     store_all(&app, org, &items).await?;
     Ok(axum::Json(reply))
 }

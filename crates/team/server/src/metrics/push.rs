@@ -54,7 +54,10 @@ pub(crate) async fn push_metrics(
     let mut unknown: BTreeSet<AccountId> = items.iter().map(|(item, _)| item.account()).collect();
     let keys: Vec<Key> = unknown.iter().copied().map(Key::Account).collect();
     for record in app.ledger.records(org, &keys).await.map_err(|fault| refused(&fault))? {
-        if let Record::Account(account) = record {
+        // a hidden account stays unknown, so that the computer keeps its items as unsent work
+        if let Record::Account(account) = record
+            && access.sees(account.id, None)
+        {
             unknown.remove(&account.id);
         }
     }
