@@ -21,7 +21,7 @@ const HARMLESS: &[&str] = &[
 ];
 
 /// The board's order is shared, and whoever has the same file may add it for their own persona (ADR 163).
-const ALLOWED_MUTATIONS: &[&str] = &["add_column", "add_media"];
+const ALLOWED_MUTATIONS: &[&str] = &["add_column", "add_media", "import_media"];
 
 impl Sweep<'_> {
     /// What is wrong, unless the laptop or its server refuses the action.
