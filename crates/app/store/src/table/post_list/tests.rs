@@ -82,6 +82,7 @@ async fn every_filter_in_every_order_pages_through_exactly_its_posts() {
             text: None,
             statuses: if some(n, 0) { vec![PostStatus::Draft, PostStatus::Unsure] } else { Vec::new() },
             personas: if some(n, 1) { vec![persona_id(1)] } else { Vec::new() },
+            owner: None,
             accounts: if some(n, 2) { vec![account_id(1), account_id(3)] } else { Vec::new() },
             labels: if some(n, 6) { vec!["Sale".to_owned(), "Sale %".to_owned()] } else { Vec::new() },
             audiences: Vec::new(),
