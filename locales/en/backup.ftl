@@ -63,7 +63,7 @@ restore-folder-hint = The folder that you backed up to. It contains “sendoff-b
 find = Find backups
 back = Back
 snapshot = Backup
-snapshot-hint = The latest is first. If a media file is damaged, Sendoff restores everything else and names it on Today.
+snapshot-hint = The latest is first. If a media file is damaged, Sendoff restores everything else and names it on Today. If a backup can’t be restored, try an earlier one.
 restore = Restore
 # $when (String)
 restored = This workspace was restored from a backup ({ $when }). Publishing is paused, so that nothing goes out twice.

@@ -23,6 +23,13 @@ pub fn storage(error: &StoreError) -> ApiError {
             Code::DiskFull,
             "The disk is full, so this was not saved. What you typed is still here. Free some space and try again.",
         ),
+        StoreError::Corrupt => {
+            tracing::error!(%error, "storage failed");
+            ApiError::new(
+                Code::Corrupt,
+                "This workspace's database is damaged. Sendoff offers to repair it when it starts.",
+            )
+        }
         other => {
             tracing::error!(error = %other, "storage failed");
             ApiError::new(Code::Storage, "This could not be saved because of a disk or database error. Try again.")
@@ -34,7 +41,7 @@ pub fn storage(error: &StoreError) -> ApiError {
 pub fn open(error: &OpenError) -> ApiError {
     let code = match error {
         OpenError::NewerSchema { .. } => Code::NewerSchema,
-        OpenError::Corrupt(_) => Code::Corrupt,
+        OpenError::Corrupt(_) | OpenError::Store(StoreError::Corrupt) => Code::Corrupt,
         OpenError::Missing => Code::ProfileMissing,
         OpenError::InUse => Code::ProfileInUse,
         OpenError::DiskFull | OpenError::Store(StoreError::DiskFull) => Code::DiskFull,
@@ -44,7 +51,7 @@ pub fn open(error: &OpenError) -> ApiError {
         OpenError::NewerSchema { .. } => {
             "This workspace was saved by a newer version of Sendoff and has not been changed. Install that version to open it."
         }
-        OpenError::Corrupt(_) => {
+        OpenError::Corrupt(_) | OpenError::Store(StoreError::Corrupt) => {
             "This workspace's database is damaged. Nothing was deleted. Restore the latest backup, or start with an \
              empty workspace; the damaged files are kept."
         }

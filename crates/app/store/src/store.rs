@@ -80,7 +80,9 @@ impl Store {
         self.writer.lock().await.discard().await;
         self.watch.lock().await.close().await;
         let _ = self.readers.pool().await.clone().close().await;
-        if !StoreError::is_doubtful() {
+        if StoreError::is_doubtful() {
+            sound::forget(&self.dir);
+        } else {
             sound::note(&self.dir, self.checked_at);
         }
     }

@@ -165,7 +165,7 @@ fn a_damaged_file_of_a_workspace_is_survived_or_named_and_never_spoils_the_backu
                         until("it is unlocked", PATIENCE, || {
                             (ada.host().vault() == contract::vault::VaultState::Open).then_some(())
                         });
-                        if is_encrypted {
+                        if name == "encryption.json" {
                             // waits for the conversion that a lost encryption.json starts
                             assert_ne!(super::state(&ada), "plain");
                             ask(&ada, "encrypt_workspace", json!({}));
@@ -191,7 +191,7 @@ fn back_up_and_repair(ada: &Inside, name: &str, marked: &Marked) {
     let made = ada.call("back_up_workspace", json!({}));
     if name.starts_with("sendoff.db") {
         // an encrypted page fails when it is read, so the backup either stops or doesn't need it
-        return assert!(made.as_ref().err().is_none_or(|failure| failure.code == "storage"), "{made:?}");
+        return assert!(made.as_ref().err().is_none_or(|failure| failure.code == "corrupt"), "{made:?}");
     }
     made.unwrap();
     if name.starts_with("media/") && !name.ends_with(".thumb") {
@@ -204,6 +204,24 @@ fn back_up_and_repair(ada: &Inside, name: &str, marked: &Marked) {
     let [photo, thumbnail] = Marked::read(ada, &marked.media);
     // a thumbnail is a cache without a checksum
     assert!(photo == marked.images[0] && thumbnail.len() == marked.images[1].len());
+}
+
+#[test]
+fn a_database_that_a_backup_finds_damaged_is_offered_for_repair_at_the_next_start() {
+    let ada = laptop();
+    Marked::write(&ada, 1);
+    let drive = Drive::with_backup(&ada);
+    let mut database = Saved::read(ada.profile().join("sendoff.db"));
+    let is_marked = |page: &[u8]| page.windows(MARK.len()).any(|bytes| bytes == MARK.as_bytes());
+    database.bytes.chunks_mut(4_096).filter(|page| is_marked(page)).for_each(|page| page.fill(0));
+    database.write();
+    // only a note that is newer than the database spares it the check at the start
+    let modified = database.modified + std::time::Duration::from_secs(1);
+    Saved { modified, ..Saved::read(ada.profile().join("checked.json")) }.write();
+    refused(&ada, "back_up_workspace", json!({}), "database is damaged");
+    let failure = ada.call("get_encryption", json!({})).unwrap_err();
+    assert_eq!((failure.code.as_str(), failure.exit), ("corrupt", 3));
+    assert_eq!(search(&Computer::restored(&drive)), 1);
 }
 
 #[test]

@@ -45,6 +45,11 @@ pub(crate) fn note(dir: &Path, checked_at: Timestamp) {
     }
 }
 
+/// Makes the next start check the database. A failing disk changes neither its size nor its time.
+pub(crate) fn forget(dir: &Path) {
+    fs::remove_file(dir.join(CHECKED)).ok();
+}
+
 /// Size and time of a database with nothing beside it that is still to come in.
 fn left(dir: &Path) -> Option<(u64, u64)> {
     let database = dir.join(DATABASE);
