@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use domain::Mutation;
 use domain::id::{PersonaId, PostId};
+use domain::mutation::Since;
 use domain::people::PersonaText;
 use domain::post::Draft;
 use domain::team::Personas;
@@ -156,10 +157,11 @@ both!(a_members_export_leaves_out_a_lost_persona_and_the_owners_has_it, |store| 
     };
     applied(&stage, &ada, 3, &[add(cafe), add(gym)]).await;
     let of = |persona, text: &str| Draft { persona: Some(persona), ..draft(text) };
+    let since = Some(Box::new(Since::exactly(draft("Dumbbell"))));
     let written = [
         Mutation::CreatePost { post: PostId::new(id(30)), draft: of(cafe, "Espresso") },
         post(31, "Dumbbell"),
-        Mutation::EditDraft { post: PostId::new(id(31)), read: 1, draft: of(gym, "Kettlebell"), since: None },
+        Mutation::EditDraft { post: PostId::new(id(31)), read: 1, draft: of(gym, "Kettlebell"), since },
     ];
     applied(&stage, &ben, 4, &written).await;
     let has = |text: String| ["espresso", "dumbbell", "kettlebell"].map(|word| text.contains(word));

@@ -57,8 +57,8 @@ both!(logins_and_webhook_urls_end_with_the_grant, |store| {
     let (publisher, rule) = (id(81), DocumentId::new(id(82)));
     let offer =
         json!({ "mutation": "offer_publishing", "publisher": publisher, "name": "Office", "key": "ab".repeat(32) });
-    let text = json!({ "name": "News", "enabled": true, "accounts": [gym_page], "when": { "on": "webhook", "own": true },
-        "steps": [{ "do": "draft", "template": "{title}" }] });
+    let text = json!({ "name": "News", "enabled": true, "persona": GYM, "accounts": [gym_page],
+        "when": { "on": "webhook", "own": true }, "steps": [{ "do": "draft", "template": "{title}" }] });
     let write = Write::add(rule, &serde_json::from_value::<Automation>(text).unwrap());
     agency.push(carl, &[mutation(&offer), Mutation::WriteDocument(write)]).await;
     let (entrust, login) =
