@@ -153,7 +153,6 @@ async fn show(visit: &Visit, form: &IdeaForm, notice: &Markup) -> Result<Respons
     let image = |media: MediaId| visit.url(&format!("/media/{media}"));
     let uploaded = form.photo.parse().ok().map(image);
     let body = html! {
-        (visit.switcher(Tab::Ideas))
         (notice)
         form method="post" action=(visit.url("/ideas")) {
             input type="hidden" name="idea" value=(id);
@@ -171,8 +170,9 @@ async fn show(visit: &Visit, form: &IdeaForm, notice: &Markup) -> Result<Respons
             img #photo-preview alt="" hidden[uploaded.is_none()] src=[uploaded.as_ref()];
             button #save { (t.save_idea()) }
         }
-        @if !latest.is_empty() {
+        @if !latest.is_empty() || visit.chosen.is_some() {
             h2 { (t.latest_ideas()) }
+            (visit.switcher(Tab::Ideas))
             ul.rows {
                 @for (idea, photo) in &latest {
                     li.idea {
