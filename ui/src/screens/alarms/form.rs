@@ -100,7 +100,7 @@ pub fn AlarmsDialog(props: &Props) -> Html {
         let kind = if matches!(name, "token" | "password") { "password" } else { "text" };
         html! {
             <Field id={id.clone()} {label} {hint} {optional} {error}>
-                <TextInput {id} {kind} {value} {oninput} {wrong} autofocus={at == 0} onenter={save.clone()} />
+                <TextInput {id} {kind} {value} {oninput} {wrong} autofocus={at == 0 && form == first} onenter={save.clone()} />
             </Field>
         }
     });

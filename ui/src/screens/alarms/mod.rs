@@ -104,12 +104,12 @@ pub fn AlarmSettings() -> Html {
             </div>
             if is_on || has_heartbeat || warning.is_some() {
                 <div class="setting stack">
+                    if let Some(warning) = warning.filter(|_| action.error().is_none()) { <Notice tone={NoticeTone::Warn}><p>{ warning }</p></Notice> }
+                    { error_notice(&action, texts) }
                     <div class="row">
                         <p class="grow hint">{ if here.has_machine { t.by_machine() } else { t.by_computer() } }</p>
                         <Button id="alarms-test" busy={action.is_busy()} onclick={test}>{ t.send_test() }</Button>
                     </div>
-                    if let Some(warning) = warning.filter(|_| action.error().is_none()) { <Notice tone={NoticeTone::Warn}><p>{ warning }</p></Notice> }
-                    { error_notice(&action, texts) }
                 </div>
             }
             if let Some(form) = *dialog { <AlarmsDialog {form} {onclose} /> }
