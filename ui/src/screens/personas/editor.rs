@@ -173,15 +173,16 @@ pub fn PersonaEditor(props: &Props) -> Html {
             </div>
             // above everything that the first save adds, so that the chips stay where they are
             <div class="field">
-                <span class="label" id="persona-accounts">{ t.accounts() }</span>
-                <div class="acc" role="group" aria-labelledby="persona-accounts">
-                    { accounts(props, &now, hidden, &choose, texts) }
+                // above the chips, so that a double click can't add another client's account
+                <div class="row wrap">
+                    <span class="label grow" id="persona-accounts">{ t.accounts() }</span>
                     if !of_others.is_empty() {
                         <button type="button" id="other-accounts" class="btn quiet" aria-expanded={expanded.to_string()} onclick={move |_: MouseEvent| shows_others.set(!expanded)}>
-                            <Glyph icon={if expanded { Icon::Left } else { Icon::Right }} />{ t.accounts_of_others() }
+                            <Glyph icon={if expanded { Icon::Down } else { Icon::Right }} />{ t.accounts_of_others() }
                         </button>
                     }
                 </div>
+                <div class="acc" role="group" aria-labelledby="persona-accounts">{ accounts(props, &now, hidden, &choose, texts) }</div>
                 <p class="hint">
                     { t.accounts_hint() }{ " " }
                     <button type="button" id="persona-connect" class="link" disabled={now.persona.is_none()} onclick={connect.reform(|_: MouseEvent| true)}>{ t.accounts_connect() }</button>
