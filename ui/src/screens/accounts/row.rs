@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use contract::accounts::{AccountView, PublishedBy, SetGrace};
+use contract::personas::ListPersonas;
 use contract::program::OpenLink;
 use contract::teams::{EntrustAccount, PublisherView};
 use domain::account::{Account, Health, SignIn};
@@ -15,7 +16,8 @@ use super::connection_check::ConnectionFindings;
 use super::limits::{figures, grace_choices, megabytes};
 use super::picture::use_picture_items;
 use super::ways::Carrier;
-use crate::components::{Avatar, Button, Glyph, Icon, Look, Menu, MenuItem, RemoteSchedulingChoice, Select, To};
+use crate::backend::use_query;
+use crate::components::{Avatar, Button, Dot, Glyph, Icon, Look, Menu, MenuItem, RemoteSchedulingChoice, Select, To};
 use crate::frame::context::{Clock, use_frame};
 use crate::i18n::{Texts, grouped};
 use crate::route::Route;
@@ -51,6 +53,11 @@ pub fn AccountRow(props: &Props) -> Html {
     let t = &texts.accounts;
     let account = &props.view.account;
     let id = account.id;
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let owners =
+        personas.iter().map(|view| &view.persona.text).filter(|text| text.accounts.contains(&id)).map(|text| {
+            html! { <span class="sm muted cut"><Dot color={text.color} />{ " " }<bdi>{ &text.name }</bdi></span> }
+        });
     let sick = matches!(account.health, Health::ReconnectNeeded { .. });
     let by_hand = account.is_by_hand();
     let name = if account.profile.display_name.trim().is_empty() {
@@ -123,7 +130,7 @@ pub fn AccountRow(props: &Props) -> Html {
             <div class="account-head">
                 <Avatar account={id} name={name.clone()} network={account.network} large=true />
                 <div class="grow who">
-                    <div class="row"><b class="cut" title={name.clone()}><bdi>{ name }</bdi></b>{ sample(account, texts) }</div>
+                    <div class="row wrap"><b class="cut" title={name.clone()}><bdi>{ name }</bdi></b>{ sample(account, texts) }{ for owners }</div>
                     <div class="sm muted cut" title={account.full_handle()}><bdi dir="ltr">{ account.full_handle() }</bdi>{ format!(" · {}{place}", account.network.name()) }</div>
                 </div>
                 { health(&props.view, texts, &clock) }
