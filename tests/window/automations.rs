@@ -151,12 +151,13 @@ fn a_new_user_gets_from_a_home_page_to_a_post() {
     window.see("There’s no queue for this post");
     window.shot("rules-today");
 
-    // the only account is preselected, and a click counts before there is a name
+    // another persona's account isn't preselected, and a click counts before there is a name
     window.show("#/personas", ".persona-editor");
     window.find("//*[@id='new-persona']").click();
     window.see("Enter a name to save this persona.");
-    window.find("//*[@aria-labelledby='persona-accounts']/button[@aria-pressed='true']").click();
-    window.find("//*[@aria-labelledby='persona-accounts']/button[@aria-pressed='false']");
+    window.find("//*[@id='other-accounts']").click();
+    window.find("//*[@aria-labelledby='persona-accounts']/button[@aria-pressed='false']").click();
+    window.find("//*[@aria-labelledby='persona-accounts']/button[@aria-pressed='true']");
     window.shot("rules-persona");
     window.show("#/automations", ".run-log");
     window.button("Limits").click();
