@@ -73,6 +73,7 @@ fn a_new_idea_belongs_to_the_client(window: &Window) {
     window.find("//*[contains(@class, 'board-column')]//input").write(&format!("Rye week{}", key::ENTER));
     window.find("//*[contains(@class, 'idea-holder')][contains(., 'Rye week')]").click();
     window.find("//button[contains(@class, 'owner-chip')][contains(., 'Bakery')]").click();
+    window.find("//*[@role='option'][@aria-selected='true'][contains(., 'Bakery')]");
     window.find("//*[@role='option'][contains(., 'Florist')]").click();
     window.see("Moved to Florist");
     until("it has left the board", PATIENCE, || (!window.text().contains("Rye week")).then_some(()));

@@ -81,8 +81,15 @@ pub fn OwnerMenu(props: &OwnerMenuProps) -> Html {
         }
     };
     let set = open.setter().to_callback();
-    let groups =
-        || vec![Group { name: t.belongs_to().into(), found: persona_choices(&personas, current, t.shared(), texts) }];
+    let groups = || {
+        let mut found = persona_choices(&personas, current, t.shared(), texts);
+        // Enter takes the first choice, which must not show a client's item to the others
+        if !current.is_some_and(<[_]>::is_empty) {
+            found.rotate_left(1);
+            found.sort_by_key(|choice| owners.iter().all(|owner| choice.key.parse().ok() != Some(owner.id)));
+        }
+        vec![Group { name: t.belongs_to().into(), found }]
+    };
     html! {
         <div class={classes!("owner", "persona-choice", props.labelled.then_some("field"))}>
             if props.labelled { <span class="label">{ t.belongs_to() }</span> }
