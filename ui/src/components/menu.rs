@@ -166,8 +166,10 @@ pub fn Menu(props: &MenuProps) -> Html {
                     event.stop_propagation();
                     if key == "ArrowLeft" {
                         enter.emit(None)
-                    } else {
-                        platform::click(".menu-item[aria-haspopup]:focus")
+                    } else if let Some(item) = event.target_dyn_into::<HtmlElement>()
+                        && item.matches(".menu-item[aria-haspopup]").unwrap_or_default()
+                    {
+                        item.click()
                     }
                     return;
                 }
