@@ -53,7 +53,7 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// A switch of persona beside a change of screen. The sample's three personas have all the posts, which is the slower case.
+/// A switch of persona beside a change of screen. The sample's five personas have all the posts, which is the slower case.
 pub fn personas(program: &Path, sendoff: &Path, profile: &Path) -> Result<()> {
     sample(sendoff, profile, 100_000)?;
     let window = Window::open(program, profile, &[]);

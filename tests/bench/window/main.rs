@@ -87,6 +87,10 @@ fn sample(sendoff: &Path, profile: &Path, posts: u32) -> Result<()> {
     let mut demo = Command::new(sendoff);
     demo.arg("--profile").arg(profile).args(["demo", "--posts", &posts.to_string()]).stdout(Stdio::null());
     ensure!(demo.status()?.success(), "the sample was not made");
+    // the first start reads every record to assign it to its personas
+    let mut open = Command::new(sendoff);
+    open.arg("--profile").arg(profile).args(["call", "list_personas", "{}"]).stdout(Stdio::null());
+    ensure!(open.status()?.success(), "the sample doesn't open");
     Ok(())
 }
 
