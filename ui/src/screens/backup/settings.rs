@@ -11,6 +11,7 @@ use super::{DialogProps, Progress, RepairNotice, RestoreDialog, error_notice};
 use crate::backend::{use_action, use_query};
 use crate::components::{Button, Dialog, Field, Look, Notice, NoticeTone, Select};
 use crate::frame::context::{use_frame, use_program};
+use crate::platform;
 use crate::screens::vault::{Renew, ShowKey};
 
 /// The usual values and the current one, which a script may have set.
@@ -35,7 +36,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
     if let Some(secret) = (*new_key).clone() {
         return html! {
             <Dialog open=true wide=true sticky=true title={t.title()} onclose={props.onclose.clone()}>
-                <ShowKey {secret} ondone={show_key.reform(|()| None)} />
+                <ShowKey {secret} ondone={show_key.reform(|()| { platform::focus_when_drawn("backup-folder"); None })} />
             </Dialog>
         };
     }
@@ -130,7 +131,7 @@ pub fn BackupsDialog(props: &DialogProps) -> Html {
         <Dialog open=true wide=true title={t.title()} onclose={props.onclose.clone()} {footer}>
             if needs_key {
                 <Notice tone={NoticeTone::Warn}>{ t.save_key() }</Notice>
-                <Renew first=true onrenewed={show_key.reform(Some)} />
+                <Renew first=true onrenewed={show_key.reform(|key: Secret| { platform::focus_when_drawn("save-recovery-key"); Some(key) })} />
             } else if status.lacks_saved_key {
                 <Notice tone={NoticeTone::Warn}>{ t.old_key() }</Notice>
             }
