@@ -42,7 +42,8 @@ fn ada_writes_before_she_has_an_account_or_a_queue() {
     window.show("#/calendar", ".calendar");
     window.find("//*[contains(@class, 'empty')]//button[contains(., 'Import')]");
     inspect("calendar-entry-points");
-    window.find("//*[@class='bar-actions']//button[contains(., 'Import')]").click();
+    window.find("//*[@id='calendar-more']").click();
+    window.find("//*[@role='menuitem'][contains(., 'Import')]").click();
     window.find("//dialog[@open][.//*[@id='import-file']]");
     window.press(&[key::ESCAPE]);
 
