@@ -54,10 +54,14 @@ pub fn SettingsScreen(props: &Props) -> Html {
     let (settings, change) = use_settings();
     let words = &t.settings;
     let team = use_team().is_some_and(|team| !team.is_sample());
+    let is_sample = use_program().sample;
     let card = |rows: Html| html! { <div class="card settings-card">{ rows }</div> };
     let section = |title: &'static str, rows: Html| html! { <Section {title}>{ card(rows) }</Section> };
     let body = match props.page {
-        Route::Publishing => card(html! { <PublishingSection {settings} {change} /> }),
+        Route::Publishing => html! { <>
+            { card(html! { <PublishingSection {settings} {change} /> }) }
+            if !team && !is_sample { <crate::screens::machine::MachineSection /> }
+        </> },
         Route::Notifications => html! { <>
             { card(html! { <Notifications {settings} {change} /> }) }
             { section(t.alarms.title(), html! { <crate::screens::alarms::AlarmSettings /> }) }
@@ -174,7 +178,7 @@ fn Vault() -> Html {
     html! {
         <>
             <div class="setting across">
-                <p class="grow">{ text }</p>
+                <div class="grow"><span class="label">{ t.vault.title() }</span><p class="hint">{ text }</p></div>
                 if let Some(action) = action {
                     <To route={Route::Vault} class={classes!("btn", go)}>{ action }</To>
                 }
