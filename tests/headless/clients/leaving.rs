@@ -119,14 +119,16 @@ fn a_persona_leaves_without_a_trace_and_comes_back_with_the_unsent_work() {
     assert_eq!(ben.ask("get_reply_form", json!({ "conversation": gym.conversation }))["draft"]["text"], "Medlars");
     sync(ben);
     sync(ada);
-    ada.reads(post.as_str().unwrap(), "Quinces");
-    assert_eq!(inbox::find(ada, "Quinces")["id"], gym.conversation);
-    assert!(ada.ask("find_external_posts", json!({ "text": "Quinces", "limit": 5 })).to_string().contains("sold well"));
 
     // a creator can't read direct messages, their replies or those replies' images
     agency.grant(&json!("creator"), &[cafe, &gym.persona]);
     until_none(ben, "what is left of direct messages", |seen| seen.traces("zenithdirect"));
     assert_eq!(gym.ids.0["media"].iter().filter(|file| !has_file(ben, team, file)).count(), 1);
+
+    // all of his unsent work has arrived
+    ada.reads(post.as_str().unwrap(), "Quinces");
+    assert_eq!(inbox::find(ada, "Quinces")["id"], gym.conversation);
+    assert!(ada.ask("find_external_posts", json!({ "text": "Quinces", "limit": 5 })).to_string().contains("sold well"));
 }
 
 #[test]
@@ -253,7 +255,7 @@ fn a_hidden_personas_chain_asks_for_approval_on_a_shared_account() {
     let Agency { ada, ben, cafe, cafe_account, .. } = &agency;
     let covers = json!({ "personas": [persona(ada, "Gym", &json!([cafe_account]))], "accounts": [], "networks": [] });
     let step = json!({ "id": crate::hostile::NOBODY, "name": "Review", "people": [], "roles": ["approver"],
-        "quorum": { "at_least": 1 }, "only_if": [], "then": [] });
+        "quorum": "any", "only_if": [], "then": [] });
     let chain = json!({ "name": "Gym", "covers": covers, "order": "at_once", "own_work": false, "time_counts": true, "steps": [step] });
     agency.grant(&json!("approver"), &[cafe]);
     ada.ask("save_chain", json!({ "chain": null, "read": 0, "text": chain }));
