@@ -96,6 +96,7 @@ fn after_the_machine_is_destroyed_the_workspace_comes_back_and_each_post_goes_ou
     window.find("//button[@id='machine-take-back']").click();
     window.find("//dialog[@open]//button[@id='confirm-yes']").click();
     window.find("//*[@id='machine-gone']").click();
+    window.see("or go on without it");
     window.shot("machine-take-back");
     window.find("//dialog[@open]//button[@id='confirm-yes']").click();
     window.see_within("Your workspace is back on this computer", LONG);

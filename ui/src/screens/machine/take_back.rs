@@ -38,12 +38,12 @@ pub fn TakeBackDialog(props: &Props) -> Html {
                         }
                     }
                     Err(NotOpened::Unsaved(why)) => error.set(Some(why.to_owned())),
-                    Err(NotOpened::Refused(refusal)) => {
-                        error.set(Some(texts.error(&refusal)));
-                        if refusal.machine == Some(MachineProblem::NotStopped) {
-                            is_gone.set(Some(false));
-                        }
+                    // the engine's own sentence is for the command line
+                    Err(NotOpened::Refused(refusal)) if refusal.machine == Some(MachineProblem::NotStopped) => {
+                        error.set(Some(t.problem_not_stopped().to_owned()));
+                        is_gone.set(Some(false));
                     }
+                    Err(NotOpened::Refused(refusal)) => error.set(Some(texts.error(&refusal))),
                 }
             });
         })
