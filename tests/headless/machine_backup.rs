@@ -110,6 +110,9 @@ fn a_restored_machine_has_its_logins_and_repeats_no_post() {
 
 #[test]
 fn a_copied_folder_stops_what_was_due_and_a_lost_login_is_reported() {
+    if suite::skip_unless_full() {
+        return;
+    }
     let mut home = Home::new(Network::Telegram);
     home.machine.call("set_publishing", &json!({ "paused": true }));
     home.machine.restart();
