@@ -12,7 +12,7 @@ use crate::ada::{self, Program as _};
 use crate::teams::{Laptop, PATIENCE, bakery, joins, passes};
 
 fn posts(laptop: &Laptop) -> Value {
-    collect(laptop);
+    laptop.ask("collect_metrics", json!({}));
     laptop.ask("get_insights", json!({}))["posts"].take()
 }
 
@@ -62,6 +62,8 @@ fn figures_follow_personas(server: &TeamServer) {
     assert_eq!(posts(&ben), json!([]));
     assert!(ben.ask("get_insights", json!({}))["totals"]["followers"].is_null());
     grant(&shop);
+    // the account left with its personas, and has to arrive again
+    ben.settles();
     assert_eq!(texts(&posts(&ben)), ["Rye is back.", "Made elsewhere"]);
 }
 
