@@ -136,7 +136,11 @@ impl Site {
         if parent.is_some_and(|id| self.visible().all(|status| status.id != id)) {
             return error(404, "The post you are trying to reply to does not appear to exist.");
         }
-        let choice = |one| if self.kind == Kind::GoToSocial { escape(text(one)) } else { text(one).to_owned() };
+        // GoToSocial escapes once, which the adapter undoes. The second escape of `&` is left for the comparison.
+        let choice = |one| match self.kind {
+            Kind::GoToSocial => escape(&text(one).replace('&', "&amp;")),
+            _ => text(one).to_owned(),
+        };
         let files = list(&body["media_ids"]).to_vec();
         if self.statuses.iter().flat_map(|status| &status.content.files).any(|file| files.contains(file)) {
             return error(422, "The file is attached to another post");
