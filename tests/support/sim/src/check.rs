@@ -256,7 +256,11 @@ pub async fn probes(office: &Office, post: PostId, number: u64) -> Wrong {
     let pull = wire::pull::Pull { client: id(EVE), cursor: None, seen_n: 0, limit: wire::pull::PAGE_MAX };
     let reply = office.ledger().pull(organisation(), person(EVE), pull).await?;
     let hers = [Scope::Organisation, Scope::Persona(persona(CAFE)), Scope::Person(person(EVE))];
-    if let Some(row) = reply.rows.iter().find(|row| !hers.contains(&row.scope)) {
+    // a pull gives a joint scope another name (ADR 163), so the stored one counts
+    let others: Vec<Key> = reply.rows.iter().filter(|row| !hers.contains(&row.scope)).map(|row| row.key).collect();
+    let stored = office.ledger().store().read(organisation()).await?.rows(&others).await?;
+    let shared = Scope::of_all(&[persona(BAKERY), persona(CAFE)], None);
+    if let Some(row) = stored.iter().find(|row| row.scope != shared) {
         return Ok(Some(format!("somebody got {:?} of a scope that they do not hold", row.key)));
     }
     let Some(Record::Post(hidden)) = office.record(Key::Post(post)).await? else { return Ok(None) };
