@@ -277,7 +277,7 @@ mod tests {
 
     #[test]
     fn a_million_keys_stay_within_the_bound_and_do_not_wipe_an_attack_that_goes_on() {
-        let limiter = Limiter::new(Quotas::default().account);
+        let limiter = Limiter::new(Allowance::new(10, Duration::from_secs(60 * 60)));
         let attacked = AccountKey::of("ada@example.com");
         let mut let_in = 0;
         for n in 0..1_000_000u32 {
@@ -288,7 +288,7 @@ mod tests {
         }
         let store = limiter.limiter.into_state_store().0;
         assert!(store.entry_count() <= KEYS_MAX, "{}", store.entry_count());
-        assert!(let_in <= 11, "{let_in} of 1000 tries were let in");
+        assert_eq!(let_in, 10, "of 1000 tries");
     }
 
     #[test]
