@@ -272,8 +272,8 @@ fn a_chosen_persona_is_remembered_held_and_gets_the_photo() {
     phone.inspect("persona-ideas", "Idea saved");
     ada.ask("sync_now", json!({}));
     assert_eq!(ada.ask("get_ideas", json!({}))["columns"][0]["ideas"][0]["idea"]["owners"]["personas"], json!([cafe]));
-    let library = ada.ask("list_media", json!({})).to_string();
-    assert!(library.contains(&format!("\"personas\":[{cafe}]")), "{library}");
+    let file = ada.ask("list_media", json!({}))["lines"][0]["media"].take();
+    assert_eq!(ada.ask("get_media", json!({ "media": file }))["media"]["owners"]["personas"], json!([cafe]));
     phone.finish();
 }
 
