@@ -11,6 +11,7 @@ saved-search = Gespeicherte Suche
 competitor = Wettbewerber
 trend-source = Trendquelle
 voice = Stimme
+website = Website
 contact = Kontakt
 idea-photo = Foto zu einer Idee
 idea-day = Tag einer Idee

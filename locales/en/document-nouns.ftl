@@ -13,6 +13,7 @@ saved-search = Saved search
 competitor = Competitor
 trend-source = Trend source
 voice = Voice
+website = Website
 contact = Contact
 idea-photo = Photo for an idea
 idea-day = Day of an idea

@@ -11,6 +11,7 @@ saved-search = Búsqueda guardada
 competitor = Competidor
 trend-source = Fuente de tendencias
 voice = Voz
+website = Sitio web
 contact = Contacto
 idea-photo = Foto de una idea
 idea-day = Día de una idea

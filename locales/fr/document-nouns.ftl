@@ -11,6 +11,7 @@ saved-search = Recherche enregistrée
 competitor = Concurrent
 trend-source = Source de tendances
 voice = Style
+website = Site web
 contact = Contact
 idea-photo = Photo d’une idée
 idea-day = Jour d’une idée

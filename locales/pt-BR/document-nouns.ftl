@@ -11,6 +11,7 @@ saved-search = Busca salva
 competitor = Concorrente
 trend-source = Fonte de tendências
 voice = Tom de voz
+website = Site
 contact = Contato
 idea-photo = Foto de uma ideia
 idea-day = Dia de uma ideia

@@ -178,6 +178,10 @@ impl Gym {
                 json!({ "template": { "persona": gym, "name": "zenithlook", "template": "statement" } }),
             ),
             ("save_fact", json!({ "persona": gym, "title": "Prices", "text": "rye zenithfact" })),
+            (
+                "accept_persona",
+                json!({ "proposal": { "persona": gym, "name": "zenithname", "url": format!("{url}/zenithwebsite") } }),
+            ),
             ("save_search", json!({ "for_persona": gym, "query": "zenithsearch", "networks": ["mastodon"] })),
             ("add_competitor", json!({ "for_persona": gym, "handle": format!("{url}/@zenithcompetitor") })),
             ("set_local_only", json!({ "persona": gym, "local_only": true })),

@@ -206,6 +206,12 @@ impl Scene {
             ("choose_persona", json!({ "persona": null })),
             ("list_persona_summaries", json!({ "for_persona": null })),
             ("get_persona_brand", json!({ "persona": NOBODY })),
+            ("propose_persona", json!({ "url": "", "text": "T", "persona": NOBODY, "job": 1 })),
+            (
+                "accept_persona",
+                json!({ "proposal": { "persona": NOBODY, "key": "K", "name": "N", "description": "D", "language": "en", "colours": ["#112233"],
+                    "facts": [{ "title": "T", "text": "T" }], "audience": "A", "topics": ["T"], "zone": "UTC", "accounts": [NOBODY] } }),
+            ),
             (
                 "save_persona_brand",
                 json!({ "brand": { "persona": NOBODY, "logo": null, "colours": ["#112233"], "font": "Inter" } }),

@@ -8,6 +8,8 @@ pub enum BadInput {
     #[error("“{name}” {problem}")]
     FactSource { name: String, problem: crate::facts::SourceProblem },
     #[error("{problem}")]
+    Website { problem: crate::website::WebsiteProblem },
+    #[error("{problem}")]
     Video { problem: crate::video_editor::VideoProblem },
     #[error("{problem}")]
     Carousel { problem: crate::image_cards::CarouselProblem },

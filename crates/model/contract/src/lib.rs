@@ -91,6 +91,7 @@ pub mod updates;
 pub mod vault;
 pub mod video_editor;
 pub mod videos;
+pub mod website;
 pub mod white_label;
 pub mod zones;
 

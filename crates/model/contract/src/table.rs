@@ -95,6 +95,8 @@ macro_rules! commands {
             personas::GetPersonaBrand => domain::document::persona_brand::PersonaBrand, "get_persona_brand", Reads[Documents];
             personas::SavePersonaBrand => program::Saved, "save_persona_brand", Writes[Documents, Media];
             personas::ListFonts => Vec<String>, "list_fonts", Reads[];
+            website::ProposePersona => website::PersonaProposed, "propose_persona", Writes[];
+            website::AcceptPersona => website::PersonaAccepted, "accept_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents, Metrics];
             owners::AssignPersona => program::Saved, "assign_persona", Writes[Media, Ideas, Entries, Documents, Trends, Listening];
             owners::ListShared => owners::SharedData, "list_shared", Reads[Personas, Accounts, Posts, Queues, Snippets, Media, Ideas, Entries, Documents];
             personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];

@@ -28,6 +28,7 @@ impl super::DocumentNounsTexts {
             Kind::Competitor => self.competitor(),
             Kind::TrendSource => self.trend_source(),
             Kind::Voice => self.voice(),
+            Kind::Website => self.website(),
         })
     }
 }

@@ -154,6 +154,7 @@ impl ErrorsTexts {
             BadInput::LeadsNowhere => self.input_leads_nowhere().to_owned(),
             BadInput::UnknownZone { zone } => self.input_unknown_zone(zone),
             BadInput::FactSource { name, problem } => self.root().facts.refusal(name, *problem),
+            BadInput::Website { problem } => self.root().website_problems.sentence(*problem).to_owned(),
             BadInput::Video { problem } => self.root().video_editor.problem(*problem).to_owned(),
             BadInput::Carousel { problem } => self.root().cards.refusal(*problem),
             BadInput::LargeTable => self.input_large_table().to_owned(),

@@ -10,6 +10,7 @@ mod load;
 mod reasons;
 mod rejects;
 mod states;
+mod website_problems;
 
 use std::cell::Cell;
 
@@ -110,6 +111,7 @@ locale::texts! {
     vault,
     video_editor,
     voice,
+    website_problems,
     welcome,
     white_label,
     zones,

@@ -86,6 +86,7 @@ types! {
     trend_source::TrendSource, "trend_source", Assigned;
     report_preset::ReportPreset, "report_preset", Named;
     voice::Voice, "voice", Named;
+    website::Website, "website", Named;
     saved_search::SavedSearch, "saved_search", Assigned;
     competitor::Competitor, "competitor", Assigned;
     fact::Fact, "fact", Named;

@@ -56,6 +56,7 @@ pub const UNRELATED: &str = "
     edit_video save_subtitles import_subtitles save_caption_file transcribe_video change_video_tools
     edit_photo render_card make_carousel split_into_slides save_card_template delete_card_template
     assign_persona choose_persona save_persona_brand import_reply_image
+    propose_persona accept_persona
     file_media share_media start_team_sign_in cancel_team_sign_in found_team join_team pair_machine open_team
     rename_team invite revoke_invitation rename_device attend save_identity_provider remove_identity_provider
     use_identity_provider require_single_sign_on add_email_domain verify_email_domain remove_email_domain

@@ -1,0 +1,10 @@
+bad-url = Geben Sie eine Website ein, zum Beispiel example.com.
+not-allowed = Sendoff liest nur öffentliche Websites mit HTTPS. Fügen Sie stattdessen den Text ein oder erlauben Sie Ihren eigenen Server in den Einstellungen.
+unreachable = Diese Website antwortet nicht. Prüfen Sie die URL und versuchen Sie es erneut, oder fügen Sie den Text ein.
+not-found = Unter dieser URL gibt es keine Seite. Prüfen Sie die URL oder fügen Sie den Text der Website ein.
+blocked = Diese Website verlangt eine Anmeldung oder sperrt Apps wie Sendoff aus. Fügen Sie stattdessen den Text ein.
+robots = Die robots.txt dieser Website untersagt Apps das Lesen. Fügen Sie stattdessen den Text ein.
+needs-javascript = Diese Website zeigt ihren Text nur mit JavaScript, das Sendoff nicht ausführt. Fügen Sie stattdessen den Text ein.
+empty = Diese Seite enthält keinen Text, den Sendoff lesen kann. Fügen Sie den Text stattdessen ein.
+too-large = Diese Seite ist zu groß. Fügen Sie den Teil ein, den Sie brauchen.
+sample = Der Beispielbereich verbindet sich nicht mit dem Internet. Fügen Sie stattdessen einen Text ein.

@@ -1,0 +1,10 @@
+bad-url = Escribe un sitio web, como example.com.
+not-allowed = Sendoff solo lee sitios web públicos con HTTPS. Pega el texto o permite tu propio servidor en Ajustes.
+unreachable = Este sitio web no responde. Revisa la URL y vuelve a intentarlo, o pega su texto.
+not-found = No hay ninguna página en esta URL. Revísala o pega el texto del sitio web.
+blocked = Este sitio web pide iniciar sesión o bloquea apps como Sendoff. Pega su texto.
+robots = El robots.txt de este sitio web pide a las apps que no lo lean. Pega su texto.
+needs-javascript = Este sitio web solo muestra su texto con JavaScript, que Sendoff no ejecuta. Pega su texto.
+empty = Esta página no tiene texto que Sendoff pueda leer. Pega el texto.
+too-large = Esta página es demasiado grande. Pega la parte que necesites.
+sample = El espacio de ejemplo no se conecta a internet. Pega un texto.

@@ -1,0 +1,10 @@
+bad-url = Saisissez un site web, par exemple example.com.
+not-allowed = Sendoff ne lit que les sites publics en HTTPS. Collez plutôt le texte, ou autorisez votre propre serveur dans les paramètres.
+unreachable = Ce site ne répond pas. Vérifiez l’URL et réessayez, ou collez son texte.
+not-found = Il n’y a aucune page à cette URL. Vérifiez-la, ou collez le texte du site.
+blocked = Ce site demande une connexion ou bloque les applications comme Sendoff. Collez plutôt son texte.
+robots = Le fichier robots.txt de ce site demande aux applications de ne pas le lire. Collez plutôt son texte.
+needs-javascript = Ce site n’affiche son texte qu’avec JavaScript, que Sendoff n’exécute pas. Collez plutôt son texte.
+empty = Cette page ne contient aucun texte lisible par Sendoff. Collez plutôt le texte.
+too-large = Cette page est trop volumineuse. Collez la partie dont vous avez besoin.
+sample = L’espace de démo ne se connecte pas à Internet. Collez plutôt un texte.

@@ -1,0 +1,10 @@
+bad-url = Digite um site, como example.com.
+not-allowed = O Sendoff só lê sites públicos com HTTPS. Cole o texto ou permita seu próprio servidor em Configurações.
+unreachable = Este site não está respondendo. Confira a URL e tente de novo, ou cole o texto dele.
+not-found = Não há nenhuma página nesta URL. Confira a URL ou cole o texto do site.
+blocked = Este site exige login ou bloqueia apps como o Sendoff. Cole o texto dele.
+robots = O robots.txt deste site pede que apps não o leiam. Cole o texto dele.
+needs-javascript = Este site só mostra o texto com JavaScript, que o Sendoff não executa. Cole o texto dele.
+empty = Esta página não tem texto que o Sendoff consiga ler. Cole o texto.
+too-large = Esta página é grande demais. Cole a parte de que você precisa.
+sample = A demonstração não se conecta à internet. Cole um texto.
