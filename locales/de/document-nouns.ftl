@@ -15,3 +15,5 @@ website = Website
 contact = Kontakt
 idea-photo = Foto zu einer Idee
 idea-day = Tag einer Idee
+planned-draft = Geplanter Entwurf
+plan-memory = Was der Plan gelernt hat

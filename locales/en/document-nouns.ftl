@@ -17,3 +17,5 @@ website = Website
 contact = Contact
 idea-photo = Photo for an idea
 idea-day = Day of an idea
+planned-draft = Planned draft
+plan-memory = What the plan has learned

@@ -15,3 +15,5 @@ website = Sitio web
 contact = Contacto
 idea-photo = Foto de una idea
 idea-day = Día de una idea
+planned-draft = Borrador planificado
+plan-memory = Lo que ha aprendido el plan

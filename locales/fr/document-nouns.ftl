@@ -15,3 +15,5 @@ website = Site web
 contact = Contact
 idea-photo = Photo d’une idée
 idea-day = Jour d’une idée
+planned-draft = Brouillon planifié
+plan-memory = Ce que le plan a appris

@@ -15,3 +15,5 @@ website = Site
 contact = Contato
 idea-photo = Foto de uma ideia
 idea-day = Dia de uma ideia
+planned-draft = Rascunho planejado
+plan-memory = O que o plano aprendeu

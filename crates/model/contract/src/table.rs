@@ -126,6 +126,16 @@ macro_rules! commands {
             assistant::CancelModelJob => (), "cancel_model_job", Writes[];
             assistant::PlanWeek => assistant::WeekPlan, "plan_week", Writes[];
             assistant::AcceptPlannedPost => assistant::PlannedPostAccepted, "accept_planned_post", Writes[Posts, Jobs, Ideas];
+            week_plan::DraftWeek => week_plan::WeekDrafted, "draft_week", Writes[Posts, Documents, Ideas, Media];
+            week_plan::CancelDraftWeek => (), "cancel_draft_week", Writes[];
+            week_plan::ListPlannedDrafts => week_plan::PlannedDrafts, "list_planned_drafts", Reads[Posts, Documents, Personas, Accounts];
+            week_plan::KeepPlannedDraft => program::Saved, "keep_planned_draft", Writes[Documents];
+            week_plan::MovePlannedDraft => program::Saved, "move_planned_draft", Writes[Documents];
+            week_plan::ReplacePlannedDraft => week_plan::PlannedDraftReplaced, "replace_planned_draft", Writes[Posts, Documents, Ideas, Media];
+            week_plan::DiscardPlannedDrafts => program::Saved, "discard_planned_drafts", Writes[Posts, Ideas];
+            week_plan::SchedulePlannedDrafts => week_plan::PlannedDraftsScheduled, "schedule_planned_drafts", Writes[Posts, Jobs, Ideas];
+            week_plan::ListPlanLessons => week_plan::PlanLessons, "list_plan_lessons", Reads[Posts, Documents];
+            week_plan::ForgetPlanLessons => program::Saved, "forget_plan_lessons", Writes[Documents];
             assistant::CheckVoice => assistant::VoiceCheck, "check_voice", Reads[Documents];
             ask::AskAssistant => ask::ChatTurn, "ask_assistant", Writes[Assistant];
             ask::GetAssistantChat => Vec<ask::ChatTurn>, "get_assistant_chat", Reads[Assistant, Posts, Ideas];

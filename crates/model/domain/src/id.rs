@@ -159,6 +159,22 @@ impl PostId {
     }
 }
 
+impl PostId {
+    /// The id of the draft that "Plan my week" makes for a persona's slot.
+    ///
+    /// Derived, so that two computers fill a slot once. `round` grows when the slot's draft was discarded or moved.
+    pub fn for_slot(persona: PersonaId, at: jiff::Timestamp, round: u32) -> Self {
+        let slot = DocumentId::of(&format!("slot/{}/{round}", at.as_second()), persona.0);
+        let [a, b, c, d, e, f, g, h, i, j, k, l, ..] = slot.0.into_bytes();
+        Self(Uuid::from_bytes([a, b, c, d, e, f, g, h, i, j, k, l, b'p', b'l', b'a', b'n']))
+    }
+
+    /// Whether "Plan my week" made this post.
+    pub const fn is_from_plan(self) -> bool {
+        self.0.get_version_num() == 8 && matches!(self.0.as_bytes(), [.., b'p', b'l', b'a', b'n'])
+    }
+}
+
 impl DocumentId {
     /// The id of a document that exists once per owner. Derived, so every device writes to the same one.
     pub fn of(kind: &str, owner: Uuid) -> Self {

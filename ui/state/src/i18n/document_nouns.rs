@@ -19,6 +19,8 @@ impl super::DocumentNounsTexts {
             Kind::Fact => self.fact(),
             Kind::IdeaPhoto => self.idea_photo(),
             Kind::IdeaDay => self.idea_day(),
+            Kind::PlannedDraft => self.planned_draft(),
+            Kind::PlanMemory => self.plan_memory(),
             Kind::ModelPolicy => self.model_policy(),
             Kind::AllowedPlugin => self.root().catalogue.plugin(),
             Kind::PluginPart => self.root().catalogue.plugin_file(),

@@ -124,5 +124,10 @@ const FOLLOWING: &[&str] = &[
     video_editor::SaveCaptionFile::NAME,
     videos::EncodeVideo::NAME,
     videos::FinishVideo::NAME,
+    week_plan::CancelDraftWeek::NAME,
+    week_plan::DraftWeek::NAME,
+    week_plan::ForgetPlanLessons::NAME,
+    week_plan::ListPlanLessons::NAME,
+    week_plan::ListPlannedDrafts::NAME,
     zones::ListZoneChanges::NAME,
 ];

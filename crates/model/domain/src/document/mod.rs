@@ -94,6 +94,8 @@ types! {
     contact::Contact, "contact", Assigned;
     idea_photo::IdeaPhoto, "idea_photo", OfIdea;
     idea_day::IdeaDay, "idea_day", OfIdea;
+    planned_draft::PlannedDraft, "planned_draft", Named;
+    plan_memory::PlanMemory, "plan_memory", Named;
     subtitles::Subtitles, "subtitles", OfVideo;
     allowed_plugin::AllowedPlugin, "allowed_plugin", Shared;
     plugin_part::PluginPart, "plugin_part", Shared;

@@ -1,0 +1,283 @@
+//! "Plan my week" as drafts in the calendar (ADR 187). [`crate::assistant::PlanWeek`] proposes the same topics and stores nothing.
+//!
+//! Where a command has a `persona`, it may be left out if the call is for one, or if there is only one.
+
+use domain::assist::{Problem, Warning};
+pub use domain::document::planned_draft::{PictureKind, Topic, TopicKind};
+use domain::hash::ContentHash;
+use domain::id::{AccountId, PersonaId, PostId};
+use domain::mutation::When;
+use domain::network::Network;
+use domain::post::Image;
+use jiff::Timestamp;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::ApiError;
+use crate::facts::Contradiction;
+
+/// Fills the free slots of seven days with drafts. Then the model, if there is one, writes each planned draft that nobody has
+/// written, edited or kept. So running it again continues a plan, and fills no slot twice.
+///
+/// Each draft is stored and announced as soon as it is ready. The reply comes when all are.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct DraftWeek {
+    pub persona: Option<PersonaId>,
+    /// Some of the persona's accounts; empty for all of them.
+    pub accounts: Vec<AccountId>,
+    /// The first day, at most a year ahead. By default the week starts now.
+    pub from: Option<Date>,
+    /// Fills no slot, and only has the model write the drafts that are there.
+    pub write_only: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct WeekDrafted {
+    /// The new drafts, by time.
+    pub added: Vec<PostId>,
+    /// How many drafts the model wrote.
+    pub written: u32,
+    /// Why there are no more new drafts. `None` if there were free slots and all were filled.
+    pub shortfall: Option<Shortfall>,
+    /// Why the model didn't write them all: none is chosen, it failed, or it was cancelled. The drafts stay.
+    pub stopped: Option<ApiError>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Shortfall {
+    NoFreeSlots,
+    /// Facts, ideas and the other sources have nothing more that is new.
+    NoTopics,
+}
+
+/// Cancels `draft_week` and `replace_planned_draft` for a persona. What they have stored stays.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct CancelDraftWeek {
+    pub persona: Option<PersonaId>,
+}
+
+/// The planned drafts that are neither scheduled nor discarded, by time. One whose time has passed is listed for another week.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ListPlannedDrafts {
+    /// By default the call's persona, or else all.
+    pub persona: Option<PersonaId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct PlannedDrafts {
+    pub drafts: Vec<PlannedDraftView>,
+    /// The personas that this process is planning for, or has planned for since it started.
+    pub runs: Vec<PlanRun>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanRun {
+    pub persona: PersonaId,
+    pub running: bool,
+    /// The drafts that the model has written, and has to write. Both are 0 while the slots are filled.
+    pub done: u32,
+    pub total: u32,
+    /// The draft that the model is writing.
+    pub writing: Option<PostId>,
+    /// As in [`WeekDrafted`].
+    pub shortfall: Option<Shortfall>,
+    pub stopped: Option<ApiError>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlannedDraftView {
+    pub post: PostId,
+    pub persona: PersonaId,
+    pub when: When,
+    pub at: Timestamp,
+    /// Covers the whole draft and its time, for `schedule_planned_drafts`.
+    pub seen: ContentHash,
+    pub topic: Topic,
+    /// The base text as it is now.
+    pub text: String,
+    pub image: Option<Image>,
+    pub accounts: Vec<AccountId>,
+    pub networks: Vec<Network>,
+    /// The accounts' texts that differ from the base text, each once.
+    pub versions: Vec<NetworkVersion>,
+    /// The model that wrote it. `None` if it started from the source's own words.
+    pub model: Option<String>,
+    pub edited: bool,
+    pub kept: bool,
+    /// What the checks found in the model's text. Both are empty once it is edited.
+    pub problems: Vec<Problem>,
+    pub warnings: Vec<Warning>,
+    /// Where its texts or its card contradict the persona's facts as they are now.
+    pub contradictions: Vec<Contradiction>,
+}
+
+impl PlannedDraftView {
+    /// `draft_week` would have the model write it.
+    pub const fn is_unwritten(&self) -> bool {
+        self.model.is_none() && !self.edited && !self.kept
+    }
+
+    /// It is scheduled with the others only after the user has kept or edited it.
+    pub const fn needs_review(&self) -> bool {
+        let is_doubtful = !self.problems.is_empty() || (self.model.is_none() && self.topic.needs_writing);
+        is_doubtful && !self.edited && !self.kept
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NetworkVersion {
+    pub network: Network,
+    pub text: String,
+}
+
+/// Marks a planned draft as one that the user wants as it is, or removes the mark. The model doesn't rewrite a kept draft.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct KeepPlannedDraft {
+    pub post: PostId,
+    pub kept: bool,
+}
+
+/// Gives a planned draft another intended time. It schedules nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MovePlannedDraft {
+    pub post: PostId,
+    pub when: When,
+}
+
+/// Asks for another draft at the same time. If it fails, the draft stays as it is.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ReplacePlannedDraft {
+    pub post: PostId,
+    pub with: Another,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Another {
+    /// The same topic and picture. It needs a model.
+    Wording,
+    Topic,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlannedDraftReplaced {
+    /// An idea has a post of its own. So if the old or the new topic is an idea, this is a new post, the old one is in the
+    /// trash, and there is no `undo`.
+    pub post: PostId,
+    pub undo: Option<u64>,
+}
+
+/// Moves planned drafts to the trash, with one undo. Their topics aren't proposed again soon.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DiscardPlannedDrafts {
+    pub posts: Vec<PostId>,
+}
+
+/// Schedules planned drafts at their times and signs them off, with one undo. Approval chains apply as always.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SchedulePlannedDrafts {
+    /// At most 1,000.
+    pub drafts: Vec<SeenDraft>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SeenDraft {
+    pub post: PostId,
+    /// [`PlannedDraftView::seen`].
+    pub seen: ContentHash,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct PlannedDraftsScheduled {
+    pub scheduled: Vec<PostId>,
+    /// Signed off, and waiting for approval.
+    pub in_review: Vec<PostId>,
+    /// These are still drafts.
+    pub left: Vec<NotScheduled>,
+    pub undo: Option<u64>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NotScheduled {
+    pub post: PostId,
+    pub title: String,
+    /// A sentence in the user's language, unless a rule refused the post. Then `why.reject` names the rule.
+    pub why: ApiError,
+}
+
+/// What the plan has learned from the drafts that were kept, edited and discarded.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ListPlanLessons {
+    pub persona: Option<PersonaId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct PlanLessons {
+    /// The planned drafts that it learned from.
+    pub kept: u32,
+    pub edited: u32,
+    pub discarded: u32,
+    pub lessons: Vec<PlanLesson>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanLesson {
+    pub key: String,
+    /// What the plan does now, and why. In the user's language, with both counts.
+    pub sentence: String,
+    /// It was seen in `seen` of `of` drafts.
+    pub seen: u32,
+    pub of: u32,
+    #[serde(flatten)]
+    pub lesson: Lesson,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "lesson", rename_all = "snake_case")]
+pub enum Lesson {
+    MoreOf {
+        kind: TopicKind,
+    },
+    LessOf {
+        kind: TopicKind,
+    },
+    Shorter {
+        characters: u32,
+    },
+    Longer {
+        characters: u32,
+    },
+    Emoji {
+        wanted: bool,
+    },
+    Hashtags {
+        wanted: bool,
+    },
+    AvoidWord {
+        word: String,
+    },
+    /// `None`: no picture, unless a network needs one.
+    Picture {
+        prefer: Option<PictureKind>,
+    },
+}
+
+/// Makes the plan forget one lesson, or all. It can learn them again from later drafts.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ForgetPlanLessons {
+    pub persona: Option<PersonaId>,
+    /// [`PlanLesson::key`]; without it, all.
+    pub lesson: Option<String>,
+}
