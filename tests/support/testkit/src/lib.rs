@@ -23,6 +23,7 @@ pub mod plugin_services;
 pub mod prism;
 pub mod programs;
 pub mod services;
+pub mod sites;
 pub mod stripe;
 pub mod synapse;
 pub mod teams;
