@@ -1,8 +1,6 @@
 ## Settings
 
 section = AI
-off = No model is set up
-off-hint = Nothing is sent anywhere until you choose one.
 sample = You can try the assistant here with a real model: the one you’ve set up, or a free one on this computer.
 try-in-sample = Try the assistant
 on-in-sample = The assistant is on in the sample.
@@ -32,10 +30,8 @@ ports-invalid = Enter up to 10 port numbers, separated by commas.
 in-cloud = runs in the cloud
 use-it = Use
 in-use = In use
-pull = Pull with Ollama
 downloads = Download a model
 downloads-hint = From huggingface.co, verified by its checksum. Sendoff runs it when you need it and stops it when idle.
-recommended = Recommended
 vision = sees images
 # $size (String)
 gigabytes = { $size } GB
@@ -48,16 +44,13 @@ file-example = The file’s full path
 no-runtime = A downloaded model or a file needs llama-server, which wasn’t found. Install llama.cpp with Homebrew, winget or your package manager.
 runtime = Path of llama-server
 runtime-hint = Leave this empty to use the one that Sendoff finds. If a model doesn’t load, enter another build.
-provider = A provider with your API key
-provider-hint = OpenAI, Anthropic, Gemini, Mistral, OpenRouter or any OpenAI-compatible endpoint.
-connect = Connect a provider
-provider-name = Provider
-other-provider = Other
+provider = Another server or model
+provider-hint = Any model of your provider, or any OpenAI-compatible URL.
+connect = Choose…
 url = Base URL
 key = API key
 key-hint = Stored encrypted in your vault, and sent only to this URL.
 key-kept = Your key is saved. Leave this empty to keep it.
-key-of-workspace = Create the key for a single workspace.
 tested-on-save = Saving sends one short test request.
 testing = Testing the model…
 save-untested = Save without testing
@@ -84,8 +77,6 @@ clear = Clear list
 
 assistant = Assistant
 tasks = Task
-no-model = The assistant needs an AI model. It can run on this computer, without a key.
-set-up = Set up
 close = Close the assistant
 brief = What should the post say?
 wish = Anything else?

@@ -44,6 +44,15 @@ impl Programs for SystemPrograms {
         let shipped = self.bundled.iter().flat_map(|folder| PLUGINS.map(|path| folder.join(path)));
         std::env::var_os("SENDOFF_PLUGINS").map(PathBuf::from).into_iter().chain(shipped).find(|path| path.is_dir())
     }
+
+    fn model_ports(&self) -> Option<Vec<u16>> {
+        let listed = std::env::var("SENDOFF_MODEL_PORTS").ok()?;
+        Some(listed.split(',').filter_map(|port| port.trim().parse().ok()).collect())
+    }
+
+    fn memory_bytes(&self) -> Option<u64> {
+        crate::os::memory_bytes()
+    }
 }
 
 #[cfg(test)]

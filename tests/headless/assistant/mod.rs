@@ -5,6 +5,7 @@ mod ask_servers;
 mod campaigns;
 mod facts;
 mod meaning;
+mod model_setup;
 mod models;
 mod providers;
 mod real;

@@ -240,6 +240,8 @@ impl Scene {
             ("save_voice", json!({ "text": { "persona": NOBODY, "dos": ["D"], "examples": ["E"], "banned": ["B"] } })),
             // without URLs, and the search before its ports are changed: none of these may connect anywhere
             ("find_model_servers", json!({})),
+            ("get_model_options", json!({ "vision": true })),
+            ("connect_provider", json!({ "key": "k", "job": 1 })),
             ("list_models", json!({ "key": "k" })),
             ("suggest_text", json!({ "task": "shorten", "text": "T", "persona": NOBODY, "job": 1 })),
             ("preview_prompt", json!({ "request": { "text": "T", "source": { "title": "T" }, "max_characters": 9 } })),

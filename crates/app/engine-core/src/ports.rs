@@ -293,6 +293,16 @@ pub trait Programs: Send + Sync + fmt::Debug {
     fn built_in_plugins(&self) -> Option<PathBuf> {
         None
     }
+
+    /// The loopback ports to search for AI models instead of the usual ones. The user's own setting comes first.
+    fn model_ports(&self) -> Option<Vec<u16>> {
+        None
+    }
+
+    /// This computer's memory, if the system tells.
+    fn memory_bytes(&self) -> Option<u64> {
+        None
+    }
 }
 
 /// The ports of one program.

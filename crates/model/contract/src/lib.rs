@@ -49,6 +49,7 @@ pub mod machine_backup;
 pub mod many;
 pub mod media_host;
 pub mod metrics_import;
+pub mod model_setup;
 pub mod models;
 pub mod network;
 pub mod organisation_apps;

@@ -146,6 +146,8 @@ macro_rules! commands {
             models::ListModels => models::Models, "list_models", Reads[];
             models::FindModelServers => Vec<models::ModelServer>, "find_model_servers", Reads[];
             models::ChooseModel => models::ModelView, "choose_model", Writes[Assistant];
+            model_setup::GetModelOptions => model_setup::ModelOptions, "get_model_options", Reads[Assistant];
+            model_setup::ConnectProvider => models::ModelView, "connect_provider", Writes[Assistant];
             models::ForgetModel => (), "forget_model", Writes[Assistant];
             models::TestModel => models::ModelTested, "test_model", Writes[];
             models::InstallModel => models::ModelView, "install_model", Writes[Assistant];

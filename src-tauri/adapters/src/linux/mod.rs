@@ -18,6 +18,12 @@ pub(crate) fn uptime() -> Duration {
     clock_gettime(clock).try_into().unwrap_or_default()
 }
 
+pub(crate) fn memory_bytes() -> Option<u64> {
+    let report = std::fs::read_to_string("/proc/meminfo").ok()?;
+    let total = report.lines().find_map(|line| line.strip_prefix("MemTotal:"))?;
+    total.trim().strip_suffix(" kB")?.parse::<u64>().ok()?.checked_mul(1024)
+}
+
 /// Keeps what this process writes to its user: files are made for the user alone, and a crash leaves no picture of the memory.
 pub fn protect_process() {
     umask(rustix::fs::Mode::from_raw_mode(0o077));

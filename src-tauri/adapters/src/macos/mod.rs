@@ -14,6 +14,11 @@ pub(crate) fn uptime() -> Duration {
     clock_gettime(ClockId::Monotonic).try_into().unwrap_or_default()
 }
 
+pub(crate) fn memory_bytes() -> Option<u64> {
+    let output = subprocess::command("/usr/sbin/sysctl").args(["-n", "hw.memsize"]).output().ok()?;
+    String::from_utf8(output.stdout).ok()?.trim().parse().ok()
+}
+
 /// Keeps what this process writes to its user: files are made for the user alone, and a crash leaves no picture of the memory.
 pub fn protect_process() {
     umask(rustix::fs::Mode::from_raw_mode(0o077));

@@ -13,6 +13,16 @@ pub(crate) fn uptime() -> Duration {
     Duration::from_millis(unsafe { windows_sys::Win32::System::SystemInformation::GetTickCount64() })
 }
 
+#[expect(unsafe_code, reason = "the standard library has no such call")]
+pub(crate) fn memory_bytes() -> Option<u64> {
+    let mut kilobytes = 0_u64;
+    // SAFETY: the function writes one number, to a place that outlives the call
+    let succeeded = unsafe {
+        windows_sys::Win32::System::SystemInformation::GetPhysicallyInstalledSystemMemory(&raw mut kilobytes)
+    };
+    kilobytes.checked_mul(1024).filter(|_| succeeded != 0)
+}
+
 /// The folders of a profile inherit the access list of the user's own data, and memory pictures are made only where an administrator
 /// switched them on: there is nothing to do.
 pub fn protect_process() {}

@@ -123,6 +123,8 @@ impl Opener for NoBrowser {
 #[derive(Debug, Default)]
 pub struct PaperPrograms {
     pub none: std::sync::atomic::AtomicBool,
+    /// The memory in bytes; 0 for this machine's.
+    pub memory: std::sync::atomic::AtomicU64,
 }
 
 impl Programs for PaperPrograms {
@@ -133,6 +135,16 @@ impl Programs for PaperPrograms {
 
     fn built_in_plugins(&self) -> Option<PathBuf> {
         SystemPrograms::from_environment().built_in_plugins()
+    }
+
+    /// A test searches only the ports that it names, never those of a developer's own servers.
+    fn model_ports(&self) -> Option<Vec<u16>> {
+        Some(Vec::new())
+    }
+
+    fn memory_bytes(&self) -> Option<u64> {
+        let told = self.memory.load(std::sync::atomic::Ordering::Relaxed);
+        if told == 0 { SystemPrograms::from_environment().memory_bytes() } else { Some(told) }
     }
 }
 

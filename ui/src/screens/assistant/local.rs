@@ -1,4 +1,4 @@
-//! Models on this computer: a server that already runs, a download, or a file.
+//! The advanced settings: every model on this computer, another server, ports and paths. Also a download's progress.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -7,14 +7,16 @@ use contract::Code;
 use contract::assistant::Progress;
 use contract::models::{
     CatalogueModel, ChangeAssistant, ChooseModel, DeleteModel, FindModelServers, INSTALL_JOB, InstallModel,
-    ModelServer, ModelView,
+    ListedModel, ModelServer, ModelView,
 };
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::job;
+use super::provider::ProviderDialog;
 use super::settings::Props;
-use crate::backend::call;
+use super::suggestion::failure;
+use crate::backend::{call, use_action};
 use crate::components::{Button, Field, Icon, IconButton, Look, Notice, NoticeTone, TextInput};
 use crate::frame::context::{Toaster, Undoable, use_frame};
 use crate::i18n::Texts;
@@ -27,10 +29,6 @@ impl Undoable for ModelView {
 
 fn choose(toaster: &Toaster, texts: &'static Texts, command: ChooseModel) {
     toaster.run_saying(command, move |model| texts.assistant.chosen(&model.name));
-}
-
-fn at_server(server: &ModelServer, model: &str) -> ChooseModel {
-    ChooseModel { url: server.url.clone(), model: model.to_owned(), ..ChooseModel::default() }
 }
 
 /// Goes on when the screen is left.
@@ -48,73 +46,48 @@ fn install(toaster: &Toaster, texts: &'static Texts, command: InstallModel) -> C
     })
 }
 
-fn gigabytes(bytes: u64, texts: &'static Texts) -> String {
+pub fn gigabytes(bytes: u64, texts: &'static Texts) -> String {
     texts.assistant.gigabytes(&texts.language.digits(format_args!("{:.1}", bytes as f64 / 1e9)))
 }
 
 #[component]
-pub fn LocalServers(props: &Props) -> Html {
+fn LocalServers(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.assistant;
-    let searching = use_state_eq(|| false);
-    let found = use_state(|| None::<Vec<ModelServer>>);
+    let (search, found) = (use_action(), use_state(|| None::<Vec<ModelServer>>));
     let current = props.assistant.model.as_ref();
     let find = {
-        let (searching, found, toaster, has_model) =
-            (searching.setter(), found.setter(), toaster.clone(), current.is_some());
+        let (search, found) = (search.clone(), found.setter());
         move |_: MouseEvent| {
-            let (searching, found, toaster) = (searching.clone(), found.clone(), toaster.clone());
-            searching.set(true);
-            spawn_local(async move {
-                match call(FindModelServers {}).await {
-                    Ok(servers) => {
-                        let models =
-                            servers.iter().flat_map(|server| server.models.iter().map(move |model| (server, model)));
-                        let best = models.filter(|(_, model)| model.local).min_by_key(|(_, model)| !model.recommended);
-                        if let Some((server, model)) = best.filter(|_| !has_model) {
-                            choose(&toaster, texts, at_server(server, &model.name));
-                        }
-                        found.set(Some(servers));
-                    }
-                    Err(error) => toaster.fail(&error),
-                }
-                searching.set(false);
-            });
+            let found = found.clone();
+            search.run(FindModelServers {}, move |servers| found.set(Some(servers)));
         }
     };
-    let server_rows = |server: &ModelServer| {
-        let models = server.models.iter().map(|model| {
-            let is_chosen = current.is_some_and(|current| current.url == server.url && current.name == model.name);
-            let (toaster, command) = (toaster.clone(), at_server(server, &model.name));
-            html! {
-                <li class="row">
-                    <span class="grow cut" title={model.name.clone()}><bdi>{ &model.name }</bdi></span>
-                    <span class="sm muted">if model.recommended { { t.recommended() }{ " · " } }{ &server.name }if !model.local { { " · " }{ t.in_cloud() } }</span>
-                    <Button disabled={is_chosen} onclick={move |_: MouseEvent| choose(&toaster, texts, command.clone())}>{ if is_chosen { t.in_use() } else { t.use_it() } }</Button>
-                </li>
-            }
-        });
-        let pulls = props.assistant.catalogue.iter().take(usize::from(server.can_pull)).map(|model| {
-            let command = InstallModel { model: model.id.clone(), ollama: server.url.clone(), ..InstallModel::default() };
-            html! {
-                <li class="row">
-                    <span class="grow">{ &model.name }</span>
-                    <span class="sm muted">{ gigabytes(model.bytes, texts) }{ " · " }{ &model.licence }</span>
-                    <Button icon={Icon::Download} disabled={props.assistant.installing} onclick={install(&toaster, texts, command)}>{ t.pull() }</Button>
-                </li>
-            }
-        });
-        models.chain(pulls).collect::<Vec<Html>>()
+    let row = |(server, model): (&ModelServer, &ListedModel)| {
+        let is_chosen = current.is_some_and(|current| current.url == server.url && current.name == model.name);
+        let command = ChooseModel { url: server.url.clone(), model: model.name.clone(), ..ChooseModel::default() };
+        let toaster = toaster.clone();
+        html! {
+            <li class="row">
+                <span class="grow cut" title={model.name.clone()}><bdi>{ &model.name }</bdi></span>
+                <span class="sm muted">{ &server.name }if !model.local { { " · " }{ t.in_cloud() } }</span>
+                <Button disabled={is_chosen} onclick={move |_: MouseEvent| choose(&toaster, texts, command.clone())}>{ if is_chosen { t.in_use() } else { t.use_it() } }</Button>
+            </li>
+        }
     };
-    let rows: Option<Vec<Html>> = found.as_ref().map(|servers| servers.iter().flat_map(server_rows).collect());
+    let models = found.iter().flatten().flat_map(|server| server.models.iter().map(move |model| (server, model)));
+    let rows: Vec<Html> = models.map(row).collect();
     html! {
-        <div class="setting stack">
+        <div class="stack">
             <div class="row wrap">
                 <div class="grow"><p class="label">{ t.servers() }</p><p class="hint">{ t.servers_hint() }</p></div>
-                <Button id="find-models" look={if current.is_none() { Look::Go } else { Look::Plain }} icon={Icon::Search} busy={*searching} onclick={find}>{ t.find() }</Button>
+                <Button id="find-models" icon={Icon::Search} busy={search.is_busy()} onclick={find}>{ t.find() }</Button>
             </div>
-            if let Some(rows) = rows {
-                if rows.is_empty() { <p class="sm" role="status">{ t.none_found() }</p> } else { <ul class="assistant-models">{ for rows }</ul> }
+            if let Some(error) = search.error() { { failure(error, texts) } }
+            if !rows.is_empty() {
+                <ul class="assistant-models">{ for rows }</ul>
+            } else if found.is_some() {
+                <p class="sm" role="status">{ t.none_found() }</p>
             }
         </div>
     }
@@ -146,11 +119,11 @@ fn Ports(props: &Props) -> Html {
 }
 
 #[component]
-pub fn Downloads(props: &Props) -> Html {
+fn Downloads(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.assistant;
     let assistant = &props.assistant;
-    let row = |(place, model): (usize, &CatalogueModel)| {
+    let row = |model: &CatalogueModel| {
         let is_chosen = model.installed
             && assistant.model.as_ref().is_some_and(|current| current.url.is_empty() && current.name == model.name);
         let action = match (model.installed, model.downloaded_bytes) {
@@ -161,7 +134,6 @@ pub fn Downloads(props: &Props) -> Html {
         };
         let size = gigabytes(model.bytes, texts);
         let facts = [
-            (place == 0).then_some(t.recommended()),
             Some(size.as_str()),
             Some(model.licence.as_str()),
             model.vision.then_some(t.vision()),
@@ -182,9 +154,9 @@ pub fn Downloads(props: &Props) -> Html {
     };
     let needs_program = assistant.model.as_ref().is_some_and(|model| model.url.is_empty());
     html! {
-        <div class="setting stack">
+        <div class="stack">
             <div><p class="label">{ t.downloads() }</p><p class="hint">{ t.downloads_hint() }</p></div>
-            <ul class="assistant-models">{ for assistant.catalogue.iter().enumerate().map(row) }</ul>
+            <ul class="assistant-models">{ for assistant.catalogue.iter().map(row) }</ul>
             if assistant.installing { <Installing /> }
             if assistant.llama_server.is_none() {
                 <Notice tone={if needs_program { NoticeTone::Warn } else { NoticeTone::Info }}>{ t.no_runtime() }</Notice>
@@ -193,7 +165,6 @@ pub fn Downloads(props: &Props) -> Html {
     }
 }
 
-/// Ports and paths, folded away.
 #[component]
 pub fn Advanced(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
@@ -202,6 +173,8 @@ pub fn Advanced(props: &Props) -> Html {
     let (entered, found) =
         if assistant.llama_server_chosen { (in_use, String::new()) } else { (String::new(), in_use) };
     let (file, program) = (use_state_eq(String::new), use_state_eq(|| entered.clone()));
+    let connecting = use_state_eq(|| false);
+    let connect = connecting.setter().to_callback();
     let typing = |state: &UseStateHandle<String>| {
         let state = state.setter();
         Callback::from(move |text| state.set(text))
@@ -225,6 +198,12 @@ pub fn Advanced(props: &Props) -> Html {
         <details class="setting own-server">
             <summary id="ai-advanced">{ texts.settings.advanced() }</summary>
             <div class="stack">
+                <div class="row wrap">
+                    <div class="grow"><p class="label">{ t.provider() }</p><p class="hint">{ t.provider_hint() }</p></div>
+                    <Button id="connect-provider" onclick={connect.reform(|_: MouseEvent| true)}>{ t.connect() }</Button>
+                </div>
+                <LocalServers assistant={assistant.clone()} />
+                <Downloads assistant={assistant.clone()} />
                 <Ports assistant={assistant.clone()} />
                 <Field id="model-file" label={t.file()}>
                     <div class="row">
@@ -238,6 +217,7 @@ pub fn Advanced(props: &Props) -> Html {
                     </div>
                 </Field>
             </div>
+            if *connecting { <ProviderDialog assistant={assistant.clone()} onclose={connect.reform(|()| false)} /> }
         </details>
     }
 }
@@ -264,7 +244,7 @@ pub fn Installing() -> Html {
         format!("{} / {}", gigabytes(done, texts), gigabytes(total, texts))
     };
     html! {
-        <div class="row">
+        <div class="row wrap model-progress">
             <progress class="grow" max={total.max(1).to_string()} value={done.to_string()} aria-label={t.download()} />
             <span class="sm muted num">{ said }</span>
             <Button look={Look::Quiet} onclick={|_: MouseEvent| job::cancel(INSTALL_JOB)}>{ texts.frame.cancel() }</Button>

@@ -7,6 +7,7 @@ mod privacy;
 mod provider;
 mod rating;
 mod settings;
+mod setup;
 mod suggestion;
 mod text_models;
 
@@ -14,4 +15,5 @@ pub use self::job::{ModelRequest, Streaming};
 pub use self::local::Installing;
 pub use self::plan::PlanWeekButton;
 pub use self::settings::AiSettings;
-pub use self::suggestion::{Assisted, SetUpNotice, destination, failure, is_usable, verdict};
+pub use self::setup::{ModelSetup, ModelSetup as SetUpNotice};
+pub use self::suggestion::{Assisted, destination, failure, is_usable, verdict};

@@ -1,4 +1,4 @@
-//! The dialog that connects a provider or any other OpenAI-compatible endpoint.
+//! The dialog that chooses a certain model at any OpenAI-compatible endpoint.
 
 use std::rc::Rc;
 
@@ -24,14 +24,9 @@ pub struct Props {
 pub fn ProviderDialog(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.assistant;
-    let presets = &props.assistant.presets;
     let current = props.assistant.model.as_ref().filter(|model| !model.url.is_empty());
-    let url = use_state_eq(|| {
-        current.map(|model| &model.url).or(presets.first().map(|preset| &preset.url)).cloned().unwrap_or_default()
-    });
-    let model = use_state_eq(|| {
-        current.map(|model| &model.name).or(presets.first().map(|preset| &preset.model)).cloned().unwrap_or_default()
-    });
+    let url = use_state_eq(|| current.map(|model| model.url.clone()).unwrap_or_default());
+    let model = use_state_eq(|| current.map(|model| model.name.clone()).unwrap_or_default());
     let key = use_state_eq(String::new);
     let offered = use_state_eq(Vec::<String>::new);
     let loading = use_state_eq(|| false);
@@ -44,19 +39,6 @@ pub fn ProviderDialog(props: &Props) -> Html {
     let typing = |state: &UseStateHandle<String>| {
         let state = state.setter();
         Callback::from(move |text| state.set(text))
-    };
-    let on_preset = {
-        let (url, model, key, offered) = (url.setter(), model.setter(), key.setter(), offered.setter());
-        let (presets, error) = (presets.clone(), error.setter());
-        // one provider's key must not go to another
-        Callback::from(move |chosen: AttrValue| {
-            url.set(chosen.to_string());
-            let preset = presets.iter().find(|preset| preset.url == chosen.as_str());
-            model.set(preset.map(|preset| preset.model.clone()).unwrap_or_default());
-            error.set(None);
-            key.set(String::new());
-            offered.set(Vec::new());
-        })
     };
     let secret = Some(Secret((*key).clone()));
     let load = {
@@ -120,20 +102,14 @@ pub fn ProviderDialog(props: &Props) -> Html {
             });
         })
     };
-    let providers = presets.iter().map(|preset| (preset.url.clone().into(), preset.name.clone().into()));
-    let providers: Vec<(AttrValue, AttrValue)> = providers.chain([("".into(), t.other_provider().into())]).collect();
-    let preset = presets.iter().find(|preset| preset.url == *url).map(|preset| preset.url.clone()).unwrap_or_default();
     let names = offered.iter().map(|name| (name.clone().into(), name.clone().into()));
     let names: Vec<(AttrValue, AttrValue)> =
         std::iter::once(("".into(), t.choose_model().into())).chain(names).collect();
     let key_hint =
         if current.is_some_and(|model| model.has_key && model.url == *url) { t.key_kept() } else { t.key_hint() };
-    let key_hint =
-        if preset.contains("anthropic") { format!("{} {key_hint}", t.key_of_workspace()) } else { key_hint.to_owned() };
     let onsave = save.reform(|()| true);
     html! {
-        <FormDialog title={t.connect()} save_id="save-provider" changed={!key.is_empty()} {onsave} onclose={props.onclose.clone()}>
-            <Field id="provider" label={t.provider_name()}><Select id="provider" options={providers} value={preset} onchange={on_preset} /></Field>
+        <FormDialog title={t.provider()} save_id="save-provider" changed={!key.is_empty()} {onsave} onclose={props.onclose.clone()}>
             <Field id="provider-url" label={t.url()}>
                 <TextInput id="provider-url" value={(*url).clone()} oninput={typing(&url)} placeholder="https://api.example.com/v1" />
             </Field>

@@ -6,14 +6,14 @@ use contract::ApiError;
 use contract::models::{Assistant, ChangeAssistant, ForgetModel, GetAssistant, ModelTested, ModelView};
 use yew::prelude::*;
 
-use super::local::{Advanced, Downloads, LocalServers};
+use super::local::Advanced;
 use super::privacy::Privacy;
-use super::provider::ProviderDialog;
 use super::rating::{RunningTest, test_result};
-use super::suggestion::{SetUpNotice, destination};
+use super::setup::{ModelChoices, ModelSetup};
+use super::suggestion::destination;
 use super::text_models::TextModels;
 use crate::backend::use_query;
-use crate::components::{Button, Field, Icon, Look, Notice, Skeleton, TextInput, view};
+use crate::components::{Button, Field, Look, Notice, Skeleton, TextInput, view};
 use crate::frame::context::{use_frame, use_program};
 
 #[derive(Properties, PartialEq)]
@@ -26,12 +26,7 @@ pub fn AiSettings() -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.assistant;
     let query = use_query(GetAssistant {});
-    let connecting = use_state_eq(|| false);
     let is_sample = use_program().sample;
-    let show = |open: bool| {
-        let connecting = connecting.setter();
-        Callback::from(move |()| connecting.set(open))
-    };
     let stop = Callback::from(move |_: MouseEvent| {
         toaster.run(ChangeAssistant { in_sample: Some(false), ..ChangeAssistant::default() }, t.turned_off())
     });
@@ -40,7 +35,7 @@ pub fn AiSettings() -> Html {
         html! {
             <>
                 if assistant.off_in_sample {
-                    <div class="setting"><SetUpNotice /></div>
+                    <div class="setting"><ModelSetup /></div>
                 } else {
                     if is_sample {
                         <div class="setting">
@@ -48,23 +43,16 @@ pub fn AiSettings() -> Html {
                         </div>
                     }
                     if let Some(model) = assistant.model.clone() {
-                        <Chosen key={format!("{} {}", model.url, model.name)} model={model.clone()} />
+                        <Chosen key={format!("{} {}", model.url, model.name)} model={model.clone()} assistant={assistant.clone()} />
                     } else {
-                        <div class="setting"><p class="label">{ t.off() }</p><p class="hint">{ t.off_hint() }</p></div>
+                        <div class="setting"><ModelSetup /></div>
                     }
-                    <LocalServers assistant={assistant.clone()} />
-                    <Downloads assistant={assistant.clone()} />
-                    <div class="setting across">
-                        <div class="grow"><p class="label">{ t.provider() }</p><p class="hint">{ t.provider_hint() }</p></div>
-                        <Button id="connect-provider" icon={Icon::Key} onclick={show(true).reform(|_: MouseEvent| ())}>{ t.connect() }</Button>
-                    </div>
                     <TextModels assistant={assistant.clone()} />
                     <crate::screens::video_editor::SpeechSettings />
                     <Limit assistant={assistant.clone()} />
                 }
                 <Privacy assistant={assistant.clone()} />
                 if !assistant.off_in_sample { <Advanced assistant={assistant.clone()} /> }
-                if *connecting { <ProviderDialog {assistant} onclose={show(false)} /> }
             </>
         }
     })
@@ -73,6 +61,7 @@ pub fn AiSettings() -> Html {
 #[derive(Properties, PartialEq)]
 struct ChosenProps {
     model: ModelView,
+    assistant: Rc<Assistant>,
 }
 
 #[component]
@@ -97,14 +86,21 @@ fn Chosen(props: &ChosenProps) -> Html {
             testing.set(false);
         })
     };
+    let changing = use_state_eq(|| false);
+    let change = {
+        let changing = changing.clone();
+        move |_: MouseEvent| changing.set(!*changing)
+    };
     let forget = move |_: MouseEvent| toaster.run(ForgetModel {}, t.turned_off());
     html! {
         <div class="setting stack">
             <div class="row wrap">
                 <div class="grow"><p class="label assistant-name"><bdi>{ &props.model.name }</bdi></p><p class="hint">{ destination(&props.model, texts) }</p></div>
                 <Button id="test-model" onclick={toggle}>{ if *testing { t.stop() } else { t.test() } }</Button>
+                <Button id="change-model" onclick={change}>{ if *changing { texts.frame.cancel() } else { texts.model_setup.change() } }</Button>
                 if can_forget { <Button id="forget-model" look={Look::Quiet} onclick={forget}>{ t.turn_off() }</Button> }
             </div>
+            if *changing { <ModelChoices assistant={props.assistant.clone()} /> }
             if *testing { <RunningTest {ondone} /> }
             if let Some(result) = &*tested { { test_result(result, texts) } }
         </div>

@@ -2,16 +2,12 @@
 
 use contract::ApiError;
 use contract::assistant::{Check, Problem, Suggestion};
-use contract::models::{ChangeAssistant, GetAssistant, ModelView};
+use contract::models::ModelView;
 use yew::prelude::*;
 
-use crate::backend::use_query;
 use crate::components::facts::Citations;
-use crate::components::{Button, Glyph, Icon, Notice, NoticeTone};
-use crate::frame::context::use_frame;
+use crate::components::{Glyph, Icon, Notice, NoticeTone};
 use crate::i18n::{Texts, use_texts};
-use crate::platform;
-use crate::route::{Route, use_go};
 
 /// Whether it may be accepted at all, with or without a warning.
 pub fn is_usable(suggestion: &Suggestion) -> bool {
@@ -65,26 +61,6 @@ pub fn failure(error: &ApiError, texts: &'static Texts) -> Html {
 pub fn destination(model: &ModelView, texts: &'static Texts) -> String {
     let t = texts.assistant;
     if model.local { t.stays_here().to_owned() } else { t.goes_to(&model.host) }
-}
-
-/// For a place that needs a model while none is chosen.
-#[component]
-pub fn SetUpNotice() -> Html {
-    let ((texts, _, toaster), go) = (use_frame(), use_go());
-    let t = texts.assistant;
-    let assistant = use_query(GetAssistant {}).data;
-    let Some(assistant) = assistant else { return Html::default() };
-    if assistant.off_in_sample {
-        let onclick = move |_: MouseEvent| {
-            toaster.run(ChangeAssistant { in_sample: Some(true), ..ChangeAssistant::default() }, t.on_in_sample())
-        };
-        return html! { <Notice actions={html! { <Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button> }}>{ t.sample() }</Notice> };
-    }
-    let onclick = move |_: MouseEvent| {
-        go.emit(Route::Ai);
-        platform::focus_when_drawn("find-models");
-    };
-    html! { <Notice actions={html! { <Button id="set-up-model" {onclick}>{ t.set_up() }</Button> }}>{ t.no_model() }</Notice> }
 }
 
 #[derive(Properties, PartialEq)]

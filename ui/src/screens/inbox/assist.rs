@@ -13,7 +13,7 @@ use super::{clicked, setter};
 use crate::backend::use_query;
 use crate::components::{Button, Dialog, Field, Look, Notice, TextInput};
 use crate::i18n::use_texts;
-use crate::screens::assistant::{ModelRequest, SetUpNotice, Streaming, destination, failure, is_usable, verdict};
+use crate::screens::assistant::{ModelRequest, ModelSetup, Streaming, destination, failure, is_usable, verdict};
 
 impl ModelRequest for DraftReply {
     fn with_job(&self, job: u32) -> Self {
@@ -32,6 +32,8 @@ pub struct Props {
 
 enum Stage {
     Idle,
+    /// Writes as soon as a model is set up.
+    Waiting,
     Writing(Rc<DraftReply>),
     Finished(Result<Suggestions, ApiError>),
 }
@@ -46,7 +48,9 @@ pub fn Assist(props: &Props) -> Html {
     let stage = use_state(|| Stage::Idle);
     let request =
         Rc::new(DraftReply { conversation: props.conversation, instruction: (*instruction).clone(), job: None });
-    let write = setter(&stage).reform(move |()| Stage::Writing(request.clone()));
+    let has_model = model.is_some();
+    let write =
+        setter(&stage).reform(move |()| if has_model { Stage::Writing(request.clone()) } else { Stage::Waiting });
     let suggestions = |found: &Suggestions| -> Html {
         let cards = found.suggestions.iter().map(|suggestion| {
             let (onaccept, accepted) = (props.onaccept.clone(), (suggestion.text.clone(), found.model.clone()));
@@ -63,6 +67,7 @@ pub fn Assist(props: &Props) -> Html {
     };
     let result = match &*stage {
         Stage::Idle => Html::default(),
+        Stage::Waiting => html! { <ModelSetup onready={write.clone()} /> },
         Stage::Writing(request) => {
             html! { <Streaming<DraftReply> request={request.clone()} ondone={setter(&stage).reform(Stage::Finished)} /> }
         }
@@ -72,18 +77,14 @@ pub fn Assist(props: &Props) -> Html {
     html! {
         <Dialog open={assistant.is_some()} title={t.assist()} onclose={props.onclose.clone()}>
             <div class="stack">
-                if let Some(model) = model {
-                    if let Some(notice) = &props.notice { <Notice>{ notice }</Notice> }
-                    <Field id="inbox-instruction" label={t.instruction()} hint={destination(model, texts)} optional=true>
-                        <div class="row">
-                            <TextInput id="inbox-instruction" class="grow" value={(*instruction).clone()} oninput={setter(&instruction)} onenter={write.clone()} autofocus=true />
-                            <Button busy={matches!(*stage, Stage::Writing(_))} onclick={clicked(&write)}>{ t.write_draft() }</Button>
-                        </div>
-                    </Field>
-                    { result }
-                } else {
-                    <SetUpNotice />
-                }
+                if let Some(notice) = &props.notice { <Notice>{ notice }</Notice> }
+                <Field id="inbox-instruction" label={t.instruction()} hint={model.map(|model| destination(model, texts)).unwrap_or_default()} optional=true>
+                    <div class="row">
+                        <TextInput id="inbox-instruction" class="grow" value={(*instruction).clone()} oninput={setter(&instruction)} onenter={write.clone()} autofocus=true />
+                        <Button busy={matches!(*stage, Stage::Writing(_))} onclick={clicked(&write)}>{ t.write_draft() }</Button>
+                    </div>
+                </Field>
+                { result }
             </div>
         </Dialog>
     }

@@ -76,6 +76,7 @@ locale::texts! {
     many,
     metrics_import,
     keyed network_guides,
+    model_setup,
     networks,
     organisation_apps,
     personas,

@@ -4,8 +4,9 @@ use std::path::PathBuf;
 
 use assistant::listing::{SUGGESTED, is_recommended};
 use assistant::servers::{Kind, Listing};
-use assistant::{PRESETS, llama};
+use assistant::{Endpoint, PRESETS, llama};
 use contract::ApiError;
+use contract::model_setup::provider_of_key;
 use contract::models::{
     Assistant, ChangeAssistant, ChooseModel, FindModelServers, ForgetModel, GetAssistant, INSTALL_JOB, ListModels,
     ListedModel, ModelFault, ModelServer, ModelView, Models, Preset, SetLocalOnly,
@@ -76,16 +77,21 @@ pub(super) async fn choose(engine: &Engine, choice: Choice) -> Result<ModelView,
     view(engine, &choice).await
 }
 
-fn typed_key(key: Option<&Secret>) -> Result<Option<&str>, ApiError> {
+/// Refuses a key that one provider issued if `endpoint` is another provider's.
+pub(super) fn typed_key<'a>(key: Option<&'a Secret>, endpoint: &Endpoint) -> Result<Option<&'a str>, ApiError> {
+    let provider = PRESETS.into_iter().find(|(_, url)| *url == endpoint.url()).map(|(name, _)| name);
     match key.map(|key| key.0.trim()).filter(|key| !key.is_empty()) {
         Some(key) if key.len() > KEY_MAX || !key.bytes().all(|byte| byte.is_ascii_graphic()) => {
             Err(bad_request("An API key has at most 1,024 letters, digits and symbols, and no spaces. Copy it again."))
+        }
+        Some(key) if provider.zip(provider_of_key(key)).is_some_and(|(provider, issuer)| provider != issuer) => {
+            Err(bad_request("This key belongs to another provider, so it wasn’t sent."))
         }
         key => Ok(key),
     }
 }
 
-fn listed(listing: Listing) -> Vec<ListedModel> {
+pub(super) fn listed(listing: Listing) -> Vec<ListedModel> {
     listing
         .models
         .into_iter()
@@ -105,7 +111,7 @@ async fn list_models(call: &Call, command: ListModels) -> Result<Models, ApiErro
         None => return Ok(Models::default()),
     };
     let endpoint = config::endpoint(engine, &url)?;
-    let endpoint = match typed_key(command.key.as_ref())? {
+    let endpoint = match typed_key(command.key.as_ref(), &endpoint)? {
         Some(key) => endpoint.with_key(key),
         None => config::with_stored_key(engine, endpoint).await?,
     };
@@ -114,9 +120,13 @@ async fn list_models(call: &Call, command: ListModels) -> Result<Models, ApiErro
 
 #[handler]
 async fn find_model_servers(call: &Call, _: FindModelServers) -> Result<Vec<ModelServer>, ApiError> {
-    let engine = &*call.engine;
+    find_servers(&call.engine).await
+}
+
+pub(super) async fn find_servers(engine: &Engine) -> Result<Vec<ModelServer>, ApiError> {
     config::require_on(engine)?;
-    let ports = config::read(engine).await?.ports;
+    let config = config::read(engine).await?;
+    let ports = engine.ports.programs.model_ports().filter(|_| !config.ports_chosen).unwrap_or(config.ports);
     let found = futures::future::join_all(ports.into_iter().map(|port| server_at(engine, port))).await;
     Ok(found.into_iter().flatten().collect())
 }
@@ -148,11 +158,15 @@ async fn choose_model(call: &Call, command: ChooseModel) -> Result<ModelView, Ap
         let name = name.to_string_lossy().into_owned();
         return choose(engine, Choice::File { name, weights, projector: None }).await;
     }
+    Box::pin(choose_endpoint(engine, command)).await
+}
+
+pub(super) async fn choose_endpoint(engine: &Engine, command: ChooseModel) -> Result<ModelView, ApiError> {
     let (endpoint, model) = (config::endpoint(engine, &command.url)?, command.model.trim().to_owned());
     if model.is_empty() || model.chars().count() > Draft::MODEL_MAX || model.contains(char::is_control) {
         return Err(bad_request("Enter the model’s name, with at most 200 characters."));
     }
-    let key = typed_key(command.key.as_ref())?;
+    let key = typed_key(command.key.as_ref(), &endpoint)?;
     let endpoint = match key {
         Some(key) => config::require_vault(engine).map(|()| endpoint.with_key(key))?,
         None => config::with_stored_key(engine, endpoint).await?,

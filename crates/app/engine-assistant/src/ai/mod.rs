@@ -8,6 +8,7 @@ mod config;
 mod install;
 mod jobs;
 pub mod model;
+mod model_setup;
 mod plan;
 mod rating;
 mod reply;

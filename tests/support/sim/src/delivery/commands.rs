@@ -42,6 +42,7 @@ pub const UNRELATED: &str = "
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model
+    connect_provider
     forget_model test_model install_model delete_model change_assistant set_local_only clear_sent_prompts
     import_image cancel_transfer collect_metrics set_collection import_metrics undo_metrics_import
     save_report_preset delete_report_preset preview_service_import list_service_channels add_comment

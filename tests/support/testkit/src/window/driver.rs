@@ -59,6 +59,8 @@ impl Window {
     /// The program or its driver does not start.
     pub fn open(program: &Path, profile: &Path, environment: &[(String, String)]) -> Self {
         let mut command = Command::new("WebKitWebDriver");
+        // a test searches only the ports that it names, never those of a developer's own servers
+        command.env("SENDOFF_MODEL_PORTS", "");
         command.envs(environment.iter().map(|(name, value)| (name, value)));
         // lets its web view be driven
         command.env("TAURI_WEBVIEW_AUTOMATION", "true");

@@ -19,7 +19,7 @@ use crate::backend::{call, use_query};
 use crate::components::{Button, Glyph, Icon, IconButton, Look, Notice, NoticeTone};
 use crate::i18n::{AssistantTexts, use_texts};
 use crate::platform;
-use crate::screens::assistant::{SetUpNotice, Streaming, destination, failure};
+use crate::screens::assistant::{ModelSetup, Streaming, destination, failure};
 
 const ID: &str = "assistant";
 
@@ -36,6 +36,8 @@ pub struct Opening {
 enum Stage {
     Idle,
     Lacking(&'static str),
+    /// Runs as soon as a model is set up.
+    Waiting,
     Prompt(String),
     Running(Asked),
     Done(Asked, Rc<Suggestions>),
@@ -75,11 +77,13 @@ pub fn Panel(props: &Props) -> Html {
     let run = {
         let (ask, stage, has_model) = (ask.clone(), stage.setter(), model.is_some());
         Callback::from(move |wishes: Wishes| {
-            if has_model {
-                let asked = ask(&wishes);
-                stage.set(lacks(&asked.request, t).map_or_else(|| Stage::Running(asked), Stage::Lacking));
-                platform::after_frame(reveal);
-            }
+            let asked = ask(&wishes);
+            stage.set(match lacks(&asked.request, t) {
+                Some(what) => Stage::Lacking(what),
+                None if has_model => Stage::Running(asked),
+                None => Stage::Waiting,
+            });
+            platform::after_frame(reveal);
         })
     };
     {
@@ -136,6 +140,7 @@ pub fn Panel(props: &Props) -> Html {
     };
     let outcome = match (*stage).clone() {
         Stage::Idle => Html::default(),
+        Stage::Waiting => html! { <ModelSetup onready={onrun.clone()} vision={wishes.task == Task::AltText} /> },
         Stage::Lacking(what) => html! { <Notice tone={NoticeTone::Warn}>{ what }</Notice> },
         Stage::Prompt(prompt) => html! { <pre class="assistant-prompt">{ prompt }</pre> },
         Stage::Failed(error) => failure(&error, texts),
@@ -161,10 +166,9 @@ pub fn Panel(props: &Props) -> Html {
                 <span class="grow cut sm muted">if let Some(model) = &model { <bdi>{ &model.name }</bdi>{ " · " }{ destination(model, texts) } }</span>
                 <IconButton icon={Icon::Cross} label={t.close()} onclick={props.onclose.reform(|_: MouseEvent| ())} />
             </div>
-            if assistant.is_some() && model.is_none() { <SetUpNotice /> }
             <Form wishes={(*wishes).clone()} images={image_count} {onchange} {onrun} />
             <div class="row">
-                <Button id="assistant-run" {look} disabled={model.is_none()} onclick={action.reform(|_: MouseEvent| ())}>{ label }</Button>
+                <Button id="assistant-run" {look} disabled={assistant.is_none()} onclick={action.reform(|_: MouseEvent| ())}>{ label }</Button>
                 <Button id="assistant-preview" look={Look::Quiet} icon={Icon::Eye} disabled={is_running} onclick={preview}>{ t.show_prompt() }</Button>
             </div>
             { outcome }
