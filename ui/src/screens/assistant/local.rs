@@ -133,11 +133,7 @@ fn Downloads(props: &Props) -> Html {
             (false, _) => t.resume(),
         };
         let size = gigabytes(model.bytes, texts);
-        let facts = [
-            Some(size.as_str()),
-            Some(model.licence.as_str()),
-            model.vision.then_some(t.vision()),
-        ];
+        let facts = [Some(size.as_str()), Some(model.licence.as_str()), model.vision.then_some(t.vision())];
         let onclick = install(&toaster, texts, InstallModel { model: model.id.clone(), ..InstallModel::default() });
         let (toaster, id) = (toaster.clone(), model.id.clone());
         let delete = move |_: MouseEvent| toaster.run(DeleteModel { model: id.clone() }, t.deleted());

@@ -56,7 +56,8 @@ pub fn ModelSetup(props: &Props) -> Html {
             let onclick = move |_: MouseEvent| {
                 toaster.run(ChangeAssistant { in_sample: Some(true), ..ChangeAssistant::default() }, t.on_in_sample());
             };
-            let actions = html! { <><Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button>{ for skip }</> };
+            let actions =
+                html! { <><Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button>{ for skip }</> };
             html! { <Notice {actions}>{ t.sample() }</Notice> }
         }
         Some(assistant) => html! {
