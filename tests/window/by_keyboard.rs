@@ -13,7 +13,7 @@ fn the_first_start_needs_no_pointer() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_welcome();
     let hands = Hands { window: &window };
-    hands.are_at("BUTTON#welcome-write");
+    hands.are_at("INPUT#welcome-url");
 
     hands.press("Connect an account");
     hands.are_at("BUTTON#choose-bluesky");

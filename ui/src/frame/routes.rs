@@ -26,10 +26,10 @@ pub fn Routes() -> Html {
         return html! { <div class="with-pages"><Tabs current={route} /><div class="main">{ screen }</div></div> };
     }
     // these hold unsaved text, or ignore the persona
-    let keep = matches!(section, Route::Compose | Route::Post { .. } | Route::Personas | Route::Help);
+    let keep = matches!(section, Route::Compose | Route::Post { .. } | Route::Personas | Route::Website | Route::Help);
     html! {
         <>
-            if !matches!(section, Route::Personas | Route::Help) { <UnassignedNotice /> }
+            if !matches!(section, Route::Personas | Route::Website | Route::Help) { <UnassignedNotice /> }
             <PerPersona {keep}>{ screen }</PerPersona>
         </>
     }

@@ -49,6 +49,7 @@ pub mod trash;
 pub mod trends;
 pub mod vault;
 pub mod video_editor;
+pub mod website;
 pub mod welcome;
 pub mod white_label;
 pub mod zones;
@@ -79,6 +80,7 @@ pub fn draw(route: Route) -> Html {
         Route::Personas | Route::Audiences | Route::Facts | Route::Queues | Route::Brand | Route::Shared => {
             html! { <personas::PersonasScreen tab={route} /> }
         }
+        Route::Website => html! { <website::WebsiteScreen /> },
         Route::Team => {
             html! { <ContextProvider<PersonaScope> context={PersonaScope(None)}><team::TeamScreen /></ContextProvider<PersonaScope>> }
         }

@@ -70,7 +70,7 @@ type Numbered<I, C> = fn(&I, u32) -> C;
 
 /// Runs the command that `command` makes of `input` and a job number. Unmounting, or another `input`, cancels it.
 #[hook]
-pub(super) fn use_job<I, C>(
+pub fn use_job<I, C>(
     input: I,
     command: Numbered<I, C>,
     done: Callback<Result<C::Reply, ApiError>>,

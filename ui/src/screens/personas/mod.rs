@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use self::editor::PersonaEditor;
 use crate::backend::{PersonaScope, use_query};
-use crate::components::{Bar, Button, Dot, Empty, Icon, Look, Skeleton, view};
+use crate::components::{Bar, Button, Dot, Empty, Glyph, Icon, Skeleton, To, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::persona::{use_persona, use_switch};
 use crate::frame::team::use_team;
@@ -149,7 +149,12 @@ pub fn PersonasScreen(props: &Props) -> Html {
     use_commands(if is_first_tab { bound } else { Vec::new() });
 
     let add_button = html! {
-        if may { <Button id="new-persona" look={if list.is_empty() { Look::Go } else { Look::Plain }} icon={Icon::Plus} keys={is_first_tab.then_some(Cmd::PersonaNew)} onclick={add.reform(|_: MouseEvent| ())}>{ t.add() }</Button> } else { <p class="muted">{ texts.team.no_personas_role() }</p> }
+        if may {
+            <To id="persona-from-website" route={Route::Website} class={classes!("btn", list.is_empty().then_some("go"))}><Glyph icon={Icon::Sparkle} />{ texts.website.title() }</To>
+            <Button id="new-persona" icon={Icon::Plus} keys={is_first_tab.then_some(Cmd::PersonaNew)} onclick={add.reform(|_: MouseEvent| ())}>{ t.add() }</Button>
+        } else {
+            <p class="muted">{ texts.team.no_personas_role() }</p>
+        }
     };
     let rows = list.iter().map(|view| {
         let id = view.persona.id;

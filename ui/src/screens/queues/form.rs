@@ -5,19 +5,16 @@ use contract::personas::PersonaView;
 use contract::queues::SaveQueue;
 use domain::id::{AccountId, PersonaId};
 use domain::people::Persona;
-use domain::queue::{Day, Queue, Slot};
+use domain::queue::{Queue, Slot};
 use yew::prelude::*;
 
-use super::gone;
+use super::{SlotRows, gone};
 use crate::backend::use_query;
-use crate::components::{
-    AccountChip, Button, Dialog, Field, Icon, IconButton, Look, Select, TextInput, TimeField, ZonePicker, pick_chip,
-};
+use crate::components::{AccountChip, Button, Dialog, Field, Icon, Look, Select, TextInput, ZonePicker, pick_chip};
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::screens::insights::FillWithBestTimes;
-use crate::state::slots::{Fault, Form, Row, day_name};
-use crate::state::time_format;
+use crate::state::slots::{Fault, Form, Row};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -122,57 +119,16 @@ pub fn QueueForm(props: &Props) -> Html {
         let toggle = toggle(id);
         html! { <AccountChip key={id.to_string()} account={view.account.clone()} on={form.accounts.contains(&id)} onclick={toggle.reform(|_: MouseEvent| ())} /> }
     });
-    let rows = form.rows.iter().enumerate().map(|(at, row)| {
-        let on_time = {
-            let form = form.clone();
-            Callback::from(move |time: String| {
-                let mut next = (*form).clone();
-                if let Some(row) = next.rows.get_mut(at) {
-                    row.time = time;
-                }
-                form.set(next);
-            })
-        };
-        let first = usize::try_from(time_format::first_weekday().to_monday_zero_offset()).unwrap_or(0);
-        let days = Day::ALL.into_iter().cycle().skip(first).take(Day::ALL.len()).map(|day| {
-            let on = row.days.contains(&day);
-            let toggle = change(Box::new(move |form| form.rows.get_mut(at).into_iter().for_each(|row| row.toggle(day))));
-            html! {
-                <button type="button" class={classes!("chip", "day-chip", on.then_some("on"))} aria-pressed={if on { "true" } else { "false" }} onclick={toggle.reform(|_: MouseEvent| ())}>
-                    { day_name(day, &texts.time) }
-                </button>
-            }
-        });
-        let remove = change(Box::new(move |form| if form.rows.len() > 1 { form.rows.remove(at); }));
-        let wrong = match fault {
-            Some(Fault::NoTime(wrong)) if wrong == at => Some(t.fault_time()),
-            Some(Fault::NoDay(wrong)) if wrong == at => Some(t.fault_day()),
-            _ => None,
-        };
-        html! {
-            <li key={at}>
-                <div class="row wrap">
-                    <TimeField class="slot-time" id={format!("slot-{at}")} label={t.time()} value={row.time.clone()} onchange={on_time} />
-                    <span class="row day-chips" role="group" aria-label={row.time.clone()}>{ for days }</span>
-                    if form.rows.len() > 1 {
-                        <IconButton icon={Icon::Cross} label={t.remove_time(&row.time)} onclick={remove.reform(|_: MouseEvent| ())} />
-                    }
-                </div>
-                if let Some(wrong) = wrong { <p class="field-error" role="alert">{ wrong }</p> }
-            </li>
-        }
-    });
+    let on_rows = {
+        let form = form.clone();
+        Callback::from(move |rows: Vec<Row>| form.set(Form { rows, ..(*form).clone() }))
+    };
     let add_time = change(Box::new(|form| {
         if form.rows.len() < Queue::SLOTS_MAX {
             form.add_row()
         }
     }));
-    let on_best_times = {
-        let form = form.clone();
-        Callback::from(move |slots: Vec<Slot>| {
-            form.set(Form { rows: slots.into_iter().map(Row::of).collect(), ..(*form).clone() })
-        })
-    };
+    let on_best_times = on_rows.reform(|slots: Vec<Slot>| slots.into_iter().map(Row::of).collect());
     let title = if form.queue.is_some() { t.edit_title(&props.start.name) } else { t.new_title().to_owned() };
     let footer = html! {
         <>
@@ -187,8 +143,8 @@ pub fn QueueForm(props: &Props) -> Html {
                     <TextInput id="queue-name" value={form.name.clone()} oninput={on_name} placeholder={t.name_example()} autofocus=true wrong={name_fault.is_some()} />
                 </Field>
                 <div class="field">
-                    <span class="label" id="queue-times">{ t.times() }</span>
-                    <ul class="slot-rows" aria-labelledby="queue-times">{ for rows }</ul>
+                    <span class="label">{ t.times() }</span>
+                    <SlotRows rows={form.rows.clone()} {fault} onchange={on_rows} />
                     <div class="row wrap">
                         <Button icon={Icon::Plus} onclick={add_time.reform(|_: MouseEvent| ())}>{ t.add_time() }</Button>
                         <FillWithBestTimes persona={form.persona} accounts={form.accounts.clone()} zone={form.zone.clone()} onfill={on_best_times} />

@@ -1,6 +1,7 @@
 //! Queues: which times of the week wait for which posts.
 
 mod form;
+mod times;
 
 use std::rc::Rc;
 
@@ -13,6 +14,7 @@ use ui_state::screens::queues::{gone, named};
 use yew::prelude::*;
 
 use self::form::QueueForm;
+pub use self::times::SlotRows;
 use crate::backend::{use_query, use_query_for};
 use crate::components::{Button, Dialog, Dot, Empty, Icon, IconButton, Look, Skeleton, view};
 use crate::frame::context::use_frame;

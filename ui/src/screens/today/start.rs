@@ -1,4 +1,5 @@
 use contract::accounts::ListAccounts;
+use contract::personas::ListPersonas;
 use contract::posts::Today;
 use contract::vault::VaultState;
 use domain::id::PostId;
@@ -49,6 +50,7 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     let program = use_program();
     let is_own = use_team().is_none() && !program.sample;
     let connected = use_query(ListAccounts {}).data.is_some_and(|list| !list.is_empty());
+    let has_persona = use_query(ListPersonas {}).data.is_some_and(|list| !list.is_empty());
     let redraw = use_force_update();
     let draft = props.draft.map_or(Route::Compose, |post| Route::Post { post });
     let mut steps = vec![
@@ -78,6 +80,13 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     html! {
         <Section title={t.today.start_title()} note={t.today.start_progress(done, steps.len())}>
             <div class="card start">
+                if !has_persona {
+                    <To id="start-website" route={Route::Website} class="start-step start-website">
+                        <span class="start-mark"><Glyph icon={Icon::Sparkle} /></span>
+                        <span class="grow"><b>{ t.website.title() }</b><span class="sm muted start-text">{ t.website.offer() }</span></span>
+                        <Glyph icon={Icon::Right} />
+                    </To>
+                }
                 <ol>
                     { for steps.into_iter().map(|(done, route, icon, name, text)| html! {
                         <li key={name}>

@@ -6,19 +6,17 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::call;
-use crate::components::{Button, Glyph, Icon, Look};
+use crate::components::{Button, Glyph, Icon, Look, TextInput};
 use crate::frame::commands::{begin_with, open_sample};
 use crate::frame::context::use_frame;
 use crate::frame::simple_view::{Action, use_change_view};
-use crate::platform;
 use crate::route::{Route, use_go};
 use crate::screens::accounts::{Connect, ConnectDialog};
 use crate::screens::backup::RestoreDialog;
 use crate::screens::settings::{LanguageChoice, ThemeChoice, use_settings, use_system_language};
 use crate::screens::today::show_checklist;
+use crate::screens::website;
 use crate::state::keys::Cmd;
-
-const WRITE: &str = "welcome-write";
 
 #[component]
 pub fn WelcomeScreen() -> Html {
@@ -33,7 +31,7 @@ pub fn WelcomeScreen() -> Html {
     // encrypting the new workspace takes a moment
     let finishing = use_state_eq(|| false);
     let restore = restoring.setter().to_callback();
-    use_effect_with((), |()| platform::focus_id(WRITE));
+    let url = use_state_eq(String::new);
 
     // the route changes first, so the frame opens on it and keys typed meanwhile wait for the editor
     let finish = |route: Route, first: Option<Cmd>| {
@@ -54,6 +52,10 @@ pub fn WelcomeScreen() -> Html {
                 }
             });
         })
+    };
+    let read_website = {
+        let url = (*url).clone();
+        finish(Route::Website, None).reform(move |()| website::request(&url))
     };
     let connect = connecting.setter().to_callback().reform(|()| true);
     let connected = {
@@ -93,7 +95,19 @@ pub fn WelcomeScreen() -> Html {
                     <p class="welcome-lead">{ t.hello_text() }</p>
                 </header>
                 <div class="welcome-ways">
-                    { way(WRITE, Icon::Compose, t.write(), t.write_text(), &finish(Route::Compose, None)) }
+                    <div class="way welcome-website">
+                        <span class="start-mark"><Glyph icon={Icon::Sparkle} /></span>
+                        <div class="grow">
+                            <label for="welcome-url"><b>{ texts.website.title() }</b></label>
+                            <p id="welcome-url-hint" class="hint">{ texts.website.offer() }</p>
+                            <div class="row">
+                                <TextInput id="welcome-url" class="grow" placeholder={texts.website.url_example()} autofocus=true
+                                    value={(*url).clone()} oninput={url.setter().to_callback()} onenter={read_website.clone()} />
+                                <Button id="welcome-website" look={Look::Go} onclick={read_website.reform(|_: MouseEvent| ())}>{ texts.website.read() }</Button>
+                            </div>
+                        </div>
+                    </div>
+                    { way("welcome-write", Icon::Compose, t.write(), t.write_text(), &finish(Route::Compose, None)) }
                     { way("welcome-connect", Icon::Accounts, t.connect(), t.connect_text(), &connect) }
                     { way("welcome-sample", Icon::Eye, t.sample(), t.sample_text(), &sample) }
                     <div class="row wrap">

@@ -112,6 +112,7 @@ locale::texts! {
     vault,
     video_editor,
     voice,
+    website,
     website_problems,
     welcome,
     white_label,

@@ -40,6 +40,7 @@ pub mod today;
 pub mod trends;
 pub mod vault;
 pub mod video_editor;
+pub mod website;
 
 use crate::components::Icon;
 use crate::screen::{Entry, Place, screens};
@@ -82,6 +83,7 @@ screens! {
     Brand "/personas/brand" => Entry::page(PERSONA, |t| t.personas.brand(), |t| t.personas.go_to_brand());
     Shared "/personas/shared" =>
         Entry::page(PERSONA, |t| t.personas.shared(), |t| t.personas.go_to_shared()).shown_if(|it| it.is_admin);
+    Website "/website" => Entry::page(Place::Unlisted, |t| t.website.title(), |t| t.website.title());
     Settings "/settings" =>
         Entry::new(Icon::Settings, |t| t.frame.settings(), "s", |t| t.commands.go_to_settings())
             .labelled(|t| t.settings.appearance())

@@ -1,0 +1,115 @@
+//! What was typed and proposed. It outlives the screen, so that going elsewhere loses nothing.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use contract::ApiError;
+use contract::website::{PersonaProposed, SkippedPage};
+use domain::id::PersonaId;
+use ui_state::screens::website::Review;
+use yew::prelude::*;
+
+use crate::frame::context::use_program;
+use crate::frame::unload;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Step {
+    #[default]
+    Address,
+    Reading,
+    Review,
+    Saving,
+    Accepted(PersonaId),
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct State {
+    pub step: Step,
+    pub url: String,
+    /// `Some` while the field for a pasted text is shown.
+    pub text: Option<String>,
+    pub error: Option<ApiError>,
+    pub review: Option<Review>,
+    pub previews: BTreeMap<String, AttrValue>,
+    pub skipped: Vec<SkippedPage>,
+}
+
+impl State {
+    pub fn show(&mut self, proposed: PersonaProposed) {
+        self.previews = proposed.previews.into_iter().map(|(url, image)| (url, AttrValue::Rc(image.into()))).collect();
+        (self.review, self.skipped) = (Some(Review::new(proposed.proposal)), proposed.skipped);
+        self.step = Step::Review;
+    }
+}
+
+thread_local! {
+    /// By workspace.
+    static STATES: RefCell<BTreeMap<String, Rc<State>>> = RefCell::default();
+    static REQUESTED: Cell<Option<String>> = const { Cell::new(None) };
+    /// Of the screen that is mounted now, which may not be the one that started the work.
+    static REDRAW: RefCell<Option<UseForceUpdateHandle>> = const { RefCell::new(None) };
+}
+
+/// Has the screen read `url` when it next opens.
+pub fn request(url: &str) {
+    REQUESTED.set(Some(url.trim().to_owned()).filter(|url| !url.is_empty()));
+}
+
+#[derive(Clone)]
+pub struct Session {
+    workspace: String,
+    state: Rc<State>,
+}
+
+impl PartialEq for Session {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.state, &other.state)
+    }
+}
+
+impl Session {
+    /// As of the last render.
+    pub fn get(&self) -> &State {
+        &self.state
+    }
+
+    pub fn change(&self, edit: impl FnOnce(&mut State)) {
+        STATES.with_borrow_mut(|all| edit(Rc::make_mut(all.entry(self.workspace.clone()).or_default())));
+        if let Some(redraw) = REDRAW.with_borrow(Clone::clone) {
+            redraw.force_update();
+        }
+    }
+
+    pub fn on<T: 'static>(&self, edit: impl Fn(&mut State, T) + 'static) -> Callback<T> {
+        let session = self.clone();
+        Callback::from(move |value| session.change(|state| edit(state, value)))
+    }
+
+    pub fn on_review<T: 'static>(&self, edit: impl Fn(&mut Review, T) + 'static) -> Callback<T> {
+        self.on(move |state, value| {
+            if let Some(review) = &mut state.review {
+                edit(review, value);
+            }
+        })
+    }
+}
+
+#[hook]
+pub fn use_session() -> Session {
+    let (workspace, redraw) = (use_program().profile.clone(), use_force_update());
+    REDRAW.set(Some(redraw));
+    use_effect_with((), |()| {
+        unload::prevent_while("website", || {
+            STATES.with_borrow(|all| all.values().any(|state| state.review.is_some() || state.text.is_some()))
+        });
+    });
+    let state = STATES.with_borrow_mut(|all| {
+        let state = all.entry(workspace.clone()).or_default();
+        if let Some(url) = REQUESTED.take() {
+            *state = Rc::new(State { step: Step::Reading, url, ..State::default() });
+        }
+        Rc::clone(state)
+    });
+    Session { workspace, state }
+}

@@ -1,0 +1,110 @@
+//! Setting up a persona from a website: the proposal while the user corrects it.
+
+use std::collections::BTreeSet;
+
+use contract::website::PersonaProposal;
+
+use crate::slots::{self, Form, Row};
+
+/// Something of the proposal that the user can leave out. Lists are counted from 0.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Item {
+    Logo,
+    Feed,
+    Fact(usize),
+    Photo(usize),
+    Topic(usize),
+}
+
+/// What is left out stays in `proposal`, so that it can be taken back in.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Review {
+    pub proposal: PersonaProposal,
+    pub rows: Vec<Row>,
+    /// Typed, but not added yet.
+    pub topic: String,
+    left_out: BTreeSet<Item>,
+}
+
+impl Review {
+    pub fn new(proposal: PersonaProposal) -> Self {
+        let rows = proposal.slots.iter().cloned().map(Row::of).collect();
+        Self { proposal, rows, topic: String::new(), left_out: BTreeSet::new() }
+    }
+
+    pub fn keeps(&self, item: Item) -> bool {
+        !self.left_out.contains(&item)
+    }
+
+    pub fn toggle(&mut self, item: Item) {
+        if !self.left_out.remove(&item) {
+            self.left_out.insert(item);
+        }
+    }
+
+    /// Adds what was typed. Commas separate topics.
+    pub fn add_topics(&mut self) {
+        for topic in std::mem::take(&mut self.topic).split(',').map(str::trim).filter(|topic| !topic.is_empty()) {
+            match self.proposal.topics.iter().position(|known| known.to_lowercase() == topic.to_lowercase()) {
+                Some(place) => self.left_out.retain(|item| *item != Item::Topic(place)),
+                None => self.proposal.topics.push(topic.to_owned()),
+            }
+        }
+    }
+
+    /// The proposal to accept, or the first thing to correct.
+    pub fn accepted(&self) -> Result<PersonaProposal, slots::Fault> {
+        let mut review = self.clone();
+        review.add_topics();
+        // a persona's name has the same rules as a queue's
+        let queue = Form { name: self.proposal.name.clone(), rows: self.rows.clone(), ..Form::blank("") }.text()?;
+        let proposal = &review.proposal;
+        Ok(PersonaProposal {
+            name: queue.name,
+            slots: queue.slots,
+            logo: proposal.logo.clone().filter(|_| review.keeps(Item::Logo)),
+            feed: proposal.feed.clone().filter(|_| review.keeps(Item::Feed)),
+            facts: review.kept(&proposal.facts, Item::Fact),
+            photos: review.kept(&proposal.photos, Item::Photo),
+            topics: review.kept(&proposal.topics, Item::Topic),
+            ..proposal.clone()
+        })
+    }
+
+    fn kept<T: Clone>(&self, all: &[T], item: fn(usize) -> Item) -> Vec<T> {
+        all.iter().enumerate().filter(|(place, _)| self.keeps(item(*place))).map(|(_, one)| one.clone()).collect()
+    }
+}
+
+/// A URL as people say it: `example.com/menu`.
+pub fn short_url(url: &str) -> &str {
+    url.split_once("://").map_or(url, |(_, rest)| rest).trim_start_matches("www.").trim_end_matches('/')
+}
+
+/// The beginning of a fact on one line, without Markdown's marks.
+pub fn excerpt(text: &str) -> String {
+    const WORDS: usize = 30;
+    let is_mark = |word: &&str| word.chars().all(|letter| "#|-*:".contains(letter));
+    text.split_whitespace().filter(|word| !is_mark(word)).take(WORDS).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn accepting_drops_what_was_left_out_and_keeps_a_topic_that_was_only_typed() {
+        let topics = ["Rye", "Cakes", "Coffee"].map(str::to_owned).to_vec();
+        let logo = Some("https://bakery.example/logo.png".to_owned());
+        let mut review = Review::new(PersonaProposal { topics, logo, ..PersonaProposal::default() });
+        assert_eq!(review.accepted(), Err(slots::Fault::NoName));
+        review.proposal.name = " Harbour Bakery ".to_owned();
+        for item in [Item::Logo, Item::Topic(0), Item::Topic(1)] {
+            review.toggle(item);
+        }
+        review.topic = "cakes, Baking classes,".to_owned();
+        let accepted = review.accepted().unwrap();
+        assert_eq!((accepted.name.as_str(), accepted.logo), ("Harbour Bakery", None));
+        assert_eq!(accepted.topics, ["Cakes", "Coffee", "Baking classes"]);
+    }
+}
