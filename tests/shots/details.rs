@@ -5,11 +5,10 @@ use serde_json::json;
 use crate::{READY, SIZES, Shots, click};
 
 /// A screen, and the id of a button on it that opens a dialog.
-const DIALOGS: [(&str, &str); 6] = [
+const DIALOGS: [(&str, &str); 5] = [
     ("#/automations", "new-rule"),
     ("#/trends", "new-source"),
     ("#/insights", "open-report"),
-    ("#/settings/ai", "connect-provider"),
     ("#/settings/ai", "sent-prompts"),
     ("#/settings/data", "backups"),
 ];

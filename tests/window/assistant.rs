@@ -67,32 +67,35 @@ fn the_assistant_can_be_tried_in_the_sample() {
     until("the sample opens", SLOW_MODEL, || window.look_for("//*[@class='sample-banner']").map(drop));
     window.see("nothing here is real");
     window.show("#/compose", ".compose textarea");
-    window.press(&[key::ALT, "j"]);
+    window.find("//textarea").write(POST);
+    window.command("Assistant: Shorten");
     window.find("//*[@id='try-assistant']");
     inspect(&window, "assistant-sample");
     window.find("//*[@id='try-assistant']").click();
-    window.find("//*[@id='set-up-model']").click();
-    // the search must stay on the test's own port
-    assert_eq!(window.call("get_assistant", &json!({}))["ports"], json!([model.port]));
-    window.find("//*[@id='find-models']").click();
-    window.see("Now using tiny.");
+    // the request waits for a model, and then runs by itself
+    window.find("//*[@id='use-running-model']");
+    inspect(&window, "assistant-setup");
+    model.will_say(&["Our bakery is open again, with fresh bread for everyone."]);
+    window.find("//*[@id='use-running-model']").click();
+    window.see("Checked: length, links");
+
+    window.show("#/settings/ai", "#change-model");
+    window.find("//*[@id='change-model']").click();
+    // typing a key sends nothing
+    window.find("//*[@id='model-key']").write("sk-example");
+    window.find("//*[@id='model-key-provider']");
+    assert!(window.look_for("//*[@id='use-model-key']").is_none(), "this key could be anyone’s");
+    window.find("//*[@id='model-key']").rewrite("sk-ant-example");
+    window.see("Anthropic gets what a request needs");
     window.find("//*[@id='ai-advanced']").click();
     window.find("//*[@id='model-ports']").write(", 70000");
     window.see("Enter up to 10 port numbers");
     inspect(&window, "assistant-sample-settings");
-
-    window.show("#/compose", ".compose textarea");
-    window.find("//textarea").write(POST);
-    model.will_say(&["Our bakery is open again, with fresh bread for everyone."]);
-    window.command("Assistant: Shorten");
-    window.see("Checked: length, links");
 }
 
 fn stream_cancel_accept_and_undo(window: &Window, program: &Path, file: &Path) {
     window.call("change_assistant", &json!({ "llama_server": program }));
-    window.show("#/compose", ".compose textarea");
-    window.press(&[key::ALT, "j"]);
-    window.find("//*[@id='set-up-model']").click();
+    window.show("#/settings/ai", "#ai-advanced");
     window.find("//*[@id='ai-advanced']").click();
     window.find("//*[@id='model-file']").write(file.to_str().unwrap());
     window.press(&[key::ENTER]);
@@ -125,9 +128,8 @@ fn stream_cancel_accept_and_undo(window: &Window, program: &Path, file: &Path) {
 }
 
 fn choose_in_settings(window: &Window, model: &ScriptedModel) {
-    window.show("#/settings/ai", "#find-models");
-    window.see("No model is set up");
-    window.find("//*[@id='find-models']").click();
+    window.show("#/settings/ai", "#use-running-model");
+    window.find("//*[@id='use-running-model']").click();
     window.see("Now using tiny.");
     model.will_say(&[
         "Our bakery opens again on Monday morning, with fresh bread.",
@@ -144,6 +146,7 @@ fn choose_in_settings(window: &Window, model: &ScriptedModel) {
     window.see("leaves out or changes part of the sample");
     inspect(window, "assistant-settings");
 
+    window.script("document.getElementById('ai-advanced').parentElement.open = true", &[]);
     window.find("//*[@id='connect-provider']").click();
     // never a preset's address
     assert_eq!(window.find("//*[@id='provider-url']").read(), model.url());
@@ -158,6 +161,7 @@ fn choose_in_settings(window: &Window, model: &ScriptedModel) {
     inspect(window, "assistant-provider-refused");
     window.find("//*[@id='save-provider']").click();
     window.see("Prompts leave this computer");
+    window.find("//*[@id='find-models']").click();
     window.find("//li[contains(., 'tiny')]/button[not(@disabled)]").click();
     window.see("Runs on this computer.");
 }

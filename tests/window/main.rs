@@ -94,6 +94,7 @@ mod upgrade;
 mod vault;
 mod versions;
 mod video_editor;
+mod website;
 mod week;
 mod white_label;
 mod wordpress;
