@@ -111,9 +111,8 @@ fn a_week_is_scheduled_from_a_website_in_at_most_fifteen_actions() {
     by_id(&window, "plan-outcome");
 
     let posts: Vec<Value> = planned.iter().map(|it| window.call("get_post", &json!({ "post": it["post"] }))).collect();
-    assert_eq!(posts.len(), 7);
+    assert_eq!((posts.len(), &window.call("count_posts", &json!({}))["scheduled"]), (7, &json!(7)));
     for post in &posts {
-        assert_eq!(post["status"], "scheduled", "{post}");
         assert!(post["post"]["draft"]["base"]["parts"][0]["images"][0].is_object(), "{post}");
     }
     assert!(planned.iter().any(|draft| draft["model"].is_string()), "the model wrote none of them");

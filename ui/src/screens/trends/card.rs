@@ -22,7 +22,6 @@ pub struct Props {
     pub trend: Trend,
     /// The keys act on this one.
     pub current: bool,
-    pub has_model: bool,
     pub act: Callback<(Action, Trend)>,
     pub onfocus: Callback<()>,
 }
@@ -89,9 +88,7 @@ pub fn TrendCard(props: &Props) -> Html {
                 <span class="muted">{ origin }</span>
                 <Button icon={Icon::Idea} keys={keys(&IDEA)} onclick={on(Action::Idea)}>{ texts.trends.save_as_idea() }</Button>
                 <Button icon={Icon::Compose} keys={keys(&DRAFT)} onclick={on(Action::Draft)}>{ texts.trends.draft_a_post() }</Button>
-                if props.has_model {
-                    <Button icon={Icon::Sparkle} keys={keys(&ASSIST)} onclick={on(Action::Assist)}>{ texts.trends.draft_with_ai() }</Button>
-                }
+                <Button icon={Icon::Sparkle} keys={keys(&ASSIST)} onclick={on(Action::Assist)}>{ texts.trends.draft_with_ai() }</Button>
                 <IconButton icon={Icon::Never} label={format!("{}: {}", texts.trends.mute_topic(), trend.title)} onclick={on(Action::Mute)} />
             </div>
         </li>

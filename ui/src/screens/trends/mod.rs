@@ -7,7 +7,6 @@ mod side;
 use contract::assistant::Source;
 use contract::audiences::ListAudiences;
 use contract::ideas::IdeaSaved;
-use contract::models::GetAssistant;
 use contract::trends::{CheckTrends, DraftTrend, ListTrends, MuteTopic, SaveTrendAsIdea, Trend};
 use domain::document::trend_source::TrendSource;
 use domain::id::DocumentId;
@@ -53,7 +52,6 @@ pub fn TrendsScreen() -> Html {
     let editing = use_state_eq(|| None::<Editing>);
     let chosen = use_state_eq(String::new);
     let (checking, show_all) = (use_state_eq(|| false), use_state_eq(|| false));
-    let has_model = use_query(GetAssistant {}).data.is_some_and(|assistant| assistant.model.is_some());
     let may = use_team().is_none_or(|team| team.role.may_manage_personas());
     {
         // `sendoff serve` may be the one that checks the sources, and tells this window nothing
@@ -112,8 +110,8 @@ pub fn TrendsScreen() -> Html {
         let target = shown.get(place).or(shown.get(at)).map(|trend| card_id(&trend.key));
         bound.extend(target.map(|id| Bound::new(Cmd::Own(shortcut), move || platform::focus_id(&id))));
     }
-    let actions = [(&IDEA, Action::Idea), (&DRAFT, Action::Draft), (&MUTE, Action::Mute)];
-    for (shortcut, action) in actions.into_iter().chain(has_model.then_some((&ASSIST, Action::Assist))) {
+    let actions = [(&IDEA, Action::Idea), (&DRAFT, Action::Draft), (&MUTE, Action::Mute), (&ASSIST, Action::Assist)];
+    for (shortcut, action) in actions {
         let run = shown.get(at).cloned().map(|trend| act.reform(move |()| (action, trend.clone())));
         bound.extend(run.map(|run| Bound { cmd: Cmd::Own(shortcut), run, title: None }));
     }
@@ -132,7 +130,7 @@ pub fn TrendsScreen() -> Html {
         let cards = shown.iter().enumerate().filter(|(_, trend)| trend.rising == is_rising).map(|(place, trend)| {
             let (chosen, key) = (chosen.setter(), trend.key.clone());
             let onfocus = Callback::from(move |()| chosen.set(key.clone()));
-            html! { <TrendCard key={trend.key.clone()} trend={trend.clone()} current={place == at} {has_model} act={act.clone()} {onfocus} /> }
+            html! { <TrendCard key={trend.key.clone()} trend={trend.clone()} current={place == at} act={act.clone()} {onfocus} /> }
         });
         html! { <ul class="card list">{ for cards }</ul> }
     };
