@@ -119,18 +119,7 @@ voice = Hinweise zur Stimme
 ## The week
 
 persona = Persona
-plan-hint = Ein Entwurf für jeden freien Platz der nächsten sieben Tage, aus ungenutzten Ideen und aktuellen Trends.
-plan-summary = Freie Plätze mit Thema: { $posts } von { $slots }.
-no-persona = Legen Sie zuerst eine Persona an.
-no-slots = Diese Persona hat in den nächsten sieben Tagen keinen freien Platz. Legen Sie im Kalender eine Warteschlange an.
-no-topics = Es gibt freie Plätze, aber keine ungenutzten Ideen oder Trends. Legen Sie zuerst eine Idee an.
-write-drafts = Entwürfe schreiben
 schedule = Einplanen
-save-as-draft = Als Entwurf speichern
-saved-as-draft = Als Entwurf gespeichert
-again = Neu schreiben
-idea = Idee
-trend = Trend
 plan-week = Meine Woche planen
 
 ## Tasks

@@ -46,3 +46,15 @@ webhook-refused = Der Webhook hat den Aufruf mit Status { $status } abgelehnt.
 webhook-needs-team = Eingehende Webhooks brauchen eine Organisation auf einem Team-Server.
 report-elsewhere = Der Bericht wird auf einem Rechner der Person gespeichert, der die Regel gehört.
 model-not-set-up = Auf diesem Rechner ist kein Modell eingerichtet. Wählen Sie eines unter Einstellungen > KI.
+plan-needs-level = Zum Planen einer Woche ist mindestens die Stufe „Entwerfen“ nötig.
+plan-needs-schedule = Nur eine Regel mit Zeitplan kann eine Woche planen.
+plan-preview = Ein Entwurf für jeden freien Platz der folgenden Woche.
+plan-ready =
+    { $count ->
+        [one] Der Plan für nächste Woche ist fertig. Prüfen Sie den Entwurf im Kalender.
+       *[other] Der Plan für nächste Woche ist fertig. Prüfen Sie die { $count } Entwürfe im Kalender.
+    }
+plan-no-topics = Nächste Woche sind Plätze frei, aber es gibt kein neues Thema. Ergänzen Sie Fakten oder Ideen.
+plan-full = Nächste Woche ist kein Platz frei.
+plan-elsewhere = Die Woche wird auf einem Rechner der Person geplant, der die Regel gehört.
+awaits-plan-computer = Wartet auf den Rechner von { $owner }, auf dem die Woche geplant wird. Sendoff muss dort offen und entsperrt sein.

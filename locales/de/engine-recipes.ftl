@@ -19,3 +19,5 @@ chat-message = Ein Beitrag ging nicht hinaus: { $title }
 complaints = Beschwerden markieren
 complaints-description = Markiert jede Beschwerde im Posteingang als dringend und benachrichtigt Sie.
 complaints-label = Dringend
+plan = Nächste Woche planen
+plan-description = Jeden Donnerstag die freien Plätze der nächsten Woche mit Entwürfen zum Prüfen füllen.

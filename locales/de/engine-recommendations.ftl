@@ -42,3 +42,7 @@ figures = { $count } Interaktionen auf { $network }, gepostet { $ago }. Der Medi
 did-well = Das kam gut an: „{ $start }“
 post-again = Erneut posten
 more-like-this = Mehr davon: „{ $start }“
+open-week = Die kommende Woche ist für { $name } noch offen
+free-slots = In den nächsten 7 Tagen sind { $count } Plätze frei. Sendoff kann für jeden einen Beitrag entwerfen.
+plan-week = Woche planen
+opening-question = Wovon wünscht ihr euch hier mehr? Schreibt es uns in die Kommentare.

@@ -127,19 +127,7 @@ voice = Voice hints
 ## The week
 
 persona = Persona
-plan-hint = A draft for each free queue slot in the next seven days, from unused ideas and rising trends.
-# $posts (Digits), $slots (Digits)
-plan-summary = Free slots with a topic: { $posts } of { $slots }.
-no-persona = Create a persona first.
-no-slots = This persona has no free slot in the next seven days. Add a queue in the calendar.
-no-topics = There are free slots, but no unused ideas or rising trends. Add an idea first.
-write-drafts = Write drafts
 schedule = Schedule
-save-as-draft = Save as draft
-saved-as-draft = Saved as a draft
-again = Try again
-idea = Idea
-trend = Trend
 plan-week = Plan my week
 
 ## Tasks

@@ -57,3 +57,17 @@ webhook-refused = The webhook refused the call with status { $status }.
 webhook-needs-team = Incoming webhooks need an organisation on a team server.
 report-elsewhere = The report is saved on a computer of the rule’s owner.
 model-not-set-up = No model is set up on this computer. Choose one in Settings > AI.
+plan-needs-level = Planning a week needs the Draft level or higher.
+plan-needs-schedule = Only a rule that runs on a schedule can plan a week.
+plan-preview = A draft for each free slot of the following week.
+# $count (Number)
+plan-ready =
+    { $count ->
+        [one] Next week’s plan is ready. Review its draft in the calendar.
+       *[other] Next week’s plan is ready. Review its { $count } drafts in the calendar.
+    }
+plan-no-topics = Next week has free slots, but there’s nothing new to post about. Add facts or ideas.
+plan-full = Next week has no free slot.
+plan-elsewhere = The week is planned on a computer of the rule’s owner.
+# $owner (String)
+awaits-plan-computer = Waiting for { $owner }’s computer, where the week is planned. Sendoff must be open and unlocked there.

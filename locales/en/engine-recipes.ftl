@@ -23,3 +23,5 @@ chat-message = A post didn’t go out: { $title }
 complaints = Flag complaints
 complaints-description = Label each complaint in the inbox as urgent, and get notified.
 complaints-label = Urgent
+plan = Plan next week
+plan-description = Every Thursday, fill next week’s free slots with drafts for you to review.

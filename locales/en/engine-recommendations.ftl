@@ -63,3 +63,10 @@ did-well = This did well: “{ $start }”
 post-again = Post it again
 # $start (String)
 more-like-this = More like this: “{ $start }”
+# $name (String)
+open-week = The week ahead is open for { $name }
+# $count (Digits)
+free-slots = { $count } slots are free in the next 7 days. Sendoff can draft a post for each.
+plan-week = Plan the week
+# The text of a draft when the workspace has no topic to write about.
+opening-question = What would you like to see more of from us? Tell us in the replies.

@@ -113,18 +113,7 @@ assisted = Escrita con ayuda de IA: { $models }
 voice = Consejos de estilo
 
 persona = Identidad
-plan-hint = Un borrador para cada horario libre de los próximos siete días, a partir de ideas sin usar y tendencias en alza.
-plan-summary = Horarios libres con tema: { $posts } de { $slots }.
-no-persona = Crea primero una identidad.
-no-slots = Esta identidad no tiene horarios libres en los próximos siete días. Añade una cola en el calendario.
-no-topics = Hay horarios libres, pero no ideas sin usar ni tendencias en alza. Añade primero una idea.
-write-drafts = Escribir borradores
 schedule = Programar
-save-as-draft = Guardar como borrador
-saved-as-draft = Guardada como borrador
-again = Reintentar
-idea = Idea
-trend = Tendencia
 plan-week = Planificar mi semana
 
 task-draft = Redactar

@@ -40,3 +40,15 @@ webhook-refused = El webhook rechazó la llamada con el estado { $status }.
 webhook-needs-team = Los webhooks entrantes requieren una organización en un servidor de equipo.
 report-elsewhere = El informe se guarda en un dispositivo del propietario de la regla.
 model-not-set-up = No hay ningún modelo configurado en este dispositivo. Elige uno en Ajustes > IA.
+plan-needs-level = Planificar una semana requiere como mínimo el nivel Redactar.
+plan-needs-schedule = Solo una regla con horario fijo puede planificar una semana.
+plan-preview = Un borrador para cada horario libre de la semana siguiente.
+plan-ready =
+    { $count ->
+        [one] El plan de la próxima semana está listo. Revisa su borrador en el calendario.
+       *[other] El plan de la próxima semana está listo. Revisa sus { $count } borradores en el calendario.
+    }
+plan-no-topics = La próxima semana hay horarios libres, pero ningún tema nuevo. Añade datos o ideas.
+plan-full = La próxima semana no tiene horarios libres.
+plan-elsewhere = La semana se planifica en un dispositivo de quien es responsable de la regla.
+awaits-plan-computer = Esperando al dispositivo de { $owner }, donde se planifica la semana. Sendoff debe estar abierto y desbloqueado allí.

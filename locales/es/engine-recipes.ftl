@@ -19,3 +19,5 @@ chat-message = Una publicación no salió: { $title }
 complaints = Señalar quejas
 complaints-description = Etiqueta como urgente cada queja de la bandeja y te avisa.
 complaints-label = Urgente
+plan = Planificar la próxima semana
+plan-description = Cada jueves, llena los horarios libres de la próxima semana con borradores para revisar.

@@ -42,3 +42,7 @@ figures = { $count } interacciones en { $network }; se publicó { $ago }. La med
 did-well = Funcionó bien: «{ $start }»
 post-again = Volver a publicar
 more-like-this = Más como esta: «{ $start }»
+open-week = La próxima semana de { $name } está libre
+free-slots = Hay { $count } horarios libres en los próximos 7 días. Sendoff puede redactar una publicación para cada uno.
+plan-week = Planificar la semana
+opening-question = ¿Qué te gustaría ver más por aquí? Cuéntanoslo en los comentarios.

@@ -38,3 +38,15 @@ webhook-refused = Le webhook a refusé l’appel (code { $status }).
 webhook-needs-team = Les webhooks entrants nécessitent une organisation sur un serveur d’équipe.
 report-elsewhere = Le rapport est enregistré sur un ordinateur du propriétaire de la règle.
 model-not-set-up = Aucun modèle n’est configuré sur cet ordinateur. Choisissez-en un dans Paramètres > IA.
+plan-needs-level = Planifier une semaine demande au moins le niveau Brouillon.
+plan-needs-schedule = Seule une règle à horaire fixe peut planifier une semaine.
+plan-preview = Un brouillon pour chaque créneau libre de la semaine suivante.
+plan-ready =
+    { $count ->
+        [one] Le plan de la semaine prochaine est prêt. Relisez son brouillon dans le calendrier.
+       *[other] Le plan de la semaine prochaine est prêt. Relisez ses { $count } brouillons dans le calendrier.
+    }
+plan-no-topics = La semaine prochaine a des créneaux libres, mais aucun nouveau sujet. Ajoutez des faits ou des idées.
+plan-full = La semaine prochaine n’a aucun créneau libre.
+plan-elsewhere = La semaine est planifiée sur un ordinateur du propriétaire de la règle.
+awaits-plan-computer = En attente de l’ordinateur où { $owner } planifie la semaine. Sendoff doit y être ouvert et déverrouillé.

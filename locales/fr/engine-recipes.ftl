@@ -19,3 +19,5 @@ chat-message = Un post n’est pas parti : { $title }
 complaints = Repérer les réclamations
 complaints-description = Marquez chaque réclamation de la messagerie comme urgente et recevez une notification.
 complaints-label = Urgent
+plan = Planifier la semaine prochaine
+plan-description = Chaque jeudi, remplit les créneaux libres de la semaine prochaine de brouillons à relire.

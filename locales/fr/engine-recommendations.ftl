@@ -42,3 +42,7 @@ figures = Publié { $ago } sur { $network } : { $count } interactions. La médi
 did-well = Un succès : « { $start } »
 post-again = Republier
 more-like-this = À décliner : « { $start } »
+open-week = La semaine à venir est libre pour { $name }
+free-slots = { $count } créneaux sont libres dans les 7 prochains jours. Sendoff peut rédiger un post pour chacun.
+plan-week = Planifier la semaine
+opening-question = Qu’aimeriez-vous voir plus souvent ici ? Dites-le-nous en commentaire.

@@ -38,3 +38,15 @@ webhook-refused = O webhook recusou a chamada com o status { $status }.
 webhook-needs-team = Webhooks de entrada exigem uma organização em um servidor de equipe.
 report-elsewhere = O relatório é salvo em um computador do responsável pela regra.
 model-not-set-up = Não há modelo configurado neste computador. Escolha um em Configurações > IA.
+plan-needs-level = Planejar uma semana exige no mínimo o nível Rascunhar.
+plan-needs-schedule = Só uma regra com horário fixo pode planejar uma semana.
+plan-preview = Um rascunho para cada horário livre da semana seguinte.
+plan-ready =
+    { $count ->
+        [one] O plano da próxima semana está pronto. Revise o rascunho no calendário.
+       *[other] O plano da próxima semana está pronto. Revise os { $count } rascunhos no calendário.
+    }
+plan-no-topics = A próxima semana tem horários livres, mas nenhum assunto novo. Adicione fatos ou ideias.
+plan-full = A próxima semana não tem horário livre.
+plan-elsewhere = A semana é planejada em um computador de quem é responsável pela regra.
+awaits-plan-computer = Aguardando o computador de { $owner }, onde a semana é planejada. O Sendoff precisa estar aberto e desbloqueado nele.

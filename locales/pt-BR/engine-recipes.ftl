@@ -19,3 +19,5 @@ chat-message = Um post não foi publicado: { $title }
 complaints = Sinalizar reclamações
 complaints-description = Marque cada reclamação da caixa de entrada como urgente e receba uma notificação.
 complaints-label = Urgente
+plan = Planejar a próxima semana
+plan-description = Toda quinta-feira, preenche os horários livres da próxima semana com rascunhos para revisar.

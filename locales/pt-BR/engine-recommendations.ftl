@@ -42,3 +42,7 @@ figures = { $count } interações no { $network }, publicado { $ago }. A mediana
 did-well = Este foi bem: “{ $start }”
 post-again = Postar de novo
 more-like-this = Mais como este: “{ $start }”
+open-week = A próxima semana de { $name } está livre
+free-slots = Há { $count } horários livres nos próximos 7 dias. O Sendoff pode criar um rascunho para cada um.
+plan-week = Planejar a semana
+opening-question = O que você gostaria de ver mais por aqui? Conte para a gente nos comentários.

@@ -3,6 +3,8 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use testkit::model::{Reply, ScriptedModel};
+use testkit::until;
 
 use crate::ada;
 use crate::trends::{App, column};
@@ -16,6 +18,10 @@ fn listed(app: &App) -> Value {
 fn follow(app: &App, recommendation: &Value) -> Value {
     let post = app.ask("follow_recommendation", json!({ "key": recommendation["key"] }))["post"].take();
     app.ask("get_post", json!({ "post": post }))["post"].take()
+}
+
+fn text(post: &Value) -> &str {
+    post["draft"]["base"]["parts"][0]["text"].as_str().unwrap()
 }
 
 #[test]
@@ -101,5 +107,72 @@ fn a_post_that_did_well_is_offered_again_once() {
     assert!(listed(&app).as_array().unwrap().iter().all(|one| one["key"] != again["key"]));
 
     let more = find("more_like_this");
-    assert_eq!(follow(&app, &more)["draft"]["title"], more["title"]);
+    let post = follow(&app, &more);
+    assert_eq!((&post["draft"]["title"], text(&post)), (&more["title"], more["text"].as_str().unwrap()));
+}
+
+/// A persona with an account that has been quiet for ten days, and a daily queue.
+fn quiet_bakery() -> App {
+    let app = App::new();
+    let account = ada::add_manual(app.program(), "linkedin", "Ada bakes");
+    let persona = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
+    app.ask("save_persona", json!({ "persona": null, "text": persona }));
+    let slots = json!([{ "time": "08:00:00", "days": ["MO", "TU", "WE", "TH", "FR", "SA", "SU"] }]);
+    let queue = json!({ "name": "Mornings", "persona": null, "accounts": [], "zone": "UTC", "slots": slots });
+    app.ask("save_queue", json!({ "text": queue }));
+    app.clock.sleep_through(DAY * 10);
+    app
+}
+
+fn add_idea(app: &App, title: &str, note: &str) {
+    app.ask("save_idea", json!({ "text": { "title": title, "note": note, "link": "", "tags": [] } }));
+}
+
+#[test]
+fn without_a_model_each_opens_with_words_and_a_new_user_is_told_to_plan() {
+    let app = quiet_bakery();
+    let all = listed(&app);
+    assert_eq!(column(&all, "kind"), ["plan_week", "empty_slot", "silent_account"]);
+    assert!(text(&follow(&app, &all[1])).starts_with("What would you like"), "there is no topic yet");
+    add_idea(&app, "Spelt rolls", "Our spelt rolls are back.");
+    assert!(text(&follow(&app, &all[2])).to_lowercase().contains("spelt rolls"));
+
+    for title in ["Market stall", "New oven", "Apple harvest", "Baking class"] {
+        add_idea(&app, title, "");
+    }
+    let first = follow(&app, &all[0]);
+    let planned = app.ask("list_planned_drafts", json!({}))["drafts"].take();
+    assert_eq!((&planned[0]["post"], &first["status"]), (&first["id"], &json!("draft")));
+    let (after, free) = (listed(&app), 7 - planned.as_array().unwrap().len());
+    assert_eq!(after[0]["reason"], format!("“Mornings” has {free} empty slots in the next 7 days."));
+}
+
+#[test]
+fn a_model_writes_the_draft_and_can_fail_or_be_cancelled() {
+    let (app, model) = (quiet_bakery(), ScriptedModel::start());
+    app.ask("change_assistant", json!({ "ports": [model.port] }));
+    app.ask("choose_model", json!({ "url": model.url(), "model": "tiny" }));
+    add_idea(&app, "Spelt rolls", "Our spelt rolls are back.");
+    add_idea(&app, "Market stall", "We have a stall at the market.");
+    let of_kind = |kind: &str| listed(&app).as_array().unwrap().iter().find(|one| one["kind"] == kind).unwrap().clone();
+
+    let key = of_kind("unused_idea")["key"].as_str().unwrap().to_owned();
+    model.will([Reply::Stalls("Good".to_owned())]);
+    std::thread::scope(|scope| {
+        let following = scope.spawn(|| app.program().call("follow_recommendation", json!({ "key": key })));
+        until("the model is asked", Duration::from_secs(30), || model.take_requests().pop());
+        let job = contract::recommendations::FollowRecommendation { key: key.clone() }.job();
+        app.ask("cancel_model_job", json!({ "job": job }));
+        assert_eq!(following.join().unwrap().unwrap_err().answer["model"]["fault"], "cancelled");
+    });
+    assert_eq!(app.ask("list_posts", json!({ "filter": {}, "after": null, "limit": 9 }))["total"], 0);
+
+    model.will_say(&["Good news: our spelt rolls are back."]);
+    let post = follow(&app, &of_kind("unused_idea"));
+    assert_eq!(text(&post), "Good news: our spelt rolls are back.");
+    assert_eq!((&post["draft"]["title"], &post["draft"]["assisted_by"]["tiny"]), (&json!("Spelt rolls"), &json!(1)));
+    model.will_say(&["Come and see our stall at the market."]);
+    assert_eq!(text(&follow(&app, &of_kind("empty_slot"))), "Come and see our stall at the market.");
+    // no answer is scripted, so the model fails
+    assert_eq!(text(&follow(&app, &of_kind("unused_idea"))), "We have a stall at the market.");
 }

@@ -130,7 +130,7 @@ const SCREENS: &[Screen] = &[
         ready: "textarea",
         then: |window| click(window, "#open-assistant"),
     },
-    Screen { name: "plan-week", route: "#/ideas", ready: "#plan-week", then: |window| click(window, "#plan-week") },
+    Screen { name: "week-plan", route: "#/calendar/plan", ready: ".planned-post img", then: |_| {} },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },
     Screen { name: "calendar-current", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["j"]) },
     Screen { name: "calendar-week", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["2"]) },

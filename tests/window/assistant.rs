@@ -49,14 +49,13 @@ fn a_model_is_set_up_and_its_suggestions_are_reviewed_by_keyboard() {
         return;
     }
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
-    let (window, persona) = open_bakery(&desk, &model);
+    let (window, _) = open_bakery(&desk, &model);
     if let Some((program, file)) = testkit::model::real() {
         stream_cancel_accept_and_undo(&window, &program, &file);
         window.call("forget_model", &json!({}));
     }
     choose_in_settings(&window, &model);
     review_suggestions(&window, &model);
-    plan_a_week(&window, &model, &persona);
 }
 
 #[test]
@@ -200,25 +199,6 @@ fn review_suggestions(window: &Window, model: &ScriptedModel) {
     window.press(&[key::ALT, "y"]);
     until_is("the first part", &"Our bakery is open again.".to_owned(), PATIENCE, || text(window));
     until_is("the stored models", &json!({ "tiny": 2 }), PATIENCE, || stored_models(window));
-}
-
-fn plan_a_week(window: &Window, model: &ScriptedModel, persona: &Value) {
-    let slots = json!([{ "time": "09:00:00", "days": ["MO", "WE", "FR"] }]);
-    window.call(
-        "save_queue",
-        &json!({ "text": { "name": "Mornings", "persona": persona, "accounts": [], "zone": "UTC", "slots": slots } }),
-    );
-    for title in ["Spelt rolls", "Market stall"] {
-        window.call("save_idea", &json!({ "text": { "title": title, "note": "", "link": "", "tags": [] } }));
-    }
-    model.will_say(&["Come and see our market stall.", "Spelt rolls are here."]);
-    window.show("#/ideas", "#plan-week");
-    window.press(&["p"]);
-    window.find("//*[@id='write-week']").click();
-    window.see("Spelt rolls are here.");
-    window.find("//dialog//button[contains(., 'Schedule')]").click();
-    window.find("//dialog//*[@role='status'][contains(., 'Scheduled')]");
-    inspect(window, "assistant-week");
 }
 
 const FRAMES: &str = include_str!("../bench/window/frames.js");

@@ -60,10 +60,6 @@ fn escape_and_the_cross_ask_before_edits_are_lost() {
     window.see("keeps the last five copies");
     window.shot("backups");
     window.press(&[key::ESCAPE]);
-    window.show("#/ideas", ".idea");
-    window.button("Plan my week").click();
-    window.find("//*[@id='plan-persona']");
-    window.press(&[key::ESCAPE]);
     holds(window, CLOSED);
 }
 

@@ -96,6 +96,7 @@ mod versions;
 mod video_editor;
 mod website;
 mod week;
+mod week_plan;
 mod white_label;
 mod wordpress;
 mod writing;

@@ -44,6 +44,8 @@ pub enum Part {
     /// Nothing, unless the world changed a time.
     ZoneChanges,
     Recommendations,
+    /// Nothing, unless planned drafts wait for a review.
+    PlannedWeek,
     /// Nothing, unless an upcoming post contradicts the facts.
     OutdatedPosts,
     /// Whether the chat panel is open, and what closes it.
@@ -84,6 +86,7 @@ fn html_of(part: Part) -> Html {
         Part::Automations => html! { <screens::automations::AutomationsToday /> },
         Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
         Part::Recommendations => html! { <screens::recommendations::Recommendations /> },
+        Part::PlannedWeek => html! { <screens::week_plan::PlannedWeek /> },
         Part::Ask(open, onclose) => html! { <screens::ask::AskPanel {open} {onclose} /> },
         Part::OutdatedPosts => html! { <screens::facts::OutdatedPosts /> },
         Part::Welcome => html! { <screens::welcome::WelcomeScreen /> },
@@ -135,6 +138,7 @@ fn Dialogs(props: &DialogsProps) -> Html {
             if let Some(invitation) = invitation { <JoinDialog {invitation} onclose={on_invitation_over} /> }
             if backups.is_open { <BackupsDialog onclose={backups.close} /> }
             if let Some(id) = result { <ResultDialog {id} onclose={on_result_closed} /> }
+            <screens::week_plan::PlanWeekCommand />
             <AddDialog />
             <Shortcuts open={shortcuts.is_open} onclose={shortcuts.close} />
         </>

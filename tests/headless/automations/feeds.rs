@@ -161,7 +161,7 @@ fn a_recipe_travels_without_secrets_and_arrives_switched_off() {
     let (ada, ben) = (Solo::new(), Solo::new());
     crate::ada::make_vault(&ada);
     let recipes = ada.does("list_automation_recipes", json!({}));
-    assert_eq!(recipes.as_array().unwrap().len(), 8);
+    assert_eq!(recipes.as_array().unwrap().len(), 9);
     let mut text = recipes[6]["text"].clone();
     text["steps"][0]["url"] = json!("https://127.0.0.1:4321/hooks/s3cret");
     let rule = ada.rule(text);

@@ -13,6 +13,7 @@ mod reports;
 mod steps;
 mod team;
 mod trends;
+mod week_plan;
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -110,7 +110,8 @@ fn each_recipe_says_what_it_lacks_before_it_is_saved() {
             "no_accounts no_source",
             "no_report",
             "",
-            "no_source"
+            "no_source",
+            ""
         ]
     );
 

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::context::{Bound, Offers};
 use super::type_ahead;
+use crate::route::Route;
 use crate::state::keys::{Cmd, Keyboard, Meaning, Press, Scope};
 use crate::{later, platform};
 
@@ -44,8 +45,11 @@ pub fn use_keyboard(offers: Offers) {
                 // the calendar and the editor beside it use the same letters, and the focus decides
                 if let Some(panel) = platform::document().and_then(|page| page.get_element_by_id("calendar-panel")) {
                     let is_inside = platform::focused().is_some_and(|focused| panel.contains(Some(&focused)));
-                    let other = if is_inside { Scope::Calendar } else { Scope::Compose };
-                    bound.retain(|offer| offer.cmd.scope() != other);
+                    bound.retain(|offer| match offer.cmd.scope() {
+                        Scope::Calendar | Scope::Screen(Route::WeekPlan) => !is_inside,
+                        Scope::Compose => is_inside,
+                        _ => true,
+                    });
                 }
                 let own = event.key() == "Enter" || event.key().starts_with("Arrow") && !event.alt_key();
                 if own && !event.ctrl_key() && !event.meta_key() && platform::is_on_control(event) {

@@ -50,6 +50,7 @@ pub mod trends;
 pub mod vault;
 pub mod video_editor;
 pub mod website;
+pub mod week_plan;
 pub mod welcome;
 pub mod white_label;
 pub mod zones;
@@ -93,6 +94,7 @@ pub fn draw(route: Route) -> Html {
         | Route::Advanced
         | Route::About => html! { <settings::SettingsScreen page={route} /> },
         Route::Help => html! { <help::HelpScreen /> },
+        Route::WeekPlan => html! { <week_plan::WeekPlanScreen /> },
         Route::InstagramGrid => html! { <instagram_grid::InstagramGridScreen /> },
         Route::Audit => html! { <audit::AuditScreen /> },
         Route::Api => html! { <api::ApiScreen /> },

@@ -79,7 +79,7 @@ async fn dry_run_automation(call: &Call, command: DryRunAutomation) -> Result<Dr
         account_per_day: policy(engine).await?.account_per_day,
         now: engine.now(),
     };
-    let writes = |step: &&Step| step.makes_post() || matches!(step, Step::Notify { .. } | Step::CallWebhook { .. });
+    let writes = |step: &&Step| matches!(step, Step::Notify { .. } | Step::CallWebhook { .. } | Step::PlanWeek);
     let step = rule.steps.iter().find(|step| step.makes_post()).or_else(|| rule.steps.iter().find(writes));
     let published = match step {
         Some(Step::Recycle { label, .. }) => drafts::recyclable(engine, &rule, label).await?,
@@ -174,6 +174,7 @@ impl Preview<'_> {
                 draft.base.words()
             }
             Some(Step::Repost) => item.summary.clone(),
+            Some(Step::PlanWeek) => engine.texts().automations.plan_preview().to_owned(),
             Some(Step::Notify { text } | Step::CallWebhook { text, .. }) => fill(text, item, &date(engine, item.at)),
             _ => drafts::post(engine, original).await?.map(|post| post.draft.base.words()).unwrap_or_default(),
         };

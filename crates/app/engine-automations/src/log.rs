@@ -100,6 +100,7 @@ async fn awaited_computer(engine: &Engine, rule: &Rule, run: &Run) -> Result<Opt
         Some(Step::EmailReport { to, .. }) if to.is_empty() && rule.state.owner != engine.person => {
             AutomationsTexts::awaits_report_computer
         }
+        Some(Step::PlanWeek) if rule.state.owner != engine.person => AutomationsTexts::awaits_plan_computer,
         Some(step)
             if step.uses_model()
                 && run.detail.is_empty()

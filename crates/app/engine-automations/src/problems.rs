@@ -90,9 +90,10 @@ impl Review<'_> {
     fn check_level(&mut self) {
         match self.level {
             Level::Off => self.block(Kind::Level, self.t.level_off()),
-            Level::Suggest if self.rule.makes_posts() && self.rule.persona.is_none() => {
+            Level::Suggest if self.rule.writes_drafts() && self.rule.persona.is_none() => {
                 self.block(Kind::NoPersona, self.t.choose_persona())
             }
+            Level::Suggest if self.rule.plans_week() => self.block(Kind::Level, self.t.plan_needs_level()),
             Level::Suggest if self.rule.makes_posts() => self.note(Kind::Level, self.t.level_suggest()),
             Level::Draft if self.rule.schedules() => self.note(Kind::Level, self.t.level_draft()),
             _ => {}
@@ -100,7 +101,7 @@ impl Review<'_> {
     }
 
     fn check_accounts(&mut self) {
-        if !self.rule.makes_posts() || self.level < Level::Draft {
+        if !self.rule.writes_drafts() || self.level < Level::Draft {
             return;
         }
         if self.accounts.is_empty() {
@@ -165,7 +166,9 @@ impl Review<'_> {
 
     async fn check_inbox(&mut self) -> Result<(), ApiError> {
         let (engine, rule, t) = (self.engine, self.rule, self.engine.texts().sorting);
-        if !rule.steps.iter().all(|step| rule.when.allows(step)) {
+        if rule.plans_week() && !rule.when.allows(&Step::PlanWeek) {
+            self.block(Kind::WrongTrigger, self.t.plan_needs_schedule());
+        } else if !rule.steps.iter().all(|step| rule.when.allows(step)) {
             self.block(
                 Kind::WrongTrigger,
                 if rule.when.is_about_messages() { t.message_steps() } else { t.needs_message() },

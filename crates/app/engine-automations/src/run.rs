@@ -15,7 +15,7 @@ use engine_core::errors::storage as stored;
 use jiff::Timestamp;
 use uuid::Uuid;
 
-use super::features::inbox;
+use super::features::{inbox, week_plan};
 use super::{Rule, Runner, Submitted, cut, date, drafts, keep, managed, outside, storage, submit, timing};
 
 /// Setting: names this computer in leases.
@@ -200,6 +200,7 @@ impl Runner {
             Step::EmailReport { preset, to } => {
                 pass(Box::pin(outside::report(turn, *preset, to, self.host.documents())).await?)
             }
+            Step::PlanWeek => Box::pin(week_plan::prepare(self, turn)).await,
             Step::RunPlugin { plugin, fields } => Box::pin(outside::run_plugin(turn, plugin, fields)).await,
             Step::CallWebhook { secret, text, .. } => {
                 let run = &Run { item: inbox::with_public_text(engine, &run.item).await?, ..run.clone() };

@@ -2,7 +2,7 @@
 
 pub mod best_times;
 pub mod listening;
-mod recommendations;
+pub mod recommendations;
 pub mod trends;
 
 /// Marks this crate's command handlers.

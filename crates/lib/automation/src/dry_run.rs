@@ -58,6 +58,7 @@ pub fn simulate(
 pub fn result(rule: &Automation, setting: Setting<'_>) -> (Outcome, Why) {
     match setting.level {
         Level::Off => (Outcome::Skipped, Why::LevelOff),
+        Level::Suggest if rule.plans_week() => (Outcome::Stopped, Why::LevelSuggest),
         _ if !rule.makes_posts() && rule.steps.contains(&Step::SaveIdea) => (Outcome::Idea, Why::Matched),
         _ if !rule.makes_posts() => (Outcome::Done, Why::Matched),
         Level::Suggest => (Outcome::Idea, Why::LevelSuggest),

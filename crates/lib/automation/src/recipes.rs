@@ -105,6 +105,7 @@ pub fn in_language(language: Language, zone: &str, has_model: bool) -> Vec<Recip
                 Step::Notify { text: "{title}\n{summary}".to_owned() },
             ],
         ),
+        recipe("plan_next_week", t.plan(), t.plan_description(), at_nine([Day::Th].into(), None), vec![Step::PlanWeek]),
     ]
 }
 

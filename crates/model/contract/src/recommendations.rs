@@ -60,16 +60,28 @@ pub enum Subject {
         post: Option<PostId>,
         text: String,
     },
+    /// Most of a persona's slots in the next seven days are free.
+    PlanWeek {
+        persona: PersonaId,
+    },
 }
 
-/// Starts the draft that a recommendation suggests. Nothing is scheduled.
+/// Writes the draft that a recommendation suggests: with the model if there is one, or else from its source's words.
+/// For `plan_week` it plans the week and returns the first draft. Nothing is scheduled.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FollowRecommendation {
     pub key: String,
 }
 
-/// Hides a recommendation on this computer: an empty slot or a topic for a week, anything else for good.
+impl FollowRecommendation {
+    /// The number with which `cancel_model_job` cancels it.
+    pub fn job(&self) -> u32 {
+        self.key.bytes().fold(1, |hash: u32, byte| hash.wrapping_mul(31).wrapping_add(byte.into()))
+    }
+}
+
+/// Hides a recommendation on this computer: an empty slot, a week to plan or a topic for a week, anything else for good.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DismissRecommendation {

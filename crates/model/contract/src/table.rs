@@ -340,8 +340,8 @@ macro_rules! commands {
             trends::SaveTrendAsIdea => ideas::IdeaSaved, "save_trend_as_idea", Writes[Ideas];
             trends::DraftTrend => posts::Written, "draft_trend", Writes[Posts, Trends];
             trends::DetectBursts => trends::Bursts, "detect_bursts", Reads[];
-            recommendations::ListRecommendations => recommendations::Recommendations, "list_recommendations", Reads[Program, Accounts, Posts, Jobs, Queues, Ideas, Documents, Trends, Metrics];
-            recommendations::FollowRecommendation => posts::Written, "follow_recommendation", Writes[Posts, Ideas, Trends];
+            recommendations::ListRecommendations => recommendations::Recommendations, "list_recommendations", Reads[Program, Accounts, Personas, Posts, Jobs, Queues, Ideas, Documents, Trends, Metrics];
+            recommendations::FollowRecommendation => posts::Written, "follow_recommendation", Writes[Posts, Ideas, Trends, Documents, Media];
             recommendations::DismissRecommendation => (), "dismiss_recommendation", Writes[Trends];
             // the library
             library::ListMedia => library::MediaList, "list_media", Reads[Media, Posts];

@@ -73,7 +73,7 @@ pub fn Editor(props: &Props) -> Html {
     let (head, mut preview) = (&form.head, form.preview());
     let persona = personas.iter().map(|view| &view.persona).find(|persona| Some(persona.id) == head.persona);
     let targets = Targets::new(head, persona, &accounts);
-    let offers_persona = manages && preview.makes_posts();
+    let offers_persona = manages && preview.writes_drafts();
     let needs_persona = offers_persona && head.persona.is_none();
     let new_persona = targets.new_persona().filter(|_| needs_persona);
     if head.persona.is_none() {
@@ -84,7 +84,7 @@ pub fn Editor(props: &Props) -> Html {
     let is_used = all
         .iter()
         .flat_map(|all| &all.automations)
-        .any(|rule| rule.text.persona == head.persona && rule.text.makes_posts());
+        .any(|rule| rule.text.persona == head.persona && rule.text.writes_drafts());
     let proposes = needs_persona || (offers_persona && !is_used && stored.is_some_and(|one| one.is_default));
     let level = picked_level.or(proposes.then(|| level_for(&preview)));
     let shown_level = level.or(stored.map(|one| one.level)).zip(all.as_ref().map(|all| all.policy.cap));
@@ -227,7 +227,7 @@ pub fn Editor(props: &Props) -> Html {
                     <Select id="rule-persona" {options} value={head.persona.map(|id| id.to_string()).unwrap_or_default()} onchange={choose} />
                 </Field>
             </div>
-            if needs_persona || (preview.makes_posts() && persona.is_some()) {
+            if needs_persona || (preview.writes_drafts() && persona.is_some()) {
                 { targets.draw(t, &change(&form, |form, accounts| form.head.accounts = accounts)) }
             }
             if let Some((level, cap)) = shown_level { { level_field(level, level.min(cap), manages, t, &onlevel) } }

@@ -70,11 +70,11 @@ pub fn Gallery(props: &Props) -> Html {
     };
     let cards = view(&recipes, html! { <Skeleton rows=3 /> }, |recipes| {
         let cards = recipes.iter().map(|recipe| {
-            let rule = Automation { persona: persona.or(first.filter(|_| recipe.text.makes_posts())), ..recipe.text.clone() };
+            let rule = Automation { persona: persona.or(first.filter(|_| recipe.text.writes_drafts())), ..recipe.text.clone() };
             html! {
                 <li>
                     <button type="button" class="card recipe" id={format!("recipe-{}", recipe.key)} onclick={props.onchoose.reform(move |_: MouseEvent| rule.clone())}>
-                        <span class="row"><Glyph icon={icon(&recipe.text.when)} /><b>{ &recipe.text.name }</b></span>
+                        <span class="row"><Glyph icon={if recipe.text.plans_week() { Icon::Sparkle } else { icon(&recipe.text.when) }} /><b>{ &recipe.text.name }</b></span>
                         <span class="sm muted">{ &recipe.description }</span>
                     </button>
                 </li>

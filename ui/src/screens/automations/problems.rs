@@ -19,7 +19,7 @@ const OFFERED: usize = 4;
 
 /// The lowest level at which the rule does all of its steps.
 pub fn level_for(rule: &Automation) -> Level {
-    match (rule.schedules(), rule.makes_posts()) {
+    match (rule.schedules(), rule.writes_drafts()) {
         (true, _) => Level::Prepare,
         (false, true) => Level::Draft,
         (false, false) => Level::Suggest,

@@ -84,6 +84,7 @@ fn step(step: &Step, names: &Names, texts: &'static Texts) -> String {
         Step::Recycle { label, .. } => t.then_recycle(label),
         Step::FollowUp { .. } => t.then_follow_up().to_owned(),
         Step::Repost => texts.reposts.then().to_owned(),
+        Step::PlanWeek => texts.week_plan.then().to_owned(),
         Step::Adapt => t.then_adapt().to_owned(),
         Step::AddCard { .. } => t.then_add_card().to_owned(),
         Step::Label { label } => t.then_label(label),

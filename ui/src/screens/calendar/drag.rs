@@ -109,6 +109,8 @@ pub fn use_dropped(
             let at = at.filter(|at| *at > now);
             idea.emit(if at.is_some() { IdeaAction::Write(id, at) } else { IdeaAction::SetDay(id, Some(day)) });
         } else if let Some(line) = drafts.iter().flat_map(|page| &page.lines).find(|line| line.post.to_string() == text)
+            // a planned draft is in both places, and dragging it only moves it
+            && !calendar.days.iter().flat_map(|day| &day.lines).any(|shown| shown.post == line.post)
         {
             schedule(line, day, at);
         } else if let Ok(post) = text.parse::<PostId>() {

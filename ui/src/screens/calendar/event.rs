@@ -3,6 +3,7 @@ use std::rc::Rc;
 use contract::posts::PostLine;
 use domain::id::PostId;
 use jiff::Timestamp;
+use ui_state::screens::week_plan::calendar::is_planned;
 use yew::prelude::*;
 use yew_router::Routable as _;
 
@@ -68,22 +69,27 @@ pub fn Event(props: &EventProps) -> Html {
         }
     };
     let ondragstart = drag(post.to_string());
+    let planned = is_planned(line);
+    let (icon, status) = match planned {
+        true => (Icon::Sparkle, t.week_plan.planned()),
+        false => (sign(line.status), t.status_for(line.status, acts.in_team)),
+    };
     html! {
         <a
             {key}
             id={element_id(post)}
             href={format!("#{}", Route::Post { post }.to_path())}
-            class={classes!("ev", line.status.wire(), selected.then_some("selected"), picked.then_some("picked"), is_tall.then_some("tall"), (props.lines > 2).then_some("wraps"), image.is_some().then_some("pictured"))}
+            class={classes!("ev", line.status.wire(), planned.then_some("planned"), selected.then_some("selected"), picked.then_some("picked"), is_tall.then_some("tall"), (props.lines > 2).then_some("wraps"), image.is_some().then_some("pictured"))}
             {tabindex}
             aria-current={selected.then_some("true")}
             title={is_touched.then(|| in_full(line, &clock, acts.in_team)).flatten()}
-            draggable={if line.status.is_ahead() { "true" } else { "false" }}
+            draggable={if line.status.is_ahead() || planned { "true" } else { "false" }}
             onmouseover={move |_| touch()}
             {onfocusin}
             {onclick}
             {ondragstart}
         >
-            <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{}, {}", t.status_for(line.status, acts.in_team), networks(&line.networks))}><path d={sign(line.status).path()} /></svg>
+            <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{status}, {}", networks(&line.networks))}><path d={icon.path()} /></svg>
             <time>{ line.due_at.map(|due| clock.time(due)).unwrap_or_default() }</time>
             if is_tall {
                 <span class="ev-nets logos" aria-hidden="true" data-logos={icons}>if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }</span>

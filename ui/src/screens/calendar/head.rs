@@ -6,6 +6,7 @@ use crate::components::{Bar, Button, Glyph, Icon, IconButton, Look, Segmented};
 use crate::frame::context::{Clock, use_frame};
 use crate::platform;
 use crate::screens::settings::{ZoneChoice, use_settings};
+use crate::screens::week_plan::PlanWeekButton;
 use crate::state::calendar::{Action, CalendarState, View};
 use crate::state::keys::Cmd;
 use crate::state::time::city;
@@ -41,6 +42,7 @@ pub fn Head() -> Html {
                 </div>
             }
             <Segmented label={t.calendar.form()} {options} value={state.view.key()} onchange={show} />
+            <PlanWeekButton />
         </Bar>
     }
 }

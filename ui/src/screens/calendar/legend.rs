@@ -4,7 +4,7 @@ use domain::network::Network;
 use domain::post::PostStatus;
 use yew::prelude::*;
 
-use crate::components::{Dialog, NetworkIcon, StatusSign};
+use crate::components::{Dialog, Glyph, Icon, NetworkIcon, StatusSign};
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_accounts;
 use crate::frame::team::use_team;
@@ -32,6 +32,10 @@ pub fn Legend(props: &LegendProps) -> Html {
                         <dd>{ t.calendar.meaning(status) }</dd>
                     </div>
                 }) }
+                <div>
+                    <dt><span class="st-sign draft"><Glyph icon={Icon::Sparkle} /></span>{ t.week_plan.planned() }</dt>
+                    <dd>{ t.week_plan.planned_meaning() }</dd>
+                </div>
                 { for used.into_iter().map(|network| html! {
                     <div key={network.key()}>
                         <dt><NetworkIcon {network} />{ network.name() }</dt>

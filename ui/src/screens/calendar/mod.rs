@@ -63,7 +63,7 @@ use self::many::Many;
 use self::month::Month;
 use self::move_dialog::MoveDialog;
 use self::moving::{PendingMoves, move_post};
-use self::panel::{EditorPanel, use_panel};
+pub use self::panel::{EditorPanel, use_panel};
 use self::picked_bar::PickedBar;
 use self::timing::{NUDGES, NewTime, proposed, use_retiming};
 use self::unscheduled::{UnscheduledList, has_words, use_unscheduled};
@@ -79,6 +79,7 @@ use crate::screens::campaigns::{CampaignForm, Editing};
 use crate::screens::reposts::RepostDialog;
 use crate::screens::series::SeriesDialog;
 use crate::screens::trash::{DeleteDialog, TrashDialog};
+use crate::screens::week_plan::use_with_planned;
 use crate::state::calendar::{Action, CalendarState, View};
 use crate::state::current::{Order, Place, Way};
 use crate::state::keys::Cmd;
@@ -114,6 +115,7 @@ pub fn CalendarScreen() -> Html {
     let (from, to) = state.range(today);
     let in_drafts = state.view == View::Drafts;
     let calendar = use_query_if((!in_drafts).then(|| GetCalendar { from, to, filter: filter.clone() }));
+    let calendar = use_with_planned(calendar, &filter);
     use_neighbours(&state, today);
     let unscheduled = use_unscheduled(&filter, !in_drafts && panel.opened.is_none());
     let shown_ideas = use_memo((ideas.dated.clone(), filter.text.clone()), |(dated, words)| {

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::CalendarHandle;
 use crate::frame::context::{Clock, Toaster};
+use crate::screens::week_plan::{is_planned, move_planned};
 use crate::state::calendar::Action;
 use crate::state::current::Place;
 
@@ -30,6 +31,10 @@ pub fn move_post(
         let days = pending.days_to(&line, stands, target);
         if days == 0 {
             return;
+        }
+        if is_planned(&line) {
+            let to = due.to_zoned(clock.zone.clone()).checked_add(jiff::Span::new().days(days));
+            return to.into_iter().for_each(|to| move_planned(&line, to.timestamp(), &toaster, &clock));
         }
         pending.add(&line, stands, days);
         state.dispatch(Action::Follow(Place { post, day: Some(stands) }));

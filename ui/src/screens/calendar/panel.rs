@@ -24,6 +24,7 @@ use crate::i18n::use_texts;
 use crate::platform;
 use crate::screens::compose::desk::{Sheet, wish_for};
 use crate::screens::compose::{Host, HostedEditor, Scheduled, Wish, wish};
+use crate::screens::week_plan::use_chosen_time;
 use crate::state::calendar::Action;
 use crate::state::current::Place;
 use crate::state::month::moved;
@@ -146,6 +147,7 @@ pub fn use_panel() -> Panel {
     };
     let on_time = use_steady(Callback::from(move |at| change(&|opened| opened.at = at)));
     let opened = state.borrow().opened;
+    use_chosen_time(opened.and_then(|opened| opened.post.zip(opened.at)));
     Panel { opened, open, start, close, on_scheduled, on_post, on_time }
 }
 

@@ -16,6 +16,7 @@ use super::many::Many;
 use super::texts::{EARLIER, LATER};
 use crate::frame::context::{Clock, use_frame};
 use crate::screens::compose::Wish;
+use crate::screens::week_plan::{is_planned, move_planned};
 use crate::state::calendar::Action;
 use crate::state::current::Place;
 use crate::state::keys::Cmd;
@@ -44,7 +45,7 @@ pub fn use_retiming(state: &CalendarHandle, many: &Many) -> Callback<(PostLine, 
     pending.borrow_mut().take_if(|asked| !is_under_way(*asked));
     let (state, many) = (state.dispatcher(), many.clone());
     Callback::from(move |(line, time): (PostLine, NewTime)| {
-        let Some(from) = line.due_at.filter(|_| line.status.is_ahead()) else {
+        let Some(from) = line.due_at.filter(|_| line.status.is_ahead() || is_planned(&line)) else {
             return toaster.complain(t.calendar.cannot_move());
         };
         let post = line.post;
@@ -65,6 +66,9 @@ pub fn use_retiming(state: &CalendarHandle, many: &Many) -> Callback<(PostLine, 
             .filter_map(|line| Some((line.post, when(target(line.due_at?)?, line.zone.as_deref()?)?)))
             .collect();
         let Some(to) = target(from) else { return };
+        if is_planned(&line) {
+            return move_planned(&line, to, &toaster, &clock);
+        }
         pending.replace(Some((post, to)));
         let place = |at| Place { post, day: Some(clock.local(at).date()) };
         state.dispatch(Action::Follow(place(from)));

@@ -244,7 +244,7 @@ pub fn IdeasScreen() -> Html {
                     <input id="idea-filter" type="text" dir="auto" autocomplete="off" spellcheck="false" aria-label={t.filter()} placeholder={t.filter()} value={(*filter).clone()} {oninput} {onkeydown} />
                     <Keys cmd={Cmd::IdeaFilter} />
                 </span>
-                <crate::screens::assistant::PlanWeekButton />
+                <crate::screens::week_plan::PlanWeekButton on_ideas=true />
                 <Button icon={Icon::Plus} onclick={add_column} disabled={columns.len() >= Board::COLUMNS_MAX}>{ t.add_column() }</Button>
             </Bar>
             <div class="ideas-screen">{ body }</div>

@@ -1,5 +1,7 @@
 //! The recommendations on Today.
 
+use contract::assistant::CancelModelJob;
+use contract::models::ModelFault;
 use contract::recommendations::{
     DismissRecommendation, FollowRecommendation, ListRecommendations, Recommendation, Subject,
 };
@@ -11,7 +13,8 @@ use crate::components::{Button, ErrorPanel, Glyph, Icon, IconButton, Section, Sp
 use crate::frame::context::use_frame;
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screens::compose::{Wish, wish, write_in};
+use crate::screens::compose::desk::{wish_for, write_in};
+use crate::screens::week_plan::use_plan_week;
 
 const UNDO_ID: &str = "restore-recommendation";
 
@@ -22,6 +25,12 @@ pub fn Recommendations() -> Html {
     let (t, go) = (&texts.recommendations, use_go());
     let query = use_query(ListRecommendations {});
     let last_dismissed = use_state_eq(|| None::<String>);
+    let (plan_week, writing) = (use_plan_week(), use_state_eq(|| None::<String>));
+    let is_shown = use_mut_ref(|| true);
+    {
+        let is_shown = is_shown.clone();
+        use_effect_with((), move |()| move || *is_shown.borrow_mut() = false);
+    }
     use_effect_with((*last_dismissed).clone(), |key| {
         // the button that had the focus is gone
         if key.is_some() {
@@ -48,23 +57,42 @@ pub fn Recommendations() -> Html {
         })
     };
     let follow = |Recommendation { key, subject, .. }: &Recommendation| {
+        if let Subject::PlanWeek { persona } = *subject {
+            return plan_week.reform(move |_: MouseEvent| Some(persona));
+        }
         let (toaster, go, key, subject) = (toaster.clone(), go.clone(), key.clone(), subject.clone());
+        let (writing, is_shown) = (writing.setter(), is_shown.clone());
         Callback::from(move |_: MouseEvent| {
-            let go = go.clone();
-            // as in the calendar: the editor opens for that time, and nothing is stored until the user types
-            if let Subject::EmptySlot { slot } = &subject {
-                wish(Wish { when: slot.when.clone(), persona: slot.persona, accounts: slot.accounts.clone() });
-                return go.emit(Route::Compose);
-            }
-            toaster.run_then(FollowRecommendation { key: key.clone() }, t.drafted(), move |written| {
-                if let Some(written) = written {
-                    write_in(written.post);
-                    go.emit(Route::Post { post: written.post });
+            let (toaster, go, key, subject) = (toaster.clone(), go.clone(), key.clone(), subject.clone());
+            let (writing, is_shown) = (writing.clone(), is_shown.clone());
+            writing.set(Some(key.clone()));
+            spawn_local(async move {
+                let written = call(FollowRecommendation { key }).await;
+                writing.set(None);
+                match written {
+                    Ok(written) => {
+                        toaster.done(t.drafted(), &written);
+                        if let Subject::EmptySlot { slot } = subject {
+                            wish_for(written.post, slot.when);
+                        }
+                        // a model takes a while, and the user may be working elsewhere by now
+                        if *is_shown.borrow() {
+                            write_in(written.post);
+                            go.emit(Route::Post { post: written.post });
+                        }
+                    }
+                    Err(error) if error.model == Some(ModelFault::Cancelled) => {}
+                    Err(error) => toaster.fail(&error),
                 }
             });
         })
     };
+    let stop = |key: &str| {
+        let (toaster, job) = (toaster.clone(), FollowRecommendation { key: key.to_owned() }.job());
+        Callback::from(move |_: MouseEvent| toaster.run_quietly(CancelModelJob { job }))
+    };
     let rows = data.recommendations.iter().map(|one| {
+        let is_writing = writing.as_ref() == Some(&one.key);
         html! {
             <li key={one.key.clone()} class="recommendation">
                 <Glyph icon={icon(&one.subject)} />
@@ -75,8 +103,12 @@ pub fn Recommendations() -> Html {
                 if let Subject::RisingTopic { curve, .. } = &one.subject {
                     <Sparkline values={curve.iter().map(|count| count.map(|count| count as f64)).collect::<Vec<_>>()} width=64.0 />
                 }
-                <Button onclick={follow(one)}>{ &one.action }</Button>
-                <IconButton icon={Icon::Cross} label={format!("{}: {}", t.dismiss(), one.title)} onclick={dismiss(&one.key, false)} />
+                <Button busy={is_writing} disabled={writing.is_some()} onclick={follow(one)}>{ if is_writing { texts.week_plan.writing() } else { one.action.as_str() } }</Button>
+                if is_writing {
+                    <IconButton icon={Icon::Cross} label={texts.week_plan.stop()} onclick={stop(&one.key)} />
+                } else {
+                    <IconButton icon={Icon::Cross} label={format!("{}: {}", t.dismiss(), one.title)} onclick={dismiss(&one.key, false)} />
+                }
             </li>
         }
     });
@@ -101,5 +133,6 @@ const fn icon(subject: &Subject) -> Icon {
         Subject::UnusedIdea { .. } => Icon::Idea,
         Subject::PostAgain { .. } => Icon::Repeat,
         Subject::MoreLikeThis { .. } => Icon::Heart,
+        Subject::PlanWeek { .. } => Icon::Sparkle,
     }
 }

@@ -44,6 +44,7 @@ use crate::platform;
 use crate::route::{Route, use_go};
 use crate::screens::networks::hosting::UploadProgress;
 use crate::screens::series::SeriesLine;
+use crate::screens::week_plan::use_plan_week;
 use crate::state::calendar::Action;
 use crate::state::keys::Cmd;
 
@@ -110,6 +111,8 @@ fn Content(props: &ContentProps) -> Html {
     // the other cards don't repeat the checklist's steps
     let guided = simple && is_checklist_kept();
     let has_rows = use_persona().is_none() && personas.as_ref().is_some_and(|all| all.len() > 1);
+    // planned drafts have a section of their own
+    let drafts: Vec<&PostLine> = today.drafts.iter().filter(|line| !line.post.is_from_plan()).collect();
     // first what needs the user, then what goes out, then what can wait
     html! {
         <>
@@ -136,6 +139,7 @@ fn Content(props: &ContentProps) -> Html {
                 <ToApprove personas={personas.clone()} />
                 <SentBack lines={today.waiting.clone()} personas={personas.clone()} />
                 <Checklist written={scheduled || today.draft_count > 0} {scheduled} draft={today.drafts.first().map(|line| line.post)} {onhide} />
+                <Later part={Part::PlannedWeek} wanted=false />
                 if scheduled || !guided { <GoingOut today={today.clone()} personas={personas.clone()} {cut} /> }
                 if cut.is_none() {
                     if let Some(next) = today.next.clone().filter(|_| !today.going_out.iter().any(|line| line.status.is_ahead())) {
@@ -145,10 +149,10 @@ fn Content(props: &ContentProps) -> Html {
                         <OnHold today={today.clone()} personas={personas.clone()} />
                     }
                     <Later part={Part::Automations} wanted=false />
-                    if !today.drafts.is_empty() {
+                    if !drafts.is_empty() {
                         <Section title={t.today.drafts()} note={html! { <DraftsNote today={today.clone()} /> }}>
                             <ul class="card list">
-                                { for today.drafts.iter().map(|line| html! {
+                                { for drafts.into_iter().map(|line| html! {
                                     <PostRow key={line.post.to_string()} line={line.clone()} personas={personas.clone()} written=true />
                                 }) }
                             </ul>
@@ -217,6 +221,9 @@ fn GoingOut(props: &GoingOutProps) -> Html {
     let go = use_go();
     let today = &props.today;
     let all = use_state_eq(|| false);
+    let plan_week = use_plan_week();
+    let next_due = today.next.as_ref().and_then(|line| line.due_at);
+    let is_week_empty = next_due.is_none_or(|due| due.duration_since(clock.now).as_hours() >= 7 * 24);
     let shown = if *all { usize::MAX } else { GOING_OUT_MAX };
     let show_all = {
         let all = all.setter();
@@ -243,10 +250,11 @@ fn GoingOut(props: &GoingOutProps) -> Html {
         <Section title={t.today.going_out()} {note}>
             if today.going_out.is_empty() {
                 <div class="card quiet-card row wrap">
-                    if today.next.is_some() {
-                        <p class="grow">{ t.today.nothing_today() }</p>
-                    } else {
-                        <p class="grow">{ t.today.nothing_planned() }</p>
+                    <p class="grow">{ if today.next.is_some() { t.today.nothing_today() } else { t.today.nothing_planned() } }</p>
+                    if is_week_empty {
+                        <Button id="plan-empty-week" icon={Icon::Sparkle} onclick={plan_week.reform(|_: MouseEvent| None)}>{ t.assistant.plan_week() }</Button>
+                    }
+                    if today.next.is_none() {
                         <Button icon={Icon::Plus} keys={Cmd::NewPost} onclick={move |_| go.emit(Route::Compose)}>{ t.frame.new_post() }</Button>
                     }
                 </div>

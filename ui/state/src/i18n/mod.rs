@@ -114,6 +114,7 @@ locale::texts! {
     voice,
     website,
     website_problems,
+    week_plan,
     welcome,
     white_label,
     zones,

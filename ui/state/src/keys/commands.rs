@@ -181,6 +181,7 @@ commands! {
     ShowQueues: Everywhere [key("g"), key("q")];
     ShowCampaigns: Everywhere [key("g"), key("k")];
     ShowDrafts: Everywhere [key("g"), key("j")];
+    PlanWeek: Everywhere [key("g"), key("y")];
     ShowSnippets: Everywhere [];
     ShowContacts: Everywhere [];
     RepostLink: Everywhere [];

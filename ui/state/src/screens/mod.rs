@@ -41,6 +41,7 @@ pub mod trends;
 pub mod vault;
 pub mod video_editor;
 pub mod website;
+pub mod week_plan;
 
 use crate::components::Icon;
 use crate::screen::{Entry, Place, screens};
@@ -103,6 +104,7 @@ screens! {
     Advanced "/settings/advanced" => Entry::page(SETTINGS, |t| t.settings.advanced(), |t| t.settings.go_to_advanced());
     About "/settings/about" => Entry::page(SETTINGS, |t| t.settings.about(), |t| t.settings.go_to_about());
     Help "/help" => help::ENTRY.at(Place::Footer);
+    WeekPlan "/calendar/plan" => week_plan::ENTRY;
     InstagramGrid "/instagram-grid" =>
         Entry::page(Place::Behind(Route::Calendar), |t| t.instagram_grid.title(), |t| t.instagram_grid.title());
     Audit "/audit" =>

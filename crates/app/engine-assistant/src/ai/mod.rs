@@ -11,6 +11,7 @@ pub mod model;
 mod model_setup;
 mod plan;
 mod rating;
+mod recommendations;
 mod reply;
 mod runtime;
 mod speech;

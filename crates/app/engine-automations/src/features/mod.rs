@@ -7,3 +7,4 @@ pub(super) mod metrics;
 pub(super) mod model;
 pub(super) mod report;
 pub(super) mod trends;
+pub(super) mod week_plan;

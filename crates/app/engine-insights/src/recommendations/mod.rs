@@ -2,23 +2,15 @@
 
 mod results;
 mod rules;
+pub mod start;
 
 use std::collections::BTreeSet;
 
-use contract::ideas::DraftIdea;
-use contract::posts::{CreatePost, Written};
-use contract::recommendations::{
-    DismissRecommendation, FollowRecommendation, ListRecommendations, Recommendation, Recommendations, Subject,
-};
-use contract::trends::DraftTrend;
+use contract::recommendations::{DismissRecommendation, ListRecommendations, Recommendation, Recommendations, Subject};
 use contract::{ApiError, Code};
-use domain::id::{AccountId, PersonaId};
-use domain::post::{Content, Draft, Target};
-use domain::{Key, Record};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
-use engine_planning::ideas::draft_of;
 use store::bulk::Table;
 use trends::DAY_S;
 
@@ -45,58 +37,18 @@ async fn dismiss_recommendation(call: &Call, command: DismissRecommendation) -> 
         return Ok(());
     }
     let subject = find(call, &key).await?.subject;
-    dismiss(&call.engine, key, matches!(subject, Subject::EmptySlot { .. } | Subject::RisingTopic { .. })).await
+    let recurs = matches!(subject, Subject::EmptySlot { .. } | Subject::RisingTopic { .. } | Subject::PlanWeek { .. });
+    dismiss(&call.engine, key, recurs).await
 }
 
-#[handler]
-async fn follow_recommendation(call: &Call, command: FollowRecommendation) -> Result<Written, ApiError> {
-    let Recommendation { key, title, subject, .. } = find(call, &command.key).await?;
-    // the others go away when the post is scheduled
-    let settles = matches!(subject, Subject::PostAgain { .. } | Subject::MoreLikeThis { .. });
-    let draft = match subject {
-        Subject::RisingTopic { trend, .. } => {
-            return call.handle(DraftTrend { trend, audience: None, persona: None }).await;
-        }
-        Subject::UnusedIdea { idea } => return call.handle(DraftIdea { idea, persona: None }).await,
-        Subject::EmptySlot { slot } => draft_for(call, slot.persona, &slot.accounts).await?,
-        Subject::SilentAccount { account } => draft_for(call, None, &[account]).await?,
-        Subject::PostAgain { account, persona, post, text } => {
-            let mut mentions = Vec::new();
-            let base = match post {
-                Some(post) => match call.engine.record(Key::Post(post)).await {
-                    Ok(Record::Post(post)) => {
-                        mentions = post.draft.mentions;
-                        let variant = post.draft.targets.into_iter().find(|target| target.account == account);
-                        variant.and_then(|target| target.variant).unwrap_or(post.draft.base)
-                    }
-                    _ => Content::text(text),
-                },
-                None => Content::text(text),
-            };
-            Draft { base, mentions, ..draft_for(call, persona, &[account]).await? }
-        }
-        Subject::MoreLikeThis { account, persona, .. } => {
-            Draft { title: feeds::one_line(&title, Draft::TITLE_MAX), ..draft_for(call, persona, &[account]).await? }
-        }
-    };
-    let written = call.handle(CreatePost { draft }).await?;
-    if settles {
-        dismiss(&call.engine, key, false).await?;
+/// Hides a recommendation that has got its draft. The other kinds go away when the post is scheduled.
+#[boxed::boxed]
+pub async fn settle(engine: &Engine, recommendation: Recommendation) -> Result<(), ApiError> {
+    match recommendation.subject {
+        Subject::PostAgain { .. } | Subject::MoreLikeThis { .. } => dismiss(engine, recommendation.key, false).await,
+        Subject::RisingTopic { .. } => dismiss(engine, recommendation.key, true).await,
+        _ => Ok(()),
     }
-    Ok(written)
-}
-
-/// An empty draft. Without a persona it takes the first that has one of the accounts; without accounts, the persona's.
-async fn draft_for(call: &Call, persona: Option<PersonaId>, accounts: &[AccountId]) -> Result<Draft, ApiError> {
-    let mut personas = call.engine.store.personas().await.map_err(|error| storage(&error))?;
-    personas.retain(|persona| !persona.deleted);
-    let named = personas.iter().find(|known| Some(known.id) == persona.or(call.persona()));
-    let owner = personas.iter().find(|known| known.text.accounts.iter().any(|id| accounts.contains(id)));
-    let mut draft = draft_of(call, named.or(owner).map(|persona| persona.id)).await?;
-    if !accounts.is_empty() {
-        draft.targets = accounts.iter().map(|account| Target { account: *account, variant: None }).collect();
-    }
-    Ok(draft)
 }
 
 /// Everything that isn't dismissed: the best of each kind first, then the second best, and so on.
@@ -104,9 +56,11 @@ async fn draft_for(call: &Call, persona: Option<PersonaId>, accounts: &[AccountI
 async fn candidates(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
     let dismissed = dismissed(&call.engine).await?;
     let (post_again, more_like_this) = Box::pin(results::good_posts(call)).await?;
+    let (weeks, slots) = Box::pin(rules::free_slots(call)).await?;
     let kinds = [
+        weeks,
         Box::pin(rules::rising_topics(call)).await?,
-        Box::pin(rules::empty_slots(call)).await?,
+        slots,
         Box::pin(rules::silent_accounts(call)).await?,
         post_again,
         Box::pin(rules::unused_ideas(call)).await?,
@@ -118,7 +72,8 @@ async fn candidates(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
     Ok(all.into_iter().map(|(_, one)| one).collect())
 }
 
-async fn find(call: &Call, key: &str) -> Result<Recommendation, ApiError> {
+#[boxed::boxed]
+pub async fn find(call: &Call, key: &str) -> Result<Recommendation, ApiError> {
     let found = candidates(call).await?.into_iter().find(|one| one.key == key);
     found.ok_or_else(|| ApiError::new(Code::NotFound, "This recommendation no longer applies."))
 }

@@ -2,9 +2,14 @@
 
 use contract::ApiError;
 use contract::analytics::Filter;
+use contract::queues::FreeSlot;
 use contract::recommendations::{Recommendation, Subject};
+use domain::document::planned_draft::PlannedDraft;
 use domain::job::plus;
+use domain::post::PostStatus;
+use domain::queue::Queue;
 use engine_core::dispatch::Call;
+use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_core::texts::RecommendationsTexts;
 use engine_planning::queues::free_until;
@@ -41,15 +46,52 @@ pub(super) async fn rising_topics(call: &Call) -> Result<Vec<Recommendation>, Ap
     Ok(found.collect())
 }
 
-/// The next empty slot of each queue.
-pub(super) async fn empty_slots(call: &Call) -> Result<Vec<Recommendation>, ApiError> {
-    let engine = &call.engine;
+/// The weeks to plan, and the next empty slot of each queue. A slot with a planned draft isn't empty.
+pub(super) async fn free_slots(call: &Call) -> Result<(Vec<Recommendation>, Vec<Recommendation>), ApiError> {
+    let (engine, now) = (&call.engine, call.engine.now());
+    let queues = call.queues().await?;
+    let mut free = free_until(engine, &queues, plus(now, AHEAD_S)).await?;
+    if free.is_empty() {
+        return Ok((Vec::new(), Vec::new()));
+    }
+    let planned = engine.documents::<PlannedDraft>().await?;
+    let planned = planned.iter().filter_map(|one| Some((one.text.post?, one.text.persona, one.text.time()?.at)));
+    let planned: Vec<_> = planned.filter(|(.., at)| *at > now).collect();
+    let ids: Vec<_> = planned.iter().map(|(post, ..)| *post).collect();
+    let posts = engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
+    for (post, persona, at) in planned {
+        if posts.get(&post).is_some_and(|post| !post.deleted && post.status == PostStatus::Draft) {
+            free.retain(|slot| slot.at != at || (slot.persona.is_some() && slot.persona != persona));
+        }
+    }
+    Ok((open_weeks(call, &queues, &free).await?, empty_slots(engine, &free)))
+}
+
+/// Personas that have an account, and more free slots than filled ones.
+async fn open_weeks(call: &Call, queues: &[Queue], free: &[FreeSlot]) -> Result<Vec<Recommendation>, ApiError> {
+    let t = call.engine.texts().recommendations;
+    let mut personas = call.engine.store.personas().await.map_err(|error| storage(&error))?;
+    personas.retain(|persona| !persona.deleted && call.persona().is_none_or(|chosen| chosen == persona.id));
+    let found = personas.into_iter().filter(|persona| !persona.text.accounts.is_empty()).filter_map(|persona| {
+        let own = || queues.iter().filter(|queue| queue.takes(Some(persona.id), &persona.text.accounts));
+        let slots: usize = own().flat_map(|queue| &queue.text.slots).map(|slot| slot.days.len()).sum();
+        let count = free.iter().filter(|slot| own().any(|queue| queue.id == slot.queue)).count();
+        (count >= 2 && 2 * count > slots).then(|| Recommendation {
+            key: format!("week:{}", persona.id),
+            title: t.open_week(&persona.text.name),
+            reason: t.free_slots(count),
+            action: t.plan_week().to_owned(),
+            subject: Subject::PlanWeek { persona: persona.id },
+        })
+    });
+    Ok(found.collect())
+}
+
+fn empty_slots(engine: &Engine, free: &[FreeSlot]) -> Vec<Recommendation> {
     let (settings, now) = (engine.settings(), engine.now());
     let (t, zone) = (engine.texts().recommendations, TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC));
-    let queues = call.queues().await?;
-    let free = free_until(engine, &queues, plus(now, AHEAD_S)).await?;
     let mut found: Vec<Recommendation> = Vec::new();
-    for slot in &free {
+    for slot in free {
         let key = format!("slot:{}", slot.queue);
         if found.iter().any(|known| known.key == key) {
             continue;
@@ -72,7 +114,7 @@ pub(super) async fn empty_slots(call: &Call) -> Result<Vec<Recommendation>, ApiE
             subject: Subject::EmptySlot { slot: slot.clone() },
         });
     }
-    Ok(found)
+    found
 }
 
 /// Accounts with nothing planned, whose last post is a week old and twice as old as their usual gap.

@@ -121,21 +121,25 @@ async fn save_trend_as_idea(call: &Call, command: SaveTrendAsIdea) -> Result<Ide
 #[handler]
 async fn draft_trend(call: &Call, command: DraftTrend) -> Result<Written, ApiError> {
     let trend = crate::trends::list::trend(&call.engine, call.persona(), &command.trend).await?;
+    let written = call.handle(CreatePost { draft: trend_draft(call, &trend, &command).await? }).await?;
+    crate::recommendations::settle_trend(&call.engine, &trend.key).await?;
+    Ok(written)
+}
+
+/// An unsaved draft that opens with the trend.
+pub(crate) async fn trend_draft(call: &Call, trend: &Trend, command: &DraftTrend) -> Result<Draft, ApiError> {
     let best = trend.audiences.iter().find(|fit| fit.fits() || trend.audiences.len() == 1);
     let audience = command.audience.or(best.map(|fit| fit.audience));
     let persona = match (command.persona.or(call.persona()), audience) {
         (None, Some(audience)) => persona_for(call, audience).await?,
         (chosen, _) => chosen,
     };
-    let draft = Draft {
+    Ok(Draft {
         title: feeds::one_line(&trend.title, Draft::TITLE_MAX),
-        base: Content::text(opening(&trend)),
+        base: Content::text(opening(trend)),
         audience,
         ..draft_of(call, persona).await?
-    };
-    let written = call.handle(CreatePost { draft }).await?;
-    crate::recommendations::settle_trend(&call.engine, &trend.key).await?;
-    Ok(written)
+    })
 }
 
 async fn persona_for(call: &Call, audience: DocumentId) -> Result<Option<PersonaId>, ApiError> {

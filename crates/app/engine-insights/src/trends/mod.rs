@@ -8,4 +8,5 @@ mod stored;
 pub(crate) mod texts;
 
 pub use alarms::Alarm;
+pub(crate) use commands::trend_draft;
 pub use poll::{record, watch};

@@ -107,10 +107,17 @@ async fn delete_idea(call: &Call, command: DeleteIdea) -> Result<Saved, ApiError
 
 #[handler]
 async fn draft_idea(call: &Call, command: DraftIdea) -> Result<Written, ApiError> {
-    let engine = &call.engine;
-    let Record::Idea(idea) = engine.record(Key::Idea(command.idea)).await? else {
+    let Record::Idea(idea) = call.engine.record(Key::Idea(command.idea)).await? else {
         return Err(Reject::NotFound.into());
     };
+    let draft = idea_draft(call, &idea, command.persona).await?;
+    let post = PostId::new(call.engine.fresh_id()?);
+    call.write(post, Mutation::DraftIdea { idea: idea.id, post, draft }).await
+}
+
+/// An unsaved draft with the idea's words, photo and tags.
+pub async fn idea_draft(call: &Call, idea: &Idea, persona: Option<PersonaId>) -> Result<Draft, ApiError> {
+    let engine = &call.engine;
     let mut base = Content::text(words(&idea.text));
     let photo = engine.document::<IdeaPhoto>(IdeaPhoto::id(idea.id)).await?.and_then(|photo| photo.text.media);
     if let Some((photo, part)) = photo.zip(base.parts.first_mut())
@@ -122,15 +129,13 @@ async fn draft_idea(call: &Call, command: DraftIdea) -> Result<Written, ApiError
     let personas = engine.store.personas().await.map_err(|error| storage(&error))?;
     let owner = personas.iter().find(|persona| !persona.deleted && idea.owners.personas.contains(&persona.id));
     let chosen = call.persona().filter(|_| call.shows(None, &idea.owners));
-    let persona = command.persona.or(chosen).or(owner.map(|persona| persona.id));
-    let draft = Draft {
+    let persona = persona.or(chosen).or(owner.map(|persona| persona.id));
+    Ok(Draft {
         title: idea.text.title.clone(),
         base,
         labels: idea.text.tags.iter().take(Draft::LABELS_MAX).cloned().collect(),
         ..draft_of(call, persona).await?
-    };
-    let post = PostId::new(engine.fresh_id()?);
-    call.write(post, Mutation::DraftIdea { idea: idea.id, post, draft }).await
+    })
 }
 
 #[handler]

@@ -31,7 +31,7 @@ struct Design {
 }
 
 #[rustfmt::skip]
-const DESIGNS: [Design; 3] = [
+const DESIGNS: [Design; 4] = [
     Design { persona: Persona::Shop, post: None, size: CardSize::Portrait, slides: &[
         ("figure", &[("label", ["Brew tip", "Kaffeetipp"]), ("figure", ["98%", "98 %"]), ("headline", ["of your coffee is water", "deines Kaffees sind Wasser"])]),
     ] },
@@ -42,6 +42,9 @@ const DESIGNS: [Design; 3] = [
         ("carousel_first", &[("headline", ["What I’d tell myself on opening day", "Was ich mir am Eröffnungstag raten würde"])]),
         ("carousel_middle", &[("headline", ["Hire a bookkeeper", "Erst die Buchhaltung"]), ("text", ["Do it before you buy a second grinder. You’ll sleep better.", "Die zweite Mühle kann warten. Du wirst besser schlafen."])]),
         ("carousel_last", &[("headline", ["What would you add?", "Was würdest du ergänzen?"]), ("action", ["Tell me below", "Schreib es mir"])]),
+    ] },
+    Design { persona: Persona::Shop, post: Some("Huila"), size: CardSize::Square, slides: &[
+        ("offer", &[("headline", ["Huila, 250 g", "Huila, 250 g"]), ("price", ["£10.50", "11,90 €"]), ("action", ["In the café and online", "Im Café und online"])]),
     ] },
 ];
 

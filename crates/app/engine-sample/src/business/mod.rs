@@ -22,6 +22,7 @@ mod reposts;
 mod team;
 mod trends;
 mod video;
+mod week_plan;
 mod workflow;
 
 use contract::ApiError;
@@ -147,7 +148,8 @@ impl Builder {
         for post in posts::ALL {
             self.add_post(post)?;
         }
-        self.add_automations()
+        self.add_automations()?;
+        self.add_week_plan()
     }
 
     fn text(&self, both: Both) -> String {

@@ -101,6 +101,7 @@ impl Trigger {
             Step::Notify { .. } | Step::Label { .. } | Step::Wait { .. } | Step::CallWebhook { .. } => true,
             Step::Assign { .. } | Step::Hide => self.is_about_messages(),
             Step::Repost => matches!(self, Self::PostPublished | Self::Engagement { .. }),
+            Step::PlanWeek => matches!(self, Self::Schedule { .. }),
             _ => !self.is_about_messages(),
         }
     }
@@ -279,6 +280,8 @@ pub enum Step {
         #[serde(default)]
         fields: BTreeMap<String, String>,
     },
+    /// Fills next week's free slots with planned drafts. It schedules nothing, and later steps don't work on its drafts.
+    PlanWeek,
 }
 
 impl Step {

@@ -35,6 +35,15 @@ impl Automation {
         self.steps.iter().any(Step::makes_post)
     }
 
+    pub fn plans_week(&self) -> bool {
+        self.steps.contains(&Step::PlanWeek)
+    }
+
+    /// Whether it needs a persona with accounts, and the Draft level.
+    pub fn writes_drafts(&self) -> bool {
+        self.makes_posts() || self.plans_week()
+    }
+
     pub fn schedules(&self) -> bool {
         self.steps.iter().any(|step| matches!(step, Step::Schedule { .. }))
     }
@@ -94,7 +103,7 @@ impl Body for Automation {
                 return Err(FieldError::new(list, Problem::TooMany { limit }));
             }
         }
-        if self.enabled && self.persona.is_none() && self.makes_posts() {
+        if self.enabled && self.persona.is_none() && self.writes_drafts() {
             return Err(FieldError::new("persona", Problem::Empty));
         }
         let when = self.when.checked(self.enabled)?;

@@ -108,12 +108,14 @@ impl Write {
         })
     }
 
-    /// Whether it has a rule that reposts or adds a card, which version 0.3.0 can't read.
+    /// Whether it has a rule that reposts, adds a card or plans a week, which version 0.3.0 can't read.
     pub fn has_newer_step(&self) -> bool {
         let base = if let Change::Edit { base, .. } = &self.change { base.as_ref() } else { None };
         let mut steps = self.body().into_iter().chain(base).filter_map(|body| body.get("steps")?.as_array()).flatten();
         self.kind == Kind::Automation
-            && steps.any(|step| step.get("do").is_some_and(|name| name == "repost" || name == "add_card"))
+            && steps.any(|step| {
+                step.get("do").is_some_and(|name| name == "repost" || name == "add_card" || name == "plan_week")
+            })
     }
 
     /// The title that it writes; empty if it writes no body.

@@ -1,4 +1,3 @@
-pub mod plan;
 pub mod texts;
 
-pub use self::plan::PLAN_WEEK;
+pub use super::week_plan::PLAN_WEEK;

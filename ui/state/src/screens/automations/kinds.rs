@@ -155,6 +155,7 @@ pub const STEPS: Family = Family { tag: "do", kinds: &[
     ]),
     kind("follow_up", |t| t.step_follow_up(), r#"{"template":""}"#, &[TEMPLATE]),
     kind("repost", |t| t.root().reposts.step(), "{}", &[]),
+    kind("plan_week", |t| t.root().week_plan.step(), "{}", &[]),
     kind("adapt", |t| t.step_adapt(), "{}", &[]),
     kind("add_card", |t| t.step_add_card(), r#"{"template":"statement","headline":"{title}"}"#, &[
         ("template", Control::CardTemplate, |t| t.step_add_card_template()),

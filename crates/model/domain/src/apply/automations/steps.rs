@@ -68,6 +68,9 @@ pub(super) fn advance(
             if run.lease.is_some_and(|lease| lease.device != *device && lease.until > now) {
                 return Err(refuse(Why::Busy));
             }
+            if *step == Step::PlanWeek && level < Level::Draft {
+                return Err(refuse(Why::LevelSuggest));
+            }
             if step.makes_post() {
                 caps::admit(owner, rule, &work.accounts()?)?;
             }

@@ -1,0 +1,107 @@
+title = Wochenplan
+go-to = Wochenplan öffnen
+review = Plan prüfen
+drafts =
+    { $count ->
+        [one] { $count } Entwurf
+       *[other] { $count } Entwürfe
+    }
+waiting =
+    { $count ->
+        [one] { $count } geplanter Entwurf wartet auf Sie.
+       *[other] { $count } geplante Entwürfe warten auf Sie.
+    }
+first-due = Erster Platz: { $when }.
+planned = Geplanter Entwurf
+planned-meaning = Von „Meine Woche planen“ vorgeschlagen. Er erscheint erst, wenn Sie ihn einplanen.
+schedule-all = Alle einplanen
+fill-slots = Freie Plätze füllen
+plan-following = Folgewoche planen
+discard-all = Alle verwerfen
+keep = Behalten
+kept = Behalten
+edit = Bearbeiten
+edited = Bearbeitet
+rewrite = Neu schreiben
+another = Anderes Thema
+discard = Verwerfen
+next = Nächster Entwurf
+previous = Vorheriger Entwurf
+below = Entwurf darunter
+above = Entwurf darüber
+discarded = „{ $title }“ verworfen.
+discarded-all =
+    { $count ->
+        [one] { $count } Entwurf verworfen.
+       *[other] { $count } Entwürfe verworfen.
+    }
+replaced = Entwurf ersetzt.
+versions =
+    { $count ->
+        [one] Fassung für { $count } Netzwerk
+       *[other] Fassungen für { $count } Netzwerke
+    }
+needs-writing = Das ist bisher nur ein Thema. Bearbeiten Sie es vor dem Einplanen.
+needs-review = Behalten oder bearbeiten Sie ihn, damit er mit eingeplant wird.
+passed = Die Zeit ist vorbei. Wählen Sie beim Bearbeiten eine andere.
+kind-fact = Fakten
+kind-audience = Zielgruppe
+kind-idea = Idee
+kind-campaign = Kampagne
+kind-article = Artikel
+kind-trend = Trend
+kind-top-post = Top-Beitrag
+choosing = Ihr Plan entsteht …
+progress = Beitrag { $number } von { $total } wird geschrieben …
+writing = Wird geschrieben …
+queued = Wartet
+stop = Anhalten
+needs-model = Ein Modell kann diese Beiträge in Ihrem Ton schreiben.
+unwritten =
+    { $count ->
+        [one] { $count } Entwurf hat noch den Wortlaut seiner Quelle.
+       *[other] { $count } Entwürfe haben noch den Wortlaut ihrer Quellen.
+    }
+write-them = Mit dem Assistenten schreiben
+scheduled =
+    { $count ->
+        [one] { $count } Beitrag eingeplant.
+       *[other] { $count } Beiträge eingeplant.
+    }
+in-review =
+    { $count ->
+        [one] { $count } Beitrag zur Freigabe gesendet.
+       *[other] { $count } Beiträge zur Freigabe gesendet.
+    }
+left =
+    { $count ->
+        [one] { $count } Entwurf konnte nicht eingeplant werden.
+       *[other] { $count } Entwürfe konnten nicht eingeplant werden.
+    }
+done = Ihre Woche ist geplant
+done-text = Im Kalender können Sie jeden Beitrag noch ändern oder verschieben.
+open-calendar = Kalender öffnen
+empty = Eine Woche Beiträge, fertig zum Prüfen
+empty-text = Sendoff füllt Ihre freien Plätze mit Entwürfen aus Fakten, Ideen, Kampagnen und Ihren besten Beiträgen. Nichts erscheint, bevor Sie es einplanen.
+no-persona = Stellen Sie Sendoff Ihr Unternehmen vor
+no-persona-text = Eine Woche wird für eine Persona geplant, aus ihren Fakten und in ihrem Ton.
+create-persona = Persona anlegen
+no-account = Wo sollen die Beiträge erscheinen?
+no-account-text = Diese Persona hat noch kein Konto. Fügen Sie eines hinzu, damit jeder Beitrag zum Netzwerk passt.
+choose-accounts = Vorhandenes Konto verwenden
+no-slots = Diese Woche ist voll
+no-slots-text = Alle Plätze sind belegt. Planen Sie weiter voraus oder ergänzen Sie Zeiten in einer Warteschlange.
+no-more-slots = In dieser Woche ist kein weiterer Platz frei.
+no-topics = Kein neues Thema
+no-topics-text = Ergänzen Sie Ihre Website, eine Karte oder Preisliste als Fakten oder notieren Sie ein paar Ideen. Sendoff wiederholt keine Themen der letzten Zeit.
+few-topics = Einige Plätze bleiben frei, weil neue Themen fehlen. Ergänzen Sie Fakten oder Ideen.
+add-facts = Fakten ergänzen
+add-ideas = Ideen ergänzen
+learned = Was Sendoff gelernt hat
+nothing-learned = Noch nichts. Was Sie behalten, bearbeiten und verwerfen, prägt die nächsten Pläne.
+decisions = Bisher: { $kept } behalten, { $edited } bearbeitet, { $discarded } verworfen.
+forget = Vergessen
+forget-all = Alles vergessen
+forgotten = Vergessen.
+step = Nächste Woche planen
+then = die nächste Woche mit Entwürfen planen

@@ -1,0 +1,121 @@
+### “Plan my week”: reviewing planned drafts, and the rule step that prepares them.
+
+title = Week plan
+go-to = Go to the week plan
+review = Review plan
+# $count (Number)
+drafts =
+    { $count ->
+        [one] { $count } draft
+       *[other] { $count } drafts
+    }
+# $count (Number)
+waiting =
+    { $count ->
+        [one] { $count } planned draft is waiting for you.
+       *[other] { $count } planned drafts are waiting for you.
+    }
+# $when (String)
+first-due = First slot: { $when }.
+planned = Planned draft
+planned-meaning = Proposed by “Plan my week”. It doesn’t go out until you schedule it.
+schedule-all = Schedule all
+fill-slots = Fill free slots
+plan-following = Plan the following week
+discard-all = Discard all
+keep = Keep
+kept = Kept
+edit = Edit
+edited = Edited
+rewrite = Rewrite
+another = Another topic
+discard = Discard
+next = Next draft
+previous = Previous draft
+below = Draft below
+above = Draft above
+# $title (String)
+discarded = Discarded “{ $title }”.
+# $count (Number)
+discarded-all =
+    { $count ->
+        [one] Discarded { $count } draft.
+       *[other] Discarded { $count } drafts.
+    }
+replaced = Draft replaced.
+# $count (Number)
+versions =
+    { $count ->
+        [one] Version for { $count } network
+       *[other] Versions for { $count } networks
+    }
+needs-writing = This is only a topic so far. Edit it before you schedule it.
+needs-review = Keep or edit it to schedule it with the others.
+passed = Its time has passed. Edit it to choose another.
+kind-fact = Facts
+kind-audience = Audience
+kind-idea = Idea
+kind-campaign = Campaign
+kind-article = Article
+kind-trend = Trend
+kind-top-post = Top post
+choosing = Working on your plan…
+# $number (Digits), $total (Digits)
+progress = Writing post { $number } of { $total }…
+writing = Writing…
+queued = Waiting
+stop = Stop
+needs-model = A model can write these posts in your voice.
+# $count (Number)
+unwritten =
+    { $count ->
+        [one] { $count } draft still has its source’s own words.
+       *[other] { $count } drafts still have their sources’ own words.
+    }
+write-them = Write with the assistant
+# $count (Number)
+scheduled =
+    { $count ->
+        [one] Scheduled { $count } post.
+       *[other] Scheduled { $count } posts.
+    }
+# $count (Number)
+in-review =
+    { $count ->
+        [one] Sent { $count } post for approval.
+       *[other] Sent { $count } posts for approval.
+    }
+# $count (Number)
+left =
+    { $count ->
+        [one] { $count } draft couldn’t be scheduled.
+       *[other] { $count } drafts couldn’t be scheduled.
+    }
+done = Your week is planned
+done-text = You can still change or move each post in the calendar.
+open-calendar = Open the calendar
+empty = A week of posts, ready to review
+empty-text = Sendoff fills your free slots with drafts from your facts, ideas, campaigns and best posts. Nothing goes out until you schedule it.
+no-persona = Tell Sendoff about your business
+no-persona-text = A week is planned for a persona, from its facts and in its voice.
+create-persona = Create a persona
+no-account = Where should the posts go?
+no-account-text = This persona has no account yet. Add one, so that each post fits its network.
+choose-accounts = Use an existing account
+no-slots = This week is full
+no-slots-text = Every slot has a post. Plan further ahead, or add times to a queue.
+no-more-slots = That week has no other free slot.
+no-topics = Nothing new to post about
+no-topics-text = Add your website, a menu or a price list as facts, or save a few ideas. Sendoff doesn’t repeat recent topics.
+few-topics = Some slots are still free, because there are no more new topics. Add facts or ideas to fill them.
+add-facts = Add facts
+add-ideas = Add ideas
+learned = What Sendoff has learned
+nothing-learned = Nothing yet. What you keep, edit and discard shapes the next plans.
+# $kept (Number), $edited (Number), $discarded (Number)
+decisions = So far: { $kept } kept, { $edited } edited, { $discarded } discarded.
+forget = Forget
+forget-all = Forget all
+forgotten = Forgotten.
+step = Plan next week
+then = plan next week as drafts

@@ -1,0 +1,107 @@
+title = Plan de la semana
+go-to = Ir al plan de la semana
+review = Revisar plan
+drafts =
+    { $count ->
+        [one] { $count } borrador
+       *[other] { $count } borradores
+    }
+waiting =
+    { $count ->
+        [one] Te espera { $count } borrador planificado.
+       *[other] Te esperan { $count } borradores planificados.
+    }
+first-due = Primer horario: { $when }.
+planned = Borrador planificado
+planned-meaning = Propuesto por «Planificar mi semana». No se publica hasta que lo programes.
+schedule-all = Programar todo
+fill-slots = Llenar horarios libres
+plan-following = Planificar la semana siguiente
+discard-all = Descartar todo
+keep = Conservar
+kept = Conservado
+edit = Editar
+edited = Editado
+rewrite = Reescribir
+another = Otro tema
+discard = Descartar
+next = Borrador siguiente
+previous = Borrador anterior
+below = Borrador de abajo
+above = Borrador de arriba
+discarded = Se descartó «{ $title }».
+discarded-all =
+    { $count ->
+        [one] Se descartó { $count } borrador.
+       *[other] Se descartaron { $count } borradores.
+    }
+replaced = Borrador reemplazado.
+versions =
+    { $count ->
+        [one] Versión para { $count } red
+       *[other] Versiones para { $count } redes
+    }
+needs-writing = Por ahora es solo un tema. Edítalo antes de programarlo.
+needs-review = Consérvalo o edítalo para programarlo con los demás.
+passed = Su hora ya pasó. Edítalo para elegir otra.
+kind-fact = Datos
+kind-audience = Audiencia
+kind-idea = Idea
+kind-campaign = Campaña
+kind-article = Artículo
+kind-trend = Tendencia
+kind-top-post = Publicación destacada
+choosing = Preparando tu plan…
+progress = Escribiendo la publicación { $number } de { $total }…
+writing = Escribiendo…
+queued = En espera
+stop = Detener
+needs-model = Un modelo puede escribir estas publicaciones con tu voz.
+unwritten =
+    { $count ->
+        [one] { $count } borrador aún tiene el texto de su fuente.
+       *[other] { $count } borradores aún tienen el texto de sus fuentes.
+    }
+write-them = Escribir con el asistente
+scheduled =
+    { $count ->
+        [one] Se programó { $count } publicación.
+       *[other] Se programaron { $count } publicaciones.
+    }
+in-review =
+    { $count ->
+        [one] Se envió { $count } publicación a aprobación.
+       *[other] Se enviaron { $count } publicaciones a aprobación.
+    }
+left =
+    { $count ->
+        [one] No se pudo programar { $count } borrador.
+       *[other] No se pudieron programar { $count } borradores.
+    }
+done = Tu semana está planificada
+done-text = Aún puedes cambiar o mover cada publicación en el calendario.
+open-calendar = Abrir el calendario
+empty = Una semana de publicaciones, lista para revisar
+empty-text = Sendoff llena tus horarios libres con borradores a partir de tus datos, ideas, campañas y mejores publicaciones. Nada se publica hasta que lo programes.
+no-persona = Cuéntale a Sendoff sobre tu negocio
+no-persona-text = La semana se planifica para una identidad, con sus datos y su voz.
+create-persona = Crear una identidad
+no-account = ¿Dónde se publicarán?
+no-account-text = Esta identidad aún no tiene cuentas. Añade una para que cada publicación se ajuste a su red.
+choose-accounts = Usar una cuenta existente
+no-slots = Esta semana está completa
+no-slots-text = Todos los horarios están ocupados. Planifica más adelante o añade horarios a una cola.
+no-more-slots = Esa semana no tiene más horarios libres.
+no-topics = No hay temas nuevos
+no-topics-text = Añade tu sitio web, una carta o una lista de precios como datos, o guarda algunas ideas. Sendoff no repite temas recientes.
+few-topics = Quedan horarios libres porque no hay más temas nuevos. Añade datos o ideas para llenarlos.
+add-facts = Añadir datos
+add-ideas = Añadir ideas
+learned = Lo que Sendoff ha aprendido
+nothing-learned = Nada todavía. Lo que conservas, editas y descartas influye en los próximos planes.
+decisions = Conservados: { $kept }. Editados: { $edited }. Descartados: { $discarded }.
+forget = Olvidar
+forget-all = Olvidar todo
+forgotten = Olvidado.
+step = Planificar la próxima semana
+then = planificar la próxima semana con borradores

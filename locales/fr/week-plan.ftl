@@ -1,0 +1,107 @@
+title = Plan de la semaine
+go-to = Aller au plan de la semaine
+review = Relire le plan
+drafts =
+    { $count ->
+        [one] { $count } brouillon
+       *[other] { $count } brouillons
+    }
+waiting =
+    { $count ->
+        [one] { $count } brouillon planifié vous attend.
+       *[other] { $count } brouillons planifiés vous attendent.
+    }
+first-due = Premier créneau : { $when }.
+planned = Brouillon planifié
+planned-meaning = Proposé par « Planifier ma semaine ». Il ne part que si vous le programmez.
+schedule-all = Tout programmer
+fill-slots = Remplir les créneaux libres
+plan-following = Planifier la semaine suivante
+discard-all = Tout écarter
+keep = Garder
+kept = Gardé
+edit = Modifier
+edited = Modifié
+rewrite = Réécrire
+another = Autre sujet
+discard = Écarter
+next = Brouillon suivant
+previous = Brouillon précédent
+below = Brouillon en dessous
+above = Brouillon au-dessus
+discarded = « { $title } » a été écarté.
+discarded-all =
+    { $count ->
+        [one] { $count } brouillon écarté.
+       *[other] { $count } brouillons écartés.
+    }
+replaced = Brouillon remplacé.
+versions =
+    { $count ->
+        [one] Version pour { $count } réseau
+       *[other] Versions pour { $count } réseaux
+    }
+needs-writing = Ce n’est encore qu’un sujet. Modifiez-le avant de le programmer.
+needs-review = Gardez-le ou modifiez-le pour le programmer avec les autres.
+passed = Son horaire est passé. Modifiez-le pour en choisir un autre.
+kind-fact = Faits
+kind-audience = Audience
+kind-idea = Idée
+kind-campaign = Campagne
+kind-article = Article
+kind-trend = Tendance
+kind-top-post = Meilleur post
+choosing = Préparation de votre plan…
+progress = Rédaction du post { $number } sur { $total }…
+writing = Rédaction…
+queued = En attente
+stop = Arrêter
+needs-model = Un modèle peut rédiger ces posts dans votre ton.
+unwritten =
+    { $count ->
+        [one] { $count } brouillon reprend encore les mots de sa source.
+       *[other] { $count } brouillons reprennent encore les mots de leurs sources.
+    }
+write-them = Rédiger avec l’assistant
+scheduled =
+    { $count ->
+        [one] { $count } post programmé.
+       *[other] { $count } posts programmés.
+    }
+in-review =
+    { $count ->
+        [one] { $count } post envoyé en validation.
+       *[other] { $count } posts envoyés en validation.
+    }
+left =
+    { $count ->
+        [one] { $count } brouillon n’a pas pu être programmé.
+       *[other] { $count } brouillons n’ont pas pu être programmés.
+    }
+done = Votre semaine est planifiée
+done-text = Vous pouvez encore modifier ou déplacer chaque post dans le calendrier.
+open-calendar = Ouvrir le calendrier
+empty = Une semaine de posts, prête à relire
+empty-text = Sendoff remplit vos créneaux libres de brouillons tirés de vos faits, idées, campagnes et meilleurs posts. Rien ne part tant que vous ne l’avez pas programmé.
+no-persona = Présentez votre activité à Sendoff
+no-persona-text = Une semaine se planifie pour un persona, à partir de ses faits et dans son ton.
+create-persona = Créer un persona
+no-account = Où publier les posts ?
+no-account-text = Ce persona n’a pas encore de compte. Ajoutez-en un pour adapter chaque post à son réseau.
+choose-accounts = Utiliser un compte existant
+no-slots = Cette semaine est complète
+no-slots-text = Tous les créneaux sont pris. Planifiez plus loin ou ajoutez des horaires à une file d’attente.
+no-more-slots = Cette semaine n’a pas d’autre créneau libre.
+no-topics = Aucun nouveau sujet
+no-topics-text = Ajoutez votre site, une carte ou une liste de prix aux faits, ou notez quelques idées. Sendoff ne reprend pas les sujets récents.
+few-topics = Des créneaux restent libres, faute de nouveaux sujets. Ajoutez des faits ou des idées pour les remplir.
+add-facts = Ajouter des faits
+add-ideas = Ajouter des idées
+learned = Ce que Sendoff a appris
+nothing-learned = Rien pour l’instant. Ce que vous gardez, modifiez et écartez oriente les prochains plans.
+decisions = Gardés : { $kept }. Modifiés : { $edited }. Écartés : { $discarded }.
+forget = Oublier
+forget-all = Tout oublier
+forgotten = Oublié.
+step = Planifier la semaine prochaine
+then = planifier la semaine prochaine en brouillons

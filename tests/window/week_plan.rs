@@ -1,0 +1,111 @@
+//! Reviewing a planned week in the real window.
+
+use serde_json::{Value, json};
+use testkit::model::{Reply, ScriptedModel};
+use testkit::window::{Window, key};
+use testkit::{until, until_is};
+
+use crate::assistant::open_bakery;
+use crate::desk::{Desk, PATIENCE, by_id, inspect};
+
+const MENU: &str = "Rye loaf: a dark sourdough with caraway, £4.20.\n\nSpelt rolls: soft and nutty, £1.10 each.\n\n\
+    Cinnamon bun: rolled by hand with cardamom, £3.20.\n\nApple tart: made with local apples, £3.80.\n\n\
+    Cheese scone: with mature cheddar and chives, £2.60.\n\nSeeded baguette: baked twice a day, £2.90.\n\n\
+    Lemon cake: with a sharp sugar glaze, £3.40.\n\nPlum crumble: served warm with cream, £4.50.\n\n\
+    Olive focaccia: with rosemary and sea salt, £3.90.";
+
+fn drafts(window: &Window) -> Vec<Value> {
+    window.call("list_planned_drafts", &json!({}))["drafts"].as_array().unwrap().clone()
+}
+
+fn shows(window: &Window, selector: &str, count: usize) {
+    let code = "return document.querySelectorAll(arguments[0]).length";
+    until_is(selector, &json!(count), PATIENCE, || window.script(code, &[json!(selector)]));
+}
+
+fn is_focused(window: &Window, draft: &Value) {
+    let id = json!(format!("planned-{}", draft["post"].as_str().unwrap()));
+    until_is("the focus", &id, PATIENCE, || window.script("return document.activeElement.id", &[]));
+}
+
+#[test]
+fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
+    let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
+    let (window, persona) = open_bakery(&desk, &model);
+    let window = &window;
+    window.show("#/calendar", "#plan-week");
+    by_id(window, "plan-week").click();
+    window.see("Nothing new to post about");
+    inspect(window, "week-plan-empty");
+
+    // without a model there are topics, sources and cards
+    window.call("save_fact", &json!({ "text": { "persona": persona, "title": "Menu", "text": MENU } }));
+    window.button("Try again").click();
+    shows(window, ".planned-post img", 7);
+    by_id(window, "use-running-model");
+    inspect(window, "week-plan-without-model");
+
+    // the first post shows while the second is written
+    model.will([Reply::text("Fresh from our oven, and waiting for you."), Reply::Stalls("Come".to_owned())]);
+    by_id(window, "use-running-model").click();
+    window.see("Fresh from our oven");
+    window.see("Writing post 2 of 7");
+    inspect(window, "week-plan-writing");
+    by_id(window, "plan-stop").click();
+    window.see("6 drafts still have their sources’ own words.");
+
+    let planned = drafts(window);
+    window.find("//article//p").click();
+    is_focused(window, &planned[0]);
+    window.press(&["a"]);
+    shows(window, ".planned-post.kept", 1);
+    window.press(&["j"]);
+    window.press(&["n"]);
+    until("another topic", PATIENCE, || (drafts(window)[1]["topic"] != planned[1]["topic"]).then_some(()));
+    shows(window, "#week-plan[data-writing='false']", 1);
+    window.press(&["j"]);
+    is_focused(window, &planned[2]);
+    window.press(&[key::DELETE]);
+    shows(window, ".planned-post", 6);
+    is_focused(window, &planned[3]);
+    window.press(&["z"]);
+    shows(window, ".planned-post", 7);
+
+    // the editor opens beside the plan; a wrong price keeps this one from being scheduled
+    window.press(&["e"]);
+    window.find("//*[@id='calendar-panel']//textarea").rewrite("Our rye loaf costs £9.90.");
+    window.find("//article[contains(., 'Our rye loaf costs £9.90.')]//*[@class='contradiction']");
+    inspect(window, "week-plan-editor");
+    window.press(&[key::ESCAPE]);
+    shows(window, "#calendar-panel", 0);
+
+    window.show("#/calendar", "#review-plan");
+    window.press(&["3"]);
+    shows(window, ".list-line .st.draft", 7);
+    by_id(window, "review-plan").click();
+    shows(window, ".planned-post", 7);
+    window.press(&[key::CONTROL, key::ENTER]);
+    window.find("//*[@id='plan-outcome'][contains(., 'Scheduled 6 posts. 1 draft couldn’t be scheduled.')]");
+    shows(window, ".planned-post", 1);
+    inspect(window, "week-plan-scheduled");
+    let first = window.call("get_post", &json!({ "post": planned[0]["post"] }))["post"].take();
+    assert_eq!((&first["status"], &first["schedule"]["at"]), (&json!("scheduled"), &planned[0]["at"]));
+}
+
+#[test]
+fn the_sample_has_a_planned_week_that_goes_to_approval() {
+    let Some(desk) = Desk::new() else { return };
+    let window = &desk.open_welcome();
+    window.resize(1440, 900);
+    window.call("finish_welcome", &json!({}));
+    window.call("open_sample", &json!({}));
+    window.see("7 planned drafts are waiting for you.");
+    window.find("//a[.='Review plan']").click();
+    shows(window, ".planned-post img", 7);
+    window.find("//*[contains(@class, 'plan-lessons')]//li[contains(., 'moji')]");
+    inspect(window, "week-plan");
+    by_id(window, "forget-lessons").click();
+    window.see("Nothing yet.");
+    by_id(window, "plan-schedule-all").click();
+    window.find("//*[@id='plan-outcome'][contains(., 'Sent 7 posts for approval.')]");
+}

@@ -1,0 +1,76 @@
+//! The plan without drafts: why there are none, and the one thing to do next.
+
+use contract::week_plan::Shortfall;
+use yew::prelude::*;
+
+use crate::components::{Button, Empty, Icon, Look, To};
+use crate::frame::context::Offers;
+use crate::i18n::use_texts;
+use crate::route::Route;
+use crate::state::keys::Cmd;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub shortfall: Option<Shortfall>,
+    pub is_scheduled: bool,
+    pub may_edit: bool,
+    /// Plans this week (0) or the one after it (1).
+    pub onplan: Callback<i32>,
+}
+
+#[component]
+pub fn NoDrafts(props: &Props) -> Html {
+    let texts = use_texts();
+    let t = texts.week_plan;
+    let offers = use_context::<Offers>().unwrap_or_default();
+    let show_queues = move |_: MouseEvent| {
+        offers.all().into_iter().filter(|bound| bound.cmd == Cmd::ShowQueues).take(1).for_each(|it| it.run.emit(()));
+    };
+    let plan = |weeks: i32| props.onplan.reform(move |_: MouseEvent| weeks);
+    let (icon, title, text, actions) = match props.shortfall {
+        _ if props.is_scheduled => (
+            Icon::Check,
+            t.done(),
+            t.done_text(),
+            html! {
+                <>
+                    <To route={Route::Calendar} class="btn go">{ t.open_calendar() }</To>
+                    <Button onclick={plan(1)}>{ t.plan_following() }</Button>
+                </>
+            },
+        ),
+        Some(Shortfall::NoFreeSlots) => (
+            Icon::Queue,
+            t.no_slots(),
+            t.no_slots_text(),
+            html! {
+                <>
+                    <Button id="plan-following" look={Look::Go} onclick={plan(1)}>{ t.plan_following() }</Button>
+                    <Button onclick={show_queues}>{ texts.queues.title() }</Button>
+                    <Button onclick={plan(0)}>{ texts.frame.retry() }</Button>
+                </>
+            },
+        ),
+        Some(Shortfall::NoTopics) => (
+            Icon::Idea,
+            t.no_topics(),
+            t.no_topics_text(),
+            html! {
+                <>
+                    <To route={Route::Facts} class="btn go">{ t.add_facts() }</To>
+                    <To route={Route::Ideas} class="btn">{ t.add_ideas() }</To>
+                    <Button onclick={plan(0)}>{ texts.frame.retry() }</Button>
+                </>
+            },
+        ),
+        None => (
+            Icon::Sparkle,
+            t.empty(),
+            t.empty_text(),
+            html! {
+                <Button id="plan-start" look={Look::Go} icon={Icon::Sparkle} onclick={plan(0)}>{ texts.assistant.plan_week() }</Button>
+            },
+        ),
+    };
+    html! { <Empty {icon} {title} {text}>if props.may_edit { <div class="row wrap">{ actions }</div> }</Empty> }
+}

@@ -1,0 +1,103 @@
+//! The ways to the plan: buttons, the palette and Today.
+
+use std::cell::Cell;
+
+use domain::id::PersonaId;
+use ui_state::screens::week_plan::PLAN_WEEK;
+use yew::prelude::*;
+use yew_router::prelude::use_route;
+
+use super::calendar::use_planned_drafts;
+use crate::components::{Button, Glyph, Icon, Picture, Section, To};
+use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::i18n::use_texts;
+use crate::route::{Route, use_go};
+use crate::state::keys::Cmd;
+
+/// Pictures on Today's card.
+const PICTURES: usize = 7;
+
+#[derive(Clone, Copy)]
+struct Request {
+    persona: Option<PersonaId>,
+}
+
+thread_local! {
+    static REQUEST: Cell<Option<Request>> = const { Cell::new(None) };
+}
+
+/// Has [`Route::WeekPlan`] start planning when it opens. `None` stands for the chosen persona, or the only one.
+pub fn request(persona: Option<PersonaId>) {
+    REQUEST.set(Some(Request { persona }));
+}
+
+pub(super) fn requested_persona() -> Option<PersonaId> {
+    REQUEST.get()?.persona
+}
+
+pub(super) fn take_request() -> bool {
+    REQUEST.take().is_some()
+}
+
+/// Opens the plan and starts planning. It also works outside the frame.
+#[hook]
+pub fn use_plan_week() -> Callback<Option<PersonaId>> {
+    use_go().reform(|persona| {
+        request(persona);
+        Route::WeekPlan
+    })
+}
+
+/// Offers planning in the palette. The plan's own page does that itself.
+#[component]
+pub fn PlanWeekCommand() -> Html {
+    let run = use_plan_week().reform(|()| None);
+    let is_elsewhere = !matches!(use_route::<Route>(), Some(Route::WeekPlan | Route::Ideas));
+    use_commands(Vec::from_iter(is_elsewhere.then(|| Bound { cmd: Cmd::PlanWeek, run, title: None })));
+    Html::default()
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ButtonProps {
+    /// The ideas board has a key of its own for it.
+    #[prop_or_default]
+    pub on_ideas: bool,
+}
+
+/// Starts a plan, or leads to the one that waits.
+#[component]
+pub fn PlanWeekButton(props: &ButtonProps) -> Html {
+    let texts = use_texts();
+    let run = use_plan_week().reform(|()| None);
+    let waiting = use_planned_drafts().data.map_or(0, |planned| planned.drafts.len());
+    let keys = props.on_ideas.then_some(Cmd::Own(&PLAN_WEEK));
+    use_commands(Vec::from_iter(keys.map(|cmd| Bound { cmd, run: run.clone(), title: None })));
+    html! {
+        if waiting > 0 && !props.on_ideas {
+            <To id="review-plan" route={Route::WeekPlan} class="btn plan-entry"><Glyph icon={Icon::Sparkle} /><span>{ texts.week_plan.review() }</span></To>
+        } else {
+            <Button id="plan-week" class="plan-entry" icon={Icon::Sparkle} {keys} onclick={run.reform(|_: MouseEvent| ())}><span>{ texts.assistant.plan_week() }</span></Button>
+        }
+    }
+}
+
+/// On Today, while planned drafts wait.
+#[component]
+pub fn PlannedWeek() -> Html {
+    let (texts, clock, _) = use_frame();
+    let t = texts.week_plan;
+    let planned = use_planned_drafts().data.unwrap_or_default();
+    let Some(first) = planned.drafts.first() else { return Html::default() };
+    let images = planned.drafts.iter().filter_map(|draft| draft.image.as_ref()).take(PICTURES);
+    html! {
+        <Section title={t.title()}>
+            <div class="card quiet-card row wrap planned-week">
+                <span class="row planned-week-pictures">
+                    { for images.map(|image| html! { <Picture media={image.media} alt="" size={contract::posts::ImageSize::Thumb} /> }) }
+                </span>
+                <p class="grow">{ t.waiting(planned.drafts.len()) }{ " " }{ t.first_due(&clock.moment(first.at)) }</p>
+                <To route={Route::WeekPlan} class="btn">{ t.review() }</To>
+            </div>
+        </Section>
+    }
+}

@@ -1,0 +1,76 @@
+//! "Plan my week": the page behind the calendar on which planned drafts are reviewed, and the ways to it (ADR 188).
+
+mod calendar;
+mod card;
+mod empty;
+mod entry;
+mod lessons;
+mod notices;
+mod review;
+
+use contract::personas::ListPersonas;
+use yew::prelude::*;
+
+use self::calendar::use_planned_drafts;
+pub use self::calendar::{is_planned, move_planned, use_chosen_time, use_with_planned};
+pub use self::entry::{PlanWeekButton, PlanWeekCommand, PlannedWeek, request, use_plan_week};
+use self::review::Review;
+use crate::backend::use_query;
+use crate::components::{Bar, Empty, Icon, Select, Skeleton, To, view};
+use crate::frame::persona::{use_persona, use_switch};
+use crate::i18n::use_texts;
+use crate::route::Route;
+
+/// Decides whose plan is shown.
+#[component]
+pub fn WeekPlanScreen() -> Html {
+    let texts = use_texts();
+    let t = texts.week_plan;
+    let (personas, planned) = (use_query(ListPersonas {}), use_planned_drafts());
+    let (chosen, switch) = (use_persona(), use_switch());
+    let picked = use_mut_ref(entry::requested_persona);
+    let redraw = use_force_update();
+    let wanted = *picked.borrow();
+    use_effect_with(chosen.is_some() && wanted.is_some() && chosen != wanted, move |is_another| {
+        // the switch mounts this screen again, and the request waits for that
+        if *is_another {
+            switch.emit(wanted);
+        }
+    });
+    let all = personas.data.clone().unwrap_or_default();
+    let exists = |id: &_| all.iter().any(|view| view.persona.id == *id);
+    let with_drafts = planned.data.as_ref().and_then(|planned| Some(planned.drafts.first()?.persona));
+    let known = wanted.or(chosen).or(with_drafts).filter(exists);
+    if chosen.is_none() && wanted.is_none() && known.is_some() {
+        // the page stays with this persona when its last draft is scheduled
+        picked.replace(known);
+    }
+    let is_settled = planned.data.is_some() || planned.error.is_some();
+    let is_switching = chosen.is_some() && known.is_some() && known != chosen;
+    let persona = known.or(all.first().map(|view| view.persona.id)).filter(|_| is_settled && !is_switching);
+    // a persona that was just created may not be listed yet
+    let Some(persona) = persona.filter(|_| known.is_some() || wanted.is_none() || !personas.fetching) else {
+        let body = view(&personas, html! { <Skeleton rows=6 /> }, |all| match all.is_empty() && !personas.fetching {
+            true => html! {
+                <Empty icon={Icon::Sparkle} title={t.no_persona()} text={t.no_persona_text()}>
+                    <To route={Route::Personas} class="btn go">{ t.create_persona() }</To>
+                </Empty>
+            },
+            false => html! { <Skeleton rows=6 /> },
+        });
+        return html! { <><Bar title={t.title()} />{ body }</> };
+    };
+    let options: Vec<(AttrValue, AttrValue)> =
+        all.iter().map(|view| (view.persona.id.to_string().into(), view.persona.text.name.clone().into())).collect();
+    let onchange = Callback::from(move |id: AttrValue| {
+        picked.replace(id.parse().ok());
+        redraw.force_update();
+    });
+    let choice = html! {
+        if chosen.is_none() && all.len() > 1 {
+            <Select id="plan-persona" label={texts.assistant.persona()} {options} value={persona.to_string()} {onchange} />
+        }
+    };
+    let is_certain = entry::requested_persona().or(chosen).is_some() || all.len() == 1;
+    html! { <><Review key={persona.to_string()} {persona} {is_certain} {choice} /></> }
+}

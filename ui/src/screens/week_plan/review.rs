@@ -1,0 +1,323 @@
+//! One persona's plan: its drafts side by side, the editor beside them, and "Schedule all".
+
+use std::collections::BTreeSet;
+
+use contract::ApiError;
+use contract::accounts::ListAccounts;
+use contract::models::{GetAssistant, ModelFault};
+use contract::week_plan::{
+    Another, CancelDraftWeek, DiscardPlannedDrafts, DraftWeek, KeepPlannedDraft, PlannedDraftReplaced,
+    PlannedDraftView, PlannedDraftsScheduled, ReplacePlannedDraft, SchedulePlannedDrafts, SeenDraft, Shortfall,
+};
+use domain::id::{PersonaId, PostId};
+use ui_state::screens::week_plan::calendar::title;
+use ui_state::screens::week_plan::{
+    ANOTHER, DISCARD, DOWN, EDIT, KEEP, LEFT, NEXT, OPEN, PREVIOUS, REWRITE, RIGHT, SCHEDULE_ALL, STOP, UP,
+};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::calendar::use_planned_drafts;
+use super::card::{Act, Card, Stage, element_id};
+use super::empty::NoDrafts;
+use super::entry::take_request;
+use super::lessons::Lessons;
+use super::notices::{NoAccount, outcome, progress, summary, use_connect};
+use crate::backend::{call, use_action, use_query, use_query_for};
+use crate::components::{Bar, Button, Glyph, Icon, Look, Menu, MenuItem, Notice, Skeleton, To, use_steady, view};
+use crate::frame::context::{Bound, Undoable, use_commands, use_frame};
+use crate::frame::team::use_reads_only;
+use crate::platform;
+use crate::route::Route;
+use crate::screens::assistant::{ModelSetup, failure};
+use crate::screens::calendar::{EditorPanel, use_panel};
+use crate::screens::compose::write_in;
+use crate::state::keys::Cmd;
+use crate::state::month::moved;
+
+const GRID: &str = "planned-posts";
+
+impl Undoable for PlannedDraftReplaced {
+    fn undo(&self) -> Option<u64> {
+        self.undo
+    }
+}
+
+impl Undoable for PlannedDraftsScheduled {
+    fn undo(&self) -> Option<u64> {
+        self.undo
+    }
+}
+
+/// Stopping the model, or having none, is no failure.
+fn is_failure(error: &ApiError) -> bool {
+    !matches!(error.model, Some(ModelFault::Cancelled | ModelFault::NotChosen))
+}
+
+/// How many cards stand side by side.
+fn columns() -> isize {
+    let grid = platform::document().and_then(|document| document.get_element_by_id(GRID));
+    let widths =
+        grid.and_then(|grid| Some((grid.client_width(), grid.query_selector("article").ok()??.client_width())));
+    widths.map_or(1, |(all, one)| isize::try_from(all / one.max(1)).unwrap_or(1))
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: PersonaId,
+    /// A request to plan can only mean this persona. Otherwise the user chooses one first.
+    pub is_certain: bool,
+    /// The field that chooses the persona.
+    pub choice: Html,
+}
+
+#[component]
+pub fn Review(props: &Props) -> Html {
+    let (texts, clock, toaster) = use_frame();
+    let (t, persona) = (texts.week_plan, props.persona);
+    let (planned, panel) = (use_planned_drafts(), use_panel());
+    let may_edit = !use_reads_only(Some(persona));
+    let has_model = use_query(GetAssistant {}).data.map(|assistant| assistant.model.is_some());
+    let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
+    let (connect, connect_dialog) = use_connect(persona);
+    let (planning, scheduling) = (use_action(), use_action());
+    let shortfall = use_state_eq(|| None::<Shortfall>);
+    let scheduled = use_state_eq(|| None::<PlannedDraftsScheduled>);
+    // a position, so that the next draft takes over from one that is discarded or replaced
+    let position = use_state_eq(|| 0_usize);
+    let (replacing, redraw) = (use_mut_ref(BTreeSet::<PostId>::new), use_force_update());
+
+    let data = planned.data.clone().unwrap_or_default();
+    let drafts: Vec<&PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).collect();
+    let run = data.runs.iter().find(|run| run.persona == persona);
+    let is_running = planning.is_busy() || run.is_some_and(|run| run.running);
+    let is_writing = is_running || !replacing.borrow().is_empty();
+    let unwritten = drafts.iter().filter(|draft| draft.is_unwritten()).count();
+    let index = (*position).min(drafts.len().saturating_sub(1));
+    let current = drafts.get(index).map(|draft| draft.post);
+
+    let start = {
+        let (planning, shortfall, scheduled) = (planning.clone(), shortfall.setter(), scheduled.setter());
+        Callback::from(move |command: DraftWeek| {
+            let (shortfall, write_only) = (shortfall.clone(), command.write_only);
+            scheduled.set(None);
+            planning.run(DraftWeek { persona: Some(persona), ..command }, move |week| {
+                if !write_only {
+                    shortfall.set(week.shortfall);
+                }
+            });
+        })
+    };
+    let today = clock.today();
+    let plan = start.reform(move |weeks: i32| DraftWeek {
+        from: (weeks > 0).then(|| moved(today, 7 * weeks)),
+        ..DraftWeek::default()
+    });
+    let write = start.reform(|()| DraftWeek { write_only: true, ..DraftWeek::default() });
+    {
+        // the request waits while the persona has no account
+        let (plan, is_certain) = (plan.clone(), props.is_certain);
+        let is_requested = use_mut_ref(|| take_request() && is_certain);
+        use_effect_with(has_account == Some(true) && may_edit, move |is_ready| {
+            if *is_ready && is_requested.replace(false) {
+                plan.emit(0);
+            }
+        });
+    }
+    // it stays mounted until it reports the model, or the user declines
+    let (offers_model, declined) = (use_state_eq(|| false), use_state_eq(|| false));
+    {
+        let offers_model = offers_model.setter();
+        use_effect_with(has_model == Some(false) && unwritten > 0 && !is_running && may_edit, move |needs_model| {
+            if *needs_model {
+                offers_model.set(true);
+            }
+        });
+    }
+    let onready = {
+        let (offers_model, write) = (offers_model.setter(), write.clone());
+        Callback::from(move |()| {
+            offers_model.set(false);
+            write.emit(());
+        })
+    };
+    let stop = {
+        let toaster = toaster.clone();
+        Callback::from(move |()| toaster.run_quietly(CancelDraftWeek { persona: Some(persona) }))
+    };
+    let open = panel.open.reform(|post| {
+        write_in(post);
+        post
+    });
+    let act = {
+        let (data, toaster, position) = (data.clone(), toaster.clone(), position.setter());
+        let (open, replacing) = (open.clone(), replacing.clone());
+        let (opened, close) = (panel.opened.and_then(|opened| opened.post), panel.close.clone());
+        use_steady(Callback::from(move |(post, act): (PostId, Act)| {
+            let mut drafts = data.drafts.iter().filter(|draft| draft.persona == persona).enumerate();
+            let Some((index, draft)) = drafts.find(|(_, draft)| draft.post == post) else { return };
+            position.set(index);
+            if opened == Some(post) && matches!(act, Act::Replace(_) | Act::Discard) {
+                close.emit(());
+            }
+            match act {
+                Act::Select => {}
+                Act::Keep => toaster.run_quietly(KeepPlannedDraft { post, kept: !draft.kept }),
+                Act::Edit => open.emit(post),
+                Act::Discard => toaster.run(DiscardPlannedDrafts { posts: vec![post] }, t.discarded(title(draft))),
+                Act::Replace(with) => {
+                    if !replacing.borrow_mut().insert(post) {
+                        return;
+                    }
+                    redraw.force_update();
+                    let (toaster, replacing, redraw) = (toaster.clone(), replacing.clone(), redraw.clone());
+                    spawn_local(async move {
+                        match call(ReplacePlannedDraft { post, with }).await {
+                            Ok(replaced) => toaster.done(t.replaced(), &replaced),
+                            Err(error) if error.model == Some(ModelFault::Cancelled) => {}
+                            Err(error) => toaster.fail(&error),
+                        }
+                        replacing.borrow_mut().remove(&post);
+                        redraw.force_update();
+                    });
+                }
+            }
+        }))
+    };
+    let schedule_all = {
+        let (scheduling, scheduled, toaster) = (scheduling.clone(), scheduled.setter(), toaster.clone());
+        let seen: Vec<_> = drafts.iter().map(|draft| SeenDraft { post: draft.post, seen: draft.seen }).collect();
+        let close = panel.opened.map(|_| panel.close.clone()).unwrap_or_default();
+        Callback::from(move |()| {
+            let (scheduled, toaster) = (scheduled.clone(), toaster.clone());
+            close.emit(());
+            scheduling.run(SchedulePlannedDrafts { drafts: seen.clone() }, move |done| {
+                toaster.done(summary(&done, texts), &done);
+                scheduled.set(Some(done));
+            });
+        })
+    };
+    // the focus comes back to the current draft when the editor closes, and moves on when its draft is gone
+    use_effect_with((current, panel.opened.is_some()), |(current, is_editing)| {
+        let is_adrift = platform::focused().is_none_or(|focused| {
+            focused.matches("#screen, #screen-title, #week-plan, #planned-posts, .planner").unwrap_or(false)
+        });
+        if let Some(post) = current.filter(|_| !is_editing && is_adrift) {
+            let element = platform::document().and_then(|document| document.get_element_by_id(&element_id(post)));
+            element.iter().for_each(platform::focus_in_place);
+        }
+    });
+
+    let bind = |shortcut, run: &Callback<()>| Bound { cmd: Cmd::Own(shortcut), run: run.clone(), title: None };
+    let posts: Vec<PostId> = drafts.iter().map(|draft| draft.post).collect();
+    let step = {
+        let posts = posts.clone();
+        Callback::from(move |by: isize| {
+            if let Some(post) = index.checked_add_signed(by).and_then(|next| posts.get(next)) {
+                platform::focus_id(&element_id(*post));
+            }
+        })
+    };
+    let mut commands = Vec::new();
+    if let Some(post) = current {
+        let on = |what: Act| act.reform(move |()| (post, what));
+        let (next, previous) = (step.reform(|()| 1), step.reform(|()| -1));
+        commands.extend([bind(&NEXT, &next), bind(&RIGHT, &next), bind(&PREVIOUS, &previous), bind(&LEFT, &previous)]);
+        commands.extend([bind(&DOWN, &step.reform(|()| columns())), bind(&UP, &step.reform(|()| -columns()))]);
+        commands.extend([bind(&EDIT, &on(Act::Edit)), bind(&OPEN, &on(Act::Edit))]);
+        if may_edit {
+            commands.extend([bind(&KEEP, &on(Act::Keep)), bind(&DISCARD, &on(Act::Discard))]);
+            commands.push(bind(&ANOTHER, &on(Act::Replace(Another::Topic))));
+            commands.extend((has_model == Some(true)).then(|| bind(&REWRITE, &on(Act::Replace(Another::Wording)))));
+            commands.extend((!is_writing).then(|| bind(&SCHEDULE_ALL, &schedule_all)));
+        }
+    }
+    if panel.opened.is_some() {
+        commands.push(bind(&STOP, &panel.close).titled(texts.planner.close_panel()));
+    } else if is_writing {
+        commands.push(bind(&STOP, &stop));
+    }
+    if may_edit && !is_running {
+        commands.push(Bound { cmd: Cmd::PlanWeek, run: plan.reform(|()| 0), title: None });
+    }
+    use_commands(commands);
+
+    let discard_all = {
+        let (toaster, said) = (toaster.clone(), t.discarded_all(posts.len()));
+        move || toaster.run(DiscardPlannedDrafts { posts: posts.clone() }, said.clone())
+    };
+    let more = vec![
+        MenuItem::emitting(t.fill_slots(), plan.reform(|()| 0)).icon(Icon::Queue),
+        MenuItem::emitting(t.plan_following(), plan.reform(|()| 1)).icon(Icon::Calendar),
+        MenuItem::new(t.discard_all(), discard_all).icon(Icon::Trash).danger(),
+    ];
+    let day = |draft: &&PlannedDraftView| clock.local(draft.at).date();
+    let days = drafts.first().map(day).zip(drafts.last().map(day));
+    let sub = html! { if let Some((first, last)) = days { { format!("{} · {}", texts.time.days(first, last), t.drafts(drafts.len())) } } };
+    // an undo brings the drafts back, and then the result no longer holds
+    let is_listed = |post: &PostId| drafts.iter().any(|draft| draft.post == *post);
+    let result = scheduled.as_ref().filter(|done| !done.scheduled.iter().chain(&done.in_review).any(is_listed));
+    let stopped = run.and_then(|run| run.stopped.as_ref()).filter(|error| is_failure(error) && unwritten > 0);
+    let error = planning.error().or(scheduling.error()).or(stopped).filter(|_| !is_running);
+    let cards = drafts.iter().map(|draft| {
+        let stage = match run.filter(|run| run.running) {
+            _ if replacing.borrow().contains(&draft.post) => Stage::Writing,
+            Some(run) if run.writing == Some(draft.post) => Stage::Writing,
+            Some(run) if run.total > 0 && draft.is_unwritten() => Stage::Queued,
+            _ => Stage::Ready,
+        };
+        let (is_current, has_model) = (current == Some(draft.post), has_model == Some(true));
+        html! { <Card key={draft.post.to_string()} draft={(*draft).clone()} {stage} {is_current} {has_model} {may_edit} act={act.clone()} /> }
+    });
+    let cards: Html = cards.collect();
+    let body = view(&planned, html! { <Skeleton rows=6 /> }, |_| match drafts.is_empty() {
+        true if is_running || has_account.is_none() => html! { <Skeleton rows=6 /> },
+        true if has_account == Some(false) => html! { <NoAccount onconnect={connect} /> },
+        true => html! {
+            <>
+                <NoDrafts shortfall={*shortfall} is_scheduled={result.is_some()} {may_edit} onplan={plan.clone()} />
+                <Lessons {persona} {may_edit} />
+            </>
+        },
+        false => html! { <div id={GRID} class="planned-posts">{ cards }<Lessons {persona} {may_edit} /></div> },
+    });
+    let is_idle = !is_writing && !drafts.is_empty() && may_edit;
+    let shows_setup = *offers_model && !*declined && unwritten > 0;
+    let resume = match has_model {
+        Some(true) => write.reform(|_: MouseEvent| ()),
+        _ => declined.setter().to_callback().reform(|_: MouseEvent| false),
+    };
+    html! {
+        <div class={classes!("planner", panel.opened.map(|_| "with-panel"))}>
+            <div class="planner-main">
+                <Bar title={t.title()} {sub}>
+                    { props.choice.clone() }
+                    <To route={Route::Calendar} class="btn quiet plan-back"><Glyph icon={Icon::Calendar} />{ texts.frame.calendar() }</To>
+                    if may_edit && !drafts.is_empty() {
+                        <Menu id="plan-more" label={texts.inbox.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={more} class={classes!("btn", "quiet", "icon-only")} end=true />
+                        <Button id="plan-schedule-all" look={Look::Go} keys={Cmd::Own(&SCHEDULE_ALL)} disabled={is_writing} busy={scheduling.is_busy()} onclick={schedule_all.reform(|_: MouseEvent| ())}>{ t.schedule_all() }</Button>
+                    }
+                </Bar>
+                if is_writing { { progress(run, &stop, texts) } }
+                <div id="week-plan" class="week-plan" data-writing={is_writing.to_string()}>
+                    if let Some(error) = error { { failure(error, texts) } }
+                    if let Some(done) = result { { outcome(done, &open, texts) } }
+                    if shows_setup {
+                        <section class="card stack plan-model" aria-label={t.needs_model()}>
+                            <p><b>{ t.needs_model() }</b>{ " " }{ t.unwritten(unwritten) }</p>
+                            <ModelSetup {onready} onskip={declined.setter().to_callback().reform(|()| true)} />
+                        </section>
+                    } else if is_idle && unwritten > 0 {
+                        <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={resume}>{ t.write_them() }</Button> }}>{ t.unwritten(unwritten) }</Notice>
+                    }
+                    if let Some(shortfall) = shortfall.filter(|_| is_idle) {
+                        <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>
+                    }
+                    { body }
+                </div>
+            </div>
+            <EditorPanel panel={panel.clone()} />
+            { connect_dialog }
+        </div>
+    }
+}

@@ -1,0 +1,58 @@
+pub mod calendar;
+
+use contract::week_plan::TopicKind;
+
+use crate::components::Icon;
+use crate::i18n::WeekPlanTexts;
+use crate::keys::Shortcut;
+use crate::screen::{Entry, Place};
+use crate::screens::Route;
+
+pub const PLAN_WEEK: Shortcut = Shortcut::new(Route::Ideas, "p", |t| t.assistant.plan_week());
+
+pub const NEXT: Shortcut = Shortcut::new(Route::WeekPlan, "j", |t| t.week_plan.next()).step();
+pub const PREVIOUS: Shortcut = Shortcut::new(Route::WeekPlan, "k", |t| t.week_plan.previous()).step();
+pub const RIGHT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowRight", |t| t.week_plan.next()).step();
+pub const LEFT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowLeft", |t| t.week_plan.previous()).step();
+pub const DOWN: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowDown", |t| t.week_plan.below()).step();
+pub const UP: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowUp", |t| t.week_plan.above()).step();
+pub const KEEP: Shortcut = Shortcut::new(Route::WeekPlan, "a", |t| t.week_plan.keep());
+pub const EDIT: Shortcut = Shortcut::new(Route::WeekPlan, "e", |t| t.week_plan.edit());
+pub const OPEN: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.week_plan.edit()).step();
+pub const REWRITE: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.week_plan.rewrite());
+pub const ANOTHER: Shortcut = Shortcut::new(Route::WeekPlan, "n", |t| t.week_plan.another());
+pub const DISCARD: Shortcut = Shortcut::new(Route::WeekPlan, "Delete", |t| t.week_plan.discard());
+pub const STOP: Shortcut = Shortcut::new(Route::WeekPlan, "Escape", |t| t.week_plan.stop());
+pub const SCHEDULE_ALL: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.week_plan.schedule_all()).with_main();
+
+pub const ENTRY: Entry = Entry::page(Place::Behind(Route::Calendar), |t| t.week_plan.title(), |t| t.week_plan.go_to())
+    .with_shortcuts(&[
+        SCHEDULE_ALL,
+        KEEP,
+        EDIT,
+        REWRITE,
+        ANOTHER,
+        DISCARD,
+        STOP,
+        OPEN,
+        NEXT,
+        PREVIOUS,
+        RIGHT,
+        LEFT,
+        DOWN,
+        UP,
+    ]);
+
+impl WeekPlanTexts {
+    pub fn source(&self, kind: TopicKind) -> (Icon, &'static str) {
+        match kind {
+            TopicKind::Fact => (Icon::Table, self.kind_fact()),
+            TopicKind::Audience => (Icon::Target, self.kind_audience()),
+            TopicKind::Idea => (Icon::Idea, self.kind_idea()),
+            TopicKind::Campaign => (Icon::Tag, self.kind_campaign()),
+            TopicKind::Article => (Icon::Link, self.kind_article()),
+            TopicKind::Trend => (Icon::Rising, self.kind_trend()),
+            TopicKind::TopPost => (Icon::Heart, self.kind_top_post()),
+        }
+    }
+}
