@@ -163,7 +163,7 @@ fn a_model_writes_the_draft_and_can_fail_or_be_cancelled() {
         until("the model is asked", Duration::from_secs(30), || model.take_requests().pop());
         let job = contract::recommendations::FollowRecommendation { key: key.clone() }.job();
         app.ask("cancel_model_job", json!({ "job": job }));
-        assert_eq!(following.join().unwrap().unwrap_err().answer["model"]["fault"], "cancelled");
+        assert_eq!(following.join().unwrap().unwrap_err().answer["model"], "cancelled");
     });
     assert_eq!(app.ask("list_posts", json!({ "filter": {}, "after": null, "limit": 9 }))["total"], 0);
 

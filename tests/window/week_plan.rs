@@ -39,7 +39,7 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     inspect(window, "week-plan-empty");
 
     // without a model there are topics, sources and cards
-    window.call("save_fact", &json!({ "text": { "persona": persona, "title": "Menu", "text": MENU } }));
+    window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
     window.button("Try again").click();
     shows(window, ".planned-post img", 7);
     by_id(window, "use-running-model");

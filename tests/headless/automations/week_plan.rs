@@ -8,6 +8,7 @@ use testkit::TeamServer;
 use testkit::scripted::now;
 
 use super::{HOUR, Rules, Solo, time};
+use crate::ada::Program as _;
 use crate::teams::{bakery, passes};
 
 /// A persona with two slots a week and three ideas.

@@ -26,11 +26,6 @@ thread_local! {
     static REQUEST: Cell<Option<Request>> = const { Cell::new(None) };
 }
 
-/// Has [`Route::WeekPlan`] start planning when it opens. `None` stands for the chosen persona, or the only one.
-pub fn request(persona: Option<PersonaId>) {
-    REQUEST.set(Some(Request { persona }));
-}
-
 pub(super) fn requested_persona() -> Option<PersonaId> {
     REQUEST.get()?.persona
 }
@@ -39,11 +34,11 @@ pub(super) fn take_request() -> bool {
     REQUEST.take().is_some()
 }
 
-/// Opens the plan and starts planning. It also works outside the frame.
+/// Opens the plan and starts planning, also from outside the frame. `None` stands for the chosen persona, or the only one.
 #[hook]
 pub fn use_plan_week() -> Callback<Option<PersonaId>> {
     use_go().reform(|persona| {
-        request(persona);
+        REQUEST.set(Some(Request { persona }));
         Route::WeekPlan
     })
 }
@@ -52,8 +47,9 @@ pub fn use_plan_week() -> Callback<Option<PersonaId>> {
 #[component]
 pub fn PlanWeekCommand() -> Html {
     let run = use_plan_week().reform(|()| None);
-    let is_elsewhere = !matches!(use_route::<Route>(), Some(Route::WeekPlan | Route::Ideas));
-    use_commands(Vec::from_iter(is_elsewhere.then(|| Bound { cmd: Cmd::PlanWeek, run, title: None })));
+    let route = use_route::<Route>();
+    let is_elsewhere = !matches!(route, Some(Route::WeekPlan | Route::Ideas));
+    use_commands(Vec::from_iter(is_elsewhere.then_some(Bound { cmd: Cmd::PlanWeek, run, title: None })));
     Html::default()
 }
 

@@ -9,11 +9,12 @@ mod notices;
 mod review;
 
 use contract::personas::ListPersonas;
+use domain::id::PersonaId;
 use yew::prelude::*;
 
 use self::calendar::use_planned_drafts;
 pub use self::calendar::{is_planned, move_planned, use_chosen_time, use_with_planned};
-pub use self::entry::{PlanWeekButton, PlanWeekCommand, PlannedWeek, request, use_plan_week};
+pub use self::entry::{PlanWeekButton, PlanWeekCommand, PlannedWeek, use_plan_week};
 use self::review::Review;
 use crate::backend::use_query;
 use crate::components::{Bar, Empty, Icon, Select, Skeleton, To, view};
@@ -38,7 +39,7 @@ pub fn WeekPlanScreen() -> Html {
         }
     });
     let all = personas.data.clone().unwrap_or_default();
-    let exists = |id: &_| all.iter().any(|view| view.persona.id == *id);
+    let exists = |id: &PersonaId| all.iter().any(|view| view.persona.id == *id);
     let with_drafts = planned.data.as_ref().and_then(|planned| Some(planned.drafts.first()?.persona));
     let known = wanted.or(chosen).or(with_drafts).filter(exists);
     if chosen.is_none() && wanted.is_none() && known.is_some() {
@@ -53,7 +54,10 @@ pub fn WeekPlanScreen() -> Html {
         let body = view(&personas, html! { <Skeleton rows=6 /> }, |all| match all.is_empty() && !personas.fetching {
             true => html! {
                 <Empty icon={Icon::Sparkle} title={t.no_persona()} text={t.no_persona_text()}>
-                    <To route={Route::Personas} class="btn go">{ t.create_persona() }</To>
+                    <div class="row wrap">
+                        <To route={Route::Website} class="btn go">{ texts.website.title() }</To>
+                        <To route={Route::Personas} class="btn">{ t.create_persona() }</To>
+                    </div>
                 </Empty>
             },
             false => html! { <Skeleton rows=6 /> },

@@ -8,7 +8,7 @@ use contract::week_plan::{DraftWeek, Topic, TopicKind};
 use domain::id::{AccountId, PostId};
 use domain::post::{Content, Draft};
 use domain::{Key, Mutation, Record};
-use engine_core::dispatch::{Call, Handle, handler};
+use engine_core::dispatch::{Call, handler};
 use engine_insights::recommendations::start::{About, start};
 use engine_insights::recommendations::{find, settle};
 
