@@ -8,16 +8,19 @@ use meaning::Kind;
 use crate::avoid;
 use crate::claims::{Claim, Statements};
 use crate::index::{Index, Source};
+use crate::item::{Match, Post};
 use crate::passages::Passage;
-use crate::subject::{Fit, Name};
+use crate::subject::Fit;
 use crate::words::{Class, HOURS_TERM, Word, has_digit, slice, words};
 
 /// Passages that are compared with one value, with opening hours, and with one sentence.
-const CANDIDATES: usize = 24;
+const CANDIDATES: usize = 32;
 const HOURS_CANDIDATES: usize = 100;
 const SENTENCE_CANDIDATES: usize = 3;
 /// With only a similar name, an amount that is further off is taken to belong to something else.
 const SIMILAR_AMOUNT: f64 = 0.6;
+/// A word that more items have in their names, such as "pizza", names none of them.
+const SIMILAR_ITEMS_MAX: usize = 3;
 /// Edited passages that are looked at for replaced values.
 const EDITS_MAX: usize = 500;
 
@@ -65,7 +68,8 @@ impl Index {
 
     fn check_plain(&self, text: &str) -> Vec<Conflict<'_>> {
         let (stated, sentences, words) = (Statements::of_post(text), meaning::sentences(text), words(text));
-        let mut conflicts: Vec<_> = stated.claims.iter().filter_map(|claim| self.wrong_value(text, claim)).collect();
+        let post = Post { text, words: &words };
+        let mut conflicts: Vec<_> = stated.claims.iter().filter_map(|claim| self.wrong_value(&post, claim)).collect();
         if !stated.hours.is_empty() {
             let passages = self.candidates(std::iter::once(HOURS_TERM), HOURS_CANDIDATES, |_| true).into_iter();
             let known: Vec<_> = passages
@@ -89,21 +93,35 @@ impl Index {
         conflicts
     }
 
-    fn wrong_value(&self, text: &str, claim: &Claim) -> Option<Conflict<'_>> {
+    fn wrong_value(&self, post: &Post<'_>, claim: &Claim) -> Option<Conflict<'_>> {
         // the subjects that used to have this value
         let former: Vec<&str> =
             self.replaced.iter().filter(|(_, old)| claim.agrees(old)).map(|(key, _)| key.as_str()).collect();
-        let (fit, facts) = self.closest(text, claim, &former)?;
+        let mut facts = self.comparable(post, claim, &former);
+        let best = facts
+            .iter()
+            .map(|(found, ..)| *found)
+            .filter(|found| found.fit > Fit::None)
+            .max_by_key(|found| found.rank())?;
+        // a sentence has no count of shared words
+        let is_close = |found: &Match| found.fit >= best.fit && (found.named == 0 || found.named >= best.named);
         // "from €6 to €7" states the right price too
         let is_stated = |fact: &Claim| {
             claim.agrees(&fact.value)
                 || (claim.kind == Kind::Money && claim.beside.iter().any(|other| fact.value.agrees(other)))
+                || (fact.is_minimum && !claim.is_minimum && claim.value.amount() > fact.value.amount())
         };
-        if facts.iter().any(|(_, fact)| is_stated(fact)) {
+        // a post may shorten a name, or call an item by its description
+        let may_be_meant = |found: &Match| found.fit >= best.fit || found.known >= best.named.max(1);
+        if facts.iter().any(|(found, _, fact)| may_be_meant(found) && is_stated(fact)) {
             return None;
         }
-        let is_unique = facts.iter().map(|(_, fact)| fact.subject.key()).collect::<BTreeSet<_>>().len() == 1;
-        let is_certain = |fact: &Claim| match (fit, claim.value.amount().zip(fact.value.amount())) {
+        facts.retain(|(found, ..)| is_close(found));
+        let name = |passage: &Passage, fact: &Claim| passage.name().map_or_else(|| fact.subject.key(), str::to_owned);
+        let subjects = facts.iter().map(|(_, passage, fact)| name(passage, fact)).collect::<BTreeSet<_>>().len();
+        let is_clear = subjects == 1 || best.named > 1 || (best.named == 1 && subjects <= SIMILAR_ITEMS_MAX);
+        let is_certain = |found: &Match, fact: &Claim| match (found.fit, claim.value.amount().zip(fact.value.amount()))
+        {
             // the size that a price is for isn't the only size
             _ if claim.kind == Kind::Measure
                 && fact.beside.iter().any(|value| matches!(value.kind(), Kind::Money | Kind::Number)) =>
@@ -111,39 +129,39 @@ impl Index {
                 false
             }
             (Fit::Same, _) => true,
-            (Fit::Partial, amounts) => is_unique && amounts.is_none_or(|(a, b)| a.min(b) >= SIMILAR_AMOUNT * a.max(b)),
+            (Fit::Partial, amounts) => is_clear && amounts.is_none_or(|(a, b)| a.min(b) >= SIMILAR_AMOUNT * a.max(b)),
             _ => false,
         };
-        let alike = || facts.iter().filter(|(_, fact)| fact.role == claim.role);
-        let outdated = alike().find(|(_, fact)| former.contains(&fact.subject.key().as_str()));
-        let (passage, fact) = outdated.or_else(|| {
-            alike().filter(|(_, fact)| is_certain(fact)).min_by_key(|(_, fact)| fact.subject.key().len())
+        let alike = || facts.iter().filter(|(.., fact)| fact.role == claim.role);
+        let outdated = alike().find(|(.., fact)| former.contains(&fact.subject.key().as_str()));
+        let (_, passage, fact) = outdated.or_else(|| {
+            alike().filter(|(found, _, fact)| is_certain(found, fact)).min_by_key(|(.., fact)| fact.subject.key().len())
         })?;
         Some(Conflict::new(ConflictKind::Value, &claim.span, passage, &fact.span))
     }
 
-    /// The comparable facts whose subjects fit best.
-    fn closest(&self, text: &str, claim: &Claim, former: &[&str]) -> Option<(Fit, Vec<(&Passage, &Claim)>)> {
-        let (subject, value) = (&claim.subject, words(slice(text, claim.span.clone())));
-        let is_bare_price = subject.likely.is_empty() && claim.kind == Kind::Money;
+    /// The facts that give the same property, and how well their subjects match.
+    fn comparable(&self, post: &Post<'_>, claim: &Claim, former: &[&str]) -> Vec<(Match, &Passage, &Claim)> {
+        let (subject, value) = (&claim.subject, words(slice(post.text, claim.span.clone())));
+        let is_price = claim.kind == Kind::Money;
+        let is_bare_price = is_price && subject.likely.is_empty() && subject.probable.is_empty();
+        let near = subject.likely.iter().flat_map(|name| post.around(name)).filter(|word| is_price && word.is_name());
         let named =
-            subject.likely.iter().chain(&subject.possible).flat_map(Name::words).chain(&value).filter_map(Word::term);
+            subject.ranked().flat_map(|(name, _)| name.words()).chain(near).chain(&value).filter_map(Word::term);
         let terms = named.chain(former.iter().filter(|_| is_bare_price).flat_map(|key| key.split(' ')));
         let mut facts = Vec::new();
-        for passage in
-            self.candidates(terms, CANDIDATES, |passage| claim.kind != Kind::Money || has_digit(&passage.text))
-        {
-            let comparable = self.statements(passage).claims.iter().filter(|fact| claim.is_comparable(fact));
-            facts.extend(
-                comparable
-                    .map(|fact| (if is_bare_price { Fit::Weak } else { subject.fit(&fact.subject) }, passage, fact)),
-            );
+        for passage in self.candidates(terms, CANDIDATES, |passage| !is_price || has_digit(&passage.text)) {
+            let statements = self.statements(passage);
+            for fact in statements.claims.iter().filter(|fact| claim.is_comparable(fact)) {
+                let found = match &statements.item {
+                    _ if is_bare_price => Match::of(Fit::Weak),
+                    Some(item) if is_price => item.matches(&passage.text, &fact.span, post, claim),
+                    _ => Match::of(subject.fit(&fact.subject)),
+                };
+                facts.push((found, passage, fact));
+            }
         }
-        let best = facts.iter().map(|(fit, ..)| *fit).max().filter(|fit| *fit > Fit::None)?;
-        Some((
-            best,
-            facts.into_iter().filter(|(fit, ..)| *fit == best).map(|(_, passage, fact)| (passage, fact)).collect(),
-        ))
+        facts
     }
 
     /// "We ship to Austria" against "We don't ship to Austria": the sentence names all that the fact names, and reverses it.

@@ -6,8 +6,10 @@ use meaning::{Fact, Kind, Unit, Value};
 
 use crate::clauses::{self, Clause};
 use crate::hours::{self, Hours};
+use crate::item::Item;
 use crate::passages::Passage;
-use crate::subject::{Fit, Name, Subject, names};
+use crate::prices;
+use crate::subject::{Fit, Name, Subject, antecedents, names};
 use crate::table::SEPARATOR;
 use crate::words::{Class, Word, slice};
 
@@ -33,6 +35,8 @@ pub(crate) struct Claim {
     pub beside: Vec<Value>,
     /// The two of "two loaves for €12".
     quantity: Option<f64>,
+    /// "From €25".
+    pub is_minimum: bool,
 }
 
 impl Claim {
@@ -54,7 +58,9 @@ impl Claim {
             && match self.kind {
                 Kind::Money => {
                     let same_rate = self.unit.is_none() || fact.unit.is_none() || self.unit == fact.unit;
-                    same_rate && self.quantity == fact.quantity && !differs_in(Kind::Measure)
+                    let is_listed = |count| fact.beside.contains(&Value::Amount(count, Unit::None));
+                    let same_quantity = self.quantity == fact.quantity || self.quantity.is_some_and(is_listed);
+                    same_rate && same_quantity && !differs_in(Kind::Measure)
                 }
                 Kind::Number => self.unit == fact.unit,
                 Kind::Time => !differs_in(Kind::Date) && !differs_in(Kind::Weekday),
@@ -77,7 +83,9 @@ impl Claim {
         let has_cents =
             slice(clause.text, span.clone()).rsplit_once(['.', ',']).is_some_and(|(_, cents)| cents.len() == 2);
         let counted = after.first().filter(|word| word.is_name());
-        let is_price = value.kind() == Kind::Number && counted.is_none() && (follows(Class::Price) || has_cents);
+        let is_listed = || clause.is_row && prices::is_price_at(clause.text, span.start);
+        let is_price = value.kind() == Kind::Number
+            && ((counted.is_none() && (follows(Class::Price) || has_cents)) || is_listed());
         let kind = if is_price || value != found.value { Kind::Money } else { value.kind() };
         let is_rest = kind == Kind::Number && after.iter().any(|word| word.is(Class::Hedge));
         if kind == Kind::Period
@@ -117,7 +125,9 @@ impl Claim {
         let quantity =
             others().find(counts_subject).and_then(|other| other.value.amount()).filter(|count| *count > 1.0);
         let beside = others().map(|other| other.value.clone()).collect();
-        Some(Self { span, value, kind, role, subject, unit: unit.map(|word| word.stem.clone()), beside, quantity })
+        let is_minimum = kind == Kind::Money && before.first().is_some_and(|word| word.is(Class::Minimum));
+        let unit = unit.map(|word| word.stem.clone());
+        Some(Self { span, value, kind, role, subject, unit, beside, quantity, is_minimum })
     }
 }
 
@@ -130,6 +140,7 @@ fn label<'a>(clause: &'a Clause<'_>, at: usize) -> Option<&'a Word> {
 pub(crate) struct Statements {
     pub claims: Vec<Claim>,
     pub hours: Vec<Hours>,
+    pub item: Option<Item>,
 }
 
 impl Statements {
@@ -137,7 +148,20 @@ impl Statements {
         let clauses = clauses::split(text, false);
         let later =
             clauses.first().filter(|first| topic_of(first).is_none()).and_then(|_| clauses.iter().find_map(topic_of));
-        Self::of(&clauses, later, hours::read(&clauses, None))
+        let mut statements = Self::of(&clauses, later, hours::read(&clauses, None));
+        for claim in statements.claims.iter_mut().filter(|claim| claim.kind == Kind::Money) {
+            let own = clauses.partition_point(|clause| clause.sentence.end <= claim.span.start);
+            let (earlier, rest) = clauses.split_at(own);
+            let is_own = |clause: &&Clause<'_>| clause.values.iter().any(|found| found.span == claim.span);
+            if let Some(clause) =
+                rest.first().filter(is_own).filter(|clause| !names(clause).iter().any(Name::is_specific))
+            {
+                let sizes = || clause.words.iter().filter(|word| word.is(Class::Variant));
+                let found = antecedents(clause, earlier, &claim.span);
+                claim.subject.probable.extend(found.into_iter().map(|name| name.extended(sizes())));
+            }
+        }
+        statements
     }
 
     pub fn of_passage(passage: &Passage, title: &str) -> Self {
@@ -146,6 +170,12 @@ impl Statements {
             [&*passage.heading, title].into_iter().flat_map(|text| clauses::split(text, true)).collect();
         let topic = headings.iter().find_map(topic_of);
         let mut statements = Self::of(&clauses, topic.clone(), hours::read(&clauses, Some(&headings)));
+        if let Some(above) = &passage.item {
+            statements.item = Some(Item::new(passage, above));
+            // an item's number or its allergens
+            statements.claims.retain(|claim| claim.kind != Kind::Number || claim.unit.is_some());
+            statements.claims.iter_mut().for_each(|claim| claim.quantity = None);
+        }
         for claim in &mut statements.claims {
             if let Some(name) = clauses.first().filter(|_| passage.is_row).and_then(|row| row_name(row, &claim.span)) {
                 claim.subject = Subject { likely: vec![name], ..Subject::default() };
@@ -173,7 +203,7 @@ impl Statements {
             }
             topic = topic_of(clause).or(topic);
         }
-        Self { claims, hours }
+        Self { claims, hours, item: None }
     }
 }
 

@@ -14,6 +14,7 @@ pub(crate) struct Clause<'a> {
     /// Without those of the values.
     pub words: Vec<Word>,
     pub values: Vec<Fact>,
+    pub is_row: bool,
 }
 
 impl Clause<'_> {
@@ -81,7 +82,7 @@ pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
     });
     read_bare_times(text, &words, &mut values);
     if is_row {
-        return vec![Clause { text, sentence: 0..text.len(), words, values }];
+        return vec![Clause { text, sentence: 0..text.len(), words, values, is_row }];
     }
     let marks = text.match_indices([',', ';', '|', '·', '•', '\n']).map(|(at, _)| at);
     let conjunctions = words.iter().filter(|word| word.is(Class::Conjunction)).map(|word| word.span.start);
@@ -101,6 +102,7 @@ pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
                 sentence: sentence.clone(),
                 words: std::iter::from_fn(|| words.next_if(|word| word.span.start < end)).collect(),
                 values: std::iter::from_fn(|| values.next_if(|found| found.span.start < end)).collect(),
+                is_row,
             };
             match clauses.last_mut().filter(|last| last.sentence == sentence && last.is_continued_by(&piece)) {
                 Some(last) => last.absorb(piece),

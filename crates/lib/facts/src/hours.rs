@@ -13,6 +13,9 @@ use crate::words::{Class, Word, slice, words};
 const ALL_DAYS: u8 = 0x7F;
 /// Hours that list this many open days are taken as complete.
 const FULL_WEEK: u32 = 4;
+/// In bytes, of a line with only times, and of the line above it.
+const VALUE_MAX: usize = 60;
+const LABEL_MAX: usize = 78;
 
 #[derive(Debug)]
 pub(crate) struct Hours {
@@ -42,6 +45,29 @@ pub(crate) fn may_be_listed(text: &str) -> bool {
             .as_bytes()
             .windows(3)
             .any(|clock| matches!(clock, [b'0'..=b'9', b':', b'0'..=b'5'] | [b'0'..=b'9' | b' ', b'p', b'm']))
+}
+
+/// Whether a line has only times, or only says "closed".
+pub(crate) fn is_value(line: &str) -> bool {
+    if line.len() > VALUE_MAX || line.contains(['€', '$', '£']) {
+        return false;
+    }
+    let is_closed = || matches!(words(line).as_slice(), [word] if word.is(Class::Close));
+    let has_only_times = || {
+        let (values, words) = (meaning::values(line, None), words(line));
+        let is_outside = |word: &&Word| values.iter().all(|found| !found.span.contains(&word.span.start));
+        values.iter().all(|found| matches!(found.value.kind(), Kind::Time | Kind::Number))
+            && !words.iter().filter(is_outside).any(Word::is_name)
+    };
+    if may_be_listed(line) { has_only_times() } else { is_closed() }
+}
+
+/// Whether a line names days and no times.
+pub(crate) fn is_label(line: &str) -> bool {
+    let has = |kinds: &[Kind]| meaning::values(line, None).iter().any(|found| kinds.contains(&found.value.kind()));
+    line.len() <= LABEL_MAX
+        && (has(&[Kind::Weekday, Kind::Date]) || words(line).iter().any(|word| word.is(Class::Holiday)))
+        && !has(&[Kind::Time])
 }
 
 fn is_state(word: &Word) -> bool {

@@ -1,18 +1,18 @@
-//! Splits a fact's text into passages: paragraphs, list items and table rows, each with its heading.
+//! Splits a fact's text into passages: paragraphs, table rows and the items of price lists, each with its heading.
 
 use std::sync::{Arc, OnceLock};
 
-use crate::avoid;
 use crate::claims::Statements;
 use crate::index::Source;
-use crate::table::{self, Table};
-use crate::words::{Class, has_digit, slice, words};
+use crate::lines::{self, Line};
+use crate::list::{self, Entry};
+use crate::table::SEPARATOR;
+use crate::words::{Class, slice, words};
+use crate::{avoid, hours, item, prices};
 
 /// In bytes.
 const PASSAGE_MAX: usize = 320;
-const HEADING_MAX: usize = 78;
-/// A shorter line was ended on purpose.
-const WRAPPED_MIN: usize = 24;
+const NAME_MAX: usize = 160;
 
 #[derive(Debug)]
 pub struct Passage {
@@ -21,6 +21,8 @@ pub struct Passage {
     pub(crate) heading: Arc<str>,
     pub(crate) text: String,
     pub(crate) is_row: bool,
+    /// For an item of a price list, the title above it.
+    pub(crate) item: Option<String>,
     pub(crate) avoid: bool,
     /// Most passages are never compared with a post, so they are parsed on first use.
     pub(crate) statements: OnceLock<Statements>,
@@ -31,106 +33,93 @@ impl Passage {
     pub fn quote(&self) -> String {
         if self.heading.is_empty() { self.text.clone() } else { format!("{}: {}", self.heading, self.text) }
     }
+
+    /// Empty if it has none.
+    pub fn heading(&self) -> &str {
+        &self.heading
+    }
+
+    /// A row's cells are separated by ` · `.
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// What it gives the price of, if it is an item of a menu or a price list.
+    pub fn name(&self) -> Option<&str> {
+        self.item.as_ref().and(self.text.split(SEPARATOR).next()).map(item::short_name)
+    }
+
+    /// Whether it gives opening hours.
+    pub fn is_hours(&self) -> bool {
+        let says_open = || words(&self.text).iter().any(|word| word.is_any(&[Class::Open, Class::Close]));
+        (hours::may_be_listed(&self.text) || says_open()) && !Statements::of_passage(self, "").hours.is_empty()
+    }
 }
 
 pub(crate) fn split(position: usize, source: &Source<'_>) -> Vec<Passage> {
-    let text = source.text.replace("**", "").replace("\r\n", "\n");
-    let mut lines = text.split(['\n', '\r']).map(str::trim).peekable();
-    let (mut passages, mut table) = (Vec::new(), Table::default());
-    let (mut heading, mut under_avoid, mut ends_at_gap) = (Arc::<str>::from(""), false, false);
-    while let Some(line) = lines.next() {
-        if line.is_empty() {
-            table = Table::default();
-            if ends_at_gap && passages.last().is_some_and(|last: &Passage| last.heading == heading) {
-                (heading, under_avoid) = ("".into(), false);
-            }
+    let (mut passages, mut group) = (Vec::new(), Arc::<str>::from(""));
+    for section in lines::sections(source.text, source.avoid) {
+        let heading = Arc::<str>::from(section.heading);
+        if section.lines.is_empty() {
+            group = Arc::clone(&heading);
         }
-        if !line.contains(char::is_alphanumeric) {
-            continue;
-        }
-        let (next, cells) = (lines.peek().copied().unwrap_or_default(), table::cells(without_bullet(line)));
-        let mut text = without_bullet(line).to_owned();
-        if let Some(cells) = &cells {
-            text = table.row(cells, next).unwrap_or_default();
-        } else if let Some(title) = heading_of(line, next) {
-            if !has_digit(title)
-                || title.starts_with(char::is_alphabetic)
-                    && meaning::values(title, None).iter().all(|found| found.value.kind() == meaning::Kind::Number)
-            {
-                (heading, under_avoid, ends_at_gap) =
-                    (title.into(), avoid::after_lead(&format!("{title}:")).is_some(), line.ends_with(':'));
-                continue;
+        let entries = match section.avoid {
+            true => section.lines.into_iter().map(Entry::Line).collect(),
+            false => list::entries(&heading, section.lines),
+        };
+        for entry in entries {
+            // an item that is named by its heading belongs to the heading before that
+            let is_card =
+                matches!(&entry, Entry::Item { cells, .. } if cells.first().is_some_and(|name| **name == *heading));
+            let (texts, is_row, mut item) = match entry {
+                Entry::Item { cells, above } => (rows(cells), true, Some(above)),
+                Entry::Line(Line::Row(cells) | Line::Priced(cells)) => (rows(cells), true, None),
+                Entry::Line(Line::Text(text)) => {
+                    (cut(&text, PASSAGE_MAX).into_iter().map(str::to_owned).collect(), false, None)
+                }
+            };
+            for text in texts {
+                passages.push(Passage {
+                    source: position,
+                    heading: Arc::clone(if is_card { &group } else { &heading }),
+                    avoid: section.avoid || avoid::after_lead(&text).is_some(),
+                    text,
+                    is_row,
+                    item: item.take(),
+                    statements: OnceLock::new(),
+                });
             }
-            title.clone_into(&mut text);
-        } else if !source.avoid && !under_avoid {
-            let mut last = line;
-            while let Some(next) = lines.next_if(|next| continues(last, next)) {
-                text.extend([" ", next]);
-                last = next;
-            }
-        }
-        for piece in pieces(&text) {
-            passages.push(Passage {
-                source: position,
-                heading: Arc::clone(&heading),
-                text: piece.to_owned(),
-                is_row: cells.is_some(),
-                avoid: source.avoid || under_avoid || avoid::after_lead(piece).is_some(),
-                statements: OnceLock::new(),
-            });
         }
     }
     passages
 }
 
-fn without_bullet(line: &str) -> &str {
-    let is_bullet = |mark: &str| {
-        matches!(mark, "-" | "*" | "+" | ">" | "•" | "–")
-            || mark.strip_suffix(')').is_some_and(|number| number.parse::<u8>().is_ok())
-    };
-    line.split_once([' ', '\t']).filter(|(mark, _)| is_bullet(mark)).map_or(line, |(_, rest)| rest.trim_start())
-}
-
-fn heading_of<'a>(line: &'a str, next: &str) -> Option<&'a str> {
-    let marked = line.strip_prefix('#').and_then(|rest| rest.trim_start_matches('#').strip_prefix(' '));
-    let underlined = next.starts_with("===").then_some(line);
-    let introduces = line.strip_suffix(':').filter(|_| !is_bare_value(next));
-    marked.or(underlined).or(introduces).filter(|title| title.len() <= HEADING_MAX)
-}
-
-fn is_bare_value(line: &str) -> bool {
-    line.starts_with(|c: char| c.is_ascii_digit() || "€$£".contains(c))
-        && line.chars().filter(|c| c.is_alphabetic()).count() <= 6
-}
-
-/// Whether `next` is the rest of a wrapped sentence, or the value below a label.
-fn continues(line: &str, next: &str) -> bool {
-    if next.is_empty()
-        || next.contains(['|', '\t'])
-        || next.starts_with('#')
-        || without_bullet(next) != next
-        || line.ends_with(['.', '!', '?'])
-    {
-        return false;
+/// A long row becomes several that each start with its name. The first has its prices and sizes.
+fn rows(mut cells: Vec<String>) -> Vec<String> {
+    let whole = cells.join(SEPARATOR);
+    if whole.len() <= PASSAGE_MAX {
+        return vec![whole];
     }
-    let is_label = !has_digit(line) && is_bare_value(next);
-    if is_label || line.len() < WRAPPED_MIN {
-        return is_label;
+    let first = cells.remove(0);
+    let name = slice(&first, 0..first.floor_char_boundary(NAME_MAX));
+    cells.insert(0, slice(&first, name.len()..first.len()).to_owned());
+    let is_size = |cell: &str| words(cell).last().is_some_and(|word| word.is(Class::Variant));
+    cells.sort_by_cached_key(|cell| prices::of_cell(cell).is_none() && !is_size(cell));
+    let mut rows = vec![name.to_owned()];
+    for piece in cells.iter().flat_map(|cell| cut(cell, PASSAGE_MAX - name.len() - SEPARATOR.len())) {
+        match rows.last_mut().filter(|row| row.len() + SEPARATOR.len() + piece.len() <= PASSAGE_MAX) {
+            Some(row) => row.extend([SEPARATOR, piece]),
+            None => rows.push([name, piece].join(SEPARATOR)),
+        }
     }
-    let last = line.rsplit(' ').next().unwrap_or_default();
-    let dangles =
-        last.len() > 2 && last.ends_with(char::is_lowercase) && words(last).iter().all(|word| word.is_function_word());
-    line.ends_with(',')
-        || dangles
-        || (line.ends_with(char::is_alphabetic) && next.starts_with(char::is_lowercase))
-        || words(last).iter().any(|word| word.is(Class::Copula))
+    rows
 }
 
 /// Cuts a long paragraph between sentences, or else between words. A sentence about claims to avoid stands alone.
-fn pieces(text: &str) -> Vec<&str> {
+fn cut(text: &str, bytes: usize) -> Vec<&str> {
     let (mut pieces, mut rest) = (Vec::new(), text);
     while !rest.is_empty() {
-        let head = slice(rest, 0..rest.floor_char_boundary(PASSAGE_MAX));
+        let head = slice(rest, 0..rest.floor_char_boundary(bytes));
         let is_avoid = |at: usize| avoid::after_lead(slice(head, at..head.len())).is_some();
         let mut starts = head.match_indices('.').map(|(at, _)| at + 2).filter(|at| slice(head, at - 1..*at) == " ");
         let end = match starts.find(|at| is_avoid(0) || is_avoid(*at)) {

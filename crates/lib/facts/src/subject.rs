@@ -35,7 +35,7 @@ impl Name {
         self.words().any(Word::is_specific)
     }
 
-    fn contains(&self, word: &Word) -> bool {
+    pub fn contains(&self, word: &Word) -> bool {
         self.words().any(|own| own.stem == word.stem)
     }
 
@@ -82,15 +82,47 @@ fn fit(post: Vec<&Word>, fact: &Name) -> Fit {
     }
 }
 
-/// The names in a clause, without those after a preposition: "baked in Hamburg" doesn't give Hamburg a price.
-pub(crate) fn names(clause: &Clause<'_>) -> Vec<Name> {
+/// The runs of words that can be names.
+fn runs<'a>(clause: &'a Clause<'_>) -> impl Iterator<Item = &'a [Word]> {
     let adjoin = |a: &Word, b: &Word| {
         let gap = slice(clause.text, a.span.end..b.span.start);
         a.is_name() && b.is_name() && (gap.trim().is_empty() || matches!(gap, "-" | " & " | "‑"))
     };
+    clause.words.chunk_by(adjoin).filter(|run| run.first().is_some_and(Word::is_name))
+}
+
+/// What a price may belong to if its clause names nothing: "Have you tried our pie? Slow-cooked in ale. Only £14."
+pub(crate) fn antecedents(clause: &Clause<'_>, earlier: &[Clause<'_>], price: &Range<usize>) -> Vec<Name> {
+    let earlier = earlier.iter().rev().take(3).take_while(|clause| !clause.has_kind(Kind::Money));
+    let mut found = Vec::new();
+    for clause in std::iter::once(clause).chain(earlier) {
+        let (mut own, is_introduced) = (names(clause), |name: &Name| {
+            clause
+                .before(name.span.start)
+                .find(|word| !word.is(Class::Filler))
+                .is_some_and(|word| word.is(Class::Article))
+        });
+        own.retain(Name::is_specific);
+        if own.is_empty() {
+            let name = |run: &[Word]| {
+                Some(Name { span: run.first()?.span.start..run.last()?.span.end, head: run.to_vec(), tail: Vec::new() })
+            };
+            own.extend(runs(clause).filter_map(name).filter(|name| name.is_specific() && name.span.end <= price.start));
+        }
+        let ends_search = own.iter().any(is_introduced);
+        found.append(&mut own);
+        if ends_search {
+            break;
+        }
+    }
+    found
+}
+
+/// The names in a clause, without those after a preposition: "baked in Hamburg" doesn't give Hamburg a price.
+pub(crate) fn names(clause: &Clause<'_>) -> Vec<Name> {
     let mut names: Vec<Name> = Vec::new();
-    for run in clause.words.chunk_by(adjoin) {
-        let (Some(first), Some(last)) = (run.first().filter(|word| word.is_name()), run.last()) else { continue };
+    for run in runs(clause) {
+        let (Some(first), Some(last)) = (run.first(), run.last()) else { continue };
         let is_near = |word: &&Word| !slice(clause.text, word.span.end..first.span.start).contains([':', '–', '—']);
         let mut before = clause
             .before(first.span.start)
@@ -119,6 +151,8 @@ pub(crate) fn names(clause: &Clause<'_>) -> Vec<Name> {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Subject {
     pub likely: Vec<Name>,
+    /// Named further away.
+    pub probable: Vec<Name>,
     pub possible: Vec<Name>,
     /// "Coffee and cake for €7" may be the price of both together.
     pub is_combined: bool,
@@ -139,6 +173,12 @@ impl Subject {
             let partner = earlier.last().filter(|other| are_joined(clause, other, last));
             subject.is_combined = !is_certain && !is_apart && (partner.is_some() || has(Class::With));
             let first = earlier.first().filter(|_| is_apart);
+            // "our goulash is made for cold days at €16"
+            let is_described =
+                |name: &&&Name| clause.after(name.span.end).next().is_some_and(|word| word.is(Class::Copula));
+            subject
+                .probable
+                .extend(earlier.first().filter(|name| !is_certain && is_described(name)).map(|name| (*name).clone()));
             // "the baguette uses French flour and costs €3"
             let nearest = Some(last).filter(|_| first.is_none() || !has(Class::Conjunction));
             subject.likely.extend([first, nearest, partner].into_iter().flatten().map(|name| (*name).clone()));
@@ -162,13 +202,17 @@ impl Subject {
         subject
     }
 
+    /// Its names, each with the best fit that it can have.
+    pub fn ranked(&self) -> impl Iterator<Item = (&Name, Fit)> {
+        let lists = [(&self.likely, Fit::Same), (&self.probable, Fit::Partial), (&self.possible, Fit::Weak)];
+        lists.into_iter().flat_map(|(names, cap)| names.iter().map(move |name| (name, cap)))
+    }
+
     /// How well this subject in a post matches one in a fact.
     pub fn fit(&self, fact: &Self) -> Fit {
-        let best = |names: &[Name]| {
-            names.iter().flat_map(|name| fact.likely.iter().map(|other| name.fit(other))).max().unwrap_or(Fit::None)
-        };
+        let fits = self.ranked().flat_map(|(name, cap)| fact.likely.iter().map(move |other| name.fit(other).min(cap)));
         let cap = if self.is_combined && !fact.is_combined { Fit::Weak } else { Fit::Same };
-        best(&self.likely).min(cap).max(best(&self.possible).min(Fit::Weak))
+        fits.max().unwrap_or(Fit::None).min(cap)
     }
 
     /// Identifies it across edits of a fact.

@@ -19,28 +19,39 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// `None` for a header. `next` is the following line.
-    pub fn row(&mut self, cells: &[&str], next: &str) -> Option<String> {
-        if self.is_header(cells, next) {
+    /// Whether the cells name the columns. `next` is the following line.
+    pub fn takes_header(&mut self, cells: &[&str], next: &str) -> bool {
+        let is_header = self.is_header(cells, next);
+        if is_header {
             let is_name = |cell: &&str| !cell.is_empty() && words(cell).iter().all(|word| word.is(Class::Label));
-            let columns = cells.iter().map(|cell| column(cell)).collect();
-            *self = Self { columns, name_column: cells.iter().position(is_name), has_rows: true };
-            return None;
+            // sizes stand above their prices, with nothing above the names
+            let lacks_first = self::cells(next).is_some_and(|next| next.len() == cells.len() + 1);
+            let cells: Vec<&str> = lacks_first.then_some("").into_iter().chain(cells.iter().copied()).collect();
+            self.columns = cells.iter().map(|cell| column(cell)).collect();
+            self.name_column = cells.iter().position(is_name);
         }
         self.has_rows = true;
-        let fits = cells.len() == self.columns.len();
+        is_header
+    }
+
+    pub fn fits(&self, cells: &[&str]) -> bool {
+        cells.len() == self.columns.len()
+    }
+
+    /// The row's name, and its other cells after the names of their columns.
+    pub fn row(&self, cells: &[&str]) -> Vec<String> {
+        let fits = self.fits(cells);
         let is_name = |cell: &&str| cell.starts_with(char::is_alphabetic) && (cell.contains(' ') || !has_digit(cell));
         let name = self.name_column.filter(|_| fits).or_else(|| cells.iter().position(is_name)).unwrap_or(0);
-        let mut row = (*cells.get(name)?).to_owned();
+        let mut row = vec![cells.get(name).copied().unwrap_or_default().to_owned()];
         for (at, cell) in cells.iter().enumerate().filter(|(at, cell)| *at != name && !cell.is_empty()) {
             let (label, unit) =
                 self.columns.get(at).filter(|_| fits).map_or(("", ""), |(label, unit)| (label.as_str(), unit.as_str()));
-            row.extend([SEPARATOR, label, if label.is_empty() { "" } else { ": " }, cell]);
-            if !unit.is_empty() && cell.chars().all(|c| c.is_ascii_digit() || ".,' ".contains(c)) {
-                row.extend([" ", unit]);
-            }
+            let lacks_unit = !unit.is_empty() && cell.chars().all(|c| c.is_ascii_digit() || ".,' ".contains(c));
+            let [gap, unit] = if lacks_unit { [" ", unit] } else { ["", ""] };
+            row.push([label, if label.is_empty() { "" } else { ": " }, cell, gap, unit].concat());
         }
-        Some(row)
+        row
     }
 
     fn is_header(&self, cells: &[&str], next: &str) -> bool {
@@ -53,7 +64,10 @@ impl Table {
         }
         let line = cells.join(SEPARATOR);
         let names = |class| words(&line).iter().any(|word| word.is(class));
-        let may_begin = !self.has_rows || self.columns.len() != cells.len();
+        let is_above_row =
+            self::cells(next).is_some_and(|next| (0..=1).contains(&next.len().wrapping_sub(cells.len())));
+        let is_short = cells.iter().all(|cell| cell.split(' ').count() <= 5);
+        let may_begin = is_above_row && (!self.has_rows || (is_short && !self.fits(cells)));
         (names(Class::Label) && names(Class::Price))
             || (may_begin && has_digit(next) && meaning::values(&line, None).is_empty())
     }

@@ -46,6 +46,14 @@ classes! {
     Generic,
     /// A part of a name that makes it another product: "half loaf".
     Variant,
+    /// What a drink or a dish comes in.
+    Portion,
+    /// Comes before the lowest price.
+    Minimum,
+    /// Joins a price and what it is for.
+    Per,
+    /// Has hours of its own, such as the kitchen.
+    Service,
     /// The header of a column of names.
     Label,
 }
@@ -115,7 +123,7 @@ impl Word {
 
     /// It tells one thing from another.
     pub fn is_specific(&self) -> bool {
-        self.classes == 0
+        self.classes & !(1 << Class::Service as u32) == 0
     }
 
     /// It can be part of a name.

@@ -1,30 +1,17 @@
-//! The text of a web page with its headings, lists and tables. The footer is kept, because opening hours are often there.
+//! The text of a web page with its headings, lists and tables.
 
 use html_tokens::{Token, tokens};
 
-use super::{one_line, table_row};
+use super::one_line;
+use super::writer::Writer;
 
 /// `del`, `s` and `strike` hold former prices.
 const SKIPPED: [&str; 11] =
     ["script", "style", "noscript", "template", "nav", "svg", "select", "iframe", "del", "s", "strike"];
-const BLOCKS: [&str; 16] = [
-    "p",
-    "div",
-    "br",
-    "li",
-    "ul",
-    "ol",
-    "dl",
-    "section",
-    "article",
-    "header",
-    "footer",
-    "main",
-    "address",
-    "blockquote",
-    "caption",
-    "summary",
-];
+const BLOCKS: &str =
+    "p div br hr li ul ol dl dt section article aside header footer main address blockquote caption figcaption summary";
+/// Style sheets often set these apart from the text before them.
+const APART: [&str; 8] = ["span", "a", "time", "small", "sup", "label", "button", "data"];
 
 #[derive(Debug, Default)]
 pub struct Page {
@@ -32,79 +19,80 @@ pub struct Page {
     pub text: String,
 }
 
-#[derive(Default)]
-struct Writer {
-    lines: Vec<String>,
-    cells: Vec<String>,
-    current: String,
-    in_cell: bool,
-}
-
-impl Writer {
-    fn take(&mut self) -> String {
-        one_line(&std::mem::take(&mut self.current))
-    }
-
-    fn end_cell(&mut self) {
-        let text = self.take();
-        if std::mem::take(&mut self.in_cell) || !text.is_empty() {
-            self.cells.push(text);
-        }
-    }
-
-    fn end_line(&mut self) {
-        self.end_cell();
-        let line = table_row(&std::mem::take(&mut self.cells));
-        if line.contains(char::is_alphanumeric) {
-            self.lines.push(line);
-        }
-    }
-
-    fn tag(&mut self, name: &str, opens: bool) {
-        match name {
-            "td" | "th" => {
-                self.end_cell();
-                self.in_cell = opens;
-            }
-            "tr" => self.end_line(),
-            "table" => {
-                self.end_line();
-                self.lines.push(String::new());
-            }
-            "dt" if opens => self.end_line(),
-            "dd" => self.end_cell(),
-            "h1" | "h2" | "h3" | "h4" | "h5" | "h6" if !self.in_cell => {
-                self.end_line();
-                self.current.push_str(if opens { "# " } else { "" });
-            }
-            _ if BLOCKS.contains(&name) && (self.in_cell || self.current.trim() == "#") => self.current.push(' '),
-            _ if BLOCKS.contains(&name) => self.end_line(),
-            // style sheets set these apart
-            "span" | "a" | "time" if opens && self.current.ends_with(char::is_alphabetic) => self.current.push(' '),
-            _ => {}
-        }
-    }
-}
-
+/// A whole page. The footer is kept, because opening hours are often there.
 pub fn page(html: &str) -> Page {
-    let (mut writer, mut title, mut skipped) = (Writer::default(), String::new(), 0_usize);
+    read(html, &[]).0
+}
+
+/// What a page is about: its description, then its text without the footer and sidebars.
+pub fn article(html: &str) -> Page {
+    let (Page { title, text }, description) = read(html, &["footer", "aside"]);
+    let description = if text.contains(&description) { "" } else { &description };
+    Page { title, text: format!("{description}\n{text}").trim().to_owned() }
+}
+
+/// The page and its description.
+fn read(html: &str, left_out: &[&str]) -> (Page, String) {
+    let (mut writer, mut title, mut description) = (Writer::default(), String::new(), String::new());
+    let (mut skipped, mut opened) = (0_usize, None);
     for token in tokens(html.as_bytes()) {
         let (name, opens) = match token {
-            Token::StartTag(tag) => (tag.name, !tag.self_closing),
+            Token::StartTag(tag) => {
+                let value = |name: &[u8]| tag.attributes.get(name).map(|value| String::from_utf8_lossy(value));
+                if tag.name.as_slice() == b"meta" && value(b"name").is_some_and(|name| name == "description") {
+                    description = one_line(&value(b"content").unwrap_or_default());
+                }
+                (tag.name, !tag.self_closing)
+            }
             Token::EndTag(tag) => (tag.name, false),
             Token::String(text) if skipped == 0 => {
-                writer.current.push_str(&String::from_utf8_lossy(&text));
+                let text = String::from_utf8_lossy(&text).replace('\t', " ");
+                let gap = opened.take().map_or("", |element| gap(&writer.current, element, &text));
+                writer.current.extend([gap, &text]);
                 continue;
             }
             _ => continue,
         };
         match &*String::from_utf8_lossy(&name) {
-            name if SKIPPED.contains(&name) => skipped = if opens { skipped + 1 } else { skipped.saturating_sub(1) },
+            name if SKIPPED.contains(&name) || left_out.contains(&name) => {
+                skipped = if opens { skipped + 1 } else { skipped.saturating_sub(1) };
+            }
             _ if skipped > 0 => {}
-            "title" if !opens => title = writer.take(),
-            name => writer.tag(name, opens),
+            "title" if !opens => title = one_line(&std::mem::take(&mut writer.current)),
+            name => {
+                opened = APART.into_iter().find(|apart| opens && *apart == name).or(opened);
+                tag(&mut writer, name, opens);
+            }
         }
     }
-    writer.end_line();
-    Page { title, text: writer.lines.join("\n").trim().to_owned() }
+    (Page { title, text: writer.finish() }, description)
+}
+
+fn tag(writer: &mut Writer, name: &str, opens: bool) {
+    match name {
+        "table" if opens => writer.start_table(),
+        "table" => writer.end_table(),
+        "tr" => writer.end_row(),
+        "td" | "th" if opens => writer.start_cell(),
+        "dt" if !opens => {}
+        "dd" => writer.current.push('\t'),
+        "h1" | "h2" | "h3" | "h4" | "h5" | "h6" => {
+            writer.end_line();
+            writer.current.push_str(if opens { "# " } else { "" });
+        }
+        _ if writer.current.trim_end() != "#" && BLOCKS.split(' ').any(|block| block == name) => writer.end_line(),
+        _ => {}
+    }
+}
+
+/// What belongs between a line so far and the first text of an element.
+fn gap(before: &str, element: &str, text: &str) -> &'static str {
+    let after_digit = before.ends_with(|c: char| c.is_ascii_digit());
+    let is_cents = text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_digit());
+    match element {
+        "sup" | "small" if after_digit && is_cents => ".",
+        "sup" if after_digit => "",
+        _ if before.ends_with(|c: char| c.is_alphanumeric() || c == ')') && !text.starts_with(['.', ',']) => " ",
+        _ => "",
+    }
 }

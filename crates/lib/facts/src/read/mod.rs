@@ -4,9 +4,50 @@ mod html;
 mod pdf;
 mod pdf_font;
 mod pdf_layout;
+mod recognised;
+mod word;
+mod writer;
 
-pub use self::html::{Page, page};
+pub use self::html::{Page, article, page};
 pub use self::pdf::pages as pdf_pages;
+pub use self::recognised::text as recognised;
+
+/// Stands for characters that couldn't be read.
+pub const LOST: char = char::REPLACEMENT_CHARACTER;
+/// Starts a line that warns about the text below it. Such a line isn't a passage.
+pub const WARNING: &str = "[!] ";
+
+/// The text of a file, and the pages that need text recognition.
+#[derive(Debug, Default)]
+pub struct Contents {
+    /// Only a PDF has more than one.
+    pub pages: Vec<String>,
+    pub scans: Vec<Scan>,
+}
+
+/// A PDF page that shows more than its text says: it is a picture, or its fonts don't name their letters.
+#[derive(Debug)]
+pub struct Scan {
+    /// Its position in [`Contents::pages`].
+    pub page: usize,
+    /// The JPEG file that fills it, if there is one.
+    pub jpeg: Option<Vec<u8>>,
+}
+
+impl Contents {
+    /// # Errors
+    /// It has no text, or only a scan's stray numbers.
+    pub fn text(&self) -> Result<String, Unreadable> {
+        let text = self.pages.join("\n");
+        let is_readable = if self.scans.is_empty() { char::is_alphanumeric } else { char::is_alphabetic };
+        if text.contains(is_readable) { Ok(text.trim_matches('\n').to_owned()) } else { Err(Unreadable::NoText) }
+    }
+}
+
+/// How much text there is.
+pub fn letters(text: &str) -> usize {
+    text.chars().filter(|c| c.is_alphabetic()).count()
+}
 
 /// Why a file gives no text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,6 +60,8 @@ pub enum Unreadable {
     Encrypted,
     Damaged,
     Unsupported,
+    /// A `.doc` file.
+    OldWord,
 }
 
 impl From<tabular::Error> for Unreadable {
@@ -39,21 +82,31 @@ impl From<tabular::Error> for Unreadable {
 /// # Errors
 /// The file is past a limit, damaged, of another type or without text.
 pub fn file(name: &str, bytes: &[u8]) -> Result<String, Unreadable> {
+    contents(name, bytes)?.text()
+}
+
+/// As [`file`], for a caller that reports or recognises scanned pages.
+///
+/// # Errors
+/// The file is past a limit, damaged or of another type.
+pub fn contents(name: &str, bytes: &[u8]) -> Result<Contents, Unreadable> {
+    let is_zip = bytes.starts_with(b"PK\x03\x04");
     let text = if bytes.len() > tabular::BYTES_MAX {
         return Err(Unreadable::TooLarge);
-    } else if bytes.windows(5).take(1_024).any(|start| start == b"%PDF-") {
-        pdf::text(bytes)?
-    } else if has_extension(name, &["pdf"]) && !bytes.is_empty() {
-        return Err(Unreadable::Damaged);
-    } else if has_extension(name, &["csv", "tsv", "xls", "xlsx", "ods"])
-        || bytes.starts_with(b"PK\x03\x04")
-        || bytes.starts_with(b"\xD0\xCF\x11\xE0")
-    {
+    } else if !is_zip && bytes.windows(5).take(1_024).any(|start| start == b"%PDF-") {
+        return pdf::contents(bytes);
+    } else if let Some(text) = is_zip.then(|| word::text(bytes)).flatten() {
+        text?
+    } else if bytes.starts_with(b"\xD0\xCF\x11\xE0") {
+        tables(&tabular::read(bytes, None).map_err(|error| word::refusal(bytes).unwrap_or_else(|| error.into()))?)
+    } else if is_zip || has_extension(name, &["csv", "tsv", "xls", "xlsx", "ods"]) {
         tables(&tabular::read(bytes, None)?)
+    } else if has_extension(name, &["pdf", "docx"]) && !bytes.is_empty() {
+        return Err(Unreadable::Damaged);
     } else {
         tabular::read_text(bytes)?
     };
-    if text.contains(char::is_alphanumeric) { Ok(text) } else { Err(Unreadable::NoText) }
+    Ok(Contents { pages: vec![text], scans: Vec::new() })
 }
 
 /// Whether to decode the file and pass it to [`page`].

@@ -8,9 +8,9 @@ use std::rc::Rc;
 use lopdf::content::Content;
 use lopdf::{DecompressError, Dictionary, Document, LoadOptions, Object, ObjectId, Stream};
 
-use super::Unreadable;
 use super::pdf_font::Font;
 use super::pdf_layout::Layout;
+use super::{Contents, LOST, Scan, Unreadable, letters};
 
 const PAGES_MAX: usize = 500;
 const CHARACTERS_MAX: usize = 500_000;
@@ -18,13 +18,17 @@ const FONTS_MAX: usize = 2_000;
 /// Of forms in forms, and of the page tree.
 const DEPTH_MAX: usize = 16;
 const SAVED_STATES_MAX: usize = 1_000;
+/// A page with fewer letters is a scan if it has pictures of this area in square points, or as many curves as outlined text.
+const SCAN_LETTERS: usize = 80;
+const SCAN_AREA: f32 = 100_000.0;
+const SCAN_CURVES: usize = 1_000;
 
 thread_local! {
     /// Bytes that the file may still unpack to; `None` once it has exceeded them. The load filter is a plain function.
     static BUDGET: Cell<Option<usize>> = const { Cell::new(None) };
 }
 
-pub(super) fn text(bytes: &[u8]) -> Result<String, Unreadable> {
+pub(super) fn contents(bytes: &[u8]) -> Result<Contents, Unreadable> {
     BUDGET.set(Some(tabular::BYTES_MAX));
     let text = std::panic::catch_unwind(|| read(bytes)).unwrap_or(Err(Unreadable::Damaged));
     BUDGET.get().ok_or(Unreadable::TooLarge).and(text)
@@ -73,21 +77,29 @@ fn load(bytes: &[u8]) -> Result<Document, Unreadable> {
     }
 }
 
-fn read(bytes: &[u8]) -> Result<String, Unreadable> {
+fn read(bytes: &[u8]) -> Result<Contents, Unreadable> {
     let document = load(bytes)?;
-    let mut reader =
-        Reader { document: &document, fonts: HashMap::new(), layout: Layout::default(), characters: 0, unknown: 0 };
-    let mut pages = Vec::new();
-    for page in document.page_iter() {
-        if pages.len() == PAGES_MAX {
+    let mut reader = Reader { document: &document, fonts: HashMap::new(), drawn: Drawn::default(), characters: 0 };
+    // pages may share a picture
+    let (mut contents, mut room) = (Contents::default(), bytes.len());
+    for (page, id) in document.page_iter().enumerate() {
+        if page == PAGES_MAX {
             return Err(Unreadable::TooLong);
         }
-        pages.push(reader.page(page)?);
+        let Drawn { layout, unknown, area, curves, jpeg } = reader.page(id)?;
+        let text = layout.finish();
+        let (letters, is_drawn) = (letters(&text), area >= SCAN_AREA || curves >= SCAN_CURVES);
+        if unknown > letters
+            || (is_drawn && letters < SCAN_LETTERS)
+            || (letters == 0 && (area > 0.0 || !text.is_empty()))
+        {
+            let jpeg = jpeg.filter(|jpeg| jpeg.len() <= room).map(<[u8]>::to_vec);
+            room -= jpeg.as_ref().map_or(0, Vec::len);
+            contents.scans.push(Scan { page, jpeg });
+        }
+        contents.pages.push(text);
     }
-    if pages.is_empty() {
-        return Err(Unreadable::Damaged);
-    }
-    if reader.unknown * 4 > reader.characters { Err(Unreadable::NoText) } else { Ok(pages.join("\n")) }
+    if contents.pages.is_empty() { Err(Unreadable::Damaged) } else { Ok(contents) }
 }
 
 type Matrix = [f32; 6];
@@ -144,13 +156,35 @@ impl State<'_> {
     }
 }
 
+/// What is on one page.
+#[derive(Default)]
+struct Drawn<'a> {
+    layout: Layout,
+    /// Characters that their font doesn't map to Unicode.
+    unknown: usize,
+    /// Of its pictures.
+    area: f32,
+    curves: usize,
+    /// The picture, if it is nearly all that area.
+    jpeg: Option<&'a [u8]>,
+}
+
+impl<'a> Drawn<'a> {
+    fn picture(&mut self, picture: &'a Stream, [a, b, c, d, ..]: Matrix) {
+        let area = (a * d - b * c).abs();
+        if area > self.area / 10.0 {
+            let is_all = area > self.area * 10.0 && picture.content.starts_with(b"\xFF\xD8");
+            self.jpeg = is_all.then_some(&picture.content);
+        }
+        self.area += area;
+    }
+}
+
 struct Reader<'a> {
     document: &'a Document,
     fonts: HashMap<*const Dictionary, Rc<Font<'a>>>,
-    layout: Layout,
+    drawn: Drawn<'a>,
     characters: usize,
-    /// Characters that their font doesn't map to Unicode.
-    unknown: usize,
 }
 
 impl<'a> Reader<'a> {
@@ -162,7 +196,7 @@ impl<'a> Reader<'a> {
         self.child(resources?, kind)?.get_deref(name.as_name().ok()?, self.document).ok()
     }
 
-    fn page(&mut self, page: ObjectId) -> Result<String, Unreadable> {
+    fn page(&mut self, page: ObjectId) -> Result<Drawn<'a>, Unreadable> {
         let mut content = Vec::new();
         for id in self.document.get_page_contents(page) {
             let stream = self.document.get_object(id).and_then(Object::as_stream).map_err(|_| Unreadable::Damaged)?;
@@ -173,7 +207,7 @@ impl<'a> Reader<'a> {
             std::iter::successors(self.document.get_dictionary(page).ok(), |node| self.child(node, b"Parent"));
         let resources = ancestors.take(DEPTH_MAX).find_map(|node| self.child(node, b"Resources"));
         self.run(&content, resources, State { transform: translation(0.0, 0.0), scale: 1.0, ..State::default() }, 0)?;
-        Ok(std::mem::take(&mut self.layout).finish())
+        Ok(std::mem::take(&mut self.drawn))
     }
 
     fn run(
@@ -196,6 +230,7 @@ impl<'a> Reader<'a> {
                 }
                 ("Tj" | "'" | "\"", [.., text]) => self.show(&mut state, text)?,
                 ("TJ", [Object::Array(items)]) => items.iter().try_for_each(|item| self.show(&mut state, item))?,
+                ("c", _) => self.drawn.curves += 1,
                 ("Do", [name]) => {
                     if let Some(Object::Stream(form)) = self.resource(resources, b"XObject", name) {
                         self.form(form, resources, state.clone(), depth + 1)?;
@@ -215,6 +250,7 @@ impl<'a> Reader<'a> {
         depth: usize,
     ) -> Result<(), Unreadable> {
         if !form.dict.get(b"Subtype").and_then(Object::as_name).is_ok_and(|kind| kind == b"Form") {
+            self.drawn.picture(form, state.transform);
             return Ok(());
         }
         if depth > DEPTH_MAX {
@@ -259,11 +295,12 @@ impl<'a> Reader<'a> {
             let right = left + (width + spacing.min(state.size / 5.0)) * state.scale * unit;
             state.offset += (width + spacing) * state.scale;
             self.characters += text.as_ref().map_or(1, |text| text.chars().count());
-            match text {
-                _ if self.characters > CHARACTERS_MAX => return Err(Unreadable::TooLong),
-                Some(text) => self.layout.add(&text, left..right, baseline, (state.size * c.hypot(d)).abs()),
-                None => self.unknown += 1,
+            if self.characters > CHARACTERS_MAX {
+                return Err(Unreadable::TooLong);
             }
+            self.drawn.unknown += usize::from(text.is_none());
+            let text = text.unwrap_or_else(|| LOST.into());
+            self.drawn.layout.add(&text, left..right, baseline, (state.size * c.hypot(d)).abs());
         }
         Ok(())
     }

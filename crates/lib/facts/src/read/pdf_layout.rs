@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{one_line, table_row};
+use super::{LOST, table_row};
 
 // in font sizes
 const WORD_GAP: f32 = 0.15;
@@ -58,6 +58,10 @@ impl Layout {
     }
 
     pub fn finish(mut self) -> String {
+        for line in &mut self.lines {
+            line.text =
+                line.text.split('\t').map(legible).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join("\t");
+        }
         for at in 0..self.lines.len() {
             self.attach_value(at);
         }
@@ -66,7 +70,7 @@ impl Layout {
         sizes.sort_by(f32::total_cmp);
         let usual = sizes.get(sizes.len().saturating_sub(1) / 2).copied().unwrap_or_default();
         let written = self.lines.iter().map(|line| {
-            let cells: Vec<String> = line.text.split('\t').map(one_line).collect();
+            let cells: Vec<String> = line.text.split('\t').map(str::to_owned).collect();
             let mark = if cells.len() == 1 && line.size > usual * HEADING_SIZE { "# " } else { "" };
             format!("{mark}{}", table_row(&cells))
         });
@@ -85,4 +89,13 @@ impl Layout {
         self.lines.get_mut(label)?.text.extend(["\t", &text]);
         Some(())
     }
+}
+
+/// Leaves out unknown characters that stand alone, which are bullets and icons, and writes a run of them as one.
+fn legible(cell: &str) -> String {
+    let is_icon = |word: &str| word.chars().count() <= 2 && word.chars().all(|c| c == LOST);
+    let words: Vec<&str> = cell.split_whitespace().filter(|word| !is_icon(word)).collect();
+    let mut characters: Vec<char> = words.join(" ").chars().collect();
+    characters.dedup_by(|next, last| *last == LOST && *next == LOST);
+    characters.into_iter().collect()
 }
