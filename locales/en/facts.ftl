@@ -7,7 +7,7 @@ new-note = New note
 add-files = Add files
 add-page = Add web page
 add-claims = Add claims to avoid
-limits = Files can be text, Markdown, PDF, CSV or spreadsheets, each up to 20 MB with 450 KB of text. To update a file, add it again under the same name.
+limits = Files can be PDF, Word, text, CSV, spreadsheets or photos, each up to 20 MB with 450 KB of text. To update a file, add it again under the same name.
 search = Search facts
 nothing-found = No facts match your search.
 kind-note = Note
@@ -51,12 +51,22 @@ too-large = “{ $name }” is larger than 20 MB, or unpacks to more than that. 
 # $name (String)
 too-long = “{ $name }” has more than 450 KB of text, 500 pages, 50,000 rows or 256 columns. Split it into smaller parts.
 # $name (String)
-no-text = “{ $name }” has no readable text. If it’s a scan or an image, type its facts into a note.
+no-text = “{ $name }” has no readable text. Try another copy, or type its facts into a note.
 # $name (String)
 encrypted = “{ $name }” is protected by a password. Save a copy without one.
 # $name (String)
 damaged = “{ $name }” is damaged or protected. Open it, save a new copy and add that.
 # $name (String)
-unsupported = “{ $name }” isn’t a supported type of file. Save it as text, Markdown, PDF, CSV or a spreadsheet.
+unsupported = “{ $name }” isn’t a supported type of file. Save it as PDF, Word (.docx), text, CSV or a spreadsheet.
 # $name (String)
 not-loaded = “{ $name }” couldn’t be loaded.
+# $name (String)
+old-word = “{ $name }” is in Word’s old format. Save it as a .docx file or a PDF, and add that.
+# $name (String)
+needs-recognition = “{ $name }” is a scan or a photo, and its text couldn’t be read. Install Tesseract and Poppler to read it, or type its facts into a note.
+# $name (String)
+reading = Reading “{ $name }”…
+# $title (String)
+saved-to-check = Saved “{ $title }”. Please check its text.
+check-text = Check the text
+saving-confirms = Saving marks the text as checked.

@@ -13,6 +13,7 @@ locale::texts! {
     connect,
     connection_check,
     edits,
+    facts,
     feeds,
     inbox,
     listening,

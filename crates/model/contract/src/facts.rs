@@ -34,6 +34,20 @@ pub struct FactView {
     pub updated_at: Timestamp,
 }
 
+impl FactView {
+    /// Starts a line of the text that says what may have been read wrongly.
+    pub const WARNING: &str = "[!] ";
+
+    /// They stay until someone deletes their lines.
+    pub fn warnings(&self) -> impl Iterator<Item = &str> {
+        self.text.lines().filter_map(|line| line.strip_prefix(Self::WARNING))
+    }
+
+    pub fn without_warnings(&self) -> String {
+        self.text.split_inclusive('\n').filter(|line| !line.starts_with(Self::WARNING)).collect()
+    }
+}
+
 /// Adds a note or claims to avoid to `persona`, or edits `fact`. An edit keeps the fields that it leaves out.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -57,7 +71,7 @@ pub struct ImportFact {
     /// The file's name.
     #[serde(default)]
     pub name: String,
-    /// The file in Base64: text, Markdown, HTML, PDF, CSV or a spreadsheet, up to 20 MB.
+    /// The file in Base64: text, Markdown, HTML, PDF, Word, CSV, a spreadsheet or a photo, up to 20 MB.
     #[serde(default)]
     pub data: String,
     #[serde(default)]
@@ -172,14 +186,20 @@ pub enum SourceProblem {
     TooLarge,
     #[error("has more than 450 KB of text, 500 pages, 50,000 rows or 256 columns. Split it into smaller parts.")]
     TooLong,
-    #[error("has no readable text. If it’s a scan or an image, type its facts into a note.")]
+    #[error("has no readable text. Try another copy, or type its facts into a note.")]
     NoText,
     #[error("is protected by a password. Save a copy without one.")]
     Encrypted,
     #[error("is damaged or protected. Open it, save a new copy and add that.")]
     Damaged,
-    #[error("isn’t a supported type of file. Save it as text, Markdown, PDF, CSV or a spreadsheet.")]
+    #[error("isn’t a supported type of file. Save it as PDF, Word (.docx), text, CSV or a spreadsheet.")]
     Unsupported,
     #[error("couldn’t be loaded.")]
     Unreachable,
+    #[error("is in Word’s old format. Save it as a .docx file or a PDF, and add that.")]
+    OldWord,
+    #[error(
+        "is a scan or a photo, and its text couldn’t be read. Install Tesseract and Poppler to read it, or type its facts into a note."
+    )]
+    NeedsRecognition,
 }

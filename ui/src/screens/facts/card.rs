@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::form::Editing;
 use super::page;
 use crate::backend::call;
-use crate::components::{Icon, IconButton};
+use crate::components::{Button, Icon, IconButton, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 
 const LINES_SHOWN: usize = 8;
@@ -26,17 +26,15 @@ pub fn FactCard(props: &Props) -> Html {
     let (t, fact, id) = (texts.facts, &props.fact, props.fact.id);
     let edit = {
         let (toaster, onedit) = (toaster.clone(), props.onedit.clone());
-        move |_: MouseEvent| {
+        Callback::from(move |_: MouseEvent| {
             let (toaster, onedit) = (toaster.clone(), onedit.clone());
             spawn_local(async move {
                 match call(GetFact { fact: id }).await {
-                    Ok(FactView { kind, title, text, .. }) => {
-                        onedit.emit(Some(Editing { fact: Some(id), kind, title, text }))
-                    }
+                    Ok(fact) => onedit.emit(Some(Editing::of(fact))),
                     Err(error) => toaster.fail(&error),
                 }
             });
-        }
+        })
     };
     let reload = fact.persona.filter(|_| fact.kind == FactKind::Page).map(|persona| {
         let (toaster, url) = (toaster.clone(), fact.source.clone());
@@ -51,7 +49,8 @@ pub fn FactCard(props: &Props) -> Html {
     });
     let deleted = t.deleted(&fact.title);
     let delete = move |_: MouseEvent| toaster.run(DeleteFact { fact: id }, deleted.clone());
-    let mut lines = fact.text.lines().filter(|line| !line.trim().is_empty());
+    let (text, warnings) = (fact.without_warnings(), fact.warnings().collect::<Vec<_>>().join(" "));
+    let mut lines = text.lines().filter(|line| !line.trim().is_empty());
     let mut shown: Vec<&str> = lines.by_ref().take(LINES_SHOWN).collect();
     shown.extend(lines.next().map(|_| "…"));
     html! {
@@ -60,7 +59,7 @@ pub fn FactCard(props: &Props) -> Html {
                 <h2 class="grow cut" title={fact.title.clone()}><bdi>{ &fact.title }</bdi></h2>
                 if props.may {
                     if let Some(onclick) = reload { <IconButton icon={Icon::Refresh} label={t.reload_named(&fact.title)} {onclick} /> }
-                    <IconButton icon={Icon::Compose} label={t.edit_named(&fact.title)} onclick={edit} />
+                    <IconButton icon={Icon::Compose} label={t.edit_named(&fact.title)} onclick={edit.clone()} />
                     <IconButton icon={Icon::Trash} label={t.delete_named(&fact.title)} onclick={delete} />
                 }
             </div>
@@ -68,6 +67,10 @@ pub fn FactCard(props: &Props) -> Html {
                 { t.changed(t.kind(fact.kind), &clock.relative(fact.updated_at.min(clock.now))) }
                 if !fact.source.is_empty() && fact.source != fact.title { { " · " }<bdi>{ &fact.source }</bdi> }
             </p>
+            if !warnings.is_empty() {
+                <Notice tone={NoticeTone::Warn}>{ warnings }</Notice>
+                if props.may { <div><Button onclick={edit}>{ t.check_text() }</Button></div> }
+            }
             <p class="sm fact-text" dir="auto">{ shown.join("\n") }</p>
         </li>
     }

@@ -11,11 +11,12 @@ use crate::components::{Button, Icon, Notice, NoticeTone};
 use crate::files::{files_of, read_whole};
 use crate::frame::context::use_frame;
 
-const ACCEPTED: &str = ".txt,.md,.markdown,.pdf,.csv,.tsv,.xlsx,.xlsm,.xls,.ods,.html,.htm,text/*,application/pdf";
+const ACCEPTED: &str = ".txt,.md,.markdown,.pdf,.docx,.doc,.csv,.tsv,.xlsx,.xlsm,.xls,.ods,.html,.htm,.jpg,.jpeg,.png,.webp,.heic,text/*,application/pdf";
 
 pub struct Files {
     pub button: Html,
-    pub refusals: Html,
+    /// The file that is being read, and those that were refused.
+    pub notices: Html,
     pub ondrop: Callback<DragEvent>,
 }
 
@@ -32,18 +33,21 @@ async fn import(persona: PersonaId, file: &File) -> Result<FactSaved, ApiError> 
 pub fn use_files(persona: PersonaId) -> Files {
     let (texts, _, toaster) = use_frame();
     let (input, action, refused) = (use_node_ref(), use_action(), use_state_eq(Vec::<String>::new));
+    let reading = use_state_eq(|| None::<String>);
     let add = {
-        let (action, refused) = (action.clone(), refused.setter());
+        let (action, refused, reading) = (action.clone(), refused.setter(), reading.setter());
         Callback::from(move |files: Vec<File>| {
-            let (refused, toaster) = (refused.clone(), toaster.clone());
+            let (refused, reading, toaster) = (refused.clone(), reading.clone(), toaster.clone());
             action.spawn(async move {
                 let mut reasons = Vec::new();
                 for file in &files {
+                    reading.set(Some(file.name()));
                     match import(persona, file).await {
                         Ok(saved) => toaster.done(texts.facts.outcome(&saved), &saved),
                         Err(error) => reasons.push(texts.error(&error)),
                     }
                 }
+                reading.set(None);
                 refused.set(reasons);
             });
         })
@@ -74,10 +78,12 @@ pub fn use_files(persona: PersonaId) -> Files {
                 <Button icon={Icon::Folder} busy={action.is_busy()} {onclick}>{ texts.facts.add_files() }</Button>
             </>
         },
-        refusals: refused
-            .iter()
-            .map(|reason| html! { <Notice tone={NoticeTone::Bad}>{ reason.clone() }</Notice> })
-            .collect(),
+        notices: html! {
+            <>
+                if let Some(name) = &*reading { <p class="sm muted" role="status">{ texts.facts.reading(name) }</p> }
+                { for refused.iter().map(|reason| html! { <Notice tone={NoticeTone::Bad}>{ reason.clone() }</Notice> }) }
+            </>
+        },
         ondrop,
     }
 }

@@ -1,12 +1,12 @@
 //! The dialog that adds or edits a fact's text.
 
-use contract::facts::{FactKind, FactSaved, SaveFact};
+use contract::facts::{FactKind, FactSaved, FactView, SaveFact};
 use domain::document::Problem;
 use domain::document::fact::Fact;
 use domain::id::{DocumentId, PersonaId};
 use yew::prelude::*;
 
-use crate::components::{Field, FormDialog, TextArea, TextInput};
+use crate::components::{Field, FormDialog, Notice, NoticeTone, TextArea, TextInput};
 use crate::frame::context::use_frame;
 use crate::i18n::problem;
 
@@ -17,6 +17,17 @@ pub struct Editing {
     pub kind: FactKind,
     pub title: String,
     pub text: String,
+    /// What may have been read wrongly. Saving removes it.
+    pub warnings: String,
+    /// The text as it is stored, with its warnings.
+    pub base: String,
+}
+
+impl Editing {
+    pub fn of(fact: FactView) -> Self {
+        let (text, warnings) = (fact.without_warnings(), fact.warnings().collect::<Vec<_>>().join(" "));
+        Self { fact: Some(fact.id), kind: fact.kind, title: fact.title, text, warnings, base: fact.text }
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -39,7 +50,7 @@ pub fn FactForm(props: &Props) -> Html {
     });
     let onsave = {
         let (title, text, wrong, onclose) = (title.clone(), text.clone(), wrong.setter(), props.onclose.clone());
-        let (fact, persona, kind, base) = (start.fact, Some(props.persona), Some(start.kind), start.text.clone());
+        let (fact, persona, kind, base) = (start.fact, Some(props.persona), Some(start.kind), start.base.clone());
         Callback::from(move |()| {
             let too_long = Fact::is_too_long(&text).then_some(Problem::TooLong { limit: Fact::TEXT_BYTES_MAX });
             if let Some(found) = text.trim().is_empty().then_some(Problem::Empty).or(too_long) {
@@ -69,6 +80,9 @@ pub fn FactForm(props: &Props) -> Html {
     let error = wrong.map(|found| AttrValue::from(problem(found, texts)));
     html! {
         <FormDialog title={t.kind(start.kind)} save_id="save-fact" changed={*title != start.title || *text != start.text} {onsave} onclose={props.onclose.clone()}>
+            if !start.warnings.is_empty() {
+                <Notice tone={NoticeTone::Warn}>{ format!("{} {}", start.warnings, t.saving_confirms()) }</Notice>
+            }
             <Field id="fact-title" label={t.title_label()} optional=true>
                 <TextInput id="fact-title" value={(*title).clone()} oninput={on_title} autofocus=true maxlength={u32::try_from(Fact::TITLE_MAX).ok()} />
             </Field>

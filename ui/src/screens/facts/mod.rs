@@ -88,7 +88,7 @@ pub fn PersonaFacts(props: &Props) -> Html {
                 }
                 <div class="fact-search"><TextInput id="fact-search" kind="search" value={(*typed).clone()} {oninput} label={t.search()} placeholder={t.search()} /></div>
             </div>
-            { files.refusals }
+            { files.notices }
             { body }
             if may { <p class="xs muted">{ t.limits() }</p> }
             <OutdatedPosts />

@@ -42,7 +42,7 @@ pub(super) async fn require_persona(engine: &Engine, persona: PersonaId) -> Resu
 }
 
 /// Adds `fact`, or saves it as an edit that started from `base`.
-pub(super) async fn save(call: &Call, fact: Fact, base: Option<Typed<Fact>>) -> Result<FactSaved, ApiError> {
+pub(crate) async fn save(call: &Call, fact: Fact, base: Option<Typed<Fact>>) -> Result<FactSaved, ApiError> {
     let mut fact = fact.checked().map_err(|error| Reject::Field { error })?;
     if let Some(base) = base.clone() {
         if base.text == fact {

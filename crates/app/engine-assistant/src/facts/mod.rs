@@ -1,8 +1,9 @@
 //! A persona's facts (ADR 126). The rules are in the `facts` crate.
 
-mod commands;
-mod import;
+pub(crate) mod commands;
+pub(crate) mod import;
 mod outdated;
+mod recognise;
 pub mod search;
 
 use std::collections::{HashMap, HashSet};
@@ -81,7 +82,7 @@ impl Indexed {
     }
 }
 
-async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {
+pub(crate) async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {
     let documents = engine.store.documents_of(Kind::Fact.wire(), persona).await.map_err(|error| storage(&error))?;
     Ok(documents.iter().filter_map(|document| document.read()).collect())
 }
@@ -106,6 +107,35 @@ pub(crate) async fn fact_conflicts(
     let Some(persona) = persona else { return Ok(Vec::new()) };
     let (indexed, text) = (indexed(engine, persona).await?, text.to_owned());
     blocking(move || indexed.check(&text)).await
+}
+
+/// A passage with its parts.
+#[derive(Debug, Clone)]
+pub(crate) struct FactPassage {
+    pub quote: Passage,
+    pub heading: String,
+    pub text: String,
+    /// If it is an item of a menu or a price list.
+    pub name: Option<String>,
+    pub is_hours: bool,
+}
+
+/// In the order of the facts, without claims to avoid.
+pub(crate) async fn passages_of(engine: &Engine, persona: PersonaId) -> Result<Vec<FactPassage>, ApiError> {
+    let indexed = indexed(engine, persona).await?;
+    blocking(move || {
+        let described = |passage: &facts::Passage| {
+            Some(FactPassage {
+                quote: indexed.quote(passage)?,
+                heading: passage.heading().to_owned(),
+                text: passage.text().to_owned(),
+                name: passage.name().map(str::to_owned),
+                is_hours: passage.is_hours(),
+            })
+        };
+        indexed.index.passages().iter().filter_map(described).collect()
+    })
+    .await
 }
 
 pub(crate) async fn claims_to_avoid(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<String>, ApiError> {

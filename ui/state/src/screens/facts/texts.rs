@@ -13,7 +13,11 @@ impl crate::i18n::FactsTexts {
     }
 
     pub fn outcome(self, saved: &FactSaved) -> String {
-        if saved.undo.is_some() { self.saved(&saved.fact.title) } else { self.unchanged(&saved.fact.title) }
+        match (saved.undo, saved.fact.warnings().next()) {
+            (None, _) => self.unchanged(&saved.fact.title),
+            (Some(_), None) => self.saved(&saved.fact.title),
+            (Some(_), Some(_)) => self.saved_to_check(&saved.fact.title),
+        }
     }
 
     pub fn refusal(self, name: &str, problem: SourceProblem) -> String {
@@ -24,6 +28,8 @@ impl crate::i18n::FactsTexts {
             SourceProblem::Encrypted => self.encrypted(name),
             SourceProblem::Damaged => self.damaged(name),
             SourceProblem::Unsupported => self.unsupported(name),
+            SourceProblem::OldWord => self.old_word(name),
+            SourceProblem::NeedsRecognition => self.needs_recognition(name),
             SourceProblem::Unreachable => self.not_loaded(name),
         }
     }

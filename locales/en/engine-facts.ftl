@@ -1,0 +1,10 @@
+### Warnings that are stored above the text of a file.
+
+recognised = This text was recognised from a picture. Check its names and prices.
+# $count (Number), $pages (String)
+unread-pages =
+    { $count ->
+        [one] Page { $pages } is a picture or couldn’t be read, so its facts may be missing.
+       *[other] Pages { $pages } are pictures or couldn’t be read, so their facts may be missing.
+    }
+lost-characters = Some characters couldn’t be read. They appear as �.
