@@ -12,6 +12,7 @@ mod real;
 mod suggestions;
 mod text_models;
 mod voice;
+mod website;
 
 use std::sync::Arc;
 

@@ -82,6 +82,7 @@ const RULES: &[Rule] = &[
     Rule { package: "report", ours: &["charts", "shaping"], never: &[], never_below: PURE },
     Rule { package: "meaning", ours: &[], never: &[], never_below: PURE },
     Rule { package: "trends", ours: &["domain", "feeds"], never: &[], never_below: PURE },
+    Rule { package: "website", ours: &["facts", "feeds", "html-tokens"], never: &[], never_below: PURE },
     Rule {
         package: "engine",
         ours: &[
@@ -110,6 +111,7 @@ const RULES: &[Rule] = &[
             "report",
             "meaning",
             "trends",
+            "website",
             "subprocess",
             "locale",
             "network-texts",

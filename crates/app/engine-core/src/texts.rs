@@ -31,6 +31,7 @@ locale::texts! {
     sorting,
     trends,
     vault,
+    website,
 }
 
 impl Texts {

@@ -127,3 +127,44 @@ fn redirect(response: &Response) -> Option<Url> {
     let location = response.header("location").filter(|_| matches!(response.status, 301..=303 | 307 | 308))?;
     response.final_url.join(location).ok()
 }
+
+/// One request for a file of a website.
+#[derive(Debug, Clone, Copy)]
+pub struct GetOnce<'a> {
+    pub url: &'a Url,
+    pub accept: &'a str,
+    /// After decompression.
+    pub max_bytes: usize,
+    pub timeout: Duration,
+    /// Whether it may go to a private server that the user allowed.
+    pub is_trusted: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Hop {
+    Redirect(Url),
+    Document { body: Vec<u8>, content_type: String },
+}
+
+/// Follows no redirect, so that the caller can check each URL against its `robots.txt`.
+///
+/// # Errors
+/// Any answer other than a success or a redirect.
+#[boxed::boxed]
+pub async fn fetch_once(egress: &Egress, get: GetOnce<'_>) -> Result<Hop, FetchError> {
+    let request =
+        Request::get(get.url).header("accept", get.accept).timeout(get.timeout).max_response_bytes(get.max_bytes);
+    let response = egress.send(if get.is_trusted { request } else { request.public_only() }).await?;
+    if let Some(next) = redirect(&response) {
+        return Ok(Hop::Redirect(next));
+    }
+    match response.status {
+        200..=299 => {
+            let content_type = response.header("content-type").unwrap_or_default().to_ascii_lowercase();
+            Ok(Hop::Document { body: response.body, content_type })
+        }
+        status @ (404 | 410) => Err(FetchError::NotFound(status)),
+        status @ (401 | 403) => Err(FetchError::Forbidden(status)),
+        status => Err(FetchError::Status(status)),
+    }
+}

@@ -21,6 +21,7 @@ mod topics;
 mod usage;
 mod voice;
 mod warnings;
+mod website;
 
 use assistant::{Connections, Error};
 use contract::ApiError;

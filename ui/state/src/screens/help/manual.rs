@@ -36,6 +36,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "assistant-checks.md",
         "text-models.md",
         "facts.md",
+        "website.md",
         "ask.md",
         "automations.md",
         "server.md",

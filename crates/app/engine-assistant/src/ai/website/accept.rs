@@ -1,0 +1,352 @@
+//! Saves a proposal. Each step looks at what is stored first, so a repeated or interrupted call adds nothing twice.
+
+use std::time::Duration;
+
+use contract::ApiError;
+use contract::analytics::{CollectMetrics, GetCollection};
+use contract::website::{AcceptPersona, PersonaAccepted, PersonaProposal, ProposedFact};
+use domain::document::audience::Audience;
+use domain::document::brand::Brand;
+use domain::document::fact::{Fact, FactKind};
+use domain::document::persona_brand::PersonaBrand;
+use domain::document::website::{Website, WebsitePhoto};
+use domain::document::{Body, Change, FieldError, Problem, Write, field};
+use domain::id::{AccountId, DocumentId, MediaId, PersonaId, QueueId};
+use domain::media::{Media, named_for};
+use domain::owners::Owners;
+use domain::people::{Persona, PersonaColor, PersonaText};
+use domain::post::Content;
+use domain::queue::{Queue, QueueText};
+use domain::team::Right;
+use domain::{Key, Mutation, Record, Reject};
+use engine_core::blocking::blocking;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+use engine_core::images;
+use futures::FutureExt as _;
+use tokio::sync::{Mutex, oneshot};
+use url::Url;
+use uuid::Uuid;
+
+use super::fetch::{Visit, Wanted, together};
+use super::{audience_id, free_accounts, personas, pictures};
+
+/// How long the reply waits for the earlier posts, so that the first plan has them. Collecting goes on afterwards.
+const COLLECTING: Duration = Duration::from_secs(3);
+
+/// Held while a proposal is saved.
+#[derive(Debug, Default)]
+struct Accepting(Mutex<()>);
+
+#[handler]
+async fn accept_persona(call: &Call, AcceptPersona { proposal }: AcceptPersona) -> Result<PersonaAccepted, ApiError> {
+    let engine = &*call.engine;
+    call.for_persona(proposal.persona).await?;
+    if engine.team.is_some() && !engine.may(Right::Personas).await? {
+        return Err(Reject::NotPermitted.into());
+    }
+    let zone = if proposal.zone.trim().is_empty() { engine.zone() } else { proposal.zone.trim().to_owned() };
+    let proposal = PersonaProposal { name: proposal.name.trim().to_owned(), zone, ..proposal };
+    check(&proposal).map_err(|error| Reject::Field { error })?;
+    let known = engine.accounts().await?;
+    if !proposal.accounts.iter().all(|account| known.contains_key(account)) {
+        return Err(Reject::NotFound.into());
+    }
+    let files = Box::pin(download(call, &proposal)).await?;
+    let alone = engine.state::<Accepting>().0.lock().await;
+    let mut saving =
+        Saving { call, proposal: &proposal, persona: persona_id(engine, &proposal).await?, undo: Vec::new() };
+    let accounts = Box::pin(saving.persona()).await?;
+    Box::pin(saving.facts()).await?;
+    Box::pin(saving.audience()).await?;
+    Box::pin(saving.queue()).await?;
+    Box::pin(saving.pictures(&files)).await?;
+    drop(alone);
+    Box::pin(collect(call, &accounts)).await;
+    saving.undo.reverse();
+    Ok(PersonaAccepted { persona: saving.persona, missing: files.missing, undo: saving.undo })
+}
+
+/// Refuses, before anything is saved, whatever a later step would refuse.
+fn check(proposal: &PersonaProposal) -> Result<(), FieldError> {
+    let anyone = PersonaId::new(Uuid::nil());
+    field::required("name", &proposal.name, Persona::NAME_MAX)?;
+    field::text("key", &proposal.key, Persona::NAME_MAX)?;
+    field::text("description", &proposal.description, Persona::NOTES_MAX)?;
+    field::text("audience", &proposal.audience, Audience::DESCRIPTION_MAX)?;
+    for (name, count, limit) in [
+        ("facts", proposal.facts.len(), PersonaProposal::FACTS_MAX),
+        ("photos", proposal.photos.len(), PersonaProposal::PHOTOS_MAX),
+        ("slots", proposal.slots.len(), Queue::SLOTS_MAX),
+    ] {
+        if count > limit {
+            return Err(FieldError::new(name, Problem::TooMany { limit }));
+        }
+    }
+    if proposal.slots.iter().any(|slot| slot.days.is_empty()) {
+        return Err(FieldError::new("days", Problem::Empty));
+    }
+    for proposed in proposal.facts.iter().filter(|fact| !fact.text.trim().is_empty()) {
+        fact(anyone, proposed, &proposal.name).checked()?;
+    }
+    let mut photos = Vec::new();
+    for photo in &proposal.photos {
+        field::text("alt", &photo.alt, Content::ALT_MAX)?;
+        photos.push(WebsitePhoto { media: MediaId::of(b""), page: photo.page.clone(), context: photo.context.clone() });
+    }
+    audience(proposal, Audience { name: proposal.name.clone(), ..Audience::default() }).checked()?;
+    PersonaBrand { colours: proposal.colours.clone(), ..PersonaBrand::blank(anyone) }.checked()?;
+    let feed = proposal.feed.clone().unwrap_or_default();
+    Website { persona: Some(anyone), url: proposal.url.clone(), feed, photos }.checked().map(drop)
+}
+
+fn fact(persona: PersonaId, proposed: &ProposedFact, name: &str) -> Fact {
+    Fact {
+        persona: Some(persona),
+        kind: if proposed.url.trim().is_empty() { FactKind::Note } else { FactKind::Page },
+        title: if proposed.title.trim().is_empty() { name.to_owned() } else { proposed.title.clone() },
+        text: proposed.text.trim().to_owned(),
+        source: proposed.url.trim().to_owned(),
+        replaced: Vec::new(),
+    }
+}
+
+fn audience(proposal: &PersonaProposal, old: Audience) -> Audience {
+    let either = |new: &String, old: String| if new.trim().is_empty() { old } else { new.clone() };
+    Audience {
+        description: either(&proposal.audience, old.description),
+        language: either(&proposal.language, old.language),
+        region: either(&proposal.region, old.region),
+        zone: proposal.zone.clone(),
+        topics: if proposal.topics.is_empty() { old.topics } else { proposal.topics.clone() },
+        ..old
+    }
+}
+
+/// A new persona's id follows from the proposal's key. If that persona was deleted since, it is the next id in a series.
+async fn persona_id(engine: &Engine, proposal: &PersonaProposal) -> Result<PersonaId, ApiError> {
+    if let Some(persona) = proposal.persona {
+        return Ok(persona);
+    }
+    let mut id = if proposal.key.is_empty() { engine.fresh_id()? } else { engine.person.uuid() };
+    loop {
+        id = DocumentId::of(&format!("persona/{}", proposal.key), id).uuid();
+        match engine.store.record(Key::Persona(PersonaId::new(id))).await.map_err(|error| storage(&error))? {
+            Some(Record::Persona(persona)) if persona.deleted => {}
+            _ => return Ok(PersonaId::new(id)),
+        }
+    }
+}
+
+/// Images that are on the disk, but not in the library yet.
+#[derive(Debug, Default)]
+struct Files {
+    logo: Option<Media>,
+    photos: Vec<(Media, WebsitePhoto)>,
+    missing: Vec<String>,
+}
+
+async fn download(call: &Call, proposal: &PersonaProposal) -> Result<Files, ApiError> {
+    let visit = Visit::new(&call.engine, Url::parse(&proposal.url).ok().as_ref()).ok();
+    let urls = proposal.logo.iter().chain(proposal.photos.iter().map(|photo| &photo.url));
+    let downloads = urls.map(|url| store(call, visit.as_ref(), url).boxed()).collect();
+    let mut stored = together(downloads).await.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter();
+    let mut files = Files::default();
+    if let Some(url) = &proposal.logo {
+        files.logo =
+            stored.next().flatten().filter(Brand::fits).map(|logo| Media { alt: proposal.name.clone(), ..logo });
+        files.missing.extend(files.logo.is_none().then(|| url.clone()));
+    }
+    for (photo, media) in proposal.photos.iter().zip(stored) {
+        match media {
+            Some(media) => {
+                let place = WebsitePhoto { media: media.id, page: photo.page.clone(), context: photo.context.clone() };
+                files.photos.push((Media { alt: photo.alt.trim().to_owned(), ..media }, place));
+            }
+            None => files.missing.push(photo.url.clone()),
+        }
+    }
+    Ok(files)
+}
+
+/// `None` if it can't be loaded. Only the disk's failure is an error.
+async fn store(call: &Call, visit: Option<&Visit<'_>>, url: &str) -> Result<Option<Media>, ApiError> {
+    let (Some(visit), Some(url)) = (visit, website::links::resolve(url, None)) else { return Ok(None) };
+    let Ok(file) = visit.get(&url, Wanted::IMAGE).await else { return Ok(None) };
+    let Some(taken) = pictures::decode(call, file).await else { return Ok(None) };
+    let folder = call.engine.content_folder();
+    let media = blocking(move || images::store(&folder, &taken).map(|()| taken.media)).await??;
+    Ok(Some(Media { name: named_for(&media.name, media.kind), ..media }))
+}
+
+struct Saving<'a> {
+    call: &'a Call,
+    proposal: &'a PersonaProposal,
+    persona: PersonaId,
+    /// Oldest first.
+    undo: Vec<u64>,
+}
+
+impl Saving<'_> {
+    async fn mutate(&mut self, mutation: Mutation) -> Result<(), ApiError> {
+        let done = self.call.engine.mutate(mutation).await?;
+        self.undo.extend(done.undo());
+        Ok(())
+    }
+
+    /// Changes the document with this id. If there is none, it starts from `blank`.
+    async fn put<B: Body + PartialEq>(
+        &mut self,
+        id: DocumentId,
+        blank: B,
+        change: impl FnOnce(B) -> B,
+    ) -> Result<(), ApiError> {
+        let engine = &*self.call.engine;
+        let record = engine.store.record(Key::Document(id)).await.map_err(|error| storage(&error))?;
+        if matches!(record, Some(Record::Document(document)) if document.deleted) {
+            self.mutate(Mutation::WriteDocument(Write { change: Change::Restore, ..Write::delete::<B>(id) })).await?;
+        }
+        let stored = engine.document::<B>(id).await?.map(|stored| stored.text);
+        let is_added = stored.is_none() && blank.derived_id().is_none();
+        let old = stored.unwrap_or(blank);
+        let new = change(old.clone()).checked().map_err(|error| Reject::Field { error })?;
+        if !is_added && new == old {
+            return Ok(());
+        }
+        let write = if is_added { Write::add(id, &new) } else { Write::edit(id, &new, Some(&old)) };
+        self.mutate(Mutation::WriteDocument(write)).await
+    }
+
+    /// Returns its accounts. One that another persona got in the meantime stays there.
+    async fn persona(&mut self) -> Result<Vec<AccountId>, ApiError> {
+        let (engine, persona) = (&*self.call.engine, self.persona);
+        let all = personas(engine).await?;
+        let base = all.iter().find(|known| known.id == persona).map(|known| known.text.clone());
+        let uses = |color: &PersonaColor| all.iter().filter(|known| known.text.color == *color).count();
+        let color = PersonaColor::ALL.into_iter().min_by_key(uses).unwrap_or_default();
+        let mut text = base.clone().unwrap_or_else(|| PersonaText { color, ..PersonaText::default() });
+        text.name.clone_from(&self.proposal.name);
+        let free = free_accounts(engine, &all).await?;
+        text.accounts.extend(free.into_iter().filter(|account| self.proposal.accounts.contains(account)));
+        let accounts = text.accounts.clone();
+        match base {
+            None => self.mutate(Mutation::AddPersona { persona, text }).await?,
+            Some(base) if base != text => {
+                self.mutate(Mutation::EditPersona { persona, text, base: Some(base) }).await?
+            }
+            Some(_) => {}
+        }
+        Ok(accounts)
+    }
+
+    async fn facts(&mut self) -> Result<(), ApiError> {
+        let (call, proposal, persona) = (self.call, self.proposal, self.persona);
+        if !proposal.description.trim().is_empty() {
+            let title = call.engine.texts().website.about(&proposal.name);
+            let blank = Fact { persona: Some(persona), title, ..Fact::default() };
+            self.put(Website::description_id(persona), blank, |old| Fact { text: proposal.description.clone(), ..old })
+                .await?;
+        }
+        for proposed in proposal.facts.iter().filter(|fact| !fact.text.trim().is_empty()) {
+            let new = fact(persona, proposed, &proposal.name);
+            let is_same = |old: &Fact| old.source == new.source && (!new.source.is_empty() || old.text == new.text);
+            let earlier = crate::facts::stored(&call.engine, persona).await?.into_iter().find(|old| is_same(&old.text));
+            let new = match &earlier {
+                Some(earlier) => Fact { text: new.text, ..earlier.text.clone() },
+                None => new,
+            };
+            let saved = crate::facts::commands::save(call, new, earlier).await?;
+            self.undo.extend(saved.undo);
+        }
+        Ok(())
+    }
+
+    async fn audience(&mut self) -> Result<(), ApiError> {
+        let proposal = self.proposal;
+        let texts = [&proposal.audience, &proposal.language, &proposal.region];
+        if texts.into_iter().chain(&proposal.topics).all(|text| text.trim().is_empty()) {
+            return Ok(());
+        }
+        let name = feeds::one_line(&self.call.engine.texts().website.audience_name(&proposal.name), Audience::NAME_MAX);
+        let blank = Audience { name, personas: vec![self.persona], ..Audience::default() };
+        self.put(audience_id(self.persona), blank, |old| audience(proposal, old)).await
+    }
+
+    async fn queue(&mut self) -> Result<(), ApiError> {
+        let (engine, proposal, persona) = (&*self.call.engine, self.proposal, Some(self.persona));
+        let queues = engine.store.queues().await.map_err(|error| storage(&error))?;
+        if proposal.slots.is_empty() || queues.iter().any(|queue| !queue.deleted && queue.text.persona == persona) {
+            return Ok(());
+        }
+        let (name, zone, slots) = (proposal.name.clone(), proposal.zone.clone(), proposal.slots.clone());
+        let text = QueueText { name, persona, accounts: Vec::new(), zone, slots };
+        self.mutate(Mutation::AddQueue { queue: QueueId::new(engine.fresh_id()?), text }).await
+    }
+
+    /// The library, the brand, and the record of the site.
+    async fn pictures(&mut self, files: &Files) -> Result<(), ApiError> {
+        let (proposal, persona) = (self.proposal, self.persona);
+        let folder = self.call.engine.texts().website.folder();
+        let mut media: Vec<Media> = Vec::new();
+        for file in files.logo.iter().chain(files.photos.iter().map(|(file, _)| file)) {
+            if media.iter().all(|other| other.id != file.id) {
+                media.push(Media { folder: folder.to_owned(), owners: Owners::of(Some(persona)), ..file.clone() });
+            }
+        }
+        if !media.is_empty() {
+            match self.mutate(Mutation::ImportMedia { media }).await {
+                // all of them are in the library
+                Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => {}
+                other => other?,
+            }
+        }
+        let brand = |old: PersonaBrand| PersonaBrand {
+            logo: files.logo.as_ref().map(|logo| logo.id).or(old.logo),
+            colours: if proposal.colours.is_empty() { old.colours } else { proposal.colours.clone() },
+            ..old
+        };
+        self.put(PersonaBrand::id_of(persona), PersonaBrand::blank(persona), brand).await?;
+        if proposal.url.trim().is_empty() {
+            return Ok(());
+        }
+        let site = |old: Website| {
+            let mut photos = old.photos;
+            for (_, photo) in &files.photos {
+                match photos.iter_mut().find(|known| known.media == photo.media) {
+                    Some(known) => known.clone_from(photo),
+                    None => photos.push(photo.clone()),
+                }
+            }
+            photos.drain(..photos.len().saturating_sub(Website::PHOTOS_MAX));
+            Website {
+                persona: Some(persona),
+                url: proposal.url.clone(),
+                feed: proposal.feed.clone().unwrap_or_default(),
+                photos,
+            }
+        };
+        self.put(Website::id_of(persona), Website::blank(persona), site).await
+    }
+}
+
+/// Collects the earlier posts of accounts that were never collected. It leaves out those that are collected only on request,
+/// because some networks charge for reading. A failure is in the account's notes, and the next collection makes up for it.
+async fn collect(call: &Call, accounts: &[AccountId]) {
+    let mut collections = call.run(GetCollection {}).await.unwrap_or_default();
+    collections.retain(|one| accounts.contains(&one.account) && one.collected_at.is_none() && one.settings.automatic);
+    if collections.is_empty() {
+        return;
+    }
+    let command = CollectMetrics { accounts: collections.iter().map(|one| one.account).collect() };
+    let (done, finished) = oneshot::channel::<()>();
+    let own = call.clone();
+    call.host.spawn(async move {
+        if let Err(error) = own.run(command).await {
+            tracing::warn!(error.code = ?error.code, "earlier posts are collected later");
+        }
+        drop(done);
+    });
+    // a program that ends after this command has no later
+    let _ = tokio::time::timeout(if call.host.keeps_running() { COLLECTING } else { COLLECTING * 40 }, finished).await;
+}

@@ -1,0 +1,162 @@
+//! Reads a site's home page, and what it leads to.
+
+use contract::facts::SourceProblem;
+use contract::website::{ProposedFact, SkippedPage, WebsiteProblem};
+use engine_core::blocking::blocking;
+use engine_core::engine::Engine;
+use futures::FutureExt as _;
+use url::Url;
+use website::links::{self, Link, Subject};
+use website::{Manifest, Page};
+
+use super::fetch::{File, Visit, Wanted, together};
+use crate::ai::jobs::Job;
+
+/// With the home page.
+const PAGES_MAX: usize = 10;
+/// The pages that are left for links which the home page doesn't have.
+const DEEPER_PAGES: usize = 2;
+const PDFS_MAX: usize = 3;
+const STYLE_SHEETS_MAX: usize = 3;
+
+/// A visit that reports its progress.
+#[derive(Debug)]
+pub(super) struct Reader<'a> {
+    pub engine: &'a Engine,
+    pub job: &'a Job<'a>,
+    pub visit: Visit<'a>,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Site {
+    /// The home page first.
+    pub pages: Vec<Page>,
+    pub files: Vec<ProposedFact>,
+    pub skipped: Vec<SkippedPage>,
+    pub style_sheets: Vec<(Url, String)>,
+    pub manifest: Manifest,
+    pub feed: Option<Url>,
+}
+
+enum Read {
+    Page(Box<Page>),
+    File(ProposedFact),
+}
+
+/// The most requests of [`Reader::site`], for the progress.
+pub(super) const STEPS: usize = PAGES_MAX + PDFS_MAX + STYLE_SHEETS_MAX + 2;
+
+impl<'a> Reader<'a> {
+    /// Reads the home page. As a browser does, it tries HTTPS for `http`, and `www` for a name that doesn't answer.
+    pub async fn open(engine: &'a Engine, job: &'a Job<'a>, typed: &Url) -> Result<(Self, Page), WebsiteProblem> {
+        let mut url = typed.clone();
+        loop {
+            let reader = Self { engine, job, visit: Visit::new(engine, Some(&url))? };
+            let problem = match reader.home(&url).await {
+                Ok(home) => return Ok((reader, home)),
+                Err(problem) => problem,
+            };
+            let bare = url.domain().filter(|name| name.contains('.') && !name.starts_with("www."));
+            match (problem, bare.map(|name| format!("www.{name}"))) {
+                (WebsiteProblem::NotAllowed, _) if url.scheme() == "http" => {
+                    url.set_scheme("https").map_err(|()| problem)?
+                }
+                (WebsiteProblem::Unreachable, Some(name)) => url.set_host(Some(&name)).map_err(|_| problem)?,
+                _ => return Err(problem),
+            }
+        }
+    }
+
+    pub async fn get(&self, url: &Url, wanted: Wanted) -> Result<File, WebsiteProblem> {
+        self.job.report(|progress| progress.text = url.to_string());
+        let file = self.visit.get(url, wanted).await;
+        self.job.report(|progress| progress.done = (progress.done + 1).min(progress.total));
+        file
+    }
+
+    async fn home(&self, url: &Url) -> Result<Page, WebsiteProblem> {
+        let page = self.page(url).await?;
+        match page.refresh.as_ref().filter(|_| !page.has_text()) {
+            Some(next) => self.page(next).await,
+            None => Ok(page),
+        }
+    }
+
+    async fn page(&self, url: &Url) -> Result<Page, WebsiteProblem> {
+        let File { url, body, content_type } = self.get(url, Wanted::PAGE).await?;
+        if !content_type.contains("html") && !facts::read::is_html(url.path(), &body) {
+            return Err(WebsiteProblem::Empty);
+        }
+        let read = blocking(move || Page::read(&networks::page::decode(&body, &content_type), &url));
+        read.await.map_err(|_| WebsiteProblem::Empty)
+    }
+
+    async fn read(&self, link: &Link) -> Result<Read, WebsiteProblem> {
+        if !link.is_pdf {
+            return Ok(Read::Page(Box::new(self.page(&link.url).await?)));
+        }
+        let File { body, content_type, .. } = self.get(&link.url, Wanted::PDF).await?;
+        let (name, language) = (links::file_name(&link.url), self.engine.texts().language);
+        let title =
+            if link.subject == Subject::Other || link.text.is_empty() { name.clone() } else { link.text.clone() };
+        match blocking(move || crate::facts::import::extract(&name, &body, &content_type, language)).await {
+            Ok(Ok(file)) => Ok(Read::File(ProposedFact { title, text: file.text, url: link.url.to_string() })),
+            Ok(Err(SourceProblem::TooLarge | SourceProblem::TooLong)) => Err(WebsiteProblem::TooLarge),
+            _ => Err(WebsiteProblem::Empty),
+        }
+    }
+
+    pub async fn site(&self, home: Page) -> Site {
+        let (start, manifest, sheets) = (home.url.clone(), home.manifest.clone(), home.style_sheets.clone());
+        let mut site = Site { pages: vec![home], ..Site::default() };
+        let (mut tried, mut pages, mut pdfs) = (Vec::new(), 1, 0);
+        // the last round is for the files that the second round's pages link to
+        for pages_max in [PAGES_MAX - DEEPER_PAGES, PAGES_MAX, 0] {
+            let mut chosen = links::worth_reading(&site.pages, &tried);
+            chosen.retain(|link| {
+                let (count, most) = if link.is_pdf { (&mut pdfs, PDFS_MAX) } else { (&mut pages, pages_max) };
+                let fits = *count < most;
+                *count += usize::from(fits);
+                fits
+            });
+            let reads = chosen.iter().map(|link| self.read(link).boxed()).collect();
+            let results = together(reads).await;
+            for (link, read) in chosen.into_iter().zip(results) {
+                match read {
+                    Ok(Read::Page(page)) => {
+                        // a link may redirect to a booking service, or to a page that was read
+                        let is_new = site.pages.iter().all(|known| known.text != page.text);
+                        site.pages.extend((is_new && links::is_same_site(&page.url, &start)).then_some(*page));
+                    }
+                    Ok(Read::File(file)) => site.files.push(file),
+                    Err(problem) => site.skipped.push(SkippedPage { url: link.url.to_string(), problem }),
+                }
+                tried.push(link.url);
+            }
+        }
+        let reads = sheets.iter().take(STYLE_SHEETS_MAX).map(|url| self.get(url, Wanted::TEXT).boxed()).collect();
+        for file in together(reads).await.into_iter().flatten() {
+            site.style_sheets.push((file.url, String::from_utf8_lossy(&file.body).into_owned()));
+        }
+        if let Some(url) = manifest
+            && let Ok(file) = self.get(&url, Wanted::TEXT).await
+        {
+            site.manifest = Manifest::read(&file.body, &file.url);
+        }
+        let feed = site.pages.iter().find_map(|page| page.feeds.first()).cloned();
+        if let Some(url) = feed {
+            site.feed = self.feed(&url).await;
+        }
+        site
+    }
+
+    /// Where the feed is, if it has articles.
+    async fn feed(&self, url: &Url) -> Option<Url> {
+        let File { url, body, content_type } = self.get(url, Wanted::PAGE).await.ok()?;
+        let has_items = move || {
+            let feed = feeds::parse(&body, &content_type, url.as_str()).ok()?;
+            (!feed.items.is_empty()).then_some(url)
+        };
+        blocking(has_items).await.ok()?
+    }
+}

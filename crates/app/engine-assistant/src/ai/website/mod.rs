@@ -1,0 +1,31 @@
+//! Sets up a persona from a website (ADR 185). What a page means is decided in the `website` crate.
+
+mod accept;
+mod crawl;
+mod fetch;
+mod pictures;
+mod propose;
+
+use contract::ApiError;
+use domain::id::{AccountId, DocumentId, PersonaId};
+use domain::people::Persona;
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+
+/// The id of the audience that set-up adds, so that a second set-up edits it.
+fn audience_id(persona: PersonaId) -> DocumentId {
+    DocumentId::of("website/audience", persona.uuid())
+}
+
+async fn personas(engine: &Engine) -> Result<Vec<Persona>, ApiError> {
+    let mut personas = engine.store.personas().await.map_err(|error| storage(&error))?;
+    personas.retain(|persona| !persona.deleted);
+    Ok(personas)
+}
+
+/// The connected accounts that have no persona.
+async fn free_accounts(engine: &Engine, personas: &[Persona]) -> Result<Vec<AccountId>, ApiError> {
+    let is_taken = |account: &AccountId| personas.iter().any(|persona| persona.text.accounts.contains(account));
+    let accounts = engine.accounts().await?.into_values().filter(|account| !account.removed);
+    Ok(accounts.map(|account| account.id).filter(|account| !is_taken(account)).collect())
+}

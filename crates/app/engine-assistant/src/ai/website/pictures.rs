@@ -1,0 +1,99 @@
+//! Downloads the images that may be the logo or photos, and keeps those that are.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use contract::website::{PersonaProposal, ProposedPhoto};
+use domain::document::brand::Brand;
+use engine_core::blocking::blocking;
+use engine_core::dispatch::Call;
+use engine_core::images::{self, Taken};
+use futures::FutureExt as _;
+use url::Url;
+use website::images::Image;
+use website::picture::Picture;
+
+use super::crawl::Reader;
+use super::fetch::{AT_ONCE, File, Wanted, together};
+
+/// The most images that are downloaded to find the photos.
+pub(super) const CANDIDATES_MAX: usize = 24;
+const PREVIEW_SIDE: u32 = 320;
+
+#[derive(Debug)]
+pub(super) struct Seen {
+    pub picture: Picture,
+    /// A `data:` URL.
+    pub preview: String,
+    fits_brand: bool,
+}
+
+/// Decodes the file as the library would. Nothing is stored.
+pub(super) async fn decode(call: &Call, file: File) -> Option<Taken> {
+    let _place = call.host.image_places().acquire().await.ok()?;
+    let now = call.engine.now();
+    blocking(move || images::take(&website::links::file_name(&file.url), &file.body, false, now).ok()).await.ok()?
+}
+
+async fn look_at(call: &Call, reader: &Reader<'_>, url: &Url) -> Option<Seen> {
+    let taken =
+        decode(call, reader.get(url, Wanted::IMAGE).await.ok()?).await.filter(|taken| taken.media.frames == 1)?;
+    let seen = move || {
+        let small = images::thumbnail(&taken.preview, PREVIEW_SIDE).ok()?;
+        let kind = if small.starts_with(b"\xff\xd8") { "jpeg" } else { "png" };
+        Some(Seen {
+            picture: Picture::new(&small, taken.media.width, taken.media.height)?,
+            preview: format!("data:image/{kind};base64,{}", BASE64.encode(&small)),
+            fits_brand: Brand::fits(&taken.media),
+        })
+    };
+    blocking(seen).await.ok()?
+}
+
+pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>) -> Option<(Url, Seen)> {
+    for url in candidates {
+        if let Some(seen) = look_at(call, reader, &url).await.filter(|seen| seen.fits_brand && seen.picture.is_logo()) {
+            return Some((url, seen));
+        }
+    }
+    None
+}
+
+/// Of two copies of a photo, it keeps the first one's texts and the larger one's file.
+pub(super) async fn photos(
+    call: &Call,
+    reader: &Reader<'_>,
+    mut candidates: Vec<Image>,
+    logo: Option<&Picture>,
+) -> Vec<(ProposedPhoto, Seen)> {
+    candidates.truncate(CANDIDATES_MAX);
+    let mut photos: Vec<(ProposedPhoto, Seen)> = Vec::new();
+    for batch in candidates.chunks(AT_ONCE) {
+        if photos.len() >= PersonaProposal::PHOTOS_MAX {
+            break;
+        }
+        let looks = batch.iter().map(|image| look_at(call, reader, &image.url).boxed()).collect();
+        let results = together(looks).await;
+        for (image, seen) in batch.iter().zip(results) {
+            let Some(seen) = seen.filter(|seen| seen.picture.is_photo()) else { continue };
+            match photos.iter_mut().find(|(_, known)| known.picture.is_same(&seen.picture)) {
+                Some((photo, known)) if known.picture.pixels() < seen.picture.pixels() => {
+                    (photo.url, *known) = (image.url.to_string(), seen);
+                }
+                Some(_) => {}
+                None if logo.is_some_and(|logo| logo.is_same(&seen.picture)) => {}
+                None => photos.push((proposed(image), seen)),
+            }
+        }
+    }
+    photos.truncate(PersonaProposal::PHOTOS_MAX);
+    photos
+}
+
+fn proposed(image: &Image) -> ProposedPhoto {
+    ProposedPhoto {
+        url: image.url.to_string(),
+        alt: if image.alt.is_empty() { image.heading.clone() } else { image.alt.clone() },
+        page: image.page.to_string(),
+        context: image.context.clone(),
+    }
+}

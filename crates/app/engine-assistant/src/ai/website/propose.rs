@@ -1,0 +1,249 @@
+//! Turns what a site or a text says into a proposal. It stores nothing.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contract::ApiError;
+use contract::program::Language;
+use contract::website::{PersonaProposal, PersonaProposed, ProposePersona, ProposedFact, SkippedPage, WebsiteProblem};
+use domain::Reject;
+use domain::document::audience::Audience;
+use domain::document::persona_brand::PersonaBrand;
+use domain::document::website::Website;
+use domain::document::{Body as _, field};
+use domain::people::Persona;
+use domain::queue::{Day, Queue, Slot};
+use engine_core::blocking::blocking;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+use engine_core::texts::texts;
+use jiff::civil::{Date, Time, time};
+use jiff::tz::TimeZone;
+use url::Url;
+use website::structured::{Business, Labels};
+use website::{Page, colours, links, profile, topics};
+
+use super::crawl::{self, Reader, Site};
+use super::{audience_id, free_accounts, personas, pictures};
+use crate::ai::State;
+use crate::ai::jobs::Job;
+
+/// Bytes of one fact and of all. The proposal must fit into one request of the window.
+const FACT_BYTES: usize = 100_000;
+const FACTS_BYTES: usize = 600_000;
+const SLOT_TIME: Time = time(10, 0, 0, 0);
+
+#[handler]
+async fn propose_persona(call: &Call, command: ProposePersona) -> Result<PersonaProposed, ApiError> {
+    let named = call.for_persona(command.persona).await?.chosen;
+    let job = State::of(&call.engine).jobs.begin(command.job)?;
+    let mut proposed = if command.text.trim().is_empty() {
+        let url = links::typed(&command.url).ok_or(WebsiteProblem::BadUrl)?;
+        job.run(Box::pin(from_site(call, &job, &url))).await?
+    } else {
+        let text =
+            field::text("text", &command.text, ProposePersona::TEXT_MAX).map_err(|error| Reject::Field { error })?;
+        let title = call.engine.texts().website.pasted_text();
+        blocking(move || from_text(&text, title)).await??
+    };
+    Box::pin(complete(&call.engine, &mut proposed.proposal, named.as_deref())).await?;
+    Ok(proposed)
+}
+
+fn from_text(text: &str, title: &str) -> Result<PersonaProposed, WebsiteProblem> {
+    let text = profile::pasted(text);
+    if !text.contains(char::is_alphanumeric) {
+        return Err(WebsiteProblem::Empty);
+    }
+    let name = profile::name_in_text(&text);
+    let proposal = PersonaProposal {
+        description: profile::first_paragraph(&text),
+        language: language("", &text),
+        region: profile::town(&text),
+        topics: topics::of_text(&text, &name),
+        facts: vec![ProposedFact { title: title.to_owned(), text, url: String::new() }],
+        name,
+        ..PersonaProposal::default()
+    };
+    Ok(PersonaProposed { proposal, previews: BTreeMap::new(), skipped: Vec::new() })
+}
+
+async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<PersonaProposed, ApiError> {
+    let engine = &*call.engine;
+    job.report(|progress| progress.total = (crawl::STEPS + pictures::CANDIDATES_MAX) as u64);
+    let (reader, home) = Reader::open(engine, job, url).await?;
+    let site = reader.site(home).await;
+    let today = engine.now().to_zoned(TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC)).date();
+    let described = blocking(move || describe(&site, today).map(|(proposed, logos)| (site, proposed, logos)));
+    let (site, mut proposed, logos) = described.await??;
+    let candidates = website::images::photos(&site.pages, &site.style_sheets);
+    job.report(|progress| progress.total = progress.done + 1 + candidates.len().min(pictures::CANDIDATES_MAX) as u64);
+    let logo = pictures::logo(call, &reader, logos).await;
+    let picture = logo.as_ref().map(|(_, seen)| &seen.picture);
+    let logo_colour = picture.and_then(website::picture::Picture::main_colour);
+    for (photo, seen) in pictures::photos(call, &reader, candidates, picture).await {
+        proposed.previews.insert(photo.url.clone(), seen.preview);
+        proposed.proposal.photos.push(photo);
+    }
+    if let Some((url, seen)) = logo {
+        proposed.previews.insert(url.to_string(), seen.preview);
+        proposed.proposal.logo = Some(url.into());
+    }
+    let brand = move || {
+        let (theme, css) = site.pages.first().map_or(("", ""), |home| (home.theme_colour.as_str(), home.css.as_str()));
+        let sheets = site.style_sheets.iter().map(|(_, css)| css.as_str()).chain([css]);
+        colours::brand(&[theme, &site.manifest.theme_colour], sheets, logo_colour)
+    };
+    proposed.proposal.colours = blocking(brand).await?;
+    Ok(proposed)
+}
+
+/// All that needs no further request, and the images that may be the logo.
+fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), WebsiteProblem> {
+    let home = site.pages.first().ok_or(WebsiteProblem::Empty)?;
+    let blocks: Vec<_> = site.pages.iter().flat_map(|page| &page.json_ld).cloned().collect();
+    let business = Business::read(&blocks);
+    let name = profile::name(&site.pages, &business);
+    let lacking = |page: &Page| if page.has_scripts { WebsiteProblem::NeedsJavascript } else { WebsiteProblem::Empty };
+    let (mut found, mut skipped) = (Vec::new(), site.skipped.clone());
+    for page in &site.pages {
+        let (text, url) = (profile::own_text(page, home), page.url.to_string());
+        if page.has_text() && text.lines().any(|line| !line.starts_with('#')) {
+            found.push(ProposedFact { title: profile::title(page, home, &name), text, url });
+        } else if page.url != home.url {
+            skipped.push(SkippedPage { url, problem: WebsiteProblem::Empty });
+        }
+    }
+    found.extend(site.files.iter().cloned());
+    if found.is_empty() {
+        return Err(lacking(home));
+    }
+    let shown = found.iter().map(|fact| fact.text.as_str()).collect::<Vec<_>>().join("\n");
+    let description = profile::description(home, &business);
+    let language = language(&home.language, &shown);
+    found.extend(details(&business, &shown, &language, today, &home.url));
+    let proposal = PersonaProposal {
+        url: home.url.to_string(),
+        region: if business.town.is_empty() {
+            profile::town(&shown)
+        } else {
+            feeds::one_line(&business.town, Audience::NAME_MAX)
+        },
+        audience: business.audience.clone(),
+        topics: topics::of_pages(&site.pages, &business.topics, &name),
+        feed: site.feed.as_ref().map(Url::to_string),
+        facts: within_limits(found, &mut skipped),
+        name,
+        description,
+        language,
+        ..PersonaProposal::default()
+    };
+    let logos = profile::logos(home, &business, &site.manifest);
+    Ok((PersonaProposed { proposal, previews: BTreeMap::new(), skipped }, logos))
+}
+
+/// What only the structured data says.
+fn details(business: &Business, shown: &str, language: &str, today: Date, home: &Url) -> Option<ProposedFact> {
+    let t = texts(Language::from_tag(language).unwrap_or_default());
+    let days = [1, 2, 3, 4, 5, 6, 7].map(|day: u8| t.recommendations.weekday(day));
+    let labels =
+        Labels { hours: t.website.hours(), contact: t.website.contact(), days: days.each_ref().map(String::as_str) };
+    let index = facts::Index::new(&[facts::Source { text: shown, ..facts::Source::default() }]);
+    let text = business.details(shown, index.passages().iter().any(facts::Passage::is_hours), today, labels);
+    (!text.is_empty()).then(|| ProposedFact {
+        title: t.website.details().to_owned(),
+        text,
+        url: format!("{home}#details"),
+    })
+}
+
+/// A page is left out whole: half a price list would pass for all of it.
+fn within_limits(mut facts: Vec<ProposedFact>, skipped: &mut Vec<SkippedPage>) -> Vec<ProposedFact> {
+    let mut room = FACTS_BYTES;
+    facts.retain(|fact| {
+        let fits = fact.text.len() <= room.min(FACT_BYTES);
+        if fits {
+            room -= fact.text.len();
+        } else {
+            skipped.push(SkippedPage { url: fact.url.clone(), problem: WebsiteProblem::TooLarge });
+        }
+        fits
+    });
+    facts
+}
+
+/// The declared language, unless the text is in another: templates come with `en`.
+fn language(declared: &str, text: &str) -> String {
+    let audience = Audience { name: "-".to_owned(), language: declared.to_owned(), ..Audience::default() };
+    let declared = audience.checked().map(|audience| audience.language).unwrap_or_default();
+    // sentences tell it better than the names of dishes
+    let mut lines: Vec<&str> = text.lines().collect();
+    lines.sort_by_key(|line| std::cmp::Reverse(line.len()));
+    match networks::language::detect(&lines.join("\n")) {
+        Some(detected) if declared.split('-').next() != Some(detected.as_str()) => detected.to_string(),
+        _ => declared,
+    }
+}
+
+/// Adds what depends on the workspace.
+async fn complete(engine: &Engine, proposal: &mut PersonaProposal, named: Option<&Persona>) -> Result<(), ApiError> {
+    let personas = personas(engine).await?;
+    let identity = |url: &str| Url::parse(url).ok().map(|url| links::identity(&url));
+    let mut sites = engine.documents::<Website>().await?;
+    sites.retain(|site| !proposal.url.is_empty() && identity(&site.text.url) == identity(&proposal.url));
+    let earlier = personas.iter().find(|persona| sites.iter().any(|site| site.text.persona == Some(persona.id)));
+    let persona = named.or(earlier);
+    proposal.key = engine.fresh_id()?.to_string();
+    proposal.zone = engine.zone();
+    proposal.accounts = free_accounts(engine, &personas).await?;
+    let queues = engine.store.queues().await.map_err(|error| storage(&error))?;
+    proposal.slots = slots(&queues, persona, proposal);
+    if let Some(persona) = persona {
+        keep_choices(engine, proposal, persona).await?;
+    }
+    if proposal.audience.is_empty() && !proposal.name.is_empty() {
+        let t = engine.texts().website;
+        let (name, region) = (&proposal.name, &proposal.region);
+        proposal.audience = if region.is_empty() { t.audience(name) } else { t.local_audience(name, region) };
+    }
+    Ok(())
+}
+
+/// One slot on each day that no shared queue covers.
+fn slots(queues: &[Queue], persona: Option<&Persona>, proposal: &PersonaProposal) -> Vec<Slot> {
+    let id = persona.map(|persona| persona.id);
+    let accounts =
+        [persona.map_or(&[][..], |persona| persona.text.accounts.as_slice()), proposal.accounts.as_slice()].concat();
+    let queues = || queues.iter().filter(|queue| !queue.deleted);
+    let taken = queues().filter(|queue| queue.takes(id, &accounts)).flat_map(|queue| &queue.text.slots);
+    let taken: BTreeSet<Day> = taken.flat_map(|slot| slot.days.iter().copied()).collect();
+    let days: BTreeSet<Day> = Day::ALL.into_iter().filter(|day| !taken.contains(day)).collect();
+    let has_queue = id.is_some() && queues().any(|queue| queue.text.persona == id);
+    if has_queue || days.is_empty() { Vec::new() } else { vec![Slot { time: SLOT_TIME, days }] }
+}
+
+/// What people chose for an existing persona comes before what its site says.
+async fn keep_choices(engine: &Engine, proposal: &mut PersonaProposal, persona: &Persona) -> Result<(), ApiError> {
+    proposal.persona = Some(persona.id);
+    proposal.name.clone_from(&persona.text.name);
+    if let Some(brand) = engine.document::<PersonaBrand>(PersonaBrand::id_of(persona.id)).await? {
+        proposal.logo = proposal.logo.take().filter(|_| brand.text.logo.is_none());
+        if !brand.text.colours.is_empty() {
+            proposal.colours = brand.text.colours;
+        }
+    }
+    if let Some(fact) = engine.document::<domain::document::fact::Fact>(Website::description_id(persona.id)).await? {
+        proposal.description = fact.text.text;
+    }
+    if let Some(audience) = engine.document::<Audience>(audience_id(persona.id)).await? {
+        let Audience { description, language, region, zone, topics, .. } = audience.text;
+        let chosen = [description, language, region, zone];
+        let fields = [&mut proposal.audience, &mut proposal.language, &mut proposal.region, &mut proposal.zone];
+        for (field, chosen) in fields.into_iter().zip(chosen).filter(|(_, chosen)| !chosen.is_empty()) {
+            *field = chosen;
+        }
+        let all = [topics.as_slice(), proposal.topics.as_slice()].concat();
+        proposal.topics = field::list("topics", &all, Audience::ITEMS_MAX, Audience::ITEM_MAX).unwrap_or(topics);
+    }
+    Ok(())
+}

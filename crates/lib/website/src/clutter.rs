@@ -1,0 +1,62 @@
+//! The parts of a page that aren't its content: menus, cookie banners, forms and labels for screen readers.
+
+use crate::dom::{Dom, Node};
+use crate::words::{self, CONSENT};
+
+const BANNERS: &[&str] = &["cookie", "consent", "gdpr", "cmplz", "onetrust", "cky-", "cc-window", "borlabs"];
+const CLASSES: &[&str] = &[
+    "skip-link",
+    "screen-reader-text",
+    "sr-only",
+    "visually-hidden",
+    "breadcrumb",
+    "breadcrumbs",
+    "cart-drawer",
+    "cart-notification",
+    "comments-area",
+];
+/// In letters. A larger element is content, whatever it is called: some sites wrap everything in a form.
+const SMALL: usize = 1_500;
+/// The average letters of a menu's links.
+const MENU_LINK: usize = 25;
+
+pub(crate) fn is_clutter(dom: &Dom, at: usize, node: &Node) -> bool {
+    let inside = || dom.within(dom.span(at)).map(|(_, node)| node);
+    let has_digit = || inside().any(|node| !node.unseen && node.text.contains(char::is_numeric));
+    let labels = node.labels();
+    let is_banner = || words::has(&words::spaced(&dom.text(dom.span(at), 1_000)), CONSENT);
+    match node.name.as_str() {
+        "html" | "body" | "main" => false,
+        "cart-drawer" | "cart-notification" => true,
+        _ if BANNERS.iter().any(|name| labels.contains(name)) && is_banner() => !inside().any(|node| node.name == "h1"),
+        _ if node.letters > SMALL => false,
+        "nav" => true,
+        _ if node.get("role") == "navigation" || labels.split(' ').any(|class| CLASSES.contains(&class)) => true,
+        "form" => {
+            inside().any(|node| node.name == "textarea" || ["email", "search", "password"].contains(&node.get("type")))
+        }
+        // the title of an accordion's section is a button too
+        "button" => !has_digit() && node.get("aria-expanded").is_empty() && !is_in_heading(dom, at),
+        "a" => {
+            let is_button = labels.contains("btn") || labels.contains("button") || node.get("href").starts_with('#');
+            is_button && node.letters <= MENU_LINK && !has_digit() && !is_in_heading(dom, at) && !has_content(dom, at)
+        }
+        "ul" | "div" | "p" => is_menu(dom, at, node) && !has_digit() && !has_content(dom, at),
+        _ => false,
+    }
+}
+
+fn is_in_heading(dom: &Dom, at: usize) -> bool {
+    dom.ancestors(at).take(2).any(|(_, node)| node.heading_level().is_some())
+}
+
+fn has_content(dom: &Dom, at: usize) -> bool {
+    dom.within(dom.span(at)).any(|(_, node)| node.name == "img" || node.heading_level().is_some())
+}
+
+/// Several short links, and hardly anything else.
+fn is_menu(dom: &Dom, at: usize, node: &Node) -> bool {
+    let links = dom.within(dom.span(at)).filter(|(_, node)| node.name == "a" && node.letters > 0);
+    let (count, letters) = links.fold((0, 0), |(count, letters), (_, link)| (count + 1, letters + link.letters));
+    count >= 2 && letters <= count * MENU_LINK && letters + count >= node.letters
+}

@@ -1,0 +1,20 @@
+//! Finds out from a business's web pages who it is: its name, logo, colours, facts, photos and topics (ADR 185).
+//!
+//! A page is untrusted input. Every text that comes out is bounded plain text, and every URL is `http` or `https`. The caller
+//! does the requests: this crate does no I/O.
+
+mod clutter;
+pub mod colours;
+mod dom;
+pub mod images;
+pub mod links;
+mod page;
+pub mod picture;
+pub mod profile;
+mod robots;
+pub mod structured;
+pub mod topics;
+mod words;
+
+pub use page::{Manifest, Page};
+pub use robots::Robots;

@@ -1,0 +1,163 @@
+//! Everything that is read from one page.
+
+use serde_json::Value;
+use url::Url;
+
+use crate::dom::Dom;
+use crate::images::{self, Image};
+use crate::links::{self, Link, resolve};
+use crate::{clutter, colours, topics};
+
+/// A page with fewer words says nothing about a business.
+const WORDS_MIN: usize = 12;
+
+#[derive(Debug, Clone)]
+pub struct Page {
+    pub url: Url,
+    pub title: String,
+    /// Its content, as the text of a fact.
+    pub text: String,
+    /// What it declares, which is often its template's language.
+    pub language: String,
+    pub theme_colour: String,
+    /// Its own `<style>` elements and `style` attributes.
+    pub css: String,
+    /// Without those of well-known libraries.
+    pub style_sheets: Vec<Url>,
+    pub manifest: Option<Url>,
+    pub feeds: Vec<Url>,
+    /// Where a `<meta>` refresh leads.
+    pub refresh: Option<Url>,
+    /// It runs scripts or asks for them.
+    pub has_scripts: bool,
+    pub json_ld: Vec<Value>,
+    pub(crate) site_name: String,
+    pub(crate) description: String,
+    pub(crate) first_heading: String,
+    pub(crate) headings: Vec<topics::Heading>,
+    pub(crate) links: Vec<Link>,
+    pub(crate) photos: Vec<Image>,
+    pub(crate) logos: Vec<Url>,
+    /// The largest first.
+    pub(crate) icons: Vec<Url>,
+}
+
+impl Page {
+    pub fn read(html: &str, url: &Url) -> Self {
+        let mut dom = Dom::parse(html);
+        let base =
+            dom.named("base").find_map(|(_, node)| resolve(node.get("href"), Some(url))).unwrap_or_else(|| url.clone());
+        let (links, logos) = (links::read(&dom, &base), images::read_logos(&dom, &base));
+        let linked = |relation: &'static str| {
+            let has_relation =
+                move |rel: &str| rel.split_whitespace().any(|one| one.to_ascii_lowercase().starts_with(relation));
+            let tags = dom.named("link").filter(move |(_, node)| has_relation(node.get("rel")));
+            tags.filter_map(|(_, node)| Some((node, resolve(node.get("href"), Some(&base))?)))
+        };
+        let mut icons: Vec<_> = linked("apple-touch-icon").chain(linked("icon")).collect();
+        icons.sort_by_key(|(node, _)| std::cmp::Reverse(side(node.get("sizes")).unwrap_or(180)));
+        let icons = icons.into_iter().map(|(_, url)| url).collect();
+        let feeds =
+            linked("alternate").filter(|(node, url)| is_feed(node.get("type"), url)).map(|(_, url)| url).collect();
+        let style_sheets = linked("stylesheet").map(|(_, url)| url).filter(colours::is_own_style_sheet).collect();
+        let manifest = linked("manifest").map(|(_, url)| url).next();
+        let scripts = || dom.named("script").map(|(at, node)| (at, node.get("type").contains("ld+json")));
+        // line breaks in strings are a common mistake
+        let parsed = |at| serde_json::from_str(&dom.source(at).replace(['\n', '\r', '\t'], " ")).ok();
+        let json_ld = scripts().filter(|(_, is_data)| *is_data).filter_map(|(at, _)| parsed(at)).collect();
+        let has_scripts = scripts().any(|(_, is_data)| !is_data);
+        let inline = dom.all().map(|(_, node)| node.get("style").to_owned()).filter(|style| !style.is_empty());
+        let css = dom.named("style").map(|(at, _)| dom.source(at)).chain(inline).collect::<Vec<_>>().join(";");
+        dom.hide(clutter::is_clutter);
+        let mut photos = images::read_photos(&dom, &base, url);
+        let shared = resolve(&meta(&dom, &["og:image"]), Some(&base)).filter(|url| !images::is_decoration(url, ""));
+        photos.extend(shared.map(|image| Image { alt: meta(&dom, &["og:image:alt"]), ..Image::bare(image, url) }));
+        let refresh = meta(&dom, &["refresh"]);
+        let title = dom.named("title").next().map(|(at, _)| dom.source(at)).unwrap_or_default();
+        Self {
+            url: url.clone(),
+            title: feeds::one_line(&title, 200),
+            text: tidy(&facts::read::page(&dom.html()).text),
+            language: dom
+                .named("html")
+                .next()
+                .map(|(_, node)| feeds::one_line(node.get("lang"), 20))
+                .unwrap_or_default(),
+            theme_colour: meta(&dom, &["theme-color"]),
+            refresh: refresh
+                .split_once('=')
+                .and_then(|(_, link)| resolve(link.trim_matches(['\'', '"', ' ']), Some(&base))),
+            site_name: meta(&dom, &["og:site_name", "application-name"]),
+            description: meta(&dom, &["description", "og:description"]),
+            first_heading: dom.named("h1").next().map(|(at, _)| dom.text(dom.span(at), 100)).unwrap_or_default(),
+            headings: topics::headings(&dom),
+            css,
+            style_sheets,
+            manifest,
+            feeds,
+            has_scripts,
+            json_ld,
+            links,
+            photos,
+            logos,
+            icons,
+        }
+    }
+
+    pub fn has_text(&self) -> bool {
+        // not every script has spaces between its words
+        self.text.split_whitespace().count() >= WORDS_MIN
+            || self.text.chars().filter(|c| !c.is_ascii()).count() >= 3 * WORDS_MIN
+    }
+}
+
+/// The content of the first of these `<meta>` elements that has any.
+fn meta(dom: &Dom, names: &[&str]) -> String {
+    let content = |name: &&str| {
+        let tags = dom.named("meta").map(|(_, node)| node);
+        let mut named = tags.filter(|node| {
+            ["name", "property", "http-equiv"].iter().any(|key| node.get(key).eq_ignore_ascii_case(name))
+        });
+        named.find_map(|node| Some(feeds::one_line(node.get("content"), 600)).filter(|content| !content.is_empty()))
+    };
+    names.iter().find_map(content).unwrap_or_default()
+}
+
+fn side(sizes: &str) -> Option<u32> {
+    sizes.split(['x', 'X']).next()?.parse().ok()
+}
+
+/// WordPress also announces the feeds of comments, and Shopify those of products.
+fn is_feed(media_type: &str, url: &Url) -> bool {
+    ["rss+xml", "atom+xml", "feed+json"].iter().any(|ending| media_type.ends_with(ending))
+        && !["comments", "/collections/"].iter().any(|part| url.as_str().contains(part))
+}
+
+/// Without invisible characters and the copyright notice.
+pub(crate) fn tidy(text: &str) -> String {
+    let is_notice =
+        |line: &str| line.len() < 120 && (line.starts_with('©') || line.to_lowercase().starts_with("copyright"));
+    let lines = text.lines().map(|line| feeds::one_line(line, usize::MAX)).filter(|line| !is_notice(line));
+    lines.collect::<Vec<_>>().join("\n").trim().to_owned()
+}
+
+/// A web app manifest.
+#[derive(Debug, Clone, Default)]
+pub struct Manifest {
+    pub theme_colour: String,
+    /// The largest first.
+    pub(crate) icons: Vec<Url>,
+}
+
+impl Manifest {
+    /// Empty if it isn't JSON.
+    pub fn read(file: &[u8], url: &Url) -> Self {
+        let json: Value =
+            serde_json::from_slice(file.strip_prefix(b"\xef\xbb\xbf").unwrap_or(file)).unwrap_or_default();
+        let text = |value: &Value, name: &str| value.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
+        let mut icons: Vec<&Value> = json.get("icons").and_then(Value::as_array).into_iter().flatten().collect();
+        icons.sort_by_key(|icon| std::cmp::Reverse(side(&text(icon, "sizes"))));
+        let icons = icons.into_iter().filter_map(|icon| resolve(&text(icon, "src"), Some(url))).collect();
+        Self { theme_colour: text(&json, "theme_color"), icons }
+    }
+}

@@ -1,0 +1,176 @@
+//! Who the business is, from all of its pages. The first page is always the home page.
+
+use url::Url;
+
+use crate::links::{self, resolve};
+use crate::structured::Business;
+use crate::topics::without_shouting;
+use crate::words::{self, FILLER, HOME};
+use crate::{Manifest, Page};
+
+const NAME_MAX: usize = 80;
+const DESCRIPTION_MAX: usize = 400;
+const LOGOS_MAX: usize = 5;
+
+/// What the site calls itself, or else the part of the home page's title that is most like a name.
+pub fn name(pages: &[Page], business: &Business) -> String {
+    let Some(home) = pages.first() else { return String::new() };
+    let host = home.url.domain().unwrap_or_default().trim_start_matches("www.");
+    let letters = |text: &str| words::spaced(text).replace(' ', "");
+    let is_name = |part: &&str| {
+        let is_filler = |word: &str| [HOME, FILLER].iter().any(|list| words::has(&format!(" {word} "), list));
+        !words::spaced(part).split_whitespace().all(is_filler)
+    };
+    let score = |part: &str| {
+        let in_titles = pages.iter().skip(1).filter(|page| page.title.contains(part)).count();
+        let in_host = letters(part).len() > 3 && letters(host).contains(&letters(part));
+        in_titles.min(2) + 3 * usize::from(in_host) + usize::from(letters(&home.first_heading) == letters(part))
+    };
+    // the first of equals
+    let best = |text| parts(text).into_iter().filter(is_name).rev().max_by_key(|part| score(part));
+    let declared = Some(business.name.as_str()).filter(is_name);
+    let name = declared
+        .or_else(|| [&home.site_name, &home.title, &home.first_heading].into_iter().find_map(|text| best(text)));
+    let name = name.unwrap_or(host);
+    let greetings = ["Welcome to ", "Willkommen bei ", "Willkommen im ", "Bienvenue chez ", "Bienvenidos a "];
+    let name = greetings.iter().find_map(|greeting| name.strip_prefix(greeting)).unwrap_or(name);
+    feeds::one_line(&without_shouting(name), NAME_MAX)
+}
+
+/// The parts of a title such as `Menu | Harbour Bakery`.
+fn parts(title: &str) -> Vec<&str> {
+    let parts = title
+        .split(['|', '–', '—', '·', '•', '»'])
+        .flat_map(|part| part.split(" - "))
+        .flat_map(|part| part.split(": "));
+    parts.map(|part| part.trim_matches([' ', ':'])).filter(|part| !part.is_empty()).collect()
+}
+
+/// What the home page says to search engines, or else its first paragraph.
+pub fn description(home: &Page, business: &Business) -> String {
+    let declared = [&home.description, &business.description].into_iter().find(|text| is_prose(text));
+    declared.map_or_else(|| first_paragraph(&home.text), |text| shortened(text))
+}
+
+pub fn first_paragraph(text: &str) -> String {
+    let is_paragraph = |line: &&str| {
+        is_prose(line) && !line.starts_with('#') && !line.contains('|') && line.contains(['.', '!', '。'])
+    };
+    text.lines().filter(is_paragraph).find(|line| line.len() >= 60).map(shortened).unwrap_or_default()
+}
+
+/// Not a list of keywords, a price list or a template's filler.
+fn is_prose(text: &str) -> bool {
+    let (words, digits) = (text.split_whitespace().count(), text.matches(char::is_numeric).count());
+    let is_filler = ["lorem ipsum", "just another wordpress", "web site created using"]
+        .iter()
+        .any(|filler| text.to_lowercase().contains(filler));
+    text.len() >= 30 && text.matches(',').count() * 2 < words && digits * 8 < text.len() && !is_filler
+}
+
+/// Cut after a sentence if possible.
+fn shortened(text: &str) -> String {
+    let line = feeds::one_line(text, DESCRIPTION_MAX);
+    let whole = line.rsplit_once(". ").filter(|_| line.ends_with('…')).map(|(sentences, _)| format!("{sentences}."));
+    whole.unwrap_or(line)
+}
+
+/// The first line of a pasted text, if it looks like a name.
+pub fn name_in_text(text: &str) -> String {
+    let line = text.lines().map(|line| line.trim_matches(['#', ' '])).find(|line| !line.is_empty()).unwrap_or_default();
+    let name = parts(line).into_iter().next().unwrap_or_default();
+    let is_name = name.split_whitespace().count() <= 6
+        && !name.ends_with(['.', '!', '?'])
+        && !words::has(&words::spaced(name), HOME);
+    if is_name { feeds::one_line(&without_shouting(name), NAME_MAX) } else { String::new() }
+}
+
+/// A pasted text without invisible characters.
+pub fn pasted(text: &str) -> String {
+    // cells that are copied from a table come with tabs between them
+    crate::page::tidy(
+        &text
+            .replace("\r\n", "\n")
+            .replace('\r', "\n")
+            .lines()
+            .map(|line| line.trim().replace('\t', " | "))
+            .collect::<Vec<_>>()
+            .join("\n"),
+    )
+}
+
+/// The images that may be the logo, the most likely first. Sendoff can't draw SVG.
+pub fn logos(home: &Page, business: &Business, manifest: &Manifest) -> Vec<Url> {
+    let declared = resolve(&business.logo, Some(&home.url));
+    let mut logos: Vec<Url> = Vec::new();
+    for url in declared.iter().chain(home.logos.iter().take(2)).chain(manifest.icons.first()).chain(&home.icons) {
+        if logos.len() < LOGOS_MAX && !logos.contains(url) && !["svg", "ico"].contains(&links::extension(url).as_str())
+        {
+            logos.push(url.clone());
+        }
+    }
+    logos
+}
+
+/// What a page's fact is called: its title without the site's name.
+pub fn title(page: &Page, home: &Page, name: &str) -> String {
+    let own =
+        parts(&page.title).into_iter().find(|part| !home.title.contains(part) && !part.eq_ignore_ascii_case(name));
+    let heading =
+        Some(page.first_heading.as_str()).filter(|heading| *heading != home.first_heading && !heading.is_empty());
+    match own.or(heading) {
+        _ if page.url == home.url => name.to_owned(),
+        Some(title) => without_shouting(title),
+        None => links::file_name(&page.url),
+    }
+}
+
+/// A page's text without the header and footer that it shares with the home page.
+pub fn own_text(page: &Page, home: &Page) -> String {
+    if page.url == home.url {
+        return page.text.clone();
+    }
+    let same = |(one, other): &(&str, &str)| one == other;
+    let header = page.text.lines().zip(home.text.lines()).take_while(same).count();
+    let footer = page.text.lines().rev().zip(home.text.lines().rev()).take_while(same).count();
+    let own = page.text.lines().count().saturating_sub(header + footer);
+    page.text.lines().skip(header).take(own).collect::<Vec<_>>().join("\n").trim().to_owned()
+}
+
+/// The town in the first postal address of a text: `79999 Auenfeld`, `Saltmouth SM1 4QB` or `Cedar Bluff, OR 97999`.
+pub fn town(text: &str) -> String {
+    let is_number = |word: &str, digits: usize| word.len() == digits && word.bytes().all(|byte| byte.is_ascii_digit());
+    let is_word = |word: &&str| {
+        word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase) && !word.contains(char::is_numeric)
+    };
+    let is_code = |word: &str, lengths: std::ops::RangeInclusive<usize>| {
+        lengths.contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+    };
+    let in_line = |line: &str| {
+        let fields: Vec<Vec<&str>> =
+            line.split([',', '·', '|', '•']).map(|field| field.split_whitespace().collect()).collect();
+        fields.iter().enumerate().find_map(|(at, field)| {
+            let previous = at.checked_sub(1).and_then(|at| fields.get(at)).map_or(&[][..], Vec::as_slice);
+            let town = match field.as_slice() {
+                [state, zip, ..] if is_code(state, 2..=2) && is_number(zip.split(['-', '.']).next()?, 5) => previous,
+                [zip, town @ ..] if is_number(zip.trim_start_matches("D-"), 5) => town,
+                [town @ .., outward, inward]
+                    if is_code(outward, 2..=4)
+                        && is_code(inward, 3..=3)
+                        && inward.starts_with(char::is_numeric)
+                        && outward.contains(char::is_numeric) =>
+                {
+                    if town.is_empty() {
+                        previous
+                    } else {
+                        town
+                    }
+                }
+                _ => return None,
+            };
+            ((1..=3).contains(&town.len()) && town.first().is_some_and(is_word) && town.last().is_some_and(is_word))
+                .then(|| town.join(" "))
+        })
+    };
+    feeds::one_line(&text.lines().find_map(in_line).unwrap_or_default(), NAME_MAX)
+}

@@ -1,0 +1,40 @@
+//! The words by which pages and headings are recognised, in English, German, Spanish, French, Portuguese, Italian and Dutch.
+//!
+//! An entry that ends in `*` also matches inside a longer word. `_` stands for a space.
+
+pub(crate) const OFFER: &str = include_str!("../words/offer.txt");
+pub(crate) const ABOUT: &str = include_str!("../words/about.txt");
+pub(crate) const EVENTS: &str = include_str!("../words/events.txt");
+pub(crate) const CONTACT: &str = include_str!("../words/contact.txt");
+pub(crate) const NEWS: &str = include_str!("../words/news.txt");
+pub(crate) const GALLERY: &str = include_str!("../words/gallery.txt");
+/// Pages that say nothing about the business, or that do something when they are opened.
+pub(crate) const NEVER: &str = include_str!("../words/never.txt");
+
+pub(crate) const HOME: &str = include_str!("../words/home.txt");
+/// Headings that any site has, and that are nothing to post about.
+pub(crate) const GENERIC: &str = include_str!("../words/generic.txt");
+/// Words that make no topic by themselves.
+pub(crate) const FILLER: &str = include_str!("../words/filler.txt");
+
+/// What a cookie banner says, and a bakery's cookies don't.
+pub(crate) const CONSENT: &str = include_str!("../words/consent.txt");
+/// Images that are part of the page's design.
+pub(crate) const DECORATION: &str = include_str!("../words/decoration.txt");
+
+/// The text's words in lower case, with a space before and after each.
+pub(crate) fn spaced(text: &str) -> String {
+    let lower = text.to_lowercase();
+    let words = lower.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty());
+    words.fold(String::from(" "), |all, word| all + word + " ")
+}
+
+/// Whether a [`spaced`] text has a word of the list.
+pub(crate) fn has(spaced: &str, list: &str) -> bool {
+    list.split_whitespace().any(|entry| match entry.strip_suffix('*') {
+        Some(part) if !part.contains('_') => spaced.contains(part),
+        Some(part) => spaced.contains(&part.replace('_', " ")),
+        None if entry.contains('_') => spaced.contains(&format!(" {} ", entry.replace('_', " "))),
+        None => spaced.split(' ').any(|word| word == entry),
+    })
+}

@@ -1,0 +1,89 @@
+//! No input makes a parser panic, or lets anything but web URLs and visible text through.
+
+use jiff::civil::date;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use serde_json::{Value, json};
+use website::structured::{Business, Labels};
+use website::{Manifest, Robots, colours, images, links, profile, topics};
+
+use crate::{page, url};
+
+/// Texts that are made of these pieces and of any characters.
+fn made_of(pieces: &'static str) -> impl Strategy<Value = String> {
+    let piece = prop::sample::select(pieces.split('¦').collect::<Vec<_>>()).prop_map(str::to_owned);
+    prop::collection::vec(prop_oneof![6 => piece, 1 => ".{0,3}"], 0..40).prop_map(|pieces| pieces.concat())
+}
+
+const HTML: &str = "<div>¦</div>¦<p>¦<h2>¦</h3>¦<a href='¦<img src='¦' srcset='¦'>¦<title>¦</title>¦<base href='¦<nav>¦<li>¦<table>¦\
+    <td>¦<form>¦<figure>¦<script>¦</script>¦javascript:x¦file:///x¦//a:b@x/¦/menu.pdf¦a.jpg 2x,¦logo.png¦Rye bread ¦\u{202e}¦&#0;¦ä | ";
+
+fn json_ld() -> impl Strategy<Value = Value> {
+    let key = prop::sample::select(vec![
+        "@type",
+        "@id",
+        "@graph",
+        "name",
+        "logo",
+        "url",
+        "address",
+        "offers",
+        "openingHours",
+        "startDate",
+    ]);
+    let leaf = prop_oneof![
+        made_of("Event¦Store¦#a¦Mo-Su ¦9:00-ä¦2031-01-01T").prop_map(Value::from),
+        Just(json!("#a")),
+        Just(json!("Store"))
+    ];
+    leaf.prop_recursive(4, 40, 5, move |inner| {
+        let object = prop::collection::vec((key.clone(), inner.clone()), 0..5).prop_map(Value::from_iter);
+        prop_oneof![object, prop::collection::vec(inner, 0..3).prop_map(Value::from)]
+    })
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_page_gives_visible_text_and_web_urls(html in made_of(HTML)) {
+        let (pages, business) = ([page("/", &html)], Business::default());
+        let name = profile::name(&pages, &business);
+        prop_assert!((1..=80).contains(&name.chars().count()));
+        let texts = [name.clone(), pages[0].text.clone(), profile::description(&pages[0], &business), topics::of_pages(&pages, &[], &name).concat()];
+        prop_assert!(!texts.concat().contains(['\u{202e}', '\0']), "{:?}", texts);
+        let photos = images::photos(&pages, &[]).into_iter().map(|photo| photo.url);
+        let linked = links::worth_reading(&pages, &[]).into_iter().map(|link| link.url);
+        for url in photos.chain(linked).chain(profile::logos(&pages[0], &business, &Manifest::default())) {
+            prop_assert!(url.scheme().starts_with("http") && url.username().is_empty(), "{}", url);
+        }
+    }
+
+    #[test]
+    fn any_json_ld_gives_single_lines(block in json_ld()) {
+        let business = Business::read(&[block]);
+        prop_assert!(!business.name.contains('\n') && business.hours.iter().all(|(day, _)| *day < 7));
+        let details = business.details("", false, date(2030, 1, 1), Labels { hours: "H", contact: "C", days: ["D"; 7] });
+        prop_assert!(details.is_empty() || details.starts_with("# "));
+    }
+
+    #[test]
+    fn any_css_gives_valid_colours(css in made_of("color:¦--brand:¦var(--brand)¦#¦a3¦f¦rgb(¦hsl(¦9,¦50%,¦1e99¦)¦;¦{¦}")) {
+        let brand = colours::brand(&[&css], [css.as_str()].into_iter(), None);
+        prop_assert!(brand.len() <= 3 && brand.iter().all(|colour| colours::parse(colour).is_some() && colour.len() == 7));
+    }
+
+    #[test]
+    fn a_path_that_robots_txt_spells_out_is_disallowed(path in "/[a-zä%0-9/?=]{0,12}", rest in made_of("Disallow: ¦\n¦*¦$¦%¦/¦#")) {
+        let url = url(&format!("/x{path}"));
+        let robots = Robots::parse(format!("User-agent: *\nDisallow: /x{path}$\n{rest}").as_bytes());
+        prop_assert!(!robots.allows(&url));
+    }
+
+    #[test]
+    fn a_typed_website_stays_as_it_is(typed in made_of("https://¦mill¦.example¦:80¦/¦?a¦#¦@¦127.0.0.1¦ ")) {
+        if let Some(url) = links::typed(&typed) {
+            prop_assert_eq!(links::resolve(url.as_str(), None), Some(url));
+        }
+    }
+}

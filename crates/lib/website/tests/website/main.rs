@@ -1,0 +1,18 @@
+//! The tests of the `website` crate, in one program.
+#![expect(clippy::unwrap_used, reason = "it fails the test")]
+
+mod any_input;
+mod pages;
+mod robots;
+mod structured;
+
+use url::Url;
+use website::Page;
+
+fn url(path: &str) -> Url {
+    Url::parse("https://www.mill.example/").unwrap().join(path).unwrap()
+}
+
+fn page(path: &str, html: &str) -> Page {
+    Page::read(html, &url(path))
+}

@@ -1,0 +1,156 @@
+//! What is read from pages, as site builders mark them up.
+
+use website::structured::Business;
+use website::{Manifest, colours, images, links, profile, topics};
+
+use crate::{page, url};
+
+#[test]
+fn a_website_is_understood_as_people_type_it() {
+    for (typed, meant) in [
+        (" Mill.example ", "https://mill.example/"),
+        ("www.mill.example/shop?utm_source=x#top", "https://www.mill.example/shop"),
+        ("<http://mill.example>", "http://mill.example/"),
+        ("mühle.example.", "https://xn--mhle-0ra.example/"),
+        ("127.0.0.1:8000", "http://127.0.0.1:8000/"),
+        ("localhost:8000/", "http://localhost:8000/"),
+    ] {
+        assert_eq!(links::typed(typed).map(String::from).as_deref(), Some(meant));
+    }
+    for typed in [
+        "",
+        "mill",
+        "The Old Mill",
+        "42",
+        "ada@mill.example",
+        "ftp://mill.example",
+        "file:///etc",
+        "https://a:b@mill.example",
+    ] {
+        assert_eq!(links::typed(typed), None, "{typed}");
+    }
+}
+
+#[test]
+fn menus_banners_and_forms_are_left_out_but_a_bakerys_cookies_are_not() {
+    let html = r#"<body class="cookies-not-set"><form id="aspnetForm"><ul><li><a href="/a">Start</a><li><a href="/b">Shop</a></ul>
+        <section id="cookies"><h2>Cookies</h2><p>Oat and raisin £1.20</section>
+        <h3><button>Pies</button></h3><p>Pork &lt;b&gt; pie&#8203; £3</p><a class="btn" href="/c">Read more</a></form>
+        <div class="cmplz-cookiebanner">To give the best experience, this website stores data.<p>Accept</div>
+        <form><label>Your email <input type="email"></label></form><p>© 2026 The Mill</p>"#;
+    let text = page("/", html).text;
+    for kept in ["Cookies", "Oat and raisin £1.20", "Pies", "Pork <b> pie £3"] {
+        assert!(text.contains(kept), "{kept} in {text}");
+    }
+    for dropped in ["Start", "Read more", "experience", "email", "2026"] {
+        assert!(!text.contains(dropped), "{dropped} in {text}");
+    }
+}
+
+#[test]
+fn each_subject_gets_a_page_before_any_gets_another() {
+    let links = "/about /about/team /contact /menu /index.html /privacy /cart /?add-to-cart=7 /de/karte /photo.jpg /menu/#top \
+        https://other.example/menu https://files.example/menu.pdf https://files.example/manual.pdf mailto:a@mill.example \
+        http://mill.example/events";
+    let html: String = links.split_whitespace().map(|link| format!("<a href='{link}'>x</a>")).collect();
+    let chosen = links::worth_reading(&[page("/", &html)], &[url("/contact/")]);
+    let paths: Vec<&str> = chosen.iter().map(|link| link.url.path()).collect();
+    assert_eq!(paths, ["/menu", "/menu.pdf", "/about", "/events", "/about/team"]);
+}
+
+#[test]
+fn a_site_in_a_folder_of_a_shared_host_stays_in_it() {
+    let home = page("/mill", "<a href='/mill/menu'>Menu</a><a href='/pricing'>Build your own site</a>");
+    let chosen = links::worth_reading(&[home], &[]);
+    assert_eq!(chosen.into_iter().map(|link| link.url).collect::<Vec<_>>(), [url("/mill/menu")]);
+}
+
+#[test]
+fn the_real_file_is_found_behind_a_lazy_or_small_image() {
+    for (html, file) in [
+        (r#"<img src="data:image/gif;base64,R0" data-lazy-src="/a.jpg">"#, "/a.jpg"),
+        (r#"<img src="/s.jpg" srcset="/s.jpg 300w,/m,1.jpg 1500w, /l.jpg 2500w">"#, "/m,1.jpg"),
+        (r#"<img srcset="/one.jpg, /two.jpg 2x">"#, "/two.jpg"),
+        (r#"<img data-src="//cdn.example/a_{width}x.jpg">"#, "https://cdn.example/a_1200x.jpg"),
+        (r#"<img src="/wp-content/uploads/rye-150x150.jpg">"#, "/wp-content/uploads/rye.jpg"),
+        (r#"<a href="/large.jpg"><img src="/thumb.jpg"></a>"#, "/large.jpg"),
+        (r#"<div style="background-image: url('/cover.webp')"></div>"#, "/cover.webp"),
+        (
+            r#"<img src="https://static.wixstatic.com/media/a~mv2.jpg/v1/fill/w_147,h_98,blur_2,enc_avif/b.jpg">"#,
+            "https://static.wixstatic.com/media/a~mv2.jpg/v1/fit/w_1600,h_1600/a~mv2.jpg",
+        ),
+    ] {
+        let decoration = r#"<img src="/t" width="1"><img src="/icon-phone.png"><img src="/shape.svg">"#;
+        let photos = images::photos(&[page("/", &format!("{html}{decoration}"))], &[]);
+        assert_eq!(photos.into_iter().map(|photo| photo.url).collect::<Vec<_>>(), [url(file)], "{html}");
+    }
+}
+
+#[test]
+fn a_photo_has_the_text_that_it_belongs_to() {
+    let html = r#"<h2>Rye</h2><img src="/1.jpg" alt="IMG_0042.JPG"><p>Dark and dense.</p>
+        <h2>Spelt</h2><p>Light and nutty.</p><figure><img src="/2.jpg"><figcaption>A loaf</figcaption></figure>
+        <div><img src="/3.jpg" alt="Buns on a tray"><h3>Buns</h3><p>Soft and sweet.</p></div>"#;
+    let photos = images::photos(&[page("/", html)], &[]);
+    let texts: Vec<[&str; 2]> = photos.iter().map(|photo| [photo.alt.as_str(), photo.context.as_str()]).collect();
+    assert_eq!(
+        texts,
+        [
+            ["A loaf", "Spelt Light and nutty. A loaf"],
+            ["Buns on a tray", "Buns Soft and sweet."],
+            ["", "Rye Dark and dense."]
+        ]
+    );
+}
+
+#[test]
+fn the_logo_comes_before_icons_and_partners_are_left_out() {
+    let html = r#"<link rel="icon" sizes="32x32" href="/32.png"><link rel="apple-touch-icon" href="/180.png">
+        <div class="header-title-logo"><a href="/"><img src="/mark.png"></a></div>
+        <a href="https://guide.example/"><img src="/guide-logo.png"></a>"#;
+    let logos = profile::logos(&page("/", html), &Business::default(), &Manifest::default());
+    assert_eq!(logos, ["/mark.png", "/180.png", "/32.png"].map(url));
+}
+
+#[test]
+fn the_name_is_the_part_of_the_title_that_is_no_slogan() {
+    let name = |titles: &[&str]| {
+        let pages: Vec<_> = titles.iter().map(|title| page("/", &format!("<title>{title}</title>"))).collect();
+        profile::name(&pages, &Business::default())
+    };
+    assert_eq!(name(&["Home | Stone &amp; Wheel"]), "Stone & Wheel");
+    assert_eq!(name(&["Fresh flour daily - Stone Wheel", "Prices - Stone Wheel"]), "Stone Wheel");
+    assert_eq!(name(&["Fresh flour daily – MILL"]), "MILL");
+    assert_eq!(name(&["Welcome to Stone Wheel"]), "Stone Wheel");
+    assert_eq!(name(&["Home"]), "mill.example");
+}
+
+#[test]
+fn topics_are_headings_that_name_something() {
+    let headings = "Welcome|Our services|RYE FLOUR|Opening hours|Mill tours|Ready to bake?|Stone Wheel|Follow us|Rye flour|Since 1890";
+    let html: String = headings.split('|').map(|heading| format!("<h2>{heading}</h2>")).collect();
+    assert_eq!(topics::of_pages(&[page("/", &html)], &[], "Stone Wheel"), ["Rye Flour", "Mill tours"]);
+}
+
+#[test]
+fn brand_colours_are_not_greys_or_a_frameworks_defaults() {
+    let brand = |css: &str| colours::brand(&["#ffffff"], [css].into_iter(), None);
+    assert_eq!(
+        brand("p{color:#333}.btn{background:#0d6efd}h1{color:#A33}a{color:#a33 !important}i{color:#a43434}"),
+        ["#aa3333"]
+    );
+    assert_eq!(brand(":root{--color_1:9,9,200;--color_48:40,52,118;--button-fill:rgb(var(--color_48))}"), ["#283476"]);
+    assert_eq!(brand(":root{--accent-hsl:120,100%,25%}p{background:rgba(200,0,0,.1)}"), ["#008000"]);
+}
+
+#[test]
+fn the_town_is_read_from_an_address() {
+    for (text, town) in [
+        ("Am Bach 3 · 79999 Bad Auenfeld", "Bad Auenfeld"),
+        ("14 Quay Street, Saltmouth, SM1 4QB", "Saltmouth"),
+        ("418 Alder Street, Cedar Bluff, OR 97999-1234", "Cedar Bluff"),
+        ("12000 loaves a year", ""),
+    ] {
+        assert_eq!(profile::town(text), town);
+    }
+}

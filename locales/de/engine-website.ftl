@@ -1,0 +1,9 @@
+about = Über { $name }
+pasted-text = Text der Website
+details = Angaben zum Unternehmen
+hours = Öffnungszeiten
+contact = Kontakt
+folder = Website
+audience-name = Kundschaft von { $name }
+audience = Heutige und künftige Kundschaft von { $name }.
+local-audience = Heutige und künftige Kundschaft von { $name } in { $region } und Umgebung.

@@ -1,0 +1,9 @@
+about = Acerca de { $name }
+pasted-text = Texto del sitio web
+details = Datos del negocio
+hours = Horario
+contact = Contacto
+folder = Sitio web
+audience-name = Clientes de { $name }
+audience = Clientes actuales y futuros de { $name }.
+local-audience = Clientes actuales y futuros de { $name } en { $region } y alrededores.

@@ -1,0 +1,9 @@
+about = À propos de { $name }
+pasted-text = Texte du site web
+details = Informations sur l’entreprise
+hours = Horaires d’ouverture
+contact = Contact
+folder = Site web
+audience-name = Clientèle de { $name }
+audience = Clientèle actuelle et future de { $name }.
+local-audience = Clientèle actuelle et future de { $name } à { $region } et aux alentours.

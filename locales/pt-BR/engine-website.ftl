@@ -1,0 +1,9 @@
+about = Sobre { $name }
+pasted-text = Texto do site
+details = Dados da empresa
+hours = Horário de funcionamento
+contact = Contato
+folder = Site
+audience-name = Clientes de { $name }
+audience = Clientes atuais e futuros de { $name }.
+local-audience = Clientes atuais e futuros de { $name } em { $region } e região.
