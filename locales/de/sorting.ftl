@@ -7,6 +7,7 @@ quoted = „{ $text }“
 reason-question = Die Nachricht enthält eine Frage.
 reason-words = Die Nachricht enthält { $words }.
 reason-learned = Sie ähnelt Nachrichten, die so eingeordnet wurden: { $words }.
+reason-similar = Sie ähnelt anderen Nachrichten dieser Kategorie.
 reason-sender = Eine andere Nachricht dieses Absenders wurde als Spam markiert.
 reason-corrected = Manuell eingeordnet.
 burst = Ein Beitrag von { $account } hat { $replies } Antworten in einer Stunde erhalten.

@@ -10,6 +10,7 @@ reason-question = It asks a question.
 reason-words = It says { $words }.
 # $words (String)
 reason-learned = It resembles messages that were sorted this way: { $words }.
+reason-similar = It resembles other messages in this category.
 reason-sender = Another message from this sender was marked as spam.
 reason-corrected = Sorted manually.
 # $account (String), $replies (Number)

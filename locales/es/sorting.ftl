@@ -7,6 +7,7 @@ quoted = «{ $text }»
 reason-question = Hace una pregunta.
 reason-words = Dice { $words }.
 reason-learned = Se parece a otros mensajes clasificados así: { $words }.
+reason-similar = Se parece a otros mensajes de esta categoría.
 reason-sender = Otro mensaje de este remitente se marcó como spam.
 reason-corrected = Clasificado manualmente.
 burst = Una publicación de { $account } recibió { $replies } respuestas en una hora.

@@ -7,6 +7,7 @@ quoted = « { $text } »
 reason-question = Le message pose une question.
 reason-words = Le message contient { $words }.
 reason-learned = Il ressemble à des messages classés ainsi : { $words }.
+reason-similar = Il ressemble à d’autres messages de cette catégorie.
 reason-sender = Un autre message de cet expéditeur a été marqué comme spam.
 reason-corrected = Classé manuellement.
 burst = Un post du compte { $account } a reçu { $replies } réponses en une heure.

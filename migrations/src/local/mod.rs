@@ -37,6 +37,7 @@ mod m0030_plugins;
 mod m0031_inbox_search;
 mod m0032_owners;
 mod m0033_posts_by_owner;
+mod m0034_message_vectors;
 
 use sea_orm_migration::MigrationTrait;
 
@@ -77,6 +78,7 @@ pub const STEPS: [Sql; 33] = [
     m0031_inbox_search::MIGRATION,
     m0032_owners::MIGRATION,
     m0033_posts_by_owner::MIGRATION,
+    m0034_message_vectors::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -31,6 +31,33 @@ fn sorting_says_why_learns_from_a_correction_and_hides_nothing() {
 }
 
 #[test]
+fn with_the_embedding_model_a_correction_reaches_other_words_and_its_vector_goes_with_the_message() {
+    let computer = Computer::new();
+    let (program, (network, _)) = (&computer.program, connect(&computer.program));
+    let profile = computer.folder.path().join("profile");
+    // as wide as the real model
+    let mut topics: Vec<&[&str]> = vec![&[]; 192];
+    topics[..2].copy_from_slice(&[&["sluggish", "dawdling"], &["Sunday"]]);
+    testkit::text_models::install_toy_embedding(&profile, &topics);
+    says(&network, "ben", "sluggish", json!({}));
+    says(&network, "cleo", "Sunday", json!({}));
+    collect(program);
+    update(program, "sluggish", json!({ "category": "complaint" }));
+    says(&network, "kim", "dawdling", json!({}));
+    collect(program);
+    let similar = json!({ "category": "complaint", "reason": { "kind": "learned", "words": [] } });
+    assert_eq!(find(program, "dawdling")["sorting"], similar);
+    assert_ne!(find(program, "Sunday")["category"], "complaint");
+
+    update(program, "dawdling", json!({ "state": "done" }));
+    assert_eq!(find(program, "dawdling")["sorting"], similar);
+    let vectors = || super::large::count(&profile, "SELECT count(vector) FROM bulk_inbox_message");
+    assert_eq!(vectors(), 3);
+    ask(program, "erase_conversation", json!({ "conversation": find(program, "sluggish")["id"] }));
+    assert_eq!(vectors(), 2);
+}
+
+#[test]
 fn an_answered_question_needs_no_answer_until_the_next_one() {
     let computer = Computer::new();
     let (program, (network, _)) = (&computer.program, connect(&computer.program));

@@ -121,6 +121,7 @@ impl Host {
             crate::stop::later(&ports)
         };
         let own = Box::pin(open_with(&options.place.profile, vault, false, &ports, &events)).await?;
+        own.sort_with(features.embed);
         let configured = ports.networks.configure(&settings::for_networks(&own.settings()));
         configured.map_err(|sentence| ApiError::new(Code::BadRequest, sentence))?;
         let health_changed = Arc::new(Notify::new());

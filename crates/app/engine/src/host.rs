@@ -32,6 +32,7 @@ const FEATURES: Features = Features {
         ("semantic_search", |_, engine| engine_assistant::semantic_search::watch(engine)),
     ],
     shut_down: Some(|own| Box::pin(engine_assistant::ai::shut_down(own))),
+    embed: Some(|engine, texts| Box::pin(engine_assistant::ai::text_models::vectors(engine, texts))),
 };
 
 /// Methods that the core's type of the same name implements.

@@ -35,7 +35,6 @@ classes! {
     Clock Time Offset At Month Of Weekdays Except Period Code
     Not Without Negative Prefix Yes No Choice
     Promise Claim Support Offer Name Person Title Place Street Acts Common
-    Sort
 }
 
 /// A phrase of the lexicon that was found in a text.

@@ -38,7 +38,7 @@ impl<'a> Text<'a> {
             token.in_idiom = at < idiom_end;
             // only a phrase that is as long as the idiom keeps its meaning
             let is_literal = |term: &Term| !is_inside && idiom != 1 && term.length >= idiom;
-            token.terms.retain(|term| is_literal(term) || matches!(term.class, Class::Stop | Class::Sort));
+            token.terms.retain(|term| is_literal(term) || term.class == Class::Stop);
         }
         Self { written, lexicon, tokens, values: Vec::new() }
     }

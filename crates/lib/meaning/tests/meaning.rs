@@ -1,4 +1,4 @@
-use meaning::sort::{Examples, Message, Signal};
+use meaning::sort::Message;
 use meaning::{Keep, Text, claims, compare, sentences, values};
 
 const REWRITES: &str = include_str!("rewrites.txt");
@@ -71,43 +71,6 @@ fn any_text_can_be_read_and_agrees_with_itself() {
         Message::new(&written).signal();
         previous = written;
     }
-}
-
-#[test]
-fn messages_are_sorted_by_rules() {
-    let cases = [
-        (
-            "answer",
-            "@ada Are you open on Sunday?|@ada do you ship to Norway|Love it! How much is it?|Please send me the menu|Wann habt ihr offen|¿Tienen pan sin gluten",
-        ),
-        (
-            "complaint",
-            "My order never arrived. Where is it?|Not happy with this at all|The bread wasn't very good|Thanks for nothing, worst service ever|Das Brot war leider nicht lecker|Sehr enttäuscht!|Je suis très déçue",
-        ),
-        (
-            "praise",
-            "Best buns in town|😍😍|No complaints, great coffee|Couldn't be happier|Can't recommend them enough|Vielen Dank, war super|Adorei, parabéns",
-        ),
-        ("spam", "Buy followers now!|Earn $500 with crypto, DM me|Click https://win.example/x|Sie haben gewonnen"),
-        ("none", "See you there|Not bad|I read it at https://a.example/?q=1|I paid with bitcoin|Bis morgen|"),
-    ];
-    let sorted = |text: &str| match Message::new(text).signal() {
-        Some(Signal::Question | Signal::Request(_)) => "answer",
-        Some(Signal::Complaint(_)) => "complaint",
-        Some(Signal::Praise(_)) => "praise",
-        Some(Signal::Spam(_)) => "spam",
-        None => "none",
-    };
-    let wrong = cases.iter().flat_map(|(expected, texts)| texts.split('|').filter(|text| sorted(text) != *expected));
-    assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
-}
-
-#[test]
-fn one_correction_sorts_similar_messages_and_no_others() {
-    let examples = Examples::new([("@ada The queue went round the block again", 'c'), ("This rye bread slaps", 'p')]);
-    let learned = |text| examples.category(&Message::new(text));
-    assert_eq!(learned("Queues down the block today"), Some(('c', vec!["Queues".to_owned(), "block".to_owned()])));
-    assert_eq!(learned("@ada Do you sell bread on Sundays?"), None);
 }
 
 #[test]

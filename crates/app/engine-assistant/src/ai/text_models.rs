@@ -62,6 +62,11 @@ pub(crate) async fn embed(engine: &Engine, texts: Vec<String>) -> Option<Vec<Emb
     run_text_model(engine, EMBEDDING, slot, Embedder::load, texts, |model, text| model.embed(&text)).await
 }
 
+/// The texts' embeddings as they are stored. `None` if the model isn't installed or fails.
+pub async fn vectors(engine: &Engine, texts: Vec<String>) -> Option<Vec<Vec<u8>>> {
+    Some(embed(engine, texts).await?.iter().map(Embedding::to_bytes).collect())
+}
+
 fn text_model_files(engine: &Engine, id: &str) -> Option<Files> {
     let (model, folder) = (catalogue::text_model(id)?, config::models_folder(engine));
     let path = |file: &catalogue::File| Some(file.path(&folder)).filter(|path| path.is_file());

@@ -10,6 +10,7 @@ use domain::document::automation::Automation;
 use domain::id::{DocumentId, PersonId};
 use domain::inbox::{Message, Rights};
 use domain::network::inbox::Action;
+use domain::sorting::Category;
 use engine_core::engine::Engine;
 use engine_core::metrics::json;
 
@@ -65,13 +66,13 @@ pub(crate) async fn arrived(
     let mut messages = engine.metric_rows(sql, vec![json(&keys)], |row| row.json::<Message>()).await?;
     let readers = [rights(engine, owner).await?, rights(engine, engine.person).await?];
     messages.retain(|message| readers.iter().all(|rights| rights.sees(message.account, Some(message.conversation))));
-    let (sorter, t) = (engine.sorter().await?, engine.texts().sorting);
-    let item = |message: Message| {
+    let (categories, t) = (engine.categories(&messages).await?, engine.texts().sorting);
+    let item = |(message, category): (Message, Category)| {
         let account = accounts.iter().find(|account| account.id == message.account)?;
         Some(Item {
             keys: vec![message.id.to_string()],
             title: cut(&t.message_to(&account.full_handle(), account.network.name()), Item::TITLE_MAX),
-            labels: vec![sorter.sort(&message.text, &message.author.handle).category.wire().to_owned()],
+            labels: vec![category.wire().to_owned()],
             summary: cut(&message.text, Item::SUMMARY_MAX),
             at: message.at,
             networks: vec![account.network],
@@ -79,7 +80,7 @@ pub(crate) async fn arrived(
             ..Item::default()
         })
     };
-    Ok(messages.into_iter().filter_map(item).collect())
+    Ok(messages.into_iter().zip(categories).filter_map(item).collect())
 }
 
 async fn message(engine: &Engine, item: &Item) -> Result<Option<Message>, ApiError> {

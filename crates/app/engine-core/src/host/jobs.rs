@@ -30,6 +30,8 @@ pub struct Features {
     pub publishing_jobs: &'static [Job],
     /// Called with the personal workspace before the jobs end.
     pub shut_down: Option<fn(&Shared) -> BoxFuture<'_, ()>>,
+    /// Runs the embedding model for the inbox, in every process.
+    pub embed: Option<crate::sorting::Embed>,
 }
 
 /// Jobs that can be ended together. Dropping it aborts them.

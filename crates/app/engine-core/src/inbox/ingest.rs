@@ -201,6 +201,9 @@ impl Engine {
         writer.batch = batch;
         let mut conversations = Box::pin(writer.commit()).await?;
         conversations.retain(|conversation| news.contains(&conversation.id));
+        if count > 0 {
+            self.sort_by_meaning(&mut conversations).await?;
+        }
         Ok(Arrived { count, news: conversations })
     }
 

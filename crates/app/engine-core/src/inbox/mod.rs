@@ -14,6 +14,7 @@ mod tables;
 mod thread;
 mod undo;
 mod update;
+mod vectors;
 mod view;
 
 use contract::{ApiError, Code};

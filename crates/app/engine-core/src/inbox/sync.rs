@@ -129,6 +129,9 @@ async fn receive(engine: &Engine, items: Vec<Item>) -> Result<Vec<Conversation>,
     }
     let mut conversations = writer.commit().await?;
     conversations.retain(|conversation| news.contains(&conversation.id.uuid()));
+    if !conversations.is_empty() {
+        engine.sort_by_meaning(&mut conversations).await?;
+    }
     Ok(conversations)
 }
 

@@ -15,11 +15,12 @@ use crate::engine::Engine;
 use crate::errors::storage;
 use crate::locks::FileLock;
 use crate::metrics::{Columns, json, text};
+use crate::sorting::Vectors;
 
 #[rustfmt::skip]
-pub(super) const MESSAGES: Table<14> = Table::new("inbox_message", [
+pub(super) const MESSAGES: Table<15> = Table::new("inbox_message", [
     "id", "conversation", "account", "kind", "own", "sent_by", "about", "post", "at", "received_at", "backfill",
-    "deleted", "version", "data",
+    "deleted", "version", "data", "vector",
 ]);
 #[rustfmt::skip]
 pub(super) const CONVERSATIONS: Table<12> = Table::new("inbox_conversation", [
@@ -44,6 +45,7 @@ pub struct Writer<'a> {
     /// Each changed item, and whether the server needs it.
     changed: BTreeMap<(Uuid, String), bool>,
     outdated: BTreeSet<Uuid>,
+    vectors: Vectors,
     /// Something was deleted or erased, and must leave no trace in the search index.
     pub(super) removes_words: bool,
     /// Committed with the items.
@@ -91,6 +93,19 @@ impl Writer<'_> {
         self.set(message.account, Some(message.conversation), Body::Message(Box::new(message)));
     }
 
+    /// Stores each vector with the loaded messages that have its text.
+    pub(super) fn set_vectors(&mut self, vectors: Vectors) {
+        for (owner, thread) in &self.threads {
+            for (key, item) in &thread.0 {
+                if matches!(&item.body, Body::Message(message) if vectors.contains_key(&message.text)) {
+                    self.changed.entry((*owner, key.clone())).or_default();
+                    self.outdated.insert(*owner);
+                }
+            }
+        }
+        self.vectors = vectors;
+    }
+
     /// Takes the server's item, unless the local one is newer. Returns whether anything changed.
     pub(super) fn accept(&mut self, item: Item) -> bool {
         let stored = self.thread(item.owner()).0.get(&item.body.key());
@@ -113,6 +128,9 @@ impl Writer<'_> {
     /// Returns the conversations that changed.
     pub async fn commit(mut self) -> Result<Vec<Conversation>, ApiError> {
         let (engine, mut batch) = (self.engine, std::mem::take(&mut self.batch));
+        if !self.outdated.is_empty() {
+            self.vectors.extend(engine.stored_vectors(&self.outdated.iter().copied().collect::<Vec<_>>()).await?);
+        }
         self.write_items(&mut batch);
         let conversations = self.write_list(&mut batch).await?;
         if self.removes_words {
@@ -133,7 +151,7 @@ impl Writer<'_> {
         for ((owner, key), to_share) in &self.changed {
             let Some(item) = self.threads.get(owner).and_then(|thread| thread.0.get(key)) else { continue };
             match &item.body {
-                Body::Message(message) => messages.push(message_row(message, item.version)),
+                Body::Message(message) => messages.push(message_row(message, item.version, &self.vectors)),
                 body => states.push(vec![text(owner), text(key), text(item.account), item.version.into(), json(body)]),
             }
             if matches!(item.body, Body::Erased { .. }) {
@@ -156,7 +174,7 @@ impl Writer<'_> {
         let (mut words, mut gone) = (Vec::new(), Vec::new());
         for (owner, thread) in self.threads.iter().filter(|(owner, _)| self.outdated.contains(owner)) {
             let account = thread.account().and_then(|account| accounts.get(&account));
-            let sort = |message: &Message| sorter.sort(&message.text, &message.author.handle);
+            let sort = |message: &Message| sorter.sort(message, &self.vectors);
             match account.and_then(|account| thread.summary(account.network, engine.now(), sort)) {
                 Some(conversation) => {
                     words.push(vec![text(owner), thread.words().into()]);
@@ -186,7 +204,7 @@ pub(super) fn optional(value: Option<impl ToString>) -> Cell {
     value.map(|value| value.to_string()).into()
 }
 
-fn message_row(message: &Message, version: i64) -> Vec<Cell> {
+fn message_row(message: &Message, version: i64, vectors: &Vectors) -> Vec<Cell> {
     let about = message.about.as_ref();
     vec![
         text(message.id),
@@ -203,6 +221,7 @@ fn message_row(message: &Message, version: i64) -> Vec<Cell> {
         message.deleted.into(),
         version.into(),
         json(message),
+        vectors.get(&message.text).cloned().into(),
     ]
 }
 
@@ -247,6 +266,7 @@ impl Engine {
             threads,
             changed,
             outdated,
+            vectors: Vectors::new(),
             removes_words: false,
             batch: Batch::default(),
         })

@@ -11,7 +11,6 @@ use domain::document::field;
 use domain::id::{CommentId, ConversationId};
 use domain::inbox::{Mark, MarkValue, State};
 use domain::job::plus;
-use domain::sorting::Category;
 use jiff::Timestamp;
 
 use super::undo::Steps;
@@ -105,17 +104,6 @@ impl Engine {
         let sql = "SELECT id FROM bulk_inbox_conversation WHERE category = 'needs_answer' AND data ->> '$.answered' \
             AND data ->> '$.sorting.reason.kind' <> 'corrected' ORDER BY at DESC LIMIT 1000";
         Box::pin(self.refresh_conversations(sql, Vec::new())).await
-    }
-
-    /// The text, the author's handle and the category of messages that a person sorted, the latest correction first.
-    pub(crate) async fn corrected_messages(&self, limit: usize) -> Result<Vec<(String, String, Category)>, ApiError> {
-        let sql = "SELECT m.data ->> '$.text', m.data ->> '$.author.handle', s.data -> '$.mark.value.category' \
-            FROM bulk_inbox_state s CROSS JOIN bulk_inbox_message m ON m.rowid = ( \
-              SELECT rowid FROM bulk_inbox_message WHERE conversation = s.owner AND NOT own AND NOT deleted \
-                AND received_at <= s.version / 1000 ORDER BY at DESC LIMIT 1) \
-            WHERE s.key = 'category' AND s.data ->> '$.mark.value.category' IS NOT NULL ORDER BY s.version DESC LIMIT ?1";
-        let values = vec![i64::try_from(limit).unwrap_or(i64::MAX).into()];
-        self.metric_rows(sql, values, |row| Ok((row.text()?, row.text()?, row.json()?))).await
     }
 
     /// An empty text deletes the note.

@@ -120,6 +120,11 @@ impl Columns<'_> {
     }
 
     /// Empty for NULL.
+    pub(crate) fn bytes(&mut self) -> Result<Vec<u8>, ApiError> {
+        let column = self.advance();
+        Ok(self.row.get::<Option<Vec<u8>>>(column).map_err(|error| storage(&error))?.unwrap_or_default())
+    }
+
     pub fn text(&mut self) -> Result<String, ApiError> {
         let column = self.advance();
         Ok(self.row.get::<Option<String>>(column).map_err(|error| storage(&error))?.unwrap_or_default())

@@ -41,7 +41,8 @@ impl Store {
     /// `per_second` is the unit of the table's times.
     async fn begin_dump(&self, table: &str, name: String, per_second: u32) -> Result<Dump, StoreError> {
         let (mut fields, mut keys) = (Vec::new(), Vec::new());
-        let sql = "SELECT name, pk FROM pragma_table_info(?1) ORDER BY pk = 0, pk, cid";
+        // the only binary column is derived from a message's text
+        let sql = "SELECT name, pk FROM pragma_table_info(?1) WHERE type <> 'BLOB' ORDER BY pk = 0, pk, cid";
         for row in self.bulk_query(sql, vec![table.into()]).await? {
             let column: String = row.get(0)?;
             let value = match column.rsplit('_').next() {

@@ -19,6 +19,7 @@ impl SortingTexts {
             Reason::NoMatch => String::new(),
             Reason::Question => self.reason_question().to_owned(),
             Reason::Words { words } => self.reason_words(&list(words)),
+            Reason::Learned { words } if words.is_empty() => self.reason_similar().to_owned(),
             Reason::Learned { words } => self.reason_learned(&list(words)),
             Reason::Sender => self.reason_sender().to_owned(),
             Reason::Corrected => self.reason_corrected().to_owned(),
