@@ -13,6 +13,7 @@ mod suggestions;
 mod text_models;
 mod voice;
 mod website;
+pub mod week_plan;
 
 use std::sync::Arc;
 

@@ -185,6 +185,8 @@ impl Gym {
             ("save_search", json!({ "for_persona": gym, "query": "zenithsearch", "networks": ["mastodon"] })),
             ("add_competitor", json!({ "for_persona": gym, "handle": format!("{url}/@zenithcompetitor") })),
             ("set_local_only", json!({ "persona": gym, "local_only": true })),
+            ("forget_plan_lessons", json!({ "persona": gym })),
+            ("draft_week", json!({ "persona": gym })),
         ] {
             self.run(owner, command, body);
         }

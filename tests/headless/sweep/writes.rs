@@ -14,6 +14,7 @@ const HARMLESS: &[&str] = &[
     "command cancel_encode",
     // refuses each row in its reply
     "command import_posts",
+    "command schedule_planned_drafts",
     // an empty list, as for a post that hasn't synced yet
     "GET /v1/orgs/{org}/posts/{post}/written",
     // says that these bytes need no upload

@@ -32,6 +32,7 @@ locale::texts! {
     trends,
     vault,
     website,
+    week_plan,
 }
 
 impl Texts {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use domain::Key;
+use domain::document::planned_draft::PlannedDraft;
 use domain::id::{MediaId, PostId};
 use domain::job::Job;
 use domain::media::Media;
@@ -129,7 +130,7 @@ async fn delete(connection: &DatabaseConnection, cutoffs: &Cutoffs, batch: Batch
     Ok(keys)
 }
 
-/// Those of the posts that have expired, after their deliveries and comments.
+/// Those of the posts that have expired, after their deliveries, their comments and what the plan kept beside them.
 async fn expired_posts(db: &impl ConnectionTrait, cutoffs: &Cutoffs, ids: &[String]) -> Result<Vec<Key>, StoreError> {
     // A post and its edits stay or go together.
     let sql = "SELECT post.data ->> '$.draft.edit_of.post' AS original, job.data FROM post JOIN job ON job.post = post.id \
@@ -160,6 +161,7 @@ async fn expired_posts(db: &impl ConnectionTrait, cutoffs: &Cutoffs, ids: &[Stri
         let id: String = row.try_get_by_index(0)?;
         keys.push(Key::Comment(parsed("comment", &id, &id)?));
     }
+    keys.extend(posts.iter().filter(|post| post.is_from_plan()).map(|post| Key::Document(PlannedDraft::id(*post))));
     keys.extend(posts.into_iter().map(Key::Post));
     Ok(keys)
 }

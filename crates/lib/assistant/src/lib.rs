@@ -23,6 +23,7 @@ pub mod servers;
 mod thinking;
 pub mod tool_calls;
 pub mod voice;
+pub mod week_plan;
 mod words;
 
 pub use brief::{Brief, Style, Target};

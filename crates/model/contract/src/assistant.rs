@@ -122,7 +122,8 @@ pub struct CancelModelJob {
     pub job: u32,
 }
 
-/// Proposes a post for each of a persona's free queue slots in the next seven days, from unused ideas and rising trends.
+/// Proposes a post for each of a persona's free queue slots in the next seven days, and stores nothing.
+/// [`crate::week_plan::DraftWeek`] stores the same topics as drafts.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PlanWeek {
@@ -145,7 +146,7 @@ pub struct PlannedPost {
     pub when: When,
     pub at: Timestamp,
     pub topic: String,
-    /// `None` if the topic is a trend.
+    /// `None` unless the topic is an idea.
     pub idea: Option<IdeaId>,
     pub request: SuggestText,
     pub result: Option<Suggestions>,

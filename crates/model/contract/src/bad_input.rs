@@ -13,6 +13,8 @@ pub enum BadInput {
     Video { problem: crate::video_editor::VideoProblem },
     #[error("{problem}")]
     Carousel { problem: crate::image_cards::CarouselProblem },
+    #[error("{problem}")]
+    Plan { problem: crate::week_plan::PlanProblem },
     #[error("This rule is too long.")]
     LongRule,
     #[error("“{part}” is not valid in a rule. Write each part as NAME=VALUE.")]

@@ -3,6 +3,7 @@
 //! Where a command has a `persona`, it may be left out if the call is for one, or if there is only one.
 
 use domain::assist::{Problem, Warning};
+pub use domain::document::plan_memory::Lesson;
 pub use domain::document::planned_draft::{PictureKind, Topic, TopicKind};
 use domain::hash::ContentHash;
 use domain::id::{AccountId, PersonaId, PostId};
@@ -211,7 +212,7 @@ pub struct PlannedDraftsScheduled {
 pub struct NotScheduled {
     pub post: PostId,
     pub title: String,
-    /// A sentence in the user's language, unless a rule refused the post. Then `why.reject` names the rule.
+    /// A rule's refusal, or a [`PlanProblem`].
     pub why: ApiError,
 }
 
@@ -243,36 +244,6 @@ pub struct PlanLesson {
     pub lesson: Lesson,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(tag = "lesson", rename_all = "snake_case")]
-pub enum Lesson {
-    MoreOf {
-        kind: TopicKind,
-    },
-    LessOf {
-        kind: TopicKind,
-    },
-    Shorter {
-        characters: u32,
-    },
-    Longer {
-        characters: u32,
-    },
-    Emoji {
-        wanted: bool,
-    },
-    Hashtags {
-        wanted: bool,
-    },
-    AvoidWord {
-        word: String,
-    },
-    /// `None`: no picture, unless a network needs one.
-    Picture {
-        prefer: Option<PictureKind>,
-    },
-}
-
 /// Makes the plan forget one lesson, or all. It can learn them again from later drafts.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -280,4 +251,26 @@ pub struct ForgetPlanLessons {
     pub persona: Option<PersonaId>,
     /// [`PlanLesson::key`]; without it, all.
     pub lesson: Option<String>,
+}
+
+/// Why a planned draft can't be replaced or scheduled.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum PlanProblem {
+    #[error("There’s no other new topic. Add facts or ideas, and try again.")]
+    NoOtherTopic,
+    #[error("The model didn’t come up with another wording that passes the checks. Try again, or edit the post.")]
+    NoOtherWording,
+    #[error("This post needs your review. Edit it, or keep it as it is.")]
+    NeedsReview,
+    #[error("“{found}” contradicts your facts. Correct the post, or schedule it in the editor.")]
+    Contradiction { found: String },
+    #[error("Another post is scheduled for the same time. Move one of them.")]
+    TimeTaken,
+}
+
+impl From<PlanProblem> for ApiError {
+    fn from(problem: PlanProblem) -> Self {
+        crate::BadInput::Plan { problem }.into()
+    }
 }

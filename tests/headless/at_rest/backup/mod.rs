@@ -16,6 +16,7 @@ use testkit::{Failure, HandClock, TeamServer, until};
 
 use super::{Marked, PATIENCE, files, search, state};
 use crate::ada::{Program, ask};
+use crate::assistant::week_plan;
 
 const DAY: Duration = Duration::from_secs(86_400);
 
@@ -141,6 +142,18 @@ fn a_backup_has_no_mark_stores_only_changes_and_restores_everything() {
         ask(&earlier, "restore_workspace", request);
         assert_eq!(search(&earlier), 1);
     }
+}
+
+#[test]
+fn a_planned_week_is_restored_and_its_slots_stay_filled() {
+    let old = Computer::with_vault();
+    week_plan::set_up(&old, &["linkedin"]);
+    week_plan::plan(&old);
+    let new = Computer::restored(&Drive::with_backup(&old));
+    assert_eq!(week_plan::plan(&new)["added"], json!([]));
+    let week = week_plan::drafts(&new);
+    assert_eq!((week.len(), &week), (3, &week_plan::drafts(&old)));
+    ask(&new, "get_image", json!({ "media": week[0]["image"]["media"], "size": "full" }));
 }
 
 #[test]

@@ -140,6 +140,7 @@ impl ErrorsTexts {
 
     fn input(self, input: &BadInput) -> String {
         match input {
+            BadInput::Plan { problem } => self.root().plan_problems.sentence(problem),
             BadInput::LongRule => self.input_long_rule().to_owned(),
             BadInput::NoRulePart { part } => self.input_no_rule_part(part),
             BadInput::UnknownRulePart { name, parts } => self.input_unknown_rule_part(name, parts),

@@ -7,6 +7,7 @@ mod errors;
 mod frame;
 mod limits;
 mod load;
+mod plan_problems;
 mod reasons;
 mod rejects;
 mod states;
@@ -83,6 +84,7 @@ locale::texts! {
     plugin_accounts,
     phone,
     plan,
+    plan_problems,
     planner,
     player,
     privacy,

@@ -22,6 +22,7 @@ mod usage;
 mod voice;
 mod warnings;
 mod website;
+pub mod week_plan;
 
 use assistant::{Connections, Error};
 use contract::ApiError;

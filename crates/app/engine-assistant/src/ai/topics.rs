@@ -25,15 +25,15 @@ pub(super) async fn read_page(engine: &Engine, link: &str) -> Result<Source, Api
     if page.title.is_empty() && page.text.is_empty() { Err(unreadable()) } else { Ok(page) }
 }
 
-/// Only those that match an audience's topics: a trend that doesn't may be a disaster in the news.
-pub(super) async fn rising(engine: &Engine, persona: PersonaId) -> Result<Vec<Source>, ApiError> {
+/// Each with its evidence. Only those that match an audience's topics: a trend that doesn't may be a disaster in the news.
+pub(super) async fn rising(engine: &Engine, persona: PersonaId) -> Result<Vec<(Source, String)>, ApiError> {
     let trends = rising_trends(engine, Some(persona), None).await?.into_iter().filter(Trend::fits);
     let source = |trend: Trend| {
         let headlines = trend.examples.into_iter().map(|example| example.title);
         let text = std::iter::once(trend.about).chain(headlines).collect::<Vec<_>>().join("\n");
         // a hashtag's link is only its timeline
         let link = trend.link.filter(|_| !trend.title.starts_with('#')).unwrap_or_default();
-        Source { title: trend.title, text, link }
+        (Source { title: trend.title, text, link }, trend.evidence)
     };
     Ok(trends.map(source).collect())
 }

@@ -1,6 +1,6 @@
 //! Recommendations: computed from the workspace's own data, each with its evidence and one action.
 
-mod results;
+pub mod results;
 mod rules;
 pub mod start;
 

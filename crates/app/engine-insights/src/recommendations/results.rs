@@ -41,7 +41,8 @@ impl Hit<'_> {
 }
 
 /// Old posts to post again, and recent ones to follow up; the best first.
-pub(super) async fn good_posts(call: &Call) -> Result<(Vec<Recommendation>, Vec<Recommendation>), ApiError> {
+#[boxed::boxed]
+pub async fn good_posts(call: &Call) -> Result<(Vec<Recommendation>, Vec<Recommendation>), ApiError> {
     let engine = &call.engine;
     let (t, now, accounts) = (engine.texts().recommendations, engine.now(), engine.accounts().await?);
     let filter = Filter { persona: call.persona(), ..Filter::default() };

@@ -3,3 +3,4 @@
 mod checks;
 mod clean_up;
 mod voice;
+mod week_plan;

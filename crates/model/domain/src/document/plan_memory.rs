@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::planned_draft::{PictureKind, TopicKind};
 use super::{Body, FieldError, Problem, field};
 use crate::id::{DocumentId, PersonaId};
 use crate::scope::Scope;
@@ -15,6 +16,34 @@ pub struct PlanMemory {
     pub persona: Option<PersonaId>,
     /// A lesson's key, or an empty one for all. Drafts that were planned until then don't count for it.
     pub forgotten: Vec<(String, Timestamp)>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "lesson", rename_all = "snake_case")]
+pub enum Lesson {
+    MoreOf { kind: TopicKind },
+    LessOf { kind: TopicKind },
+    Shorter { characters: u32 },
+    Longer { characters: u32 },
+    Emoji { wanted: bool },
+    Hashtags { wanted: bool },
+    AvoidWord { word: String },
+    AvoidPicture { kind: PictureKind },
+}
+
+impl Lesson {
+    /// What it is about. Opposites have the same key.
+    pub fn key(&self) -> String {
+        match self {
+            Self::MoreOf { kind } | Self::LessOf { kind } => format!("topic:{}", kind.wire()),
+            Self::Shorter { .. } | Self::Longer { .. } => "length".to_owned(),
+            Self::Emoji { .. } => "emoji".to_owned(),
+            Self::Hashtags { .. } => "hashtags".to_owned(),
+            Self::AvoidWord { word } => format!("word:{word}"),
+            Self::AvoidPicture { kind: PictureKind::Photo } => "picture:photo".to_owned(),
+            Self::AvoidPicture { kind: PictureKind::Card } => "picture:card".to_owned(),
+        }
+    }
 }
 
 /// What the plan has learned about how a persona's posts should be written.

@@ -84,6 +84,20 @@ pub enum PictureKind {
     Card,
 }
 
+impl TopicKind {
+    pub const fn wire(self) -> &'static str {
+        match self {
+            Self::Fact => "fact",
+            Self::Audience => "audience",
+            Self::Idea => "idea",
+            Self::Campaign => "campaign",
+            Self::Article => "article",
+            Self::Trend => "trend",
+            Self::TopPost => "top_post",
+        }
+    }
+}
+
 impl Topic {
     /// Characters of the source's text.
     pub const TEXT_MAX: usize = 2_000;

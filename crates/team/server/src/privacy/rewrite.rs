@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use domain::document::image_card::ImageCard;
+use domain::document::planned_draft::PlannedDraft;
 use domain::id::{MediaId, OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::media::Media;
@@ -47,6 +48,7 @@ const QUOTING: &[&str] = &[
     "edit_media",
     "add_image_card",
     "edit_image_card",
+    "edit_planned_draft",
 ];
 
 /// What to do with a record that belongs to no removed post.
@@ -179,6 +181,15 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
             // the ledger removes it with its post
             (Some(_), _) => plan.ids.extend(id),
             (None, Record::Media(media)) if rules.removes_file(media) => drop(unused.insert(media.id, row)),
+            // it quotes its post
+            (None, Record::Document(document))
+                if document
+                    .read::<PlannedDraft>()
+                    .and_then(|one| one.text.post)
+                    .is_some_and(|post| removed.contains(&post)) =>
+            {
+                plan.rows.push(RowChange { key: row.key, seen: row.hash, record: None });
+            }
             (None, Record::Document(document)) if let Some(card) = document.read::<ImageCard>() => {
                 cards.push((row, card.text));
             }

@@ -8,7 +8,7 @@ pub const PLAYED: &str = "
     switch_to_manual repeat_post edit_series stop_series save_queue queue_post queue_posts reply_to_conversation
     decide_reply save_reply_draft act_on_message sync_now save_chain review_posts withdraw_review collect_inbox
     erase_conversation decide_job set_publishing connect_with_password check_account import_posts delete_queue
-    duplicate_posts
+    duplicate_posts schedule_planned_drafts
     delete_media settle_merge settle_refused change_member delete_chain offer_publishing end_publishing entrust_account";
 
 /// They can lead to a delivery or prevent one, and scenarios don't run them yet. Don't add to this list.
@@ -48,7 +48,8 @@ pub const UNRELATED: &str = "
     save_report_preset delete_report_preset preview_service_import list_service_channels add_comment
     edit_comment delete_comment resolve_comment dismiss_reply_burst create_automation_webhook draft_reply
     read_card save_contact delete_contact save_snippet delete_snippet draft_template save_entry delete_entry
-    set_idea_day
+    set_idea_day draft_week cancel_draft_week keep_planned_draft move_planned_draft replace_planned_draft
+    discard_planned_drafts forget_plan_lessons
     save_idea move_idea delete_idea draft_idea save_column move_column delete_column save_search delete_search
     run_searches add_competitor delete_competitor collect_competitors add_catalogue remove_catalogue
     refresh_catalogues save_trend_source delete_trend_source check_trends mute_topic set_trend_retention

@@ -63,8 +63,43 @@ impl World {
         Ok(item)
     }
 
+    pub fn import_or_plan(&mut self, who: usize, _: usize) -> Result<()> {
+        // a planned post has a card, which needs a place for files
+        let takes_images = !self.is_team() && self.site.kind != Kind::Buffer;
+        if takes_images && self.random.percent(40) { self.plan_week(who) } else { self.import(who) }
+    }
+
+    /// Plans a post from an idea and schedules it, sometimes twice.
+    fn plan_week(&mut self, who: usize) -> Result<()> {
+        if list(&self.read(who, "list_personas", json!({}))?).is_empty() {
+            let text =
+                json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [self.account] });
+            self.command(who, "save_persona", "", json!({ "text": text }))?;
+        }
+        let (item, due) = (self.items.len(), self.in_whole_seconds(self.choose(&LEADS[2..])));
+        let title = format!("{} Rye is back", Mark { item, part: 0, version: 0 });
+        self.items.push(Item { images: 1, ..Item::new(Role::Post, self.time.now()) });
+        self.command(who, "save_idea", "", json!({ "text": { "title": title, "note": "", "link": "", "tags": [] } }))?;
+        self.command(who, "draft_week", "", json!({}))?;
+        let find = |world: &mut Self| -> Result<Value> {
+            let plan = world.read(who, "list_planned_drafts", json!({}))?;
+            Ok(list(&plan["drafts"]).iter().find(|draft| draft["text"] == title.as_str()).cloned().unwrap_or_default())
+        };
+        let post = find(self)?["post"].take();
+        self.items[item].id = post.clone();
+        self.command(who, "keep_planned_draft", "", json!({ "post": post, "kept": true }))?;
+        let moved = self.command(who, "move_planned_draft", "", json!({ "post": post, "when": when(due) }))?;
+        if matches!(moved, Outcome::Done(_)) {
+            let body = json!({ "drafts": [{ "post": post, "seen": find(self)?["seen"] }] });
+            for _ in 0..=self.random.below(2) {
+                self.act(who, item, "schedule_planned_drafts", body.clone(), Effect::Send(due))?;
+            }
+        }
+        Ok(())
+    }
+
     /// Schedules a post from a CSV file, which is sometimes imported twice.
-    pub fn import(&mut self, who: usize, _: usize) -> Result<()> {
+    fn import(&mut self, who: usize) -> Result<()> {
         let (item, lead) = (self.items.len(), self.choose(&LEADS[2..]));
         let (mark, due) = (Mark { item, part: 0, version: 0 }, self.in_whole_seconds(lead));
         let due = due - timestamp(due).as_millisecond() % MINUTE;

@@ -75,7 +75,7 @@ const ON_POSTS: &[(usize, Action)] = &[
     (2, World::delete),
     (2, World::publish_now),
     (2, World::another_post),
-    (1, World::import),
+    (1, World::import_or_plan),
     (1, World::clean_up),
     (1, World::similar_post_appears),
     (3, World::use_other_app),

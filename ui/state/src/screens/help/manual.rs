@@ -34,6 +34,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "listening.md",
         "assistant.md",
         "assistant-checks.md",
+        "week-plan.md",
         "text-models.md",
         "facts.md",
         "website.md",

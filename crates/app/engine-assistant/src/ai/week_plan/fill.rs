@@ -1,0 +1,139 @@
+//! `draft_week`: first a draft for each slot, which takes no model, and then the model's texts one by one.
+
+use std::ops::Range;
+
+use contract::ApiError;
+use contract::models::ModelFault;
+use contract::week_plan::{DraftWeek, Shortfall, WeekDrafted};
+use domain::id::{AccountId, PersonaId, PostId};
+use domain::job::plus;
+use domain::mutation::Since;
+use domain::{Mutation, Reject};
+use engine_core::dispatch::{Call, handler};
+use jiff::Timestamp;
+
+use super::runs::{Cancellation, Progress, Run};
+use super::stored::{self, Entry};
+use super::{DAY_S, Planner, persona_of, proposal, slots};
+use crate::ai::State;
+use crate::ai::model::Model;
+use crate::ai::writer::Written;
+
+#[handler]
+async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
+    let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
+    let call = &call.for_persona(Some(persona)).await?;
+    if let Some(account) = command.accounts.iter().find(|account| !call.has_account(**account)) {
+        return Err(Reject::AccountOfOtherPersona { account: *account }.into());
+    }
+    let week = slots::week(engine, command.from)?;
+    let run = Run::of(engine, persona);
+    let cancellation = run.cancellation();
+    let _one_at_a_time = run.planning.lock().await;
+    let progress = run.start(engine, persona);
+    let drafting = Drafting { call, persona, progress: &progress, cancellation: &cancellation };
+    let mut result = WeekDrafted::default();
+    if !command.write_only {
+        let _choosing = run.choosing.lock().await;
+        (result.added, result.shortfall) = drafting.fill(&command.accounts, &week).await?;
+        progress.report(|progress| progress.shortfall = result.shortfall);
+    }
+    result.stopped = drafting.write(&mut result.written).await.err();
+    progress.report(|progress| progress.stopped.clone_from(&result.stopped));
+    Ok(result)
+}
+
+struct Drafting<'a> {
+    call: &'a Call,
+    persona: PersonaId,
+    progress: &'a Progress<'a>,
+    cancellation: &'a Cancellation,
+}
+
+impl Drafting<'_> {
+    #[boxed::boxed]
+    async fn fill(
+        &self,
+        accounts: &[AccountId],
+        week: &Range<Timestamp>,
+    ) -> Result<(Vec<PostId>, Option<Shortfall>), ApiError> {
+        let engine = &*self.call.engine;
+        let mut planner = Planner::new(self.call, Some(self.persona), accounts, week.start).await?;
+        let mut slots = planner.free_slots(week).await?;
+        let candidates = planner.candidates(slots::zone(engine).to_datetime(week.start).date()).await?;
+        planner.make_room(&mut slots, &candidates, week);
+        if slots.is_empty() {
+            return Ok((Vec::new(), Some(Shortfall::NoFreeSlots)));
+        }
+        let topics = planner.choose(slots.iter().map(|slot| slot.when.local).collect(), candidates).await?;
+        let shortfall = topics.contains(&None).then_some(Shortfall::NoTopics);
+        let (writer, mut added) = (planner.writer().await?, Vec::new());
+        for (slot, topic) in slots.into_iter().zip(topics) {
+            let Some(topic) = topic.filter(|_| !self.cancellation.is_cancelled()) else { continue };
+            let post = stored::next_id(engine, self.persona, slot.at).await?;
+            let written = writer.plain(&topic);
+            let drafted = planner.draft(topic, written, &slot.accounts).await?;
+            if stored::add(engine, post, slot.when, drafted).await? {
+                added.push(post);
+                self.progress.report(|_| ());
+            }
+        }
+        Ok((added, shortfall))
+    }
+
+    /// Has the model write each unwritten draft, the soonest first, and counts those that it wrote.
+    #[boxed::boxed]
+    async fn write(&self, count: &mut u32) -> Result<(), ApiError> {
+        let (engine, persona) = (&*self.call.engine, Some(self.persona));
+        if self.cancellation.is_cancelled() {
+            return Err(ModelFault::Cancelled.into());
+        }
+        let mut unwritten = stored::since(engine, persona, plus(engine.now(), -DAY_S)).await?;
+        unwritten.retain(|entry| entry.is_unwritten() && entry.time.at > engine.now());
+        if unwritten.is_empty() {
+            return Ok(());
+        }
+        let job = State::of(engine).jobs.begin(None)?;
+        self.progress.report(|progress| progress.total = u32::try_from(unwritten.len()).unwrap_or(u32::MAX));
+        let model = self.cancellation.run(Box::pin(job.run(Box::pin(Model::open(engine, persona))))).await?;
+        let mut accounts: Vec<AccountId> = unwritten.iter().flat_map(Entry::accounts).collect();
+        accounts.sort_unstable();
+        accounts.dedup();
+        let planner = Planner::new(self.call, persona, &accounts, engine.now()).await?;
+        let (writer, mut others) = (planner.writer().await?, planner.other_texts());
+        for listed in unwritten {
+            let post = listed.post.id;
+            if let Some(entry) = stored::find(engine, post).await?.filter(Entry::is_unwritten) {
+                self.progress.report(|progress| progress.writing = Some(post));
+                let (topic, day) = (&entry.proposal.topic, entry.time.local.date());
+                let writing = Box::pin(writer.write(engine, &model, topic, day, &others, &job));
+                let written = self.cancellation.run(writing).await?;
+                if !written.model.is_empty() && !written.text.trim().is_empty() {
+                    others.push(written.text.clone());
+                    *count += u32::from(planner.rewrite(&entry, written).await?);
+                }
+            }
+            self.progress.report(|progress| (progress.done, progress.writing) = (progress.done + 1, None));
+        }
+        Ok(())
+    }
+}
+
+impl Planner {
+    /// Stores the model's text, unless somebody has touched the draft since it was `asked` for.
+    #[boxed::boxed]
+    async fn rewrite(&self, asked: &Entry, written: Written) -> Result<bool, ApiError> {
+        let (engine, post) = (&*self.call.engine, asked.post.id);
+        let is_same = |entry: &Entry| entry.is_unwritten() && entry.proposal == asked.proposal;
+        let Some(entry) = stored::find(engine, post).await?.filter(is_same) else { return Ok(false) };
+        let mut draft = entry.post.draft.clone();
+        self.set_text(&mut draft, &written);
+        entry.propose(engine, proposal(&draft, entry.proposal.topic.clone(), written, entry.proposal.picture)).await?;
+        // refused rather than merged with a colleague's text
+        let since = Some(Box::new(Since::exactly(entry.post.draft)));
+        match engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since }).await {
+            Err(error) if matches!(error.reject.as_deref(), Some(Reject::Stale { .. } | Reject::NotFound)) => Ok(false),
+            done => done.map(|_| true),
+        }
+    }
+}

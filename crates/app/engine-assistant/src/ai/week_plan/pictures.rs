@@ -1,0 +1,146 @@
+//! Gives a draft a photo from the library, or else a card.
+
+use std::collections::BTreeSet;
+
+use assistant::week_plan::{Photo, Photos, card, shortened};
+use contract::ApiError;
+use contract::image_cards::RenderCard;
+use contract::library::FitImage;
+use contract::week_plan::{Lesson, PictureKind, Topic};
+use domain::account::Account;
+use domain::document::brand::Brand;
+use domain::document::idea_photo::IdeaPhoto;
+use domain::document::persona_brand::PersonaBrand;
+use domain::document::website::Website;
+use domain::id::MediaId;
+use domain::media::{Media, MediaType};
+use domain::post::{Content, Draft, Image};
+use domain::text::{Rule, fit};
+use engine_core::blocking::blocking;
+use engine_core::dispatch::Call;
+use engine_core::errors::storage;
+
+use super::Planner;
+
+/// The newest are looked at.
+const PHOTOS_MAX: usize = 500;
+/// A smaller picture is an icon.
+const SIDE_MIN: u32 = 300;
+
+#[derive(Debug)]
+pub(super) struct Library(Photos);
+
+impl Library {
+    /// The persona's photos that have alt text, apart from logos, cards, and those `in_use` or copied there.
+    #[boxed::boxed]
+    pub(super) async fn read(
+        call: &Call,
+        website: &Website,
+        in_use: BTreeSet<MediaId>,
+        language: &str,
+    ) -> Result<Self, ApiError> {
+        let (engine, mut taken) = (&*call.engine, in_use);
+        let mut files = engine.store.library().await.map_err(|error| storage(&error))?;
+        let copied = files.iter().filter(|file| taken.contains(&file.id)).filter_map(|file| file.made_from);
+        let originals: Vec<MediaId> = copied.map(|made| made.media).collect();
+        taken.extend(originals);
+        taken.extend(engine.documents::<PersonaBrand>().await?.iter().filter_map(|brand| brand.text.logo));
+        taken.extend(engine.documents::<Brand>().await?.iter().filter_map(|brand| brand.text.logo));
+        files.retain(|file| call.shows(None, &file.owners) && is_photo(file) && !taken.contains(&file.id));
+        files.truncate(4 * PHOTOS_MAX);
+        let cards = engine.cards_with(&Vec::from_iter(files.iter().map(|file| file.id))).await?;
+        let drawn: BTreeSet<MediaId> = cards.iter().flat_map(|one| &one.text.pictures).map(|one| one.media).collect();
+        files.retain(|file| !drawn.contains(&file.id));
+        files.truncate(PHOTOS_MAX);
+        // of two that fit equally well, the one that was used less
+        let uses = engine.store.media_uses().await.map_err(|error| storage(&error))?;
+        files.sort_by_key(|file| uses.get(&file.id).copied());
+        let photo = |file: Media| {
+            let name = file.name.rsplit_once('.').map_or(file.name.as_str(), |(name, _)| name).replace(['-', '_'], " ");
+            let found = website.photos.iter().find(|photo| photo.media == file.id);
+            let context = found.map(|photo| photo.context.clone()).unwrap_or_default();
+            Photo { media: file.id, description: format!("{}\n{name}\n{}", file.alt, file.tags.join(", ")), context }
+        };
+        let (photos, language) = (Vec::from_iter(files.into_iter().map(photo)), language.to_owned());
+        Ok(Self(blocking(move || Photos::new(&photos, &language)).await?))
+    }
+}
+
+fn is_photo(file: &Media) -> bool {
+    matches!(file.kind, MediaType::Jpeg | MediaType::Png | MediaType::Webp)
+        && file.frames <= 1
+        && file.width.min(file.height) >= SIDE_MIN
+        && file.made_from.is_none()
+        && file.owners.privacy.is_none()
+        && !file.alt.trim().is_empty()
+}
+
+impl Planner {
+    fn avoids(&self, kind: PictureKind) -> bool {
+        self.lessons.contains(&Lesson::AvoidPicture { kind })
+    }
+
+    /// A topic with a photo makes a better post.
+    pub(super) fn photo_bonus(&self, topic: &Topic) -> i32 {
+        match (self.avoids(PictureKind::Photo), self.avoids(PictureKind::Card)) {
+            (false, _) if self.library.0.best(&topic.source).is_none() => 0,
+            (false, false) => 10,
+            (false, true) => 25,
+            (true, _) => 0,
+        }
+    }
+
+    /// A picture that can't be made costs the post its picture, not the week its plan.
+    #[boxed::boxed]
+    pub(super) async fn add_picture(
+        &mut self,
+        draft: &mut Draft,
+        topic: &Topic,
+        headline: &str,
+    ) -> Option<PictureKind> {
+        match Box::pin(self.add_photo(draft, topic)).await {
+            Ok(true) => return Some(PictureKind::Photo),
+            Ok(false) => {}
+            Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
+        }
+        let needs_one =
+            |account: &Account| account.rules().placed(&draft.base.options).row(Rule::ImagesNeeded).is_some();
+        if self.avoids(PictureKind::Card) && !self.accounts.iter().any(needs_one) {
+            return None;
+        }
+        let headline = if headline.trim().is_empty() { topic.source.title.as_str() } else { headline };
+        let request = RenderCard { slides: vec![card(topic, headline, &self.language)], ..RenderCard::default() };
+        let drawn = engine_cards::add_card(&self.call, draft, request).await;
+        drawn.inspect_err(|error| tracing::warn!(code = ?error.code, "a planned draft got no card")).ok()?;
+        Some(PictureKind::Card)
+    }
+
+    async fn add_photo(&mut self, draft: &mut Draft, topic: &Topic) -> Result<bool, ApiError> {
+        let engine = &*self.call.engine;
+        let of_idea = match topic.idea {
+            Some(idea) => engine.document::<IdeaPhoto>(IdeaPhoto::id(idea)).await?.and_then(|photo| photo.text.media),
+            None => None,
+        };
+        let fitting = self.library.0.best(&topic.source).filter(|_| !self.avoids(PictureKind::Photo));
+        let Some(id) = of_idea.or(fitting) else { return Ok(false) };
+        self.library.0.remove(id);
+        let Some(photo) = engine.store.media(&[id]).await.map_err(|error| storage(&error))?.pop() else {
+            return Ok(false);
+        };
+        let receivers = self.accounts.iter().filter(|account| draft.content_for(account.id).is_some());
+        let rules: Vec<_> = receivers.map(|account| account.rules().placed(&draft.base.options)).collect();
+        let room =
+            rules.iter().map(|rules| rules.limit(Rule::AltTextLength) as usize).fold(Content::ALT_MAX, usize::min);
+        let media = match fit::plan(&photo, &rules) {
+            Ok(None) => id,
+            Ok(Some(plan)) => self.call.run(FitImage { media: id, fit: plan.fit }).await?.media.id,
+            Err(_) => return Ok(false),
+        };
+        let image = Image { media, alt: shortened(&photo.alt, room) };
+        let variants = draft.targets.iter_mut().filter_map(|target| target.variant.as_mut());
+        for part in variants.chain([&mut draft.base]).filter_map(|content| content.parts.first_mut()) {
+            part.images.push(image.clone());
+        }
+        Ok(true)
+    }
+}

@@ -1,0 +1,94 @@
+//! `schedule_planned_drafts`: an ordinary sign-off of exactly what the user saw, at the planned times.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contract::ApiError;
+use contract::week_plan::{NotScheduled, PlanProblem, PlannedDraftsScheduled, SchedulePlannedDrafts, SeenDraft};
+use domain::job::plus;
+use domain::mutation::PostsChange;
+use domain::post::Post;
+use domain::{Key, Mutation, Reject};
+use engine_core::dispatch::{Call, handler};
+use engine_core::errors::storage;
+use engine_planning::posts::many::refusal;
+use store::PostFilter;
+
+use super::commands::{check_count, views};
+use super::stored::{self, Entry};
+
+#[handler]
+async fn schedule_planned_drafts(
+    call: &Call,
+    command: SchedulePlannedDrafts,
+) -> Result<PlannedDraftsScheduled, ApiError> {
+    check_count(command.drafts.len())?;
+    let engine = &*call.engine;
+    let _alone = engine.queueing.lock().await;
+    let (mut result, mut ready, mut asked) = (PlannedDraftsScheduled::default(), Vec::new(), BTreeSet::new());
+    for SeenDraft { post, seen } in command.drafts {
+        if !asked.insert(post) {
+            continue;
+        }
+        let why = match stored::find(engine, post).await?.filter(|entry| !entry.post.deleted) {
+            // the same request again, after a lost reply
+            Some(entry) if entry.post.is_signed() && entry.post.seen() == seen => {
+                add(&mut result, &entry.post);
+                None
+            }
+            Some(entry) if entry.is_open() && entry.seen() == seen => {
+                let why = obstacle(call, &entry, &ready).await?;
+                ready.extend(why.is_none().then_some(entry));
+                why
+            }
+            Some(_) => Some(Reject::NotAsRead.into()),
+            None => Some(Reject::NotFound.into()),
+        };
+        if let Some(why) = why {
+            result.left.push(NotScheduled { post, title: call.subject(Key::Post(post)).await, why });
+        }
+    }
+    if ready.is_empty() {
+        return Ok(result);
+    }
+    let times: BTreeMap<_, _> = ready.iter().map(|entry| (entry.post.id, entry.when())).collect();
+    let seen = ready.iter().map(|entry| (entry.post.id, entry.post.seen())).collect();
+    let (posts, keys) = (times.keys().copied().collect(), engine.fresh_keys(ready.len())?);
+    let done =
+        engine.mutate(Mutation::ChangePosts { posts, change: PostsChange::MoveEach { times }, seen, keys }).await?;
+    for Entry { post, .. } in ready {
+        match done.post(post.id) {
+            Some(post) => add(&mut result, post),
+            None => {
+                let (title, why) = (post.draft.shown_title(), Reject::NotAsRead.into());
+                result.left.push(NotScheduled { post: post.id, title, why });
+            }
+        }
+    }
+    Ok(PlannedDraftsScheduled { undo: done.undo(), ..result })
+}
+
+fn add(result: &mut PlannedDraftsScheduled, post: &Post) {
+    let list = if post.status.is_in_review() { &mut result.in_review } else { &mut result.scheduled };
+    list.push(post.id);
+}
+
+/// Why this draft can't be scheduled with the `others`.
+#[boxed::boxed]
+async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option<ApiError>, ApiError> {
+    if let Some(reject) = refusal(call, entry.post.id, &PostsChange::MoveTo { when: entry.when() }).await? {
+        return Ok(Some(reject.into()));
+    }
+    let view = views(&call.engine, std::slice::from_ref(entry)).await?.pop().ok_or(Reject::NotFound)?;
+    if let Some(contradiction) = view.contradictions.first() {
+        return Ok(Some(PlanProblem::Contradiction { found: contradiction.found.clone() }.into()));
+    }
+    if view.needs_review() {
+        return Ok(Some(PlanProblem::NeedsReview.into()));
+    }
+    let filter = PostFilter { accounts: view.accounts.clone(), ..PostFilter::default() };
+    let scheduled = call.engine.store.posts_between(view.at, plus(view.at, 60), &filter).await;
+    let collides =
+        |other: &Entry| other.time.at == view.at && other.accounts().iter().any(|id| view.accounts.contains(id));
+    let is_taken = !scheduled.map_err(|error| storage(&error))?.is_empty() || others.iter().any(collides);
+    Ok(is_taken.then(|| PlanProblem::TimeTaken.into()))
+}

@@ -1,0 +1,126 @@
+//! The times that a week's drafts are planned for.
+
+use std::ops::Range;
+
+use assistant::week_plan::Candidate;
+use contract::ApiError;
+use contract::insights::GetBestTimes;
+use domain::id::AccountId;
+use domain::job::plus;
+use domain::mutation::When;
+use domain::schedule::{Fold, Schedule};
+use engine_core::engine::Engine;
+use engine_planning::queues::free_until;
+use jiff::civil::{Date, Time, time};
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, ToSpan as _};
+
+use super::{DAY_S, Planner};
+use crate::ai::bad_request;
+
+/// A nearer slot would pass before its draft is written and read.
+const LEAD_S: i64 = 30 * 60;
+/// Four posts a day. Planning again fills the rest.
+const SLOTS_MAX: usize = 28;
+/// Without a queue, and until the figures show a better one.
+const USUAL_TIME: Time = time(10, 0, 0, 0);
+
+#[derive(Debug, Clone)]
+pub(super) struct Slot {
+    pub when: When,
+    pub at: Timestamp,
+    /// Those that its queue is for; empty for all.
+    pub accounts: Vec<AccountId>,
+}
+
+impl Slot {
+    fn on(day: Date, time: Time, zone: &str) -> Option<Self> {
+        let (Schedule { local, zone, fold, at }, _) =
+            Schedule::resolve(day.to_datetime(time), zone, Fold::First).ok()?;
+        Some(Self { when: When { local, zone, fold }, at, accounts: Vec::new() })
+    }
+
+    pub(super) const fn day(&self) -> Date {
+        self.when.local.date()
+    }
+}
+
+pub(super) fn zone(engine: &Engine) -> TimeZone {
+    TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC)
+}
+
+/// Seven days from now, or what is left of those that begin with `from`.
+pub(super) fn week(engine: &Engine, from: Option<Date>) -> Result<Range<Timestamp>, ApiError> {
+    let earliest = plus(engine.now(), LEAD_S);
+    let Some(from) = from else { return Ok(earliest..plus(earliest, 7 * DAY_S)) };
+    let start_of = |day: Date| day.to_zoned(zone(engine)).ok().map(|start| start.timestamp());
+    match start_of(from).zip(start_of(from.saturating_add(7.days()))) {
+        Some((start, end)) if end > earliest && start <= plus(earliest, 366 * DAY_S) => Ok(start.max(earliest)..end),
+        _ => Err(bad_request("Choose a week that isn’t over, and is at most a year ahead.")),
+    }
+}
+
+impl Planner {
+    /// The week's times that have neither a post nor a planned draft, in order.
+    #[boxed::boxed]
+    pub(super) async fn free_slots(&self, week: &Range<Timestamp>) -> Result<Vec<Slot>, ApiError> {
+        let (accounts, mut queues) = (self.account_ids(), self.call.queues().await?);
+        queues.retain(|queue| queue.takes(self.call.persona(), &accounts));
+        let mut slots: Vec<Slot> = if queues.is_empty() { self.daily_slots(week).await } else { Vec::new() };
+        for free in free_until(&self.call.engine, &queues, week.end).await? {
+            match slots.last_mut().filter(|last| last.at == free.at) {
+                Some(last) if last.accounts.is_empty() || free.accounts.is_empty() => last.accounts.clear(),
+                Some(last) => last.accounts.extend(free.accounts),
+                None => slots.push(Slot { when: free.when, at: free.at, accounts: free.accounts }),
+            }
+        }
+        let shares_accounts = |theirs: &[AccountId]| theirs.is_empty() || theirs.iter().any(|id| accounts.contains(id));
+        let drafts = self.history.iter().filter(|entry| entry.is_open() && shares_accounts(&entry.accounts()));
+        let (in_slots, moved): (Vec<_>, Vec<_>) =
+            drafts.partition(|entry| slots.iter().any(|slot| slot.at == entry.time.at));
+        slots.retain(|slot| in_slots.iter().all(|entry| entry.time.at != slot.at));
+        // a draft that was moved within its day still stands for one of that day's slots
+        for entry in moved.into_iter().filter(|entry| entry.time.at > self.call.engine.now()) {
+            if let Some(at) = slots.iter().position(|slot| slot.day() == entry.time.local.date()) {
+                slots.remove(at);
+            }
+        }
+        slots.retain(|slot| week.contains(&slot.at));
+        slots.truncate(SLOTS_MAX);
+        Ok(slots)
+    }
+
+    fn zone_name(&self) -> String {
+        let of_audience = self.audiences.iter().map(|audience| &audience.zone).find(|zone| !zone.is_empty());
+        of_audience.cloned().unwrap_or_else(|| self.call.engine.zone())
+    }
+
+    /// One on each day that has no post, at the time that has done best.
+    async fn daily_slots(&self, week: &Range<Timestamp>) -> Vec<Slot> {
+        let name = self.zone_name();
+        let zone = TimeZone::get(&name).unwrap_or(TimeZone::UTC);
+        let times = self.call.run(GetBestTimes { zone: Some(name.clone()), ..GetBestTimes::default() }).await;
+        let time = times.ok().and_then(|times| Some(times.best.first()?.time)).unwrap_or(USUAL_TIME);
+        let day_of = |at: Timestamp| zone.to_datetime(at).date();
+        let taken: Vec<Date> = self.posts.iter().filter_map(|post| Some(day_of(post.schedule.as_ref()?.at))).collect();
+        let days = day_of(week.start).series(1.day()).take(8).filter(|day| !taken.contains(day));
+        days.filter_map(|day| Slot::on(day, time, &name)).collect()
+    }
+
+    /// Gives each dated idea a slot on its day, at its time if it has one.
+    pub(super) fn make_room(&self, slots: &mut Vec<Slot>, candidates: &[Candidate], week: &Range<Timestamp>) {
+        let mut reserved = Vec::new();
+        for idea in candidates.iter().filter(|candidate| candidate.pinned) {
+            let Some(day) = idea.first else { continue };
+            let free = slots.iter().position(|slot| slot.day() == day);
+            let own = Slot::on(day, idea.time.unwrap_or(USUAL_TIME), &self.call.engine.zone());
+            let own = own.filter(|own| week.contains(&own.at) && (idea.time.is_some() || free.is_none()));
+            let same = own.as_ref().and_then(|own| slots.iter().position(|slot| slot.at == own.at));
+            let free = same.or(free).map(|at| slots.remove(at));
+            reserved.extend(own.or(free));
+        }
+        slots.extend(reserved);
+        slots.sort_by_key(|slot| slot.at);
+        slots.dedup_by_key(|slot| slot.at);
+    }
+}

@@ -1,0 +1,280 @@
+//! Gathers the topics that a persona could post about, and what it has posted lately.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use assistant::week_plan::{Candidate, Excerpt, Recent, choose, from_facts, last_day, related, shortened};
+use contract::ApiError;
+use contract::analytics::Filter;
+use contract::assistant::Source;
+use contract::ideas::{GetIdeas, ListDatedIdeas};
+use contract::recommendations::Subject;
+use contract::week_plan::{Topic, TopicKind};
+use domain::document::audience::Audience;
+use domain::document::campaign::Campaign;
+use domain::document::fact::Fact;
+use domain::document::{Kind, Typed};
+use domain::job::plus;
+use domain::post::{Card, Draft};
+use engine_core::blocking::blocking;
+use engine_core::dispatch::Call;
+use engine_core::errors::storage;
+use engine_core::feed::{FeedRead, Validators};
+use engine_insights::recommendations::results::good_posts;
+use jiff::ToSpan as _;
+use jiff::civil::{Date, DateTime};
+
+use super::{DAY_S, Planner, REST_S, slots};
+use crate::ai::topics;
+
+/// A discarded topic isn't proposed again for this long.
+const DISCARDED_REST_S: i64 = 60 * DAY_S;
+/// A campaign gets a post in each of its weeks.
+const CAMPAIGN_REST_S: i64 = 3 * DAY_S;
+const ARTICLE_AGE_S: i64 = 30 * DAY_S;
+const ARTICLES_MAX: usize = 5;
+/// The plan doesn't wait longer for a feed.
+const FEED_WAIT: Duration = Duration::from_secs(4);
+const TREND_DAYS: i64 = 3;
+const TOP_POSTS_MAX: usize = 5;
+const COLLECTED_MAX: u32 = 200;
+
+async fn facts(call: &Call) -> Result<Vec<Typed<Fact>>, ApiError> {
+    let Some(persona) = call.persona() else { return Ok(Vec::new()) };
+    let stored = call.engine.store.documents_of(Kind::Fact.wire(), persona).await.map_err(|error| storage(&error))?;
+    Ok(stored.iter().filter_map(|document| document.read()).collect())
+}
+
+/// That of the persona's facts, or else its audience's.
+pub(super) async fn language(call: &Call, audiences: &[Audience]) -> Result<String, ApiError> {
+    let facts = facts(call).await?;
+    let sample: String = facts.iter().take(5).flat_map(|fact| fact.text.text.chars().take(400).chain(['\n'])).collect();
+    let detected = networks::language::detect(&sample).map(|code| code.as_str().to_owned());
+    let of_audience = audiences.iter().filter_map(|one| one.language.split('-').next()).find(|code| !code.is_empty());
+    Ok(detected.unwrap_or_else(|| of_audience.unwrap_or("en").to_owned()))
+}
+
+/// A topic whose words are no post yet. Its texts are cut to what is stored.
+fn to_write(kind: TopicKind, Source { title, text, link }: Source, reason: impl Into<String>) -> Topic {
+    let is_link = (link.starts_with("https://") || link.starts_with("http://"))
+        && link.len() <= Card::URL_MAX
+        && !link.contains(char::is_whitespace);
+    let link = if is_link { link } else { String::new() };
+    let (title, text) = (shortened(&title, Draft::TITLE_MAX), text.chars().take(Topic::TEXT_MAX).collect());
+    let source = Source { title, text, link: link.clone() };
+    Topic { kind, source, url: link, reason: reason.into(), needs_writing: true, ..Topic::default() }
+}
+
+impl Planner {
+    /// A topic for each of these local times, as far as there are new ones.
+    pub(in crate::ai) async fn topics(&self, times: Vec<DateTime>) -> Result<Vec<Option<Topic>>, ApiError> {
+        let Some(first) = times.first() else { return Ok(Vec::new()) };
+        let candidates = self.candidates(first.date()).await?;
+        self.choose(times, candidates).await
+    }
+
+    pub(in crate::ai) fn has_draft_at(&self, at: jiff::Timestamp) -> bool {
+        self.history.iter().any(|entry| entry.is_open() && entry.time.at == at)
+    }
+
+    #[boxed::boxed]
+    pub(super) async fn choose(
+        &self,
+        times: Vec<DateTime>,
+        candidates: Vec<Candidate>,
+    ) -> Result<Vec<Option<Topic>>, ApiError> {
+        let (recent, lessons, language) = (self.recent().await?, self.lessons.clone(), self.language.clone());
+        let days: Vec<Date> = times.iter().map(|time| time.date()).collect();
+        let chosen = blocking(move || choose(&times, candidates, &recent, &lessons, &language)).await?;
+        let t = self.call.engine.texts().week_plan;
+        let topic = |(chosen, day): (Option<Candidate>, Date)| {
+            let chosen = chosen?;
+            let reason = if chosen.is_soon(day) { t.reason_soon().to_owned() } else { chosen.topic.reason.clone() };
+            Some(Topic { reason, ..chosen.topic })
+        };
+        Ok(chosen.into_iter().zip(days).map(topic).collect())
+    }
+
+    /// Everything that could be posted from `day` on.
+    #[boxed::boxed]
+    pub(super) async fn candidates(&self, day: Date) -> Result<Vec<Candidate>, ApiError> {
+        let (facts, articles) = tokio::join!(Box::pin(self.fact_topics(day)), Box::pin(self.articles()));
+        let mut all = facts?;
+        Box::pin(self.add_top_posts(&mut all, day)).await?;
+        self.add_audience_topics(&mut all);
+        all.extend(articles);
+        all.extend(Box::pin(self.ideas()).await?);
+        all.extend(Box::pin(self.campaigns_and_trends()).await?);
+        for candidate in &mut all {
+            candidate.quality += self.photo_bonus(&candidate.topic);
+        }
+        Ok(all)
+    }
+
+    async fn fact_topics(&self, day: Date) -> Result<Vec<Candidate>, ApiError> {
+        let Some(persona) = self.call.persona() else { return Ok(Vec::new()) };
+        let (engine, language) = (&*self.call.engine, self.language.clone());
+        let zone = slots::zone(engine);
+        let about = |Typed { id, text, updated_at, .. }: Typed<Fact>| {
+            let url = if text.source.starts_with("http") { text.source } else { String::new() };
+            (id, (url, zone.to_datetime(updated_at).date()))
+        };
+        let facts: BTreeMap<_, _> = facts(&self.call).await?.into_iter().map(about).collect();
+        let passages = crate::facts::passages_of(engine, persona).await?;
+        let find = move || {
+            let excerpts = passages.iter().filter_map(|passage| {
+                let (url, stored) = facts.get(&passage.quote.fact)?;
+                Some(Excerpt {
+                    title: &passage.quote.title,
+                    url,
+                    stored: *stored,
+                    heading: &passage.heading,
+                    text: &passage.text,
+                    name: passage.name.as_deref(),
+                    is_hours: passage.is_hours,
+                })
+            });
+            from_facts(&excerpts.collect::<Vec<_>>(), &language, day)
+        };
+        let mut candidates = blocking(find).await?;
+        for Candidate { topic, .. } in &mut candidates {
+            topic.reason = engine.texts().week_plan.reason_fact(&topic.origin);
+        }
+        Ok(candidates)
+    }
+
+    /// An old post that did well is told anew. A recent one leads to the fact that it was about.
+    async fn add_top_posts(&self, all: &mut Vec<Candidate>, day: Date) -> Result<(), ApiError> {
+        let t = self.call.engine.texts().week_plan;
+        let (old, recent) = good_posts(&self.call).await?;
+        for found in recent.into_iter().take(TOP_POSTS_MAX).chain(old.into_iter().take(TOP_POSTS_MAX)) {
+            match found.subject {
+                Subject::MoreLikeThis { text, .. } => {
+                    let at = related(&[&text], all, &self.language).pop().flatten();
+                    if let Some(Candidate { topic, .. }) = at.and_then(|at| all.get_mut(at)) {
+                        (topic.kind, topic.reason) = (TopicKind::TopPost, t.reason_like_top_post(&found.reason));
+                    }
+                }
+                // its dates are over
+                Subject::PostAgain { text, .. } if last_day(&text, &self.language, day).is_none() => {
+                    let source = Source { title: shortened(&text, 70), text, link: String::new() };
+                    all.push(Candidate::new(to_write(TopicKind::TopPost, source, t.reason_top_post(&found.reason))));
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// A topic leads to the fact about it. One without a fact comes last, because there is little to say.
+    fn add_audience_topics(&self, all: &mut Vec<Candidate>) {
+        let names: Vec<&str> = self.audiences.iter().flat_map(|one| &one.topics).map(String::as_str).collect();
+        for (name, at) in names.iter().zip(related(&names, all, &self.language)) {
+            let reason = self.call.engine.texts().week_plan.reason_audience(name);
+            if let Some(Candidate { topic, .. }) = at.and_then(|at| all.get_mut(at)) {
+                (topic.kind, topic.reason) = (TopicKind::Audience, reason);
+            } else {
+                let source = Source { title: (*name).to_owned(), ..Source::default() };
+                all.push(Candidate { quality: -150, ..Candidate::new(to_write(TopicKind::Audience, source, reason)) });
+            }
+        }
+    }
+
+    /// Newest first. A feed that can't be read leaves the plan to the other sources.
+    async fn articles(&self) -> Vec<Candidate> {
+        let (engine, known) = (&*self.call.engine, Validators::default());
+        if self.website.feed.is_empty() {
+            return Vec::new();
+        }
+        let read = tokio::select! {
+            read = Box::pin(engine.read_feed(&self.website.feed, &known)) => read.ok(),
+            () = engine.ports.clock.sleep(FEED_WAIT) => None,
+        };
+        let Some(FeedRead::Read { mut feed, .. }) = read else {
+            tracing::warn!("the plan leaves out a feed that could not be read");
+            return Vec::new();
+        };
+        let is_new = |at: jiff::Timestamp| (plus(self.around, -ARTICLE_AGE_S)..=engine.now()).contains(&at);
+        feed.items.retain(|item| item.published.is_some_and(is_new) && !item.title.is_empty());
+        feed.items.sort_by_key(|item| std::cmp::Reverse(item.published));
+        let (origin, reason) = (shortened(&feed.title, Draft::TITLE_MAX), engine.texts().week_plan.reason_article());
+        let articles = feed.items.into_iter().take(ARTICLES_MAX).filter_map(|item| {
+            let source = Source { title: item.title, text: item.summary, link: item.link? };
+            let topic = to_write(TopicKind::Article, source, reason);
+            Some(Candidate::new(Topic { origin: origin.clone(), needs_writing: false, ..topic }))
+        });
+        articles.collect()
+    }
+
+    /// Those without a post, the ones furthest along the board first. A dated one is only for its day.
+    async fn ideas(&self) -> Result<Vec<Candidate>, ApiError> {
+        let t = self.call.engine.texts().week_plan;
+        let dated = self.call.run(ListDatedIdeas { from: None, to: None }).await?;
+        let since = plus(self.around, -DISCARDED_REST_S);
+        let lately = self.history.iter().filter(|entry| entry.time.at >= since);
+        let proposed: Vec<_> = lately.flat_map(|entry| &entry.planned.proposals).map(|one| one.topic.idea).collect();
+        let views = self.call.run(GetIdeas {}).await?.columns.into_iter().rev().flat_map(|column| column.ideas);
+        let unused = views.filter(|view| view.status.is_none() && !proposed.contains(&Some(view.idea.id)));
+        let ideas = unused.map(|view| {
+            let (id, text) = (view.idea.id, view.idea.text);
+            let dated = dated.iter().find(|dated| dated.idea == id);
+            let reason = if dated.is_some() { t.reason_dated_idea() } else { t.reason_idea() };
+            let topic =
+                to_write(TopicKind::Idea, Source { title: text.title, text: text.note, link: text.link }, reason);
+            let (day, time) = (dated.map(|dated| dated.day), dated.and_then(|dated| dated.time));
+            let topic = Topic { idea: Some(id), ..topic };
+            Candidate { first: day, last: day, pinned: day.is_some(), time, ..Candidate::new(topic) }
+        });
+        Ok(ideas.collect())
+    }
+
+    async fn campaigns_and_trends(&self) -> Result<Vec<Candidate>, ApiError> {
+        let (engine, mut found) = (&*self.call.engine, Vec::new());
+        let t = engine.texts().week_plan;
+        for Typed { id, text: campaign, .. } in self.call.documents::<Campaign>().await? {
+            if campaign.is_for(self.call.persona()) {
+                let reason = t.reason_campaign(&campaign.name);
+                let source = Source { title: campaign.name, text: campaign.brief, link: String::new() };
+                let topic = Topic { campaign: Some(id), ..to_write(TopicKind::Campaign, source, reason) };
+                found.push(Candidate { first: Some(campaign.from), last: Some(campaign.to), ..Candidate::new(topic) });
+            }
+        }
+        if let Some(persona) = self.call.persona() {
+            let last = Some(slots::zone(engine).to_datetime(engine.now()).date().saturating_add(TREND_DAYS.days()));
+            for (source, evidence) in topics::rising(engine, persona).await? {
+                let topic = to_write(TopicKind::Trend, source, t.reason_trend(&evidence));
+                found.push(Candidate { last, ..Candidate::new(topic) });
+            }
+        }
+        Ok(found)
+    }
+
+    /// What was proposed, scheduled or published lately, here or in other apps.
+    async fn recent(&self) -> Result<Vec<Recent>, ApiError> {
+        let (engine, mut recent) = (&*self.call.engine, Vec::<Recent>::new());
+        for entry in &self.history {
+            for topic in entry.planned.proposals.iter().map(|proposal| &proposal.topic) {
+                let is_discarded = entry.is_discarded() || topic.source.title != entry.proposal.topic.source.title;
+                let rest_s = match topic.kind {
+                    TopicKind::Campaign => CAMPAIGN_REST_S,
+                    TopicKind::Article | TopicKind::TopPost => DISCARDED_REST_S,
+                    _ if is_discarded => DISCARDED_REST_S,
+                    _ => REST_S,
+                };
+                let Source { title, text, link } = &topic.source;
+                let is_near = entry.time.at.as_second().abs_diff(self.around.as_second()) <= rest_s.unsigned_abs()
+                    || (self.around..plus(self.around, 7 * DAY_S)).contains(&entry.time.at);
+                if is_near && recent.last().is_none_or(|last| last.title != *title) {
+                    recent.push(Recent { title: title.clone(), text: format!("{text}\n{link}"), is_scheduled: false });
+                }
+            }
+        }
+        let post = |text: String, is_scheduled| Recent { title: String::new(), text, is_scheduled };
+        recent.extend(self.posts.iter().map(|one| post(one.draft.base.words(), one.status.is_ahead())));
+        let filter = Filter { persona: self.call.persona(), ..Filter::default() };
+        let collected = engine.post_results(&filter, Some(plus(self.around, -REST_S)), None, COLLECTED_MAX).await?;
+        let elsewhere = collected.into_iter().filter(|result| result.measured.post.is_none());
+        recent.extend(elsewhere.map(|result| post(result.measured.text, false)));
+        Ok(recent)
+    }
+}

@@ -1,0 +1,159 @@
+//! Reads and writes planned drafts: each is a post, and a document beside it.
+
+use assistant::week_plan::current;
+use contract::ApiError;
+use domain::document::planned_draft::{PlannedDraft, Proposal};
+use domain::document::{Document, Typed};
+use domain::hash::ContentHash;
+use domain::id::{AccountId, PersonaId, PostId};
+use domain::mutation::When;
+use domain::post::{Draft, Post, PostStatus};
+use domain::schedule::Schedule;
+use domain::{Mutation, Reject};
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+use jiff::Timestamp;
+
+const SINCE: &str = "SELECT data FROM document WHERE type = 'planned_draft' AND deleted = 0 \
+    AND data ->> '$.body.when.local' >= ?1 AND (?2 IS NULL OR data ->> '$.body.persona' = ?2)";
+
+#[derive(Debug, Clone)]
+pub(super) struct Entry {
+    pub planned: PlannedDraft,
+    pub planned_at: Timestamp,
+    pub persona: PersonaId,
+    pub time: Schedule,
+    pub post: Post,
+    /// The one that the draft is, or was edited from.
+    pub proposal: Proposal,
+}
+
+impl Entry {
+    /// `None` if the post was given to another persona.
+    fn new(document: Typed<PlannedDraft>, post: Post) -> Option<Self> {
+        let planned = document.text;
+        Some(Self {
+            planned_at: document.created_at,
+            persona: planned.persona.filter(|persona| post.draft.persona == Some(*persona))?,
+            time: planned.time()?,
+            proposal: current(&planned.proposals, &post.draft)?.clone(),
+            planned,
+            post,
+        })
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        !self.post.deleted && self.post.status == PostStatus::Draft && self.post.schedule.is_none()
+    }
+
+    pub(super) const fn is_discarded(&self) -> bool {
+        self.post.deleted && self.post.schedule.is_none()
+    }
+
+    pub(super) fn is_edited(&self) -> bool {
+        self.proposal.hash != Proposal::hash_of(&self.post.draft)
+    }
+
+    pub(super) fn is_unwritten(&self) -> bool {
+        self.is_open() && self.proposal.model.is_empty() && !self.planned.kept && !self.is_edited()
+    }
+
+    pub(super) fn when(&self) -> When {
+        When { local: self.time.local, zone: self.time.zone.clone(), fold: self.time.fold }
+    }
+
+    pub(super) fn accounts(&self) -> Vec<AccountId> {
+        self.post.draft.targets.iter().map(|target| target.account).collect()
+    }
+
+    /// The same as [`Post::seen`] will be once it is scheduled.
+    pub(super) fn seen(&self) -> ContentHash {
+        ContentHash::of_seen(&self.post.draft, Some(self.time.at))
+    }
+
+    /// Saves a change of the document, and returns its undo.
+    pub(super) async fn save(&self, engine: &Engine, changed: PlannedDraft) -> Result<Option<u64>, ApiError> {
+        let id = PlannedDraft::id(self.post.id);
+        Ok(engine.save_document(Some(id), &changed, Some(&self.planned)).await?.1)
+    }
+
+    /// Call it before the draft is changed: a proposal that no draft became does no harm.
+    pub(super) async fn propose(&self, engine: &Engine, proposal: Proposal) -> Result<(), ApiError> {
+        let mut planned = PlannedDraft { kept: false, ..self.planned.clone() };
+        planned.proposals.retain(|earlier| *earlier != proposal);
+        planned.proposals.push(proposal);
+        self.save(engine, planned).await.map(drop)
+    }
+}
+
+async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Result<Vec<Entry>, ApiError> {
+    let ids: Vec<PostId> = documents.iter().filter_map(|document| document.text.post).collect();
+    let mut posts = engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
+    let entry = |document: Typed<PlannedDraft>| {
+        let post = posts.remove(&document.text.post?)?;
+        Entry::new(document, post)
+    };
+    Ok(documents.into_iter().filter_map(entry).collect())
+}
+
+/// Those that are planned for this day or later, by time, whatever became of them.
+#[boxed::boxed]
+pub(super) async fn since(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    from: Timestamp,
+) -> Result<Vec<Entry>, ApiError> {
+    let day = from.to_zoned(jiff::tz::TimeZone::UTC).date();
+    let values = vec![day.to_string().into(), persona.map(|id| id.to_string()).into()];
+    let rows = engine.store.bulk_query(SINCE, values).await.map_err(|error| storage(&error))?;
+    let read = |row: &store::bulk::Row| serde_json::from_str::<Document>(&row.get::<String>(0).ok()?).ok()?.read();
+    let mut entries = with_posts(engine, rows.iter().filter_map(read).collect()).await?;
+    entries.sort_by_key(|entry| (entry.time.at, entry.post.id));
+    Ok(entries)
+}
+
+#[boxed::boxed]
+pub(super) async fn find(engine: &Engine, post: PostId) -> Result<Option<Entry>, ApiError> {
+    let document = engine.document::<PlannedDraft>(PlannedDraft::id(post)).await?;
+    Ok(with_posts(engine, Vec::from_iter(document)).await?.pop())
+}
+
+/// Fails unless it is a planned draft that is neither scheduled nor discarded.
+pub(super) async fn open(engine: &Engine, post: PostId) -> Result<Entry, ApiError> {
+    Ok(find(engine, post).await?.filter(Entry::is_open).ok_or(Reject::NotFound)?)
+}
+
+/// The id that every computer gives the next draft of this slot.
+pub(super) async fn next_id(engine: &Engine, persona: PersonaId, at: Timestamp) -> Result<PostId, ApiError> {
+    let mut round = 0;
+    loop {
+        let post = PostId::for_slot(persona, at, round);
+        if engine.store.posts(&[post]).await.map_err(|error| storage(&error))?.is_empty() {
+            return Ok(post);
+        }
+        round += 1;
+    }
+}
+
+/// Stores a new planned draft. Returns false if another process was first.
+#[boxed::boxed]
+pub(super) async fn add(
+    engine: &Engine,
+    post: PostId,
+    when: When,
+    (draft, proposal): (Draft, Proposal),
+) -> Result<bool, ApiError> {
+    let idea = proposal.topic.idea;
+    // as an edit of an empty list, it merges with what another computer has planned for this slot
+    let base = PlannedDraft { persona: draft.persona, post: Some(post), when: Some(when), ..PlannedDraft::default() };
+    let planned = PlannedDraft { proposals: vec![proposal], ..base.clone() };
+    engine.save_document(Some(PlannedDraft::id(post)), &planned, Some(&base)).await?;
+    let mutation = match idea {
+        Some(idea) => Mutation::DraftIdea { idea, post, draft },
+        None => Mutation::CreatePost { post, draft },
+    };
+    match engine.mutate(mutation).await {
+        Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => Ok(false),
+        done => done.map(|_| true),
+    }
+}

@@ -1,0 +1,210 @@
+//! Gives each slot a topic: a varied mix that repeats nothing.
+
+use std::collections::BTreeMap;
+
+use domain::document::plan_memory::Lesson;
+use domain::document::planned_draft::{Topic, TopicKind};
+use jiff::civil::{Date, DateTime, Time};
+
+use super::{Keywords, keywords, shared};
+
+/// An event this many days after a slot is worth announcing.
+const SOON_DAYS: i32 = 21;
+
+/// A topic that a slot may get.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Candidate {
+    pub topic: Topic,
+    /// Added to the score of its kind; from about -40 to 30.
+    pub quality: i32,
+    /// The days on which it may be posted.
+    pub first: Option<Date>,
+    pub last: Option<Date>,
+    /// The user has planned it for the day `first`, maybe with a time.
+    pub pinned: bool,
+    pub time: Option<Time>,
+}
+
+impl Candidate {
+    pub const fn new(topic: Topic) -> Self {
+        Self { topic, quality: 0, first: None, last: None, pinned: false, time: None }
+    }
+
+    fn fits(&self, day: Date) -> bool {
+        self.first.is_none_or(|first| first <= day) && self.last.is_none_or(|last| day <= last)
+    }
+
+    /// It is an event or an offer whose date is near.
+    pub fn is_soon(&self, day: Date) -> bool {
+        matches!(self.topic.kind, TopicKind::Fact | TopicKind::Audience)
+            && self.last.and_then(|last| day.until(last).ok()).is_some_and(|span| span.get_days() <= SOON_DAYS)
+    }
+
+    /// The user asked for posts about these, whatever was posted before.
+    const fn is_wanted(&self) -> bool {
+        matches!(self.topic.kind, TopicKind::Idea | TopicKind::Campaign)
+    }
+}
+
+/// A post, or a topic that was proposed, which the plan must not repeat.
+#[derive(Debug, Clone, Default)]
+pub struct Recent {
+    /// The topic's title; empty for a post.
+    pub title: String,
+    pub text: String,
+    pub is_scheduled: bool,
+}
+
+struct Words {
+    title: Keywords,
+    all: Keywords,
+}
+
+impl Words {
+    fn of(title: &str, text: &str, language: &str) -> Self {
+        let (title, mut all) = (keywords(title, language), keywords(text, language));
+        all.extend(title.iter().cloned());
+        Self { title, all }
+    }
+}
+
+struct Open {
+    candidate: Candidate,
+    /// Without the words that many candidates share.
+    words: Words,
+    score: i32,
+}
+
+impl Open {
+    /// Lowers the score if the other text touches on this topic. Returns false if the topic would repeat it.
+    fn survives(&mut self, other: &Recent, theirs: &Words) -> bool {
+        let (source, ours) = (&self.candidate.topic.source, &self.words);
+        if source.title.to_lowercase() == other.title.to_lowercase() {
+            return false;
+        }
+        if self.candidate.is_wanted() {
+            return true;
+        }
+        let common = shared(&ours.all, &theirs.all);
+        let is_named = !ours.title.is_empty() && ours.title.is_subset(&theirs.all);
+        let is_about_it = is_named && other.title.is_empty() && ours.title.len() >= 2;
+        let repeats = (!source.link.is_empty() && other.text.contains(&source.link))
+            || (!ours.title.is_empty() && ours.title == theirs.title)
+            || (common >= 3 && 5 * common >= 3 * ours.all.len().min(theirs.all.len()))
+            || (is_about_it && (other.is_scheduled || common > ours.title.len()));
+        if is_named || shared(&ours.title, &theirs.title) > 0 {
+            self.score -= if other.title.is_empty() { 6 } else { 14 };
+        }
+        !repeats
+    }
+}
+
+/// The score of a kind's first topic, and how much each one in the plan lowers the next one's.
+const fn weights(kind: TopicKind) -> (i32, i32) {
+    match kind {
+        TopicKind::Trend => (100, 35),
+        TopicKind::Campaign => (90, 15),
+        TopicKind::Article => (85, 30),
+        TopicKind::Idea => (80, 12),
+        TopicKind::TopPost => (65, 30),
+        TopicKind::Audience => (55, 7),
+        TopicKind::Fact => (50, 4),
+    }
+}
+
+fn open(candidates: Vec<Candidate>, lessons: &[Lesson], language: &str) -> Vec<Open> {
+    let scored = candidates.into_iter().map(|candidate| {
+        let Topic { kind, source, .. } = &candidate.topic;
+        let learned = |lesson: Lesson, points: i32| if lessons.contains(&lesson) { points } else { 0 };
+        let learned = learned(Lesson::MoreOf { kind: *kind }, 25) + learned(Lesson::LessOf { kind: *kind }, -70);
+        let (words, score) = (Words::of(&source.title, &source.text, language), weights(*kind).0 + learned);
+        Open { score: score + candidate.quality, candidate, words }
+    });
+    let mut open: Vec<Open> = scored.collect();
+    let mut counts = BTreeMap::<String, usize>::new();
+    for word in open.iter().flat_map(|one| &one.words.all) {
+        *counts.entry(word.clone()).or_default() += 1;
+    }
+    let many = (open.len() / 2).max(3);
+    for Open { words: Words { title, all }, .. } in &mut open {
+        all.retain(|word| title.contains(word) || counts.get(word).is_none_or(|count| *count <= many));
+    }
+    open
+}
+
+/// A topic for each slot, or `None` where nothing new is left. `slots` are local times, in order.
+pub fn choose(
+    slots: &[DateTime],
+    candidates: Vec<Candidate>,
+    recent: &[Recent],
+    lessons: &[Lesson],
+    language: &str,
+) -> Vec<Option<Candidate>> {
+    let mut open = open(candidates, lessons, language);
+    let exclude = |open: &mut Vec<Open>, other: &Recent| {
+        let theirs = Words::of(&other.title, &other.text, language);
+        open.retain_mut(|one| one.survives(other, &theirs));
+    };
+    recent.iter().for_each(|other| exclude(&mut open, other));
+    let take = |open: &mut Vec<Open>, at: usize| {
+        let taken = open.remove(at).candidate;
+        let Topic { kind, source, origin, .. } = &taken.topic;
+        let text = format!("{}\n{}", source.text, source.link);
+        exclude(open, &Recent { title: source.title.clone(), text, is_scheduled: false });
+        for Open { candidate: Candidate { topic, .. }, score, .. } in open {
+            *score -= if topic.kind == *kind { weights(*kind).1 } else { 0 };
+            *score -= if topic.origin == *origin && !origin.is_empty() { 7 } else { 0 };
+        }
+        taken
+    };
+
+    let mut chosen: Vec<Option<Candidate>> = vec![None; slots.len()];
+    // the user's dated ideas go first, and those with a time before the others
+    for needs_time in [true, false] {
+        for (slot, place) in slots.iter().zip(&mut chosen).filter(|(_, place)| place.is_none()) {
+            let is_due = |Open { candidate, .. }: &Open| {
+                candidate.pinned && candidate.fits(slot.date()) && (!needs_time || candidate.time == Some(slot.time()))
+            };
+            *place = open.iter().position(is_due).map(|at| take(&mut open, at));
+        }
+    }
+    let mut previous = None;
+    for (slot, place) in slots.iter().zip(&mut chosen) {
+        let score = |Open { candidate, score, .. }: &Open| {
+            let follows_its_like = previous
+                .as_ref()
+                .is_some_and(|(kind, origin)| *kind == candidate.topic.kind && *origin == candidate.topic.origin);
+            score + if candidate.is_soon(slot.date()) { 25 } else { 0 } - if follows_its_like { 20 } else { 0 }
+        };
+        let fitting = open.iter().enumerate().filter(|(_, one)| one.candidate.fits(slot.date()));
+        // of equal ones the first
+        let best = fitting.rev().max_by_key(|(_, one)| score(one)).map(|(at, _)| at);
+        if place.is_none() {
+            *place = best.map(|at| take(&mut open, at));
+        }
+        previous = place.as_ref().map(|one| (one.topic.kind, one.topic.origin.clone()));
+    }
+    chosen
+}
+
+/// For each text, the fact that is most clearly about the same thing. No fact is named twice.
+pub fn related(texts: &[&str], candidates: &[Candidate], language: &str) -> Vec<Option<usize>> {
+    if texts.is_empty() {
+        return Vec::new();
+    }
+    let facts = candidates.iter().enumerate().filter(|(_, one)| one.topic.kind == TopicKind::Fact);
+    let words = |source: &domain::assist::Source| Words::of(&source.title, &source.text, language);
+    let mut facts: BTreeMap<usize, Words> = facts.map(|(at, one)| (at, words(&one.topic.source))).collect();
+    let find = |text: &&str| {
+        let wanted = keywords(text, language);
+        let closeness = |(at, Words { title, all }): (&usize, &Words)| {
+            let (in_title, common) = (shared(&wanted, title), shared(&wanted, all));
+            let is_related = common > 0 && (common == wanted.len() || (in_title > 0 && 2 * in_title >= title.len()));
+            is_related.then_some((100 * in_title / title.len().max(1), common, std::cmp::Reverse(*at)))
+        };
+        let (.., std::cmp::Reverse(at)) = facts.iter().filter_map(closeness).max()?;
+        facts.remove(&at);
+        Some(at)
+    };
+    texts.iter().map(find).collect()
+}

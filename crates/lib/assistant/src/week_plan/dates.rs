@@ -1,0 +1,100 @@
+//! Until when a text is worth posting.
+
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+use meaning::{Fact, Unit, Value};
+
+use super::Phrases;
+
+/// A date without a year lies at most this many days after its text was stored. Otherwise it is last year's.
+const AHEAD_DAYS: i64 = 240;
+/// Bytes between a date and its weekday or year.
+const NEAR: usize = 6;
+/// Words that make a past date part of a story.
+const HISTORY: &str = "since, founded, established, est, opened, born, won, seit, gegründet, eröffnet, gewonnen, desde, fundad*, \
+    depuis, fondé*";
+/// Holidays, with the first and the last month and day for posts about them.
+const HOLIDAYS: [(&str, (i8, i8), (i8, i8)); 5] = [
+    ("christmas, xmas, advent, weihnacht*, advents*, navidad, noël", (11, 1), (12, 25)),
+    ("new year s eve, silvester*, nochevieja, réveillon", (12, 1), (12, 31)),
+    ("valentine*, valentins*, san valentín, saint valentin", (1, 20), (2, 14)),
+    ("easter, ostern, osterbrunch, pascua, pâques, páscoa", (3, 1), (4, 25)),
+    ("halloween", (10, 1), (10, 31)),
+];
+
+/// The last day that a text is about, if it has one. `stored` is when the text was read or written, and settles missing years.
+pub fn last_day(text: &str, language: &str, stored: Date) -> Option<Date> {
+    let values = meaning::values(text, Some(language));
+    let days = values.iter().filter_map(|fact| match fact.value {
+        Value::Date { month, day: Some(day), ambiguous } => {
+            // of the two readings of 3/4, the earlier one is safe
+            let readings = [Some((month, day)), ambiguous.then_some((day, month))].into_iter().flatten();
+            readings.filter_map(|(month, day)| resolve(&values, fact, month, day, stored)).min()
+        }
+        Value::Date { month, day: None, .. } => {
+            Date::new(year_of(&values, fact)?, i8::try_from(month).ok()?, 1).ok().map(Date::last_of_month)
+        }
+        Value::Period("tomorrow" | "this week" | "next week") => Some(stored.saturating_add(1.day())),
+        Value::Period("this month" | "next month") => Some(stored.last_of_month()),
+        _ => None,
+    });
+    days.max().filter(|last| *last >= stored || !Phrases::of(text).has(HISTORY))
+}
+
+/// Whether a text is about another time of the year: it names only months that aren't near, or its title names a holiday that
+/// isn't, or a year that is over.
+pub(super) fn is_out_of_season(title: &str, text: &str, language: &str, day: Date) -> bool {
+    let (in_title, now) = (Phrases::of(title), (day.month(), day.day()));
+    if HOLIDAYS.iter().any(|(words, first, last)| in_title.has(words) && !(*first..=*last).contains(&now)) {
+        return true;
+    }
+    let years = meaning::values(title, Some(language));
+    let latest = years.iter().filter_map(year).max();
+    if latest.is_some_and(|year| (day.year() - 10..day.year()).contains(&year)) && !in_title.has(HISTORY) {
+        return true;
+    }
+    let whole = format!("{title}\n{text}");
+    let values = meaning::values(&whole, Some(language));
+    let months = values.iter().filter_map(|fact| match fact.value {
+        Value::Date { month, day: None, .. } if year_of(&values, fact).is_none() => i8::try_from(month).ok(),
+        _ => None,
+    });
+    let ahead = |from: i8, to: i8| (to - from).rem_euclid(12);
+    let is_near = match months.collect::<Vec<_>>().as_slice() {
+        [] => true,
+        [only] => ahead(day.month(), *only) <= 3,
+        [first, .., last] => ahead(*first, day.month()) <= ahead(*first, *last) || ahead(day.month(), *first) == 1,
+    };
+    !is_near && !Phrases::of(&whole).has(HISTORY)
+}
+
+fn year(fact: &Fact) -> Option<i16> {
+    match fact.value {
+        Value::Amount(number, Unit::None) if (1800.0..2200.0).contains(&number) && number.fract() == 0.0 => {
+            Some(number as i16)
+        }
+        _ => None,
+    }
+}
+
+fn year_of(values: &[Fact], of: &Fact) -> Option<i16> {
+    values.iter().filter(|fact| (of.span.start..=of.span.end + NEAR).contains(&fact.span.start)).find_map(year)
+}
+
+fn resolve(values: &[Fact], fact: &Fact, month: u32, day: u32, stored: Date) -> Option<Date> {
+    let (month, day) = (i8::try_from(month).ok()?, i8::try_from(day).ok()?);
+    if let Some(year) = year_of(values, fact) {
+        return Date::new(year, month, day).ok();
+    }
+    let before = |other: &&Fact| (other.span.end..=other.span.end + NEAR).contains(&fact.span.start);
+    let weekdays = values.iter().filter(before).find_map(|other| match other.value {
+        Value::Weekdays(days) => Some(days),
+        _ => None,
+    });
+    let latest_first =
+        || [1, 0, -1, -2].into_iter().filter_map(|years| Date::new(stored.year() + years, month, day).ok());
+    let on_weekday =
+        weekdays.and_then(|days| latest_first().find(|one| days & (1 << one.weekday().to_monday_zero_offset()) != 0));
+    let latest = stored.saturating_add(AHEAD_DAYS.days());
+    on_weekday.or_else(|| latest_first().find(|one| *one <= latest))
+}
