@@ -20,7 +20,7 @@ const WORDS_MAX: usize = 10;
 pub struct Decision<'a> {
     pub planned_at: Timestamp,
     pub proposal: &'a Proposal,
-    /// The text and the picture that were kept or scheduled. `None` if the topic was discarded.
+    /// The text and the picture that were kept, edited or scheduled. `None` if the topic was discarded.
     pub kept: Option<(&'a str, Option<PictureKind>)>,
 }
 

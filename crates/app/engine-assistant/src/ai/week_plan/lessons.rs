@@ -54,7 +54,7 @@ pub(super) async fn learned(
             decisions.push(Decision { planned_at, proposal, kept: None });
             counts.discarded += 1;
         }
-        if !post.deleted && (entry.planned.kept || post.schedule.is_some()) {
+        if !post.deleted && (entry.planned.kept || *is_edited || post.schedule.is_some()) {
             let shown = post.draft.base.parts.first().and_then(|part| part.images.first()).map(|image| {
                 let is_card = cards.iter().any(|card| card.slide_of(image.media).is_some());
                 if is_card { PictureKind::Card } else { PictureKind::Photo }
