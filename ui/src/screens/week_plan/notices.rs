@@ -41,9 +41,8 @@ pub fn summary(done: &PlannedDraftsScheduled, texts: &'static Texts) -> String {
 pub fn outcome(done: &PlannedDraftsScheduled, onopen: &Callback<PostId>, texts: &'static Texts) -> Html {
     let left = done.left.iter().map(|left| {
         let post = left.post;
-        let why = if left.why.reject.is_some() { texts.error(&left.why) } else { left.why.message.clone() };
         html! {
-            <li><button type="button" class="text-link" onclick={onopen.reform(move |_: MouseEvent| post)}><bdi>{ &left.title }</bdi></button>{ ": " }{ why }</li>
+            <li><button type="button" class="text-link" onclick={onopen.reform(move |_: MouseEvent| post)}><bdi>{ &left.title }</bdi></button>{ ": " }{ texts.error(&left.why) }</li>
         }
     });
     let tone = if done.left.is_empty() { NoticeTone::Info } else { NoticeTone::Warn };

@@ -45,15 +45,12 @@ async fn follow_recommendation(call: &Call, command: FollowRecommendation) -> Re
 /// A missing or failing model leaves the source's words.
 async fn write(call: &Call, mut draft: Draft, about: About) -> Result<Draft, ApiError> {
     let accounts: Vec<AccountId> = draft.targets.iter().map(|target| target.account).collect();
-    let has_text = |draft: &Draft| !draft.base.words().trim().is_empty();
     let topic = match about {
         About::Nothing => return Ok(draft),
         About::Topic(topic) => *topic,
         About::Anything => match draft_about(call, draft.persona, &accounts, None).await? {
-            Some(found) if has_text(&found) => return Ok(found),
-            // a topic that only a model could have written
-            Some(found) if !found.title.is_empty() => return Ok(with_text(found)),
-            _ => {
+            Some(found) => return Ok(found),
+            None => {
                 let question = call.engine.texts().recommendations.opening_question().to_owned();
                 draft.base = Content::text(question.clone());
                 let source = Source { title: question, text: String::new(), link: String::new() };
@@ -64,23 +61,15 @@ async fn write(call: &Call, mut draft: Draft, about: About) -> Result<Draft, Api
     if !has_model(&call.engine, draft.persona).await {
         return Ok(draft);
     }
-    let Some(mut written) = draft_about(call, draft.persona, &accounts, Some(topic)).await?.filter(has_text) else {
+    let Some(mut written) = draft_about(call, draft.persona, &accounts, Some(topic)).await? else {
         return Ok(draft);
     };
     // an idea keeps its own photo
     if let Some(own) = draft.base.parts.first().filter(|part| !part.images.is_empty()) {
-        contents(&mut written).filter_map(|it| it.parts.first_mut()).for_each(|it| it.images.clone_from(&own.images));
+        let variants = written.targets.iter_mut().filter_map(|target| target.variant.as_mut());
+        for part in variants.chain([&mut written.base]).filter_map(|content| content.parts.first_mut()) {
+            part.images.clone_from(&own.images);
+        }
     }
     Ok(Draft { base: written.base, targets: written.targets, assisted_by: written.assisted_by, ..draft })
-}
-
-fn contents(draft: &mut Draft) -> impl Iterator<Item = &mut Content> {
-    std::iter::once(&mut draft.base).chain(draft.targets.iter_mut().filter_map(|target| target.variant.as_mut()))
-}
-
-/// Starts every version with the draft's title.
-fn with_text(mut draft: Draft) -> Draft {
-    let title = draft.title.clone();
-    contents(&mut draft).filter_map(|content| content.parts.first_mut()).for_each(|part| part.text.clone_from(&title));
-    draft
 }

@@ -1,6 +1,6 @@
 //! The step that plans next week. It makes drafts as "Plan my week" does, and schedules none (ADR 188).
 
-use contract::week_plan::{DraftWeek, Shortfall};
+use contract::week_plan::{DraftWeek, ListPlannedDrafts, Shortfall};
 use domain::automation::{Effect, Level, Outcome, Trigger, Why};
 use engine_core::dispatch::Call;
 use jiff::civil::Weekday;
@@ -33,9 +33,15 @@ pub(crate) async fn prepare(runner: &Runner, turn: Turn<'_>) -> Result<Effect, H
     let from = due.nth_weekday(1, Weekday::Monday).ok();
     let call = Call { host: runner.host.clone(), engine: runner.engine.clone(), caller: 0, chosen: None };
     let week = call.run(DraftWeek { persona: rule.text.persona, accounts, from, write_only: false }).await?;
-    Ok(match (week.added.len(), week.shortfall) {
+    let mut count = week.added.len();
+    // an earlier attempt ended with the program, after it had stored drafts
+    if run.lease.is_some() || run.attempts > 0 {
+        let drafts = call.run(ListPlannedDrafts { persona: rule.text.persona }).await?.drafts;
+        count = drafts.iter().filter(|draft| Some(draft.when.local.date()) >= from).count();
+    }
+    Ok(match (count, week.shortfall) {
         (0, Some(Shortfall::NoTopics)) => Effect::Pass { notice: t.plan_no_topics().to_owned() },
         (0, _) => Effect::End { outcome: Outcome::Skipped, why: Why::Matched, detail: t.plan_full().to_owned() },
-        (count, _) => Effect::Pass { notice: t.plan_ready(count) },
+        _ => Effect::Pass { notice: t.plan_ready(count) },
     })
 }

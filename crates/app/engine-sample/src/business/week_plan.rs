@@ -22,19 +22,13 @@ use crate::HOUR_S;
 /// Days from today. Until then the shop's slots are partly taken.
 const FIRST_DAY: i64 = 5;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Review {
-    Open,
-    Kept,
-    Edited,
-}
-
 #[derive(Debug)]
 struct Planned {
     kind: TopicKind,
     /// Without one it gets a card.
     photos: &'static [Photo],
-    review: Review,
+    /// The user edited and kept it.
+    edited: bool,
     title: Both,
     origin: Both,
     reason: Both,
@@ -43,25 +37,25 @@ struct Planned {
 
 #[rustfmt::skip]
 const WEEK: [Planned; 7] = [
-    Planned { kind: Trend, photos: &[PourOver], review: Review::Kept, title: ["Pour-over at the bar", "Filterkaffee an der Theke"], origin: super::trends::RISING,
+    Planned { kind: Trend, photos: &[PourOver], edited: false, title: ["Pour-over at the bar", "Filterkaffee an der Theke"], origin: super::trends::RISING,
         reason: ["It’s rising, and it fits “Home brewers”.", "Das Thema steigt und passt zu „Kaffeefans zu Hause“."],
         text: ["Everyone is talking about pour-over. Order one at the bar and watch how we make it. Questions are welcome.", "Alle reden über Filterkaffee. Bestell einen an der Theke und schau uns beim Aufgießen zu. Fragen sind erwünscht."] },
-    Planned { kind: Fact, photos: &[], review: Review::Open, title: ["Huila", "Huila"], origin: ["prices.csv", "Preise.csv"],
+    Planned { kind: Fact, photos: &[], edited: false, title: ["Huila", "Huila"], origin: ["prices.csv", "Preise.csv"],
         reason: ["No post has named its price yet.", "Noch kein Beitrag hat den Preis genannt."],
         text: ["Take our Huila home: £10.50 for 250 g. We’ll grind it for your brewer if you ask.", "Unser Huila für zu Hause: 11,90 € für 250 g. Auf Wunsch mahlen wir ihn passend für deine Kanne."] },
-    Planned { kind: Campaign, photos: &[Farm], review: Review::Edited, title: ["From Luz’s farm", "Von der Finca"], origin: ["From farm to cup", "Von der Finca in die Tasse"],
+    Planned { kind: Campaign, photos: &[Farm], edited: true, title: ["From Luz’s farm", "Von der Finca"], origin: ["From farm to cup", "Von der Finca in die Tasse"],
         reason: ["The campaign is in its last week.", "Die Kampagne läuft in ihrer letzten Woche."],
         text: ["Your morning cup starts on a steep hillside in Huila, where Luz Marina and her neighbours pick each cherry by hand.", "Deine erste Tasse beginnt an einem steilen Hang in Huila. Dort pflücken Luz Marina und ihre Nachbarn jede Kirsche von Hand."] },
-    Planned { kind: Audience, photos: &[Cups], review: Review::Edited, title: ["Espresso at home", "Espresso zu Hause"], origin: ["Home brewers", "Kaffeefans zu Hause"],
+    Planned { kind: Audience, photos: &[Cups], edited: true, title: ["Espresso at home", "Espresso zu Hause"], origin: ["Home brewers", "Kaffeefans zu Hause"],
         reason: ["Espresso is one of this audience’s topics.", "Espresso ist eines der Themen dieser Zielgruppe."],
         text: ["What’s the one thing that made your espresso at home better? For us, it was warming the cup.", "Was hat deinen Espresso zu Hause am meisten verbessert? Bei uns war es die vorgewärmte Tasse."] },
-    Planned { kind: TopPost, photos: &[Iced], review: Review::Open, title: ["Coffee ice cubes", "Eiswürfel aus Kaffee"], origin: ["Cold brew at home", "Cold Brew daheim"],
+    Planned { kind: TopPost, photos: &[Iced], edited: false, title: ["Coffee ice cubes", "Eiswürfel aus Kaffee"], origin: ["Cold brew at home", "Cold Brew daheim"],
         reason: ["It follows up on a post that did well.", "Er knüpft an einen erfolgreichen Beitrag an."],
         text: ["Made too much cold brew? Freeze it in an ice cube tray. Your next glass stays cold and never gets watery.", "Zu viel Cold Brew angesetzt? Frier ihn als Eiswürfel ein. So bleibt das nächste Glas kalt und wird nicht wässrig."] },
-    Planned { kind: Article, photos: &[Beans], review: Review::Edited, title: ["How to store beans", "Bohnen richtig lagern"], origin: ["How to store beans", "Bohnen richtig lagern"],
+    Planned { kind: Article, photos: &[Beans], edited: true, title: ["How to store beans", "Bohnen richtig lagern"], origin: ["How to store beans", "Bohnen richtig lagern"],
         reason: ["It’s new on your blog.", "Der Artikel ist neu im Blog."],
         text: ["Air, light and heat steal flavour. Our new guide shows where beans keep best, and why the bag beats the jar.", "Luft, Licht und Wärme kosten Aroma. Unser neuer Ratgeber zeigt, wo Bohnen am besten halten und warum der Beutel das Glas schlägt."] },
-    Planned { kind: Fact, photos: &[Shop], review: Review::Open, title: ["Sunday hours", "Sonntags geöffnet"], origin: ["Opening hours", "Öffnungszeiten"],
+    Planned { kind: Fact, photos: &[Shop], edited: false, title: ["Sunday hours", "Sonntags geöffnet"], origin: ["Opening hours", "Öffnungszeiten"],
         reason: ["No recent post mentions them.", "Kein Beitrag der letzten Zeit nennt sie."],
         text: ["Did you know we’re open on Sunday? From 10 am to 4 pm, with the window seat and no hurry.", "Wusstest du, dass wir auch am Sonntag da sind? Von 10 bis 16 Uhr, mit Fensterplatz und ohne Eile."] },
 ];
@@ -82,7 +76,7 @@ impl Builder {
         let (local, at) = self.time_of(&post)?;
         let (persona, draft) = (Persona::Shop.id(), self.with_card(&post, self.draft(&post)));
         let mut proposed = draft.clone();
-        if planned.review == Review::Edited {
+        if planned.edited {
             proposed.base.parts.iter_mut().for_each(|part| part.text.push_str(" ☕✨"));
         }
         let source = Source { title: self.text(planned.title), text: self.text(planned.text), link: String::new() };
@@ -101,12 +95,12 @@ impl Builder {
             persona: Some(persona),
             post: Some(id),
             when: Some(When { local, zone: self.zone.clone(), fold: Fold::First }),
-            kept: planned.review == Review::Kept,
+            kept: planned.edited,
             proposals: vec![proposal],
         };
         self.history.create(made, id, proposed)?;
         self.history.step(made, Mutation::WriteDocument(Write::edit(PlannedDraft::id(id), &body, None)))?;
-        if planned.review == Review::Edited {
+        if planned.edited {
             self.history.edit(plus(made, HOUR_S), id, draft)?;
         }
         Ok(())
