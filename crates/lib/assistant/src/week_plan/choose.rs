@@ -168,7 +168,7 @@ pub fn choose(
             *place = open.iter().position(is_due).map(|at| take(&mut open, at));
         }
     }
-    let mut previous = None;
+    let mut previous: Option<(TopicKind, String)> = None;
     for (slot, place) in slots.iter().zip(&mut chosen) {
         let score = |Open { candidate, score, .. }: &Open| {
             let follows_its_like = previous

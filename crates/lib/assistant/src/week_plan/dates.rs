@@ -11,7 +11,7 @@ const AHEAD_DAYS: i64 = 240;
 /// Bytes between a date and its weekday or year.
 const NEAR: usize = 6;
 /// Words that make a past date part of a story.
-const HISTORY: &str = "since, founded, established, est, opened, born, won, seit, gegründet, eröffnet, gewonnen, desde, fundad*, \
+const HISTORY: &str = "since, founded, established, opened, born, won, seit, gegründet, eröffnet, gewonnen, fundad*, \
     depuis, fondé*";
 /// Holidays, with the first and the last month and day for posts about them.
 const HOLIDAYS: [(&str, (i8, i8), (i8, i8)); 5] = [

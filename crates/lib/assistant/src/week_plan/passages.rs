@@ -49,7 +49,7 @@ pub fn from_facts(excerpts: &[Excerpt<'_>], language: &str, day: Date) -> Vec<Ca
         // a short section is read whole or not at all, so that it keeps its dates
         let is_long = section.len() > 2 * step;
         let is_unfit = |first: &Excerpt<'_>| is_unfit_title(first.title) || is_unfit_title(first.heading);
-        if (!is_long && number % step != 0) || section.first().is_none_or(is_unfit) {
+        if (!is_long && !number.is_multiple_of(step)) || section.first().is_none_or(is_unfit) {
             continue;
         }
         let sample = section.iter().step_by(if is_long { step } else { 1 });

@@ -41,7 +41,7 @@ pub(super) fn is_unfit_text(text: &str) -> bool {
 
 /// Such as "See the menu".
 fn is_button(text: &str) -> bool {
-    !text.contains(|letter: char| letter.is_numeric() || ".!?。:".contains(letter))
+    !text.contains(|letter: char| letter.is_numeric() || ".!?。:|".contains(letter))
         && text.split_whitespace().count() <= 6
         && text.chars().count() < 40
 }
