@@ -1,11 +1,12 @@
-//! `cargo xtask bench`, the part without a window: how quickly the `sendoff` that `SENDOFF_CLI` names starts and publishes.
+//! `cargo xtask bench`, the part without a window: how quickly the `sendoff` that `SENDOFF_CLI` names starts, plans and publishes.
 //!
-//! Arguments choose among `version`, `punctuality` and `burst`. `--quick` makes the burst a fifth as large.
+//! Arguments choose among `version`, `week`, `punctuality` and `burst`. `--quick` makes the burst a fifth as large.
 //! It fails if a post is early, lost or sent twice, but never because of a figure.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, missing_debug_implementations)]
 
 mod burst;
+mod week;
 mod workspace;
 
 use std::path::Path;
@@ -18,16 +19,19 @@ use testkit::{Pds, programs};
 
 use workspace::{Workspace, arrivals, in_seconds};
 
-const PARTS: [&str; 3] = ["version", "punctuality", "burst"];
+const PARTS: [&str; 4] = ["version", "week", "punctuality", "burst"];
 
 fn main() {
     let (quick, chosen): (Vec<_>, Vec<_>) = std::env::args().skip(1).partition(|argument| argument == "--quick");
     assert!(chosen.iter().all(|part| PARTS.contains(&part.as_str())), "choose among {PARTS:?}");
-    let [with_version, with_punctuality, with_burst] =
+    let [with_version, with_week, with_punctuality, with_burst] =
         PARTS.map(|part| chosen.is_empty() || chosen.iter().any(|one| one == part));
     println!("\n{:<60}{:>10}{:>10}", "", "result", "target");
     if with_version {
         version();
+    }
+    if with_week {
+        week::measure();
     }
     if !with_punctuality && !with_burst {
         return;

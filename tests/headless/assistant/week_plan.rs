@@ -1,7 +1,6 @@
 //! "Plan my week" as drafts.
 
 use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
 
 use jiff::{SignedDuration, ToSpan as _};
 use serde_json::{Value, json};
@@ -327,32 +326,21 @@ fn a_new_article_is_planned_once_with_its_link() {
     assert_eq!(outline(), Vec::<Value>::new());
 }
 
-/// A benchmark. Run it with `--nocapture` to read the weeks.
+/// Run it with `--nocapture` to read the weeks.
 #[test]
-fn a_week_from_a_website_takes_under_two_seconds_without_the_model() {
+fn each_made_up_business_gets_seven_posts_with_pictures_without_a_model() {
     if suite::skip_unless_full() {
         return;
     }
-    let mut slowest = Duration::ZERO;
     for site in [Site::bakery(), Site::physio(), Site::bikes()] {
         let scene = Scene::bare();
         from_site(&scene, &site);
-        let (mut events, begun) = (scene.laptop.host().events(), Instant::now());
-        let (first, all) = std::thread::scope(|scope| {
-            let planning = scope.spawn(|| (scene.ask("draft_week", json!({})), begun.elapsed()));
-            while drafts(&scene.laptop).is_empty() {
-                events.blocking_recv().unwrap();
-            }
-            (begun.elapsed(), planning.join().unwrap().1)
-        });
+        scene.ask("draft_week", json!({}));
         let week = drafts(&scene.laptop);
-        println!("first draft after {first:.2?}, {} drafts after {all:.2?}", week.len());
         for draft in &week {
-            println!("  {} | {} | {} | {}", draft["topic"]["kind"], title(draft), draft["text"], draft["image"]["alt"]);
+            println!("{} | {} | {} | {}", draft["topic"]["kind"], title(draft), draft["text"], draft["image"]["alt"]);
         }
         let done = schedule(&scene.laptop, &week);
         assert_eq!(list(&done["scheduled"]).len(), 7, "{done}");
-        slowest = slowest.max(all);
     }
-    assert!(slowest < Duration::from_secs(2), "{slowest:?}");
 }
