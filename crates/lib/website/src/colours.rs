@@ -96,8 +96,8 @@ pub fn parse(value: &str) -> Option<Rgb> {
     if let Some((_, rest)) = value.split_once('#') {
         let digits: Vec<u8> = rest.chars().map_while(|c| u8::try_from(c.to_digit(16)?).ok()).collect();
         return match *digits.as_slice() {
-            [red, green, blue] | [red, green, blue, 12..] => Some([red * 17, green * 17, blue * 17]),
-            [a, b, c, d, e, f] | [a, b, c, d, e, f, 12.., _] => Some([a * 16 + b, c * 16 + d, e * 16 + f]),
+            [red, green, blue] | [red, green, blue, 12..=15] => Some([red * 17, green * 17, blue * 17]),
+            [a, b, c, d, e, f] | [a, b, c, d, e, f, 12..=15, _] => Some([a * 16 + b, c * 16 + d, e * 16 + f]),
             _ => None,
         };
     }
