@@ -30,10 +30,10 @@ macro_rules! classes {
 }
 
 classes! {
-    Stop Join Idiom Abbreviation Capital Short
+    Stop Article Join Idiom Abbreviation Capital Short
     Number Vague Ordinal Scale Fraction Currency Percent Unit Amount Bound Role Range Ratio Counted
     Clock Time Offset At Month Of Weekdays Except Period Code
-    Not Without Negative Prefix Yes No Choice
+    Not Less Without Negative Prefix Yes No Choice
     Promise Claim Support Offer Name Person Title Place Street Acts Common
 }
 

@@ -1,8 +1,11 @@
 //! A text with everything that was recognised in it.
 
+use std::sync::OnceLock;
+
 use crate::Span;
 use crate::lexicon::{Class, Lexicon, Term};
 use crate::read::{self, Found};
+use crate::senses::{self, Use};
 use crate::tokens::{Gap, Shape, Token, split};
 
 #[derive(Debug)]
@@ -11,6 +14,7 @@ pub struct Text<'a> {
     pub(crate) lexicon: &'static Lexicon,
     pub(crate) tokens: Vec<Token>,
     pub(crate) values: Vec<Found>,
+    senses: OnceLock<Vec<Use>>,
 }
 
 impl<'a> Text<'a> {
@@ -40,7 +44,7 @@ impl<'a> Text<'a> {
             let is_literal = |term: &Term| !is_inside && idiom != 1 && term.length >= idiom;
             token.terms.retain(|term| is_literal(term) || term.class == Class::Stop);
         }
-        Self { written, lexicon, tokens, values: Vec::new() }
+        Self { written, lexicon, tokens, values: Vec::new(), senses: OnceLock::new() }
     }
 
     /// Whether there are word lists for its language. Without them, only numbers and codes are compared.
@@ -50,6 +54,10 @@ impl<'a> Text<'a> {
 
     pub fn language(&self) -> &'static str {
         self.lexicon.language
+    }
+
+    pub(crate) fn senses(&self) -> &[Use] {
+        self.senses.get_or_init(|| senses::uses(self))
     }
 
     fn ends_sentence(&self, at: usize) -> bool {

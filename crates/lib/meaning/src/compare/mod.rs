@@ -1,13 +1,18 @@
 //! What a text changes, adds or leaves out.
 
+mod insertions;
 mod lists;
 mod names;
 pub(crate) mod negations;
 mod order;
+mod senses;
 mod values;
 mod wording;
 
 use crate::{Span, Text};
+
+/// Of replaced and added words. Nobody reads more warnings.
+const WORDS_MAX: usize = 40;
 
 /// How much of the original a text has to keep.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,6 +61,16 @@ impl Change {
     const fn of(self, subject: Subject, certain: bool) -> Difference {
         Difference { subject, change: self, certain }
     }
+
+    /// Whether both are about the same words of the new text.
+    fn overlaps(&self, other: &Self) -> bool {
+        let written = |change: &Self| match change {
+            Self::Added(span) | Self::Replaced(_, span) | Self::Swapped(_, span) => span.clone(),
+            Self::Lost(_) => 0..0,
+        };
+        let (ours, theirs) = (written(self), written(other));
+        ours.start < theirs.end && theirs.start < ours.end
+    }
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -78,6 +93,16 @@ impl<'a> Pair<'a> {
     fn is_translation(self) -> bool {
         self.original.language() != self.text.language()
     }
+
+    /// The token that is as far into the original as `new` is into the text.
+    fn place_in_original(self, new: usize) -> usize {
+        new * self.original.tokens.len() / self.text.tokens.len().max(1)
+    }
+
+    /// Whether two tokens stand at about the same place, given that words move within a sentence.
+    fn is_near(self, old: usize, new: usize) -> bool {
+        old.abs_diff(self.place_in_original(new)) <= 6 + self.original.tokens.len() / 20
+    }
 }
 
 /// How `text` differs from `original`. It may also use anything in `background`.
@@ -91,6 +116,11 @@ pub fn compare(original: &Text<'_>, background: &[Text<'_>], text: &Text<'_>, ke
         all.extend(names::compare(pair));
         all.extend(wording::promises(pair));
         all.extend(wording::choices(pair));
+        for found in senses::compare(pair).into_iter().chain(insertions::compare(pair)).take(WORDS_MAX) {
+            if !all.iter().any(|earlier| earlier.change.overlaps(&found.change)) {
+                all.push(found);
+            }
+        }
     }
     all
 }

@@ -1,9 +1,15 @@
 //! Names of people, places and products. Capital letters, the words around them and a short list give them away.
 
+use std::collections::HashSet;
+
 use super::{Change, Difference, Keep, Pair, Subject};
 use crate::Text;
 use crate::lexicon::{Class, Term};
+use crate::spelling::{are_cognates, is_english_word, named_places, related_places, unaccented};
 use crate::tokens::{Gap, Shape, Token};
+
+/// How many tokens on either side of its place a name is looked for in another form. Keeps the work linear.
+const REACH: usize = 400;
 
 /// How sure it is that a word is a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -13,6 +19,8 @@ enum Evidence {
     /// It stands where names do, such as after "in".
     Position,
     Capital,
+    /// A translation keeps it: it is a place, or no English word.
+    Proper,
     /// It is listed, or follows a first name or a title.
     Known,
 }
@@ -59,14 +67,90 @@ fn evidence(text: &Text<'_>, at: usize) -> Evidence {
 
 /// "Guatemalan" from "Guatemala".
 fn is_derived(word: &str, name: &str) -> bool {
-    name.len() > 4 && word.strip_prefix(name).is_some_and(|rest| ["n", "an", "ian", "er", "ers", "ern"].contains(&rest))
+    const ENDINGS: [&str; 11] = ["n", "ns", "an", "ans", "ian", "ians", "ese", "i", "er", "ers", "ern"];
+    name.len() > 4 && word.strip_prefix(name).is_some_and(|rest| ENDINGS.contains(&rest))
 }
 
-fn mentions(other: &Text<'_>, own: &Text<'_>, at: usize) -> bool {
+/// A text, prepared for looking names up in it.
+struct Index<'a> {
+    text: &'a Text<'a>,
+    words: HashSet<String>,
+    /// For each token.
+    places: Vec<Option<usize>>,
+}
+
+impl<'a> Index<'a> {
+    fn new(text: &'a Text<'a>) -> Self {
+        let words = text.tokens.iter().map(|token| unaccented(token.word.trim_end_matches('s'))).collect();
+        Self { text, words, places: named_places(text) }
+    }
+
+    fn place(&self, at: usize) -> Option<usize> {
+        self.places.get(at).copied().flatten()
+    }
+
+    /// The tokens where the token `at` of `other` would be: all of them, unless the text is long.
+    fn reach(&self, other: &Self, at: usize) -> crate::Span {
+        let length = self.text.tokens.len();
+        let middle = at * length / other.text.tokens.len().max(1);
+        if other.text.tokens.len() <= REACH {
+            0..length
+        } else {
+            middle.saturating_sub(REACH)..length.min(middle + REACH)
+        }
+    }
+
+    /// Whether it has the name in any spelling or language.
+    fn mentions(&self, own: &Self, at: usize) -> bool {
+        let (word, ours) = (own.text.word(at), own.place(at));
+        let (is_foreign, related) = (self.text.language() != own.text.language(), related_places(word));
+        let is_translation = |there: usize| match (ours, self.place(there)) {
+            // Austria isn't Australia
+            (Some(ours), Some(theirs)) => ours == theirs,
+            _ if !is_foreign || own.text.has(at, Class::Person) => false,
+            (ours, theirs) => {
+                let other = self.text.word(there);
+                let is_related = |place: &usize| ours == Some(*place) || related.contains(place);
+                self.text.is(there, Token::is_content)
+                    && (are_cognates(word, other) || related_places(other).iter().chain(&theirs).any(is_related))
+            }
+        };
+        self.words.contains(&unaccented(word.trim_end_matches('s')))
+            || has_form(self.text, self.reach(own, at), own.text, at)
+            || self.reach(own, at).any(is_translation)
+    }
+
+    /// The names that none of the others has.
+    fn missing(&self, others: &[Self], is_translation: bool) -> Vec<(usize, Evidence)> {
+        let text = self.text;
+        let names = (0..text.tokens.len()).filter(|at| text.is(*at, is_candidate));
+        let weigh = |at: usize| match evidence(text, at) {
+            Evidence::Known => Evidence::Known,
+            _ if self.place(at).is_some() && !is_english_word(text.word(at)) => Evidence::Proper,
+            Evidence::Position | Evidence::Capital if is_translation && is_proper(text, at) => Evidence::Proper,
+            evidence => evidence,
+        };
+        names.filter(|at| !others.iter().any(|other| other.mentions(self, *at))).map(|at| (at, weigh(at))).collect()
+    }
+}
+
+/// Whether it is no English word, nor derived from a name as "Mediterranean" and "Buddhism" are.
+fn is_proper(text: &Text<'_>, at: usize) -> bool {
+    const DERIVED: [&str; 9] = ["ian", "ean", "can", "ese", "ish", "ic", "ism", "ist", "tion"];
+    let word = text.word(at);
+    text.language() == "en"
+        && !text.is(at, |token| token.all_capitals)
+        && word.len() > 2
+        && !is_english_word(word)
+        && !DERIVED.iter().any(|ending| word.trim_end_matches('s').ends_with(ending))
+}
+
+/// Whether these tokens of `other` have the name inflected, in a compound, abbreviated or as the lexicon translates it.
+fn has_form(other: &Text<'_>, tokens: crate::Span, own: &Text<'_>, at: usize) -> bool {
     let Some(name) = own.tokens.get(at) else { return false };
     // the "York" of "New York"
     let whole = listed(own, at.wrapping_sub(1)).filter(|term| term.length > 1).or_else(|| listed(own, at));
-    other.tokens.iter().enumerate().any(|(place, token)| {
+    tokens.clone().zip(other.slice(tokens)).any(|(place, token)| {
         let is_compound = token.shape == Shape::Reference
             || (other.lexicon.capitalises_nouns && token.word.len() > name.word.len() + 1);
         let initials = || {
@@ -76,8 +160,7 @@ fn mentions(other: &Text<'_>, own: &Text<'_>, at: usize) -> bool {
                 .filter_map(|token| token.word.chars().next())
                 .eq(name.word.chars())
         };
-        token.word.trim_end_matches('s') == name.word.trim_end_matches('s')
-            || (token.stem == name.stem && !own.has(at, Class::Person))
+        (token.stem == name.stem && !own.has(at, Class::Person))
             || (is_compound && name.word.len() > 2 && token.word.contains(&name.word))
             || (token.capitalised
                 && !own.has(at, Class::Person)
@@ -85,12 +168,6 @@ fn mentions(other: &Text<'_>, own: &Text<'_>, at: usize) -> bool {
             || (name.all_capitals && initials())
             || whole.is_some_and(|whole| token.terms.iter().any(|term| term.key == whole.key))
     })
-}
-
-fn missing<'a>(own: &Text<'_>, others: impl Iterator<Item = &'a Text<'a>> + Clone) -> Vec<(usize, Evidence)> {
-    let names = (0..own.tokens.len()).filter(|at| own.is(*at, is_candidate));
-    let names = names.filter(|at| !others.clone().any(|other| mentions(other, own, *at)));
-    names.map(|at| (at, evidence(own, at))).collect()
 }
 
 /// Whether both start or end with the same four letters.
@@ -110,9 +187,13 @@ fn full_name(text: &Text<'_>, at: usize) -> crate::Span {
 pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     let Pair { original, text, keep, .. } = pair;
     // "Harbour Street" may be translated
-    let enough = if pair.is_translation() { Evidence::Known } else { Evidence::Capital };
-    let (mut lost, mut all, mut next) = (missing(original, [text].into_iter()), Vec::new(), 0);
-    for (new, is) in missing(text, pair.sources()) {
+    let enough = if pair.is_translation() { Evidence::Proper } else { Evidence::Capital };
+    let (sources, written): (Vec<Index<'_>>, _) = (pair.sources().map(Index::new).collect(), [Index::new(text)]);
+    let mut lost: Vec<_> =
+        sources.iter().take(1).flat_map(|own| own.missing(&written, pair.is_translation())).collect();
+    let added = written.iter().flat_map(|own| own.missing(&sources, pair.is_translation()));
+    let (mut all, mut next) = (Vec::new(), 0);
+    for (new, is) in added {
         let shares = |old: usize, step: isize| {
             let (old, new) = (old.wrapping_add_signed(step), new.wrapping_add_signed(step));
             original.word(old) == text.word(new) && text.shape(new) == Some(Shape::Word)

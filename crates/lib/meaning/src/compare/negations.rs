@@ -1,6 +1,6 @@
 //! Statements that are turned into their opposite.
 
-use super::{Change, Difference, Keep, Subject};
+use super::{Change, Difference, Keep, Subject, senses};
 use crate::lexicon::{Class, Term};
 use crate::tokens::{Gap, Shape, Token};
 use crate::{Span, Text};
@@ -53,7 +53,7 @@ fn quote(text: &Text<'_>, at: usize) -> Span {
     text.span(first..words.next_back().unwrap_or(first) + 1)
 }
 
-fn is_question(text: &Text<'_>, at: usize) -> bool {
+pub(super) fn is_question(text: &Text<'_>, at: usize) -> bool {
     text.word(text.sentence(at).end.wrapping_sub(1)) == "?"
 }
 
@@ -196,7 +196,7 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
         let names_old_value = own.has(not, Class::Role)
             && own.is(not + 1, |next| next.in_value)
             && other.all(Class::Role).any(|(_, role)| role.key == "move");
-        if names_old_value || is_restated(own, not, other) {
+        if names_old_value || is_restated(own, not, other) || senses::restates(own, not, other) {
             return Fate::Kept;
         }
         if !is_translation {
