@@ -82,6 +82,11 @@ fn an_approver_sees_the_contradiction_in_the_sample() {
     window.shot("facts-sample-today");
     window.show("#/facts", ".card.fact");
     window.shot("facts-sample");
+    window.find("//li[contains(., 'recognised from a picture')]//button[.='Check the text']").click();
+    window.see("Saving marks the text as checked.");
+    window.shot("facts-check");
+    window.find("//*[@id='save-fact']").click();
+    window.find("//li[contains(., 'Plum Danish')][not(contains(., 'recognised'))]");
     let prices = window.call("list_facts", &json!({}))[1].take();
     window.call(
         "save_fact",

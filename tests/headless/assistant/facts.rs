@@ -25,7 +25,7 @@ fn expected(program: &impl Program, persona: &Value, text: &str) -> Vec<String> 
     )
 }
 
-fn file(persona: &Value, name: &str, content: &str) -> Value {
+fn file(persona: &Value, name: &str, content: impl AsRef<[u8]>) -> Value {
     json!({ "persona": persona, "name": name, "data": BASE64.encode(content) })
 }
 
@@ -83,6 +83,78 @@ fn a_file_replaces_its_earlier_version_unless_it_is_refused() {
     assert_eq!(expected(&scene.laptop, &persona, "Rye for €4"), ["€5"]);
 }
 
+const PHOTO: &[u8] = include_bytes!("../../../crates/lib/facts/tests/files/photo.jpg");
+
+/// A page with the photo, then one with this text.
+fn scanned_pdf(text: &str) -> Vec<u8> {
+    let stream = |entries: &str, content: &[u8]| {
+        [format!("<<{entries}/Length {}>>stream\n", content.len()).as_bytes(), content, b"\nendstream"].concat()
+    };
+    let page = |content: u8| {
+        let resources = "/Resources<</XObject<</P 7 0 R>>/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>";
+        format!("<</Type/Page/Parent 2 0 R/MediaBox[0 0 600 420]/Contents {content} 0 R{resources}>>").into_bytes()
+    };
+    let objects = [
+        b"<</Type/Catalog/Pages 2 0 R>>".to_vec(),
+        b"<</Type/Pages/Kids[3 0 R 4 0 R]/Count 2>>".to_vec(),
+        page(5),
+        page(6),
+        stream("", b"600 0 0 420 0 0 cm /P Do"),
+        stream("", format!("BT /F 12 Tf 50 300 Td ({text}) Tj ET").as_bytes()),
+        stream("/Subtype/Image/Width 912/Height 638/ColorSpace/DeviceGray/BitsPerComponent 8/Filter/DCTDecode", PHOTO),
+    ];
+    let (mut pdf, mut table) = (b"%PDF-1.4\n".to_vec(), vec!["xref\n0 8\n0000000000 65535 f ".to_owned()]);
+    for (object, number) in objects.iter().zip(1..) {
+        table.push(format!("{:010} 00000 n ", pdf.len()));
+        pdf.extend([format!("{number} 0 obj\n").as_bytes(), object, b"\nendobj\n"].concat());
+    }
+    let end = format!("{}\ntrailer<</Size 8/Root 1 0 R>>\nstartxref\n{}\n%%EOF\n", table.join("\n"), pdf.len());
+    [pdf, end.into_bytes()].concat()
+}
+
+fn warnings(saved: &Value) -> Vec<&str> {
+    saved["fact"]["text"].as_str().unwrap().lines().filter_map(|line| line.strip_prefix("[!] ")).collect()
+}
+
+#[test]
+fn text_that_was_read_badly_is_reported() {
+    let scene = Scene::bare();
+    scene.ground.programs.none.store(true, std::sync::atomic::Ordering::Relaxed);
+    let persona = scene.persona("Bakery", &[]);
+    let saved = scene.ask("import_fact", file(&persona, "menu.pdf", scanned_pdf("Rye loaf 5.50 with Gr\\001n")));
+    assert_eq!(
+        warnings(&saved),
+        [
+            "Page 1 is a picture or couldn’t be read, so its facts may be missing.",
+            "Some characters couldn’t be read. They appear as �."
+        ]
+    );
+    assert_eq!(scene.ask("search_facts", json!({ "persona": persona, "query": "picture" }))["passages"], json!([]));
+    for (name, content, problem) in [
+        ("menu.pdf", scanned_pdf("22.90 24.00").as_slice(), "needs_recognition"),
+        ("menu.jpg", PHOTO, "needs_recognition"),
+        ("menu.doc", include_bytes!("../../../crates/lib/facts/tests/files/libreoffice.doc"), "old_word"),
+    ] {
+        let refused = scene.laptop.call("import_fact", file(&persona, name, content)).unwrap_err();
+        assert_eq!(refused.answer["input"]["problem"], problem, "{name}");
+    }
+}
+
+#[test]
+fn tesseract_reads_a_photo_and_the_scanned_page_of_a_pdf() {
+    if ["tesseract", "pdftoppm"].iter().any(|name| std::process::Command::new(name).arg("-v").output().is_err()) {
+        return suite::missing("Tesseract and Poppler");
+    }
+    let scene = Scene::bare();
+    for (name, content) in [("menu.jpg", PHOTO), ("menu.pdf", &scanned_pdf("Rye loaf 5.50"))] {
+        let persona = scene.persona(name, &[]);
+        let saved = scene.ask("import_fact", file(&persona, name, content));
+        assert_eq!(warnings(&saved), ["This text was recognised from a picture. Check its names and prices."]);
+        assert_eq!(expected(&scene.laptop, &persona, "Truffle waffles for €3.90"), ["€4.20"], "{saved}");
+        assert_eq!(expected(&scene.laptop, &persona, "Rye for €5").len(), usize::from(name == "menu.pdf"));
+    }
+}
+
 #[test]
 fn a_page_keeps_its_text_when_it_cannot_be_reloaded() {
     let scene = Scene::bare();
@@ -130,7 +202,7 @@ fn the_largest_fact_and_an_offline_edit_of_it_reach_the_team() {
     let text = json!({ "name": "Shop", "color": "fern", "voice": "", "audience": "", "accounts": [] });
     ada.ask("save_persona", json!({ "persona": null, "text": text }));
     let persona = ada.ask("list_personas", json!({}))[0]["persona"]["id"].take();
-    let prices = |price: u8| file(&persona, "prices.md", &format!("Rye costs €{price}.\n{}", "=".repeat(449_980)));
+    let prices = |price: u8| file(&persona, "prices.md", format!("Rye costs €{price}.\n{}", "=".repeat(449_980)));
     let fact = ada.ask("import_fact", prices(4))["fact"]["id"].take();
     ada.settles();
     server.stop();

@@ -65,7 +65,7 @@ const RULES: &[Rule] = &[
     Rule { package: "analytics", ours: &["contract", "domain", "locale"], never: &[], never_below: PURE },
     Rule {
         package: "assistant",
-        ours: &["html-tokens", "boxed", "domain", "egress", "meaning", "subprocess"],
+        ours: &["facts", "boxed", "domain", "egress", "meaning", "subprocess"],
         never: &["reqwest", "hyper"],
         never_below: &["tauri", "sea-orm"],
     },

@@ -120,7 +120,7 @@ pub(crate) struct FactPassage {
     pub is_hours: bool,
 }
 
-/// In the order of the facts, without claims to avoid.
+/// In the order of the facts, without claims to avoid and passages that lack characters.
 pub(crate) async fn passages_of(engine: &Engine, persona: PersonaId) -> Result<Vec<FactPassage>, ApiError> {
     let indexed = indexed(engine, persona).await?;
     blocking(move || {
@@ -133,7 +133,8 @@ pub(crate) async fn passages_of(engine: &Engine, persona: PersonaId) -> Result<V
                 is_hours: passage.is_hours(),
             })
         };
-        indexed.index.passages().iter().filter_map(described).collect()
+        let legible = indexed.index.passages().iter().filter(|passage| !passage.text().contains(facts::read::LOST));
+        legible.filter_map(described).collect()
     })
     .await
 }

@@ -10,7 +10,7 @@ use super::personas::Persona;
 use super::{Both, Builder, DAY_S, fixed};
 
 #[rustfmt::skip]
-const FACTS: [(FactKind, Both, Both); 4] = [
+const FACTS: [(FactKind, Both, Both); 5] = [
     (FactKind::Note, ["Opening hours", "Öffnungszeiten"], [
         "Monday to Friday: 7 am to 6 pm\nSaturday: 9 am to 5 pm\nSunday: 10 am to 4 pm",
         "Montag bis Freitag: 7 bis 18 Uhr\nSamstag: 9 bis 17 Uhr\nSonntag: 10 bis 16 Uhr"]),
@@ -21,6 +21,9 @@ const FACTS: [(FactKind, Both, Both); 4] = [
         "The latte art class costs £49 and has six places.\nShipping costs £3.50.\nWe don’t sell capsules.",
         "Der Latte-Art-Kurs kostet 55 € und hat sechs Plätze.\nDer Versand kostet 3,90 €.\nWir verkaufen keine Kapseln."]),
     (FactKind::Avoid, ["Not certified", "Nicht zertifiziert"], ["organic\nFairtrade\ncarbon neutral", "Bio\nFairtrade\nklimaneutral"]),
+    (FactKind::File, ["counter-board.jpg", "Thekentafel.jpg"], [
+        "[!] This text was recognised from a picture. Check its names and prices.\nPlum Danish\nwith pearl sugar | 3.40\nBanana Bread\ntoasted, with butter | 3.20",
+        "[!] Dieser Text wurde aus einem Bild erkannt. Prüfen Sie Namen und Preise.\nPflaumenplunder\nmit Hagelzucker | 3,90\nBananenbrot\ngetoastet, mit Butter | 3,60"]),
 ];
 
 impl Builder {

@@ -142,6 +142,13 @@ fn a_page_is_read_without_its_scripts_and_navigation() {
     assert_eq!((title.as_str(), text.as_str()), ("Rye & co", "All about rye. Prices rose."));
 }
 
+#[test]
+fn a_page_keeps_its_lists_tables_and_small_headings() {
+    let html =
+        "<h3>Bagel night</h3><ul><li>2 May<li>Six places</ul><table><tr><td>Seat<td>€30</table><div>Bring a box.</div>";
+    assert_eq!(page::read(html, "").text, "Bagel night\n2 May\nSix places\nSeat | €30\nBring a box.");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: 128, ..ProptestConfig::default() })]
     #[test]

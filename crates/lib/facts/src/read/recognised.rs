@@ -17,7 +17,14 @@ pub fn text(tsv: &str) -> String {
         if level < 5.0 {
             // the last of these before a word is its line
             (baseline, size) = (top + height, height.max(1.0));
-        } else if confidence >= CONFIDENCE_MIN && word != "|" {
+            continue;
+        }
+        // the dots that lead to a price are read as letters, and spoil the confidence in the word before them
+        let name = word.split_once("..").map(|(name, _)| name).filter(|name| name.starts_with(char::is_uppercase));
+        let price = word.rsplit_once("..").map(|(_, price)| price).filter(|price| price.parse::<f32>().is_ok());
+        let parts = [name, price].into_iter().flatten().collect::<Vec<_>>().join(" ");
+        let word = if word.contains("..") { &parts } else { word };
+        if !["", "|"].contains(&word) && (confidence >= CONFIDENCE_MIN || !parts.is_empty()) {
             words += usize::from(word.chars().filter(|c| c.is_alphabetic()).count() > 2);
             layout.add(word, left..left + width, baseline, size);
             layout.add(" ", left..left, baseline, size);

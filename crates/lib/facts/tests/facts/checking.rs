@@ -50,6 +50,35 @@ fn a_passage_is_cited_only_if_the_text_uses_it() {
     assert!(!uses("Our rye loaves are back.", "Rye loaves cost €5."));
 }
 
+#[test]
+fn an_item_is_one_passage_with_its_name_description_and_heading() {
+    let index = index(
+        "[!] Check this.\n# Soups\nLeek Soup\nwith croutons\n€6\n2. Fish Soup (spicy) €8\nserved with bread\nWe are open on Sundays.\n\
+         # Cakes\n# Plum Cake\n€3\nBaked with fruit from our garden.",
+    );
+    let passages: Vec<_> =
+        index.passages().iter().map(|one| (one.heading(), one.name(), one.text(), one.is_hours())).collect();
+    assert_eq!(
+        passages,
+        [
+            ("Soups", Some("Leek Soup"), "Leek Soup · with croutons · €6", false),
+            ("Soups", Some("Fish Soup"), "2. Fish Soup (spicy) · €8 · served with bread", false),
+            ("Soups", None, "We are open on Sundays.", true),
+            ("Cakes", Some("Plum Cake"), "Plum Cake · €3 · Baked with fruit from our garden.", false),
+        ]
+    );
+}
+
+#[test]
+fn a_long_row_keeps_its_price_with_its_name() {
+    let about = "Made of oak and oiled twice. ".repeat(20);
+    let index = index(&format!(
+        "Handle | Title | About | Size | Price\nstool | Stool | {about} | Small | 40\n| stool |  |  | Large | 55 |"
+    ));
+    let post = "The stool is $40. The large stool is [$40]. The large stool is $55.";
+    assert_eq!(marked(&index, post), post);
+}
+
 fn shuffled() -> impl Strategy<Value = String> {
     let word = prop::sample::select(CASES.split_inclusive([' ', '\n']).collect::<Vec<_>>()).prop_map(str::to_owned);
     prop::collection::vec(prop_oneof![9 => word, 1 => "\\PC{0,4}"], 0..90).prop_map(|words| words.concat())

@@ -1,5 +1,7 @@
-use facts::read::{Unreadable, file, page};
-use lopdf::{Document, Stream, dictionary};
+use std::io::{Cursor, Write as _};
+
+use facts::read::{Unreadable, article, contents, file, page, recognised};
+use lopdf::{Dictionary, Document, Stream, dictionary};
 use proptest::prelude::*;
 
 use crate::{index, marked, seeded};
@@ -12,7 +14,7 @@ fn bytes(name: &str) -> Vec<u8> {
 
 #[test]
 fn prices_stay_with_their_products_in_files_of_other_programs() {
-    for name in ["chromium.pdf", "cairo.pdf", "reportlab.pdf", "restricted.pdf", "menu.xlsx"] {
+    for name in ["chromium.pdf", "cairo.pdf", "reportlab.pdf", "restricted.pdf", "menu.xlsx", "pandoc.docx"] {
         let text = file(name, &bytes(name)).unwrap();
         assert_eq!(marked(&index(&text), POST), POST, "{name}: {text}");
     }
@@ -42,11 +44,15 @@ fn text_is_read_as_windows_saves_it() {
 
 /// Every page has this content, which is also the form `/X`.
 fn pdf(content: &[u8], pages: usize) -> Vec<u8> {
+    pdf_in(dictionary! { "Type" => "Font", "Subtype" => "Type1" }, content, pages)
+}
+
+fn pdf_in(font: Dictionary, content: &[u8], pages: usize) -> Vec<u8> {
     let mut document = Document::with_version("1.5");
     let mut stream = Stream::new(dictionary! { "Subtype" => "Form" }, content.to_vec());
     stream.compress().unwrap();
     let content = document.add_object(stream);
-    let font = dictionary! { "F" => dictionary! { "Type" => "Font", "Subtype" => "Type1" } };
+    let font = dictionary! { "F" => font };
     let resources = dictionary! { "XObject" => dictionary! { "X" => content }, "Font" => font };
     let page = dictionary! { "Type" => "Page", "Contents" => content, "Resources" => resources };
     let kids: Vec<lopdf::Object> = (0..pages).map(|_| document.add_object(page.clone()).into()).collect();
@@ -59,10 +65,90 @@ fn pdf(content: &[u8], pages: usize) -> Vec<u8> {
 }
 
 #[test]
+fn letters_are_read_without_an_encoding_and_unknown_ones_are_shown() {
+    let content = b"BT /F 9 Tf (K\\344sesp\\344tzle mit Salat \\001 So\\002e \\003\\004sh) Tj";
+    let true_type = dictionary! { "Type" => "Font", "Subtype" => "TrueType" };
+    assert_eq!(file("a.pdf", &pdf_in(true_type.clone(), content, 1)).unwrap(), "Käsespätzle mit Salat So�e �sh");
+    let mut named = true_type;
+    let names = vec![2.into(), "uni00DF".into(), "f.alt".into(), "i".into(), 83.into(), "g53".into()];
+    named.set("Encoding", dictionary! { "Differences" => names });
+    assert_eq!(file("a.pdf", &pdf_in(named, content, 1)).unwrap(), "Käsespätzle mit �alat �oße fish");
+}
+
+#[test]
+fn a_page_with_only_a_picture_or_stray_numbers_is_a_scan() {
+    let scans = |bytes: &[u8]| contents("a.pdf", bytes).unwrap().scans.iter().map(|scan| scan.page).collect::<Vec<_>>();
+    assert_eq!(scans(&bytes("scan.pdf")), [0]);
+    assert_eq!(scans(&pdf(b"BT /F 9 Tf (22.90 24.00) Tj", 2)), [0, 1]);
+    assert!(scans(&bytes("chromium.pdf")).is_empty());
+}
+
+#[test]
+fn recognised_prices_join_their_names_and_doubtful_words_are_left_out() {
+    let line = |left: u32, word: &str, confidence: u32| {
+        format!(
+            "4\t1\t1\t1\t1\t0\t{left}\t50\t200\t20\t-1\t\n5\t1\t1\t1\t1\t1\t{left}\t50\t90\t20\t{confidence}\t{word}\n"
+        )
+    };
+    let words = [
+        line(900, "4.20", 90),
+        line(0, "Warm", 95),
+        line(100, "truffle", 80),
+        line(200, "waffle", 91),
+        line(300, "~ee", 12),
+    ];
+    assert_eq!(recognised(&words.concat()), "Warm truffle waffle | 4.20");
+    assert_eq!(recognised(&line(0, "Exit", 95)), "");
+}
+
+#[test]
+fn a_word_file_reads_as_with_its_changes_accepted() {
+    let text = file("menu.docx", &bytes("libreoffice.docx")).unwrap();
+    let lines: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
+    assert_eq!(
+        lines,
+        [
+            "# Bread & cakes",
+            "Product | Price",
+            "Sourdough loaf – with a dark crust | €6.50",
+            "Truffle waffle | €4.20",
+            "- Käsebrötchen €1.80",
+            "Baking workshop",
+            "€45",
+            "Ask us about allergens.",
+            "Open Monday to Friday, 7:00–18:00",
+        ]
+    );
+    let post = format!("{POST} The baking workshop is [€40]. We close at [5 pm] on Friday.");
+    assert_eq!(marked(&index(&text), &post), post);
+}
+
+#[test]
+fn a_page_keeps_names_with_values_in_cells_and_inline_elements() {
+    let html = "<meta name=description content=Lunch><table><tr><td>Tea<br>Cocoa<td>2.50<br>3.50</table>\
+        <p><span>Menu 1</span><span>9<sup>50</sup></span><dl><dt>Soup</dt><dd>€4</dd></dl><aside>Ads</aside>";
+    assert_eq!(page(html).text, "Tea | 2.50\nCocoa | 3.50\n\nMenu 1 9.50\nSoup | €4\nAds");
+    assert_eq!(article(html).text, "Lunch\nTea | 2.50\nCocoa | 3.50\n\nMenu 1 9.50\nSoup | €4");
+}
+
+fn docx(body: &str) -> Vec<u8> {
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    zip.start_file("word/document.xml", zip::write::SimpleFileOptions::default()).unwrap();
+    zip.write_all(body.as_bytes()).unwrap();
+    zip.finish().unwrap().into_inner()
+}
+
+#[test]
 fn a_file_that_cannot_be_used_is_refused_with_its_reason() {
     for (name, bytes, reason) in [
         ("password.pdf", bytes("password.pdf"), Unreadable::Encrypted),
         ("scan.pdf", bytes("scan.pdf"), Unreadable::NoText),
+        ("numbers.pdf", pdf(b"BT /F 9 Tf (22.90 24.00) Tj", 1), Unreadable::NoText),
+        ("menu.doc", bytes("libreoffice.doc"), Unreadable::OldWord),
+        ("password.docx", bytes("password.docx"), Unreadable::Encrypted),
+        ("cut.docx", bytes("libreoffice.docx")[..2_000].to_vec(), Unreadable::Damaged),
+        ("open.docx", docx("<w:p><w:r><w:t>Rye €5</w:t>"), Unreadable::Damaged),
+        ("bomb.docx", docx(&" ".repeat(tabular::BYTES_MAX + 1)), Unreadable::TooLarge),
         ("cut.pdf", bytes("chromium.pdf")[..600].to_vec(), Unreadable::Damaged),
         ("loop.pdf", pdf(b"/X Do", 1), Unreadable::Damaged),
         ("long.pdf", pdf(b"BT ET", 501), Unreadable::TooLong),
@@ -75,12 +161,25 @@ fn a_file_that_cannot_be_used_is_refused_with_its_reason() {
     }
 }
 
+fn word_body() -> impl Strategy<Value = String> {
+    "<w:t>ä</w:t>|<w:tab/>|<w:br/>".prop_recursive(6, 40, 4, |inner| {
+        let parts = ("p|r|tbl|tr|tc|txbxContent|ins", prop::collection::vec(inner, 0..4));
+        parts.prop_map(|(name, children)| format!("<w:{name}>{}</w:{name}>", children.concat()))
+    })
+}
+
 proptest! {
     #![proptest_config(seeded())]
     #[test]
     fn no_layout_loses_or_repeats_a_character(moves in prop::collection::vec("(-?[0-9]{1,2} ){0,6}(Td|TD|Tm|cm|Tc|Tz|q|Q|BT)", 1..12)) {
-        let content = format!("BT /F 9 Tf {} (7) Tj", moves.join(" (7) Tj "));
+        let content = format!("BT /F 9 Tf (a) Tj {} (7) Tj", moves.join(" (7) Tj "));
         prop_assert_eq!(file("a.pdf", &pdf(content.as_bytes(), 1)).unwrap().matches('7').count(), moves.len());
+    }
+
+    #[test]
+    fn no_nesting_in_a_word_file_loses_or_repeats_a_word(body in word_body()) {
+        let text = file("a.docx", &docx(&format!("<w:p>{body}<w:t>a</w:t></w:p>"))).unwrap();
+        prop_assert_eq!(text.matches('ä').count(), body.matches('ä').count());
     }
 
     #[test]
