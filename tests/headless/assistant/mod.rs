@@ -2,6 +2,7 @@
 
 mod ask;
 mod ask_servers;
+mod ask_tasks;
 mod campaigns;
 mod facts;
 mod meaning;
