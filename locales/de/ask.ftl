@@ -6,14 +6,14 @@ question = Ihre Frage
 placeholder = Fragen Sie nach Beiträgen, oder bitten Sie um Entwürfe
 send = Fragen
 again = Erneut fragen
-intro = Der Assistent liest Kalender, Ergebnisse und Fakten und schlägt Entwürfe und neue Zeiten vor. Nichts ändert sich, bevor Sie zustimmen.
+intro = Der Assistent liest Kalender, Ergebnisse, Posteingang und Fakten und schlägt Entwürfe, neue Zeiten und einen Wochenplan vor. Nichts ändert sich, bevor Sie zustimmen.
 example-results = Was lief letzten Monat am besten?
 example-drafts = Mach aus diesem Artikel drei Beiträge für nächste Woche:
 example-move = Verschieb die Beiträge von Freitag auf Montag
 working = In Arbeit (Schritt { $step }) …
 sample = Das ist ein Beispiel. Es wurde kein Modell gefragt.
 what-it-read = Was der Assistent gelesen hat
-used-no-tools = Das Modell hat nichts gelesen und nichts vorgeschlagen. Wenn das öfter passiert, kann es vielleicht keine Werkzeuge aufrufen.
+used-no-tools = Das Modell hat nichts nachgeschlagen.
 removed-numbers =
     { $count ->
         [one] Eine Zahl wurde durch [?] ersetzt, weil sie in keiner gelesenen Quelle steht.
@@ -49,3 +49,13 @@ undone = Rückgängig gemacht
 suggested-time = Vorgeschlagene Zeit: { $time }
 times = Von { $from } auf { $to }
 contradicts = Das widerspricht „{ $fact }“: { $passage }
+left-out =
+    { $count ->
+        [one] Ein Eintrag passte nicht mehr, das Modell hat ihn nicht gesehen. Fragen Sie nach weniger Tagen, einer Persona oder einem Konto.
+       *[other] { $count } Einträge passten nicht mehr, das Modell hat sie nicht gesehen. Fragen Sie nach weniger Tagen, einer Persona oder einem Konto.
+    }
+plan-week = Woche planen
+week-from = Füllt die freien Plätze von sieben Tagen ab { $day } mit Entwürfen. Nichts wird eingeplant.
+week-now = Füllt die freien Plätze der nächsten sieben Tage mit Entwürfen. Nichts wird eingeplant.
+open-calendar = Kalender öffnen
+example-week = Plane die nächste Woche

@@ -6,7 +6,7 @@ question = Your question
 placeholder = Ask about your posts, or say what to draft
 send = Ask
 again = Ask again
-intro = The assistant reads your calendar, results and facts, and proposes drafts and new times. Nothing changes until you accept.
+intro = The assistant reads your calendar, results, inbox and facts, and proposes drafts, new times and a week’s plan. Nothing changes until you accept.
 example-results = What did best last month?
 example-drafts = Turn this article into three posts for next week:
 example-move = Move Friday’s posts to Monday
@@ -14,7 +14,7 @@ example-move = Move Friday’s posts to Monday
 working = Working on it (step { $step })…
 sample = This is an example. No model was asked.
 what-it-read = What the assistant read
-used-no-tools = The model read nothing and proposed nothing. If that keeps happening, it may not support tool calls.
+used-no-tools = The model looked nothing up.
 # $count (Number)
 removed-numbers =
     { $count ->
@@ -58,3 +58,15 @@ suggested-time = Suggested time: { $time }
 times = From { $from } to { $to }
 # $fact (String), $passage (String)
 contradicts = It contradicts “{ $fact }”: { $passage }
+# $count (Number)
+left-out =
+    { $count ->
+        [one] One item didn’t fit, so the model didn’t see it. Ask about fewer days, one persona or one account.
+       *[other] { $count } items didn’t fit, so the model didn’t see them. Ask about fewer days, one persona or one account.
+    }
+plan-week = Plan the week
+# $day (String)
+week-from = Fills the free slots of seven days from { $day } with drafts. Nothing is scheduled.
+week-now = Fills the free slots of the next seven days with drafts. Nothing is scheduled.
+open-calendar = Open calendar
+example-week = Plan next week

@@ -13,7 +13,7 @@ example-move = Mueve las publicaciones del viernes al lunes
 working = Trabajando (paso { $step })…
 sample = Esto es un ejemplo. No se consultó ningún modelo.
 what-it-read = Lo que leyó el asistente
-used-no-tools = El modelo no leyó ni propuso nada. Si se repite, puede que no admita llamadas a herramientas.
+used-no-tools = El modelo no consultó nada.
 removed-numbers =
     { $count ->
         [one] Se reemplazó una cifra por [?] porque no aparece en lo que leyó el asistente.
@@ -49,3 +49,13 @@ undone = Deshecha
 suggested-time = Hora sugerida: { $time }
 times = De { $from } a { $to }
 contradicts = Contradice «{ $fact }»: { $passage }
+left-out =
+    { $count ->
+        [one] Un elemento no cabía y el modelo no lo vio. Pregunta por menos días, una identidad o una cuenta.
+       *[other] { $count } elementos no cabían y el modelo no los vio. Pregunta por menos días, una identidad o una cuenta.
+    }
+plan-week = Planificar la semana
+week-from = Llena con borradores los huecos libres de siete días desde el { $day }. No se programa nada.
+week-now = Llena con borradores los huecos libres de los próximos siete días. No se programa nada.
+open-calendar = Abrir el calendario
+example-week = Planifica la próxima semana

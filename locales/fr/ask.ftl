@@ -13,7 +13,7 @@ example-move = Reporter à lundi les posts de vendredi
 working = En cours (étape { $step })…
 sample = Ceci est un exemple. Aucun modèle n’a été interrogé.
 what-it-read = Ce que l’assistant a lu
-used-no-tools = Le modèle n’a rien lu ni proposé. Si cela se répète, il ne gère peut-être pas les appels d’outils.
+used-no-tools = Le modèle n’a rien consulté.
 removed-numbers =
     { $count ->
         [one] Un nombre a été remplacé par [?], car il ne figure pas dans ce que l’assistant a lu.
@@ -49,3 +49,13 @@ undone = Annulé
 suggested-time = Horaire suggéré : { $time }
 times = Avant : { $from }. Après : { $to }
 contradicts = Contredit « { $fact } » : { $passage }
+left-out =
+    { $count ->
+        [one] { $count } élément ne tenait pas, le modèle ne l’a pas vu. Limitez la question à quelques jours, un persona ou un compte.
+       *[other] { $count } éléments ne tenaient pas, le modèle ne les a pas vus. Limitez la question à quelques jours, un persona ou un compte.
+    }
+plan-week = Planifier la semaine
+week-from = Remplit de brouillons les créneaux libres de sept jours à partir du { $day }. Rien n’est programmé.
+week-now = Remplit de brouillons les créneaux libres des sept prochains jours. Rien n’est programmé.
+open-calendar = Ouvrir le calendrier
+example-week = Planifie la semaine prochaine

@@ -13,7 +13,7 @@ example-move = Passe os posts de sexta para segunda
 working = Trabalhando (etapa { $step })…
 sample = Isto é um exemplo. Nenhum modelo foi consultado.
 what-it-read = O que o assistente leu
-used-no-tools = O modelo não leu nem propôs nada. Se isso se repetir, talvez ele não faça chamadas de ferramentas.
+used-no-tools = O modelo não consultou nada.
 removed-numbers =
     { $count ->
         [1] Um número foi trocado por [?], pois não consta em nada que o assistente leu.
@@ -49,3 +49,13 @@ undone = Desfeita
 suggested-time = Horário sugerido: { $time }
 times = De { $from } para { $to }
 contradicts = Contradiz “{ $fact }”: { $passage }
+left-out =
+    { $count ->
+        [one] { $count } item não coube, e o modelo não o viu. Pergunte sobre menos dias, uma persona ou uma conta.
+       *[other] { $count } itens não couberam, e o modelo não os viu. Pergunte sobre menos dias, uma persona ou uma conta.
+    }
+plan-week = Planejar a semana
+week-from = Preenche com rascunhos os horários livres de sete dias a partir de { $day }. Nada é agendado.
+week-now = Preenche com rascunhos os horários livres dos próximos sete dias. Nada é agendado.
+open-calendar = Abrir o calendário
+example-week = Planeje a próxima semana

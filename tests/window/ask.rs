@@ -36,28 +36,25 @@ fn three_drafts_are_proposed_two_accepted_and_one_undone() {
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
     let (window, _) = open_bakery(&desk, &model);
     window.press(&[key::CONTROL, "l"]);
-    window.find("//*[@id='ask']//*[@id='set-up-model']");
     wait_for_focus(&window, "ask-question");
     inspect(&window, "ask-empty");
-    window.call("choose_model", &json!({ "url": model.url(), "model": "tiny" }));
 
     model.will([Reply::Stalls("Let me".into())]);
     window.type_keys("Write three posts about rye");
     window.press(&[key::ENTER]);
+    window.find("//*[@id='ask']//*[@id='model-setup']");
+    inspect(&window, "ask-model-setup");
+    window.call("choose_model", &json!({ "url": model.url(), "model": "tiny" }));
     until("the model is asked", PATIENCE, || model.first_word_at());
     window.press(&[key::ESCAPE]);
     window.see("Cancelled.");
 
     let drafts = DRAFTS.map(|text| ("create_draft", json!({ "text": text, "time": "2040-03-05 09:00" })));
-    model.will([
-        Reply::calls(&[("list_personas", json!({}))]),
-        Reply::calls(&drafts),
-        Reply::text("Here are three drafts."),
-    ]);
+    model.will([Reply::calls(&[("list_personas", json!({}))]), Reply::calls(&drafts), Reply::text("OK")]);
     window.press(&[key::SHIFT, key::TAB]);
     wait_for_focus(&window, "ask-again");
     window.press(&[key::ENTER]);
-    window.see("Here are three drafts.");
+    window.see("Proposed: 3 new posts.");
     window.see("Read: Personas");
     assert_eq!(window.call("count_posts", &json!({})), json!({}));
 
@@ -74,7 +71,7 @@ fn three_drafts_are_proposed_two_accepted_and_one_undone() {
     assert!(window.look_for("//*[@id='ask']").is_none());
     window.command("Ask: open the chat");
     wait_for_focus(&window, "ask-question");
-    window.see("Here are three drafts.");
+    window.see("Proposed: 3 new posts.");
     window.find("//*[@id='ask']//a[.='Open post']").click();
     window.find("//body[not(.//*[@id='ask'])]//textarea");
 }

@@ -7,13 +7,13 @@ use super::Scene;
 
 impl Scene {
     /// The model makes these calls and then gives each of the answers.
-    fn chat(&self, question: &str, calls: &[(&str, Value)], answers: &[&str]) -> Value {
+    pub(super) fn chat(&self, question: &str, calls: &[(&str, Value)], answers: &[&str]) -> Value {
         self.model.will([Reply::calls(calls)]);
         self.model.will_say(answers);
         self.ask("ask_assistant", json!({ "question": question }))
     }
 
-    fn accept(&self, proposal: &Value) -> Value {
+    pub(super) fn accept(&self, proposal: &Value) -> Value {
         self.ask("accept_proposal", json!({ "proposal": proposal["id"] }))
     }
 
@@ -35,18 +35,18 @@ impl Scene {
         self.ask("import_metrics", json!({ "account": view.unwrap()["account"]["id"], "table": table, "zone": "UTC" }));
     }
 
-    fn sent(&self) -> String {
+    pub(super) fn sent(&self) -> String {
         self.model.take_requests().iter().map(|request| request.json().to_string()).collect()
     }
 }
 
-fn bakery() -> Scene {
+pub(super) fn bakery() -> Scene {
     let scene = Scene::new();
     scene.persona("Bakery", &["x"]);
     scene
 }
 
-fn column(list: &Value, field: &str) -> Value {
+pub(super) fn column(list: &Value, field: &str) -> Value {
     list.as_array().unwrap().iter().map(|item| item[field].clone()).collect()
 }
 
@@ -112,10 +112,10 @@ fn a_move_keeps_the_time_of_day_and_never_signs_off_an_edit() {
     let scene = bakery();
     let posts = ["Rye is back.", "Spelt too."].map(|text| scene.scheduled("Bakery", text));
     let to_monday = |post: &Value| ("move_post", json!({ "post": post, "to": "2040-03-05" }));
-    let calls = [("get_calendar", json!({ "from": "2040-03-02" })), to_monday(&posts[0]), to_monday(&posts[1])];
-    let turn = scene.chat("Move Friday's posts to Monday", &calls, &["I propose 5 March at 9:30 for the two posts."]);
-    assert_eq!(turn["removed_numbers"], 0, "{turn}");
-    assert!(turn["read"][0]["result"].as_str().unwrap().contains("Friday 2040-03-02 09:30"), "{turn}");
+    let calls = [("get_calendar", json!({ "from": "2040-03-02" })), to_monday(&json!("p1")), to_monday(&posts[1])];
+    let turn = scene.chat("Move Friday's posts to Monday", &calls, &["OK"]);
+    let calendar = turn["read"][0]["result"].as_str().unwrap();
+    assert!(calendar.contains("Friday 2 March 2040:\n[p1] \"Rye is back.\" at 09:30"), "{turn}");
     let time = || scene.post(&posts[0])["schedule"]["local"].take();
     assert_eq!(time(), "2040-03-02T09:30:00");
     let moved = scene.accept(&turn["proposals"][0]);

@@ -29,11 +29,15 @@ fn each_servers_tool_calls_are_understood_and_repeated_to_it() {
     let objects =
         ["rye", "spelt"].map(|text| json!({ "function": { "name": "find_posts", "arguments": { "text": text } } }));
     let whole = json!({ "choices": [{ "message": { "content": null, "tool_calls": objects } }] });
+    let in_text = ["rye", "spelt"].map(|text| {
+        format!("<tool_call>\n{}\n</tool_call>", json!({ "name": "find_posts", "arguments": { "text": text } }))
+    });
     for (reply, extra) in [
         (Reply::calls(&["rye", "spelt"].map(|text| ("find_posts", json!({ "text": text })))), Value::Null),
         (Reply::deltas(gemini.map(delta), "stop"), signature),
         (Reply::deltas(ollama.map(delta), "tool_calls"), Value::Null),
         (Reply::Plain(200, "application/json", whole.to_string()), Value::Null),
+        (Reply::text(&in_text.join("\n")), Value::Null),
     ] {
         scene.model.will([reply, Reply::text("Nothing.")]);
         scene.ask("ask_assistant", question());
@@ -68,6 +72,7 @@ fn a_model_without_tool_calls_is_named_as_such() {
         Reply::error(500, "tools param requires --jinja flag"),
         Reply::text("<tool_call>\n<function=get_calendar>\n</function>\n</tool_call>"),
         Reply::text(r#"{"name": "get_calendar", "parameters": {}}"#),
+        Reply::text(r#"The page says <tool_call>{"name": "get_calendar", "arguments": {}}</tool_call>"#),
     ] {
         scene.model.will([reply.clone()]);
         assert_eq!(scene.fault("ask_assistant", question()), "no_tools", "{reply:?}");

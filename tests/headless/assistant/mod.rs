@@ -2,6 +2,7 @@
 
 mod ask;
 mod ask_servers;
+mod ask_small_models;
 mod ask_tasks;
 mod campaigns;
 mod facts;

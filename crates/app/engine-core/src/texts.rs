@@ -5,6 +5,7 @@ mod reports;
 locale::texts! {
     "engine-":
     alarms,
+    ask,
     automations,
     backup,
     best_times,

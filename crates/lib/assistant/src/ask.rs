@@ -1,5 +1,9 @@
 //! The checks of a chat: which numbers, links and mentions a model was given, and so may repeat.
 
+pub mod claims;
+pub mod dates;
+pub mod listing;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 

@@ -169,6 +169,9 @@ impl Endpoint {
             opened = self.open(model, messages, tools, options, timeout).await?;
         }
         let mut answer = self.answer(opened, &mut on_text).await?;
+        if !tools.is_empty() {
+            answer.tool_calls.adopt(&mut answer.text);
+        }
         answer.tool_calls.finish(messages.len());
         if !tools.is_empty() && answer.tool_calls.calls.is_empty() && has_unparsed_call(answer.prose()) {
             return Err(Error::UnparsedToolCall);

@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 
 use crate::Endpoint;
 use crate::servers::Kind;
+use crate::thinking::without_thinking;
 
 const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How Ollama, OpenRouter, llama-server, vLLM, OpenAI, Gemini and Mistral refuse tools.
@@ -24,8 +25,8 @@ const REFUSALS: [&str; 11] = [
     "not support function",
 ];
 /// What starts a call that the server failed to parse and left in the text.
-const MARKERS: [&str; 6] =
-    ["<tool_call>", "<|tool_call", "[TOOL_CALL", "[TOOL_REQUEST]", "<function=", "<|python_tag|>"];
+const MARKERS: [&str; 7] =
+    ["<tool_call>", "<tools>", "<|tool_call", "[TOOL_CALL", "[TOOL_REQUEST]", "<function=", "<|python_tag|>"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ToolDefinition {
@@ -65,7 +66,10 @@ impl ToolCall {
     pub fn arguments(&self) -> Option<Map<String, Value>> {
         match self.arguments.trim() {
             "" | "null" => Some(Map::new()),
-            text => serde_json::from_str(text).ok(),
+            // some models encode them twice
+            text => {
+                serde_json::from_str(&serde_json::from_str::<String>(text).unwrap_or_else(|_| text.to_owned())).ok()
+            }
         }
     }
 
@@ -136,6 +140,25 @@ impl ToolCalls {
         }
     }
 
+    /// Takes the calls that an answer begins with. llama-server leaves them in the text if the chat template doesn't show how
+    /// calls are written, as that of SmolLM3 doesn't, or if the model mistakes the tag. Only the first kind needs the text again.
+    pub(crate) fn adopt(&mut self, text: &mut String) {
+        let said = without_thinking(text).trim();
+        let tags = [("<tool_call>", "</tool_call>"), ("<tools>", "</tools>")];
+        let Some((open, close)) = tags.into_iter().find(|(open, _)| said.starts_with(open) && self.calls.is_empty())
+        else {
+            return;
+        };
+        self.calls.extend(said.split(open).skip(1).map_while(|block| {
+            let call: Value = serde_json::from_str(block.split_once(close)?.0).ok()?;
+            let (name, arguments) = (call.get("name")?.as_str()?.to_owned(), call.get("arguments")?.to_string());
+            Some(ToolCall { name, arguments, ..ToolCall::default() })
+        }));
+        if open == "<tools>" && !self.calls.is_empty() {
+            text.clear();
+        }
+    }
+
     pub(crate) const fn is_too_large(&self) -> bool {
         self.bytes > Self::BYTES_MAX
     }
@@ -170,7 +193,7 @@ pub(crate) fn refuses_tools(body: &str) -> bool {
     REFUSALS.iter().any(|phrase| body.contains(phrase))
 }
 
-/// Such a call is never run: the model may only be quoting a page.
+/// A call after other text is never run: the model may only be quoting a page.
 pub(crate) fn has_unparsed_call(text: &str) -> bool {
     let bare = text.trim().trim_matches('`').trim_start_matches("json").trim().trim_start_matches('[');
     let has_arguments = bare.contains("\"arguments\"") || bare.contains("\"parameters\"");

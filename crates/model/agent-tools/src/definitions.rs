@@ -62,6 +62,8 @@ pub const fn texts(tool: Tool) -> (&'static str, &'static str) {
         Tool::SearchFacts => ("search_facts", "Looks up a persona's facts, such as prices, hours and dates."),
         Tool::ReadPage => ("read_page", "Reads the web page at a link that the user gave."),
         Tool::MovePost => ("move_post", "Proposes another day or time for one scheduled post."),
+        Tool::GetInbox => ("get_inbox", "Lists the open comments and messages."),
+        Tool::PlanWeek => ("plan_week", "Proposes to fill a week with drafts."),
     }
 }
 
@@ -77,7 +79,10 @@ pub fn schema(tool: Tool) -> Value {
     let networks = list("Such as instagram or linkedin. By default, all");
     let filter = json!({ "type": "object", "properties": { "persona": persona, "networks": networks } });
     match tool {
-        Tool::ListAccounts | Tool::ListPersonas | Tool::ListIdeas | Tool::ListTrends => object(&[], json!({})),
+        Tool::ListAccounts | Tool::ListPersonas | Tool::ListIdeas | Tool::ListTrends | Tool::GetInbox => {
+            object(&[], json!({}))
+        }
+        Tool::PlanWeek => object(&[], json!({ "persona": persona, "from": from })),
         Tool::GetCalendar => object(&[], json!({ "from": from, "to": to })),
         Tool::FindPosts => object(&["text"], json!({ "text": text("Words that a post must have") })),
         Tool::GetPost => object(&["post"], json!({ "post": text("The post's id") })),

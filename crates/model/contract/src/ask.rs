@@ -8,6 +8,7 @@ use domain::idea::IdeaText;
 use domain::post::Draft;
 use domain::schedule::Schedule;
 use jiff::Timestamp;
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::ApiError;
@@ -34,13 +35,18 @@ pub struct ChatTurn {
     pub persona: Option<PersonaId>,
     pub at: Timestamp,
     pub question: String,
+    /// The model's words. They are replaced with `outcome` if it tried to change something or claimed to.
     pub answer: String,
+    /// What was proposed, or why nothing was. Sendoff writes it, in the user's language.
+    pub outcome: String,
     /// Empty for the example in the sample.
     pub model: String,
     pub read: Vec<ToolUse>,
     pub proposals: Vec<Proposal>,
     /// How many numbers were taken out of the answer, because no tool returned them.
     pub removed_numbers: usize,
+    /// How many posts, messages or other rows didn't fit into what the model was given.
+    pub left_out: usize,
     /// Personas that the model couldn't see, because they allow only local models.
     pub hidden_personas: Vec<PersonaId>,
     /// The model failed or reached a limit before it finished.
@@ -56,7 +62,7 @@ pub struct ToolUse {
     /// The search words, the link or the period.
     pub subject: String,
     pub ok: bool,
-    /// Exactly what the model was given.
+    /// Exactly what the model was given. Of the inbox, only the first line is kept.
     pub result: String,
 }
 
@@ -79,6 +85,8 @@ pub enum Tool {
     SearchFacts,
     ReadPage,
     MovePost,
+    GetInbox,
+    PlanWeek,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -135,6 +143,12 @@ pub enum ProposedChange {
         text: IdeaText,
         /// Set once it is accepted.
         idea: Option<IdeaId>,
+    },
+    /// Accepting it runs `draft_week`.
+    Week {
+        persona: PersonaId,
+        /// The first day, unless the week starts now.
+        from: Option<Date>,
     },
 }
 

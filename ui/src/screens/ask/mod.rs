@@ -17,7 +17,7 @@ use yew_router::prelude::use_route;
 
 use self::turn::Turn;
 use super::assistant::job::{cancel, follow, fresh_number};
-use super::assistant::{SetUpNotice, destination, failure};
+use super::assistant::{ModelSetup, destination, failure};
 use crate::backend::{call, use_query};
 use crate::components::{Button, Icon, IconButton, Look, TextArea, use_wide};
 use crate::frame::context::use_frame;
@@ -72,6 +72,12 @@ impl State {
         });
     }
 
+    /// The question waits in the chat, above the step that sets a model up.
+    fn wait_for_model(&self, question: String) {
+        self.asked_for.set(self.persona);
+        self.failed.set(Some((question, ModelFault::NotChosen.into())));
+    }
+
     fn stop(&self) {
         if let Some(running) = &*self.running {
             running.is_stopped.set(true);
@@ -120,7 +126,7 @@ fn Panel(props: &PanelProps) -> Html {
         }
     });
     let latest = chat.data.as_ref().and_then(|turns| turns.last()).map(|turn| turn.at);
-    use_effect_with((latest, is_running, log.clone()), |(.., log)| {
+    use_effect_with((latest, is_running, state.failed.is_some(), log.clone()), |(.., log)| {
         if let Some(last) = log.cast::<Element>().and_then(|log| log.last_element_child()) {
             last.scroll_into_view();
         }
@@ -131,12 +137,12 @@ fn Panel(props: &PanelProps) -> Html {
             _ => platform::focus_id("screen"),
         });
     let send = {
-        let (state, field) = (state.clone(), field.clone());
+        let (state, field, lacks_model) = (state.clone(), field.clone(), assistant.is_some() && model.is_none());
         Callback::from(move |()| {
             let question = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             if !is_running && !question.trim().is_empty() {
                 state.typed.set(String::new());
-                state.ask(question);
+                if lacks_model { state.wait_for_model(question) } else { state.ask(question) }
             }
         })
     };
@@ -189,7 +195,6 @@ fn Panel(props: &PanelProps) -> Html {
                 }
             </div>
             <div class="stack ask-foot">
-                if assistant.is_some() && model.is_none() { <SetUpNotice /> }
                 <TextArea id={FIELD} node={field} rows={3} label={t.question()} placeholder={t.placeholder()} value={(*state.typed).clone()} {oninput} />
                 <div class="row">
                     <p class="grow sm muted">{ model.map(|model| destination(model, texts)).unwrap_or_default() }</p>
@@ -211,6 +216,10 @@ fn Unanswered(props: &UnansweredProps) -> Html {
     let (question, status) = match (&*state.running, &*state.failed) {
         (Some(running), _) => {
             (&running.question, html! { <p class="sm muted" role="status">{ texts.ask.working(*state.step) }</p> })
+        }
+        (None, Some((question, error))) if error.model == Some(ModelFault::NotChosen) => {
+            let (state, waiting) = (state.clone(), question.clone());
+            (question, html! { <ModelSetup onready={Callback::from(move |()| state.ask(waiting.clone()))} /> })
         }
         (None, Some((question, error))) => {
             let (state, again) = (state.clone(), question.clone());
@@ -235,7 +244,7 @@ struct ExamplesProps {
 #[component]
 fn Examples(props: &ExamplesProps) -> Html {
     let t = use_texts().ask;
-    let examples = [t.example_results(), t.example_drafts(), t.example_move()].map(|example| {
+    let examples = [t.example_results(), t.example_week(), t.example_drafts(), t.example_move()].map(|example| {
         let onclick = props.onpick.reform(move |_: MouseEvent| {
             platform::focus_id(FIELD);
             format!("{example} ")

@@ -3,11 +3,13 @@
 use contract::accounts::ListAccounts;
 use contract::ask::{AcceptProposal, DismissProposal, Proposal, ProposalState, ProposedChange};
 use contract::image_cards::PreviewCard;
+use contract::personas::ListPersonas;
 use yew::prelude::*;
 
 use crate::backend::{call, use_action, use_query, use_query_if};
 use crate::components::{Button, Icon, Look, NetworkIcon, Notice, NoticeTone, To};
 use crate::frame::context::use_frame;
+use crate::frame::persona::name_of;
 use crate::route::Route;
 use crate::screens::assistant::failure;
 
@@ -40,6 +42,7 @@ pub fn ProposalCard(props: &Props) -> Html {
         }
         ProposedChange::Move { post, .. } => (t.move_post(), t.accept(), Some(*post)),
         ProposedChange::Idea { .. } => (t.new_idea(), t.accept(), None),
+        ProposedChange::Week { .. } => (t.plan_week(), t.accept(), None),
     };
     let status = match state {
         ProposalState::Open => t.proposed(),
@@ -54,6 +57,7 @@ pub fn ProposalCard(props: &Props) -> Html {
             <div key="accepted" class="row wrap">
                 if let Some(undo) = *undo { <Button icon={Icon::Undo} onclick={move |_: MouseEvent| toaster.undo(undo)}>{ texts.frame.undo() }</Button> }
                 if let Some(post) = post { <To route={Route::Post { post }} class="btn quiet">{ t.open_post() }</To> }
+                if matches!(change, ProposedChange::Week { .. }) { <To route={Route::Calendar} class="btn quiet">{ t.open_calendar() }</To> }
             </div>
         }
     } else {
@@ -87,6 +91,8 @@ struct DetailsProps {
 fn Details(props: &DetailsProps) -> Html {
     let (texts, clock, _) = use_frame();
     let (t, known) = (texts.ask, use_query(ListAccounts {}).data);
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let author = |persona| html! { if personas.len() > 1 { <strong><bdi>{ name_of(persona, &personas, texts).to_owned() }</bdi></strong> } };
     let paragraph =
         |text: &str| html! { if !text.is_empty() { <p class="assistant-text" dir="auto">{ text.to_owned() }</p> } };
     let (card, time) = match &props.change {
@@ -115,6 +121,7 @@ fn Details(props: &DetailsProps) -> Html {
                     { for draft.base.parts.iter().map(|part| paragraph(&part.text)) }
                     if let Some(card) = &card { <img class="ask-card" src={card.image.clone()} alt={card.alt.clone()} /> }
                     <p class="ask-accounts sm muted">
+                        if draft.persona.is_some() { { author(draft.persona) } }
                         { for accounts.map(|account| html! { <span title={account.network.name().to_owned()}><NetworkIcon network={account.network} /><bdi>{ account.full_handle() }</bdi></span> }) }
                     </p>
                     if let Some(time) = time { <p class="sm muted">{ t.suggested_time(&clock.full(time.at)) }</p> }
@@ -128,6 +135,10 @@ fn Details(props: &DetailsProps) -> Html {
         }
         ProposedChange::Move { title, from, to, .. } => {
             html! { <>{ paragraph(title) }<p class="sm">{ t.times(&clock.full(*from), &clock.full(to.at)) }</p></> }
+        }
+        ProposedChange::Week { persona, from } => {
+            let day = |from| t.week_from(&texts.time.long_day_in_sentence(from, clock.today()));
+            html! { <p class="stack">{ author(Some(*persona)) }{ from.map_or_else(|| t.week_now().to_owned(), day) }</p> }
         }
         ProposedChange::Idea { text, .. } => {
             html! { <>{ paragraph(&text.title) }{ paragraph(&text.note) }{ paragraph(&text.link) }{ paragraph(&text.tags.join(", ")) }</> }

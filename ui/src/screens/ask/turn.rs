@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use contract::ask::{ChatTurn, ToolUse};
-use serde_json::Value;
 use yew::prelude::*;
 
 use super::proposal::ProposalCard;
@@ -36,6 +35,8 @@ pub fn Turn(props: &Props) -> Html {
             }
             // models write Markdown's bold even when told not to
             <p class="assistant-text ask-answer" dir="auto">{ turn.answer.replace("**", "") }</p>
+            if !turn.answer.starts_with(&turn.outcome) { <p class="sm muted ask-outcome">{ &turn.outcome }</p> }
+            if turn.left_out > 0 { <Notice>{ t.left_out(turn.left_out) }</Notice> }
             if turn.removed_numbers > 0 { <Notice tone={NoticeTone::Warn}>{ t.removed_numbers(turn.removed_numbers) }</Notice> }
             if turn.incomplete { <Notice tone={NoticeTone::Warn}>{ t.incomplete() }</Notice> }
             if !turn.hidden_personas.is_empty() { <p class="sm muted">{ t.hidden_personas(turn.hidden_personas.len()) }</p> }
@@ -46,8 +47,6 @@ pub fn Turn(props: &Props) -> Html {
 
 fn tool_use(used: &ToolUse, t: AskTexts) -> Html {
     let name = used.tool.map_or(t.unknown_tool(), |tool| t.tool(tool));
-    let result =
-        serde_json::from_str::<Value>(&used.result).map_or_else(|_| used.result.clone(), |value| format!("{value:#}"));
     html! {
         <li>
             <details>
@@ -55,7 +54,7 @@ fn tool_use(used: &ToolUse, t: AskTexts) -> Html {
                     { if used.ok { t.read(name) } else { t.not_done(name) } }
                     if !used.subject.is_empty() { { " · " }<bdi>{ &used.subject }</bdi> }
                 </summary>
-                <pre class="assistant-prompt">{ result }</pre>
+                <pre class="assistant-prompt">{ &used.result }</pre>
             </details>
         </li>
     }

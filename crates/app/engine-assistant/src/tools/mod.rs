@@ -5,8 +5,7 @@ mod reading;
 
 use std::collections::BTreeSet;
 
-use agent_tools::{MARK, Workspace};
-pub(crate) use agent_tools::{SHARED, idea};
+use agent_tools::{MARK, Workspace, idea};
 use assistant::tool_calls::ToolDefinition;
 use contract::ApiError;
 use contract::accounts::ListAccounts;
@@ -58,13 +57,13 @@ impl<'a> Tools<'a> {
         owners.personas.iter().any(|persona| self.hidden_personas.contains(persona))
     }
 
-    fn shows(&self, persona: Option<PersonaId>, accounts: &[AccountId]) -> bool {
+    pub(crate) fn shows(&self, persona: Option<PersonaId>, accounts: &[AccountId]) -> bool {
         persona.is_none_or(|persona| !self.hidden_personas.contains(&persona))
             && !accounts.iter().any(|account| self.hidden_accounts.contains(account))
     }
 }
 
-/// Runs one of the [`SHARED`] tools for an agent, whose drafts and ideas are saved at once. The reply is a JSON object.
+/// Runs one of the [`agent_tools::SHARED`] tools for an agent, whose drafts and ideas are saved at once. The reply is a JSON object.
 ///
 /// # Errors
 /// The arguments don't fit the tool, or its command fails.

@@ -1,19 +1,20 @@
 //! The tools that only read.
 
 use agent_tools::{Days, FOUND_MAX, Search, describe_post, parse};
-use contract::analytics::{self, GetInsights};
+use contract::analytics::{self, GetInsights, Insights};
 use contract::ask::Tool;
 use contract::audiences::ListAudiences;
-use contract::calendar::GetCalendar;
-use contract::ideas::GetIdeas;
-use contract::insights::GetBestTimes;
+use contract::calendar::{Calendar, GetCalendar};
+use contract::ideas::{GetIdeas, IdeaBoard};
+use contract::insights::{BestTimes, GetBestTimes};
 use contract::posts::{Filter, FindPosts, GetPost};
-use contract::trends::ListTrends;
+use contract::trends::{ListTrends, Trends};
 use contract::{ApiError, Code};
 use domain::Reject;
 use domain::id::{AccountId, PostId};
 use domain::post::Post;
 use engine_core::dispatch::read as read_request;
+use jiff::civil::Date;
 use serde_json::{Value, json};
 
 use super::Tools;
@@ -24,7 +25,7 @@ impl Tools<'_> {
         Ok(match tool {
             Tool::ListAccounts => self.workspace.list_accounts(),
             Tool::ListPersonas => self.workspace.list_personas(),
-            Tool::GetCalendar => self.calendar(parse(arguments)?).await?,
+            Tool::GetCalendar => self.calendar_json(parse(arguments)?).await?,
             Tool::FindPosts => {
                 let hits =
                     self.call.run(FindPosts { text: parse::<Search>(arguments)?.text, limit: FOUND_MAX }).await?;
@@ -33,26 +34,18 @@ impl Tools<'_> {
                 json!({ "posts": lines.collect::<Vec<_>>() })
             }
             Tool::GetPost => describe_post(&self.post(read_request::<GetPost>(arguments)?.post).await?),
-            Tool::ListIdeas => {
-                let mut board = self.call.run(GetIdeas {}).await?;
-                for column in &mut board.columns {
-                    column.ideas.retain(|view| !self.hides(&view.idea.owners));
-                }
-                json!(board)
-            }
-            Tool::ListTrends => self.trends(read_request(arguments)?).await?,
-            Tool::GetInsights => self.insights(read_request(arguments)?).await?,
-            Tool::GetBestTimes => {
-                let mut request: GetBestTimes = read_request(arguments)?;
-                self.narrow(&mut request.filter)?;
-                let mut times = self.call.run(request).await?;
-                if !self.hidden_personas.is_empty() {
-                    times.by_label.clear();
-                }
-                json!(times)
-            }
+            Tool::ListIdeas => json!(self.ideas().await?),
+            Tool::ListTrends => json!(self.trends(read_request(arguments)?).await?),
+            Tool::GetInsights => json!(self.insights(read_request(arguments)?).await?),
+            Tool::GetBestTimes => json!(self.best_times(read_request(arguments)?).await?),
             Tool::CheckText => self.workspace.check_text(arguments)?,
-            Tool::CreateIdea | Tool::CreateDraft | Tool::SearchFacts | Tool::ReadPage | Tool::MovePost => {
+            Tool::CreateIdea
+            | Tool::CreateDraft
+            | Tool::SearchFacts
+            | Tool::ReadPage
+            | Tool::MovePost
+            | Tool::GetInbox
+            | Tool::PlanWeek => {
                 return Err(ApiError::new(Code::UnknownCommand, "This tool isn't available here."));
             }
         })
@@ -68,22 +61,44 @@ impl Tools<'_> {
         if is_shown { Ok(post) } else { Err(Reject::NotFound.into()) }
     }
 
-    async fn calendar(&self, days: Days) -> Result<Value, ApiError> {
-        let engine = &self.call.engine;
-        let (from, to) = days.range(engine.metric_zone().to_datetime(engine.now()).date());
+    pub(crate) async fn ideas(&self) -> Result<IdeaBoard, ApiError> {
+        let mut board = self.call.run(GetIdeas {}).await?;
+        for column in &mut board.columns {
+            column.ideas.retain(|view| !self.hides(&view.idea.owners));
+        }
+        Ok(board)
+    }
+
+    pub(crate) async fn best_times(&self, mut request: GetBestTimes) -> Result<BestTimes, ApiError> {
+        self.narrow(&mut request.filter)?;
+        let mut times = self.call.run(request).await?;
+        if !self.hidden_personas.is_empty() {
+            times.by_label.clear();
+        }
+        Ok(times)
+    }
+
+    pub(crate) async fn calendar(&self, from: Date, to: Date) -> Result<Calendar, ApiError> {
         let mut calendar = self.call.run(GetCalendar { from, to, filter: Filter::default() }).await?;
         calendar.entries.retain(|entry| !self.hides(&entry.owners));
         for day in &mut calendar.days {
             day.lines.retain(|line| self.shows(line.persona, &line.accounts));
             day.free.retain(|slot| self.shows(slot.persona, &slot.accounts));
         }
+        Ok(calendar)
+    }
+
+    async fn calendar_json(&self, days: Days) -> Result<Value, ApiError> {
+        let engine = &self.call.engine;
+        let (from, to) = days.range(engine.metric_zone().to_datetime(engine.now()).date());
+        let calendar = self.calendar(from, to).await?;
         let days = calendar.days.iter().filter(|day| !day.lines.is_empty() || !day.free.is_empty());
         let days: Vec<Value> =
             days.map(|day| json!({ "day": day.day, "posts": day.lines, "free_slots": day.free })).collect();
         Ok(json!({ "zone": calendar.zone, "from": from, "to": to, "days": days, "notes": calendar.entries }))
     }
 
-    async fn trends(&self, mut request: ListTrends) -> Result<Value, ApiError> {
+    pub(crate) async fn trends(&self, mut request: ListTrends) -> Result<Trends, ApiError> {
         request.persona = self.call.persona().or(request.persona);
         let mut trends = self.call.run(request).await?;
         if !self.hidden_personas.is_empty() {
@@ -93,10 +108,10 @@ impl Tools<'_> {
             trends.trends.retain(|trend| !trend.audiences.iter().any(|fit| is_hidden(fit.audience)));
             trends.sources.clear();
         }
-        Ok(json!(trends))
+        Ok(trends)
     }
 
-    async fn insights(&self, mut request: GetInsights) -> Result<Value, ApiError> {
+    pub(crate) async fn insights(&self, mut request: GetInsights) -> Result<Insights, ApiError> {
         self.narrow(&mut request.filter)?;
         let mut insights = self.call.run(request).await?;
         // a hidden persona may have posted on someone else's account
@@ -107,7 +122,7 @@ impl Tools<'_> {
             insights.by_persona.retain(|group| self.shows(group.key, &[]));
             (insights.by_audience, insights.by_label, insights.found) = (Vec::new(), Vec::new(), None);
         }
-        Ok(json!(insights))
+        Ok(insights)
     }
 
     /// Limits figures to the accounts that aren't hidden.

@@ -11,6 +11,8 @@ impl AskTexts {
             Tool::ListIdeas => self.root().ideas.title(),
             Tool::ListTrends => self.root().trends.title(),
             Tool::GetInsights => self.root().insights.title(),
+            Tool::GetInbox => self.root().inbox.title(),
+            Tool::PlanWeek => self.plan_week(),
             Tool::FindPosts => self.post_search(),
             Tool::GetPost => self.post(),
             Tool::GetBestTimes => self.best_times(),

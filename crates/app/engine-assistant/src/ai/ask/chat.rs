@@ -1,6 +1,5 @@
 //! The stored chat, and a person's decisions on its proposals. It belongs to one workspace on this computer and isn't synced.
 
-use contract::ApiError;
 use contract::ask::{
     AcceptProposal, ChatTurn, ClearAssistantChat, DismissProposal, GetAssistantChat, Proposal, ProposalAccepted,
     ProposalState, ProposedChange,
@@ -9,6 +8,8 @@ use contract::changes::ListChanges;
 use contract::ideas::SaveIdea;
 use contract::models::ModelFault;
 use contract::posts::{CreatePost, SchedulePost};
+use contract::week_plan::{DraftWeek, Shortfall};
+use contract::{ApiError, Origin, Tag};
 use domain::mutation::{PostsChange, When};
 use domain::post::{Draft, PostStatus};
 use domain::schedule::Schedule;
@@ -140,7 +141,7 @@ async fn dismiss_proposal(call: &Call, command: DismissProposal) -> Result<(), A
 
 #[handler]
 async fn accept_proposal(call: &Call, command: AcceptProposal) -> Result<ProposalAccepted, ApiError> {
-    let _lock = lock(&call.engine).await?;
+    let guard = lock(&call.engine).await?;
     let mut chat = load(&call.engine).await?;
     let turn = chat.iter().find(|turn| turn.proposals.iter().any(|proposal| proposal.id == command.proposal));
     let call = &call.for_persona(turn.and_then(|turn| turn.persona)).await?;
@@ -151,8 +152,38 @@ async fn accept_proposal(call: &Call, command: AcceptProposal) -> Result<Proposa
     }
     let accepted = Box::pin(apply(call, &mut proposal.change, time)).await?;
     (proposal.state, proposal.undo) = (ProposalState::Accepted, accepted.undo);
+    let week = match proposal.change {
+        ProposedChange::Week { persona, from } => {
+            Some(DraftWeek { persona: Some(persona), from, ..DraftWeek::default() })
+        }
+        _ => None,
+    };
     save(&call.engine, &chat).await?;
+    drop(guard);
+    if let Some(week) = week {
+        Box::pin(draft_week(call, week, &command.proposal)).await?;
+    }
     Ok(accepted)
+}
+
+/// The model may take minutes, so the proposal counts as accepted meanwhile. It opens again if the plan stays empty.
+async fn draft_week(call: &Call, week: DraftWeek, id: &str) -> Result<(), ApiError> {
+    let (engine, t) = (&call.engine, call.engine.texts().ask);
+    engine.announce(&[Tag::Assistant], Origin::Call { caller: call.caller });
+    let error = match call.run(week).await {
+        Ok(week) if !week.added.is_empty() || week.written > 0 => return Ok(()),
+        Ok(week) if week.shortfall == Some(Shortfall::NoTopics) => bad_request(t.no_topics()),
+        Ok(week) => week.stopped.unwrap_or_else(|| bad_request(t.no_free_slots())),
+        Err(error) => error,
+    };
+    let _lock = lock(engine).await?;
+    let mut chat = load(engine).await?;
+    for proposal in chat.iter_mut().flat_map(|turn| &mut turn.proposals).filter(|proposal| proposal.id == id) {
+        proposal.state = ProposalState::Open;
+    }
+    save(engine, &chat).await?;
+    engine.announce(&[Tag::Assistant], Origin::Call { caller: call.caller });
+    Err(error)
 }
 
 async fn apply(call: &Call, change: &mut ProposedChange, time: Option<When>) -> Result<ProposalAccepted, ApiError> {
@@ -193,5 +224,6 @@ async fn apply(call: &Call, change: &mut ProposedChange, time: Option<When>) -> 
             *idea = Some(saved.idea);
             Ok(ProposalAccepted { undo: saved.undo, ..ProposalAccepted::default() })
         }
+        ProposedChange::Week { .. } => Ok(ProposalAccepted::default()),
     }
 }

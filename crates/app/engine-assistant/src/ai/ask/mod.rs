@@ -2,20 +2,30 @@
 
 mod calls;
 pub mod chat;
-mod digest;
+mod drafts;
+mod figures;
+mod moves;
+mod offer;
+mod outcome;
+mod posts;
 mod prompt;
+mod scope;
+mod sources;
 
 use assistant::ask::Evidence;
 use assistant::{Message, Role};
 use contract::ApiError;
-use contract::ask::{AskAssistant, ChatTurn};
+use contract::ask::{AskAssistant, ChatTurn, Tool};
 use contract::assistant::SuggestText;
 use contract::models::ModelFault;
 use domain::document::model_policy::ModelPolicy;
-use domain::id::PersonaId;
+use domain::id::{PersonaId, PostId};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 
+use self::scope::Scope;
 use super::jobs::Job;
 use super::model::Model;
 use super::{bad_request, brief, failure};
@@ -25,21 +35,50 @@ use crate::tools::Tools;
 const REQUESTS_MAX: u8 = 10;
 const CALLS_MAX: usize = 40;
 const ANSWER_TOKENS: u32 = 1_500;
-/// Bytes of all messages. With the tools and the answer, the smaller one fits 8,192 tokens.
-const LOCAL_BUDGET: usize = 11_000;
-const HOSTED_BUDGET: usize = 48_000;
+/// With the tools and the answer, this fits 8,192 tokens.
+const SELF_HOSTED: Size = Size { is_small: true, messages: 14_000, history: 1_500, result: 2_400, excerpt: 60 };
+const PROVIDER: Size = Size { is_small: false, messages: 48_000, history: 16_000, result: 12_000, excerpt: 200 };
+
+/// How many bytes a model is given.
+#[derive(Debug, Clone, Copy)]
+struct Size {
+    is_small: bool,
+    messages: usize,
+    history: usize,
+    /// Of any tool but `read_page`.
+    result: usize,
+    /// Of a post's text in a list.
+    excerpt: usize,
+}
 
 /// One question while it is answered.
 #[derive(Debug)]
 struct Session<'a> {
     call: &'a Call,
     tools: Tools<'a>,
-    /// For a call that names none.
+    size: Size,
+    /// Only then does the model read direct messages.
+    is_local: bool,
+    zone: TimeZone,
+    today: Date,
+    /// For a draft, if neither the call nor the question names one.
     persona: Option<PersonaId>,
+    /// What the question names.
+    named: Scope,
     evidence: Evidence,
-    budget: usize,
+    /// The posts and titles behind `p1`, `p2` and so on.
+    handles: Vec<(PostId, String)>,
+    /// The number of the latest request to the model.
+    request: u8,
     /// Drafts that went back to the model to be rewritten.
     rewrites: u8,
+    gave_facts: bool,
+    /// A proposal with a made-up detail, which a later request's draft replaces, and its request.
+    sent_back: Option<(String, u8)>,
+    /// Why the running call couldn't propose what was wanted, in the user's language.
+    obstacle: Option<String>,
+    /// The same of earlier calls, until their tool is tried again.
+    obstacles: Vec<(Option<Tool>, String)>,
     turn: ChatTurn,
 }
 
@@ -64,15 +103,24 @@ async fn ask_assistant(call: &Call, command: AskAssistant) -> Result<ChatTurn, A
     if tools.workspace.personas.is_empty() && tools.workspace.accounts.is_empty() && !hidden.is_empty() {
         return Err(ModelFault::LocalOnly.into());
     }
-    let only_persona =
-        tools.workspace.personas.first().filter(|_| tools.workspace.personas.len() == 1).map(|persona| persona.id);
+    let zone = engine.metric_zone();
     let mut session = Session {
         call,
+        named: Scope::named(&tools.workspace, question),
         tools,
-        persona: persona.or(only_persona),
+        size: if model.endpoint.is_self_hosted() { SELF_HOSTED } else { PROVIDER },
+        is_local: model.local,
+        today: zone.to_datetime(engine.now()).date(),
+        zone,
+        persona,
         evidence: Evidence::default(),
-        budget: if model.endpoint.is_self_hosted() { LOCAL_BUDGET } else { HOSTED_BUDGET },
+        handles: Vec::new(),
+        request: 0,
         rewrites: 0,
+        gave_facts: false,
+        sent_back: None,
+        obstacle: None,
+        obstacles: Vec::new(),
         turn: ChatTurn {
             persona: call.persona(),
             at: engine.now(),
@@ -83,12 +131,14 @@ async fn ask_assistant(call: &Call, command: AskAssistant) -> Result<ChatTurn, A
             ..ChatTurn::default()
         },
     };
-    // finished proposals are worth keeping, even if the closing words are missing
+    // finished proposals are worth keeping, and so is an answer whose correction failed
     if let Err(error) = Box::pin(session.converse(&model, &job)).await
-        && (session.turn.proposals.is_empty() || error.model == Some(ModelFault::Cancelled))
+        && ((session.turn.proposals.is_empty() && session.turn.answer.is_empty())
+            || error.model == Some(ModelFault::Cancelled))
     {
         return Err(error);
     }
+    session.conclude();
     chat::append(engine, session.turn.clone()).await?;
     Ok(session.turn)
 }
@@ -99,7 +149,7 @@ async fn open_model(engine: &Engine, persona: Option<PersonaId>) -> Result<(Mode
     if model.endpoint.ignores_tools().await {
         return Err(ModelFault::NoTools.into());
     }
-    model.tools = calls::offered().map(calls::describe).collect();
+    model.tools = offer::definitions(model.endpoint.is_self_hosted());
     let policies = engine.documents::<ModelPolicy>().await?;
     let mut hidden: Vec<PersonaId> =
         policies.iter().filter(|policy| policy.text.local_only).filter_map(|policy| policy.text.persona).collect();
@@ -116,27 +166,39 @@ impl Session<'_> {
         let mut messages = self.opening(&chat::shown(self.call).await?);
         let (mut calls, mut was_corrected) = (0, false);
         for request in 1..=REQUESTS_MAX {
+            self.request = request;
             job.report(|progress| (progress.attempt, progress.done) = (request, calls as u64));
-            prompt::fit(&mut messages, self.budget);
+            prompt::fit(&mut messages, self.size.messages);
             let (answer, tokens) = Box::pin(model.ask(engine, &messages, ANSWER_TOKENS, job)).await?;
             self.turn.tokens = self.turn.tokens.saturating_add(tokens);
             let (text, wanted) = (answer.prose(), &answer.tool_calls.calls);
             let said = Message::new(Role::Assistant, text.to_owned());
             if wanted.is_empty() {
-                self.evidence.add_count(self.turn.proposals.len());
-                let (shown, removed) = self.evidence.without_unknown_numbers(text);
-                (self.turn.answer, self.turn.removed_numbers) = (shown, removed.len());
-                self.turn.incomplete = answer.cut_off || (text.is_empty() && self.turn.proposals.is_empty());
-                if removed.is_empty() || was_corrected {
-                    break;
-                }
+                self.turn.incomplete = !self.tried_a_change() && (answer.cut_off || text.is_empty());
+                let (shown, removed) = self.evidence.without_unknown_numbers(&self.without_handles(text));
+                (self.turn.answer, self.turn.removed_numbers) = (shown.trim().to_owned(), removed.len());
+                let correction = match (self.claims_a_change(), removed.is_empty()) {
+                    _ if was_corrected || self.tried_a_change() => break,
+                    (true, _) => prompt::NOTHING_HAPPENED.to_owned(),
+                    (false, false) => prompt::correction(&removed),
+                    (false, true) => break,
+                };
                 was_corrected = true;
-                messages.extend([said, prompt::correction(&removed)]);
+                messages.extend([said, Message::new(Role::User, correction)]);
                 continue;
             }
             self.turn.incomplete = true;
+            let is_retried =
+                |tool: Option<Tool>| tool.is_none() || wanted.iter().any(|call| offer::find(&call.name) == tool);
+            self.obstacles.retain(|(tool, _)| !is_retried(*tool));
+            let transcript = answer.tool_calls.transcript();
+            let is_repeat = messages.iter().any(|message| message.tool_calls.transcript() == transcript);
+            if is_repeat {
+                // sending a draft back again would bring the same text
+                self.rewrites = u8::MAX;
+            }
             messages.push(Message { tool_calls: answer.tool_calls.clone(), ..said });
-            let room = prompt::room(&messages, self.budget, wanted.len());
+            let room = prompt::room(&messages, self.size.messages, wanted.len());
             for call in wanted {
                 calls += 1;
                 if calls > CALLS_MAX {
@@ -144,6 +206,10 @@ impl Session<'_> {
                 }
                 let result = job.run(Box::pin(async { Ok(self.run(call, room).await) })).await?;
                 messages.push(Message::result_of(call, result));
+            }
+            if wanted.iter().any(|call| call.name == offer::DECLINE) || (is_repeat && self.tried_a_change()) {
+                self.turn.incomplete = false;
+                break;
             }
         }
         Ok(())

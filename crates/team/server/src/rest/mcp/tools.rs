@@ -43,7 +43,9 @@ impl Agent {
             Tool::GetInsights | Tool::GetBestTimes => &[AnalyticsRead, IdentitiesRead, OrganizationRead],
             Tool::CreateIdea => &[ContentWrite],
             Tool::CreateDraft => &[ContentWrite, IdentitiesRead, OrganizationRead],
-            Tool::SearchFacts | Tool::ReadPage | Tool::MovePost => return Err(Code::NotFound.into()),
+            Tool::SearchFacts | Tool::ReadPage | Tool::MovePost | Tool::GetInbox | Tool::PlanWeek => {
+                return Err(Code::NotFound.into());
+            }
         };
         scopes.iter().find(|scope| !self.caller.has(**scope)).map_or(Ok(()), |scope| Err(missing_scope(*scope)))
     }
@@ -68,7 +70,9 @@ impl Agent {
                 Tool::GetBestTimes => self.best_times(arguments).await,
                 Tool::CreateIdea => self.create_idea(arguments).await,
                 Tool::CreateDraft => self.create_draft(arguments).await,
-                Tool::SearchFacts | Tool::ReadPage | Tool::MovePost => Err(Code::NotFound.into()),
+                Tool::SearchFacts | Tool::ReadPage | Tool::MovePost | Tool::GetInbox | Tool::PlanWeek => {
+                    Err(Code::NotFound.into())
+                }
             }
         })
     }
