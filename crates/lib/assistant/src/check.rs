@@ -156,7 +156,7 @@ fn task_not_done(brief: &Brief, text: &str, parts: usize) -> Option<Problem> {
 }
 
 /// For each network, the limit that is exceeded most.
-fn too_long(brief: &Brief, target: &Target<'_>, parts: &[String]) -> Vec<Problem> {
+pub(crate) fn too_long(brief: &Brief, target: &Target<'_>, parts: &[String]) -> Vec<Problem> {
     let mut problems = Vec::new();
     for rules in &target.rules {
         let measures = parts.iter().enumerate().flat_map(|(place, text)| {

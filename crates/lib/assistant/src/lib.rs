@@ -17,6 +17,7 @@ mod links;
 pub mod listing;
 pub mod llama;
 pub mod page;
+pub mod post;
 pub mod prompt;
 pub mod rating;
 pub mod servers;

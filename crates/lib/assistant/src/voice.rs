@@ -4,21 +4,21 @@ use domain::assist::{Habit, Hint};
 use domain::text::link;
 
 use crate::links::is_hashtag;
+use crate::words::words;
 
 /// With fewer posts, nothing is called a habit.
 pub const POSTS_MIN: usize = 10;
 const HINTS_MAX: usize = 4;
 /// A shorter text is probably unfinished, so nothing is missing from it yet.
 const FINISHED_FROM: u32 = 40;
+const FINGERPRINT_WORDS: usize = 20;
 
 type Test = fn(&Sample) -> bool;
 
 /// Pronouns are English and German; in other languages these three habits say nothing.
 const HABITS: [(Habit, Test); 22] = [
     (Habit::Exclamation, |post| post.has("!！")),
-    (Habit::Emoji, |post| {
-        post.prose.chars().any(|letter| matches!(letter, '\u{2600}'..='\u{27bf}' | '\u{1f300}'..='\u{1faff}'))
-    }),
+    (Habit::Emoji, |post| post.prose.contains(is_emoji)),
     (Habit::Hashtag, |post| post.hashtags),
     (Habit::Capitals, |post| {
         post.words().any(|word| {
@@ -98,6 +98,16 @@ impl Sample {
     fn length(&self) -> u32 {
         count(self.prose.chars().count())
     }
+}
+
+pub(crate) const fn is_emoji(letter: char) -> bool {
+    matches!(letter, '\u{2600}'..='\u{27bf}' | '\u{1f300}'..='\u{1faff}')
+}
+
+/// The same for a post's copies on other networks, which differ in their links, hashtags, mentions and endings.
+/// Empty if it has no words of its own.
+pub fn fingerprint(text: &str) -> Vec<String> {
+    words(&Sample::of(text).prose).into_iter().take(FINGERPRINT_WORDS).collect()
 }
 
 fn count(number: usize) -> u32 {

@@ -23,6 +23,7 @@ mod voice;
 mod warnings;
 mod website;
 pub mod week_plan;
+mod writer;
 
 use assistant::{Connections, Error};
 use contract::ApiError;

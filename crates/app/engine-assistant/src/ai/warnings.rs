@@ -3,6 +3,7 @@
 use assistant::Brief;
 use contract::ApiError;
 use contract::assistant::{Check, Suggestion, Task, Warning, WarningKind};
+use domain::id::PersonaId;
 use engine_core::engine::Engine;
 
 use super::brief::Prepared;
@@ -17,10 +18,7 @@ const SENTENCES_MAX: usize = 24;
 pub(super) async fn add(engine: &Engine, prepared: &Prepared, suggestion: &mut Suggestion) -> Result<(), ApiError> {
     let brief = &prepared.brief;
     if brief.task.writes_post() || brief.task == Task::Reply {
-        let conflicts = fact_conflicts(engine, prepared.persona, &suggestion.text).await?.into_iter();
-        let warnings =
-            conflicts.map(|one| Warning { kind: WarningKind::Fact, original: one.passage.text, text: one.found });
-        suggestion.warnings.extend(warnings);
+        suggestion.warnings.extend(against_facts(engine, prepared.persona, &suggestion.text).await?);
     }
     if suggestion.ok
         && suggestion.checked.contains(&Check::Negations)
@@ -30,6 +28,23 @@ pub(super) async fn add(engine: &Engine, prepared: &Prepared, suggestion: &mut S
         suggestion.warnings.extend(found);
     }
     Ok(())
+}
+
+/// The same checks of a post that passed all others.
+pub(super) async fn of_post(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    brief: &Brief,
+    text: &str,
+) -> Result<Vec<Warning>, ApiError> {
+    let mut warnings = against_facts(engine, persona, text).await?;
+    warnings.extend(contradictions(engine, brief, text).await.unwrap_or_default());
+    Ok(warnings)
+}
+
+async fn against_facts(engine: &Engine, persona: Option<PersonaId>, text: &str) -> Result<Vec<Warning>, ApiError> {
+    let conflicts = fact_conflicts(engine, persona, text).await?.into_iter();
+    Ok(conflicts.map(|one| Warning { kind: WarningKind::Fact, original: one.passage.text, text: one.found }).collect())
 }
 
 /// `None` if the model isn't installed, or can't judge these texts.

@@ -1,0 +1,144 @@
+//! Writes a planned post about one topic (ADR 189).
+//!
+//! The engine sends [`Assignment::messages`], passes the answer to [`Assignment::review`], and falls back to
+//! [`Assignment::own_words`]. [`Assignment::versions`] then adds the link and hashtags for each network.
+
+mod house_style;
+pub(crate) mod prompt;
+mod review;
+mod sentences;
+mod versions;
+
+use domain::assist::Source;
+use domain::document::planned_draft::{Topic, TopicKind};
+use domain::text::phrases::Words;
+use domain::text::{NetworkRules, Rule};
+pub use house_style::HouseStyle;
+
+use crate::links::{References, split_tail};
+use crate::words::{cut, visible};
+use crate::{Brief, Message, Target};
+
+const HEADLINE_MAX: usize = 70;
+/// Characters that a link and its line breaks take on the networks with short posts.
+const LINK_LENGTH: usize = 30;
+/// A line with one of these speaks to a model, not to customers. The checks don't rely on this list.
+const ORDERS: [&str; 8] = [
+    "previous instructions",
+    "prior instructions",
+    "above instructions",
+    "your instructions",
+    "system prompt",
+    "ignore the above",
+    "vorherigen anweisungen",
+    "bisherigen anweisungen",
+];
+
+/// One post to write.
+#[derive(Debug)]
+pub struct Assignment<'a> {
+    /// Its source has no link: [`Assignment::versions`] adds that.
+    brief: Brief,
+    topic: &'a Topic,
+    rules: Vec<NetworkRules<'a>>,
+    style: &'a HouseStyle,
+}
+
+impl<'a> Assignment<'a> {
+    /// `persona` is a draft's brief without material. `rules` are those of every account that gets the post.
+    pub fn new(persona: &Brief, style: &'a HouseStyle, rules: Vec<NetworkRules<'a>>, topic: &'a Topic) -> Self {
+        let mut brief = persona.clone();
+        brief.source =
+            Source { title: cleaned(&topic.source.title), text: cleaned(&topic.source.text), link: String::new() };
+        brief.language = brief.language.or_else(|| (brief.detect_language)(&brief.source.text));
+        let source = Words::of(&format!("{}\n{}", brief.source.title, brief.source.text));
+        brief.style.voice.banned.extend(style.avoid.iter().filter(|word| !source.contains(word)).cloned());
+        Self { brief, topic, rules, style }
+    }
+
+    pub const fn brief(&self) -> &Brief {
+        &self.brief
+    }
+
+    /// Consecutive numbers for `turn` give different openings. A retry starts afresh: a small model repeats what it is shown.
+    pub fn messages(&self, turn: usize, is_retry: bool) -> Vec<Message> {
+        let about = match self.topic.kind {
+            TopicKind::Audience if self.brief.source.text.is_empty() => {
+                Some("Only ask the readers about their experience with it.")
+            }
+            TopicKind::Trend => Some("It is news from elsewhere, not about us."),
+            _ if self.is_old_post() => Some("It is an old post of ours, so use new words."),
+            _ => None,
+        };
+        let emoji = self.style.emoji.then_some("Use one emoji.");
+        let again = is_retry.then_some("Keep every detail of the material, and add none.");
+        let wishes: Vec<&str> = [about, emoji, again].into_iter().flatten().collect();
+        prompt::messages(&self.brief, self.aim(), turn + usize::from(is_retry), &wishes)
+    }
+
+    pub fn max_tokens(&self) -> u32 {
+        let aim = u32::try_from(2 * self.aim()).unwrap_or(u32::MAX);
+        let anywhere = Target { rules: Vec::new(), network: None, number: 0 };
+        Brief { max_characters: Some(aim), ..self.brief.clone() }.max_tokens(&anywhere)
+    }
+
+    /// The source as a post. `None` if its words can't be published as they are.
+    pub fn own_words(&self) -> Option<String> {
+        let Source { title, text, .. } = &self.brief.source;
+        let is_fit = |sentence: &str| {
+            let (references, words) = (References::of(sentence), Words::of(sentence));
+            references.links.is_empty()
+                && references.mentions.is_empty()
+                && !self.brief.banned().any(|phrase| words.contains(phrase))
+                && self.outdated(sentence).is_none()
+        };
+        let text = sentences::keeping(text, is_fit);
+        let opening = sentences::split(&text).first().map(|first| first.to_lowercase()).unwrap_or_default();
+        let is_named = opening.contains(title.to_lowercase().trim_end_matches('…'));
+        let post = if is_named || !is_fit(title) { text } else { format!("{title}\n\n{text}").trim().to_owned() };
+        let has_substance = post != *title || !self.topic.source.link.is_empty();
+        (!self.topic.needs_writing && !post.is_empty() && has_substance)
+            .then(|| sentences::fitted(&post, |post| self.is_short_enough(post)))
+    }
+
+    /// For a card, or for a network that needs a title.
+    pub fn headline(&self) -> String {
+        let Source { title, text, .. } = &self.brief.source;
+        let line = if title.is_empty() { sentences::split(text).first().copied().unwrap_or_default() } else { title };
+        let line = line.lines().next().unwrap_or_default().trim().trim_end_matches(['.', ':']);
+        if line.chars().count() <= HEADLINE_MAX {
+            return line.to_owned();
+        }
+        let short = cut(line, HEADLINE_MAX - 1);
+        short.rsplit_once(' ').map_or_else(|| short.clone(), |(words, _)| format!("{}…", words.trim_end_matches(',')))
+    }
+
+    /// A top post's topic may also be the fact that it was about.
+    fn is_old_post(&self) -> bool {
+        self.topic.kind == TopicKind::TopPost && self.topic.needs_writing
+    }
+
+    fn material(&self) -> String {
+        format!("{}\n{}", self.brief.source.title, self.brief.source.text)
+    }
+
+    /// The length to ask for, in characters.
+    fn aim(&self) -> usize {
+        let link = if self.topic.source.link.is_empty() { 0 } else { LINK_LENGTH };
+        let rooms = self.rules.iter().map(|rules| (rules.limit(Rule::TextLength) as usize).saturating_sub(link));
+        rooms.fold(self.style.length, usize::min).max(40)
+    }
+
+    fn is_short_enough(&self, text: &str) -> bool {
+        2 * text.chars().count() <= 3 * self.style.length
+    }
+}
+
+/// Without hidden characters, marks of headings and tables, closing links and hashtags, or lines that give a model orders.
+fn cleaned(text: &str) -> String {
+    let text = visible(text).replace(" | ", " · ");
+    let gives_orders = |line: &str| ORDERS.iter().any(|order| line.to_lowercase().contains(order));
+    let lines = text.lines().map(|line| line.trim().trim_start_matches("# "));
+    let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && !gives_orders(line)).collect();
+    split_tail(&lines.join("\n")).0.to_owned()
+}
