@@ -13,5 +13,5 @@ mod text_models;
 pub use self::job::{ModelRequest, Streaming};
 pub use self::local::Installing;
 pub use self::settings::AiSettings;
-pub use self::setup::{ModelSetup, ModelSetup as SetUpNotice};
+pub use self::setup::ModelSetup;
 pub use self::suggestion::{Assisted, destination, failure, is_usable, verdict};
