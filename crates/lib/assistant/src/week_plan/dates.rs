@@ -13,8 +13,9 @@ const NEAR: usize = 6;
 /// Words that make a past date part of a story.
 const HISTORY: &str = "since, founded, established, opened, born, won, seit, gegründet, eröffnet, gewonnen, fundad*, \
     depuis, fondé*";
-/// Holidays, with the first and the last month and day for posts about them.
-const HOLIDAYS: [(&str, (i8, i8), (i8, i8)); 5] = [
+type MonthAndDay = (i8, i8);
+/// Holidays, with the first and the last day for posts about them.
+const HOLIDAYS: [(&str, MonthAndDay, MonthAndDay); 5] = [
     ("christmas, xmas, advent, weihnacht*, advents*, navidad, noël", (11, 1), (12, 25)),
     ("new year s eve, silvester*, nochevieja, réveillon", (12, 1), (12, 31)),
     ("valentine*, valentins*, san valentín, saint valentin", (1, 20), (2, 14)),
