@@ -44,7 +44,7 @@ use sea_orm_migration::MigrationTrait;
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 33] = [
+pub const STEPS: [Sql; 34] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
