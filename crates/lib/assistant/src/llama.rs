@@ -14,6 +14,7 @@ use crate::{Connections, Endpoint, Error};
 pub const PROGRAM: &str = "llama-server";
 const CONTEXT_TOKENS: &str = "8192";
 const START_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+const METADATA_BYTES: u64 = 16 * 1024;
 const POLL: Duration = Duration::from_millis(100);
 
 /// Options as variables, because a build that doesn't know one ignores it, while an unknown flag would stop it.
@@ -50,6 +51,15 @@ pub fn is_gguf(path: &Path) -> bool {
         && &magic == b"GGUF"
 }
 
+/// Replaces the file's own template where that can't call tools. It goes by the architecture, so it covers a user's own file too.
+fn chat_template(weights: &Path) -> Option<&'static str> {
+    // GGUF files begin with their metadata, whose keys start with the architecture's name
+    const KEY: &[u8] = b"smollm3.block_count";
+    let mut start = Vec::new();
+    std::fs::File::open(weights).ok()?.take(METADATA_BYTES).read_to_end(&mut start).ok()?;
+    start.windows(KEY.len()).any(|bytes| bytes == KEY).then_some(include_str!("../data/smollm3.jinja"))
+}
+
 impl Server {
     /// Starts the server and waits until the model is loaded. Its messages go to `log`.
     ///
@@ -66,6 +76,9 @@ impl Server {
         command.args(["-c", CONTEXT_TOKENS, "-np", "1", "-t", &threads.to_string()]);
         if let Some(projector) = &launch.projector {
             command.arg("--mmproj").arg(projector);
+        }
+        if let Some(template) = chat_template(&launch.weights) {
+            command.arg("--jinja").args(["--chat-template", template]);
         }
         // not an argument, which other users could read in the process list
         command.envs(OPTIONS).env("LLAMA_API_KEY", key);
@@ -115,4 +128,20 @@ fn command(program: &Path) -> Command {
     let mut command = Command::new(program);
     command.creation_flags(CREATE_NO_WINDOW);
     command
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_smollm3_gets_another_chat_template() {
+        let path = std::env::temp_dir().join(format!("sendoff-template-{}.gguf", std::process::id()));
+        let templates = ["smollm3", "llama"].map(|architecture| {
+            std::fs::write(&path, format!("GGUF\0{architecture}.block_count\0")).unwrap();
+            chat_template(&path).is_some_and(|template| template.contains("message.tool_calls"))
+        });
+        std::fs::remove_file(path).unwrap();
+        assert_eq!(templates, [true, false]);
+    }
 }
