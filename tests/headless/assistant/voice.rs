@@ -1,4 +1,4 @@
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::Scene;
 use crate::ada;
@@ -21,4 +21,31 @@ fn a_quiet_persona_is_recognised_however_much_others_have_posted_since() {
         }
     }
     assert_eq!(scene.ask("check_voice", json!({ "text": "HUGE!!! 🔥 #deal 7" }))["closest"], quiet);
+}
+
+#[test]
+fn posts_from_other_apps_teach_the_voice_once_and_only_their_own_persona() {
+    let scene = Scene::bare();
+    let [bakery, cafe] = ["Bakery", "Cafe"].map(|name| scene.persona(name, &["x", "threads"]));
+    let personas = scene.ask("list_personas", json!({}));
+    let text_of = |id: &Value| {
+        personas.as_array().unwrap().iter().find(|view| view["persona"]["id"] == *id).unwrap()["persona"]["text"]
+            .clone()
+    };
+    let import = |account: &Value, texts: Vec<String>| {
+        let rows = texts.iter().enumerate().map(|(day, text)| format!("2026-01-{:02},{text},{day}\n", day + 1));
+        let table = format!("Date,Text,Likes\n{}", rows.collect::<String>());
+        scene.ask("import_metrics", json!({ "account": account, "table": table, "zone": "UTC" }));
+    };
+    let own = |ending: &str| (0..12).map(|number| format!("Ahoy! Batch {number} is out{ending}")).collect::<Vec<_>>();
+    let accounts = text_of(&bakery)["accounts"].take();
+    import(&accounts[0], own("."));
+    import(&accounts[1], [own("! #bread"), vec!["RT @mill: New flour".into(), "@ben Thanks".into()]].concat());
+    import(&text_of(&cafe)["accounts"][0], vec!["Espresso is served".into()]);
+    let known = |persona: &Value| scene.ask("check_voice", json!({ "persona": persona, "text": "" }))["posts"].take();
+    assert_eq!([&bakery, &cafe, &Value::Null].map(known), [12, 1, 0]);
+
+    let request = json!({ "task": "draft", "persona": bakery, "instruction": "Espresso and flour" });
+    let prompt = scene.ask("preview_prompt", json!({ "request": request })).to_string();
+    assert!(prompt.contains("Ahoy! Batch") && !prompt.contains("served") && !prompt.contains("RT @"), "{prompt}");
 }

@@ -23,7 +23,7 @@ use engine_core::images;
 use engine_planning::campaigns::campaign_brief;
 use networks::language::detect;
 
-use super::{bad_request, topics, voice};
+use super::{bad_request, voice};
 use crate::facts::claims_to_avoid;
 use crate::facts::search::facts_about;
 
@@ -153,15 +153,16 @@ async fn style(engine: &Engine, request: &SuggestText, persona: PersonaText) -> 
         None => Default::default(),
     };
     let mut posts = voice::posts_of(engine, request.persona).await?;
-    posts.retain(|post| Some(post.id) != request.post);
-    let usable: Vec<&voice::OwnPost> = posts.iter().filter(|post| post.published && !post.assisted).collect();
+    posts.retain(|post| request.post.is_none() || post.id != request.post);
+    let mut usable: Vec<&voice::OwnPost> = posts.iter().filter(|post| post.is_example()).collect();
     let source = request.source.as_ref().map(|source| source.title.as_str()).unwrap_or_default();
     let about = [request.text.as_str(), request.instruction.as_str(), source].join("\n");
     let texts: Vec<&str> = usable.iter().map(|post| post.text.as_str()).collect();
     let mut examples: Vec<String> =
         most_similar(&about, &texts, SIMILAR_POSTS).into_iter().map(str::to_owned).collect();
-    let best = topics::best_posts(engine, request.persona).await?;
-    for post in best.iter().filter_map(|id| usable.iter().find(|post| post.id == *id)) {
+    usable.retain(|post| post.engagements > 0);
+    usable.sort_by_key(|post| std::cmp::Reverse(post.engagements));
+    for post in usable {
         if examples.len() < SIMILAR_POSTS + BEST_POSTS && !examples.contains(&post.text) {
             // after the most similar one, because the prompt may have room for only a few
             examples.insert(examples.len().min(1), post.text.clone());

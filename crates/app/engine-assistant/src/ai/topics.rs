@@ -1,18 +1,14 @@
-//! What the assistant takes from other features: web pages, rising trends and the posts that did best.
+//! What the assistant takes from other features: web pages and rising trends.
 
 use contract::ApiError;
-use contract::analytics::Filter;
 use contract::assistant::Source;
 use contract::models::ModelFault;
 use contract::trends::Trend;
-use domain::id::{PersonaId, PostId};
+use domain::id::PersonaId;
 use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use engine_insights::trends::list::rising_trends;
 use networks::fetch::{Fetched, Validators};
-
-/// The newest measured posts, among which the best are looked for.
-const MEASURED_MAX: u32 = 100;
 
 pub(super) async fn read_page(engine: &Engine, link: &str) -> Result<Source, ApiError> {
     let unreadable = || ApiError::from(ModelFault::PageUnreadable);
@@ -36,12 +32,4 @@ pub(super) async fn rising(engine: &Engine, persona: PersonaId) -> Result<Vec<(S
         (Source { title: trend.title, text, link }, trend.evidence)
     };
     Ok(trends.map(source).collect())
-}
-
-/// Those with the most engagements first.
-pub(super) async fn best_posts(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<PostId>, ApiError> {
-    let mut results = engine.post_results(&Filter { persona, ..Filter::default() }, None, None, MEASURED_MAX).await?;
-    results.retain(|result| result.engagements > Some(0));
-    results.sort_by_key(|result| std::cmp::Reverse(result.engagements));
-    Ok(results.into_iter().filter_map(|result| result.measured.post).collect())
 }

@@ -1,7 +1,10 @@
 //! A persona's own posts, and `check_voice`.
 
-use assistant::voice::{Habits, closest};
+use std::collections::BTreeSet;
+
+use assistant::voice::{Habits, closest, fingerprint};
 use contract::ApiError;
+use contract::analytics::{Filter, PostResult};
 use contract::assistant::{CheckVoice, Hint, VoiceCheck};
 use domain::document::voice::Voice;
 use domain::id::{PersonaId, PostId};
@@ -17,28 +20,72 @@ use super::{bad_request, brief};
 const OWN_POSTS: &str = "SELECT id, status = 'published', json_extract(data, '$.draft.assisted_by') IS NOT NULL, \
     substr(ifnull(json_extract(data, '$.draft.base.parts[0].text'), ''), 1, 3000) FROM post INDEXED BY post_by_change \
     WHERE deleted = 0 AND status IN ('published', 'scheduled') AND persona IS ? ORDER BY updated_at DESC LIMIT 100";
+/// The newest posts with figures that are read.
+const MEASURED_MAX: u32 = 100;
 
 #[derive(Debug)]
 pub(super) struct OwnPost {
-    pub id: PostId,
+    /// Absent if it was made outside Sendoff.
+    pub id: Option<PostId>,
     pub published: bool,
     /// A model helped, so it says little about the persona's own habits.
     pub assisted: bool,
     pub text: String,
+    /// On the account where it did best.
+    pub engagements: u64,
 }
 
+impl OwnPost {
+    /// A prompt may show it.
+    pub(super) const fn is_example(&self) -> bool {
+        self.published && !self.assisted
+    }
+}
+
+/// Those made in Sendoff, and then those that were collected or imported. Each group has its newest first.
+#[boxed::boxed]
 pub(super) async fn posts_of(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<OwnPost>, ApiError> {
     let values = vec![persona.map(|id| id.to_string()).into()];
     let rows = engine.store.bulk_query(OWN_POSTS, values).await.map_err(|error| storage(&error))?;
-    let posts = rows.iter().filter_map(|row| {
+    let results = engine.post_results(&Filter { persona, ..Filter::default() }, None, None, MEASURED_MAX).await?;
+    let own = rows.iter().filter_map(|row| {
+        let id = Some(row.get::<String>(0).ok()?.parse().ok().filter(|id: &PostId| !id.is_repost())?);
+        let measured = results.iter().filter(|result| result.measured.post == id);
         Some(OwnPost {
-            id: row.get::<String>(0).ok()?.parse().ok().filter(|id: &PostId| !id.is_repost())?,
+            id,
             published: row.get::<i64>(1).ok()? != 0,
             assisted: row.get::<i64>(2).ok()? != 0,
             text: row.get::<String>(3).ok().filter(|text| !text.trim().is_empty())?,
+            engagements: measured.filter_map(|result| result.engagements).max().unwrap_or(0),
         })
     });
-    Ok(posts.collect())
+    let mut posts: Vec<OwnPost> = own.collect();
+    if results.iter().any(|result| result.measured.post.is_none()) {
+        let mut others = engine.store.personas().await.map_err(|error| storage(&error))?;
+        others.retain(|other| !other.deleted && Some(other.id) != persona);
+        // on an account that personas share, nothing says whose post it was
+        let is_own =
+            |result: &PostResult| others.iter().all(|one| !one.text.accounts.contains(&result.measured.account));
+        add_collected(&mut posts, results.into_iter().filter(is_own));
+    }
+    Ok(posts)
+}
+
+fn add_collected(posts: &mut Vec<OwnPost>, results: impl Iterator<Item = PostResult>) {
+    let mut seen: BTreeSet<Vec<String>> = posts.iter().map(|post| fingerprint(&post.text)).collect();
+    seen.insert(Vec::new());
+    for PostResult { measured, engagements, .. } in results {
+        let is_reply_or_repost = measured.text.starts_with('@') || measured.text.starts_with("RT @");
+        let text: String = measured.text.chars().take(Voice::EXAMPLE_MAX).collect();
+        if measured.post.is_none()
+            && measured.deleted_at.is_none()
+            && !is_reply_or_repost
+            && seen.insert(fingerprint(&text))
+        {
+            let engagements = engagements.unwrap_or(0);
+            posts.push(OwnPost { id: None, published: true, assisted: false, text, engagements });
+        }
+    }
 }
 
 /// Each once: a recurring post isn't a habit.

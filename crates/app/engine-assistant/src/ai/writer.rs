@@ -56,8 +56,7 @@ impl Writer {
         }
         let mut prepared = Box::pin(brief::prepare(engine, request)).await?;
         let posts = voice::posts_of(engine, persona).await?;
-        let own: Vec<&str> =
-            posts.iter().filter(|post| post.published && !post.assisted).map(|post| post.text.as_str()).collect();
+        let own: Vec<&str> = posts.iter().filter(|post| post.is_example()).map(|post| post.text.as_str()).collect();
         let brief = &mut prepared.brief;
         brief.style.examples.truncate(EXAMPLES_MAX.saturating_sub(brief.style.voice.examples.len()));
         brief.language = brief.language.or_else(|| detect(&own.join("\n")));
