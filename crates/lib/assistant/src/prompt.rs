@@ -59,6 +59,10 @@ pub fn retry(brief: &Brief, target: &Target<'_>, answer: &str, problems: &[Probl
 }
 
 fn with_hint(brief: &Brief, target: &Target<'_>, hint: Option<&str>) -> Vec<Message> {
+    if brief.task == Task::Draft && brief.text.is_empty() && brief.instruction.trim().is_empty() {
+        // any number that differs between sources varies the opening
+        return post::prompt::messages(brief, brief.aim(target), brief.source.title.len(), hint.as_slice());
+    }
     let request = request(brief, target) + &hint.map(|hint| format!(" {hint}")).unwrap_or_default();
     let system = system(brief, BUDGET.saturating_sub(request.chars().count()));
     vec![

@@ -2,5 +2,6 @@
 
 mod checks;
 mod clean_up;
+mod planned;
 mod voice;
 mod week_plan;
