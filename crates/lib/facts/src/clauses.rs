@@ -71,7 +71,7 @@ impl Clause<'_> {
 
 /// A table's row is one clause.
 pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
-    let (mut words, mut values) = (words(text), meaning::values(text, None));
+    let (mut words, mut values) = (words(text), crate::hours::values(text));
     values.retain(|found| !is_part_of_name(text, found, &words));
     words.retain(|word| !is_inside(&values, word.span.start));
     // a date's year isn't a number of its own

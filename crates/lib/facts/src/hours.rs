@@ -40,11 +40,21 @@ pub(crate) fn may_be_listed(text: &str) -> bool {
         let (before, after) = (slice(text, 0..at).trim_end(), slice(text, at + dash.len()..text.len()).trim_start());
         after.starts_with(|c: char| c.is_ascii_digit()) && before.chars().rev().take(4).any(|c| c.is_ascii_digit())
     });
-    has_range
-        || text
-            .as_bytes()
-            .windows(3)
-            .any(|clock| matches!(clock, [b'0'..=b'9', b':', b'0'..=b'5'] | [b'0'..=b'9' | b' ', b'p', b'm']))
+    let has_clock = || {
+        let ends = text.match_indices(|c: char| c.is_ascii_digit()).map(|(at, _)| slice(text, at + 1..text.len()));
+        ends.map(str::trim_start).any(|rest| {
+            matches!(rest.as_bytes(), [b':', b'0'..=b'5', ..])
+                || ["pm", "p.m", "uhr"].iter().any(|clock| slice(rest, 0..clock.len()).eq_ignore_ascii_case(clock))
+        })
+    };
+    has_range || has_clock()
+}
+
+/// Whether a line says no more than "Opening hours".
+pub(crate) fn is_title(line: &str) -> bool {
+    let words = if line.len() <= VALUE_MAX { words(line) } else { Vec::new() };
+    words.last().is_some_and(|word| word.is(Class::Hours))
+        && words.iter().all(|word| is_state(word) || word.is(Class::Article))
 }
 
 /// Whether a line has only times, or only says "closed".
@@ -62,12 +72,31 @@ pub(crate) fn is_value(line: &str) -> bool {
     if may_be_listed(line) { has_only_times() } else { is_closed() }
 }
 
-/// Whether a line names days and no times.
+/// Whether a line names days, so that the times below it belong to it.
 pub(crate) fn is_label(line: &str) -> bool {
-    let has = |kinds: &[Kind]| meaning::values(line, None).iter().any(|found| kinds.contains(&found.value.kind()));
+    let is_day = |found: &Fact| matches!(found.value.kind(), Kind::Weekday | Kind::Date);
     line.len() <= LABEL_MAX
-        && (has(&[Kind::Weekday, Kind::Date]) || words(line).iter().any(|word| word.is(Class::Holiday)))
-        && !has(&[Kind::Time])
+        && (values(line).iter().any(is_day) || words(line).iter().any(|word| word.is(Class::Holiday)))
+}
+
+/// A text's values, with the short days that could also be words: "So 9–12" and the first of "Sat and Sun".
+pub(crate) fn values(text: &str) -> Vec<Fact> {
+    let is_day = |found: &Fact| found.value.kind() == Kind::Weekday;
+    let mut values = meaning::values(text, None);
+    let words = if values.is_empty() { Vec::new() } else { words(text) };
+    for (at, word) in words.iter().enumerate().filter(|(_, word)| (2..=3).contains(&word.span.len())) {
+        let Some(next) = words.iter().skip(at + 1).find(|next| !next.is(Class::Conjunction)) else { break };
+        let position = values.partition_point(|found| found.span.end <= word.span.start);
+        let leads = values.get(position).filter(|found| found.span.start == next.span.start);
+        let (short, gap) = (slice(text, word.span.clone()), slice(text, word.span.end..next.span.start));
+        let starts_hours = at == 0 && leads.is_some_and(|found| found.value.kind() == Kind::Time) && !gap.contains(',');
+        let starts_list = leads.is_some_and(is_day) && !gap.trim().is_empty() && !gap.contains(['.', '!', '?', '\n']);
+        if (starts_hours || starts_list) && short.starts_with(char::is_uppercase) {
+            let day = ["en", "de"].into_iter().flat_map(|language| meaning::values(short, Some(language))).find(is_day);
+            values.splice(position..position, day.map(|day| Fact { span: word.span.clone(), ..day }));
+        }
+    }
+    values
 }
 
 fn is_state(word: &Word) -> bool {
@@ -91,6 +120,13 @@ pub(crate) fn read(clauses: &[Clause<'_>], headings: Option<&[Clause<'_>]>) -> V
         }
         if let Some(earlier) = earlier.filter(|_| hours.owner.is_empty()) {
             hours.owner.clone_from(&earlier.owner);
+        }
+        if hours.owner.is_empty() {
+            let own = headings.into_iter().flatten().take(1).flat_map(|heading| &heading.words);
+            let named: Vec<&Word> = own.filter(|word| word.is_name()).collect();
+            // "Kitchen hours", but not "Ada's Kitchen"
+            let service = named.first().filter(|word| named.len() == 1 && word.is(Class::Service));
+            hours.owner.extend(service.map(|word| word.stem.clone()));
         }
         hours.holidays.extend(heading().filter(|word| word.is(Class::Holiday)).map(|word| word.stem.clone()));
         all.push(hours);
@@ -143,6 +179,15 @@ impl Hours {
             .into_iter()
             .flat_map(|name| name.words())
             .filter(|word| !word.is(Class::Place));
+        // "Sundays and holidays" are also regular hours
+        let is_listed = |word: &Word| {
+            let day = of_kind(Kind::Weekday).rfind(|day| day.span.end <= word.span.start);
+            let joins = |gap: Range<usize>| {
+                slice(clause.text, gap.clone()).contains([',', '&', '/', '+'])
+                    || clause.between(gap).any(|word| word.is(Class::Conjunction))
+            };
+            word.is(Class::Holidays) && day.is_some_and(|day| joins(day.span.end..word.span.start))
+        };
         Some(Self {
             days,
             is_closed: count == 0 && says_closed != follows(verb, Class::Negation),
@@ -151,7 +196,7 @@ impl Hours {
             holidays: clause
                 .words
                 .iter()
-                .filter(|word| word.is(Class::Holiday))
+                .filter(|word| word.is(Class::Holiday) && !is_listed(word))
                 .map(|word| word.stem.clone())
                 .collect(),
             is_relative: clause.has_kind(Kind::Period)

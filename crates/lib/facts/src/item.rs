@@ -46,6 +46,10 @@ impl Match {
 pub(crate) fn short_name(cell: &str) -> &str {
     let unnumbered = cell.trim_start_matches(|c: char| c.is_ascii_digit()).strip_prefix(['.', ')']);
     let name = unnumbered.filter(|rest| !rest.starts_with(|c: char| c.is_ascii_digit())).unwrap_or(cell);
+    // "VEGAN: Lentil soup"
+    let is_tag = |tag: &str| words(tag).iter().all(|word| word.is(Class::Variant));
+    let name =
+        name.split_once(':').filter(|(tag, rest)| is_tag(tag) && !rest.is_empty()).map_or(name, |(_, rest)| rest);
     let ends = [" /", "/ ", " (", " – ", " - ", " — "].into_iter().filter_map(|mark| name.find(mark));
     slice(name, 0..ends.min().unwrap_or(name.len())).trim_matches([' ', '*', ':', '.', '…'])
 }

@@ -64,17 +64,25 @@ pub(crate) fn sections(text: &str, avoid: bool) -> Vec<Section> {
             _ => prices::items(plain, are_bare),
         };
         if !items.is_empty() {
+            if hours::is_title(&section.heading) {
+                sections.push(std::mem::replace(&mut section, Section { avoid, ..Section::default() }));
+            }
             section.lines.extend(items.into_iter().map(Line::Priced));
         } else if !is_rule && hours::is_value(without_marks(next)) && hours::is_label(plain) {
             let times = std::iter::from_fn(|| lines.next_if(|next| hours::is_value(without_marks(next))));
             let times: Vec<&str> = times.map(without_marks).collect();
-            section.lines.push(Line::Text(format!("{}: {}", plain.trim_end_matches(':'), times.join(", "))));
+            let gap = if hours::may_be_listed(plain) { "," } else { ":" };
+            section.lines.push(Line::Text(format!(
+                "{}{gap} {}",
+                plain.replace(" |", ":").trim_end_matches(':'),
+                times.join(", ")
+            )));
         } else if let Some(cells) = cells {
             section.lines.push(Line::Row(table.row(&cells)));
         } else if let Some(title) = heading_of(line, next).filter(|title| states_nothing(title)) {
             let avoid = avoid || avoid::after_lead(&format!("{title}:")).is_some();
             sections.push(std::mem::replace(&mut section, Section { heading: title.into(), avoid, lines: Vec::new() }));
-            ends_at_gap = line.ends_with(':');
+            (table, ends_at_gap) = (Table::default(), line.ends_with(':'));
         } else if section.avoid || line.starts_with("# ") {
             section.lines.push(Line::Text(plain.to_owned()));
         } else {
@@ -108,7 +116,11 @@ fn heading_of<'a>(line: &'a str, next: &str) -> Option<&'a str> {
     let marked = line.strip_prefix('#').and_then(|rest| rest.trim_start_matches('#').strip_prefix(' '));
     let underlined = next.starts_with("===").then_some(line);
     let introduces = line.strip_suffix(':').filter(|_| !is_bare_value(next));
-    marked.or(underlined).or(introduces).filter(|title| title.len() <= HEADING_MAX)
+    marked
+        .or(underlined)
+        .or(introduces)
+        .or(Some(line).filter(|line| hours::is_title(line)))
+        .filter(|title| title.len() <= HEADING_MAX)
 }
 
 fn states_nothing(title: &str) -> bool {
@@ -132,10 +144,11 @@ fn continues(line: &str, next: &str, are_bare: bool) -> bool {
         return false;
     }
     let last = line.rsplit(' ').next().unwrap_or_default();
-    let dangles =
-        last.len() > 2 && last.ends_with(char::is_lowercase) && words(last).iter().all(|word| word.is_function_word());
+    let dangles = last.len() > 2
+        && last.chars().all(char::is_lowercase)
+        && words(last).iter().all(|word| word.is_function_word());
     let may_wrap = is_label || (line.ends_with(char::is_alphabetic) && next.starts_with(char::is_lowercase));
-    line.ends_with(',')
+    line.ends_with([',', '&'])
         || dangles
         || words(last).iter().any(|word| word.is(Class::Copula))
         || (may_wrap && prices::items(next, are_bare).is_empty())

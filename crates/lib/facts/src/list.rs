@@ -34,10 +34,11 @@ pub(crate) fn entries(heading: &str, mut lines: Vec<Line>) -> Vec<Entry> {
     while let Some(line) = rest.next() {
         match line {
             Line::Text(text) if !hours::may_be_listed(&text) || is_fragment(&text) => list.waiting.push(text),
+            Line::Priced(cells) if is_extra(&cells) => list.add_line(Line::Text(cells.join(" "))),
             Line::Priced(cells) => list.add(cells, rest.as_slice()),
             line => {
-                list.end_item(false);
-                list.entries.push(Entry::Line(line));
+                list.add_line(line);
+                list.name = None;
             }
         }
     }
@@ -47,6 +48,11 @@ pub(crate) fn entries(heading: &str, mut lines: Vec<Line>) -> Vec<Entry> {
 
 fn label(line: &Line) -> Option<&str> {
     if let Line::Priced(cells) = line { cells.first().map(String::as_str) } else { None }
+}
+
+/// "Add bacon" isn't an item of its own.
+fn is_extra(cells: &[String]) -> bool {
+    cells.first().is_some_and(|label| words(label).iter().any(|word| word.is(Class::Extra)))
 }
 
 /// Some pages show each price above its name.
@@ -75,7 +81,17 @@ struct List<'a> {
 }
 
 impl List<'_> {
+    fn add_line(&mut self, line: Line) {
+        self.end_item(false);
+        self.entries.push(Entry::Line(line));
+    }
+
     fn add(&mut self, mut cells: Vec<String>, following: &[Line]) {
+        if let Some(label) = cells.first_mut().filter(|label| !label.is_empty())
+            && let Some(start) = self.waiting.pop_if(|line| line.ends_with(','))
+        {
+            *label = format!("{start} {label}");
+        }
         let label = cells.first().cloned().unwrap_or_default();
         let (is_option, own) = (is_option(&label), likeness(&label));
         let near = self.waiting.iter().enumerate().skip(self.waiting.len().saturating_sub(REACH));
@@ -87,12 +103,19 @@ impl List<'_> {
             _ => (false, false),
         };
         let is_unclear = own <= DESCRIPTION || (own <= UNCLEAR && !is_described);
-        let above = best.filter(|(likeness, _)| match is_option {
-            true => *likeness > DESCRIPTION || label.is_empty() || self.name.is_none(),
-            false => *likeness > own.max(DESCRIPTION) && (is_unclear || self.was_above || alternates),
-        });
         let first_heading = self.heading.filter(|_| self.name.is_none());
-        let mut name = if let Some(heading) = first_heading.filter(|_| self.is_about_one && (is_option || is_unclear)) {
+        let is_specific =
+            |at: usize| self.waiting.get(at).is_some_and(|line| words(line).iter().any(Word::is_specific));
+        let above = best.filter(|(likeness, at)| match is_option {
+            true => *likeness > DESCRIPTION || (first_heading.is_none() && (label.is_empty() || self.name.is_none())),
+            false => {
+                *likeness > own.max(DESCRIPTION) && is_specific(*at) && (is_unclear || self.was_above || alternates)
+            }
+        });
+        let mut name = if let Some(heading) =
+            first_heading.filter(|_| self.is_about_one && (is_option || is_unclear) || is_option && above.is_none())
+        {
+            self.above = self.title();
             std::iter::once(heading.to_owned()).chain(self.waiting.drain(..)).collect()
         } else if let Some((_, at)) = above {
             self.waiting.split_off(at)
@@ -104,8 +127,8 @@ impl List<'_> {
         if !is_option || above.is_some() {
             self.was_above = above.is_some();
         }
-        if above.is_some() || !self.waiting.is_empty() {
-            self.above = self.waiting.last().filter(|line| likeness(line) > UNCLEAR).cloned().unwrap_or_default();
+        if (above.is_some() && name.first().map(String::as_str) != self.heading) || !self.waiting.is_empty() {
+            self.above = self.title();
         }
         self.end_item(true);
         cells.retain(|cell| !cell.is_empty());
@@ -115,6 +138,10 @@ impl List<'_> {
         name.append(&mut cells);
         self.name = name.first().cloned();
         self.entries.push(Entry::Item { cells: name, above: self.above.clone() });
+    }
+
+    fn title(&self) -> String {
+        self.waiting.last().filter(|line| likeness(line) > UNCLEAR).cloned().unwrap_or_default()
     }
 
     /// Gives the last item the waiting lines that describe it. The others stay lines of their own.
@@ -151,23 +178,24 @@ fn is_fragment(text: &str) -> bool {
 /// How much a line looks like a name rather than a description.
 fn likeness(text: &str) -> u8 {
     let (name, words) = (text.split('(').next().unwrap_or(text), words(text));
-    if is_fragment(text) || !text.contains(char::is_alphabetic) || words.first().is_some_and(is_connector) {
+    if is_fragment(text)
+        || !text.contains(char::is_alphabetic)
+        || words.first().is_some_and(|word| word.is(Class::With))
+    {
         return 0;
     }
     let separators = name.matches([',', '/']).count().min(2) as u8;
     let words: Vec<&Word> = words.iter().filter(|word| word.span.end <= name.len()).collect();
     let is_capitalised =
         |word: &&Word| !word.is_name() || !slice(text, word.span.clone()).starts_with(char::is_lowercase);
-    let (is_long, is_sentence) = (words.len() > 7, text.ends_with(['.', '!', '?', ',']) && words.len() > 2);
+    let (is_long, is_sentence) = (words.len() > 7, text.ends_with(['.', '!', '?']) && !text.ends_with(".."));
     match separators + u8::from(is_long) + 2 * u8::from(is_sentence) {
+        // a column's title, such as "Price"
+        0 if !words.iter().any(|word| word.is_name() && !word.is(Class::Label)) => DESCRIPTION + 1,
         0 if !name.contains(char::is_lowercase) => TITLE + 1,
         0 if words.iter().all(is_capitalised) => TITLE,
-        faults => 11 - 2 * faults - u8::from(faults > 0).min(u8::from(faults < 5)),
+        faults => 10 - 2 * faults.min(4),
     }
-}
-
-fn is_connector(word: &Word) -> bool {
-    word.is_any(&[Class::With, Class::Conjunction]) && word.span.start == 0
 }
 
 /// Whether a price's label only names a size or a choice, such as "large", "60 minutes" or "with chicken".
@@ -186,6 +214,9 @@ fn is_option(label: &str) -> bool {
             .is_some_and(|found| found.value.kind() == meaning::Kind::Measure && found.span.len() + 1 >= label.len())
     };
     words.iter().all(names_size)
-        || words.first().is_some_and(|word| is_connector(word) || (word.is(Class::Variant) && is_fragment(label)))
+        || words
+            .iter()
+            .find(|word| !word.is(Class::Conjunction))
+            .is_some_and(|word| word.is(Class::With) || (word.is(Class::Variant) && is_fragment(label)))
         || (label.starts_with(|c: char| c.is_ascii_digit()) && words.len() <= 3 && is_measure())
 }

@@ -36,11 +36,12 @@ fn form(token: &str) -> Option<Form> {
     let prefix = before.rsplit('/').next()?.trim_start_matches(['-', '–']);
     let decimals = number.rsplit_once(['.', ',']).map_or(0, |(_, decimals)| decimals.len());
     let is_year = number.len() == 4 && (number.starts_with("19") || number.starts_with("20"));
+    let is_date = after == "." && number.split_once('.').is_some_and(|(_, month)| ("01"..="12").contains(&month));
     if has_digit(per) || [prefix, suffix].iter().any(|part| !part.is_empty() && !is_currency(part)) {
         None
     } else if !prefix.is_empty() || !suffix.is_empty() {
         Some(Form::Currency)
-    } else if number.matches(['.', ',']).count() > 1 || number.ends_with('\'') {
+    } else if number.matches(['.', ',']).count() > 1 || number.ends_with('\'') || is_date {
         None
     } else if has_dash || decimals == 2 {
         Some(Form::Cents)
@@ -177,10 +178,11 @@ fn is_in_sentence(tokens: &[&str], price: &Range<usize>) -> bool {
 /// A line may have items side by side, so a text between two prices starts another.
 fn grouped(parts: &[(String, bool)]) -> Vec<Vec<String>> {
     let Some(last) = parts.iter().rposition(|(_, is_price)| *is_price) else { return Vec::new() };
-    let parts_of_item = |at: &usize, next: &usize| {
-        let is_price = |at: &usize| parts.get(*at).is_some_and(|(_, is_price)| *is_price);
-        !is_price(at) || is_price(next) || *next > last
-    };
+    let is_price = |at: usize| parts.get(at).is_some_and(|(_, is_price)| *is_price);
+    let is_text = |at: usize| parts.get(at).is_some_and(|(text, _)| text.contains(char::is_alphabetic));
+    // the row of a wide table has several cells between its numbers
+    let is_one = (0..last).skip_while(|at| !is_price(*at)).any(|at| !is_price(at) && !is_price(at + 1) && is_text(at));
+    let parts_of_item = |at: &usize, next: &usize| is_one || !is_price(*at) || is_price(*next) || *next > last;
     let positions: Vec<usize> = (0..parts.len()).collect();
     let item = |positions: &[usize]| {
         let own: Vec<&(String, bool)> = positions.iter().filter_map(|at| parts.get(*at)).collect();
@@ -209,11 +211,14 @@ fn grouped(parts: &[(String, bool)]) -> Vec<Vec<String>> {
 /// Turns the dots that lead to a price into a cell's end, and parts a currency sign from the name before it.
 fn without_leaders(line: &str) -> String {
     let is_leader = |c: &char| matches!(c, '.' | '…' | '_' | '·');
-    let (characters, mut plain) = (line.replace(". . ", "....").chars().collect::<Vec<_>>(), String::new());
+    let (characters, mut plain) =
+        (line.replace(". . ", "....").replace(".…", ". …").chars().collect::<Vec<_>>(), String::new());
     for run in characters.chunk_by(|a, b| is_leader(a) && is_leader(b)) {
         match run {
             [_, _, _, ..] | ['…' | '·', ..] | [_, '…'] => plain.push('|'),
-            [sign] if SIGNS.contains(sign) && plain.ends_with(char::is_lowercase) => plain.extend([' ', *sign]),
+            [sign] if SIGNS.contains(sign) && plain.ends_with(|c: char| c.is_lowercase() || ":-–—".contains(c)) => {
+                plain.extend([' ', *sign])
+            }
             _ => plain.extend(run),
         }
     }

@@ -1,5 +1,6 @@
 //! Writes a table's row so that it can be read alone: `Sourdough · Weight: 800 g · Price: 6.50 EUR`.
 
+use crate::prices;
 use crate::words::{Class, has_digit, slice, words};
 
 pub(crate) const SEPARATOR: &str = " · ";
@@ -23,12 +24,11 @@ impl Table {
     pub fn takes_header(&mut self, cells: &[&str], next: &str) -> bool {
         let is_header = self.is_header(cells, next);
         if is_header {
-            let is_name = |cell: &&str| !cell.is_empty() && words(cell).iter().all(|word| word.is(Class::Label));
             // sizes stand above their prices, with nothing above the names
             let lacks_first = self::cells(next).is_some_and(|next| next.len() == cells.len() + 1);
             let cells: Vec<&str> = lacks_first.then_some("").into_iter().chain(cells.iter().copied()).collect();
             self.columns = cells.iter().map(|cell| column(cell)).collect();
-            self.name_column = cells.iter().position(is_name);
+            self.name_column = cells.iter().position(|cell| is_label(cell));
         }
         self.has_rows = true;
         is_header
@@ -58,6 +58,14 @@ impl Table {
         if next.contains("--") && next.contains('|') && !next.contains(char::is_alphanumeric) {
             return true;
         }
+        // a shop's export has columns such as "Option1 Name"
+        let has = |wanted: fn(&str) -> bool| cells.iter().any(|cell| wanted(cell));
+        if has(is_label)
+            && has(|cell| words(cell).last().is_some_and(|word| word.is(Class::Price)))
+            && !has(|cell| prices::of_cell(cell).is_some())
+        {
+            return true;
+        }
         let is_year = |part: &str| part.len() == 4 && part.starts_with("20");
         if cells.iter().any(|cell| has_digit(cell) && !cell.rsplit_once(' ').is_some_and(|(_, last)| is_year(last))) {
             return false;
@@ -66,11 +74,18 @@ impl Table {
         let names = |class| words(&line).iter().any(|word| word.is(class));
         let is_above_row =
             self::cells(next).is_some_and(|next| (0..=1).contains(&next.len().wrapping_sub(cells.len())));
-        let is_short = cells.iter().all(|cell| cell.split(' ').count() <= 5);
+        let is_short = cells
+            .iter()
+            .all(|cell| cell.split(' ').count() <= 5 && !cell.contains([',', '/']) && !cell.starts_with('('));
         let may_begin = is_above_row && (!self.has_rows || (is_short && !self.fits(cells)));
         (names(Class::Label) && names(Class::Price))
             || (may_begin && has_digit(next) && meaning::values(&line, None).is_empty())
     }
+}
+
+/// Whether it heads a column of names.
+fn is_label(cell: &str) -> bool {
+    cell.contains(char::is_alphabetic) && words(cell).iter().all(|word| word.is(Class::Label))
 }
 
 /// Splits "Price (EUR)", "price_eur" or "Price in €" into a name and a unit.

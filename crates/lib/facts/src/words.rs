@@ -34,8 +34,12 @@ classes! {
     Discount,
     Threshold,
     Open,
+    /// The noun in "opening hours".
+    Hours,
     Close,
     Holiday,
+    /// Any public holiday.
+    Holidays,
     /// What a price is per.
     Rate,
     /// A verb or praise that isn't part of a name.
@@ -52,6 +56,8 @@ classes! {
     Minimum,
     /// Joins a price and what it is for.
     Per,
+    /// Starts the line of a surcharge.
+    Extra,
     /// Has hours of its own, such as the kitchen.
     Service,
     /// The header of a column of names.
@@ -123,7 +129,7 @@ impl Word {
 
     /// It tells one thing from another.
     pub fn is_specific(&self) -> bool {
-        self.classes & !(1 << Class::Service as u32) == 0
+        self.classes & !(1 << Class::Service as u32 | 1 << Class::Per as u32 | 1 << Class::Extra as u32) == 0
     }
 
     /// It can be part of a name.

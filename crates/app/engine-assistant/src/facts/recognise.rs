@@ -5,7 +5,6 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use contract::ApiError;
-use contract::program::Language;
 use engine_core::engine::Engine;
 use facts::read::{self, Contents, Scan};
 use tokio::io::AsyncWriteExt as _;
@@ -17,8 +16,12 @@ use super::blocking;
 const PAGES_MAX: usize = 10;
 /// For all pages of a file.
 const TIME_MAX: Duration = Duration::from_secs(180);
+/// Letters that recognition must add to a page. A cover's logo isn't worth a warning.
+const GAIN_MIN: usize = 20;
 /// Pixels of a page's longer side: about 250 dpi on A4.
 const PAGE_SIDE: &str = "3000";
+/// Tesseract's names for the interface's languages other than English.
+const LANGUAGES: [(&str, &str); 4] = [("de", "deu"), ("es", "spa"), ("fr", "fra"), ("pt", "por")];
 
 pub(super) struct Recogniser {
     tesseract: PathBuf,
@@ -34,13 +37,8 @@ impl Recogniser {
         let (tesseract, deadline) = (engine.ports.programs.find("tesseract")?, Instant::now() + TIME_MAX);
         let listed = String::from_utf8(run(&tesseract, &["--list-langs"], &[], deadline).await?).ok()?;
         let installed: Vec<&str> = listed.lines().skip(1).map(str::trim).filter(|name| *name != "osd").collect();
-        let own = match engine.texts().language {
-            Language::German => "deu",
-            Language::Spanish => "spa",
-            Language::French => "fra",
-            Language::Portuguese => "por",
-            _ => "eng",
-        };
+        let code = engine.texts().language.code();
+        let own = LANGUAGES.into_iter().find(|(ours, _)| code.starts_with(ours)).map_or("eng", |(_, name)| name);
         // someone who installed one or two languages wants them, but each makes Tesseract slower
         let mut languages = installed.clone();
         languages.retain(|name| installed.len() <= 3 || [own, "eng"].contains(name));
@@ -66,7 +64,9 @@ impl Recogniser {
                 None => None,
             };
             match text.zip(contents.pages.get_mut(scan.page)) {
-                Some((text, page)) if read::letters(&text) > read::letters(page) => (*page, found) = (text, true),
+                Some((text, page)) if read::letters(&text) > read::letters(page) + GAIN_MIN => {
+                    (*page, found) = (text, true)
+                }
                 Some((_, page)) if read::letters(page) == 0 => page.clear(),
                 Some(_) => {}
                 None => contents.scans.push(scan),

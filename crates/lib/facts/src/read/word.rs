@@ -162,7 +162,10 @@ impl Body {
         match name {
             "t" => self.in_text = false,
             "p" => self.writer.end_line(),
-            "txbxContent" => self.writer.current = self.anchors.pop().unwrap_or_default(),
+            "txbxContent" => {
+                self.writer.end_line();
+                self.writer.current = self.anchors.pop().unwrap_or_default();
+            }
             "tr" => self.writer.end_row(),
             "tbl" => self.writer.end_table(),
             _ => {}
