@@ -108,7 +108,7 @@ impl Session<'_> {
 
     /// A handle means nothing to the user.
     pub(super) fn without_handles(&self, answer: &str) -> String {
-        (1..=self.handles.len()).zip(&self.handles).rev().fold(answer.to_owned(), |answer, (number, (_, title))| {
+        (1..).zip(&self.handles).fold(answer.to_owned(), |answer, (number, (_, title))| {
             let name = if answer.contains(title) { String::new() } else { format!(" “{title}”") };
             let forms = [format!("[p{number}]"), format!("(p{number})"), format!("p{number}:")];
             forms
@@ -158,7 +158,7 @@ impl Session<'_> {
         let statuses = statuses(&arguments.all(&["status", "statuses"]).join(" "));
         let personas = scope.personas.iter().map(|persona| persona.id).collect();
         let filter = Filter { statuses, personas, accounts: scope.account_ids(), ..Filter::default() };
-        let words = keywords(&text).into_iter().take(4).map(|(word, _)| word);
+        let words = Vec::from_iter(keywords(&text).into_iter().take(4).map(|(word, _)| word));
         let (mut matched, mut lines, mut more) = (text.as_str(), Vec::new(), 0);
         for words in [text.as_str()].into_iter().chain(words).chain((!filter.statuses.is_empty()).then_some("")) {
             (lines, more) = self.search(Filter { text: words.to_owned(), ..filter.clone() }).await?;
