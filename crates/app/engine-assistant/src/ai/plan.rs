@@ -10,7 +10,7 @@ use domain::document::audience::Audience;
 use domain::id::PostId;
 use domain::job::plus;
 use domain::post::{Content, Draft};
-use engine_core::dispatch::{Call, Handle, handler};
+use engine_core::dispatch::{Call, handler};
 use engine_core::engine::written;
 use engine_planning::ideas::draft_of;
 

@@ -40,7 +40,7 @@ impl Slot {
         Some(Self { when: When { local, zone, fold }, at, accounts: Vec::new() })
     }
 
-    pub(super) const fn day(&self) -> Date {
+    pub(super) fn day(&self) -> Date {
         self.when.local.date()
     }
 }
