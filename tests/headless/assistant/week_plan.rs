@@ -247,7 +247,7 @@ fn it_learns_from_edits_tells_the_model_and_forgets() {
 
 #[test]
 fn two_computers_fill_a_slot_once_and_approval_is_still_needed() {
-    let Some(server) = TeamServer::start() else { return };
+    let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
     set_up(&ada, &["linkedin"]);
     crate::approvals::covers_everything(&ada, &[&ada], &json!("any"));
