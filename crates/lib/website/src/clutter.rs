@@ -1,7 +1,7 @@
 //! The parts of a page that aren't its content: menus, cookie banners, forms and labels for screen readers.
 
 use crate::dom::{Dom, Node};
-use crate::words::{self, CONSENT};
+use crate::words::{self, CONSENT, MARGIN};
 
 const BANNERS: &[&str] = &["cookie", "consent", "gdpr", "cmplz", "onetrust", "cky-", "cc-window", "borlabs"];
 const CLASSES: &[&str] = &[
@@ -14,6 +14,8 @@ const CLASSES: &[&str] = &[
     "cart-drawer",
     "cart-notification",
     "comments-area",
+    "facets-container",
+    "footer-block--newsletter",
 ];
 /// In letters. A larger element is content, whatever it is called: some sites wrap everything in a form.
 const SMALL: usize = 1_500;
@@ -32,6 +34,12 @@ pub(crate) fn is_clutter(dom: &Dom, at: usize, node: &Node) -> bool {
         _ if node.letters > SMALL => false,
         "nav" => true,
         _ if node.get("role") == "navigation" || labels.split(' ').any(|class| CLASSES.contains(&class)) => true,
+        // a message that a script shows later; a closed tab of a menu is longer, or has prices
+        _ if (node.has("hidden") || labels.split(' ').any(|class| class == "hidden"))
+            && (1..100).contains(&node.letters) =>
+        {
+            !has_digit() && !inside().any(|node| node.name == "img")
+        }
         "form" => {
             inside().any(|node| node.name == "textarea" || ["email", "search", "password"].contains(&node.get("type")))
         }
@@ -44,6 +52,15 @@ pub(crate) fn is_clutter(dom: &Dom, at: usize, node: &Node) -> bool {
         "ul" | "div" | "p" => is_menu(dom, at, node) && !has_digit() && !has_content(dom, at),
         _ => false,
     }
+}
+
+/// Whether a node is in the footer, a sidebar, a review or the like.
+pub(crate) fn is_in_margin(dom: &Dom, at: usize) -> bool {
+    // the classes of the elements around everything describe the whole page
+    dom.ancestors(at).any(|(_, node)| {
+        ["footer", "aside", "blockquote"].contains(&node.name.as_str())
+            || (node.letters <= SMALL && node.name != "body" && words::has(&words::spaced(&node.labels()), MARGIN))
+    })
 }
 
 fn is_in_heading(dom: &Dom, at: usize) -> bool {

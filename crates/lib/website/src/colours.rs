@@ -13,7 +13,8 @@ const LIBRARIES: &str = "bootstrap awesome font icon animate aos swiper slick ow
 /// The defaults of Bootstrap, WordPress and browsers, and the colours of social networks.
 const BORROWED: &str = "0d6efd 007bff 337ab7 198754 28a745 dc3545 ffc107 0dcaf0 17a2b8 6610f2 6f42c1 d63384 e83e8c fd7e14 \
     20c997 cf2e2e ff6900 fcb900 7bdcb5 00d084 8ed1fc 0693e3 9b51e0 f78da7 007cba 0073aa 2271b1 7a00df 0000ee 0000ff \
-    ff0000 116dff 3899ec 6ec1e4 61ce70 1877f2 3b5998 4267b2 1da1f2 55acee 25d366 e4405f e1306c c13584 0077b5 bd081c";
+    ff0000 116dff 3899ec 6ec1e4 61ce70 1877f2 3b5998 4267b2 1da1f2 55acee 25d366 e4405f e1306c c13584 0077b5 bd081c \
+    155724 721c24 856404";
 
 pub(crate) fn is_own_style_sheet(url: &Url) -> bool {
     let link =

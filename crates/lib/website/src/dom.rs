@@ -33,6 +33,10 @@ impl Node {
         self.attributes.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value.trim())
     }
 
+    pub fn has(&self, name: &str) -> bool {
+        self.attributes.iter().any(|(key, _)| key == name)
+    }
+
     /// Its classes and id, in lower case.
     pub fn labels(&self) -> String {
         format!("{} {}", self.get("class"), self.get("id")).to_ascii_lowercase()

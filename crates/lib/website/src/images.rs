@@ -5,10 +5,10 @@ use std::ops::Range;
 
 use url::Url;
 
-use crate::Page;
 use crate::dom::{Dom, Node};
 use crate::links::{self, resolve};
-use crate::words::{self, DECORATION};
+use crate::words::{self, DECORATION, NO_DESCRIPTION};
+use crate::{Page, clutter, topics};
 
 const IMAGES_MAX: usize = 60;
 /// The width that is asked for where a page offers several.
@@ -27,9 +27,9 @@ pub struct Image {
     pub url: Url,
     /// Its alt text or caption. May be empty.
     pub alt: String,
-    /// The heading that it belongs to.
+    /// The heading right next to it, if that names something.
     pub heading: String,
-    /// That heading and the text below it.
+    /// The nearest heading and the text below it.
     pub context: String,
     pub page: Url,
 }
@@ -64,7 +64,10 @@ pub(crate) fn read_photos(dom: &Dom, base: &Url, page: &Url) -> Vec<Image> {
         }?;
         let is_tiny =
             ["width", "height"].iter().any(|side| node.get(side).parse().is_ok_and(|pixels: u32| pixels < 50));
-        if is_tiny || is_decoration(&url, if node.name == "img" { node.get("class") } else { "" }) {
+        if is_tiny
+            || is_decoration(&url, if node.name == "img" { node.get("class") } else { "" })
+            || clutter::is_in_margin(dom, at)
+        {
             return None;
         }
         let (heading, context) = surroundings(dom, at);
@@ -80,8 +83,7 @@ pub(crate) fn read_logos(dom: &Dom, base: &Url) -> Vec<Url> {
         let Some(url) = source(node, base) else { continue };
         let around = || dom.ancestors(at).take(3).map(|(_, node)| node).filter(|node| node.name != "body");
         let labels: String = around().chain([node]).map(Node::labels).collect();
-        let is_named =
-            format!("{labels} {} {}", node.get("alt"), links::file_name(&url)).to_lowercase().contains("logo");
+        let is_named = says_logo(&format!("{labels} {} {}", node.get("alt"), links::file_name(&url)));
         let link = around().find(|node| node.name == "a").and_then(|link| base.join(link.get("href")).ok());
         let is_home = |link: &Url| base.join(".").is_ok_and(|home| links::identity(&home) == links::identity(link));
         let in_header = dom.ancestors(at).any(|(_, node)| ["header", "nav"].contains(&node.name.as_str()));
@@ -102,9 +104,12 @@ pub(crate) fn read_logos(dom: &Dom, base: &Url) -> Vec<Url> {
 
 pub(crate) fn is_decoration(url: &Url, classes: &str) -> bool {
     let name = words::spaced(&format!("{} {classes}", links::file_name(url)));
-    // these are classes of lazily loaded photos
-    let name = name.replace(" loading ", " ").replace(" loader ", " ");
-    ["svg", "gif", "ico"].contains(&links::extension(url).as_str()) || words::has(&name, DECORATION)
+    ["svg", "gif", "ico"].contains(&links::extension(url).as_str()) || words::has(&name, DECORATION) || says_logo(&name)
+}
+
+/// In several languages, the word for speech therapy starts like that too.
+fn says_logo(text: &str) -> bool {
+    text.to_lowercase().replace("logop", "").contains("logo")
 }
 
 fn source(node: &Node, base: &Url) -> Option<Url> {
@@ -179,11 +184,10 @@ fn alt(dom: &Dom, at: usize, node: &Node) -> String {
 
 /// Not a file's name, and not just "Image 3".
 fn describes(text: &str) -> bool {
-    let (lower, empty) =
-        (text.to_lowercase(), "image img photo picture pic slide slider banner hero gallery bild foto dsc alt");
+    let lower = text.to_lowercase();
     let is_file = [".jpg", ".jpeg", ".png", ".webp", ".heic"].iter().any(|extension| lower.ends_with(extension))
         || (!text.contains(' ') && text.contains(|c: char| c == '_' || c.is_ascii_digit()));
-    !is_file && words::spaced(text).split_whitespace().any(|word| !words::has(&format!(" {word} "), empty))
+    !is_file && !words::has_only(&words::spaced(text), &[NO_DESCRIPTION])
 }
 
 /// The heading that an image belongs to, and the text from there on.
@@ -192,15 +196,18 @@ fn surroundings(dom: &Dom, at: usize) -> (String, String) {
     let has_text = |range: Range<usize>| {
         dom.within(range).any(|(_, node)| node.name.is_empty() && !node.unseen && node.letters > 0)
     };
-    let card = dom.ancestors(at).find(|(_, node)| node.letters >= 10).filter(|(_, node)| node.letters <= CONTEXT_MAX);
+    let mut around = dom.ancestors(at).take_while(|(_, node)| node.letters <= CONTEXT_MAX);
+    let card = around
+        .find(|(at, node)| node.letters >= 60 || dom.within(dom.span(*at)).take(NEAR).any(|node| is_heading(&node)));
     let card = card.map(|(at, _)| dom.span(at)).filter(|card| dom.within(card.clone()).filter(is_heading).count() <= 1);
     let before = dom.within(at.saturating_sub(NEAR)..at).rfind(is_heading);
     let after = dom.within(at..at + NEAR).find(is_heading);
     let in_card = card.clone().and_then(|card| dom.within(card).find(is_heading));
     let directly_before = before.filter(|(_, node)| !has_text(node.end..at));
     let directly_after = after.filter(|(start, _)| !has_text(at..*start));
-    let heading = in_card.or(directly_before).or(directly_after).or(before);
-    let title = heading.map(|(start, _)| dom.text(dom.span(start), 100)).unwrap_or_default();
+    let own = in_card.or(directly_before).or(directly_after);
+    let title = own.and_then(|(start, _)| topics::topic(&dom.text(dom.span(start), 100), "")).unwrap_or_default();
+    let heading = own.or(before);
     let start = heading.map_or(at, |(start, _)| start);
     // up to the next heading that follows some text
     let body = heading.map_or(at, |(_, node)| node.end).max(at);

@@ -7,7 +7,7 @@ use url::{Host, Url};
 
 use crate::Page;
 use crate::dom::Dom;
-use crate::words::{self, ABOUT, CONTACT, EVENTS, GALLERY, NEVER, NEWS, OFFER};
+use crate::words::{self, ABOUT, CONTACT, EVENTS, GALLERY, NEVER, NEVER_ALONE, NEWS, OFFER};
 
 const LINKS_MAX: usize = 500;
 const PAGE_EXTENSIONS: &[&str] = &["", "html", "htm", "php", "asp", "aspx", "shtml", "jsp"];
@@ -30,6 +30,21 @@ pub struct Link {
     pub text: String,
     pub subject: Subject,
     pub is_pdf: bool,
+}
+
+impl Link {
+    /// What a linked file is called: the link's text if that names it, or else the file's name.
+    pub fn title(&self) -> String {
+        let names_it = self.text.split_whitespace().count() <= 5 && subject(&words::spaced(&self.text)).is_some();
+        if names_it { self.text.clone() } else { file_title(&self.url) }
+    }
+}
+
+/// `/price-list.pdf` becomes `Price list`.
+pub(crate) fn file_title(url: &Url) -> String {
+    let name = file_name(url);
+    let words = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem).replace(['-', '_'], " ");
+    words.chars().take(1).flat_map(char::to_uppercase).chain(words.chars().skip(1)).collect()
 }
 
 /// A website as people type it: `example.com`, `www.example.com/shop`, `<https://example.com>`.
@@ -99,10 +114,16 @@ pub(crate) fn read(dom: &Dom, base: &Url) -> Vec<Link> {
         let is_page = PAGE_EXTENSIONS.contains(&extension(&url).as_str());
         let acts =
             url.query().is_some_and(|query| ["cart", "action=", "replytocom"].iter().any(|part| query.contains(part)));
-        if !(is_pdf || is_page) || acts || words::has(&label, NEVER) || words::has(&words::spaced(&path), NEVER) {
+        let is_never =
+            |part: &str| words::has(part, NEVER) || (part.len() > 1 && words::has_only(part, &[NEVER_ALONE]));
+        let mut parts = path.split(['/', '.']).map(words::spaced);
+        if !(is_pdf || is_page) || acts || is_never(&label) || parts.any(|part| is_never(&part)) {
             return None;
         }
-        let subject = subject(&label).or_else(|| subject(&file)).unwrap_or(Subject::Other);
+        let subject = subject(&label).or_else(|| subject(&file));
+        // a shop's categories and a folder of menus have names of their own
+        let subject = subject
+            .unwrap_or_else(|| if words::has(&words::spaced(&path), OFFER) { Subject::Offer } else { Subject::Other });
         Some(Link { url, text, subject, is_pdf })
     });
     links.take(LINKS_MAX).collect()

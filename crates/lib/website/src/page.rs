@@ -6,7 +6,7 @@ use url::Url;
 use crate::dom::Dom;
 use crate::images::{self, Image};
 use crate::links::{self, Link, resolve};
-use crate::{clutter, colours, topics};
+use crate::{clutter, colours, topics, words};
 
 /// A page with fewer words says nothing about a business.
 const WORDS_MIN: usize = 12;
@@ -77,7 +77,7 @@ impl Page {
         Self {
             url: url.clone(),
             title: feeds::one_line(&title, 200),
-            text: tidy(&facts::read::page(&dom.html()).text),
+            text: without_repeats(&tidy(&facts::read::page(&dom.html()).text)),
             language: dom
                 .named("html")
                 .next()
@@ -102,6 +102,11 @@ impl Page {
             logos,
             icons,
         }
+    }
+
+    /// Whether its URL says that it lists products, services or prices.
+    pub fn is_offer(&self) -> bool {
+        links::subject(&words::spaced(&links::file_name(&self.url))) == Some(links::Subject::Offer)
     }
 
     pub fn has_text(&self) -> bool {
@@ -139,6 +144,19 @@ pub(crate) fn tidy(text: &str) -> String {
         |line: &str| line.len() < 120 && (line.starts_with('©') || line.to_lowercase().starts_with("copyright"));
     let lines = text.lines().map(|line| feeds::one_line(line, usize::MAX)).filter(|line| !is_notice(line));
     lines.collect::<Vec<_>>().join("\n").trim().to_owned()
+}
+
+/// Themes repeat a product's name and price, and let the style sheet show one copy.
+fn without_repeats(text: &str) -> String {
+    let mut lines: Vec<&str> = Vec::new();
+    for line in text.lines() {
+        match lines.as_slice() {
+            [.., last] if *last == line => {}
+            [.., heading, badge] if *heading == line && line.starts_with('#') && !badge.starts_with('#') => {}
+            _ => lines.push(line),
+        }
+    }
+    lines.join("\n")
 }
 
 /// A web app manifest.

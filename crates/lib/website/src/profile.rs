@@ -17,10 +17,7 @@ pub fn name(pages: &[Page], business: &Business) -> String {
     let Some(home) = pages.first() else { return String::new() };
     let host = home.url.domain().unwrap_or_default().trim_start_matches("www.");
     let letters = |text: &str| words::spaced(text).replace(' ', "");
-    let is_name = |part: &&str| {
-        let is_filler = |word: &str| [HOME, FILLER].iter().any(|list| words::has(&format!(" {word} "), list));
-        !words::spaced(part).split_whitespace().all(is_filler)
-    };
+    let is_name = |part: &&str| !words::has_only(&words::spaced(part), &[HOME, FILLER]);
     let score = |part: &str| {
         let in_titles = pages.iter().skip(1).filter(|page| page.title.contains(part)).count();
         let in_host = letters(part).len() > 3 && letters(host).contains(&letters(part));
@@ -34,7 +31,7 @@ pub fn name(pages: &[Page], business: &Business) -> String {
     let name = name.unwrap_or(host);
     let greetings = ["Welcome to ", "Willkommen bei ", "Willkommen im ", "Bienvenue chez ", "Bienvenidos a "];
     let name = greetings.iter().find_map(|greeting| name.strip_prefix(greeting)).unwrap_or(name);
-    feeds::one_line(&without_shouting(name), NAME_MAX)
+    feeds::one_line(&without_shouting(name.trim_end_matches('!')), NAME_MAX)
 }
 
 /// The parts of a title such as `Menu | Harbour Bakery`.
@@ -121,7 +118,7 @@ pub fn title(page: &Page, home: &Page, name: &str) -> String {
     match own.or(heading) {
         _ if page.url == home.url => name.to_owned(),
         Some(title) => without_shouting(title),
-        None => links::file_name(&page.url),
+        None => links::file_title(&page.url),
     }
 }
 

@@ -9,6 +9,8 @@ use crate::words;
 
 const OBJECTS_MAX: usize = 2_000;
 const ITEMS_MAX: usize = 100;
+const BUSINESSES_MAX: usize = 20;
+const TEXT_MAX: usize = 600;
 const DAYS: [&str; 7] = ["mo", "tu", "we", "th", "fr", "sa", "su"];
 /// Below these are other people and places.
 const FOREIGN: &[&str] = &["author", "review", "brand", "manufacturer", "performer", "location", "sponsor", "memberOf"];
@@ -80,7 +82,10 @@ impl<'a> Graph<'a> {
     /// The first text at the end of a path of properties. A text in place of an object counts too.
     fn text(&self, object: &'a Value, path: &[&str]) -> String {
         match (object, path) {
-            (Value::String(text), _) => feeds::one_line(&feeds::plain_text(text, 600), 600),
+            (Value::String(text), _) => {
+                let start: String = text.chars().take(TEXT_MAX * 8).collect();
+                feeds::one_line(&feeds::plain_text(&start, TEXT_MAX), TEXT_MAX)
+            }
             (Value::Number(number), []) => number.to_string(),
             (_, [name, rest @ ..]) => first(self.values(object, name).into_iter().map(|value| self.text(value, rest))),
             _ => String::new(),
@@ -190,7 +195,7 @@ impl Business {
         let graph = Graph::new(blocks);
         let all = || graph.objects.iter().copied();
         let name_of = |object| graph.text(object, &["name"]);
-        let mut businesses: Vec<&Value> = all().filter(|object| is_business(object)).collect();
+        let mut businesses: Vec<&Value> = all().filter(|object| is_business(object)).take(BUSINESSES_MAX).collect();
         let name =
             first(businesses.iter().copied().chain(all().filter(|object| is_a(object, &["WebSite"]))).map(name_of));
         // one business is often described by several objects, but a branch or a partner has another name

@@ -1,15 +1,17 @@
 //! What a business can post about, from the headings of its pages.
 
-use crate::Page;
 use crate::dom::Dom;
 use crate::links::{self, Subject};
 use crate::words::{self, FILLER, GENERIC, HOME, NEVER};
+use crate::{Page, clutter};
 
 const TOPICS_MAX: usize = 12;
 const HEADINGS_MAX: usize = 200;
 /// A longer heading is a slogan or a sentence.
 const WORDS_MAX: usize = 4;
 const CHARACTERS_MAX: usize = 40;
+/// Characters below a heading. With fewer, there is nothing to write about.
+const SECTION_MIN: usize = 40;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Heading {
@@ -18,13 +20,19 @@ pub(crate) struct Heading {
 }
 
 pub(crate) fn headings(dom: &Dom) -> Vec<Heading> {
-    let in_margin =
-        |at| dom.ancestors(at).any(|(_, node)| ["footer", "aside", "blockquote"].contains(&node.name.as_str()));
-    let headings = dom.all().filter(|(_, node)| !node.unseen).filter_map(|(at, node)| {
-        let level = node.heading_level().filter(|_| !in_margin(at))?;
-        Some(Heading { level, text: dom.text(dom.span(at), 100) })
-    });
-    headings.take(HEADINGS_MAX).collect()
+    let all =
+        dom.all().filter(|(_, node)| !node.unseen).filter_map(|(at, node)| Some((at, node.end, node.heading_level()?)));
+    let all: Vec<(usize, usize, u8)> = all.take(HEADINGS_MAX).collect();
+    let mut headings = Vec::new();
+    for (place, (at, end, level)) in all.iter().copied().enumerate() {
+        let next =
+            all.iter().skip(place + 1).find(|(_, _, other)| *other <= level).map_or(usize::MAX, |(next, ..)| *next);
+        let has_substance = dom.text(end..next, SECTION_MIN * 2).chars().count() >= SECTION_MIN;
+        if has_substance && !clutter::is_in_margin(dom, at) {
+            headings.push(Heading { level, text: dom.text(at..end, 100) });
+        }
+    }
+    headings
 }
 
 /// The pages take turns, so that a long menu doesn't crowd out the rest. `declared` are the topics of the structured data.
@@ -63,16 +71,22 @@ fn distinct(topics: impl Iterator<Item = String>) -> Vec<String> {
     topics.filter(|topic| seen.insert(words::spaced(topic))).take(TOPICS_MAX).collect()
 }
 
-fn topic(heading: &str, name: &str) -> Option<String> {
-    let is_sentence = heading.ends_with(['.', '!', '?', '…', ',']);
+/// The heading as a topic, if it names something.
+pub(crate) fn topic(heading: &str, name: &str) -> Option<String> {
+    let is_sentence = heading.ends_with(['.', '!', '?', '…']) || heading.contains(',');
     let text = heading.trim_matches(|c: char| !c.is_alphanumeric() && !"()".contains(c));
+    let text = ["Our ", "Unser ", "Unsere "]
+        .iter()
+        .find_map(|word| text.strip_prefix(word))
+        .filter(|rest| rest.starts_with(char::is_uppercase))
+        .unwrap_or(text);
     let (spaced, name) = (words::spaced(text), words::spaced(name));
     let is_generic = [GENERIC, HOME, NEVER].iter().any(|list| words::has(&spaced, list))
         || matches!(
             links::subject(&spaced),
             Some(Subject::Contact | Subject::About | Subject::News | Subject::Gallery)
         )
-        || spaced.split_whitespace().all(|word| words::has(&format!(" {word} "), FILLER));
+        || words::has_only(&spaced, &[FILLER]);
     let is_name =
         name.len() > 1 && (spaced.contains(&name) || (name.contains(&spaced) && spaced.len() * 2 > name.len()));
     let fits = (3..=CHARACTERS_MAX).contains(&text.chars().count()) && text.split_whitespace().count() <= WORDS_MAX;

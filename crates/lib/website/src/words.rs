@@ -10,6 +10,8 @@ pub(crate) const NEWS: &str = include_str!("../words/news.txt");
 pub(crate) const GALLERY: &str = include_str!("../words/gallery.txt");
 /// Pages that say nothing about the business, or that do something when they are opened.
 pub(crate) const NEVER: &str = include_str!("../words/never.txt");
+/// The same, but only as a link's whole text or a whole part of its path: a law firm has a page "Legal advice".
+pub(crate) const NEVER_ALONE: &str = include_str!("../words/never-alone.txt");
 
 pub(crate) const HOME: &str = include_str!("../words/home.txt");
 /// Headings that any site has, and that are nothing to post about.
@@ -21,6 +23,10 @@ pub(crate) const FILLER: &str = include_str!("../words/filler.txt");
 pub(crate) const CONSENT: &str = include_str!("../words/consent.txt");
 /// Images that are part of the page's design.
 pub(crate) const DECORATION: &str = include_str!("../words/decoration.txt");
+/// Words that say nothing about an image.
+pub(crate) const NO_DESCRIPTION: &str = include_str!("../words/no-description.txt");
+/// The classes of the parts of a page that aren't the business's own words and photos.
+pub(crate) const MARGIN: &str = include_str!("../words/margin.txt");
 
 /// The text's words in lower case, with a space before and after each.
 pub(crate) fn spaced(text: &str) -> String {
@@ -37,4 +43,9 @@ pub(crate) fn has(spaced: &str, list: &str) -> bool {
         None if entry.contains('_') => spaced.contains(&format!(" {} ", entry.replace('_', " "))),
         None => spaced.split(' ').any(|word| word == entry),
     })
+}
+
+/// Whether every word of a [`spaced`] text is in one of the lists.
+pub(crate) fn has_only(spaced: &str, lists: &[&str]) -> bool {
+    spaced.split_whitespace().all(|word| lists.iter().any(|list| has(&format!(" {word} "), list)))
 }

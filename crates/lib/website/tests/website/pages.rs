@@ -127,8 +127,10 @@ fn the_name_is_the_part_of_the_title_that_is_no_slogan() {
 
 #[test]
 fn topics_are_headings_that_name_something() {
+    let text = "<p>There is enough to say about this for a post or two.</p>";
     let headings = "Welcome|Our services|RYE FLOUR|Opening hours|Mill tours|Ready to bake?|Stone Wheel|Follow us|Rye flour|Since 1890";
-    let html: String = headings.split('|').map(|heading| format!("<h2>{heading}</h2>")).collect();
+    let html: String = headings.split('|').map(|heading| format!("<h2>{heading}</h2>{text}")).collect();
+    let html = format!("{html}<h2>Oats</h2><div class=testimonials><h2>Ada Lovell</h2>{text}</div>");
     assert_eq!(topics::of_pages(&[page("/", &html)], &[], "Stone Wheel"), ["Rye Flour", "Mill tours"]);
 }
 
@@ -153,4 +155,21 @@ fn the_town_is_read_from_an_address() {
     ] {
         assert_eq!(profile::town(text), town);
     }
+}
+
+#[test]
+fn a_trades_own_words_are_not_taken_for_a_sites_small_print() {
+    let html = "<a href=/legal>Legal</a><a href=/tag/tax>Tax</a><a href=/account>Account</a>\
+        <a href=/legal-advice>Legal advice</a><a href=/accounting>Accounting</a><img src=/logopaedie.jpg>";
+    let pages = [page("/", html)];
+    let chosen: Vec<_> = links::worth_reading(&pages, &[]).into_iter().map(|link| link.url).collect();
+    assert_eq!(chosen, ["/legal-advice", "/accounting"].map(url));
+    assert_eq!(images::photos(&pages, &[]).len(), 1);
+}
+
+#[test]
+fn a_product_that_a_theme_repeats_is_read_once() {
+    let html =
+        "<h3>Rye</h3><p>New</p><h3>Rye</h3><p>£4</p><p>£4</p><h3>Oat</h3><p>£4</p><p hidden>Added to your bag</p>";
+    assert_eq!(page("/", html).text, "# Rye\nNew\n£4\n# Oat\n£4");
 }

@@ -6,7 +6,7 @@ use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use futures::FutureExt as _;
 use url::Url;
-use website::links::{self, Link, Subject};
+use website::links::{self, Link};
 use website::{Manifest, Page};
 
 use super::fetch::{File, Visit, Wanted, together};
@@ -97,8 +97,7 @@ impl<'a> Reader<'a> {
         }
         let File { body, content_type, .. } = self.get(&link.url, Wanted::PDF).await?;
         let (name, language) = (links::file_name(&link.url), self.engine.texts().language);
-        let title =
-            if link.subject == Subject::Other || link.text.is_empty() { name.clone() } else { link.text.clone() };
+        let title = link.title();
         match blocking(move || crate::facts::import::extract(&name, &body, &content_type, language)).await {
             Ok(Ok(file)) => Ok(Read::File(ProposedFact { title, text: file.text, url: link.url.to_string() })),
             Ok(Err(SourceProblem::TooLarge | SourceProblem::TooLong)) => Err(WebsiteProblem::TooLarge),

@@ -110,8 +110,8 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
         let (text, url) = (profile::own_text(page, home), page.url.to_string());
         if page.has_text() && text.lines().any(|line| !line.starts_with('#')) {
             found.push(ProposedFact { title: profile::title(page, home, &name), text, url });
-        } else if page.url != home.url {
-            skipped.push(SkippedPage { url, problem: WebsiteProblem::Empty });
+        } else if page.url != home.url && page.is_offer() {
+            skipped.push(SkippedPage { url, problem: lacking(page) });
         }
     }
     found.extend(site.files.iter().cloned());
