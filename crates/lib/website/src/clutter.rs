@@ -1,9 +1,11 @@
 //! The parts of a page that aren't its content: menus, cookie banners, forms and labels for screen readers.
 
 use crate::dom::{Dom, Node};
-use crate::words::{self, CONSENT, MARGIN};
+use crate::words::{self, CONSENT, MARGIN, NEVER};
 
 const BANNERS: &[&str] = &["cookie", "consent", "gdpr", "cmplz", "onetrust", "cky-", "cc-window", "borlabs"];
+/// A site with only one page has these as sections.
+const SMALL_PRINT: &[&str] = &["privacy", "legal", "imprint", "impressum", "datenschutz"];
 const CLASSES: &[&str] = &[
     "skip-link",
     "screen-reader-text",
@@ -31,6 +33,7 @@ pub(crate) fn is_clutter(dom: &Dom, at: usize, node: &Node) -> bool {
         "html" | "body" | "main" => false,
         "cart-drawer" | "cart-notification" => true,
         _ if BANNERS.iter().any(|name| labels.contains(name)) && is_banner() => !inside().any(|node| node.name == "h1"),
+        _ if SMALL_PRINT.iter().any(|name| labels.contains(name)) && is_small_print(dom, at) => true,
         _ if node.letters > SMALL => false,
         "nav" => true,
         _ if node.get("role") == "navigation" || labels.split(' ').any(|class| CLASSES.contains(&class)) => true,
@@ -61,6 +64,11 @@ pub(crate) fn is_in_margin(dom: &Dom, at: usize) -> bool {
         ["footer", "aside", "blockquote"].contains(&node.name.as_str())
             || (node.letters <= SMALL && node.name != "body" && words::has(&words::spaced(&node.labels()), MARGIN))
     })
+}
+
+fn is_small_print(dom: &Dom, at: usize) -> bool {
+    let heading = dom.within(dom.span(at)).find(|(_, node)| node.heading_level().is_some());
+    heading.is_some_and(|(at, _)| words::has(&words::spaced(&dom.text(dom.span(at), 100)), NEVER))
 }
 
 fn is_in_heading(dom: &Dom, at: usize) -> bool {

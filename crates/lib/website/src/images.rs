@@ -179,7 +179,12 @@ fn alt(dom: &Dom, at: usize, node: &Node) -> String {
         figure.and_then(|(at, _)| dom.within(dom.span(at)).take(NEAR).find(|(_, node)| node.name == "figcaption"));
     let caption = caption.map(|(at, _)| dom.text(dom.span(at), ALT_MAX)).unwrap_or_default();
     let texts = [node.get("alt"), &caption, node.get("title"), node.get("aria-label")];
-    texts.into_iter().map(|text| feeds::one_line(text, ALT_MAX)).find(|text| describes(text)).unwrap_or_default()
+    // what follows a bar is keywords for search engines
+    texts
+        .into_iter()
+        .map(|text| feeds::one_line(text.split('|').next().unwrap_or_default(), ALT_MAX))
+        .find(|text| describes(text))
+        .unwrap_or_default()
 }
 
 /// Not a file's name, and not just "Image 3".

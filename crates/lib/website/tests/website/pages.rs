@@ -37,12 +37,13 @@ fn menus_banners_and_forms_are_left_out_but_a_bakerys_cookies_are_not() {
         <section id="cookies"><h2>Cookies</h2><p>Oat and raisin £1.20</section>
         <h3><button>Pies</button></h3><p>Pork &lt;b&gt; pie&#8203; £3</p><a class="btn" href="/c">Read more</a></form>
         <div class="cmplz-cookiebanner">To give the best experience, this website stores data.<p>Accept</div>
-        <form><label>Your email <input type="email"></label></form><p>© 2026 The Mill</p>"#;
+        <form><label>Your email <input type="email"></label></form><p>© 2026 The Mill</p>
+        <section id="privacy"><h2>Privacy policy</h2><p>Our server keeps logs.</section>"#;
     let text = page("/", html).text;
     for kept in ["Cookies", "Oat and raisin £1.20", "Pies", "Pork <b> pie £3"] {
         assert!(text.contains(kept), "{kept} in {text}");
     }
-    for dropped in ["Start", "Read more", "experience", "email", "2026"] {
+    for dropped in ["Start", "Read more", "experience", "email", "2026", "logs"] {
         assert!(!text.contains(dropped), "{dropped} in {text}");
     }
 }
@@ -90,7 +91,7 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
 fn a_photo_has_the_text_that_it_belongs_to() {
     let html = r#"<h2>Rye</h2><img src="/1.jpg" alt="IMG_0042.JPG"><p>Dark and dense.</p>
         <h2>Spelt</h2><p>Light and nutty.</p><figure><img src="/2.jpg"><figcaption>A loaf</figcaption></figure>
-        <div><img src="/3.jpg" alt="Buns on a tray"><h3>Buns</h3><p>Soft and sweet.</p></div>"#;
+        <div><img src="/3.jpg" alt="Buns on a tray | best buns | cheap buns"><h3>Buns</h3><p>Soft and sweet.</p></div>"#;
     let photos = images::photos(&[page("/", html)], &[]);
     let texts: Vec<[&str; 2]> = photos.iter().map(|photo| [photo.alt.as_str(), photo.context.as_str()]).collect();
     assert_eq!(
