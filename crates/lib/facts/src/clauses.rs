@@ -65,7 +65,13 @@ impl Clause<'_> {
         let excepts = self.has_kind(Kind::Time) && next.has_kind(Kind::Weekday) && has_state(next);
         let repeats =
             next.values.iter().any(|found| found.value.kind() != Kind::Number && self.has_kind(found.value.kind()));
-        lists_days || lists_times || !(repeats || excepts)
+        // "7am to 2pm, Saturday and Sunday"
+        let kind_of = |found: Option<&Fact>| found.map(|found| found.value.kind());
+        let ends_with_days =
+            kind_of(self.values.first()) == Some(Kind::Time) && kind_of(self.values.last()) == Some(Kind::Weekday);
+        let adds_day =
+            ends_with_days && is_only(next, Kind::Weekday) && !has_state(next) && !next.words.iter().any(Word::is_name);
+        lists_days || lists_times || adds_day || !(repeats || excepts)
     }
 }
 

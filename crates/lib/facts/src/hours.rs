@@ -109,6 +109,10 @@ pub(crate) fn read(clauses: &[Clause<'_>], headings: Option<&[Clause<'_>]>) -> V
     let mut all: Vec<Hours> = Vec::new();
     for clause in clauses.iter().filter(|clause| !clause.is_question()) {
         let Some(mut hours) = Hours::of(clause) else { continue };
+        if heading().any(is_state) && clause.words.iter().filter(|word| word.is_name()).all(|word| word.is(Class::Meal))
+        {
+            hours.owner.clear();
+        }
         let earlier = all.last().filter(|earlier| earlier.span.start >= clause.sentence.start);
         let is_announced = heading().any(is_state) || !all.is_empty();
         let is_timetable = hours.times.len() > 1
@@ -136,7 +140,14 @@ pub(crate) fn read(clauses: &[Clause<'_>], headings: Option<&[Clause<'_>]>) -> V
 
 impl Hours {
     fn of(clause: &Clause<'_>) -> Option<Self> {
-        let of_kind = |kind| clause.values.iter().filter(move |found| found.value.kind() == kind);
+        // "Monday closed / kitchen until 9 pm"
+        let first = clause.values.first()?.span.end;
+        let end = clause
+            .between(first..usize::MAX)
+            .find(|word| word.is(Class::Service))
+            .map_or(usize::MAX, |word| word.span.start);
+        let of_kind =
+            |kind| clause.values.iter().filter(move |found| found.value.kind() == kind && found.span.start < end);
         let values = || of_kind(Kind::Weekday).chain(of_kind(Kind::Time)).chain(of_kind(Kind::Date));
         values().next()?;
         let state = clause.words.iter().find(|word| is_state(word));
@@ -239,9 +250,12 @@ impl Hours {
         (0..7).map(|day| 1_u8 << day).filter(|day| self.days & day != 0).find_map(|day| {
             let is_named =
                 known.iter().any(|(_, fact)| fact.days & day != 0 && (fact.is_closed || !fact.times.is_empty()));
+            // "closed on Tuesdays" is an exception to "daily"
+            let is_off = known.iter().any(|(_, fact)| fact.days & day != 0 && fact.is_closed);
             let on_day: Vec<_> = known
                 .iter()
                 .copied()
+                .filter(|(_, fact)| !is_off || fact.days != ALL_DAYS)
                 .filter(|(_, fact)| fact.days & day != 0 || (fact.days == 0 && !is_named && !self.is_closed))
                 .collect();
             if on_day.is_empty() && !self.is_closed && open_days.count_ones() >= FULL_WEEK {

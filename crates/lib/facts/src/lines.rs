@@ -81,7 +81,10 @@ pub(crate) fn sections(text: &str, avoid: bool) -> Vec<Section> {
             section.lines.push(Line::Row(table.row(&cells)));
         } else if let Some(title) = heading_of(line, next).filter(|title| states_nothing(title)) {
             let avoid = avoid || avoid::after_lead(&format!("{title}:")).is_some();
-            sections.push(std::mem::replace(&mut section, Section { heading: title.into(), avoid, lines: Vec::new() }));
+            sections.push(std::mem::replace(
+                &mut section,
+                Section { heading: title.trim_end_matches(':').into(), avoid, lines: Vec::new() },
+            ));
             (table, ends_at_gap) = (Table::default(), line.ends_with(':'));
         } else if section.avoid || line.starts_with("# ") {
             section.lines.push(Line::Text(plain.to_owned()));
@@ -124,7 +127,8 @@ fn heading_of<'a>(line: &'a str, next: &str) -> Option<&'a str> {
 }
 
 fn states_nothing(title: &str) -> bool {
-    !has_digit(title)
+    let says_closed = words(title).iter().any(|word| word.is(Class::Close)) && hours::is_label(title);
+    (!has_digit(title) && !says_closed)
         || (title.contains(char::is_alphabetic)
             && meaning::values(title, None).iter().all(|found| found.value.kind() == Kind::Number))
 }

@@ -64,8 +64,9 @@ fn find(tokens: &[&str]) -> Vec<(Range<usize>, Form)> {
         let form = if leads || trails { Form::Currency } else { form };
         let ends_range = start > 1 && has_digit(token(start - 2)) && is_range(token(start - 1));
         start -= usize::from(start > free && is(start - 1, Class::Minimum));
-        if is(end, Class::Per) {
-            end = tokens.len().min(end + if token(end).len() > 3 { 1 } else { 2 });
+        if is(end, Class::Per) || (token(end) == "/" && is(end + 1, Class::Rate)) {
+            // "each" needs no unit
+            end = tokens.len().min(end + if is(end, Class::Article) { 1 } else { 2 });
         }
         // "2 Scoops" and "0,33 l" count something
         let is_open = token(end).is_empty()

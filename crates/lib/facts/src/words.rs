@@ -60,6 +60,8 @@ classes! {
     Extra,
     /// Has hours of its own, such as the kitchen.
     Service,
+    /// Its hours are a part of the opening hours.
+    Meal,
     /// The header of a column of names.
     Label,
 }
@@ -129,7 +131,8 @@ impl Word {
 
     /// It tells one thing from another.
     pub fn is_specific(&self) -> bool {
-        self.classes & !(1 << Class::Service as u32 | 1 << Class::Per as u32 | 1 << Class::Extra as u32) == 0
+        let beside_names = [Class::Service, Class::Meal, Class::Per, Class::Extra];
+        beside_names.into_iter().fold(self.classes, |classes, class| classes & !(1 << class as u32)) == 0
     }
 
     /// It can be part of a name.

@@ -76,11 +76,17 @@ fn tag(writer: &mut Writer, name: &str, opens: bool) {
         "td" | "th" if opens => writer.start_cell(),
         "dt" if !opens => {}
         "dd" => writer.current.push('\t'),
-        "h1" | "h2" | "h3" | "h4" | "h5" | "h6" => {
+        "h1" | "h2" | "h3" | "h4" | "h5" | "h6" if opens => {
             writer.end_line();
-            writer.current.push_str(if opens { "# " } else { "" });
+            writer.current.push_str("# ");
         }
+        "h1" | "h2" | "h3" | "h4" | "h5" | "h6" => writer.end_heading(),
         _ if writer.current.trim_end() != "#" && BLOCKS.split(' ').any(|block| block == name) => writer.end_line(),
+        _ => {}
+    }
+    match name {
+        "div" | "article" | "section" | "li" if opens => writer.start_box(),
+        "div" | "article" | "section" | "li" => writer.end_box(),
         _ => {}
     }
 }

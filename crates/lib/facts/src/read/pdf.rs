@@ -290,7 +290,7 @@ impl<'a> Reader<'a> {
         for code in bytes.chunks(font.code_bytes) {
             let spacing = state.character_spacing + if code == b" " { state.word_spacing } else { 0.0 };
             let (left, text) = (start + state.offset * unit, font.text(code));
-            // wide spacing is a gap between words or columns, and narrow spacing is part of the letter
+            // wide spacing may be a gap between words or columns, and narrow spacing is part of the letter
             let width = font.width(code) * state.size;
             let right = left + (width + spacing.min(state.size / 5.0)) * state.scale * unit;
             state.offset += (width + spacing) * state.scale;

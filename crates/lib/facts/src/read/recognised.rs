@@ -16,7 +16,7 @@ pub fn text(tsv: &str) -> String {
         let &[level, _, _, _, _, _, left, top, width, height, confidence] = numbers.as_slice() else { continue };
         if level < 5.0 {
             // the last of these before a word is its line
-            (baseline, size) = (top + height, height.max(1.0));
+            (baseline, size) = (-(top + height), height.max(1.0));
             continue;
         }
         // the dots that lead to a price are read as letters, and spoil the confidence in the word before them

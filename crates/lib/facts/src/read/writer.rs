@@ -1,6 +1,7 @@
 //! Collects the paragraphs and tables of a page or a Word file as lines.
 
 use super::{one_line, table_row};
+use crate::prices::{self, Form};
 use crate::words::has_digit;
 
 /// Tables that are nested deeper are read as paragraphs.
@@ -15,6 +16,8 @@ pub(super) struct Writer {
     lines: Vec<String>,
     /// For each open table, the line at which each cell of its current row starts.
     tables: Vec<Vec<usize>>,
+    /// The line at which each open box starts.
+    boxes: Vec<usize>,
 }
 
 impl Writer {
@@ -23,6 +26,30 @@ impl Writer {
         let cells: Vec<String> = current.split('\t').map(one_line).filter(|cell| !cell.is_empty()).collect();
         if current.contains(|c: char| c.is_alphanumeric() || "€$£".contains(c)) {
             self.lines.push(table_row(&cells).replacen("# | ", "# ", 1).replacen("- | ", "- ", 1));
+        }
+    }
+
+    pub fn start_box(&mut self) {
+        self.boxes.push(self.lines.len());
+    }
+
+    pub fn end_box(&mut self) {
+        self.boxes.pop();
+    }
+
+    /// A card may show its price above its heading, where it would seem to belong to the card before.
+    pub fn end_heading(&mut self) {
+        let before = self.lines.len();
+        self.end_line();
+        let start = self.boxes.iter().rev().take(DEPTH_MAX).find(|start| **start < before);
+        let Some(card) = start.and_then(|start| self.lines.get_mut(*start..)) else { return };
+        if let [above @ .., heading] = &*card
+            && above.len() < CELL_LINES_MAX
+            && heading.starts_with("# ")
+            && above.iter().any(|line| prices::of_cell(line.trim_start_matches("# ")) > Some(Form::Bare))
+            && above.iter().all(|line| !line.starts_with("# ") || has_digit(line))
+        {
+            card.rotate_right(1);
         }
     }
 

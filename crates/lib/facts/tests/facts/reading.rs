@@ -76,6 +76,15 @@ fn letters_are_read_without_an_encoding_and_unknown_ones_are_shown() {
 }
 
 #[test]
+fn a_designed_page_is_read_from_the_top_and_without_its_letter_spacing() {
+    let text = |y: u8, spacing: u8, text: &str| format!("BT /F 10 Tf {spacing} Tc 0 {y} Td ({text}) Tj ET\n");
+    let boxes =
+        [text(48, 0, "with toast"), text(60, 5, "BEAN STEW"), text(12, 0, "with cream"), text(24, 5, "PLUM PIE")];
+    let content = boxes.concat() + "BT 5 Tc 200 60 Td (11) Tj ET";
+    assert_eq!(file("a.pdf", &pdf(content.as_bytes(), 1)).unwrap(), "BEAN STEW | 11\nwith toast\nPLUM PIE\nwith cream");
+}
+
+#[test]
 fn a_page_with_only_a_picture_or_stray_numbers_is_a_scan() {
     let scans = |bytes: &[u8]| contents("a.pdf", bytes).unwrap().scans.iter().map(|scan| scan.page).collect::<Vec<_>>();
     assert_eq!(scans(&bytes("scan.pdf")), [0]);
@@ -129,6 +138,16 @@ fn a_page_keeps_names_with_values_in_cells_and_inline_elements() {
         <p><span>Menu 1</span><span>9<sup>50</sup></span><dl><dt>Soup</dt><dd>€4</dd></dl><aside>Ads</aside>";
     assert_eq!(page(html).text, "Tea | 2.50\nCocoa | 3.50\n\nMenu 1 9.50\nSoup | €4\nAds");
     assert_eq!(article(html).text, "Lunch\nTea | 2.50\nCocoa | 3.50\n\nMenu 1 9.50\nSoup | €4");
+}
+
+#[test]
+fn a_price_above_a_card_s_heading_belongs_to_that_card() {
+    let card = |price: u8, name: &str| {
+        format!("<div><div>€{price} / night</div><div><h3>{name}</h3><p>With a view.</div></div>")
+    };
+    let text = page(&format!("<h2>Rooms</h2>{}{}", card(80, "Attic"), card(95, "Loft"))).text;
+    let post = "The Attic is €80. The Loft is [€80].";
+    assert_eq!(marked(&index(&text), post), post, "{text}");
 }
 
 fn docx(body: &str) -> Vec<u8> {

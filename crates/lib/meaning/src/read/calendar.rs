@@ -89,7 +89,10 @@ pub(super) fn time(text: &Text<'_>, at: usize, first: Option<Number>) -> Option<
             && text.integer(at.wrapping_sub(2)).is_some()
             && (12..24).contains(&hour);
         // "2 h" is a duration unless something marks it as a time
-        if text.has(end, Class::Unit) && !(is_time || is_announced || minutes.is_some() || starts_range || ends_range) {
+        if term.length == 1
+            && text.has(end, Class::Unit)
+            && !(is_time || is_announced || minutes.is_some() || starts_range || ends_range)
+        {
             break;
         }
         (clock, is_time, minute) = (term.key, true, minutes.unwrap_or(minute));
