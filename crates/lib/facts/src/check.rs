@@ -119,7 +119,9 @@ impl Index {
         facts.retain(|(found, ..)| is_close(found));
         let name = |passage: &Passage, fact: &Claim| passage.name().map_or_else(|| fact.subject.key(), str::to_owned);
         let subjects = facts.iter().map(|(_, passage, fact)| name(passage, fact)).collect::<BTreeSet<_>>().len();
-        let is_clear = subjects == 1 || best.named > 1 || (best.named == 1 && subjects <= SIMILAR_ITEMS_MAX);
+        // "mains from €13" is about many items
+        let is_clear = !claim.is_minimum
+            && (subjects == 1 || best.named > 1 || (best.named == 1 && subjects <= SIMILAR_ITEMS_MAX));
         let is_certain = |found: &Match, fact: &Claim| match (found.fit, claim.value.amount().zip(fact.value.amount()))
         {
             // the size that a price is for isn't the only size

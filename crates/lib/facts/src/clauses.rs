@@ -90,6 +90,16 @@ pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
     if is_row {
         return vec![Clause { text, sentence: 0..text.len(), words, values, is_row }];
     }
+    // the dot of "Mo. Ruhetag" doesn't end a sentence
+    let mut sentences = meaning::sentences(text);
+    if let ([first, second, ..], Some(day)) = (sentences.as_mut_slice(), values.first())
+        && day.value.kind() == Kind::Weekday
+        && first.len() <= 4
+        && day.span.start == first.start
+    {
+        second.start = first.start;
+        sentences.remove(0);
+    }
     let marks = text.match_indices([',', ';', '|', '·', '•', '\n']).map(|(at, _)| at);
     let conjunctions = words.iter().filter(|word| word.is(Class::Conjunction)).map(|word| word.span.start);
     let mut cuts: Vec<usize> = marks.chain(conjunctions).filter(|at| !is_inside(&values, *at)).collect();
@@ -97,7 +107,7 @@ pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
     let (mut words, mut values, mut cuts) =
         (words.into_iter().peekable(), values.into_iter().peekable(), cuts.into_iter().peekable());
     let mut clauses: Vec<Clause<'_>> = Vec::new();
-    for sentence in meaning::sentences(text) {
+    for sentence in sentences {
         for end in std::iter::from_fn(|| cuts.next_if(|cut| *cut < sentence.end)).chain([sentence.end]) {
             // words without a value wait for the next one
             if end < sentence.end && values.peek().is_none_or(|found| found.span.start >= end) {

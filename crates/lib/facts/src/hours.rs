@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use meaning::{Fact, Kind, Value};
+use meaning::{Fact, Kind, Unit, Value};
 
 use crate::check::{Conflict, ConflictKind};
 use crate::clauses::Clause;
@@ -64,10 +64,10 @@ pub(crate) fn is_value(line: &str) -> bool {
     }
     let is_closed = || matches!(words(line).as_slice(), [word] if word.is(Class::Close));
     let has_only_times = || {
-        let (values, words) = (meaning::values(line, None), words(line));
+        let (values, words) = (values(line), words(line));
         let is_outside = |word: &&Word| values.iter().all(|found| !found.span.contains(&word.span.start));
-        values.iter().all(|found| matches!(found.value.kind(), Kind::Time | Kind::Number))
-            && !words.iter().filter(is_outside).any(Word::is_name)
+        let is_hour = |found: &Fact| matches!(found.value, Value::Time { .. } | Value::Amount(0.0..=24.0, Unit::None));
+        values.iter().all(is_hour) && !words.iter().filter(is_outside).any(Word::is_name)
     };
     if may_be_listed(line) { has_only_times() } else { is_closed() }
 }
@@ -83,15 +83,18 @@ pub(crate) fn is_label(line: &str) -> bool {
 pub(crate) fn values(text: &str) -> Vec<Fact> {
     let is_day = |found: &Fact| found.value.kind() == Kind::Weekday;
     let mut values = meaning::values(text, None);
-    let words = if values.is_empty() { Vec::new() } else { words(text) };
+    let words = words(text);
     for (at, word) in words.iter().enumerate().filter(|(_, word)| (2..=3).contains(&word.span.len())) {
         let Some(next) = words.iter().skip(at + 1).find(|next| !next.is(Class::Conjunction)) else { break };
         let position = values.partition_point(|found| found.span.end <= word.span.start);
         let leads = values.get(position).filter(|found| found.span.start == next.span.start);
         let (short, gap) = (slice(text, word.span.clone()), slice(text, word.span.end..next.span.start));
-        let starts_hours = at == 0 && leads.is_some_and(|found| found.value.kind() == Kind::Time) && !gap.contains(',');
+        let starts_hours = at == 0
+            && (leads.is_some_and(|found| found.value.kind() == Kind::Time) || next.is(Class::Close))
+            && !gap.contains(',');
         let starts_list = leads.is_some_and(is_day) && !gap.trim().is_empty() && !gap.contains(['.', '!', '?', '\n']);
-        if (starts_hours || starts_list) && short.starts_with(char::is_uppercase) {
+        let is_unread = values.get(position).is_none_or(|found| found.span.start >= word.span.end);
+        if (starts_hours || starts_list) && is_unread && short.starts_with(char::is_uppercase) {
             let day = ["en", "de"].into_iter().flat_map(|language| meaning::values(short, Some(language))).find(is_day);
             values.splice(position..position, day.map(|day| Fact { span: word.span.clone(), ..day }));
         }

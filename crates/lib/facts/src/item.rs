@@ -100,7 +100,8 @@ impl Item {
             let known =
                 best.known.max(if mention.words().all(|word| is_known(&word)) { mention.words().count() } else { 0 });
             // "a croissant with coffee" may be an offer
-            let adds = || post.between(span.end..claim.span.start).any(|word| word.is(Class::With));
+            let adds =
+                || post.between(span.end..claim.span.start).any(|word| word.is_any(&[Class::With, Class::Portion]));
             let is_whole = claim.subject.likely.iter().all(|name| span.contains(&name.span.start)) && !adds();
             let cap = match claim.subject.is_combined {
                 true if !is_whole => Fit::Weak,
@@ -137,9 +138,13 @@ impl Item {
             let counts = |word: &&Word| name.contains(word) || !(self.known.contains(&word.stem) || is_praise(word));
             words.iter().filter(counts).cloned().collect()
         };
-        let fit = Name { span: 0..0, head: kept(&mention.head), tail: kept(&mention.tail) }.fit(name);
+        let said = Name { span: 0..0, head: kept(&mention.head), tail: kept(&mention.tail) };
+        let shared = name.words().filter(|word| said.contains(word)).count();
+        // "steak pie" is the "Legendary Steak Pie"
+        let is_short_form =
+            shared > 1 && shared == said.words().count() && name.words().last().is_some_and(|last| said.contains(last));
         let cap = if mention.words().any(is_praise) { Fit::Partial } else { Fit::Same };
-        (fit.min(cap), name.words().filter(|word| mention.contains(word)).count())
+        (if is_short_form { cap } else { said.fit(name).min(cap) }, shared)
     }
 
     /// A name in the post with the item's words around it, and where they are: "gyros" becomes "gyros with pita".

@@ -5,6 +5,8 @@ use std::ops::Range;
 use crate::table::SEPARATOR;
 use crate::words::{Class, has_digit, slice, words};
 
+/// In bytes. A longer line is a paragraph.
+const LINE_MAX: usize = 2_000;
 const SIGNS: [char; 7] = ['€', '$', '£', '¥', '₹', '₩', '₺'];
 const CURRENCIES: [&str; 12] = ["eur", "euro", "usd", "gbp", "chf", "sfr", "fr", "kr", "rs", "zł", "kč", "cad"];
 
@@ -37,7 +39,9 @@ fn form(token: &str) -> Option<Form> {
     let decimals = number.rsplit_once(['.', ',']).map_or(0, |(_, decimals)| decimals.len());
     let is_year = number.len() == 4 && (number.starts_with("19") || number.starts_with("20"));
     let is_date = after == "." && number.split_once('.').is_some_and(|(_, month)| ("01"..="12").contains(&month));
-    if has_digit(per) || [prefix, suffix].iter().any(|part| !part.is_empty() && !is_currency(part)) {
+    if (has_digit(per) && prefix.is_empty())
+        || [prefix, suffix].iter().any(|part| !part.is_empty() && !is_currency(part))
+    {
         None
     } else if !prefix.is_empty() || !suffix.is_empty() {
         Some(Form::Currency)
@@ -122,7 +126,7 @@ pub(crate) fn are_bare(text: &str) -> bool {
 
 /// The items of a line, each as its label, which may be empty, and its other cells. Empty for a sentence or a line without prices.
 pub(crate) fn items(line: &str, are_bare: bool) -> Vec<Vec<String>> {
-    if !has_digit(line) {
+    if line.len() > LINE_MAX || !has_digit(line) {
         return Vec::new();
     }
     let line = without_leaders(line);

@@ -96,12 +96,7 @@ pub(crate) fn antecedents(clause: &Clause<'_>, earlier: &[Clause<'_>], price: &R
     let earlier = earlier.iter().rev().take(3).take_while(|clause| !clause.has_kind(Kind::Money));
     let mut found = Vec::new();
     for clause in std::iter::once(clause).chain(earlier) {
-        let (mut own, is_introduced) = (names(clause), |name: &Name| {
-            clause
-                .before(name.span.start)
-                .find(|word| !word.is(Class::Filler))
-                .is_some_and(|word| word.is(Class::Article))
-        });
+        let mut own = names(clause);
         own.retain(Name::is_specific);
         if own.is_empty() {
             let name = |run: &[Word]| {
@@ -109,7 +104,9 @@ pub(crate) fn antecedents(clause: &Clause<'_>, earlier: &[Clause<'_>], price: &R
             };
             own.extend(runs(clause).filter_map(name).filter(|name| name.is_specific() && name.span.end <= price.start));
         }
-        let ends_search = own.iter().any(is_introduced);
+        // a sentence with a subject of its own, not a description of the one before it
+        let ends_search =
+            own.iter().any(|name| has_article(clause, name)) || (!own.is_empty() && clause.has(Class::Copula));
         found.append(&mut own);
         if ends_search {
             break;
@@ -171,14 +168,23 @@ impl Subject {
             let is_apart = slice(clause.text, gap.clone()).contains(", ") || has(Class::Conjunction);
             is_certain = !is_apart && has(Class::Copula);
             let partner = earlier.last().filter(|other| are_joined(clause, other, last));
-            subject.is_combined = !is_certain && !is_apart && (partner.is_some() || has(Class::With));
+            // "a pie and a pint"
+            let is_served_with =
+                general.iter().any(|other| gap.contains(&other.span.start) && are_joined(clause, last, other));
+            subject.is_combined =
+                is_served_with || (!is_certain && !is_apart && (partner.is_some() || has(Class::With)));
             let first = earlier.first().filter(|_| is_apart);
             // "our goulash is made for cold days at €16"
             let is_described =
                 |name: &&&Name| clause.after(name.span.end).next().is_some_and(|word| word.is(Class::Copula));
-            subject
-                .probable
-                .extend(earlier.first().filter(|name| !is_certain && is_described(name)).map(|name| (*name).clone()));
+            subject.probable.extend(
+                earlier
+                    .first()
+                    .filter(|name| {
+                        !is_certain && last.tail.is_empty() && !has_article(clause, last) && is_described(name)
+                    })
+                    .map(|name| (*name).clone()),
+            );
             // "the baguette uses French flour and costs €3"
             let nearest = Some(last).filter(|_| first.is_none() || !has(Class::Conjunction));
             subject.likely.extend([first, nearest, partner].into_iter().flatten().map(|name| (*name).clone()));
@@ -219,6 +225,10 @@ impl Subject {
     pub fn key(&self) -> String {
         self.likely.iter().take(1).flat_map(Name::words).map(|word| word.stem.as_str()).collect::<Vec<_>>().join(" ")
     }
+}
+
+fn has_article(clause: &Clause<'_>, name: &Name) -> bool {
+    clause.before(name.span.start).find(|word| !word.is(Class::Filler)).is_some_and(|word| word.is(Class::Article))
 }
 
 fn are_joined(clause: &Clause<'_>, first: &Name, second: &Name) -> bool {

@@ -34,7 +34,7 @@ pub fn article(html: &str) -> Page {
 /// The page and its description.
 fn read(html: &str, left_out: &[&str]) -> (Page, String) {
     let (mut writer, mut title, mut description) = (Writer::default(), String::new(), String::new());
-    let (mut skipped, mut opened) = (0_usize, None);
+    let (mut skipped, mut edge) = (0_usize, None);
     for token in tokens(html.as_bytes()) {
         let (name, opens) = match token {
             Token::StartTag(tag) => {
@@ -47,7 +47,7 @@ fn read(html: &str, left_out: &[&str]) -> (Page, String) {
             Token::EndTag(tag) => (tag.name, false),
             Token::String(text) if skipped == 0 => {
                 let text = String::from_utf8_lossy(&text).replace('\t', " ");
-                let gap = opened.take().map_or("", |element| gap(&writer.current, element, &text));
+                let gap = edge.take().map_or("", |element| gap(&writer.current, element, &text));
                 writer.current.extend([gap, &text]);
                 continue;
             }
@@ -60,7 +60,8 @@ fn read(html: &str, left_out: &[&str]) -> (Page, String) {
             _ if skipped > 0 => {}
             "title" if !opens => title = one_line(&std::mem::take(&mut writer.current)),
             name => {
-                opened = APART.into_iter().find(|apart| opens && *apart == name).or(opened);
+                edge =
+                    APART.into_iter().find(|apart| *apart == name).map(|name| if opens { name } else { "" }).or(edge);
                 tag(&mut writer, name, opens);
             }
         }
@@ -91,14 +92,18 @@ fn tag(writer: &mut Writer, name: &str, opens: bool) {
     }
 }
 
-/// What belongs between a line so far and the first text of an element.
+/// What belongs between a line so far and the text after the start of `element`, or after an end if that is empty.
 fn gap(before: &str, element: &str, text: &str) -> &'static str {
     let after_digit = before.ends_with(|c: char| c.is_ascii_digit());
+    let ends_word =
+        after_digit || before.trim_end_matches(['.', ':']).ends_with(|c: char| c.is_alphabetic() || c == ')');
     let is_cents = text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_digit());
     match element {
         "sup" | "small" if after_digit && is_cents => ".",
         "sup" if after_digit => "",
-        _ if before.ends_with(|c: char| c.is_alphanumeric() || c == ')') && !text.starts_with(['.', ',']) => " ",
+        // a large first letter has an element of its own
+        "" if after_digit || !text.starts_with(|c: char| c.is_ascii_digit()) => "",
+        _ if ends_word && !text.starts_with(['.', ',']) => " ",
         _ => "",
     }
 }

@@ -70,7 +70,9 @@ impl Layout {
         match self.lines.last_mut().filter(|line| line.is_at(baseline) && extent.start >= line.extent.start) {
             Some(line) => {
                 let gap = (extent.start - line.extent.end) / size;
-                if gap > CELL_GAP && line.text.contains(char::is_alphanumeric) {
+                if gap > CELL_GAP + if after_space { LETTER_GAP_MAX } else { 0.0 }
+                    && line.text.contains(char::is_alphanumeric)
+                {
                     line.text.push('\t');
                 } else if !(-CELL_GAP..=CELL_GAP).contains(&gap) || after_space || (text == "." && gap > WORD_GAP) {
                     line.text.push(' ');

@@ -150,6 +150,12 @@ fn a_price_above_a_card_s_heading_belongs_to_that_card() {
     assert_eq!(marked(&index(&text), post), post, "{text}");
 }
 
+#[test]
+fn inline_elements_part_days_from_times_but_not_a_word_or_a_number() {
+    let html = "<p><span>Mo.</span><span>9–17</span><p><span>Sa</span>9–12<p><span>T</span>ea <span>€</span><span>2.</span><span>50</span>";
+    assert_eq!(page(html).text, "Mo. 9–17\nSa 9–12\nTea €2.50");
+}
+
 fn docx(body: &str) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     zip.start_file("word/document.xml", zip::write::SimpleFileOptions::default()).unwrap();
