@@ -15,7 +15,7 @@ const LOGOS_MAX: usize = 5;
 /// What the site calls itself, or else the part of the home page's title that is most like a name.
 pub fn name(pages: &[Page], business: &Business) -> String {
     let Some(home) = pages.first() else { return String::new() };
-    let host = home.url.domain().unwrap_or_default().trim_start_matches("www.");
+    let host = home.url.host_str().unwrap_or_default().trim_start_matches("www.");
     let letters = |text: &str| words::spaced(text).replace(' ', "");
     let is_name = |part: &&str| !words::has_only(&words::spaced(part), &[HOME, FILLER]);
     let score = |part: &str| {
